@@ -19,6 +19,7 @@ apt-get "${options[@]}" update
 
 sqlite=$(echo sources.part/qt6-base-*/)src/3rdparty/sqlite
 mkdir -p sqlite "$sqlite"
-(cd sqlite && sh ../sources.part/sqlite3-*/configure --disable-tcl && make sqlite3.c) >sqlite.log
+sqlite_sources=$(echo "$PWD"/sources.part/sqlite3-*)
+make -C sqlite -f "$sqlite_sources/main.mk" TOP="$sqlite_sources" BCC=cc sqlite3.c >sqlite.log
 cp sqlite/sqlite3.[ch] "$sqlite/"
 mv sources.part sources

@@ -4,25 +4,33 @@
 const {version, bytes} = document.currentScript.dataset;
 const element = id => document.getElementById(id);
 const kTest = new URLSearchParams(location.search).get('test');
+const kIsFirstVisit = navigator.serviceWorker?.controller === null;
 const kFont = '/zh.ttf'; // where the program finds it
 /** Files of the same version belong together, so their addresses name it. */
 const versioned = name => `${name}?v=${version}`;
 
+/** Whether Chinese is the first language of the visitor that the program has. */
+const kIsChinese = /^zh/i.test(navigator.languages.find(name => /^(en|zh(?!-(Hant|TW|HK|MO)))\b/i.test(name)));
+const words = (english, chinese) => (kIsChinese ? chinese : english);
+
 /** Returns what this browser lacks, or an empty text. */
 function lacking() {
     if (!isSecureContext)
-        return 'Flotilla needs a secure connection. Open this page with https:// instead of http://.';
+        return words('Flotilla needs a secure connection. Open this page with https:// instead of http://.',
+                     'Flotilla 需要安全连接。请用 https:// 而不是 http:// 打开此页面。');
     if (!window.WebAssembly || !window.DecompressionStream)
-        return 'This browser is too old for Flotilla. Use a current version of Firefox, Chrome, Edge or Safari.';
+        return words('This browser is too old for Flotilla. Use a current version of Firefox, Chrome, Edge or Safari.',
+                     '此浏览器的版本太旧，无法运行 Flotilla。请使用最新版本的 Firefox、Chrome、Edge 或 Safari。');
     if (!crossOriginIsolated && !navigator.serviceWorker)
-        return 'Flotilla needs threads, which this browser does not offer to this page. If this is a private window, '
-            + 'open the page in a normal one.';
+        return words('Flotilla needs threads, which this browser does not offer to this page. If this is a private '
+                         + 'window, open the page in a normal one.',
+                     'Flotilla 需要线程，但此浏览器没有向此页面提供。如果这是隐私窗口，请在普通窗口中打开此页面。');
     return '';
 }
 
 /** Replaces the program by the cover with a message. */
 function stop(message) {
-    document.body.classList.remove('runs');
+    document.body.classList.remove('starts', 'runs');
     element('state').textContent = message;
     element('progress').hidden = true;
     element('again').hidden = false;
@@ -44,18 +52,34 @@ async function isolate() {
     await registered;
     await navigator.serviceWorker.ready;
     if (sessionStorage.isolated)
-        throw new Error('this page gets no threads from the browser. If it is inside another page, open it by itself');
+        throw new Error(words('this page gets no threads from the browser. If it is inside another page, open it by '
+                                  + 'itself',
+                              '浏览器没有向此页面提供线程。如果它嵌在另一个页面中，请单独打开它'));
     sessionStorage.isolated = true;
     location.reload();
     await new Promise(() => {}); // until the page is left
 }
 
-function addScript(source) {
+function notLoaded(name, why = '') {
+    return new Error(words(`cannot load ${name}${why}`, `无法加载 ${name}${why}`));
+}
+
+/** Lets the service worker keep the files of a first visit too, which were loaded before it was there. */
+async function keepForLater() {
+    if (!kIsFirstVisit)
+        return;
+    await navigator.serviceWorker.ready;
+    const loaded = performance.getEntriesByType('resource').map(({name}) => name);
+    for (const address of [location.href, ...loaded])
+        await fetch(address, {cache: 'force-cache'});
+}
+
+function addScript(name) {
     return new Promise((done, fail) => {
         const script = document.createElement('script');
-        script.src = source;
+        script.src = versioned(name);
         script.onload = done;
-        script.onerror = () => fail(new Error(`cannot load ${source}`));
+        script.onerror = () => fail(notLoaded(name));
         document.head.append(script);
     });
 }
@@ -63,7 +87,7 @@ function addScript(source) {
 async function load(name) {
     const response = await fetch(versioned(name));
     if (!response.ok)
-        throw new Error(`cannot load ${name}: ${response.status} ${response.statusText}`);
+        throw notLoaded(name, ` (${response.status} ${response.statusText})`);
     return response;
 }
 
@@ -75,7 +99,8 @@ async function loadProgram() {
             loaded += chunk.length;
             const percent = Math.min(100, Math.floor(100 * loaded / bytes));
             element('progress').value = percent;
-            element('state').textContent = percent < 100 ? `Loading: ${percent} %` : 'Starting';
+            element('state').textContent =
+                percent < 100 ? words(`Loading: ${percent} %`, `正在加载：${percent} %`) : words('Starting', '正在启动');
             controller.enqueue(chunk);
         },
     });
@@ -96,7 +121,7 @@ async function start() {
     const font = load('zh.ttf').then(response => response.arrayBuffer());
     const program = loadProgram();
     const files = openStorage();
-    await addScript(versioned('flotilla.js'));
+    await addScript('flotilla.js');
     let fail;
     const failed = new Promise((_, reject) => { fail = reject; });
     const module = await Promise.race([failed, flotilla_entry({
@@ -107,13 +132,14 @@ async function start() {
             WebAssembly.instantiateStreaming(program, imports)
                 .then(({instance, module}) => done(instance, module), fail);
         },
-        onAbort: why => stop(`Flotilla has stopped because of an error: ${why}`),
-        onExit: () => stop('Flotilla has ended.'),
+        onAbort: why => stop(words(`Flotilla has stopped because of an error: ${why}`, `Flotilla 因错误而停止：${why}`)),
+        onExit: () => stop(words('Flotilla has ended.', 'Flotilla 已结束。')),
     })]);
     if (kTest !== null)
         window.flotilla = module;
     module.FS.writeFile(kFont, new Uint8Array(await font));
     await keepFiles(module.FS, await files);
+    document.body.classList.add('starts');
     try {
         module.callMain(programArguments());
     } catch (thrown) {
@@ -121,12 +147,14 @@ async function start() {
             throw thrown;
     }
     document.body.classList.add('runs');
+    keepForLater().catch(() => {}); // then the page needs a connection next time
 }
 
 element('again').onclick = () => location.reload();
 addEventListener('hashchange', () => location.reload());
+document.documentElement.lang = words('en', 'zh-Hans');
 const lack = lacking();
 if (lack)
     stop(lack);
 else
-    start().catch(error => stop(`Flotilla cannot start: ${error.message}.`));
+    start().catch(({message}) => stop(words(`Flotilla cannot start: ${message}.`, `Flotilla 无法启动：${message}。`)));

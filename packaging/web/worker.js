@@ -24,7 +24,7 @@ async function answer(event) {
     const {request} = event;
     const files = await caches.open(kFiles);
     const isVersioned = new URL(request.url).searchParams.has('v');
-    const kept = await files.match(request);
+    const kept = await files.match(request, {ignoreSearch: !isVersioned});
     if (isVersioned && kept)
         return kept;
     try {

@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
-# Builds the page for browsers and uses it in Chromium and Firefox, on Debian 13.
+# Builds the page for browsers, uses it in Chromium and Firefox, and compares its traces with the desktop's, on Debian 13.
 # Usage: tests/soak/web.sh [chromium|firefox ..]
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 bash "$root/packaging/web.sh"
+cmake -S "$root" --preset release
+cmake --build "$root/build/release" --target flotilla-cli
 bash "$root/packaging/deps.sh" browsers
 exec python3 "$root/tests/soak/web/page_test.py" "$@"

@@ -3,25 +3,23 @@
 from __future__ import annotations
 
 import base64
-import contextlib
 import json
+import os
 import pathlib
-import re
 import subprocess
 import tempfile
-import time
 import urllib.request
-from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import websocket
 
+from server import read_address
+
 PATIENCE = 120.0  # seconds for one condition: two cores draw without a graphics card
-Found = TypeVar("Found")
 
 CHROMIUM_OPTIONS = [
-    "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-sync",
-    "--disable-background-networking", "--disable-component-update",
+    "--headless", "--disable-gpu", "--no-first-run", "--disable-sync", "--disable-background-networking",
+    "--disable-component-update", *(["--no-sandbox"] if os.geteuid() == 0 else []),
 ]  # fmt: skip
 FIREFOX_PREFERENCES = {
     "app.normandy.enabled": False,
@@ -36,45 +34,56 @@ FIREFOX_PREFERENCES = {
     "toolkit.telemetry.server": "",
 }
 
-
-def read_address(process: subprocess.Popen[str], pattern: str) -> str:
-    """Returns what a starting program says of the address where it listens."""
-    assert process.stdout
-    for line in process.stdout:
-        if found := re.search(pattern, line):
-            return found[1]
-    raise RuntimeError(f"{process.args!r} has ended with {process.wait()}")
+# until(condition): what the condition returns after the first frame in which that is true.
+UNTIL = """() => {
+    window.until = condition => new Promise(done => {
+        const look = () => {
+            const found = condition();
+            found ? done(found) : requestAnimationFrame(look);
+        };
+        look();
+    });
+}"""
 
 
 class Browser:
     """One browser with one page, in a new profile."""
 
-    def __init__(self, name: str) -> None:
+    def __init__(self, name: str, language: str = "en-US", is_dark: bool = False) -> None:
         self.name = name
         self.log: list[str] = []
         self._folder = tempfile.TemporaryDirectory(prefix="flotilla-", ignore_cleanup_errors=True)
         self._sent = 0
-        address = self._start_chromium() if name == "chromium" else self._start_firefox()
+        start = self._start_chromium if name == "chromium" else self._start_firefox
+        address = start(language, is_dark)
         self._socket = websocket.create_connection(address, suppress_origin=True, timeout=PATIENCE)
         if name != "chromium":
             self.call("session.new", capabilities={})
         self.call("session.subscribe", events=["log.entryAdded"])
         self._page = self.call("browsingContext.getTree")["contexts"][0]["context"]
+        self.prepare(UNTIL)
 
     def _start(self, *command: str) -> subprocess.Popen[str]:
         return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
-    def _start_chromium(self) -> str:
+    def _start_chromium(self, language: str, is_dark: bool) -> str:
         self._process = self._start("chromedriver", "--port=0")
         driver = "http://127.0.0.1:" + read_address(self._process, r"successfully on port (\d+)")
-        options = {"args": [*CHROMIUM_OPTIONS, f"--user-data-dir={self._folder.name}"]}
-        wanted = {"webSocketUrl": True, "goog:chromeOptions": options}
+        arguments = [
+            *CHROMIUM_OPTIONS, f"--user-data-dir={self._folder.name}", f"--accept-lang={language}",
+            f"--blink-settings=preferredColorScheme={0 if is_dark else 1}",
+        ]  # fmt: skip
+        wanted = {"webSocketUrl": True, "goog:chromeOptions": {"args": arguments}}
         request = json.dumps({"capabilities": {"alwaysMatch": wanted}}).encode()
         with urllib.request.urlopen(f"{driver}/session", request) as answer:
             return str(json.load(answer)["value"]["capabilities"]["webSocketUrl"])
 
-    def _start_firefox(self) -> str:
-        lines = [f"user_pref({json.dumps(key)}, {json.dumps(value)});" for key, value in FIREFOX_PREFERENCES.items()]
+    def _start_firefox(self, language: str, is_dark: bool) -> str:
+        preferences = FIREFOX_PREFERENCES | {
+            "intl.accept_languages": language,
+            "layout.css.prefers-color-scheme.content-override": 0 if is_dark else 1,
+        }
+        lines = [f"user_pref({json.dumps(key)}, {json.dumps(value)});" for key, value in preferences.items()]
         pathlib.Path(self._folder.name, "user.js").write_text("\n".join(lines))
         self._process = self._start(
             "firefox-esr", "--headless", "--no-remote", "--profile", self._folder.name, "--remote-debugging-port", "0"
@@ -108,41 +117,46 @@ class Browser:
         viewport = {"width": width, "height": height}
         self.call("browsingContext.setViewport", context=self._page, viewport=viewport, devicePixelRatio=pixel_ratio)
 
+    def prepare(self, function: str) -> None:
+        """Runs a JavaScript function on each page before the page's own scripts."""
+        self.call("script.addPreloadScript", functionDeclaration=function)
+
     def open(self, address: str) -> None:
-        self.call("browsingContext.navigate", context=self._page, url=address, wait="none")
+        self.call("browsingContext.navigate", context=self._page, url=address, wait="complete")
 
     def run(self, script: str) -> Any:
-        """Returns the value of an expression on the page: null, a number, a text or whether it is true."""
+        """Returns the value of a JavaScript expression, or what it promises: anything that JSON can hold."""
         target = {"context": self._page}
-        answer = self.call("script.evaluate", expression=script, target=target, awaitPromise=True)
+        packed = f"Promise.resolve({script}).then(value => JSON.stringify(value ?? null))"
+        answer = self.call("script.evaluate", expression=packed, target=target, awaitPromise=True)
         if answer["type"] == "exception":
             raise RuntimeError(f"{self.name}: {answer['exceptionDetails']['text']}")
-        return answer["result"].get("value")
+        return json.loads(answer["result"]["value"])
 
-    def wait(self, what: str, look: Callable[[], Found | None]) -> Found:
-        """Returns what look() finds, as soon as it finds something."""
-        end = time.monotonic() + PATIENCE
-        while time.monotonic() < end:
-            with contextlib.suppress(RuntimeError):  # while another page is loaded
-                if found := look():
-                    return found
-            time.sleep(0.3)
-        self.picture(pathlib.Path(f"{self.name}-failed.png"))
-        last = "\n".join(self.log[-10:])
-        raise TimeoutError(f"{self.name}: no {what} in {PATIENCE:.0f} s; see {self.name}-failed.png\n{last}")
+    def wait(self, what: str, condition: str) -> Any:
+        """Returns the value of a JavaScript expression after the first frame in which it is true."""
+        try:
+            return self.run(f"until(() => {condition})")
+        except websocket.WebSocketTimeoutException:
+            self.picture(pathlib.Path(f"{self.name}-failed.png"))
+            last = "\n".join(self.log[-10:])
+            raise TimeoutError(
+                f"{self.name}: no {what} in {PATIENCE:.0f} s; see {self.name}-failed.png\n{last}"
+            ) from None
 
     def click(self, x: float, y: float, pointer: str = "mouse") -> None:
         moves = [
             {"type": "pointerMove", "x": round(x), "y": round(y)},
             {"type": "pointerDown", "button": 0},
-            {"type": "pause", "duration": 50},
             {"type": "pointerUp", "button": 0},
         ]
         source = {"type": "pointer", "id": pointer, "parameters": {"pointerType": pointer}, "actions": moves}
         self.call("input.performActions", context=self._page, actions=[source])
 
-    def press(self, key: str) -> None:
-        strokes = [{"type": "keyDown", "value": key}, {"type": "keyUp", "value": key}]
+    def press(self, *keys: str) -> None:
+        """Presses keys together, such as Ctrl and L."""
+        strokes = [{"type": "keyDown", "value": key} for key in keys]
+        strokes += [{"type": "keyUp", "value": key} for key in reversed(keys)]
         source = {"type": "key", "id": "keys", "actions": strokes}
         self.call("input.performActions", context=self._page, actions=[source])
 

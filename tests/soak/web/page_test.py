@@ -4,48 +4,25 @@ from __future__ import annotations
 
 import json
 import pathlib
-import subprocess
 import sys
 import time
-from typing import Any
+from collections.abc import Callable
 
-from browser import Browser, read_address
+from browser import Browser
+from server import served
+from traces import compare_traces
+from window import Window
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
+PAGE = ROOT / "build/web/page"
+DESKTOP = ROOT / "build/release/bin"
 SCREEN = (1440, 900)
 HOME, END = "\ue011", "\ue010"  # as WebDriver names the keys
 
-
-class Window:
-    """The program's window on the page."""
-
-    def __init__(self, browser: Browser, address: str) -> None:
-        self.browser = browser
-        self.address = address
-
-    def open(self, link: str = "", options: str = "") -> float:
-        """Opens the page and returns the seconds until the window is there."""
-        self.browser.open("about:blank")
-        begun = time.monotonic()
-        self.browser.open(f"{self.address}?test={options}{link}")
-        self.browser.wait("window", lambda: self.browser.run("document.body?.className") == "runs")
-        return time.monotonic() - begun
-
-    def find(self, name: str = "", text: str = "") -> dict[str, Any] | None:
-        """Returns a visible part of the window with this object name and text."""
-        for part in json.loads(self.browser.run("flotilla.look()")):
-            if name in ("", part["name"]) and part["width"] > 0 and text in (part["text"], part["value"], ""):
-                return dict(part)
-        return None
-
-    def wait(self, name: str = "", text: str = "") -> dict[str, Any]:
-        return self.browser.wait(f"{name} {text!r}", lambda: self.find(name, text))
-
-    def click(self, name: str, pointer: str = "mouse") -> None:
-        part = self.browser.wait(
-            f"{name} that can be clicked", lambda: (found := self.find(name)) and found["enabled"] and found
-        )
-        self.browser.click(part["x"], part["y"], pointer)
+# What a reader can do next in a lesson. 'seen' differs after each step.
+NEXT_STEP = """[find('helpButton') ?? find('nextButton')].map(button => button && {
+    ...button, seen: [button, find('placeLabel'), find('taskLabel')].map(part => part?.name + part?.text).join()
+})"""
 
 
 def use(window: Window) -> None:
@@ -66,33 +43,46 @@ def use(window: Window) -> None:
 def learn(window: Window) -> None:
     """Plays the first lesson to its end, with a finger."""
     window.open("#lesson=1")
-    while not window.find("nextButton", "Next lesson"):
-        window.click("helpButton" if window.find("helpButton") else "nextButton", "touch")
+    seen = ""
+    while True:
+        is_next = f"step?.enabled && step.seen != {json.dumps(seen)}"
+        step = window.browser.wait("next step of the lesson", f"{NEXT_STEP}.find(step => {is_next})")
+        if step["text"] == "Next lesson":
+            return
+        seen = step["seen"]
+        window.browser.click(step["x"], step["y"], "touch")
 
 
-def try_browser(name: str, address: str) -> None:
+def open_link(window: Window) -> None:
+    """Opens a scenario at a time, which its page of the text shows."""
+    window.open("#scenario=partition&at=0.63")
+    window.wait("placeLabel", "2 of 5")
+
+
+def open_offline(window: Window) -> None:
+    """Opens the page again when its server has ended."""
+    window.open()
+    window.wait("clockLabel")
+
+
+def try_browser(name: str) -> None:
     with Browser(name) as browser:
-        window = Window(browser, address)
         browser.resize(*SCREEN)
-        print(f"{name}: the window is there after {window.open():.1f} s, at the next visit {window.open():.1f} s")
-        for step in (use, learn):
+
+        def do(step: Callable[[Window], None]) -> None:
             begun = time.monotonic()
             step(window)
-            print(f"{name}: {step.__name__} takes {time.monotonic() - begun:.0f} s")
+            print(f"{name}: {step.__name__} takes {time.monotonic() - begun:.0f} s", flush=True)
 
-
-def main(names: list[str]) -> None:
-    size = sum(file.stat().st_size for file in (ROOT / "build/web/page").iterdir())
-    print(f"The page has {size / 1e6:.1f} MB")
-    serve = [ROOT / "packaging/web/serve.py", "--port", "0"]
-    with subprocess.Popen(serve, stdout=subprocess.PIPE, text=True) as server:
-        try:
-            address = read_address(server, r"(http://\S+)")
-            for name in names:
-                try_browser(name, address)
-        finally:
-            server.terminate()
+        with served(PAGE) as address:
+            window = Window(browser, address)
+            for step in (use, learn, open_link):
+                do(step)
+        do(open_offline)
+        count = compare_traces(window, DESKTOP / "flotilla-cli")
+        print(f"{name}: {count} scenarios and lessons have the desktop's traces", flush=True)
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:] or ["chromium", "firefox"])
+    for name in sys.argv[1:] or ["chromium", "firefox"]:
+        try_browser(name)
