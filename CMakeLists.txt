@@ -3,6 +3,7 @@ cmake_minimum_required(VERSION 3.25)
 project(Flotilla VERSION 0.2.0 LANGUAGES CXX
     DESCRIPTION "Raft at work on real sockets, in time that you own")
 
+option(FLOTILLA_WARNINGS "The compiler warns; without, it is a little quicker" ON)
 option(FLOTILLA_WERROR "Warnings are errors" ON)
 option(FLOTILLA_LARGE_UNITS
     "Many source files are compiled as one: all are built in a fraction of the time, a change takes longer" OFF)
@@ -14,13 +15,13 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-# -O2, not CMake's -O3: it builds in two thirds of the time.
-string(REPLACE "-O3" "-O2" CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
+# -O1, not CMake's -O3: it builds in half the time, and the simulation is as fast.
+string(REPLACE "-O3" "-O1" CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
 find_package(Qt6 6.4.2 REQUIRED COMPONENTS Core Gui Network PrintSupport Sql Svg Test Widgets)
 qt_standard_project_setup()
-set(CMAKE_AUTOMOC OFF) # src/CMakeLists.txt turns them on where there is something for them to do
+set(CMAKE_AUTOMOC OFF) # src/CMakeLists.txt calls moc and uic itself, which takes a fraction of the time
 set(CMAKE_AUTOUIC OFF)
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)

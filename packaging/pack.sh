@@ -15,7 +15,7 @@ export SOURCE_DATE_EPOCH
 
 bash "$root/packaging/deps.sh" pack
 if [ ! -f "$build/build.ninja" ]; then
-    cmake -S "$root" --preset release -DFLOTILLA_WERROR=OFF
+    cmake -S "$root" --preset release -DFLOTILLA_WARNINGS=OFF
 fi
 cmake --build "$build" --target flotilla flotilla-cli
 if [ "${1-}" = AppImage ]; then

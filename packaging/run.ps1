@@ -14,7 +14,7 @@ foreach ($tool in 'cmake', 'ninja') {
 }
 
 if (-not (Test-Path (Join-Path $build 'build.ninja'))) {
-    cmake -S $root --preset release -DFLOTILLA_WERROR=OFF
+    cmake -S $root --preset release -DFLOTILLA_WARNINGS=OFF
     if ($LASTEXITCODE) { exit $LASTEXITCODE }
 }
 cmake --build $build --target flotilla

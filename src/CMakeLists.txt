@@ -7,11 +7,12 @@ target_compile_definitions(flotilla_settings INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
     QT_DISABLE_DEPRECATED_BEFORE=0x060400
     FLOTILLA_VERSION="${PROJECT_VERSION}")
-if(MSVC)
-    target_compile_options(flotilla_settings INTERFACE /W4 /utf-8 $<$<BOOL:${FLOTILLA_WERROR}>:/WX>)
+if(NOT FLOTILLA_WARNINGS)
+    target_compile_options(flotilla_settings INTERFACE -w)
+elseif(MSVC)
+    target_compile_options(flotilla_settings INTERFACE /W4 $<$<BOOL:${FLOTILLA_WERROR}>:/WX>)
 else()
     target_compile_options(flotilla_settings INTERFACE
-        "-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=" # __FILE__ is the same wherever the sources lie
         -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor
         -Woverloaded-virtual $<$<BOOL:${FLOTILLA_WERROR}>:-Werror>
         # g++ 12 sees uninitialized members in every std::variant that is moved, and overlaps and
@@ -20,6 +21,11 @@ else()
         $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>
         $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>
         $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>)
+endif()
+if(MSVC)
+    target_compile_options(flotilla_settings INTERFACE /utf-8)
+else() # __FILE__ is the same wherever the sources lie
+    target_compile_options(flotilla_settings INTERFACE "-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=")
 endif()
 if(FLOTILLA_SANITIZE)
     target_compile_options(flotilla_settings INTERFACE
@@ -31,10 +37,41 @@ if(FLOTILLA_LARGE_UNITS)
     include(large_units.cmake)
 endif()
 
+# flotilla_moc(TARGET): has moc read the headers of this target that declare a Q_OBJECT. moc needs nothing of what
+# they include; AUTOMOC would let it read all of Qt a hundred times.
+function(flotilla_moc target)
+    get_target_property(headers ${target} SOURCES)
+    list(FILTER headers INCLUDE REGEX "\\.h$")
+    set(written "")
+    foreach(header IN LISTS headers)
+        get_filename_component(header "${header}" ABSOLUTE)
+        file(STRINGS "${header}" has_object REGEX "^ +Q_OBJECT$" LIMIT_COUNT 1)
+        if(has_object)
+            file(RELATIVE_PATH name "${CMAKE_CURRENT_SOURCE_DIR}" "${header}")
+            string(MAKE_C_IDENTIFIER "${name}" name)
+            qt_generate_moc("${header}" "${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.inc")
+            list(APPEND written "${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.inc")
+        endif()
+    endforeach()
+    list(TRANSFORM written REPLACE "(.+)" "#include \"\\1\"" OUTPUT_VARIABLE includes)
+    list(JOIN includes "\n" includes)
+    set(source "${CMAKE_CURRENT_BINARY_DIR}/${target}_moc.cpp")
+    file(CONFIGURE OUTPUT "${source}" CONTENT "${includes}\n")
+    target_sources(${target} PRIVATE "${source}" ${written})
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${headers}) # for a new Q_OBJECT
+endfunction()
+
+# Layers that share most headers are compiled together, but for the sanitizers, where few of them are built.
+set(FLOTILLA_JOIN_LAYERS OFF)
+if(FLOTILLA_LARGE_UNITS AND NOT FLOTILLA_SANITIZE)
+    set(FLOTILLA_JOIN_LAYERS ON)
+endif()
+
 # flotilla_layer(NAME [QT component ..] [USES layer ..] [PRECOMPILE header ..]
-#     [FOLDER folder] [ONLY regex] [WITHOUT regex]): of that folder's files these
+#     [FOLDER folder] [ONLY regex] [WITHOUT regex]: of that folder's files these
+#     [WITH layer]: compiled together with this layer, which comes later)
 function(flotilla_layer name)
-    cmake_parse_arguments(ARG "" "FOLDER;ONLY;WITHOUT" "QT;USES;PRECOMPILE" ${ARGN})
+    cmake_parse_arguments(ARG "" "FOLDER;ONLY;WITHOUT;WITH" "QT;USES;PRECOMPILE" ${ARGN})
     if(NOT ARG_FOLDER)
         set(ARG_FOLDER ${name})
     endif()
@@ -48,16 +85,30 @@ function(flotilla_layer name)
     if(NOT sources)
         return()
     endif()
-    add_library(flotilla_${name} STATIC ${sources})
-    if(ARG_QT)
-        set_target_properties(flotilla_${name} PROPERTIES AUTOMOC ON)
-        list(TRANSFORM ARG_QT PREPEND Qt6::)
-    endif()
+    list(TRANSFORM ARG_QT PREPEND Qt6::)
     list(TRANSFORM ARG_USES PREPEND flotilla_)
     # Other layers are linked to the programs only. So no layer waits for another to be built.
     add_library(flotilla_${name}_headers INTERFACE)
     list(TRANSFORM ARG_USES APPEND _headers OUTPUT_VARIABLE headers)
     target_link_libraries(flotilla_${name}_headers INTERFACE flotilla_settings ${headers} ${ARG_QT})
+    if(ARG_WITH AND FLOTILLA_JOIN_LAYERS)
+        add_library(flotilla_${name} INTERFACE)
+        target_link_libraries(flotilla_${name} INTERFACE flotilla_${name}_headers flotilla_${ARG_WITH})
+        set_property(GLOBAL APPEND PROPERTY with_flotilla_${ARG_WITH} flotilla_${name})
+        set_property(GLOBAL APPEND PROPERTY with_flotilla_${ARG_WITH}_sources ${sources})
+        set_property(GLOBAL APPEND PROPERTY with_flotilla_${ARG_WITH}_uses ${ARG_USES})
+        return()
+    endif()
+    get_property(joined GLOBAL PROPERTY with_flotilla_${name})
+    get_property(joined_sources GLOBAL PROPERTY with_flotilla_${name}_sources)
+    get_property(joined_uses GLOBAL PROPERTY with_flotilla_${name}_uses)
+    list(APPEND ARG_USES ${joined_uses})
+    list(REMOVE_DUPLICATES ARG_USES)
+    list(REMOVE_ITEM ARG_USES "" ${joined})
+    add_library(flotilla_${name} STATIC ${joined_sources} ${sources})
+    if(ARG_QT)
+        flotilla_moc(flotilla_${name})
+    endif()
     target_link_libraries(flotilla_${name} PUBLIC flotilla_${name}_headers INTERFACE ${ARG_USES})
     if(FLOTILLA_LARGE_UNITS)
         flotilla_join_sources(flotilla_${name})
@@ -70,35 +121,32 @@ endfunction()
 # What is precompiled is what most files of the layer include anyway, and little more: g++ goes
 # through a precompiled header's pending templates again in every file, so <QtWidgets> costs each of
 # them 2.5 s that three headers of it don't. Small layers do without.
-flotilla_layer(core PRECOMPILE <core/raft.h>)
+flotilla_layer(core WITH trace PRECOMPILE <core/raft.h>)
 flotilla_layer(trace USES core PRECOMPILE <trace/timeline.h>)
-flotilla_layer(schedule USES trace PRECOMPILE <schedule/engine.h>)
+flotilla_layer(recording WITH explore USES trace)
+flotilla_layer(schedule WITH explore USES trace PRECOMPILE <schedule/engine.h>)
 flotilla_layer(explore USES schedule)
-flotilla_layer(link QT Core Network USES core)
-flotilla_layer(store QT Core Sql USES trace)
-flotilla_layer(node QT Core USES schedule link store)
+flotilla_layer(link WITH cluster QT Core Network USES core)
+flotilla_layer(store WITH cluster QT Core Sql USES trace)
+flotilla_layer(node WITH cluster QT Core USES schedule link store)
 flotilla_layer(cluster QT Core USES node PRECOMPILE <cluster/snapshot.h>)
 # The scenario's language by itself: who only reads it needs no servers.
 set(language "/(lexer|nearest|parser|script|text_input|file_kind)[^/]*$")
-flotilla_layer(language FOLDER scenario ONLY "${language}" QT Core USES schedule)
-flotilla_layer(scenario WITHOUT "${language}" QT Core USES cluster explore language
+flotilla_layer(language WITH scenario FOLDER scenario ONLY "${language}" QT Core USES schedule)
+flotilla_layer(scenario WITHOUT "${language}" QT Core USES cluster explore language recording
     PRECOMPILE <scenario/runner.h>)
+if(NOT EMSCRIPTEN) # a browser starts no processes
+    flotilla_layer(etcd QT Core Network USES language)
+endif()
 flotilla_layer(picture QT Gui Svg USES trace PRECOMPILE <picture/theme.h> <trace/view.h> <QPainter>)
 flotilla_layer(gui QT Widgets Svg USES scenario picture PRECOMPILE <gui/panel.h>)
-
-# What draws and reads is not what the simulation's speed hangs on: -O1 builds it in four fifths of the time.
-if(NOT MSVC)
-    foreach(layer language scenario picture gui)
-        if(TARGET flotilla_${layer})
-            target_compile_options(flotilla_${layer} PRIVATE $<$<CONFIG:Release>:-O1>)
-        endif()
-    endforeach()
-endif()
 
 if(TARGET flotilla_gui)
     # Its headers are included by their whole path, so that one file alone depends on it.
     target_link_libraries(flotilla_gui PUBLIC $<LINK_ONLY:Qt6::PrintSupport>)
-    set_target_properties(flotilla_gui PROPERTIES AUTOUIC ON
-        AUTOUIC_SEARCH_PATHS "${CMAKE_SOURCE_DIR}/ui")
+    file(GLOB forms CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/ui/*.ui")
+    qt_wrap_ui(form_headers ${forms})
+    target_sources(flotilla_gui PRIVATE ${form_headers})
+    target_include_directories(flotilla_gui PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 endif()
 add_subdirectory(app)

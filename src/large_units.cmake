@@ -3,10 +3,10 @@
 # names go to different units.
 
 # A unit of more text than this is split, for the sake of computers with many cores.
-set(FLOTILLA_UNIT_BYTES 400000)
+set(FLOTILLA_UNIT_BYTES 800000)
 
-# Sets `result` to what these lines declare: types, functions, variables. ("[", "]" and ";" are special in CMake's
-# lists and have been replaced.)
+# Sets `result` to what these lines declare: types, functions, variables, but no members. ("[", "]" and ";" are special
+# in CMake's lists and have been replaced.)
 function(flotilla_declared lines result)
     set(names "")
     string(REGEX MATCHALL "\n[A-Za-z}][^\n]*" lines "\n${lines}")
@@ -17,7 +17,7 @@ function(flotilla_declared lines result)
         if(line MATCHES "^\n(struct|class|enum class|enum|union|using) ([A-Za-z_0-9]+)")
             list(APPEND names "${CMAKE_MATCH_2}")
         elseif(NOT line MATCHES "^\n(template|namespace)[^A-Za-z_0-9]"
-               AND line MATCHES "^[^(={]*[^(={A-Za-z_0-9]([A-Za-z_0-9]+) ?[(={]")
+               AND line MATCHES "^[^(={]*[^(={A-Za-z_0-9:]([A-Za-z_0-9]+) ?[(={]")
             list(APPEND names "${CMAKE_MATCH_1}")
         endif()
     endforeach()
@@ -134,16 +134,5 @@ function(flotilla_join_sources target)
         set_property(SOURCE "${source}" PROPERTY UNITY_GROUP "${unit}")
     endforeach()
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources}) # for their names
-
-    # What moc writes joins the first unit, since it includes every header of the layer.
-    get_target_property(has_moc ${target} AUTOMOC)
-    if(has_moc)
-        set(written "${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp")
-        set(moc "${CMAKE_CURRENT_BINARY_DIR}/${target}_moc.cpp")
-        file(CONFIGURE OUTPUT "${moc}" CONTENT "#include \"${written}\"\n")
-        set_property(SOURCE "${written}" PROPERTY HEADER_FILE_ONLY ON)
-        set_source_files_properties("${moc}" PROPERTIES UNITY_GROUP 1 SKIP_AUTOMOC ON)
-        list(APPEND sources "${moc}")
-    endif()
     set_target_properties(${target} PROPERTIES SOURCES "${sources};${others}" UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 endfunction()

@@ -25,17 +25,11 @@ if(WIN32) # MinGW frees a thread's JIT stack before its destructor runs (GCC bug
     set(test_environment ";QT_ENABLE_REGEXP_JIT=0")
 endif()
 
-# What a test spends is spent in the layers; its own code is only compiled, so that is to be quick.
-add_library(test_options INTERFACE)
-if(NOT MSVC)
-    target_compile_options(test_options INTERFACE $<$<CONFIG:Release>:-O1>)
-endif()
-
 # flotilla_test_headers(LAYER [library ..]): what every test of a layer includes, parsed once.
 function(flotilla_test_headers layer)
     set(target flotilla_${layer}_test_headers)
     add_library(${target} OBJECT "${CMAKE_CURRENT_SOURCE_DIR}/build/headers.cpp")
-    target_link_libraries(${target} PRIVATE test_options flotilla_settings Qt6::Core Qt6::Test ${ARGN})
+    target_link_libraries(${target} PRIVATE flotilla_settings Qt6::Core Qt6::Test ${ARGN})
     get_target_property(layer_headers ${ARGV1} FLOTILLA_PRECOMPILED)
     if(NOT layer_headers)
         set(layer_headers "")
@@ -88,7 +82,7 @@ function(flotilla_test_program layer files labels)
         target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
     endif()
     target_compile_definitions(${target} PRIVATE FLOTILLA_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-    target_link_libraries(${target} PRIVATE test_options flotilla_settings Qt6::Core Qt6::Test ${ARGN})
+    target_link_libraries(${target} PRIVATE flotilla_settings Qt6::Core Qt6::Test ${ARGN})
     if(TARGET flotilla_${layer}_test_headers AND "flotilla_${layer}" IN_LIST ARGN)
         target_precompile_headers(${target} REUSE_FROM flotilla_${layer}_test_headers)
     endif()
@@ -109,9 +103,10 @@ function(flotilla_test_program layer files labels)
 
     foreach(file IN LISTS files)
         get_filename_component(name "${file}" NAME_WE)
-        # By hand: AUTOMOC would compile a second, empty file for every test.
+        # By hand: AUTOMOC would compile a second, empty file for every test. Without TARGET, moc leaves out what the
+        # test includes, which it has no use for.
         set(moc "${CMAKE_CURRENT_BINARY_DIR}/${target}_moc/${name}.moc")
-        qt_generate_moc("${file}" "${moc}" TARGET ${target})
+        qt_generate_moc("${file}" "${moc}")
         set_property(SOURCE "${source}" APPEND PROPERTY OBJECT_DEPENDS "${moc}")
         set(command ${target})
         if(count GREATER 1)
@@ -132,7 +127,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
 endif()
 
 # tests-LAYER builds one layer's tests and no more.
-foreach(layer core trace schedule explore link store node cluster scenario picture gui cli)
+foreach(layer core trace recording schedule explore link store node cluster scenario etcd picture gui cli)
     file(GLOB files CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${layer}/tst_*.cpp")
     set(libraries flotilla_${layer})
     if(layer STREQUAL "cli")
@@ -160,7 +155,7 @@ foreach(layer core trace schedule explore link store node cluster scenario pictu
     endif()
     # What is pure, and what reads stored or foreign bytes, runs under the sanitizers in every test run.
     set(sanitized ${files})
-    if(NOT layer MATCHES "^(core|trace|schedule|explore)$")
+    if(NOT layer MATCHES "^(core|trace|recording|schedule|explore)$")
         list(FILTER sanitized INCLUDE REGEX "/tst_[^/]*(codec|parse|reader|lexer|node_store|ledger_file)")
     endif()
     list(REMOVE_ITEM files ${sanitized} "")
@@ -248,6 +243,12 @@ if(UNIX AND TARGET flotilla) # --version is answered where there is no screen
         --unset=QT_QPA_PLATFORM "$<TARGET_FILE:flotilla>")
     set_tests_properties(app/no_display PROPERTIES LABELS app TIMEOUT 60
         PASS_REGULAR_EXPRESSION "^flotilla: there is no display [^\n]*\n$")
+endif()
+
+if(SYSTEM_PYTHON AND TARGET flotilla-cli)
+    add_test(NAME recording/go COMMAND "${SYSTEM_PYTHON}"
+        "${CMAKE_CURRENT_SOURCE_DIR}/recording/record.py" "$<TARGET_FILE:flotilla-cli>")
+    set_tests_properties(recording/go PROPERTIES LABELS recording TIMEOUT 300 SKIP_RETURN_CODE 77)
 endif()
 
 if(UNIX AND TARGET flotilla-cli)

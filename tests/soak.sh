@@ -4,14 +4,14 @@
 # acknowledged command lost over 20 kills of flotilla-cli, 200 of the window, and 10 crashes of the leader
 # that clients outside talk to; 20 monkeys at the window; 200 instants of the past and 100 branches from
 # it; the window closed 50 times, and the program ends; all code read by compilers like those of Windows
-# and macOS; on Debian, the program and the suite for Windows, under wine, and the page for browsers.
+# and macOS; half an hour of faults over real etcd members; on Debian, the program and the suite for Windows, under wine, and the page for browsers.
 # Usage: tests/soak.sh [PART ..]
 set -euo pipefail
 
 # Painting is shared out by Qt's own pool of threads, and between the window and the conductor its own queue
 # carries the values: the thread sanitizer sees neither's locks.
 threaded=(link store node cluster scenario cli)
-parts=(asan tsan determinism swarm fuzz disk kill9 clients monkeys past close elsewhere windows web)
+parts=(asan tsan determinism swarm fuzz disk kill9 clients monkeys past close elsewhere etcd windows web)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 release=$root/build/release
@@ -52,6 +52,10 @@ for part in "$@"; do
         build_release flotilla-cli tst_determinism
         all_of cluster/tst_determinism || failed+=("$part") # random runs, 20 seeds, either grant
         bash "$root/tests/soak/determinism.sh" "$release/bin/flotilla-cli" || failed+=("$part")
+        ;;
+    etcd)
+        build_release flotilla-cli tst_etcd_cluster
+        bash "$root/tests/soak/etcd.sh" "$release" || failed+=("$part")
         ;;
     disk)
         build_release tst_failing_disk tst_saved_run

@@ -7,6 +7,10 @@ complete -c flotilla-cli -n __fish_use_subcommand -f -a client -d 'Send commands
 complete -c flotilla-cli -n __fish_use_subcommand -f -a render -d 'Draw a run'
 complete -c flotilla-cli -n __fish_use_subcommand -f -a check -d 'Check a trace for violations'
 complete -c flotilla-cli -n __fish_use_subcommand -f -a explore -d 'Search for a run that violates a safety property'
+complete -c flotilla-cli -n __fish_use_subcommand -f -a recorder -d 'Write the file that lets your own Raft record itself'
+complete -c flotilla-cli -n __fish_use_subcommand -f -a repeat -d 'Run a command many times'
+complete -c flotilla-cli -n __fish_use_subcommand -f -a etcd -d 'Run a scenario on real etcd members'
+complete -c flotilla-cli -n __fish_use_subcommand -f -a watch -d 'Show the state of a running etcd cluster'
 complete -c flotilla-cli -n __fish_use_subcommand -f -a bench -d 'Measure the speed'
 
 set -l cluster '__fish_seen_subcommand_from run drive'
@@ -44,6 +48,24 @@ complete -c flotilla-cli -n $explore -l out -r
 complete -c flotilla-cli -n $explore -l features
 complete -c flotilla-cli -n $explore -l quiet
 
+set -l etcd '__fish_seen_subcommand_from etcd'
+for option in trace program data
+    complete -c flotilla-cli -n $etcd -l $option -r
+end
+complete -c flotilla-cli -n $etcd -l quiet
+
+set -l watch '__fish_seen_subcommand_from watch'
+complete -c flotilla-cli -n $watch -l endpoints -x
+for option in cacert cert key
+    complete -c flotilla-cli -n $watch -l $option -r
+end
+complete -c flotilla-cli -n $watch -l yes
+complete -c flotilla-cli -n $watch -l once
+
 set -l bench '__fish_seen_subcommand_from bench'
 complete -c flotilla-cli -n $bench -l json
 complete -c flotilla-cli -n $bench -f -a 'pure timeline branch servers guard paint window'
+
+complete -c flotilla-cli -n '__fish_seen_subcommand_from recorder' -a 'go cpp python'
+complete -c flotilla-cli -n '__fish_seen_subcommand_from repeat' -l jobs -x
+complete -c flotilla-cli -n '__fish_seen_subcommand_from repeat' -l out -r

@@ -10,13 +10,13 @@ _flotilla_cli() {
     --durability) words="full os" ;;
     --theme) words="light dark contrast contrast-dark print" ;;
     --profile) words="calm swarm both" ;;
-    --data | --trace | --out)
+    --data | --trace | --out | --program | --cacert | --cert | --key)
         compopt -o default
         return
         ;;
     *)
         if [ "$COMP_CWORD" -eq 1 ]; then
-            words="run drive serve client render check explore bench --help --version"
+            words="run drive serve client render check explore recorder repeat etcd watch bench --help --version"
         else
             case ${COMP_WORDS[1]} in
             run | drive) words=$cluster ;;
@@ -24,9 +24,13 @@ _flotilla_cli() {
             render) words="--at --from --to --out --size --scale --theme --pace --fps --seed --help" ;;
             check) words="--help" ;;
             explore) words="--seeds --profile --rule --servers --features --hours --out --quiet --help" ;;
+            recorder) words="go cpp python --help" ;;
+            repeat) words="--jobs --out --help" ;;
+            etcd) words="--trace --program --data --quiet --help" ;;
+            watch) words="--endpoints --cacert --cert --key --yes --once --help" ;;
             bench) words="--json pure timeline branch servers guard paint window" ;;
             esac
-            [[ $word == -* || ${COMP_WORDS[1]} == bench ]] || { compopt -o default; return; }
+            [[ $word == -* || ${COMP_WORDS[1]} == bench || ( ${COMP_WORDS[1]} == recorder && $COMP_CWORD -eq 2 ) ]] || { compopt -o default; return; }
         fi
         ;;
     esac

@@ -67,6 +67,10 @@
         <source>a pre-vote reply</source>
         <translation>预投票回复</translation>
     </message>
+    <message>
+        <source>a part of a snapshot</source>
+        <translation>快照的一部分</translation>
+    </message>
 </context>
 <context>
     <name>Compare</name>
@@ -228,6 +232,38 @@
     <message>
         <source>propose %1: it is handing its leadership over and takes no new commands; wait for the next leader</source>
         <translation>propose %1：它正在移交领导权，不接受新命令；请等待下一任领导者</translation>
+    </message>
+    <message>
+        <source>another change of members is under way at %1; let time run until it is done</source>
+        <translation>%1 上正在进行另一次成员变更；请让时间继续，直到它完成</translation>
+    </message>
+    <message>
+        <source>these are the members already; name others</source>
+        <translation>这些已经是当前的成员；请指定其他成员</translation>
+    </message>
+    <message>
+        <source>%1 has not committed an entry of its term %2 yet; let time run until it has</source>
+        <translation>%1 还没有提交其任期 %2 的条目；请让时间继续，直到它提交</translation>
+    </message>
+    <message>
+        <source>with membership=single only one voter may change at a time; change them one after the other, or set membership=joint</source>
+        <translation>使用 membership=single 时，一次只能变更一个投票成员；请逐个变更，或设置 membership=joint</translation>
+    </message>
+    <message>
+        <source>reconfig %1: it is not a leader; name the leader, or write &quot;reconfig leader&quot;</source>
+        <translation>reconfig %1：它不是领导者；请指定领导者，或写“reconfig leader”</translation>
+    </message>
+    <message>
+        <source>learner %1: there is no leader that could change the members; wait until one is elected</source>
+        <translation>learner %1：没有能变更成员的领导者；请等待选出领导者</translation>
+    </message>
+    <message>
+        <source>learner %1: it votes; take its vote with &quot;reconfig leader voters=…&quot;</source>
+        <translation>learner %1：它有投票权；请用“reconfig leader voters=…”取消其投票权</translation>
+    </message>
+    <message>
+        <source>learner %1: it is not a learner; add it with &quot;learner add %1&quot;</source>
+        <translation>learner %1：它不是学习者；请用“learner add %1”添加</translation>
     </message>
 </context>
 <context>
@@ -1114,6 +1150,230 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
 
 大多数生产系统都这样工作。手册中的“预投票、移交与快速读取”一页介绍了它们对 Raft 的其他补充。</translation>
     </message>
+    <message>
+        <source>Hand over the leadership</source>
+        <translation>交出领导权</translation>
+    </message>
+    <message>
+        <source>S1 is the leader, and you want to restart it for an update. What happens if you just stop it?</source>
+        <translation>S1 是领导者，你想重启它来更新。如果直接停掉它，会怎样？</translation>
+    </message>
+    <message>
+        <source>Crash S1: click it, or press K.</source>
+        <translation>让 S1 崩溃：点击它，或按 K。</translation>
+    </message>
+    <message>
+        <source>There was no leader until the election timer of another server expired. Until then, no client got a reply.
+
+S1 is updated and returns as a follower.</source>
+        <translation>在另一台服务器的选举计时器到期之前，没有领导者。这段时间里，没有客户端得到应答。
+
+S1 已更新，作为跟随者归来。</translation>
+    </message>
+    <message>
+        <source>The new leader has to be restarted too. This time it hands over before it stops: it sends another server all entries that this one lacks, and then a TimeoutNow message. The receiver starts an election at once.</source>
+        <translation>新的领导者也要重启。这一次它在停机前先交接：它把另一台服务器缺少的所有条目发给对方，然后发送 TimeoutNow 消息。对方收到后立即发起选举。</translation>
+    </message>
+    <message>
+        <source>Transfer the leadership to S1: point at S1 and press Shift+E.</source>
+        <translation>把领导权转移给 S1：指向 S1，按 Shift+E。</translation>
+    </message>
+    <message>
+        <source>The crown was on its way, and S1 was elected without waiting for any timer. The old leader can be restarted now, and no client notices.
+
+Is such an election safe? S1 still needed three of five votes. Each vote counts once, even if the network delivers it twice.</source>
+        <translation>王冠在路上，S1 不必等任何计时器就当选了。现在可以重启原来的领导者，客户端察觉不到。
+
+这样的选举安全吗？S1 仍然需要五票中的三票。每张选票只计一次，即使网络把它送达两次。</translation>
+    </message>
+    <message>
+        <source>Disable “A vote counts once” in the panel “Break a rule”.</source>
+        <translation>在面板“打破规则”里关闭“一张选票只计一次”。</translation>
+    </message>
+    <message>
+        <source>S1 has told S2 to take over. But now the network is divided, and only S3 receives the request of S2. The hollow diamond is its vote: with its own vote, S2 has two of five.</source>
+        <translation>S1 已通知 S2 接替。但现在网络被分割，只有 S3 收到 S2 的请求。空心菱形是 S3 的选票：加上自己的一票，S2 有五票中的两票。</translation>
+    </message>
+    <message>
+        <source>Duplicate the vote: point at the hollow diamond and press 2.</source>
+        <translation>复制这张选票：指向空心菱形，按 2。</translation>
+    </message>
+    <message>
+        <source>S2 has counted the vote of S3 twice and leads with two votes. On the other side, S1 does not know that and still leads three servers. Now C1 sends a command.</source>
+        <translation>S2 把 S3 的选票计了两次，凭两票当上了领导者。在另一边，S1 不知道这件事，仍然领导着三台服务器。现在 C1 发送一条命令。</translation>
+    </message>
+    <message>
+        <source>S1, S4 and S5 have stored “pay 5”, so it is committed. But S2 leads a later term and does not have it. When the links are healed, S2 will overwrite it. The guarantee Leader Completeness is violated.
+
+The vote of a server counts once, and a transfer is as safe as any other election.</source>
+        <translation>S1、S4 和 S5 已存储“pay 5”，所以它已提交。但 S2 领导着更晚的任期，却没有它。链路修复后，S2 会覆盖它。领导者完整性这一保证被违反了。
+
+只要每台服务器的选票只计一次，转移领导权就和别的选举一样安全。</translation>
+    </message>
+    <message>
+        <source>Reads that are fast and right</source>
+        <translation>又快又正确的读取</translation>
+    </message>
+    <message>
+        <source>S1 is the leader, and C1 has set x to 1. Now C2 wants to read x.
+
+S1 has the value in memory. Can it just answer?</source>
+        <translation>S1 是领导者，C1 已把 x 设为 1。现在 C2 想读取 x。
+
+S1 的内存里有这个值。它能直接应答吗？</translation>
+    </message>
+    <message>
+        <source>S1 did not just answer. It appended the read to its log and committed it, like any other command. This is safe, but each read costs an entry on every server.
+
+There is a cheaper way. It is switched on now.</source>
+        <translation>S1 没有直接应答。它像对待别的命令一样，把这次读取追加到日志并提交。这是安全的，但每次读取都要在每台服务器上占一个条目。
+
+有一种更省的办法。现在把它打开。</translation>
+    </message>
+    <message>
+        <source>The log has not grown. S1 sent a heartbeat, and when a majority had answered, it sent the value.
+
+Why did it need the heartbeat? Leave it out and see.</source>
+        <translation>日志没有变长。S1 发出一次心跳，多数派回复后，它就发送了这个值。
+
+为什么需要心跳？省掉它试试看。</translation>
+    </message>
+    <message>
+        <source>Disable “A leader checks before it reads” in the panel “Break a rule”.</source>
+        <translation>在面板“打破规则”里关闭“领导者读取前先确认”。</translation>
+    </message>
+    <message>
+        <source>The links of S1 are cut. The other two servers have elected a new leader, and x is 2 there. S1 does not know that: it still takes itself for the leader.</source>
+        <translation>S1 的链路被切断。另外两台服务器选出了新的领导者，那里的 x 是 2。S1 不知道这件事：它仍然以为自己是领导者。</translation>
+    </message>
+    <message>
+        <source>Read x at S1: point at S1, press Shift+S, type get x and press Enter.</source>
+        <translation>在 S1 读取 x：指向 S1，按 Shift+S，输入 get x，按回车。</translation>
+    </message>
+    <message>
+        <source>S1 answered with 1, although x was 2 already. With the heartbeat, it would have noticed that no majority follows it, and given no answer.</source>
+        <translation>S1 应答了 1，而 x 早已是 2。如果有心跳，它就会发现没有多数派跟随它，也就不会应答。</translation>
+    </message>
+    <message>
+        <source>There is a third way, without any message. After a majority has answered a heartbeat, no other server is elected for the minimum election timeout. For that long, S1 has a lease: it answers reads at once.
+
+The ring around S1 shows what is left of it. Each heartbeat renews it.</source>
+        <translation>还有第三种办法，不需要任何消息。多数派回复一次心跳之后，在最短选举超时之内不会有别的服务器当选。在这段时间里，S1 持有租约：它立即应答读取。
+
+S1 周围的圆环显示租约还剩多少。每次心跳都会续租。</translation>
+    </message>
+    <message>
+        <source>Isolate S1: point at it and press I. Watch its ring.</source>
+        <translation>隔离 S1：指向它，按 I。观察它的圆环。</translation>
+    </message>
+    <message>
+        <source>No majority answered S1 any more, so its lease expired. Only after that can another server be elected and change x.
+
+This needs clocks that run equally fast. If the clock of a server jumps, a lease may outlive its leader.</source>
+        <translation>不再有多数派回复 S1，所以它的租约到期了。只有在那之后，别的服务器才可能当选并修改 x。
+
+这要求各台服务器的时钟走得一样快。如果某台服务器的时钟跳变，租约可能比领导者的任期更长。</translation>
+    </message>
+    <message>
+        <source>Snapshots</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>Every command adds an entry to the logs of S1 and S2. But the values are what counts: that there were 3 apples once matters to nobody.
+
+S1 can keep the values and delete the entries.</source>
+        <translation>每条命令都给 S1 和 S2 的日志增加一个条目。但重要的是值：曾经有过 3 个苹果，没有人关心。
+
+S1 可以保留值，删除条目。</translation>
+    </message>
+    <message>
+        <source>Let S1 take a snapshot: point at S1 and press Shift+C.</source>
+        <translation>让 S1 生成快照：指向 S1，按 Shift+C。</translation>
+    </message>
+    <message>
+        <source>The beginning of the log of S1 is folded: a snapshot has taken its place. Point at it in the panel “Logs” to read it.
+
+A restarted server begins with its snapshot, so it is ready sooner.</source>
+        <translation>S1 的日志开头折叠了起来：快照取代了它。在面板“日志”里指向它就能读到内容。
+
+重启的服务器从快照开始，所以能更快就绪。</translation>
+    </message>
+    <message>
+        <source>S3 was cut off all the time and needs the entries that S1 has deleted. What does S1 do when S3 returns?</source>
+        <translation>S3 一直与其他服务器隔绝，它需要的条目已被 S1 删除。S3 归来时，S1 会怎么做？</translation>
+    </message>
+    <message>
+        <source>S1 sent its snapshot in several parts. Each stack was a bit fuller than the one before. With the last part, S3 has the same values as the others, without having seen the entries.</source>
+        <translation>S1 把快照分成几部分发送。每一叠都比前一叠更满一些。收到最后一部分后，S3 就有了和其他服务器一样的值，却没有见过那些条目。</translation>
+    </message>
+    <message>
+        <source>A snapshot may include only entries that are committed. Why? Nobody can take one out again.</source>
+        <translation>快照只能包含已提交的条目。为什么？因为谁也无法再把某个条目取出来。</translation>
+    </message>
+    <message>
+        <source>Disable “Snapshots hold applied entries” in the panel “Break a rule”.</source>
+        <translation>在面板“打破规则”里关闭“快照只包含已应用的条目”。</translation>
+    </message>
+    <message>
+        <source>S1 is cut off, and only S1 has stored “pay 5”. This entry is not committed, and the next leader may replace it.</source>
+        <translation>S1 与其他服务器隔绝，只有 S1 存储了“pay 5”。这个条目没有提交，下一位领导者可能会替换它。</translation>
+    </message>
+    <message>
+        <source>Let S1 take a snapshot now: point at S1 and press Shift+C.</source>
+        <translation>现在让 S1 生成快照：指向 S1，按 Shift+C。</translation>
+    </message>
+    <message>
+        <source>The snapshot of S1 includes an entry that no other server has. So S1 has carried out a command that was never decided. The guarantee State Machine Safety is violated.</source>
+        <translation>S1 的快照包含一个别的服务器都没有的条目。也就是说，S1 执行了一条从未定下来的命令。状态机安全性这一保证被违反了。</translation>
+    </message>
+    <message>
+        <source>Change the members</source>
+        <translation>更换成员</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 are the cluster, so two servers are a majority. Now a fourth server joins, while clients go on.</source>
+        <translation>S1、S2 和 S3 组成集群，所以两台服务器就是多数派。现在第四台服务器要加入，客户端照常工作。</translation>
+    </message>
+    <message>
+        <source>Add a server: press Ctrl+Shift+A.</source>
+        <translation>增加一台服务器：按 Ctrl+Shift+A。</translation>
+    </message>
+    <message>
+        <source>S4 first got the log. Then S3 appended an entry with the old and the new voters. As long as it is in force, every decision needs two majorities: one of the old voters and one of the new ones. A corner of the picture shows both.
+
+Press Next and see how the change ends.</source>
+        <translation>S4 先得到了日志。然后 S3 追加了一个包含新旧投票者的条目。只要它有效，每个决定都需要两个多数派：旧投票者的多数和新投票者的多数。图的一角显示这两者。
+
+按“下一页”，看看变更如何结束。</translation>
+    </message>
+    <message>
+        <source>The next entry names only the new voters. Now S4 votes too, and three of four servers are a majority.</source>
+        <translation>下一个条目只列出新的投票者。现在 S4 也投票了，四台服务器中的三台是多数派。</translation>
+    </message>
+    <message>
+        <source>Remove S4 again: point at it and press Ctrl+Shift+R.</source>
+        <translation>再把 S4 移除：指向它，按 Ctrl+Shift+R。</translation>
+    </message>
+    <message>
+        <source>That took two majorities again. Why? The servers learn of a change one after the other. Leave out the old majority and see.</source>
+        <translation>这又用了两个多数派。为什么？各台服务器是先后得知变更的。省掉旧的多数派试试看。</translation>
+    </message>
+    <message>
+        <source>Disable “Joint consensus needs two majorities” in the panel “Break a rule”.</source>
+        <translation>在面板“打破规则”里关闭“联合共识需要两个多数派”。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 are to join, but the network is divided before S1 and S2 learn of it. For S3, S4 and S5 the cluster has five servers, and three are a majority. For S1 and S2 it still has three servers, and two are a majority.</source>
+        <translation>S4 和 S5 要加入，但在 S1 和 S2 得知之前，网络被分割了。对 S3、S4 和 S5 来说，集群有五台服务器，三台就是多数派。对 S1 和 S2 来说，集群仍是三台服务器，两台就是多数派。</translation>
+    </message>
+    <message>
+        <source>S1 leads with the votes of two of three servers. But on the other side, S3 has committed entries with three of five, and S1 does not have them. The two majorities have no server in common, so neither knows of the other. The guarantee Leader Completeness is violated.
+
+With joint consensus, S3 would also have needed one of S1 and S2.</source>
+        <translation>S1 凭三台服务器中两台的选票当上了领导者。但在另一边，S3 已用五台中的三台提交了条目，而 S1 没有它们。这两个多数派没有共同的服务器，所以互不知情。领导者完整性这一保证被违反了。
+
+在联合共识下，S3 还需要 S1 和 S2 中的一台。</translation>
+    </message>
 </context>
 <context>
     <name>Picture</name>
@@ -1397,6 +1657,34 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
         <source>asks first</source>
         <translation>先询问</translation>
     </message>
+    <message>
+        <source>snapshot %1</source>
+        <translation>快照 %1</translation>
+    </message>
+    <message>
+        <source>old voters</source>
+        <translation>旧投票者</translation>
+    </message>
+    <message>
+        <source>new voters</source>
+        <translation>新投票者</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>learner</source>
+        <translation>学习者</translation>
+    </message>
+    <message>
+        <source>joins</source>
+        <translation>加入中</translation>
+    </message>
+    <message>
+        <source>leaves</source>
+        <translation>离开中</translation>
+    </message>
 </context>
 <context>
     <name>PictureExport</name>
@@ -1414,6 +1702,273 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>Recording</name>
+    <message>
+        <source>column %1: expected %2</source>
+        <translation>第 %1 列：应为 %2</translation>
+    </message>
+    <message>
+        <source>objects and lists are nested too deeply</source>
+        <translation>对象和列表嵌套过深</translation>
+    </message>
+    <message>
+        <source>column %1: expected a whole number</source>
+        <translation>第 %1 列：应为整数</translation>
+    </message>
+    <message>
+        <source>a text has no closing &quot;</source>
+        <translation>有一段文本缺少结尾的 &quot;</translation>
+    </message>
+    <message>
+        <source>column %1: expected true or false</source>
+        <translation>第 %1 列：应为 true 或 false</translation>
+    </message>
+    <message>
+        <source>column %1: there is more text behind the JSON object</source>
+        <translation>第 %1 列：JSON 对象之后还有多余的文本</translation>
+    </message>
+    <message>
+        <source>→ %1: %2 gets lost</source>
+        <translation>→ %1：%2 丢失</translation>
+    </message>
+    <message>
+        <source>the index %1 is too large</source>
+        <translation>索引 %1 过大</translation>
+    </message>
+    <message>
+        <source>there is no server %1; servers are numbered from 0 to %2</source>
+        <translation>没有服务器 %1；服务器的编号为 0 到 %2</translation>
+    </message>
+    <message>
+        <source>the number of the server, &quot;n&quot;, is missing</source>
+        <translation>缺少服务器的编号 &quot;n&quot;</translation>
+    </message>
+    <message>
+        <source>the first line of a recording must be {&quot;schema&quot;:&quot;flotilla-raft/1&quot;}; this version reads no other format</source>
+        <translation>记录的第一行必须是 {&quot;schema&quot;:&quot;flotilla-raft/1&quot;}；此版本不支持其他格式</translation>
+    </message>
+    <message>
+        <source>%1: the file is empty</source>
+        <translation>%1：文件为空</translation>
+    </message>
+    <message>
+        <source>%1 accepts a request of term %2, and is in term %3</source>
+        <translation>%1 接受了任期 %2 的请求，但它已处于任期 %3</translation>
+    </message>
+    <message>
+        <source>Rules for Candidates</source>
+        <translation>候选人的规则</translation>
+    </message>
+    <message>
+        <source>%1 gets a request of the leader of term %2, and stays candidate</source>
+        <translation>%1 收到任期 %2 领导者的请求，却仍是候选人</translation>
+    </message>
+    <message>
+        <source>%1 accepts what follows entry %2, and its log ends at %3</source>
+        <translation>%1 接受了条目 %2 之后的内容，但它的日志止于 %3</translation>
+    </message>
+    <message>
+        <source>%1 accepts what follows entry %2 of term %3, and its entry %2 is of term %4</source>
+        <translation>%1 接受了任期 %3 的条目 %2 之后的内容，但它的条目 %2 属于任期 %4</translation>
+    </message>
+    <message>
+        <source>%1 refuses what follows entry %2, and deletes all entries after %3</source>
+        <translation>%1 拒绝了条目 %2 之后的内容，却删除了 %3 之后的所有条目</translation>
+    </message>
+    <message>
+        <source>%1 has %2 entries after it, and must have %3</source>
+        <translation>此后 %1 有 %2 个条目，应有 %3 个</translation>
+    </message>
+    <message>
+        <source>entry %2 of %1 is of term %3 after it, and must be of term %4</source>
+        <translation>此后 %1 的条目 %2 属于任期 %3，应属于任期 %4</translation>
+    </message>
+    <message>
+        <source>%1 sets commitIndex to %2, and its leader&apos;s is %3</source>
+        <translation>%1 将 commitIndex 设为 %2，但领导者的是 %3</translation>
+    </message>
+    <message>
+        <source>%1 refuses the entries, and sets commitIndex to %2</source>
+        <translation>%1 拒绝了条目，却将 commitIndex 设为 %2</translation>
+    </message>
+    <message>
+        <source>%1 sets commitIndex to %2, and the last new entry is %3</source>
+        <translation>%1 将 commitIndex 设为 %2，但最后一个新条目是 %3</translation>
+    </message>
+    <message>
+        <source>Leader Append-Only</source>
+        <translation>领导者只追加</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 and changes its own log: it had %3 entries and has %4</source>
+        <translation>%1 是任期 %2 的领导者，却更改了自己的日志：原有 %3 个条目，现有 %4 个</translation>
+    </message>
+    <message>
+        <source>Commit on a majority</source>
+        <translation>在多数派上提交</translation>
+    </message>
+    <message>
+        <source>%1 commits entry %2, and its log ends at %3</source>
+        <translation>%1 提交了条目 %2，但它的日志止于 %3</translation>
+    </message>
+    <message>
+        <source>%1 commits entry %2, which %3 of %4 servers have</source>
+        <translation>%1 提交了条目 %2，但 %4 个服务器中只有 %3 个拥有它</translation>
+    </message>
+    <message>
+        <source>Commit of its own term</source>
+        <translation>提交本任期的条目</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 and commits entry %3 of term %4 by counting</source>
+        <translation>%1 是任期 %2 的领导者，却通过计数提交了任期 %4 的条目 %3</translation>
+    </message>
+    <message>
+        <source>matchIndex</source>
+        <translation>matchIndex</translation>
+    </message>
+    <message>
+        <source>%1 sets matchIndex of %2 to %3, and %2 has acknowledged %4 in this term</source>
+        <translation>%1 将 %2 的 matchIndex 设为 %3，但 %2 在本任期内只确认到 %4</translation>
+    </message>
+    <message>
+        <source>A newer term makes a follower</source>
+        <translation>更新的任期使服务器成为跟随者</translation>
+    </message>
+    <message>
+        <source>%1 gets a request of term %2, and stays in term %3</source>
+        <translation>%1 收到任期 %2 的请求，却仍处于任期 %3</translation>
+    </message>
+    <message>
+        <source>%1 gets a request of the newer term %2, and stays %3</source>
+        <translation>%1 收到更新的任期 %2 的请求，却仍是 %3</translation>
+    </message>
+    <message>
+        <source>%1 gets a reply of term %2, and is %3 in term %4 after it</source>
+        <translation>%1 收到任期 %2 的回复，此后却是任期 %4 的 %3</translation>
+    </message>
+    <message>
+        <source>Replies to an older term are ignored</source>
+        <translation>忽略对旧任期请求的回复</translation>
+    </message>
+    <message>
+        <source>%1 counts a reply of %2 to its request of term %3, and becomes leader of term %4</source>
+        <translation>%1 计入了 %2 对任期 %3 请求的回复，并成为任期 %4 的领导者</translation>
+    </message>
+    <message>
+        <source>%1 counts a reply of %2 to its request of term %3, and leads term %4</source>
+        <translation>%1 计入了 %2 对任期 %3 请求的回复，但它是任期 %4 的领导者</translation>
+    </message>
+    <message>
+        <source>%1 sends in term %2, and has got a reply of term %3 %4 ms before</source>
+        <translation>%1 仍以任期 %2 发送消息，但它在 %4 毫秒前已收到任期 %3 的回复</translation>
+    </message>
+    <message>
+        <source>State is persistent</source>
+        <translation>状态是持久的</translation>
+    </message>
+    <message>
+        <source>%1 restarts in term %2, and had been in term %3</source>
+        <translation>%1 重启后处于任期 %2，但之前处于任期 %3</translation>
+    </message>
+    <message>
+        <source>%1 restarts with a vote for %4 in term %2, and had voted for %3</source>
+        <translation>%1 重启后在任期 %2 投票给 %4，但之前投票给了 %3</translation>
+    </message>
+    <message>
+        <source>%1 restarts with no vote in term %2, and had voted for %3</source>
+        <translation>%1 重启后在任期 %2 没有投票记录，但之前投票给了 %3</translation>
+    </message>
+    <message>
+        <source>%1 restarts with a log that ends at %2 in term %3, and had one that ended at %4 in term %5</source>
+        <translation>%1 重启后的日志止于任期 %3 的 %2，但之前止于任期 %5 的 %4</translation>
+    </message>
+    <message>
+        <source>Terms only increase</source>
+        <translation>任期只会增加</translation>
+    </message>
+    <message>
+        <source>currentTerm of %1 falls from %2 to %3</source>
+        <translation>%1 的 currentTerm 从 %2 降到 %3</translation>
+    </message>
+    <message>
+        <source>Indexes of the recording</source>
+        <translation>记录中的索引</translation>
+    </message>
+    <message>
+        <source>commitIndex of %1 falls from %2 to %3 as it takes a snapshot. If your program numbers entries from the snapshot on, give Watch the indexes of the whole log</source>
+        <translation>%1 生成快照时，commitIndex 从 %2 降到 %3。如果您的程序从快照开始为条目编号，请向 Watch 提供整个日志的索引</translation>
+    </message>
+    <message>
+        <source>commitIndex only increases</source>
+        <translation>commitIndex 只会增加</translation>
+    </message>
+    <message>
+        <source>commitIndex of %1 falls from %2 to %3</source>
+        <translation>%1 的 commitIndex 从 %2 降到 %3</translation>
+    </message>
+    <message>
+        <source>Apply what is committed</source>
+        <translation>只应用已提交的条目</translation>
+    </message>
+    <message>
+        <source>%1 applies entry %2, and its commitIndex is %3</source>
+        <translation>%1 应用了条目 %2，但它的 commitIndex 是 %3</translation>
+    </message>
+    <message>
+        <source>One vote a term</source>
+        <translation>每个任期一票</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 in term %3, and has voted for %4 in that term</source>
+        <translation>%1 在任期 %3 投票给 %2，但它在该任期已投票给 %4</translation>
+    </message>
+    <message>
+        <source>%1 forgets in term %3 that it has voted for %4 in that term</source>
+        <translation>%1 在任期 %3 忘记了它在该任期已投票给 %4</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 in term %3, and is in term %4</source>
+        <translation>%1 在任期 %3 投票给 %2，但它已处于任期 %4</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2, whose log ends at %3 in term %4; its own ends at %5 in term %6</source>
+        <translation>%1 投票给 %2，后者的日志止于任期 %4 的 %3；它自己的日志止于任期 %6 的 %5</translation>
+    </message>
+    <message>
+        <source>%1 grants %2 its vote in term %3, and does not set votedFor</source>
+        <translation>%1 在任期 %3 投票给 %2，却没有设置 votedFor</translation>
+    </message>
+    <message>
+        <source>Votes from a majority</source>
+        <translation>多数派的选票</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader of term %2 with %3 of %4 votes</source>
+        <translation>%1 以 %4 票中的 %3 票成为任期 %2 的领导者</translation>
+    </message>
+    <message>
+        <source>Election timer</source>
+        <translation>选举定时器</translation>
+    </message>
+    <message>
+        <source>%1 refuses %2 its vote, and sets its timer</source>
+        <translation>%1 拒绝投票给 %2，却重置了定时器</translation>
+    </message>
+    <message>
+        <source>%1 gets a message of %2 from the old term %3, and sets its timer</source>
+        <translation>%1 收到 %2 来自旧任期 %3 的消息，却重置了定时器</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 and does not set its timer; %3 ms later it starts an election</source>
+        <translation>%1 投票给 %2，却没有重置定时器；%3 毫秒后它发起了选举</translation>
+    </message>
+    <message>
+        <source>%1 gets a message of its leader %2 and does not set its timer; %3 ms later it starts an election</source>
+        <translation>%1 收到领导者 %2 的消息，却没有重置定时器；%3 毫秒后它发起了选举</translation>
     </message>
 </context>
 <context>
@@ -1569,6 +2124,30 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
     <message>
         <source>With read=index, a leader first makes sure that a majority still follows it. So a deposed leader does not answer with old values.</source>
         <translation>使用 read=index 时，领导者先确认多数派仍在跟随它。因此被取代的领导者不会用旧值回答。</translation>
+    </message>
+    <message>
+        <source>Snapshots hold applied entries</source>
+        <translation>快照只含已应用的条目</translation>
+    </message>
+    <message>
+        <source>A snapshot includes only entries that are committed and applied.</source>
+        <translation>快照只包含已提交并已应用的条目。</translation>
+    </message>
+    <message>
+        <source>Joint consensus needs two majorities</source>
+        <translation>联合共识需要两个多数派</translation>
+    </message>
+    <message>
+        <source>While members change, the old and the new voters each need a majority.</source>
+        <translation>成员变更期间，新旧投票成员各自都需要多数。</translation>
+    </message>
+    <message>
+        <source>A leader commits before it changes members</source>
+        <translation>领导者先提交，再变更成员</translation>
+    </message>
+    <message>
+        <source>A leader changes members only after it has committed an entry of its own term.</source>
+        <translation>领导者只有在提交了自己任期的条目之后才变更成员。</translation>
     </message>
 </context>
 <context>
@@ -1928,10 +2507,6 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
         <translation>有 &quot;%1&quot;：%2；它把服务器对应到索引</translation>
     </message>
     <message>
-        <source>changes the configuration; Flotilla does not support configuration entries</source>
-        <translation>改变了配置；Flotilla 不支持配置条目</translation>
-    </message>
-    <message>
         <source>is %1, it must be %2: messages are numbered in the order in which they are sent, duplicated or injected</source>
         <translation>是 %1，必须是 %2：消息按发送、复制或注入的次序编号</translation>
     </message>
@@ -2004,8 +2579,16 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
         <translation>%1：读取时另一个程序更改了该文件；请在该程序完成后重新打开</translation>
     </message>
     <message>
-        <source>is &quot;%1&quot;; it must be RequestVote, AppendEntries, ClientRequest, one of their replies or TimeoutNow</source>
-        <translation>为“%1”；必须是 RequestVote、AppendEntries、ClientRequest、它们的回复或 TimeoutNow</translation>
+        <source>%1 takes a snapshot up to entry %2 of term %3, but its log has no such entry</source>
+        <translation>%1 生成了直到任期 %3 的条目 %2 的快照，但其日志中没有这个条目</translation>
+    </message>
+    <message>
+        <source>has %1 sets of voters; it must have one, or two in joint consensus</source>
+        <translation>有 %1 组投票成员；必须是一组，联合共识中是两组</translation>
+    </message>
+    <message>
+        <source>is &quot;%1&quot;; it must be RequestVote, AppendEntries, InstallSnapshot, ClientRequest, one of their replies or TimeoutNow</source>
+        <translation>是“%1”；必须是 RequestVote、AppendEntries、InstallSnapshot、ClientRequest、它们的应答之一或 TimeoutNow</translation>
     </message>
 </context>
 <context>
@@ -2065,6 +2648,14 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
     <message>
         <source>commitIndex of %1 decreased from %2 to %3</source>
         <translation>%1 的 commitIndex 从 %2 减小到 %3</translation>
+    </message>
+    <message>
+        <source>the snapshot of %1 includes entries up to %2, but only those up to %3 are committed</source>
+        <translation>%1 的快照包含直到 %2 的条目，但只有直到 %3 的条目已提交</translation>
+    </message>
+    <message>
+        <source>the snapshot of %1 up to entry %2 differs from the state that the committed entries lead to</source>
+        <translation>%1 直到条目 %2 的快照与已提交条目得出的状态不同</translation>
     </message>
 </context>
 <context>
@@ -2485,6 +3076,58 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
         <source>%1 learned that %2 would not vote for it</source>
         <translation>%1 得知 %2 不会投票给它</translation>
     </message>
+    <message>
+        <source>%1 rejected the snapshot of %2: it is of an older term</source>
+        <translation>%1 拒绝了 %2 的快照：它来自更早的任期</translation>
+    </message>
+    <message>
+        <source>%1 already had all entries up to %3, so it did not need the snapshot of %2</source>
+        <translation>%1 已有直到 %3 的所有条目，因此不需要 %2 的快照</translation>
+    </message>
+    <message>
+        <source>%1 received the last part of the snapshot of %2. It took the place of all entries up to %3, which are committed</source>
+        <translation>%1 收到了 %2 的快照的最后一部分。它取代了直到 %3 的所有条目，这些条目都已提交</translation>
+    </message>
+    <message>
+        <source>%1 received a part of the snapshot of %2, and waits for the rest</source>
+        <translation>%1 收到了 %2 的快照的一部分，正在等待其余部分</translation>
+    </message>
+    <message>
+        <source>%1 sent its snapshot to %2: the next entry for %2 is %3, and the log of %1 begins with entry %4. The snapshot has all up to entry %5</source>
+        <translation>%1 把快照发给了 %2：%2 需要的下一个条目是 %3，而 %1 的日志从条目 %4 开始。快照包含直到条目 %5 的全部内容</translation>
+    </message>
+    <message>
+        <source>%1 told %2 that it has all entries up to %3</source>
+        <translation>%1 告诉 %2，它已有直到 %3 的所有条目</translation>
+    </message>
+    <message>
+        <source>%1 told %2 that it has stored this part of the snapshot</source>
+        <translation>%1 告诉 %2，它已保存快照的这一部分</translation>
+    </message>
+    <message>
+        <source>%1 told %2 that it can&apos;t use this part of the snapshot</source>
+        <translation>%1 告诉 %2，它无法使用快照的这一部分</translation>
+    </message>
+    <message>
+        <source>%1 received the value of %3 from %2: %4</source>
+        <translation>%1 从 %2 收到 %3 的值：%4</translation>
+    </message>
+    <message>
+        <source>%1 answered without making sure that it still leads, because a rule is off. The value may be old</source>
+        <translation>%1 没有确认自己仍是领导者就作了应答，因为有一条规则被关闭。这个值可能是旧的</translation>
+    </message>
+    <message>
+        <source>%1 answered at once: its lease had not expired, so no other server could lead</source>
+        <translation>%1 立即应答：它的租约尚未到期，所以不可能有别的服务器当选领导者</translation>
+    </message>
+    <message>
+        <source>%1 answered as soon as a majority had answered a heartbeat that it sent after the get arrived</source>
+        <translation>%1 在 get 到达后发出心跳，多数派一回复，它就作了应答</translation>
+    </message>
+    <message>
+        <source>%1 led term %2 and stepped down: the configuration that takes its vote was committed</source>
+        <translation>%1 领导任期 %2 后退位：取消其投票权的配置已提交</translation>
+    </message>
 </context>
 <context>
     <name>WhyNot</name>
@@ -2612,6 +3255,10 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
         <source>The leader %1 replies when it has committed an entry of its own term and a majority has answered its heartbeat</source>
         <translation>领导者 %1 在提交了自己任期的条目、且多数派回复了它的心跳后才回答</translation>
     </message>
+    <message>
+        <source>The members are changing. So the entry needs a majority of the old voters and one of the new voters</source>
+        <translation>成员正在变更。因此该条目既需要旧投票成员的多数，也需要新投票成员的多数</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -2642,10 +3289,6 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
     <message>
         <source>reply: done</source>
         <translation>应答：完成</translation>
-    </message>
-    <message>
-        <source>reply: committed at index %1</source>
-        <translation>应答：提交于索引 %1</translation>
     </message>
     <message>
         <source>reply: failed</source>
@@ -3028,10 +3671,6 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
         <translation>在任期 %2 不会投票给 %1</translation>
     </message>
     <message>
-        <source>is told by %1 to take over the leadership</source>
-        <translation>被 %1 告知接管领导权</translation>
-    </message>
-    <message>
         <source>ignores %1: a majority has answered its heartbeats</source>
         <translation>忽略 %1：多数派已回复它的心跳</translation>
     </message>
@@ -3050,6 +3689,82 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
     <message>
         <source>is handing its leadership over, so %1 must try again</source>
         <translation>正在移交领导权，因此 %1 必须重试</translation>
+    </message>
+    <message>
+        <source>InstallSnapshot</source>
+        <translation>InstallSnapshot</translation>
+    </message>
+    <message>
+        <source>InstallSnapshotReply</source>
+        <translation>InstallSnapshotReply</translation>
+    </message>
+    <message>
+        <source>InstallSnapshot: entries up to %1</source>
+        <translation>InstallSnapshot：直到 %1 的条目</translation>
+    </message>
+    <message>
+        <source>InstallSnapshotReply: has all entries up to %1</source>
+        <translation>InstallSnapshotReply：已有直到 %1 的所有条目</translation>
+    </message>
+    <message>
+        <source>InstallSnapshotReply: stored</source>
+        <translation>InstallSnapshotReply：已保存</translation>
+    </message>
+    <message>
+        <source>InstallSnapshotReply: rejected</source>
+        <translation>InstallSnapshotReply：已拒绝</translation>
+    </message>
+    <message>
+        <source>installs the snapshot of %1 up to entry %2</source>
+        <translation>安装 %1 直到条目 %2 的快照</translation>
+    </message>
+    <message>
+        <source>already has all entries of the snapshot of %1</source>
+        <translation>已有 %1 的快照中的所有条目</translation>
+    </message>
+    <message>
+        <source>receives a part of the snapshot of %1</source>
+        <translation>收到 %1 的快照的一部分</translation>
+    </message>
+    <message>
+        <source>learns that %1 has all entries up to %2</source>
+        <translation>得知 %1 已有直到 %2 的所有条目</translation>
+    </message>
+    <message>
+        <source>learns that %1 has stored a part of its snapshot</source>
+        <translation>得知 %1 已保存其快照的一部分</translation>
+    </message>
+    <message>
+        <source>begins again to send its snapshot to %1</source>
+        <translation>重新开始向 %1 发送快照</translation>
+    </message>
+    <message>
+        <source>takes a snapshot up to entry %1; its log begins with entry %2</source>
+        <translation>生成直到条目 %1 的快照；其日志从条目 %2 开始</translation>
+    </message>
+    <message>
+        <source>reply: the result is %1</source>
+        <translation>应答：结果是 %1</translation>
+    </message>
+    <message>
+        <source>is to take over from %1</source>
+        <translation>将接替 %1</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1; learners: %2</source>
+        <translation>%1；学习者：%2</translation>
+    </message>
+    <message>
+        <source>steps down: it is not a voter any more</source>
+        <translation>退位：它不再有投票权</translation>
+    </message>
+    <message>
+        <source>appends new members as entry %1: %2</source>
+        <translation>把新成员追加为条目 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -3411,10 +4126,6 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
         <translation>所有课程(&amp;A)</translation>
     </message>
     <message>
-        <source>Learn Raft on real servers, in ten short lessons</source>
-        <translation>在真实的服务器上用十节短课学习 Raft</translation>
-    </message>
-    <message>
         <source>&amp;Next page</source>
         <translation>下一页(&amp;N)</translation>
     </message>
@@ -3577,14 +4288,6 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
     <message>
         <source>Open the situation of Figure 7: logs that differ and are repaired</source>
         <translation>打开图 7 的情形：各不相同的日志，并被修复</translation>
-    </message>
-    <message>
-        <source>Start a new run with one more server; this run is kept</source>
-        <translation>开始多一台服务器的新运行；当前运行会保留</translation>
-    </message>
-    <message>
-        <source>Start a new run with one server less; this run is kept</source>
-        <translation>开始少一台服务器的新运行；当前运行会保留</translation>
     </message>
     <message>
         <source>&amp;Undo the last action</source>
@@ -3981,6 +4684,34 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
     <message>
         <source>Copy a link that opens this run at this time, in a browser or in Flotilla</source>
         <translation>复制一个链接：在浏览器或 Flotilla 中打开此运行的这一时刻</translation>
+    </message>
+    <message>
+        <source>Transfer leadership</source>
+        <translation>转移领导权</translation>
+    </message>
+    <message>
+        <source>The leader brings the selected server up to date and tells it to start an election</source>
+        <translation>领导者让所选服务器的日志跟上，然后通知它发起选举</translation>
+    </message>
+    <message>
+        <source>Take a snapshot</source>
+        <translation>生成快照</translation>
+    </message>
+    <message>
+        <source>Let the selected server replace the applied entries of its log by a snapshot</source>
+        <translation>让所选服务器用快照取代日志中已应用的条目</translation>
+    </message>
+    <message>
+        <source>Learn Raft on real servers, in short lessons</source>
+        <translation>在真实的服务器上，用简短的课程学习 Raft</translation>
+    </message>
+    <message>
+        <source>The leader adds a server. Without a leader, a new run starts with one more; this run is kept</source>
+        <translation>领导者增加一台服务器。没有领导者时，会开始多一台服务器的新运行；当前运行会保留</translation>
+    </message>
+    <message>
+        <source>The leader removes the selected server. Without a leader, a new run starts with one less; this run is kept</source>
+        <translation>领导者移除所选服务器。没有领导者时，会开始少一台服务器的新运行；当前运行会保留</translation>
     </message>
 </context>
 <context>
@@ -4733,6 +5464,73 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
+    <name>flotilla::ExtensionRows</name>
+    <message>
+        <source>Pre-&amp;vote</source>
+        <translation>预投票(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Check &amp;quorum</source>
+        <translation>检查法定人数(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Before an election, a server asks the others whether it could win</source>
+        <translation>选举之前，服务器先询问其他服务器自己能否获胜</translation>
+    </message>
+    <message>
+        <source>A leader steps down if no majority answers it</source>
+        <translation>如果没有多数派回复，领导者就退位</translation>
+    </message>
+    <message>
+        <source>How a leader answers a get</source>
+        <translation>领导者如何应答 get</translation>
+    </message>
+    <message>
+        <source>What a leader does before it answers a client&apos;s get</source>
+        <translation>领导者应答客户端的 get 之前要做什么</translation>
+    </message>
+    <message>
+        <source>through the log</source>
+        <translation>经过日志</translation>
+    </message>
+    <message>
+        <source>after a heartbeat</source>
+        <translation>在一次心跳之后</translation>
+    </message>
+    <message>
+        <source>by lease</source>
+        <translation>凭租约</translation>
+    </message>
+    <message>
+        <source>Elections</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>&amp;Reads</source>
+        <translation>读取(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Entries between two snapshots</source>
+        <translation>两次快照之间的条目数</translation>
+    </message>
+    <message>
+        <source>After so many applied entries, a server replaces them by a snapshot of its state</source>
+        <translation>应用这么多条目之后，服务器用状态快照取代它们</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>从不</translation>
+    </message>
+    <message>
+        <source> entries</source>
+        <translation> 个条目</translation>
+    </message>
+    <message>
+        <source>Snapshot &amp;after</source>
+        <translation>快照间隔(&amp;A)</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::FeedPanel</name>
     <message>
         <source>Events, newest first</source>
@@ -4845,10 +5643,6 @@ Double-click: continue this branch</source>
         <translation>打开场景、已保存的运行或跟踪文件</translation>
     </message>
     <message>
-        <source>Scenarios and traces (*.flotilla *.ndjson)</source>
-        <translation>场景和跟踪文件 (*.flotilla *.ndjson)</translation>
-    </message>
-    <message>
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
     </message>
@@ -4923,6 +5717,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Export animation</source>
         <translation>导出动画</translation>
+    </message>
+    <message>
+        <source>Scenarios and traces (*.flotilla *.ndjson *.raft)</source>
+        <translation>场景和跟踪文件 (*.flotilla *.ndjson *.raft)</translation>
     </message>
 </context>
 <context>
@@ -5202,8 +6000,8 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::LessonPanel</name>
     <message>
-        <source>Learn Raft in ten short lessons on real servers. No previous knowledge is needed.</source>
-        <translation>在真实的服务器上用十节短课学习 Raft。不需要任何基础。</translation>
+        <source>Learn Raft in short lessons on real servers. No previous knowledge is needed.</source>
+        <translation>在真实的服务器上用短小的课程学习 Raft。不需要任何基础。</translation>
     </message>
     <message>
         <source>Lessons</source>
@@ -5661,6 +6459,57 @@ Double-click: continue this branch</source>
     <message>
         <source>Pages</source>
         <translation>页面</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::MemberCommands</name>
+    <message>
+        <source>select a server</source>
+        <translation>请选择一台服务器</translation>
+    </message>
+    <message>
+        <source>there is no leader</source>
+        <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>the leader is paused</source>
+        <translation>领导者已暂停</translation>
+    </message>
+    <message>
+        <source>no other server can lead</source>
+        <translation>没有别的服务器能当领导者</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已停机</translation>
+    </message>
+    <message>
+        <source>%1 has no vote</source>
+        <translation>%1 没有投票权</translation>
+    </message>
+    <message>
+        <source>Transfer leadership to %1</source>
+        <translation>把领导权转移给 %1</translation>
+    </message>
+    <message>
+        <source>Transfer leadership</source>
+        <translation>转移领导权</translation>
+    </message>
+    <message>
+        <source>A&amp;dd %1 to the cluster</source>
+        <translation>把 %1 加入集群(&amp;D)</translation>
+    </message>
+    <message>
+        <source>A&amp;dd a server</source>
+        <translation>增加一台服务器(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve %1 from the cluster</source>
+        <translation>把 %1 移出集群(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve a server</source>
+        <translation>移除一台服务器(&amp;V)</translation>
     </message>
 </context>
 <context>
@@ -6556,6 +7405,42 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <source>asks first</source>
         <translation>先询问</translation>
     </message>
+    <message>
+        <source>a part of its snapshot, up to entry %1 of term %2</source>
+        <translation>其快照的一部分，直到任期 %2 的条目 %1</translation>
+    </message>
+    <message>
+        <source>yes: has stored this part</source>
+        <translation>是：已保存这一部分</translation>
+    </message>
+    <message>
+        <source>snapshot up to %1, then %2 entries, last one of term %3</source>
+        <translation>快照直到 %1，之后有 %2 个条目，最后一个属于任期 %3</translation>
+    </message>
+    <message>
+        <source>%1, snapshot of entries 1 to %2, the last one of term %3</source>
+        <translation>%1，条目 1 到 %2 的快照，最后一个条目属于任期 %3</translation>
+    </message>
+    <message>
+        <source>and %1 more values</source>
+        <translation>还有 %1 个值</translation>
+    </message>
+    <message>
+        <source>last command of %1: number %2</source>
+        <translation>%1 的最后一条命令：编号 %2</translation>
+    </message>
+    <message>
+        <source>done: the result is “%1”</source>
+        <translation>完成：结果是“%1”</translation>
+    </message>
+    <message>
+        <source>in force as soon as it is in a log</source>
+        <translation>一进入日志就生效</translation>
+    </message>
+    <message>
+        <source>members: %1</source>
+        <translation>成员：%1</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Playback</name>
@@ -7082,6 +7967,22 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <source>A client&apos;s command, on its way from %1 to %2.</source>
         <translation>客户端的命令，正从 %1 前往 %2。</translation>
     </message>
+    <message>
+        <source>InstallSnapshot: %1 no longer has the entries that %2 needs, so it sends what they led to. The stack fills with each part.</source>
+        <translation>InstallSnapshot：%1 不再有 %2 需要的条目，所以发送这些条目带来的状态。每到一部分，叠片就更满。</translation>
+    </message>
+    <message>
+        <source>Pre-vote: %1 asks the others whether it could win an election. Its term stays as it is.</source>
+        <translation>预投票：%1 询问其他服务器自己能否赢得选举。它的任期保持不变。</translation>
+    </message>
+    <message>
+        <source>The ring of a leader is its lease: until it expires, %1 answers reads without asking the others.</source>
+        <translation>领导者的圆环是它的租约：在到期之前，%1 不询问其他服务器就应答读取。</translation>
+    </message>
+    <message>
+        <source>TimeoutNow: %1 hands the leadership over, and %2 starts an election at once.</source>
+        <translation>TimeoutNow：%1 交出领导权，%2 立即发起选举。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Situation</name>
@@ -7200,6 +8101,22 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>The election timer of %1 expires first. Then %1 starts an election.</source>
         <translation>%1 的选举计时器将最先到期，届时 %1 会发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 asks whether it could win an election.</source>
+        <translation>%1 询问自己能否赢得选举。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 servers would vote for it. With %3 it becomes a candidate.</source>
+        <translation>%2 台服务器中有 %1 台会投票给它。达到 %3 台，它就成为候选人。</translation>
+    </message>
+    <message>
+        <source>Its members are changing. Until that is done, every decision needs two majorities: one of the old voters and one of the new ones.</source>
+        <translation>它的成员正在变更。在完成之前，每个决定都需要两个多数派：旧投票者的多数和新投票者的多数。</translation>
+    </message>
+    <message>
+        <source>New servers get its log first. They vote as soon as they have caught up.</source>
+        <translation>新服务器先得到它的日志。一跟上，它们就开始投票。</translation>
     </message>
 </context>
 <context>
@@ -7481,6 +8398,53 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>term %1, no leader yet</source>
         <translation>任期 %1，还没有领导者</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::TestList</name>
+    <message>
+        <source>Recorded tests</source>
+        <translation>已记录的测试</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>Broken rule</source>
+        <translation>违反的规则</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>源代码</translation>
+    </message>
+    <message>
+        <source>Checking the recordings in %1</source>
+        <translation>正在检查 %1 中的记录</translation>
+    </message>
+    <message>
+        <source>%1 has no recordings of a Raft (*.raft). Help &gt; Manual &gt; “Debug your own Raft” shows how to make some.</source>
+        <translation>%1 中没有 Raft 的记录 (*.raft)。帮助 &gt; 手册 &gt;“Debug your own Raft”介绍了如何生成记录。</translation>
+    </message>
+    <message>
+        <source>Tests in %1</source>
+        <translation>%1 中的测试</translation>
+    </message>
+    <message>
+        <source>cannot be read</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1 tests were recorded. None broke a rule.</source>
+        <translation>记录了 %1 个测试，均未违反规则。</translation>
+    </message>
+    <message>
+        <source>%1 tests were recorded. %2 broke a rule of the paper&apos;s Figure 2.</source>
+        <translation>记录了 %1 个测试，其中 %2 个违反了论文图 2 的规则。</translation>
     </message>
 </context>
 <context>

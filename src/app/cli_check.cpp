@@ -1,5 +1,6 @@
 #include "app/cli_check.h"
 
+#include "app/cli_recordings.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
 #include "scenario/trace_file.h"
@@ -15,9 +16,12 @@ namespace {
 
 constexpr const char *kHelp =
     "Usage: flotilla-cli check TRACE\n"
+    "       flotilla-cli check RECORDING|FOLDER\n"
     "Checks a trace in the format flotilla-trace/1, written by Flotilla or by another program.\n"
     "It checks the safety properties of Raft and that the client calls are linearizable.\n"
-    "Each line of the trace that shows a violation is printed.\n"
+    "Each line of the trace that shows a violation is printed.\n\n"
+    "Of recordings of your own Raft (see flotilla-cli recorder), it prints each rule of the paper's\n"
+    "Figure 2 that is broken, with the line of your source. FOLDER: all recordings in it.\n\n"
     "Exit code: 0 no violation, 2 the file is not a trace, 3 violations found.\n";
 
 QString grouped(std::uint64_t number)
@@ -38,6 +42,8 @@ int runCheck(const QStringList &arguments)
             {"check needs the name of one trace, for example: flotilla-cli check run.ndjson",
              Fault::BadInput});
     const QString &name = arguments.front();
+    if (holdsRecordings(name))
+        return checkRecordings(name);
     const auto checked = checkTraceFile(name);
     if (!checked)
         return fail(checked.error());

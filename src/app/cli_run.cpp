@@ -1,5 +1,6 @@
 #include "app/cli_run.h"
 
+#include "app/cli_teller.h"
 #include "app/cli_trace_file.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
@@ -7,7 +8,6 @@
 #include "scenario/parser.h"
 #include "scenario/runner.h"
 #include "schedule/pure_engine.h"
-#include "trace/words.h"
 
 #include <QCoreApplication>
 
@@ -17,41 +17,6 @@
 namespace flotilla {
 
 namespace {
-
-std::string timeText(Instant at)
-{
-    char text[40];
-    std::snprintf(text, sizeof text, "%10.3f ms  ", static_cast<double>(at.micros) / 1000);
-    return text;
-}
-
-/// Tells a run line by line, for people.
-class Teller : public TraceSink {
-public:
-    void begin(const TraceHeader &header) override { m_words.begin(header); }
-    void take(const Event &event, const Names &names) override
-    {
-        if (const auto line = m_words.describe(event, names);
-            line && line->kind != FeedKind::Heartbeat)
-            say(stdout, timeText(line->at) + line->subject + " " + line->text);
-    }
-
-    void note(const Statement &statement)
-    {
-        std::visit(
-            Overload{
-                [](const line::Title &title) { say(stdout, "== " + title.text.toStdString()); },
-                [](const line::Say &words) { say(stdout, "-- " + words.text.toStdString()); },
-                [](const line::Bookmark &mark) { say(stdout, "** " + mark.text.toStdString()); },
-                [](const line::Try &aim) { say(stdout, "?? " + aim.text.toStdString()); },
-                [](const auto &) {}, // for the window only
-            },
-            statement.what);
-    }
-
-private:
-    Words m_words;
-};
 
 /// A line of standard input with its end, as soon as it is there; of one that is too long, its
 /// beginning. Empty: the end of input.

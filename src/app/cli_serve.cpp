@@ -360,6 +360,10 @@ private:
         const bool isDue = isOver || !hasBegun || acts != m_actsWritten
                            || m_sinceWritten.elapsed() >= kMillisBetweenWrites;
         const QString &folder = m_wanted.cluster.dataFolder;
+        if (folder.isEmpty() && isDue) {
+            m_engine->letGoOfPast();
+            m_sinceWritten.start();
+        }
         if (folder.isEmpty() || !isDue)
             return;
         const auto written =
@@ -367,6 +371,8 @@ private:
         if (!written && std::exchange(m_isWritten, false))
             complain(written.error().message + "; the run goes on");
         m_isWritten = written.ok();
+        if (m_isWritten)
+            m_engine->letGoOfPast();
         m_sinceWritten.start();
         m_actsWritten = acts;
     }

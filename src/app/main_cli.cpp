@@ -1,7 +1,10 @@
 #include "app/bench.h"
 #include "app/cli_check.h"
+#include "app/cli_etcd.h"
 #include "app/cli_explore.h"
+#include "app/cli_recorder.h"
 #include "app/cli_render.h"
+#include "app/cli_repeat.h"
 #include "app/cli_run.h"
 #include "app/cli_serve.h"
 #include "app/cli_verb.h"
@@ -24,7 +27,8 @@ QStringList verbs()
 {
     return {QStringLiteral("run"),     QStringLiteral("drive"),  QStringLiteral("serve"),
             QStringLiteral("client"),  QStringLiteral("render"), QStringLiteral("check"),
-            QStringLiteral("explore"), QStringLiteral("bench")};
+            QStringLiteral("explore"), QStringLiteral("recorder"), QStringLiteral("repeat"),
+            QStringLiteral("etcd"),    QStringLiteral("watch"),    QStringLiteral("bench")};
 }
 
 QString generalHelp()
@@ -37,8 +41,12 @@ QString generalHelp()
         "  serve       run a cluster in real time, with ports for external clients\n"
         "  client      send commands to a cluster that \"serve\" runs\n"
         "  render FILE draw a scenario or a trace, as a picture or an animation\n"
-        "  check TRACE check a trace for violations of Raft's safety properties\n"
+        "  check FILE  check a trace, or recordings of your own Raft\n"
         "  explore     search for a run that violates a safety property\n"
+        "  recorder    write the file that lets your own Raft record itself\n"
+        "  repeat N    run a command N times, keep the recordings that break a rule\n"
+        "  etcd FILE   run a scenario on real etcd members\n"
+        "  watch       show the state of a running etcd cluster; it only reads\n"
         "  bench       measure the speed of this machine and this program\n\n"
         "  --help      show this help; after a command: show its options\n"
         "  --version   show the version\n");
@@ -99,6 +107,14 @@ int main(int argc, char **argv)
         return runCheck(arguments.mid(1));
     if (verb == u"explore")
         return runExplore(arguments.mid(1));
+    if (verb == u"recorder")
+        return runRecorder(arguments.mid(1));
+    if (verb == u"repeat")
+        return runRepeat(arguments.mid(1));
+    if (verb == u"etcd")
+        return runEtcd(arguments.mid(1));
+    if (verb == u"watch")
+        return runWatch(arguments.mid(1));
     if (verb == u"bench")
         return runBench(arguments.mid(1));
     const QString why =

@@ -129,7 +129,14 @@ void WindowMeasure::endIdle()
 
 void WindowMeasure::startScrub()
 {
-    const Snapshot run = longRun();
+    Snapshot run;
+    for (int i = 0; i < kRounds; ++i) {
+        m_wall.start();
+        run = longRun();
+        m_eventsPerSecond =
+            std::max(m_eventsPerSecond, static_cast<double>(run.turns) * 1e9
+                                            / static_cast<double>(m_wall.nsecsElapsed()));
+    }
     m_end = run.view->now;
     m_rounds = 0;
     m_frames = 0;
@@ -158,6 +165,7 @@ void WindowMeasure::tell()
     const QJsonObject found{{QStringLiteral("framesPerSecond"), m_framesPerSecond},
                             {QStringLiteral("frameMillis"), m_frameMillis},
                             {QStringLiteral("idleMillisPerSecond"), m_idleMillis},
+                            {QStringLiteral("eventsPerSecond"), m_eventsPerSecond},
                             {QStringLiteral("scrubFramesPerSecond"), m_scrubFrames}};
     QTextStream(stdout) << QJsonDocument(found).toJson(QJsonDocument::Compact) << '\n';
     m_window.close();

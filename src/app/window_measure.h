@@ -12,8 +12,8 @@ namespace flotilla {
 class MainWindow;
 
 /// What the bench asks of the window: `flotilla --measure FILE` plays the scenario at the wall clock's
-/// pace with the autopilot on, pauses, scrubs a run of a million events, writes down as JSON how many
-/// frames a second it drew and what CPU it took, and closes.
+/// pace with the autopilot on, pauses, simulates a run of a million events and scrubs it. It prints as JSON how
+/// many frames per second it drew, the CPU time that it took and the speed of the simulation, and closes.
 class WindowMeasure : public QObject {
     Q_OBJECT
 
@@ -40,6 +40,7 @@ private:
     double m_framesPerSecond = 0; ///< in the best round
     double m_frameMillis = 0;     ///< CPU of the window's thread a frame, in the best round
     double m_idleMillis = 0;      ///< CPU of the whole program a second while it is paused
+    double m_eventsPerSecond = 0; ///< of the simulation, in the best round
     bool m_scrubs = false;
     Instant m_end;            ///< of the long run
     double m_scrubFrames = 0; ///< a second, in the best round

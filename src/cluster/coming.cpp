@@ -21,6 +21,10 @@ QString noun(const Message &message)
     return std::visit(
         Overload{
             [](const TimeoutNow &) { return ComingText::tr("a TimeoutNow"); },
+            [](const InstallSnapshot &) { return ComingText::tr("a part of a snapshot"); },
+            [](const InstallSnapshotReply &reply) {
+                return reply.success ? ComingText::tr("a reply") : ComingText::tr("a rejection");
+            },
             [](const RequestVote &request) {
                 return request.preVote ? ComingText::tr("a pre-vote request")
                                        : ComingText::tr("a RequestVote");

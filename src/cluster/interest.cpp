@@ -41,7 +41,7 @@ bool isHeldOff(const ServerView &server, const Engine &engine, const std::vector
     const Instant due = server.timer.due;
     const bool isOnItsWay = std::any_of(ahead.begin(), ahead.end(), [&](const Upcoming &next) {
         return next.message && next.message->to == server.id && next.key.instant < due
-               && std::holds_alternative<AppendEntries>(next.message->body)
+               && isOfLeader(*next.message)
                && next.message->term >= server.status.currentTerm;
     });
     if (isOnItsWay)

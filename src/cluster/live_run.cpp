@@ -71,7 +71,7 @@ Result<std::unique_ptr<LiveRun>> LiveRun::make(RunSetup setup, const ClusterOpti
     Engine &engine = run->engine();
     run->driver = std::make_unique<AutopilotDriver>(
         driver ? driver(engine) : std::make_unique<EngineDriver>(engine), engine);
-    return run;
+    return started(std::move(run));
 }
 
 std::unique_ptr<LiveRun> LiveRun::of(std::unique_ptr<LiveCluster> cluster,
@@ -98,7 +98,7 @@ Result<std::unique_ptr<LiveRun>> LiveRun::goOn(const RunState &from, const Clust
         engine);
     run->userActs = from.userActs;
     run->feed.tellAgain(from.feed);
-    return run;
+    return started(std::move(run));
 }
 
 Result<RunState> LiveRun::stateAt(const RunPlace &place) const
@@ -133,9 +133,11 @@ Result<RunState> LiveRun::stateBeforeLastAct() const
     return state;
 }
 
-Result<Done> LiveRun::start()
+Result<std::unique_ptr<LiveRun>> LiveRun::started(std::unique_ptr<LiveRun> run)
 {
-    return engine().start();
+    if (auto done = run->engine().start(); !done)
+        return done.error();
+    return run;
 }
 
 Result<ActionResult> LiveRun::act(const Action &action)

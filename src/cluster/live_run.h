@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "cluster/autopilot.h"
-#include "cluster/branches.h"
 #include "cluster/driver.h"
 #include "cluster/feed.h"
 #include "cluster/interest.h"
@@ -39,26 +38,14 @@ struct RunState {
 [[nodiscard]] Result<RunState> relive(const RunSetup &begun, const Recording &actions,
                                       const RunPlace &place);
 
-/// The ways that a run has gone in an earlier life. Of each that is not lived, what was done in it, and how
-/// far it had come.
-struct PastBranches {
-    struct Left {
-        Recording actions;
-        RunPlace end;
-    };
-    Branches facts; ///< without their ends
-    std::map<int, Left> left;
-};
-
 /// A cluster with what drives it and what listens to it.
 struct LiveRun {
-    /// Made, and not yet started.
+    /// Makes a run and starts it.
     static Result<std::unique_ptr<LiveRun>> make(RunSetup setup, const ClusterOptions &options,
                                                  const DriverFactory &driver);
-    /// Made where another run stood, and not yet started.
+    /// The same where another run stood.
     static Result<std::unique_ptr<LiveRun>> goOn(const RunState &from,
                                                  const ClusterOptions &options);
-    Result<Done> start();
     [[nodiscard]] Engine &engine() const { return cluster->engine(); }
     /// Does something in the user's name.
     Result<ActionResult> act(const Action &action);
@@ -81,6 +68,7 @@ struct LiveRun {
 private:
     static std::unique_ptr<LiveRun> of(std::unique_ptr<LiveCluster> cluster,
                                        const ClusterOptions &options);
+    static Result<std::unique_ptr<LiveRun>> started(std::unique_ptr<LiveRun> run);
 };
 
 } // namespace flotilla

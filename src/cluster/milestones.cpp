@@ -14,6 +14,9 @@ struct GoalWords {
     Q_DECLARE_TR_FUNCTIONS(GoalWords)
 };
 
+/// A run to something gives up after so much virtual time without it.
+constexpr Duration kGoalPatience = Duration::seconds(60);
+
 } // namespace
 
 void Milestones::begin(const TraceHeader &header)
@@ -53,6 +56,17 @@ std::uint64_t Milestones::countOf(const RunGoal &goal) const
         break;
     }
     return 0;
+}
+
+GoalRun::GoalRun(const RunGoal &to, const Engine &engine, const Milestones &milestones)
+    : goal(to), since(engine.now()), deadline(since + (to.aim ? to.aim->within : kGoalPatience)),
+      reachedBefore(milestones.countOf(to))
+{
+}
+
+bool GoalRun::isReached(const Engine &engine, const Milestones &milestones) const
+{
+    return goal.aim ? goal.aim->holds(engine) : milestones.countOf(goal) > reachedBefore;
 }
 
 QString missedWords(const RunGoal &goal, const Engine &engine, Duration within)

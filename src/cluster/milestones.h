@@ -27,6 +27,18 @@ private:
     std::array<std::uint64_t, kEndpoints> m_events{}; ///< by endpoint
 };
 
+/// A run to a goal: when it was begun, and when it is given up.
+struct GoalRun {
+    GoalRun(const RunGoal &to, const Engine &engine, const Milestones &milestones);
+
+    [[nodiscard]] bool isReached(const Engine &engine, const Milestones &milestones) const;
+
+    RunGoal goal;
+    Instant since;
+    Instant deadline;
+    std::uint64_t reachedBefore; ///< how often, since the run began
+};
+
 /// That a goal was not reached in so much virtual time, in a sentence, with the reason where it is known.
 [[nodiscard]] QString missedWords(const RunGoal &goal, const Engine &engine, Duration within);
 

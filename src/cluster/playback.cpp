@@ -18,18 +18,8 @@ using namespace std::chrono_literals;
 constexpr auto kFrame = 16ms;
 /// How much of a frame the cluster may work; the rest is for being told things.
 constexpr qint64 kWorkNanos = 12'000'000;
-/// Virtual time that is run at once; short, so that no frame is held up.
-constexpr Duration kSlice = Duration::millis(5);
-/// After a pause of the wall clock (a laptop's lid) time does not jump.
-constexpr double kMostWallMicros = 100'000;
-/// More virtual time than can pass in one frame: as fast as it can.
-constexpr double kMostOwedMicros = 1e12;
 /// How many coming events a snapshot tells.
 constexpr std::size_t kMostComing = 100;
-/// A run to something gives up after so much virtual time without it.
-constexpr Duration kGoalPatience = Duration::seconds(60);
-/// How often the journal is told how far time has come; what is done it gets at once.
-constexpr std::chrono::milliseconds kBetweenWritings = 500ms;
 
 } // namespace
 
@@ -38,6 +28,13 @@ Playback::Playback(QObject *parent) : QObject(parent), m_timer(new QTimer(this))
     m_timer->setTimerType(Qt::PreciseTimer);
     m_timer->setInterval(kFrame);
     connect(m_timer, &QTimer::timeout, this, &Playback::tick);
+    m_branches.journal.onFailure = [this](const Error &error) {
+        if (!m_branches.isInMemory()) // else the user knows
+            Q_EMIT refused(
+                tr("%1. The run continues, but it is not stored: if the program crashes, "
+                   "the run is lost. Save the run before you close the window.")
+                    .arg(QString::fromStdString(error.message)));
+    };
 }
 
 Playback::~Playback() = default;
@@ -61,39 +58,44 @@ void Playback::open(const RunRequest &request)
     whenIdle([this, request] { begin(request); });
 }
 
+void Playback::goOn(std::function<void()> call)
+{
+    whenIdle([this, call = std::move(call)] {
+        if (!canGoOn())
+            return;
+        call();
+        offerSnapshot();
+    });
+}
+
 void Playback::begin(const RunRequest &request)
 {
     tellLeft();
     endRun(); // its folder is free for the one that follows
-    m_memory.reset();
     m_escapes = false;
+    m_branches.forget();
     m_trace = request.trace;
     if (m_trace) {
         m_traceFile = request.traceFile;
         m_isTraceTold = false;
-        m_branches = {};
         m_isShown = false;
         m_isStale = false;
         Q_EMIT opened(snapshot());
         return;
     }
-    m_epoch = request.options.epoch;
-    m_folder = request.options.dataFolder;
-    auto run = firstRun(request);
+    auto run = m_branches.open(request);
     if (!run) {
         Q_EMIT failed(QString::fromStdString(run.error().message));
         return;
     }
-    auto branches = branchesOf(request);
-    if (!branches)
-        refuse(branches.error());
-    m_branches = branches ? *std::move(branches) : BranchTree();
+    if (const auto restored = m_branches.restore(request); !restored)
+        refuse(restored.error());
     // One that was resumed began with what its folder held; only the engine knows that.
     m_begun = request.left                       ? request.left->begun
               : request.goesOnFrom == RunPlace{} ? (*run)->engine().setup()
                                                  : request.setup;
-    m_journalFolder = request.journalFolder.isEmpty() ? m_folder : request.journalFolder;
-    m_isJournalMissed = false;
+    m_branches.journal.open(request.journalFolder.isEmpty() ? request.options.dataFolder
+                                                            : request.journalFolder);
     adopt(*std::move(run));
     playTo(request.playedTo);
     // Of a lesson, what is to be read first is there from the beginning.
@@ -101,21 +103,6 @@ void Playback::begin(const RunRequest &request)
     if (telling && telling->pageCount > 0 && telling->pages.empty())
         handle(m_run->driver->advance(Instant::never(), kAllTurns));
     Q_EMIT opened(snapshot());
-}
-
-Result<std::unique_ptr<LiveRun>> Playback::firstRun(const RunRequest &request)
-{
-    if (request.left)
-        return raise(request.left->state, request.options);
-    if (request.goesOnFrom != RunPlace{}) {
-        const auto state = relive(request.setup, request.lived, request.goesOnFrom);
-        return state ? raise(*state, request.options) : state.error();
-    }
-    auto run = LiveRun::make(request.setup, request.options, request.driver);
-    if (run)
-        if (auto started = (*run)->start(); !started)
-            return started.error();
-    return run;
 }
 
 /// A page that waits for its reader is turned, one that waits for an action is not.
@@ -142,8 +129,19 @@ void Playback::adopt(std::unique_ptr<LiveRun> run)
         m_run->engine().addSink(m_ports.get());
         m_ports->follow(m_run->engine());
     }
-    connect(m_run->cluster.get(), &LiveCluster::actionRecorded, this, &Playback::writeDown);
-    connect(m_run->cluster.get(), &LiveCluster::saveFailureMet, this,
+    listenTo(m_run->cluster.get());
+    m_pacer.restart();
+    m_violationsTold = m_run->engine().violations().size();
+    m_isShown = false;
+    m_isStale = false;
+    m_branches.journal.begin(m_begun, m_run->engine(), *m_branches.tree.facts());
+}
+
+void Playback::listenTo(LiveCluster *cluster)
+{
+    connect(cluster, &LiveCluster::actionRecorded, this,
+            [this] { m_branches.journal.goOn(m_run->engine()); });
+    connect(cluster, &LiveCluster::saveFailureMet, this,
             [this](const QString &server, const QString &why) {
                 const std::size_t crash = m_run->engine().recording().size() - 1;
                 const RecordedAction &crashed = m_run->engine().recording()[crash];
@@ -152,40 +150,16 @@ void Playback::adopt(std::unique_ptr<LiveRun> run)
                         tr("%1 is down because its state cannot be saved: %2").arg(server, why));
             });
     // The window shows the last message, so that has to name all servers.
-    connect(m_run->cluster.get(), &LiveCluster::memoryLost, this,
+    connect(cluster, &LiveCluster::memoryLost, this,
             [this, before = QString()](NodeId server, const QString &why) mutable {
                 const QString name = QString::fromStdString(m_run->engine().names().of(server));
                 Q_EMIT staysDown(server, name, why + before);
                 before += u'\n' + why;
             });
-    connect(m_run->cluster.get(), &LiveCluster::folderNoted, this, &Playback::refused);
-    connect(m_run->cluster.get(), &LiveCluster::strangerMet, this,
-            [this](NodeId server, const QString &why) {
-                whenIdle([this, server, why] { tellStranger(server, why); });
-            });
-    m_owedMicros = 0;
-    m_violationsTold = m_run->engine().violations().size();
-    m_isShown = false;
-    m_isStale = false;
-    if (m_journal && !m_journalFolder.isEmpty())
-        toldOfJournal(m_journal->begin(m_journalFolder, m_begun, m_run->engine()));
-    tellBranches();
-}
-
-void Playback::writeDown()
-{
-    if (m_journal && m_run && !m_journalFolder.isEmpty())
-        toldOfJournal(m_journal->goOn(m_run->engine()));
-}
-
-/// Once; where the run has gone on in memory, the user knows.
-void Playback::toldOfJournal(const Result<Done> &written)
-{
-    m_sinceWritten.start();
-    if (!written && !m_memory && !std::exchange(m_isJournalMissed, true))
-        Q_EMIT refused(tr("%1. The run continues, but it is not stored: if the program crashes, "
-                          "the run is lost. Save the run before you close the window.")
-                           .arg(QString::fromStdString(written.error().message)));
+    connect(cluster, &LiveCluster::folderNoted, this, &Playback::refused);
+    connect(cluster, &LiveCluster::strangerMet, this, [this](NodeId server, const QString &why) {
+        whenIdle([this, server, why] { tellStranger(server, why); });
+    });
 }
 
 void Playback::tellLeft()
@@ -194,13 +168,14 @@ void Playback::tellLeft()
         return;
     if (auto state = m_run->stateNow())
         Q_EMIT left(
-            std::make_shared<const LeftRun>(LeftRun{*std::move(state), m_branches, m_begun}));
+            std::make_shared<const LeftRun>(LeftRun{*std::move(state), m_branches.tree, m_begun}));
 }
 
 void Playback::endRun()
 {
     setPlaying(false);
-    writeDown();
+    if (m_run)
+        m_branches.journal.goOn(m_run->engine());
     m_run.reset();
     m_ports.reset();
     m_takesClients = false;
@@ -225,12 +200,9 @@ void Playback::close()
 
 void Playback::play()
 {
-    whenIdle([this] {
-        if (!canGoOn())
-            return;
+    goOn([this] {
         m_goal.reset();
         setPlaying(true);
-        offerSnapshot();
     });
 }
 
@@ -244,29 +216,20 @@ void Playback::pause()
 
 void Playback::step()
 {
-    whenIdle([this] {
-        if (!canGoOn())
-            return;
+    goOn([this] {
         setPlaying(false);
         handle(m_run->driver->advance(Instant::never(), 1));
-        offerSnapshot();
     });
 }
 
 void Playback::runTo(const RunGoal &goal)
 {
-    whenIdle([this, goal] {
-        if (!canGoOn())
-            return;
-        m_goal = goal;
-        m_reachedBefore = m_run->milestones.countOf(goal);
-        m_goalSince = m_run->engine().now();
-        m_goalDeadline = m_goalSince + (goal.aim ? goal.aim->within : kGoalPatience);
-        if (isReached(goal))
-            stopAt(goal);
+    goOn([this, goal] {
+        m_goal.emplace(goal, m_run->engine(), m_run->milestones);
+        if (m_goal->isReached(m_run->engine(), m_run->milestones))
+            stopAt(*m_goal);
         else
             setPlaying(true);
-        offerSnapshot();
     });
 }
 
@@ -325,20 +288,16 @@ void Playback::cancel()
 
 void Playback::help()
 {
-    whenIdle([this] {
-        if (!canGoOn())
-            return;
+    goOn([this] {
         m_run->driver->help();
         setPlaying(true);
-        offerSnapshot();
     });
 }
 
 void Playback::setSpeed(double speed)
 {
     whenIdle([this, speed] {
-        m_speed = speed;
-        m_owedMicros = 0;
+        m_pacer.setSpeed(speed);
         offerSnapshot();
     });
 }
@@ -346,8 +305,7 @@ void Playback::setSpeed(double speed)
 void Playback::setFollowing(bool follows)
 {
     whenIdle([this, follows] {
-        m_follows = follows;
-        m_followPace.stop();
+        m_pacer.setFollowing(follows);
         offerSnapshot();
     });
 }
@@ -393,14 +351,11 @@ void Playback::setPlaying(bool playing)
     if (m_playing == playing)
         return;
     m_playing = playing;
-    m_followPace.stop();
-    if (playing) {
-        m_owedMicros = 0;
-        m_wall.start();
+    m_pacer.restart();
+    if (playing)
         m_timer->start();
-    } else {
+    else
         m_timer->stop();
-    }
 }
 
 void Playback::tick()
@@ -423,36 +378,19 @@ void Playback::tick()
 
 void Playback::advance()
 {
-    const double wallMicros =
-        std::min(static_cast<double>(m_wall.nsecsElapsed()) / 1000, kMostWallMicros);
-    m_wall.start();
-    const bool follows = m_follows && !std::isinf(m_speed);
-    double speed = m_speed;
-    if (follows)
-        speed *= m_followPace.take(wallMicros, m_speed, aheadOfInterest());
-    if (std::isinf(speed))
-        m_owedMicros = kMostOwedMicros;
-    else
-        m_owedMicros += wallMicros * speed;
+    m_pacer.beginFrame(m_pacer.looksAhead() ? aheadOfInterest() : Duration{});
     QElapsedTimer work;
     work.start();
-    while (m_playing && !m_escapes && m_owedMicros >= 1 && work.nsecsElapsed() < kWorkNanos) {
-        const auto slice =
-            std::min(kSlice.micros, m_owedMicros >= static_cast<double>(kSlice.micros)
-                                        ? kSlice.micros
-                                        : static_cast<std::int64_t>(m_owedMicros));
+    while (m_playing && !m_escapes && work.nsecsElapsed() < kWorkNanos) {
+        const Duration slice = m_pacer.takeSlice();
+        if (slice.micros == 0)
+            return;
         const std::uint64_t watched = m_run->interest.count();
-        handle(m_run->driver->advance(m_run->engine().now() + Duration{slice}, kAllTurns));
-        m_owedMicros -= static_cast<double>(slice);
-        if (follows && (m_run->interest.count() > watched || aheadOfInterest().micros == 0)) {
-            if (m_followPace.factor() > 1)
-                m_owedMicros = 0; // it was earned at another speed
-            m_followPace.stop();
-        }
+        handle(m_run->driver->advance(m_run->engine().now() + slice, kAllTurns));
+        if (m_pacer.looksAhead()
+            && (m_run->interest.count() > watched || aheadOfInterest().micros == 0))
+            m_pacer.slowDown();
     }
-    // What could not be done in this frame is not owed: as fast as it can.
-    if (m_owedMicros >= static_cast<double>(kSlice.micros))
-        m_owedMicros = 0;
 }
 
 /// As FollowPace wants it.
@@ -462,23 +400,19 @@ Duration Playback::aheadOfInterest() const
     return next.isNever() ? Duration{-1} : next - m_run->engine().now();
 }
 
-bool Playback::isReached(const RunGoal &goal) const
+void Playback::stopAt(const GoalRun &goal)
 {
-    return goal.aim ? goal.aim->holds(m_run->engine())
-                    : m_run->milestones.countOf(goal) > m_reachedBefore;
-}
-
-void Playback::stopAt(const RunGoal &goal)
-{
+    const GoalRun reachedNow = goal; // it may be m_goal
     setPlaying(false);
     const Instant now = m_run->engine().now();
-    if (goal.aim)
-        Q_EMIT reached(goal, now, now - m_goalSince);
+    if (reachedNow.goal.aim)
+        Q_EMIT reached(reachedNow.goal, now, now - reachedNow.since);
 }
 
 /// One event after the other, so that it ends right after the one that is waited for.
 void Playback::advanceToGoal()
 {
+    const GoalRun goal = *m_goal; // a violation stops the clock, and may be what is waited for
     Engine &engine = m_run->engine();
     QElapsedTimer work;
     work.start();
@@ -486,9 +420,8 @@ void Playback::advanceToGoal()
         const std::uint64_t turns = engine.turns();
         const std::size_t acts = engine.recording().size();
         const bool scriptEnds = !m_run->driver->finished();
-        const auto done = m_run->driver->advance(m_goalDeadline, 1);
-        const RunGoal goal = *m_goal; // a violation stops the clock, and may be what is waited for
-        const bool isThere = done && isReached(goal);
+        const auto done = m_run->driver->advance(goal.deadline, 1);
+        const bool isThere = done && goal.isReached(engine, m_run->milestones);
         handle(done);
         if (isThere)
             return stopAt(goal);
@@ -498,10 +431,9 @@ void Playback::advanceToGoal()
                                  && scriptEnds == !m_run->driver->finished();
         if (!nothingCame)
             continue;
-        const Duration patience = m_goalDeadline - m_goalSince;
         setPlaying(false);
         Q_EMIT refused(engine.upcoming()
-                           ? missedWords(goal, engine, patience)
+                           ? missedWords(goal.goal, engine, goal.deadline - goal.since)
                            : tr("The condition cannot be met: no event is scheduled."));
     }
 }
@@ -532,10 +464,8 @@ void Playback::handle(const Result<Done> &result)
 void Playback::heed(const TimeWish &wish)
 {
     if (wish.speed) {
-        m_speed = *wish.speed;
-        m_owedMicros = 0;  // what is left was earned at another speed
-        m_follows = false; // the script knows what is to be watched
-        m_followPace.stop();
+        m_pacer.setSpeed(*wish.speed);
+        m_pacer.setFollowing(false); // the script knows what is to be watched
     }
     if (wish.stops)
         setPlaying(false);
@@ -554,8 +484,8 @@ void Playback::offerSnapshot()
 {
     if (!m_run && !m_trace)
         return;
-    if (!m_playing || m_sinceWritten.hasExpired(kBetweenWritings.count()))
-        writeDown();
+    if (m_run && (!m_playing || m_branches.journal.isDue()))
+        m_branches.journal.goOn(m_run->engine());
     if (!m_isShown) {
         m_isStale = true;
         return;
@@ -586,14 +516,16 @@ Snapshot Playback::snapshot()
     now.playing = m_playing;
     now.scriptRunning = !m_run->driver->finished();
     now.telling = m_run->driver->telling();
-    now.speed = m_speed;
-    now.effectiveSpeed = m_speed * m_followPace.factor();
-    now.following = m_follows;
-    now.goal = m_goal;
-    now.goalSince = m_goalSince;
+    now.speed = m_pacer.speed();
+    now.effectiveSpeed = m_pacer.effectiveSpeed();
+    now.following = m_pacer.follows();
+    if (m_goal) {
+        now.goal = m_goal->goal;
+        now.goalSince = m_goal->since;
+    }
     now.autopilot = m_run->driver->settings();
     now.clientPort = m_takesClients ? m_ports->portOf(Names::serverId(0)) : quint16{0};
-    now.branches = m_branches.facts();
+    now.branches = m_branches.tree.facts();
     now.acts = engine.recording().size();
     if (!m_run->userActs.empty())
         now.lastAct = QString::fromStdString(

@@ -2,22 +2,14 @@
 
 #include <utility>
 
-#include "cluster/branch_tree.h"
 #include "cluster/client_ports.h"
-#include "cluster/driver.h"
-#include "cluster/follow_pace.h"
-#include "cluster/live_cluster.h"
-#include "cluster/pace.h"
-#include "cluster/run_journal.h"
+#include "cluster/pacer.h"
+#include "cluster/run_branches.h"
+#include "cluster/run_request.h"
 #include "cluster/snapshot.h"
-#include "core/result.h"
-#include "schedule/action.h"
 #include "schedule/branch_point.h"
 
-#include <QElapsedTimer>
 #include <QObject>
-#include <QString>
-#include <QTemporaryDir>
 #include <QTimer>
 
 #include <deque>
@@ -27,44 +19,6 @@
 #include <vector>
 
 namespace flotilla {
-
-struct ImportedTrace;
-
-/// A run as it stood when it gave way to another or had to stop, with its branches and what drives it.
-struct LeftRun {
-    RunState state;
-    BranchTree branches;
-    RunSetup begun; ///< how it began
-};
-using LeftRunPtr = std::shared_ptr<const LeftRun>;
-
-/// What a run is opened with.
-struct RunRequest {
-    RunSetup setup;
-    ClusterOptions options;
-    DriverFactory driver; ///< null: nobody but the user acts
-    /// It was lived before, up to that place, and goes on from there; as far as it begins: it begins.
-    Recording lived = {};
-    RunPlace goesOnFrom = {};
-    PastBranches branches = {}; ///< without any left: it had gone one way
-    LeftRunPtr left = {};       ///< it goes on as it was left; null: it begins, or was lived before
-    QString journalFolder = {}; ///< "": where the run keeps its files
-    /// To be looked at in place of a run; null: there is to be a run.
-    std::shared_ptr<const ImportedTrace> trace = {};
-    QString traceFile = {};
-    /// How far it is played before anything of it is shown.
-    Instant playedTo = {};
-};
-
-/// All of a run at one place, so that another one can be gone on with from there.
-using RunStatePtr = std::shared_ptr<const RunState>;
-
-/// A branch that is played before it is shown.
-struct PlayedBranch {
-    RunStatePtr from; ///< with what drives it
-    QString name;
-    Instant playedTo;
-};
 
 /// A cluster at the user's pace. It lives on the conductor's thread; the window calls its slots
 /// queued and gets at most one snapshot a frame.
@@ -79,7 +33,10 @@ public:
     ~Playback() override;
 
     /// Has what is lived from now on written down as it happens, where the run keeps its files.
-    void keepJournal(std::unique_ptr<RunJournal> journal) { m_journal = std::move(journal); }
+    void keepJournal(std::unique_ptr<RunJournal> journal)
+    {
+        m_branches.journal.keep(std::move(journal));
+    }
     /// How the run at hand began; on the conductor's thread.
     [[nodiscard]] const RunSetup &begun() const { return m_begun; }
 
@@ -151,19 +108,18 @@ Q_SIGNALS:
 private:
     /// A call that comes while the cluster is at work waits until that is done.
     void whenIdle(std::function<void()> call);
+    /// The same, where the run can go on; then the window gets a snapshot.
+    void goOn(std::function<void()> call);
     void begin(const RunRequest &request);
     /// Whether there is a run; of a trace the user is told why it can do nothing.
     [[nodiscard]] bool canAct();
     [[nodiscard]] bool canGoOn();
     [[nodiscard]] Snapshot snapshotOfTrace();
-    [[nodiscard]] Result<std::unique_ptr<LiveRun>> firstRun(const RunRequest &request);
     /// From now on that one is played.
     void adopt(std::unique_ptr<LiveRun> run);
+    void listenTo(LiveCluster *cluster);
     void tellLeft();
     void endRun();
-    /// Real servers that stand as told, in a folder and an epoch of their own.
-    [[nodiscard]] Result<std::unique_ptr<LiveRun>> raise(const RunState &state,
-                                                         ClusterOptions options);
     void beginBranch(const RunState &from, BranchFacts facts, const Action *act,
                      Instant playedTo = {});
     /// A script's end there, a violation too, is no news: the user is about to look at it.
@@ -181,54 +137,31 @@ private:
     void advance();
     [[nodiscard]] Duration aheadOfInterest() const;
     void advanceToGoal();
-    [[nodiscard]] bool isReached(const RunGoal &goal) const;
-    void stopAt(const RunGoal &goal);
+    void stopAt(const GoalRun &goal);
     /// Nothing goes on after an error; the user is told.
     void handle(const Result<Done> &result);
     void heed(const TimeWish &wish);
     void setPlaying(bool playing);
-    [[nodiscard]] Result<BranchTree> branchesOf(const RunRequest &request) const;
-    /// The journal gets what is new.
-    void writeDown();
-    /// The journal keeps the branch at hand, which is about to be left.
-    void keepBranch();
-    void tellBranches();
-    void toldOfJournal(const Result<Done> &written);
     void offerSnapshot();
     [[nodiscard]] Snapshot snapshot();
 
-    std::unique_ptr<QTemporaryDir> m_memory; ///< where the files go since those on the disk failed
-    bool m_escapes = false;                  ///< that is about to be
+    bool m_escapes = false;               ///< its files are about to be in memory
     std::unique_ptr<ClientPorts> m_ports; ///< listens to the run, and outlives it; null: none yet
     bool m_takesClients = false;          ///< and they are open
+    RunBranches m_branches;               ///< of the run, which needs their folders to its end
     std::unique_ptr<LiveRun> m_run;       ///< null: there is none
-    BranchTree m_branches;                ///< of that run
+    RunSetup m_begun;                     ///< how all of them began
     std::shared_ptr<const ImportedTrace> m_trace; ///< in place of a run
     QString m_traceFile;
-    bool m_isTraceTold = false;            ///< its feed has been handed on
-    QString m_folder;                      ///< of the first of them; "": a temporary one each
-    RunSetup m_begun;                      ///< how all of them began
-    std::unique_ptr<RunJournal> m_journal; ///< null: none is kept
-    QString m_journalFolder;               ///< "": of this run none
-    QElapsedTimer m_sinceWritten;
-    bool m_isJournalMissed = false; ///< it could not be written, which has been told
-    std::uint32_t m_epoch = 1;      ///< of the last one that began
+    bool m_isTraceTold = false; ///< its feed has been handed on
     std::deque<std::function<void()>> m_waiting;
     bool m_busy = false;
     QTimer *m_timer; ///< a child; runs only while the time does
-    QElapsedTimer m_wall;
-    double m_owedMicros =
-        0; ///< virtual time that the wall clock has earned and that has not passed
-    double m_speed = 0.02;
-    bool m_follows = false;
-    FollowPace m_followPace;
+    Pacer m_pacer;
     bool m_playing = false;
-    std::optional<RunGoal> m_goal; ///< what it runs to; only while it is playing
-    std::uint64_t m_reachedBefore = 0;
-    Instant m_goalSince;
-    Instant m_goalDeadline;
-    bool m_isShown = true;  ///< the window has shown all that it was sent
-    bool m_isStale = false; ///< and there is more since
+    std::optional<GoalRun> m_goal; ///< what it runs to; only while it is playing
+    bool m_isShown = true;         ///< the window has shown all that it was sent
+    bool m_isStale = false;        ///< and there is more since
     std::size_t m_violationsTold = 0;
 };
 

@@ -1,92 +1,25 @@
 #include "cluster/playback.h"
 
-#include "schedule/pure_engine.h"
-
-#include <QDir>
-#include <QFileInfo>
+#include <utility>
 
 namespace flotilla {
-
-Result<BranchTree> Playback::branchesOf(const RunRequest &request) const
-{
-    if (request.left)
-        return request.left->branches;
-    if (request.branches.left.empty())
-        return BranchTree();
-    std::map<int, RunState> left;
-    for (const auto &[id, branch] : request.branches.left) {
-        auto state = relive(request.setup, branch.actions, branch.end);
-        if (!state)
-            return state.error();
-        left.emplace(id, *std::move(state));
-    }
-    return BranchTree(request.branches.facts, std::move(left));
-}
-
-void Playback::keepBranch()
-{
-    writeDown();
-    if (m_journal && !m_journalFolder.isEmpty())
-        toldOfJournal(m_journal->leave(m_branches.current()));
-}
-
-void Playback::tellBranches()
-{
-    if (m_journal && !m_journalFolder.isEmpty())
-        m_journal->tell(*m_branches.facts());
-}
 
 void Playback::refuse(const Error &error)
 {
     Q_EMIT refused(QString::fromStdString(error.message));
 }
 
-Result<std::unique_ptr<LiveRun>> Playback::raise(const RunState &state, ClusterOptions options)
-{
-    options.resume = false;
-    options.epoch = ++m_epoch;
-    if (!m_folder.isEmpty()) {
-        const auto folderOf = [this](std::uint32_t number) {
-            return QDir(m_folder).filePath(QStringLiteral("branch-%1").arg(number));
-        };
-        std::uint32_t number = m_epoch;
-        while (QFileInfo::exists(folderOf(number))) // of an earlier run in the same folder
-            ++number;
-        options.dataFolder = folderOf(number);
-    }
-    auto run = LiveRun::goOn(state, options);
-    if (run)
-        if (auto started = (*run)->start(); !started)
-            return started.error();
-    return run;
-}
-
 void Playback::beginBranch(const RunState &from, BranchFacts facts, const Action *act,
                            Instant playedTo)
 {
-    if (m_branches.isFull()) {
+    if (m_branches.tree.isFull()) {
         Q_EMIT refused(
             tr("A run can have at most %1 branches. Delete a branch first.").arg(Branches::kMost));
         return;
     }
-    if (act) { // asked of the pure engine first, so that nothing has changed where it is refused
-        PureEngine there(*from.checkpoint);
-        auto done = there.start();
-        const std::size_t before = there.recording().size();
-        if (done)
-            if (const auto acted = there.act(*act); !acted && there.recording().size() == before)
-                done = acted.error();
-        if (!done)
-            return refuse(done.error());
-    }
-    auto left = m_run->stateNow();
-    if (!left)
-        return refuse(left.error());
-    auto run = raise(from, m_run->options);
+    auto run = m_branches.begin(*m_run, from, std::move(facts), act);
     if (!run)
         return refuse(run.error());
-    keepBranch();
-    m_branches.begin(*std::move(left), std::move(facts));
     adopt(*std::move(run));
     if (act) {
         const auto done = m_run->act(*act);
@@ -165,18 +98,12 @@ void Playback::beginPlayed(const PlayedBranch &branch)
 void Playback::goToBranch(int id)
 {
     whenIdle([this, id] {
-        const RunState *state = m_run ? m_branches.left(id) : nullptr;
-        if (!state)
+        if (!m_run || !m_branches.tree.left(id))
             return;
         setPlaying(false);
-        auto left = m_run->stateNow();
-        if (!left)
-            return refuse(left.error());
-        auto run = raise(*state, m_run->options);
+        auto run = m_branches.goTo(id, *m_run);
         if (!run)
             return refuse(run.error());
-        keepBranch();
-        m_branches.goTo(id, *std::move(left));
         adopt(*std::move(run));
         Q_EMIT branched(snapshot());
     });
@@ -185,10 +112,10 @@ void Playback::goToBranch(int id)
 void Playback::removeBranch(int id)
 {
     whenIdle([this, id] {
-        if (!m_branches.remove(id))
+        if (!m_branches.tree.remove(id))
             Q_EMIT refused(tr("The current branch and the branches it started from cannot be "
                               "deleted. Switch to another branch first."));
-        tellBranches();
+        m_branches.journal.tell(*m_branches.tree.facts());
         offerSnapshot();
     });
 }
@@ -196,8 +123,8 @@ void Playback::removeBranch(int id)
 void Playback::nameBranch(int id, const QString &name)
 {
     whenIdle([this, id, name] {
-        m_branches.rename(id, name);
-        tellBranches();
+        m_branches.tree.rename(id, name);
+        m_branches.journal.tell(*m_branches.tree.facts());
         offerSnapshot();
     });
 }

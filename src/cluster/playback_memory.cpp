@@ -1,27 +1,9 @@
 #include "cluster/playback.h"
 
-#include "cluster/live_run.h"
-
-#include <QDir>
-#include <QFileInfo>
-
 #include <algorithm>
 #include <utility>
 
 namespace flotilla {
-
-namespace {
-
-/// A folder that takes no disk, where the system has one.
-QString memoryTemplate()
-{
-    const QFileInfo shared(QStringLiteral("/dev/shm"));
-    const QString folder =
-        shared.isDir() && shared.isWritable() ? shared.filePath() : QDir::tempPath();
-    return folder + QStringLiteral("/flotilla-XXXXXX");
-}
-
-} // namespace
 
 void Playback::refuse(const Action &action, const Error &error)
 {
@@ -42,7 +24,7 @@ void Playback::refuse(const Action &action, const Error &error)
 
 bool Playback::escape(const RunPlace &from, const QString &why)
 {
-    if (m_memory)
+    if (m_branches.isInMemory())
         return false;
     if (!std::exchange(m_escapes, true))
         whenIdle([this, from, why] { goOnInMemory(from, why); });
@@ -53,19 +35,15 @@ void Playback::goOnInMemory(const RunPlace &from, const QString &why)
 {
     if (!std::exchange(m_escapes, false))
         return; // another run has begun
-    auto memory = std::make_unique<QTemporaryDir>(memoryTemplate());
     auto state = m_run->stateAt(from);
     if (!state)
         return refuse(state.error());
     state->driver = m_run->driver->copyFor(m_run->engine());
-    const QString onDisk = std::exchange(m_folder, memory->path());
-    auto run = raise(*state, m_run->options);
+    auto run = m_branches.moveToMemory(*state, m_run->options);
     if (!run) {
-        m_folder = onDisk;
         setPlaying(false);
         return refuse(run.error());
     }
-    m_memory = std::move(memory);
     adopt(*std::move(run));
     Q_EMIT branched(snapshot());
     Q_EMIT refused(tr("The files of the run cannot be written (%1). The run continues in memory, "

@@ -32,10 +32,10 @@ Snapshot Playback::snapshotOfTrace()
         now.feed = m_trace->feed;
     now.traceFile = m_traceFile;
     now.ledgerRows = now.timeline.ledger(now.timeline.end() - 1).size();
-    now.speed = m_speed;
-    now.effectiveSpeed = m_speed;
-    now.following = m_follows;
-    now.branches = m_branches.facts();
+    now.speed = m_pacer.speed();
+    now.effectiveSpeed = m_pacer.speed();
+    now.following = m_pacer.follows();
+    now.branches = m_branches.tree.facts();
     now.seed = m_trace->header.seed;
     now.options.assign(now.view->servers.size(), m_trace->header.options);
     now.violations = m_trace->violations;

@@ -28,9 +28,9 @@ bool holds(const std::vector<std::string> &names, const std::string &name)
     return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-class Reader {
+class FolderReader {
 public:
-    Reader(const QString &folder, RunSetup setup, Durability durability)
+    FolderReader(const QString &folder, RunSetup setup, Durability durability)
         : m_folder(folder), m_durability(durability), m_names(setup.names()),
           m_members(MemberList::read(folder)),
           m_ledger(LedgerFile::open(ledgerFile(), durability, {}, IfMissing::Refuse))
@@ -51,6 +51,8 @@ public:
         for (ServerSetup &server : m_run.setup.servers)
             if (auto done = readServer(server); !done)
                 return done.error();
+        if (auto done = checkOrder(); !done)
+            return done.error();
         if (auto done = readLedger(); !done)
             return done.error();
         if (auto done = checkMajority(); !done)
@@ -149,9 +151,13 @@ private:
         if (!state && Database::isObstructed(fileOf(id)))
             return state.error();
         server.isLost = !state;
-        if (state)
+        if (state) {
             server.state = *std::move(state);
-        else
+            // A run's beginning can be written down with what follows on a snapshot, and no more.
+            if (Log &log = server.state.log; log.snapshot())
+                log.beginAt(std::clamp(log.snapshot()->lastIncludedIndex.next(), log.firstIndex(),
+                                       log.lastIndex().next()));
+        } else
             m_run.lost.push_back({id, state.error()});
         return Done{};
     }
@@ -164,6 +170,27 @@ private:
         if (!store)
             return store.error();
         return (*store)->load([&](std::string_view name) { return m_names.find(name); });
+    }
+
+    /// A log names members by their place in the list of servers.
+    [[nodiscard]] Result<Done> checkOrder() const
+    {
+        const auto &servers = m_run.setup.servers;
+        const bool areChanged = std::any_of(servers.begin(), servers.end(), [](const auto &server) {
+            return server.state.log.members().has_value();
+        });
+        if (!m_members || !areChanged)
+            return Done{};
+        std::vector<std::string> first;
+        for (const MemberList::Member &member : m_members->servers)
+            first.push_back(member.name);
+        if (first == m_names.servers)
+            return Done{};
+        return Error{QStringLiteral("the folder %1 cannot be resumed: its members were changed, so "
+                                    "its servers have to be named in the same order: %2")
+                         .arg(QDir::toNativeSeparators(m_folder), joined(first))
+                         .toStdString(),
+                     Fault::BadInput};
     }
 
     /// The ledger tells what was committed; the servers' logs have it as well, so it may be lost.
@@ -255,7 +282,7 @@ private:
 
 Result<StoredRun> readStoredRun(const QString &folder, RunSetup setup, Durability durability)
 {
-    return Reader(folder, std::move(setup), durability).read();
+    return FolderReader(folder, std::move(setup), durability).read();
 }
 
 } // namespace flotilla

@@ -26,6 +26,7 @@ enum class Verdict {
     Repeated,      ///< a client's request that is known already
     HandingOver,   ///< a client's command at a leader that is about to lead no more
     HearsLeader,   ///< a request for a vote, passed over: a leader was heard just now
+    Installed,     ///< a leader's snapshot took the place of the log, or of its beginning
 };
 
 // What a server's core, or a client, reports of itself; a trace has a line for most of them. Each
@@ -36,7 +37,10 @@ struct NoteReceived {
 };
 struct NoteTimeout {};
 struct NotePreTimeout {};
-struct NoteSteppedDown {}; ///< no majority has answered in time
+struct NoteSteppedDown {
+    bool isRemoved = false; ///< it is no voter any more; else no majority has answered in time
+};
+struct NoteCompacted {};   ///< a snapshot was taken; the status says up to where
 struct NoteBecameLeader {};
 struct NoteProposed {
     Index index; ///< of the entry, in the log
@@ -59,7 +63,7 @@ struct NoteReturned {
 
 using NoteBody = std::variant<NoteReceived, NoteTimeout, NoteBecameLeader, NoteProposed,
                               NoteCommitted, NoteApplied, NotePersisted, NoteInvoked, NoteReturned,
-                              NotePreTimeout, NoteSteppedDown>;
+                              NotePreTimeout, NoteSteppedDown, NoteCompacted>;
 
 struct Note {
     NoteBody body;

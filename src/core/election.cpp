@@ -1,11 +1,13 @@
 #include "core/hash.h"
-#include "core/raft.h"
+#include "core/members.h"
 
 namespace flotilla {
 
 void Raft::electionTimeout()
 {
-    if (m_options.preVote)
+    if (!mayStand(m_identity, m_log, m_status.commitIndex))
+        resetElectionTimer(); // to never
+    else if (m_options.preVote)
         askFirst();
     else
         startElection(false);
@@ -15,8 +17,6 @@ void Raft::electionTimeout()
 /// the cluster that they would be willing to grant the candidate their votes" (dissertation, 9.6).
 void Raft::askFirst()
 {
-    if (!isVoter())
-        return;
     becomeFollower(std::nullopt);
     m_role = PreCandidate{};
     m_status.role = Role::PreCandidate;
@@ -39,8 +39,6 @@ void Raft::standOnMajority()
 /// state. It then votes for itself and issues RequestVote RPCs in parallel" (§5.2).
 void Raft::startElection(bool transfer)
 {
-    if (!isVoter())
-        return;
     m_status.currentTerm = m_status.currentTerm.next();
     m_status.votedFor = m_identity.self;
     m_role = Candidate{};
@@ -58,7 +56,7 @@ void Raft::startElection(bool transfer)
 
 void Raft::requestVotes(Term term, const RequestVote &request)
 {
-    m_identity.voters.forEach([&](NodeId peer) {
+    m_members.allVoters().forEach([&](NodeId peer) {
         if (peer == m_identity.self)
             return;
         if (request.preVote) // it promises nothing
@@ -111,7 +109,7 @@ Verdict Raft::handle(const Message &message, const RequestVoteReply &reply)
         reply.preVote ? std::holds_alternative<PreCandidate>(m_role)
                             && (!reply.voteGranted || message.term == m_status.currentTerm.next())
                       : std::holds_alternative<Candidate>(m_role) && isOfThisTerm(message);
-    if (!asked || !m_identity.voters.contains(message.from))
+    if (!asked || !m_members.allVoters().contains(message.from))
         return Verdict::NotExpected;
     if (reply.voteGranted)
         takeVote(message.from);
@@ -188,15 +186,7 @@ void Raft::beginToLead()
     leader.heard.fill(m_now);
     m_status.role = Role::Leader;
     m_status.votesGranted = {};
-    // "Reinitialized after election: nextIndex to leader last log index + 1, matchIndex to 0."
-    m_identity.voters.forEach([&](NodeId peer) {
-        if (peer == m_identity.self)
-            return;
-        m_status.peers.insert(peer);
-        m_status.nextIndex[peer.value] = m_log.lastIndex().next();
-        m_status.matchIndex[peer.value] = {};
-    });
-    leader.probed = m_status.peers;
+    followMembers();
     indexOpenSessions();
 }
 
@@ -205,7 +195,7 @@ void Raft::beginToLead()
 void Raft::resetElectionTimer()
 {
     m_timerSet = m_now;
-    if (!isVoter()) {
+    if (!mayStand(m_identity, m_log, m_status.commitIndex)) {
         m_timerDue = Instant::never();
         return;
     }

@@ -1,8 +1,10 @@
 #pragma once
 
+#include "core/configuration.h"
 #include "core/types.h"
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -12,7 +14,7 @@ namespace flotilla {
 struct Command {
     std::string text;
     /// The session that it belongs to (§8): a client's name and its running number; "" and 0 where
-    /// it came straight into a server's core.
+    /// it came straight into a server's core. Without a client the number stands for a configuration.
     std::string client;
     std::uint64_t op = 0;
     /// A hash of the fields above, made once.
@@ -25,6 +27,9 @@ using CommandPtr = std::shared_ptr<const Command>;
 [[nodiscard]] CommandPtr makeCommand(std::string text, std::string client = {},
                                      std::uint64_t op = 0);
 
+/// The command of an entry that changes the cluster's members (§6).
+[[nodiscard]] CommandPtr makeCommand(const Configuration &configuration);
+
 /// One entry of the log: the term in which a leader received it, and the command (Figure 2).
 struct Entry {
     Term term;
@@ -35,6 +40,8 @@ struct Entry {
         return command ? std::string_view(command->text) : std::string_view();
     }
     [[nodiscard]] bool fromClient() const { return command && !command->client.empty(); }
+    /// Nothing unless it changes the cluster's members.
+    [[nodiscard]] std::optional<Configuration> configuration() const;
     [[nodiscard]] std::uint64_t hash() const;
     /// Equal in every field, whoever holds it.
     bool operator==(const Entry &other) const;

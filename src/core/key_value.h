@@ -37,6 +37,14 @@ public:
     std::string apply(const Call &call);
     [[nodiscard]] std::string get(const std::string &key) const;
     [[nodiscard]] std::size_t size() const { return m_values ? m_values->size() : 0; }
+    /// Calls visit(key, value) for each, by key.
+    template <typename Visit>
+    void forEach(Visit &&visit) const
+    {
+        if (m_values)
+            for (const auto &[key, value] : *m_values)
+                visit(key, value);
+    }
 
 private:
     using Values = std::map<std::string, std::string>;

@@ -4,14 +4,22 @@
 #include "core/invariant.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace flotilla {
+
+Log::Log(Index before, Term term, std::uint64_t hash)
+    : m_size(before.value), m_before(before.value), m_beforeTerm(term), m_beforeHash(hash)
+{
+    if (m_size % kChunk != 0)
+        m_chunks.push_back(std::make_shared<Chunk>(m_size % kChunk));
+}
 
 Index Log::firstIndexOfTermAt(Index at) const
 {
     const Term term = termAt(at);
     Index first = at;
-    while (first.value > 1 && termAt(first.previous()) == term)
+    while (has(first) && first.value > 1 && termAt(first.previous()) == term)
         first = first.previous();
     return first;
 }
@@ -19,7 +27,7 @@ Index Log::firstIndexOfTermAt(Index at) const
 Index Log::lastIndexOfTerm(Term term) const
 {
     // Terms never fall along a log, so the search may halve.
-    std::uint32_t low = 0;
+    std::uint32_t low = m_before;
     std::uint32_t high = m_size;
     while (low < high) {
         const std::uint32_t middle = low + (high - low + 1) / 2;
@@ -29,6 +37,17 @@ Index Log::lastIndexOfTerm(Term term) const
             high = middle - 1;
     }
     return termAt({low}) == term ? Index{low} : Index{};
+}
+
+std::optional<Log::Members> Log::membersAt(Index last) const
+{
+    const auto after = std::find_if(m_members.rbegin(), m_members.rend(),
+                                    [&](const Members &members) { return members.index <= last; });
+    if (after != m_members.rend())
+        return *after;
+    if (!m_snapshot || m_snapshot->configuration.voters.empty())
+        return std::nullopt;
+    return Members{m_snapshot->lastIncludedIndex, m_snapshot->configuration};
 }
 
 std::vector<Entry> Log::slice(Index from, std::size_t count) const
@@ -46,9 +65,17 @@ std::vector<Entry> Log::slice(Index from, std::size_t count) const
 Log Log::prefix(Index last) const
 {
     FLOTILLA_INVARIANT(last.value <= m_size, "a log's beginning is no longer than the log");
+    FLOTILLA_INVARIANT(last.value >= m_before, "a log's beginning ends where the log has entries");
     Log log;
     log.m_size = last.value;
-    log.m_chunks.assign(m_chunks.begin(), m_chunks.begin() + (last.value + kChunk - 1) / kChunk);
+    log.m_before = m_before;
+    log.m_beforeTerm = m_beforeTerm;
+    log.m_beforeHash = m_beforeHash;
+    log.m_chunks.assign(m_chunks.begin(),
+                        m_chunks.begin() + static_cast<std::ptrdiff_t>(chunksUpTo(last.value)));
+    log.m_snapshot = m_snapshot;
+    std::copy_if(m_members.begin(), m_members.end(), std::back_inserter(log.m_members),
+                 [&](const Members &members) { return members.index <= last; });
     return log;
 }
 
@@ -56,7 +83,7 @@ Log Log::prefix(Index last) const
 Log::Chunk &Log::ownLastChunk()
 {
     std::shared_ptr<Chunk> &last = m_chunks.back();
-    const std::uint32_t used = m_size - static_cast<std::uint32_t>(m_chunks.size() - 1) * kChunk;
+    const std::uint32_t used = (m_size - 1) % kChunk + 1;
     if (last.use_count() > 1) {
         auto own = std::make_shared<Chunk>();
         own->reserve(kChunk);
@@ -71,12 +98,49 @@ Log::Chunk &Log::ownLastChunk()
 void Log::append(Entry entry)
 {
     const std::uint64_t prefixHash = combine(hash(), entry.hash());
+    if (const auto configuration = entry.configuration()) [[unlikely]]
+        m_members.push_back({lastIndex().next(), *configuration});
     if (m_size % kChunk == 0) {
         m_chunks.push_back(std::make_shared<Chunk>());
         m_chunks.back()->reserve(kChunk);
+        m_chunks.back()->push_back({std::move(entry), prefixHash});
+    } else {
+        ownLastChunk().push_back({std::move(entry), prefixHash});
     }
-    ownLastChunk().push_back({std::move(entry), prefixHash});
     ++m_size;
+}
+
+void Log::beginAt(Index first)
+{
+    FLOTILLA_INVARIANT(first >= firstIndex() && first <= lastIndex().next(),
+                       "a log begins with an entry that it has, or with the next one");
+    const Index before = first.previous();
+    m_beforeTerm = termAt(before);
+    m_beforeHash = hashAt(before);
+    m_chunks.erase(m_chunks.begin(),
+                   m_chunks.begin()
+                       + static_cast<std::ptrdiff_t>(before.value / kChunk - m_before / kChunk));
+    m_before = before.value;
+    if (!m_members.empty()) // the last one is in force still
+        std::erase_if(m_members, [&, last = m_members.back().index](const Members &members) {
+            return members.index < first && members.index != last;
+        });
+}
+
+void Log::compact(SnapshotPtr snapshot, Index first)
+{
+    beginAt(first);
+    m_snapshot = std::move(snapshot);
+}
+
+void Log::install(SnapshotPtr snapshot)
+{
+    const Index last = snapshot->lastIncludedIndex;
+    if (last >= firstIndex().previous() && last <= lastIndex()
+        && termAt(last) == snapshot->lastIncludedTerm)
+        return compact(std::move(snapshot), last.next());
+    *this = Log(last, snapshot->lastIncludedTerm, snapshot->logHash);
+    m_snapshot = std::move(snapshot);
 }
 
 void Log::truncateFrom(Index from)
@@ -85,7 +149,9 @@ void Log::truncateFrom(Index from)
     if (!has(from))
         return;
     m_size = from.value - 1;
-    m_chunks.resize((m_size + kChunk - 1) / kChunk);
+    m_chunks.resize(chunksUpTo(m_size));
+    while (!m_members.empty() && m_members.back().index >= from)
+        m_members.pop_back();
 }
 
 void Log::replaceFrom(Index from, const std::vector<Entry> &entries)

@@ -41,6 +41,12 @@ const char *outcomeName(Outcome outcome)
     return "";
 }
 
+bool isOfLeader(const Message &message)
+{
+    return std::holds_alternative<AppendEntries>(message.body)
+           || std::holds_alternative<InstallSnapshot>(message.body);
+}
+
 bool isHeartbeat(const Message &message)
 {
     const auto *append = std::get_if<AppendEntries>(&message.body);
@@ -51,6 +57,7 @@ bool isReply(const Message &message)
 {
     return std::holds_alternative<RequestVoteReply>(message.body)
            || std::holds_alternative<AppendEntriesReply>(message.body)
+           || std::holds_alternative<InstallSnapshotReply>(message.body)
            || std::holds_alternative<ClientReply>(message.body);
 }
 
@@ -69,6 +76,7 @@ bool isRefusal(const Message &message)
     return std::visit(Overload{
                           [](const RequestVoteReply &reply) { return !reply.voteGranted; },
                           [](const AppendEntriesReply &reply) { return !reply.success; },
+                          [](const InstallSnapshotReply &reply) { return !reply.success; },
                           [](const ClientReply &reply) { return reply.outcome != Outcome::Ok; },
                           [](const auto &) { return false; },
                       },

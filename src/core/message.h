@@ -6,6 +6,7 @@
 #include <concepts>
 #include <memory>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <type_traits>
 #include <utility>
@@ -97,8 +98,33 @@ struct TimeoutNow {
     bool operator==(const TimeoutNow &) const = default;
 };
 
-using MessageBody = std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply,
-                                 ClientRequest, ClientReply, TimeoutNow>;
+/// "Invoked by leader to send chunks of a snapshot to a follower" (Figure 13, §7).
+struct InstallSnapshot {
+    static constexpr const char *kName = "InstallSnapshot";
+
+    Index lastIncludedIndex;
+    Term lastIncludedTerm;
+    std::uint64_t offset = 0; ///< of the chunk, in the snapshot's data
+    bool done = false;        ///< it is the last one
+    std::uint64_t size = 0;   ///< of all chunks
+    std::string data;
+    std::uint64_t round = 0; ///< as of AppendEntries
+    bool operator==(const InstallSnapshot &) const = default;
+};
+
+struct InstallSnapshotReply {
+    static constexpr const char *kName = "InstallSnapshotReply";
+
+    bool success = false;
+    std::uint64_t offset = 0; ///< of the chunk that it answers
+    Index matchIndex;         ///< lastIncludedIndex once all chunks are there, else 0
+    std::uint64_t round = 0;
+    bool operator==(const InstallSnapshotReply &) const = default;
+};
+
+using MessageBody =
+    std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, ClientRequest,
+                 ClientReply, TimeoutNow, InstallSnapshot, InstallSnapshotReply>;
 
 /// What one endpoint says to another.
 struct Message {
@@ -121,6 +147,8 @@ using MessagePtr = std::shared_ptr<const Message>;
 /// "ok", "fail", "unknown", "redirect".
 [[nodiscard]] const char *outcomeName(Outcome outcome);
 
+/// True of what a server takes for word from its leader: AppendEntries and InstallSnapshot.
+[[nodiscard]] bool isOfLeader(const Message &message);
 /// An AppendEntries without entries.
 [[nodiscard]] bool isHeartbeat(const Message &message);
 /// True of what answers a message, false of what asks.
@@ -205,5 +233,26 @@ void forEachField(Is<ClientReply> auto &message, auto &&visit)
 }
 
 void forEachField(Is<TimeoutNow> auto &, auto &&) {}
+
+void forEachField(Is<InstallSnapshot> auto &message, auto &&visit)
+{
+    auto &[lastIncludedIndex, lastIncludedTerm, offset, done, size, data, round] = message;
+    visit("lastIncludedIndex", lastIncludedIndex);
+    visit("lastIncludedTerm", lastIncludedTerm);
+    visit("offset", offset);
+    visit("done", done);
+    visit("size", size, false);
+    visit("data", data, false);
+    visit("round", round, round != 0);
+}
+
+void forEachField(Is<InstallSnapshotReply> auto &message, auto &&visit)
+{
+    auto &[success, offset, matchIndex, round] = message;
+    visit("success", success);
+    visit("offset", offset);
+    visit("matchIndex", matchIndex);
+    visit("round", round, round != 0);
+}
 
 } // namespace flotilla

@@ -3,6 +3,8 @@
 #include "core/rules.h"
 #include "core/types.h"
 
+#include <optional>
+
 namespace flotilla {
 
 /// When a leader sends entries: as soon as it has them, or with the next heartbeat.
@@ -14,6 +16,14 @@ enum class Persist { Implicit, Explicit };
 enum class ReadBy { Log, Index, Lease };
 /// "log", "index", "lease".
 [[nodiscard]] const char *readByName(ReadBy how);
+
+/// How members change: by way of joint consensus (§6), or one voter at a time (dissertation, 4.1).
+enum class Membership { Joint, Single };
+/// "joint", "single".
+[[nodiscard]] constexpr const char *membershipName(Membership how)
+{
+    return how == Membership::Joint ? "joint" : "single";
+}
 
 /// The options of one server, which the scenario command `set` changes.
 struct RaftOptions {
@@ -30,7 +40,14 @@ struct RaftOptions {
     bool pipeline = false;      ///< entries are sent on before earlier ones are answered (10.2.1)
     std::uint32_t inflight = 8; ///< most such AppendEntries to each follower
     ReadBy read = ReadBy::Log;
+    std::uint32_t compactAfter = 0; ///< so many entries are applied between two snapshots; 0: none is taken (§7)
+    std::optional<std::uint32_t> keepEntries = {}; ///< that a snapshot includes, for slow followers
+    std::uint32_t chunk = 16384; ///< most bytes of a snapshot in one message
+    Membership membership = Membership::Joint;
     RuleSet broken = {}; ///< the rules that are off
+
+    /// Half of compactAfter unless keepEntries says it.
+    [[nodiscard]] std::uint32_t keptEntries() const { return keepEntries.value_or(compactAfter / 2); }
 
     /// A leader has to know which of its heartbeats an answer belongs to.
     [[nodiscard]] bool countsRounds() const

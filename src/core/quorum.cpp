@@ -2,6 +2,30 @@
 
 namespace flotilla {
 
+/// "Agreement (for elections and entry commitment) requires separate majorities from both the old and new
+/// configurations" (§6).
+std::array<NodeSet, 2> Raft::quorums() const
+{
+    if (m_members.isJoint() && !holds(Rule::JointMajorities))
+        return {m_members.next, {}};
+    return {m_members.voters, m_members.next};
+}
+
+std::size_t Raft::majorityOf(NodeSet voters) const
+{
+    const std::size_t half = voters.size() / 2;
+    return holds(Rule::Majority) ? half + 1 : std::max<std::size_t>(half, 1);
+}
+
+bool Raft::hasMajorityOfVotes() const
+{
+    const auto sets = quorums();
+    return std::all_of(sets.begin(), sets.end(), [this](NodeSet voters) {
+        return voters.empty()
+               || (m_status.votesGranted & voters).size() + m_repeatedVotes >= majorityOf(voters);
+    });
+}
+
 /// What goes out from now on is answered with a higher number than all before.
 void Raft::beginRound()
 {

@@ -2,6 +2,7 @@
 
 #include "core/hash.h"
 #include "core/invariant.h"
+#include "core/members.h"
 
 #include <algorithm>
 
@@ -54,11 +55,16 @@ Raft::Raft(const Identity &identity, const RaftOptions &options, PersistentState
 {
     m_status.currentTerm = state.currentTerm;
     m_status.votedFor = state.votedFor;
-    m_status.lastLogIndex = m_savedIndex = m_log.lastIndex();
-    m_status.lastLogTerm = m_log.lastTerm();
-    m_status.commitIndex = m_status.lastApplied = preset.commitIndex;
-    for (Index at{1}; at <= preset.commitIndex; at = at.next())
-        applyToStateMachine(at);
+    m_status.mirror(m_log);
+    adoptMembers();
+    m_savedIndex = m_log.lastIndex();
+    if (m_log.snapshot())
+        m_machine = stateIn(*m_log.snapshot());
+    // "The snapshot includes the last included index": that was committed (§7).
+    m_status.commitIndex = std::max(preset.commitIndex, m_status.snapshotIndex);
+    for (Index at = m_status.snapshotIndex.next(); at <= preset.commitIndex; at = at.next())
+        m_machine.apply(at, m_log.at(at));
+    m_status.lastApplied = m_status.commitIndex;
     if (preset.restarts)
         m_restarted = now;
 
@@ -82,10 +88,13 @@ void Raft::step(RaftInput input, Instant now, Effects &effects)
     becomeLeaderOnMajority();
     advanceCommitIndex();
     applyCommitted();
+    compactWhenDue();
+    continueChange();
     // A leader's answers to what it just heard, with the commitIndex that it now has: new entries,
     // or entries for a log that has been told to fit.
     if (m_options.replicate == Replicate::Eager
-        && (std::holds_alternative<Received>(input) || std::holds_alternative<Propose>(input)))
+        && (std::holds_alternative<Received>(input) || std::holds_alternative<Propose>(input)
+            || std::holds_alternative<ChangeMembers>(input)))
         replicateNewEntries();
     if (const auto *leader = std::get_if<Leader>(&m_role)) {
         if (!leader->reads.empty())
@@ -93,6 +102,7 @@ void Raft::step(RaftInput input, Instant now, Effects &effects)
         if (leader->transfer)
             continueTransfer();
     }
+    stepDownIfRemoved();
 
     // Who answers unsaved, saves when its own timer fires.
     const bool ownTimer = std::holds_alternative<TimerDue>(input)
@@ -141,7 +151,8 @@ void Raft::take(const StandNow &stand)
 {
     if (std::holds_alternative<Leader>(m_role))
         return;
-    if (stand.atOnce && (m_options.preVote || m_options.checkQuorum))
+    if (stand.atOnce && mayStand(m_identity, m_log, m_status.commitIndex)
+        && (m_options.preVote || m_options.checkQuorum))
         startElection(true);
     else
         electionTimeout();
@@ -155,7 +166,8 @@ void Raft::take(const HeartbeatNow &)
 
 void Raft::take(const SetElectionTimer &timer)
 {
-    if (std::holds_alternative<Leader>(m_role) || !isVoter())
+    if (std::holds_alternative<Leader>(m_role)
+        || !mayStand(m_identity, m_log, m_status.commitIndex))
         return;
     m_timerSet = m_now;
     m_timerDue = timer.due;
@@ -204,12 +216,6 @@ PersistentState Raft::persistent() const
             keepsVote ? m_status.votedFor : std::nullopt, m_log};
 }
 
-std::size_t Raft::majority() const
-{
-    const std::size_t half = m_identity.voters.size() / 2;
-    return holds(Rule::Majority) ? half + 1 : std::max<std::size_t>(half, 1);
-}
-
 bool Raft::isOfThisTerm(const Message &answer) const
 {
     return answer.term == m_status.currentTerm || !holds(Rule::IgnoreStale);
@@ -226,9 +232,21 @@ std::optional<NodeId> Raft::knownLeader() const
                       m_role);
 }
 
-std::optional<Index> Raft::takeChangedFrom()
+std::optional<LogChange> Raft::takeLogChange()
 {
-    return std::exchange(m_changedFrom, std::nullopt);
+    std::optional<LogChange> change = std::exchange(m_compaction, std::nullopt);
+    const auto from = std::exchange(m_changedFrom, std::nullopt);
+    if (!change && !from)
+        return change;
+    if (!change)
+        change.emplace();
+    change->from = from.value_or(m_log.lastIndex().next());
+    std::vector<Entry> entries = m_log.slice(std::max(change->from, m_log.firstIndex()), SIZE_MAX);
+    if (change->entries.empty())
+        change->entries = std::move(entries);
+    else
+        change->entries.insert(change->entries.end(), entries.begin(), entries.end());
+    return change;
 }
 
 std::uint64_t Raft::stateHash() const
@@ -243,7 +261,7 @@ std::uint64_t Raft::stateHash() const
         fingerprint(m_status.currentTerm.value, pair(who, m_status.votesGranted.bits()),
                     pair(m_status.commitIndex.value, m_status.lastApplied.value),
                     pair(m_log.lastIndex().value, m_savedIndex.value), m_log.hash(),
-                    m_timerDue.micros, pair(m_waitingForSave.size(), m_sessions.size()));
+                    m_timerDue.micros, pair(m_waitingForSave.size(), m_machine.sessions.size()));
     m_status.peers.forEach([&](NodeId peer) {
         h = fingerprint(
             h, pair(m_status.matchIndex[peer.value].value, m_status.nextIndex[peer.value].value));
@@ -254,6 +272,9 @@ std::uint64_t Raft::stateHash() const
     if (const auto *leads = std::get_if<Leader>(&m_role); leads && m_options.countsRounds())
         h = fingerprint(h, leads->lastRound, leads->confirmedRound,
                         pair(leads->reads.size(), leads->probed.bits()));
+    if (m_status.snapshotIndex.value > 0)
+        h = fingerprint(h, pair(m_status.snapshotIndex.value, m_status.firstLogIndex.value),
+                        m_log.snapshot()->data.size(), m_received.data.size());
     return h;
 }
 
@@ -262,8 +283,8 @@ void Raft::changed(std::optional<Index> from)
     m_unsaved = true;
     if (!from)
         return;
-    m_status.lastLogIndex = m_log.lastIndex();
-    m_status.lastLogTerm = m_log.lastTerm();
+    m_status.mirror(m_log);
+    adoptMembers();
     if (!m_unsavedFrom || *from < *m_unsavedFrom)
         m_unsavedFrom = from;
     if (!m_changedFrom || *from < *m_changedFrom)

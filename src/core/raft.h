@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/effects.h"
-#include "core/key_value.h"
 #include "core/options.h"
+#include "core/state_machine.h"
 
 #include <algorithm>
 #include <deque>
@@ -36,6 +36,11 @@ struct SetElectionTimer {
 struct Configure {
     RaftOptions options;
 };
+struct ChangeMembers { ///< a leader changes who votes and who learns; others do nothing
+    NodeSet voters;
+    NodeSet learners;
+};
+struct CompactNow {}; ///< it takes a snapshot up to lastApplied (§7)
 /// All that persistent() holds is on the disk, by word of the host. With announce the trace tells
 /// it (persist=explicit).
 struct Saved {
@@ -43,12 +48,22 @@ struct Saved {
 };
 
 using RaftInput = std::variant<TimerDue, Received, Propose, StandNow, HeartbeatNow,
-                               SetElectionTimer, Configure, Saved, TransferTo>;
+                               SetElectionTimer, Configure, Saved, TransferTo, CompactNow, ChangeMembers>;
+
+/// How a server's log changed: from an index on it holds these entries and no others.
+struct LogChange {
+    Index from;
+    std::vector<Entry> entries = {};
+    /// Where it was compacted after that: the snapshot that took the place of all before `first`.
+    SnapshotPtr snapshot = {};
+    Index first = {};
+    bool isInstalled = false; ///< the snapshot is a leader's, and was there before the entries
+};
 
 /// Who a server is, and in what company.
 struct Identity {
     NodeId self;
-    NodeSet voters;         ///< the cluster's configuration
+    NodeSet voters;         ///< as the run began; the log may say otherwise
     std::uint64_t seed = 1; ///< of the run; randomized timeouts are drawn from it
 };
 
@@ -63,7 +78,7 @@ struct Preset {
 ///
 /// The rules of Figure 2 stand one function each: election.cpp (§5.2, §5.4.1), replication.cpp
 /// (§5.3, §5.4.2), sessions.cpp (§8). What the dissertation adds: quorum.cpp (6.2), transfer.cpp
-/// (3.10), reads.cpp (6.4).
+/// (3.10), reads.cpp (6.4), members.cpp (§6; 4.1).
 class Raft {
 public:
     Raft(const Identity &identity, const RaftOptions &options, PersistentState state, Instant now,
@@ -76,6 +91,10 @@ public:
     [[nodiscard]] Instant nextTimer() const;
     /// When that timer was set.
     [[nodiscard]] Instant timerSet() const { return m_timerSet; }
+    /// It leads, and a change of members is under way.
+    [[nodiscard]] bool changesMembers() const;
+    /// Since when it may answer reads by lease, for the minimum election timeout; nothing if it may not.
+    [[nodiscard]] std::optional<Instant> leaseSince() const;
     [[nodiscard]] const Status &status() const { return m_status; }
     [[nodiscard]] const Log &log() const { return m_log; }
     [[nodiscard]] const RaftOptions &options() const { return m_options; }
@@ -88,8 +107,8 @@ public:
 
     /// The lowest index that changed since the last Saved, if any did.
     [[nodiscard]] std::optional<Index> unsavedFrom() const { return m_unsavedFrom; }
-    /// The lowest index that changed since this was last asked.
-    [[nodiscard]] std::optional<Index> takeChangedFrom();
+    /// What changed of the log since this was last asked, if anything did.
+    [[nodiscard]] std::optional<LogChange> takeLogChange();
 
 private:
     struct Follower {
@@ -109,6 +128,13 @@ private:
         NodeId to;
         Instant until;       ///< then it is given up
         bool isTold = false; ///< TimeoutNow is sent
+    };
+    /// A snapshot on its way to a follower.
+    struct Sending {
+        SnapshotPtr snapshot;
+        std::uint64_t offset = 0; ///< of the chunk that has not been answered yet
+        std::uint64_t next = 0;   ///< of the one after it
+        bool isSent = false;      ///< the first one is under way
     };
     struct Leader {
         /// Up to where entries were sent to each peer since its last refusal.
@@ -135,9 +161,13 @@ private:
         NodeSet probed = {}; ///< peers that have not said yet where their logs fit
         std::array<std::uint64_t, kMaxServers> probedFrom{}; ///< refusals of earlier rounds are old
 
+        std::map<NodeId, Sending> snapshots = {}; ///< by peer
+
         std::vector<Read> reads = {};
         std::uint64_t roundForReads = 0;
         std::optional<Transfer> transfer = {};
+        /// The members that are wanted, until they are in the log.
+        std::optional<Configuration> wanted = {};
         bool gaveLeaseUp = false; ///< another may lead before the lease runs out
     };
     using RoleState = std::variant<Follower, PreCandidate, Candidate, Leader>;
@@ -149,10 +179,6 @@ private:
     void requestVotes(Term term, const RequestVote &request);
     [[nodiscard]] Verdict judge(const Message &message, const RequestVote &request) const;
     void takeVote(NodeId voter);
-    [[nodiscard]] bool hasMajorityOfVotes() const
-    {
-        return m_status.votesGranted.size() + m_repeatedVotes >= majority();
-    }
     Verdict handle(const Message &message, const RequestVote &request);
     Verdict handle(const Message &message, const RequestVoteReply &reply);
     [[nodiscard]] bool isUpToDate(Index lastLogIndex, Term lastLogTerm) const;
@@ -163,10 +189,21 @@ private:
     void beginToLead();
     void resetElectionTimer();
 
+    // snapshots.cpp
+    Verdict handle(const Message &message, const InstallSnapshot &chunk);
+    Verdict handle(const Message &message, const InstallSnapshotReply &reply);
+    [[nodiscard]] bool needsSnapshot(NodeId peer) const;
+    void sendSnapshot(NodeId peer);
+    void install(SnapshotPtr snapshot);
+    void compactWhenDue();
+    void compact();
+
     // replication.cpp
+    void hearLeader(NodeId leader);
     Verdict handle(const Message &message, const AppendEntries &request);
     Verdict handle(const Message &message, const AppendEntriesReply &reply);
     Verdict storeEntries(const AppendEntries &request);
+    void isStored(NodeId peer, Index upTo);
     void appendAsLeader(CommandPtr command);
     void replicateNewEntries();
     void replicateTo(NodeId peer);
@@ -178,7 +215,19 @@ private:
     [[nodiscard]] bool mayGoOn(NodeId peer) const;
     void probe(NodeId peer);
 
+    // members.cpp
+    void take(const ChangeMembers &change);
+    void adoptMembers();
+    void followMembers();
+    void continueChange();
+    void appendMembers(const Configuration &members);
+    void stepDownIfRemoved();
+
     // quorum.cpp
+    /// The sets of voters of each of which a majority has to agree. The second one may be empty.
+    [[nodiscard]] std::array<NodeSet, 2> quorums() const;
+    [[nodiscard]] std::size_t majorityOf(NodeSet voters) const;
+    [[nodiscard]] bool hasMajorityOfVotes() const;
     void beginRound();
     void heardFrom(NodeId peer, std::uint64_t round);
     void confirmRounds();
@@ -200,7 +249,6 @@ private:
     // sessions.cpp
     Verdict handle(const Message &message, const ClientRequest &request);
     Verdict handle(const Message &message, const ClientReply &reply);
-    std::string applyToStateMachine(Index at);
     void answerClient(NodeId client, std::uint64_t op, std::string answer);
     void redirect(NodeId client, std::uint64_t op);
     void indexOpenSessions();
@@ -215,11 +263,11 @@ private:
     void take(const Configure &configure);
     void take(const Saved &saved);
     void take(const TransferTo &transfer);
+    void take(const CompactNow &) { compact(); }
 
-    [[nodiscard]] bool isVoter() const { return m_identity.voters.contains(m_identity.self); }
+    [[nodiscard]] bool isVoter() const { return m_members.allVoters().contains(m_identity.self); }
     [[nodiscard]] bool holds(Rule rule) const { return !m_options.broken.contains(rule); }
-    [[nodiscard]] std::size_t majority() const;
-    /// Returns the highest value that a majority of the voters has reached. own: of this server.
+    /// Returns the highest value that a majority of each set of voters has reached. own: of this server.
     template <typename T>
     [[nodiscard]] T onMajority(const std::array<T, kMaxServers> &ofPeers, T own) const;
     /// An answer to what was asked in this term (§5.1).
@@ -239,7 +287,7 @@ private:
     RaftOptions m_options;
     Log m_log;
     RoleState m_role = Follower{};
-    /// The paper's variables. role, lastLogIndex and lastLogTerm mirror m_role and m_log.
+    /// The paper's variables. role and what is said of the log mirror m_role and m_log.
     Status m_status;
     Instant m_timerDue = Instant::never();
     Instant m_timerSet;
@@ -247,16 +295,16 @@ private:
     bool m_unsaved = false;
     std::optional<Index> m_unsavedFrom;
     std::optional<Index> m_changedFrom;
+    std::optional<LogChange> m_compaction; ///< since takeLogChange(), with what changed and is gone
     Index m_savedIndex; ///< a leader counts itself up to here only
     std::vector<MessagePtr> m_waitingForSave;
 
-    /// The state machine's memory of a session: its last command, and the answer (§8).
-    struct Session {
-        std::uint64_t op = 0;
-        std::string answer;
-    };
-    std::map<std::string, Session> m_sessions;
-    KeyValueStore m_values;
+    /// "A server always uses the latest configuration in its log, regardless of whether the entry is
+    /// committed" (§6).
+    Configuration m_members;
+    Index m_membersIndex; ///< of its entry; 0: the run began with it
+    StateMachine m_machine;
+    InstallSnapshot m_received; ///< the chunks of a snapshot that came so far, as one
 
     std::size_t m_repeatedVotes = 0;      ///< that count again (rule.countOnce=off)
     std::optional<Instant> m_heardLeader; ///< when it last did
@@ -271,17 +319,21 @@ private:
 template <typename T>
 T Raft::onMajority(const std::array<T, kMaxServers> &ofPeers, T own) const
 {
-    std::array<T, kMaxServers> values{};
-    std::size_t count = 0;
-    m_status.peers.forEach([&](NodeId peer) { values[count++] = ofPeers[peer.value]; });
-    if (isVoter())
-        values[count++] = own;
-    if (count < majority())
-        return {};
-    const auto nth = values.begin() + static_cast<std::ptrdiff_t>(majority() - 1);
-    std::nth_element(values.begin(), nth, values.begin() + static_cast<std::ptrdiff_t>(count),
-                     std::greater<>());
-    return *nth;
+    std::optional<T> least;
+    for (const NodeSet voters : quorums()) {
+        if (voters.empty())
+            continue;
+        std::array<T, kMaxServers> values{};
+        std::size_t count = 0;
+        voters.forEach([&](NodeId id) {
+            values[count++] = id == m_identity.self ? own : ofPeers[id.value];
+        });
+        const auto nth = values.begin() + static_cast<std::ptrdiff_t>(majorityOf(voters) - 1);
+        std::nth_element(values.begin(), nth, values.begin() + static_cast<std::ptrdiff_t>(count),
+                         std::greater<>());
+        least = least ? std::min(*least, *nth) : *nth;
+    }
+    return least.value_or(T{});
 }
 
 } // namespace flotilla

@@ -18,6 +18,12 @@ bool Raft::holdsLease() const
            && isWithinLease(leader.confirmedSince);
 }
 
+std::optional<Instant> Raft::leaseSince() const
+{
+    const auto *leader = std::get_if<Leader>(&m_role);
+    return leader && holdsLease() ? std::optional(leader->confirmedSince) : std::nullopt;
+}
+
 /// The leader "saves its current commit index in a local variable readIndex", "issues a new round of
 /// heartbeats and waits for their acknowledgments from a majority of the cluster", and "waits for its
 /// state machine to advance at least as far as the readIndex" (dissertation, 6.4).
@@ -35,7 +41,7 @@ void Raft::answerReads()
         if (m_status.lastApplied < *read.index
             || (!needsNoRound && leader->confirmedRound < read.round))
             return false;
-        answerClient(read.client, read.op, m_values.get(read.key));
+        answerClient(read.client, read.op, m_machine.values.get(read.key));
         return true;
     });
     // One round serves all who wait for it.

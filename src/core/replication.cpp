@@ -5,6 +5,15 @@
 
 namespace flotilla {
 
+/// "If AppendEntries RPC received from new leader: convert to follower" (Figure 2, Candidates).
+void Raft::hearLeader(NodeId leader)
+{
+    becomeFollower(leader);
+    m_heardLeader = m_now;
+    if (holds(Rule::HeartbeatReset))
+        resetElectionTimer();
+}
+
 /// The receiver's five rules of AppendEntries (Figure 2, §5.3).
 Verdict Raft::handle(const Message &message, const AppendEntries &request)
 {
@@ -15,11 +24,7 @@ Verdict Raft::handle(const Message &message, const AppendEntries &request)
     }
     if (std::holds_alternative<Leader>(m_role))
         return Verdict::Contradiction; // two leaders of one term: no Raft server sends this
-    // "If AppendEntries RPC received from new leader: convert to follower" (Figure 2, Candidates).
-    becomeFollower(message.from);
-    m_heardLeader = m_now;
-    if (holds(Rule::HeartbeatReset))
-        resetElectionTimer();
+    hearLeader(message.from);
 
     // "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches
     // prevLogTerm." The reply tells "the term of the conflicting entry and the first index it
@@ -30,7 +35,8 @@ Verdict Raft::handle(const Message &message, const AppendEntries &request)
         return Verdict::NoSuchEntry;
     }
     if (const Term own = m_log.termAt(request.prevLogIndex);
-        own != request.prevLogTerm && holds(Rule::PrevLogTerm)) {
+        own != request.prevLogTerm && !m_log.isForgotten(request.prevLogIndex)
+        && holds(Rule::PrevLogTerm)) {
         const Index first = m_log.firstIndexOfTermAt(request.prevLogIndex);
         send(message.from, AppendEntriesReply{false, {}, Conflict{first, own}, request.round});
         return Verdict::TermMismatch;
@@ -55,8 +61,12 @@ Verdict Raft::storeEntries(const AppendEntries &request)
 {
     std::size_t known = 0;
     Index at = request.prevLogIndex.next();
-    while (holds(Rule::KeepMatching) && known < request.entries.size() && m_log.has(at)
-           && m_log.termAt(at) == request.entries[known].term) {
+    const auto isKnown = [&] { // what a snapshot replaced was committed, and is the same everywhere
+        return at < m_log.firstIndex()
+               || (holds(Rule::KeepMatching) && m_log.has(at)
+                   && m_log.termAt(at) == request.entries[known].term);
+    };
+    while (known < request.entries.size() && isKnown()) {
         ++known;
         at = at.next();
     }
@@ -84,18 +94,13 @@ Verdict Raft::handle(const Message &message, const AppendEntriesReply &reply)
         || reply.matchIndex > m_log.lastIndex())
         return Verdict::NotExpected;
     Index &nextIndex = m_status.nextIndex[peer.value];
-    Index &matchIndex = m_status.matchIndex[peer.value];
+    const Index matchIndex = m_status.matchIndex[peer.value];
     leader->doubtsAcknowledgements |= answersUnsaved();
     if (m_options.countsRounds())
         heardFrom(peer, reply.round);
 
     if (reply.success) {
-        matchIndex = std::max(matchIndex, reply.matchIndex);
-        nextIndex = std::max(nextIndex, reply.matchIndex.next());
-        leader->sentIndex[peer.value] = std::max(leader->sentIndex[peer.value], reply.matchIndex);
-        leader->probed.erase(peer);
-        std::erase_if(leader->inFlight[peer.value],
-                      [&](Index last) { return last <= reply.matchIndex; });
+        isStored(peer, reply.matchIndex);
         return Verdict::Plain;
     }
     if (m_options.pipeline && reply.round < leader->probedFrom[peer.value])
@@ -118,6 +123,18 @@ Verdict Raft::handle(const Message &message, const AppendEntriesReply &reply)
     return Verdict::Plain;
 }
 
+/// A peer has all entries up to there.
+void Raft::isStored(NodeId peer, Index upTo)
+{
+    auto &leader = std::get<Leader>(m_role);
+    const auto raise = [&](Index &index, Index least) { index = std::max(index, least); };
+    raise(m_status.matchIndex[peer.value], upTo);
+    raise(m_status.nextIndex[peer.value], upTo.next());
+    raise(leader.sentIndex[peer.value], upTo);
+    leader.probed.erase(peer);
+    std::erase_if(leader.inFlight[peer.value], [&](Index last) { return last <= upTo; });
+}
+
 /// "If command received from client: append entry to local log" (Figure 2, Leaders, §5.3).
 void Raft::appendAsLeader(CommandPtr command)
 {
@@ -134,6 +151,12 @@ void Raft::replicateNewEntries()
     if (!leader)
         return;
     m_status.peers.forEach([&](NodeId peer) {
+        if (needsSnapshot(peer)) {
+            if (const auto sending = leader->snapshots.find(peer);
+                sending == leader->snapshots.end() || !sending->second.isSent)
+                sendSnapshot(peer);
+            return;
+        }
         const Index sent = leader->sentIndex[peer.value];
         const Index &next = m_status.nextIndex[peer.value];
         if (m_options.pipeline) {
@@ -151,6 +174,8 @@ void Raft::replicateNewEntries()
 /// at nextIndex" (Figure 2, Leaders); without any it is a heartbeat.
 void Raft::replicateTo(NodeId peer)
 {
+    if (needsSnapshot(peer))
+        return sendSnapshot(peer);
     auto &leader = std::get<Leader>(m_role);
     const Index next = m_status.nextIndex[peer.value];
     const Index prev = next.previous();
@@ -242,7 +267,7 @@ void Raft::applyCommitted()
         note(NoteApplied{at});
         if (!entry.fromClient())
             continue;
-        const std::string answer = applyToStateMachine(at);
+        const std::string answer = m_machine.apply(at, entry);
         auto *leader = std::get_if<Leader>(&m_role);
         if (!leader)
             continue;

@@ -12,6 +12,7 @@ constexpr std::array<const char *, kRules> kNames{
     "majority",    "currentTermCommit", "lastNewEntry",   "prevLogTerm",    "keepMatching",
     "ackChecked",  "ignoreStale",       "randomTimeouts", "heartbeatReset", "noop",
     "sessions",    "readAfterCommit",   "countOnce",      "confirmRead",
+    "snapshotApplied", "jointMajorities", "commitFirst",
 };
 
 } // namespace

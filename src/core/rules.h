@@ -29,8 +29,11 @@ enum class Rule : std::uint8_t {
     ReadAfterCommit, ///< a read is answered from what the leader's own term committed (§8)
     CountOnce,       ///< a vote counts once, however often it arrives (§5.2)
     ConfirmRead,     ///< a leader makes sure that it still leads before it answers a read (§8)
+    SnapshotApplied, ///< a snapshot includes what is applied, and no more (§7)
+    JointMajorities, ///< in joint consensus both majorities decide (§6)
+    CommitFirst,     ///< a leader commits in its term before it changes members (dissertation, 4.1)
 };
-inline constexpr std::size_t kRules = 19;
+inline constexpr std::size_t kRules = 22;
 
 /// As scenarios write it, without "rule.": "persistVote".
 [[nodiscard]] const char *ruleName(Rule rule);

@@ -16,12 +16,13 @@ Verdict Raft::handle(const Message &message, const ClientRequest &request)
     }
     if (!holds(Rule::ReadAfterCommit))
         if (const auto call = callIn(command.text); call && call->kind == Call::Kind::Get) {
-            answerClient(message.from, command.op, m_values.get(call->key));
+            answerClient(message.from, command.op, m_machine.values.get(call->key));
             return Verdict::Plain;
         }
     const bool remembers = holds(Rule::Sessions);
-    if (const auto session = m_sessions.find(command.client);
-        remembers && session != m_sessions.end() && session->second.op >= command.op) {
+    const auto &sessions = m_machine.sessions;
+    if (const auto session = sessions.find(command.client);
+        remembers && session != sessions.end() && session->second.op >= command.op) {
         const bool latest = session->second.op == command.op;
         answerClient(message.from, command.op, latest ? session->second.answer : std::string());
         return Verdict::Repeated;
@@ -57,20 +58,6 @@ Verdict Raft::handle(const Message &, const ClientReply &)
 void Raft::answerClient(NodeId client, std::uint64_t op, std::string answer)
 {
     send(client, ClientReply{op, Outcome::Ok, std::move(answer), std::nullopt});
-}
-
-/// The answer: of a call what it gave, of any other command where it was committed.
-std::string Raft::applyToStateMachine(Index at)
-{
-    const Entry &entry = m_log.at(at);
-    if (!entry.fromClient())
-        return {};
-    const auto call = callIn(entry.command->text);
-    std::string answer = call ? m_values.apply(*call) : std::to_string(at.value);
-    Session &session = m_sessions[entry.command->client];
-    if (entry.command->op > session.op)
-        session = {entry.command->op, answer};
-    return answer;
 }
 
 void Raft::redirect(NodeId client, std::uint64_t op)

@@ -28,13 +28,23 @@ struct Status {
     Index lastApplied;
     Index lastLogIndex;
     Term lastLogTerm;
+    Index firstLogIndex{1}; ///< the log's first entry, behind what a snapshot replaced (§7)
+    Index snapshotIndex;    ///< lastIncludedIndex of its latest snapshot; 0: it has none
     /// Of candidates and pre-candidates only.
     NodeSet votesGranted;
-    /// Of leaders only, by server: all other voters.
+    /// Of leaders only, by server: all other members.
     NodeSet peers;
     std::array<Index, kMaxServers> nextIndex{};
     std::array<Index, kMaxServers> matchIndex{};
 
+    /// Says of a log what is said of one here.
+    void mirror(const Log &log)
+    {
+        lastLogIndex = log.lastIndex();
+        lastLogTerm = log.lastTerm();
+        firstLogIndex = log.firstIndex();
+        snapshotIndex = log.snapshot() ? log.snapshot()->lastIncludedIndex : Index{};
+    }
     bool operator==(const Status &) const = default;
 };
 

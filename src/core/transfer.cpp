@@ -1,4 +1,4 @@
-#include "core/raft.h"
+#include "core/members.h"
 
 namespace flotilla {
 
@@ -7,7 +7,8 @@ namespace flotilla {
 void Raft::take(const TransferTo &transfer)
 {
     auto *leader = std::get_if<Leader>(&m_role);
-    if (!leader || !m_status.peers.contains(transfer.server))
+    if (!leader || !m_members.allVoters().contains(transfer.server)
+        || transfer.server == m_identity.self)
         return;
     leader->transfer = Transfer{transfer.server, m_now + m_options.electionTimeoutMax, false};
     if (m_status.matchIndex[transfer.server.value] < m_log.lastIndex())
@@ -39,7 +40,8 @@ Verdict Raft::handle(const Message &message, const TimeoutNow &)
 {
     if (message.term < m_status.currentTerm)
         return Verdict::StaleTerm;
-    if (std::holds_alternative<Leader>(m_role) || !isVoter())
+    if (std::holds_alternative<Leader>(m_role)
+        || !mayStand(m_identity, m_log, m_status.commitIndex))
         return Verdict::NotExpected;
     m_isToldToStand = true; // after the message is noted
     return Verdict::Plain;

@@ -111,6 +111,12 @@ constexpr Duration operator-(Instant a, Instant b)
 /// A set of servers.
 class NodeSet {
 public:
+    [[nodiscard]] static constexpr NodeSet ofBits(std::uint32_t bits)
+    {
+        NodeSet set;
+        set.m_bits = bits;
+        return set;
+    }
     constexpr void insert(NodeId id) { m_bits |= 1U << id.value; }
     constexpr void erase(NodeId id) { m_bits &= ~(1U << id.value); }
     [[nodiscard]] constexpr bool contains(NodeId id) const
@@ -124,6 +130,10 @@ public:
     [[nodiscard]] constexpr bool empty() const { return m_bits == 0; }
     [[nodiscard]] constexpr std::uint32_t bits() const { return m_bits; }
     constexpr bool operator==(const NodeSet &) const = default;
+    friend constexpr NodeSet operator|(NodeSet a, NodeSet b) { return ofBits(a.m_bits | b.m_bits); }
+    friend constexpr NodeSet operator&(NodeSet a, NodeSet b) { return ofBits(a.m_bits & b.m_bits); }
+    /// Those of a that b doesn't have.
+    friend constexpr NodeSet operator-(NodeSet a, NodeSet b) { return ofBits(a.m_bits & ~b.m_bits); }
 
     /// Calls visit(NodeId) for each member, in order.
     template <typename Visit>

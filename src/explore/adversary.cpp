@@ -36,6 +36,14 @@ void Adversary::setUp(const Plan &plan)
         drawFeatures(plan);
     if (plan.broken.contains(Rule::ConfirmRead) && m_setup.options.read == ReadBy::Log)
         m_setup.options.read = ReadBy::Index; // else nothing is to be confirmed
+    if (plan.broken.contains(Rule::SnapshotApplied) && m_setup.options.compactAfter == 0)
+        m_setup.options.compactAfter = 4;
+    if (plan.broken.contains(Rule::JointMajorities) || plan.broken.contains(Rule::CommitFirst)) {
+        m_weights.members = 8;
+        m_setup.options.preVote = m_setup.options.checkQuorum = true; // against those that are removed
+        m_setup.options.membership =
+            plan.broken.contains(Rule::CommitFirst) ? Membership::Single : Membership::Joint;
+    }
     for (std::size_t i = 0; i < plan.servers; ++i) {
         m_setup.servers.push_back({"S" + std::to_string(i + 1), m_setup.options, {}, {}});
         m_setup.voters.insert(Names::serverId(i));
@@ -107,6 +115,14 @@ void Adversary::drawFeatures(const Plan &plan)
     options.inflight = static_cast<std::uint32_t>(dice.oneOf({1, 2, 8}));
     options.read = dice.oneOf({ReadBy::Log, ReadBy::Index, ReadBy::Index, ReadBy::Lease});
     m_weights.transfer = static_cast<int>(dice.between(0, 4));
+    options.compactAfter = static_cast<std::uint32_t>(dice.oneOf({0, 2, 5, 20}));
+    if (dice.chance(0.7))
+        options.keepEntries = static_cast<std::uint32_t>(dice.oneOf({0, 1, 4, 30}));
+    options.chunk = static_cast<std::uint32_t>(dice.oneOf({40, 300, 16384}));
+    options.membership = dice.oneOf({Membership::Joint, Membership::Single});
+    m_weights.members = static_cast<int>(dice.between(0, 3));
+    if (m_weights.members > 0) // or those that are removed depose one leader after the other
+        options.preVote = options.checkQuorum = true;
     if (options.read != ReadBy::Lease)
         return;
     // A lease is as good as the clocks.
@@ -144,7 +160,7 @@ std::optional<Action> Adversary::next(const Engine &engine)
 {
     const Weights &w = m_weights;
     const int all = w.work + w.crash + w.huntLeader + w.restart + w.pause + w.partition + w.cut
-                    + w.heal + w.clockJump + w.timeout + w.spoil + w.transfer;
+                    + w.heal + w.clockJump + w.timeout + w.spoil + w.transfer + w.members;
     std::int64_t drawn = m_dice.between(0, all - 1);
     const auto is = [&drawn](int weight) {
         drawn -= weight;
@@ -173,6 +189,8 @@ std::optional<Action> Adversary::next(const Engine &engine)
         const NodeId to = anyServer();
         return from && *from != to ? std::optional<Action>(act::Transfer{*from, to}) : std::nullopt;
     }
+    if (is(w.members))
+        return changeMembers(engine);
     const NodeId server = anyServer();
     const NodeId other = anyServer();
     if (is(w.cut))
@@ -189,6 +207,26 @@ std::optional<Action> Adversary::next(const Engine &engine)
         return act::Timeout{server};
     }
     return spoil();
+}
+
+/// One server more or fewer that votes, or any others; now and then one only learns.
+std::optional<Action> Adversary::changeMembers(const Engine &engine)
+{
+    const auto from = leader(engine);
+    const NodeId server = anyServer();
+    if (!from)
+        return std::nullopt;
+    const Configuration &members = engine.server(*from).members;
+    if (!members.voters.contains(server) && m_dice.chance(0.3))
+        return act::Learner{m_dice.oneOf({act::Learner::How::Add, act::Learner::How::Promote,
+                                          act::Learner::How::Remove}),
+                            server};
+    const bool isAny = engine.optionsOf(*from).membership == Membership::Joint && m_dice.chance(0.4);
+    act::Reconfig reconfig{*from, {}, {}};
+    for (const NodeId id : engine.names().serverIds())
+        if (isAny ? m_dice.chance(0.6) : members.voters.contains(id) != (id == server))
+            reconfig.voters.push_back(id);
+    return reconfig.voters.empty() ? std::nullopt : std::optional<Action>(std::move(reconfig));
 }
 
 std::optional<Action> Adversary::work(const Engine &engine)

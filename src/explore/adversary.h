@@ -58,6 +58,7 @@ private:
         int timeout = 0;
         int spoil = 0;
         int transfer = 0;
+        int members = 0;
     };
 
     void setUp(const Plan &plan);
@@ -70,6 +71,7 @@ private:
     [[nodiscard]] std::optional<Action> crash(const Engine &engine, NodeId server);
     [[nodiscard]] std::optional<Action> restart(const Engine &engine);
     [[nodiscard]] std::optional<Action> pauseOrResume(const Engine &engine);
+    [[nodiscard]] std::optional<Action> changeMembers(const Engine &engine);
     [[nodiscard]] Action partition();
     [[nodiscard]] std::optional<Action> spoil();
 

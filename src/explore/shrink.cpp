@@ -214,7 +214,8 @@ private:
     /// Without what the dissertation adds, where it isn't needed.
     void dropFeatures()
     {
-        if (m_best.story.from || !m_best.story.setup.options.countsRounds())
+        if (m_best.story.from || (!m_best.story.setup.options.countsRounds()
+                                      && m_best.story.setup.options.compactAfter == 0))
             return;
         OptionsChange noPreVote;
         noPreVote.preVote = false;
@@ -224,7 +225,10 @@ private:
         throughLog.read = ReadBy::Log;
         OptionsChange noQuorum;
         noQuorum.checkQuorum = false;
-        for (const OptionsChange &change : {noPreVote, noPipeline, throughLog, noQuorum}) {
+        OptionsChange noSnapshots;
+        noSnapshots.compactAfter = 0;
+        for (const OptionsChange &change :
+             {noPreVote, noPipeline, throughLog, noQuorum, noSnapshots}) {
             Story plainer = m_best.story;
             change.applyTo(plainer.setup.options);
             for (ServerSetup &server : plainer.setup.servers)

@@ -73,8 +73,12 @@ public:
                 {kNoLeader, "after the last fault nobody leads within 10 election timeouts"});
         runTo(leaderBy);
         const Term term = highestTerm();
+        // A leader may be about to lose its vote, and steps down then.
+        const bool isChanging =
+            std::any_of(m_engine.servers().begin(), m_engine.servers().end(),
+                        [](const ServerView &server) { return server.changesMembers; });
         runTo(leaderBy + patience);
-        if (!over() && highestTerm() > term)
+        if (!over() && highestTerm() > term && !isChanging)
             return fall({kNoStay, "with nothing in its way the leader of term "
                                       + std::to_string(term.value) + " was deposed"});
         // Another program may be gone, and is not here to ask again.

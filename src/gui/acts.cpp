@@ -1,6 +1,7 @@
 #include "gui/acts.h"
 
 #include "core/hash.h"
+#include "gui/member_commands.h"
 #include "schedule/broken_rules.h"
 
 #include <algorithm>
@@ -55,8 +56,11 @@ bool isLink(const LinkHit &link)
 } // namespace
 
 Acts::Acts(Commands *commands, Selection *selection, QObject *parent)
-    : QObject(parent), m_commands(commands), m_selection(selection)
+    : QObject(parent), m_commands(commands), m_selection(selection),
+      m_members(new MemberCommands(commands, selection, this))
 {
+    connect(m_members, &MemberCommands::actionRequested, this, &Acts::actionRequested);
+    connect(m_members, &MemberCommands::resizeRequested, this, &Acts::resizeRequested);
     connectCluster();
     connectServer();
     connectMessage();
@@ -70,6 +74,7 @@ void Acts::showSnapshot(const Snapshot &snapshot)
     m_snapshot = snapshot;
     m_snapshot.feed.clear();
     m_selection->keepTo(view());
+    m_members->showSnapshot(snapshot);
     update();
     const ServerView *waiting = view() && m_toRebuild ? view()->server(*m_toRebuild) : nullptr;
     if (!waiting || waiting->up)
@@ -165,6 +170,7 @@ void Acts::connectServer()
             act(act::Pause{s.id});
     });
     when(CommandId::TimeOutServer, [this](const ServerView &s) { timeOut(s); });
+    when(CommandId::TakeSnapshot, [this](const ServerView &s) { act(act::Compact{s.id}); });
     when(CommandId::IsolateServer, [this](const ServerView &s) { act(act::Isolate{s.id}); });
     when(CommandId::HealServer, [this](const ServerView &s) { act(act::Heal{s.id}); });
     when(CommandId::SubmitHere, [this](const ServerView &s) { Q_EMIT submitHereRequested(s.id); });
@@ -321,6 +327,8 @@ void Acts::update()
     on(CommandId::TimeOutServer)
         .setText(chosen && chosen->status.role == Role::Leader ? tr("Send heart&beats now")
                                                                : tr("Let the &timer expire"));
+    on(CommandId::TakeSnapshot)
+        .setEnabled(awake && chosen->status.lastApplied > chosen->status.snapshotIndex);
     on(CommandId::IsolateServer).setEnabled(chosen && now->servers.size() > 1);
     on(CommandId::HealServer).setEnabled(chosen && isCut(*chosen, *now));
     on(CommandId::SubmitHere).setEnabled(chosen && !now->clients.empty());

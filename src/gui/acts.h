@@ -11,6 +11,8 @@
 
 namespace flotilla {
 
+class MemberCommands;
+
 /// What the commands do to a run: turns each, with the selection, into actions, and offers only those
 /// that can be done now.
 class Acts : public QObject {
@@ -28,6 +30,8 @@ public:
 
 Q_SIGNALS:
     void actionRequested(const flotilla::Action &action);
+    /// A new run is to have so many servers more.
+    void resizeRequested(int by);
     /// Someone wants to type a command for that server.
     void submitHereRequested(flotilla::NodeId server);
 
@@ -53,6 +57,7 @@ private:
 
     Commands *m_commands;
     Selection *m_selection;
+    MemberCommands *m_members;
     Snapshot m_snapshot; ///< the last one
     std::optional<NodeId> m_toRebuild; ///< waits for a leader
 };

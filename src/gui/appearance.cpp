@@ -37,7 +37,7 @@ bool systemIsDark()
     return QPalette().color(QPalette::Window).lightness() < 128;
 }
 
-QColor mixed(const QColor &a, const QColor &b, qreal shareOfB)
+QColor blended(const QColor &a, const QColor &b, qreal shareOfB)
 {
     const auto mix = [shareOfB](float x, float y) {
         return static_cast<float>(x + (y - x) * static_cast<float>(shareOfB));
@@ -167,11 +167,11 @@ QPalette Appearance::palette() const
     QPalette p(t.panel);
     for (const auto group : {QPalette::Active, QPalette::Inactive, QPalette::Disabled}) {
         const bool off = group == QPalette::Disabled;
-        const QColor ink = off ? mixed(t.ink, t.panel, 0.6) : t.ink;
+        const QColor ink = off ? blended(t.ink, t.panel, 0.6) : t.ink;
         p.setColor(group, QPalette::Window, t.panel);
         p.setColor(group, QPalette::Base, t.panel);
         p.setColor(group, QPalette::AlternateBase, t.paper);
-        p.setColor(group, QPalette::Button, mixed(t.panel, t.thin, 0.45));
+        p.setColor(group, QPalette::Button, blended(t.panel, t.thin, 0.45));
         p.setColor(group, QPalette::ToolTipBase, t.panel);
         for (const auto role :
              {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText})
@@ -201,8 +201,8 @@ QString Appearance::styleSheet() const
     const std::pair<QLatin1StringView, QString> words[] = {
         {QLatin1StringView("@panel"), t.panel.name()},
         {QLatin1StringView("@paper"), t.paper.name()},
-        {QLatin1StringView("@field"), mixed(t.panel, t.thin, 0.45).name()},
-        {QLatin1StringView("@faint"), mixed(t.panel, t.thin, 0.6).name()},
+        {QLatin1StringView("@field"), blended(t.panel, t.thin, 0.45).name()},
+        {QLatin1StringView("@faint"), blended(t.panel, t.thin, 0.6).name()},
         {QLatin1StringView("@thin"), t.thin.name()},
         {QLatin1StringView("@ink"), t.ink.name()},
         {QLatin1StringView("@quiet"), t.quiet.name()},

@@ -84,9 +84,12 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
     {COMMAND(DivergedLogs), Menu::Cluster, 5, "L", false, SAYS("Diver&ged logs"),
      SAYS("Open the situation of Figure 7: logs that differ and are repaired")},
     {COMMAND(AddServer), Menu::Cluster, 6, "Ctrl+Shift+A", false, SAYS("A&dd a server"),
-     SAYS("Start a new run with one more server; this run is kept")},
+     SAYS("The leader adds a server. Without a leader, a new run starts with one more; this run is "
+          "kept")},
     {COMMAND(RemoveServer), Menu::Cluster, 6, "Ctrl+Shift+R", false, SAYS("Remo&ve a server"),
-     SAYS("Start a new run with one server less; this run is kept")},
+     SAYS("The leader removes the selected server. Without a leader, a new run starts with one "
+          "less; "
+          "this run is kept")},
     {COMMAND(UndoAct), Menu::Cluster, 7, "Ctrl+Z", false, SAYS("&Undo the last action"),
      SAYS("Go back to the time before your last action and continue without it")},
 
@@ -99,6 +102,10 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("A paused server handles no events and keeps its state")},
     {COMMAND(TimeOutServer), Menu::Selection, 1, "E", false, SAYS("Let the &timer expire"),
      SAYS("Let the election timer of the selected server expire now; a leader sends heartbeats")},
+    {COMMAND(TransferLeadership), Menu::Selection, 1, "Shift+E", false, SAYS("Transfer leadership"),
+     SAYS("The leader brings the selected server up to date and tells it to start an election")},
+    {COMMAND(TakeSnapshot), Menu::Selection, 1, "Shift+C", false, SAYS("Take a snapshot"),
+     SAYS("Let the selected server replace the applied entries of its log by a snapshot")},
     {COMMAND(IsolateServer), Menu::Selection, 1, "I", false, SAYS("&Isolate"),
      SAYS("Cut all links of the selected server")},
     {COMMAND(HealServer), Menu::Selection, 1, "Shift+I", false, SAYS("&Heal its links"),
@@ -240,7 +247,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Close and place all panels as at the first start")},
 
     {COMMAND(Lessons), Menu::Lessons, 1, "Ctrl+L", false, SAYS("&All lessons"),
-     SAYS("Learn Raft on real servers, in ten short lessons")},
+     SAYS("Learn Raft on real servers, in short lessons")},
     {COMMAND(LessonNext), Menu::Lessons, 2, "Alt+Right", false, SAYS("&Next page"),
      SAYS("Go to the next page of the lesson")},
     {COMMAND(LessonBack), Menu::Lessons, 2, "Alt+Left", false, SAYS("&Back one page"),

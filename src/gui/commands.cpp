@@ -18,6 +18,8 @@ namespace flotilla {
 
 namespace {
 
+constexpr const char *kObstacle = "obstacle"; ///< a property of an action
+
 /// Of "&Step", and of "单步(&S)", as it is written where letters are none of the language's own.
 QString withoutMnemonic(QString text)
 {
@@ -98,8 +100,17 @@ QString Commands::nameOf(const QAction *action)
     return withoutMnemonic(action->text()).remove(u'…');
 }
 
+void Commands::allow(CommandId command, const QString &obstacle)
+{
+    QAction *action = (*this)[command];
+    action->setProperty(kObstacle, obstacle);
+    action->setEnabled(obstacle.isEmpty());
+}
+
 QString Commands::whyNot(const QAction *action) const
 {
+    if (const QString obstacle = action->property(kObstacle).toString(); !obstacle.isEmpty())
+        return obstacle;
     const CommandSpec *spec = specOf(action);
     const bool isInMenu = spec && spec->menu == Menu::Selection;
     if (isInMenu && spec->group == 2)

@@ -54,6 +54,8 @@ enum class CommandId {
     RebuildServer,
     PauseServer,
     TimeOutServer,
+    TransferLeadership,
+    TakeSnapshot,
     IsolateServer,
     HealServer,
     SubmitHere,
@@ -160,6 +162,8 @@ public:
     [[nodiscard]] QString menuOf(const QAction *action) const;
     /// What it is called, without mnemonic and dots ("Crash the leader").
     [[nodiscard]] static QString nameOf(const QAction *action);
+    /// Enables a command if the obstacle is ""; else disables it, and whyNot() returns the obstacle.
+    void allow(CommandId command, const QString &obstacle);
     /// What stands in the way of a command that can't be done now, in a few words.
     [[nodiscard]] QString whyNot(const QAction *action) const;
     /// How it begins with: what resetting a shortcut goes back to.

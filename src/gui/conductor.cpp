@@ -1,6 +1,6 @@
 #include "gui/conductor.h"
 
-#include "cluster/live_run.h"
+#include "cluster/playback.h"
 #include "gui/finder/run_finder.h"
 #include "gui/main_window.h"
 #include "scenario/journal.h"

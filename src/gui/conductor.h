@@ -1,6 +1,5 @@
 #pragma once
 
-#include "cluster/playback.h"
 #include "scenario/recording.h"
 
 #include <QObject>
@@ -11,6 +10,7 @@
 namespace flotilla {
 
 class MainWindow;
+class Playback;
 
 /// The conductor's thread with the run on it. Nothing but queued calls and values goes between it and the
 /// window, so that neither ever waits for the other.

@@ -235,7 +235,7 @@ void MainWindow::showOpened(const Snapshot &snapshot)
         m_cursor->lookAt(*look);
     if (isLesson)
         m_docks->favour(QStringLiteral("lessonDock"));
-    if (isLesson || snapshot.turns > 0)
+    if (isLesson || snapshot.turns > 0 || !snapshot.traceFile.isEmpty())
         m_start->hide();
     else
         m_start->offer();
@@ -295,6 +295,7 @@ void MainWindow::showSeen(Snapshot snapshot)
     m_acts->showSnapshot(snapshot);
     m_ui->canvas->setView(snapshot.view);
     m_ui->canvas->setPast(snapshot.past.has_value());
+    m_ui->canvas->setReadOnly(!snapshot.traceFile.isEmpty());
     m_ui->canvas->setNext(nextIn(snapshot), snapshot.playing ? QString() : snapshot.nextEvent);
     m_ui->canvas->setBroken(brokenIn(snapshot.options));
     if (snapshot.playing || (snapshot.view && snapshot.view->now > Instant{}))

@@ -187,6 +187,7 @@ void MainWindow::connectFile()
 {
     m_files = new FileCommands(
         m_commands, m_opener, [this] { return picture(); }, this);
+    connect(m_acts, &Acts::resizeRequested, m_files, &FileCommands::changeServerCount);
     connect(m_files, &FileCommands::recordingRequested, this,
             [this] { Q_EMIT recordingRequested(m_bookmarks->all()); });
     connect(m_files, &FileCommands::told, this,

@@ -1,10 +1,12 @@
 #include "gui/words.h"
 
+#include "core/key_value.h"
 #include "trace/plain_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>
 
+#include <algorithm>
 #include <cmath>
 
 namespace flotilla {
@@ -46,11 +48,22 @@ QString conflictWords(const Conflict &conflict)
                      .arg(conflict.index.value);
 }
 
-QString replyWords(const ClusterView &view, const ClientReply &reply)
+/// The answer to a plain command is the index at which it was committed.
+bool isToPlainCommand(const ClusterView &view, const Message &message, const ClientReply &reply)
+{
+    return std::any_of(view.clients.begin(), view.clients.end(), [&](const ClientView &client) {
+        return client.id == message.to && client.status.open && client.status.op == reply.op
+               && !callIn(client.command);
+    });
+}
+
+QString replyWords(const ClusterView &view, const Message &message, const ClientReply &reply)
 {
     switch (reply.outcome) {
     case Outcome::Ok:
-        return Phrases::tr("done: committed at %1").arg(QString::fromStdString(reply.value));
+        return (isToPlainCommand(view, message, reply) ? Phrases::tr("done: committed at %1")
+                                                       : Phrases::tr("done: the result is “%1”"))
+            .arg(text(reply.value));
     case Outcome::Redirect:
         return reply.leader ? Phrases::tr("go to %1").arg(nameOf(view, *reply.leader))
                             : Phrases::tr("not the leader, and knows none");
@@ -62,11 +75,21 @@ QString replyWords(const ClusterView &view, const ClientReply &reply)
     return {};
 }
 
-QString bodyWords(const ClusterView &view, const MessageBody &body)
+QString bodyWords(const ClusterView &view, const Message &message)
 {
     return std::visit(
         Overload{
             [](const TimeoutNow &) { return Phrases::tr("tells it to take over the leadership"); },
+            [](const InstallSnapshot &m) {
+                return Phrases::tr("a part of its snapshot, up to entry %1 of term %2")
+                    .arg(m.lastIncludedIndex.value)
+                    .arg(m.lastIncludedTerm.value);
+            },
+            [](const InstallSnapshotReply &m) {
+                if (m.matchIndex.value > 0)
+                    return Phrases::tr("yes: same log up to %1").arg(m.matchIndex.value);
+                return m.success ? Phrases::tr("yes: has stored this part") : Phrases::tr("no");
+            },
             [](const RequestVote &m) {
                 if (m.preVote)
                     return Phrases::tr("asks whether it would get a vote; its last entry is %1, of "
@@ -100,9 +123,9 @@ QString bodyWords(const ClusterView &view, const MessageBody &body)
                 return Phrases::tr("asks for “%1”")
                     .arg(m.command ? text(m.command->text) : QString());
             },
-            [&view](const ClientReply &m) { return replyWords(view, m); },
+            [&](const ClientReply &m) { return replyWords(view, message, m); },
         },
-        body);
+        message.body);
 }
 
 } // namespace
@@ -127,6 +150,16 @@ QString clockWords(Instant at)
     return QStringLiteral("%1.%2")
         .arg(at.micros / 1'000'000)
         .arg(at.micros / 1000 % 1000, 3, 10, QLatin1Char('0'));
+}
+
+Names namesNow(const ClusterView &view)
+{
+    Names names;
+    for (const ServerView &server : view.servers)
+        names.servers.push_back(server.name);
+    for (const ClientView &client : view.clients)
+        names.clients.push_back(client.name);
+    return names;
 }
 
 QString nameOf(const ClusterView &view, NodeId id)
@@ -168,7 +201,7 @@ QString inspectMessage(const ClusterView &view, const MessageView &message)
                  nameOf(view, message.message->to));
     if (message.message->term.value != 0)
         words += Phrases::tr(", term %1").arg(message.message->term.value);
-    words += Phrases::tr(": %1").arg(bodyWords(view, message.message->body));
+    words += Phrases::tr(": %1").arg(bodyWords(view, *message.message));
     if (message.doomed)
         return words
                + Phrases::tr("; it will be dropped: %1 was down")

@@ -15,6 +15,8 @@ namespace flotilla {
 [[nodiscard]] QString stretchWords(Duration stretch);
 /// "S1", or "" where there is no such endpoint.
 [[nodiscard]] QString nameOf(const ClusterView &view, NodeId id);
+/// All names, for texts of layers without Qt.
+[[nodiscard]] Names namesNow(const ClusterView &view);
 /// "follower", "candidate", "leader", "crashed", "paused".
 [[nodiscard]] QString roleWords(const ServerView &server);
 /// One message in flight, all its fields in words, in one line.

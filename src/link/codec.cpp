@@ -171,7 +171,7 @@ public:
         take(text);
         std::string client = bytes(integer<std::uint8_t>());
         const auto op = integer<std::uint64_t>();
-        if (ok() && text.empty() && client.empty())
+        if (ok() && text.empty() && client.empty() && op == 0)
             fail("a command has neither a text nor a client");
         if (ok())
             command = makeCommand(std::move(text), std::move(client), op);

@@ -84,7 +84,7 @@ Result<PersistentState> Node::openStore(const PersistentState &disk, bool first,
         const auto vote = disk.votedFor;
         if (written)
             written =
-                m_store->save(disk.currentTerm, vote ? names.of(*vote) : "", Index{1}, disk.log);
+                m_store->save(disk.currentTerm, vote ? names.of(*vote) : "", disk.log.firstIndex(), disk.log);
         if (written)
             written = m_store->commit();
         if (!written)

@@ -70,6 +70,7 @@ void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const T
         if (layout.has(server.id))
             drawServerLabel(drawing, server);
     }
+    drawMajorities(drawing);
     drawNext(drawing);
     painter.restore();
 }

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 namespace flotilla {
 
@@ -32,7 +33,9 @@ QRectF LogGrid::row(std::size_t row) const
 QRectF LogGrid::cell(std::size_t row, Index at) const
 {
     const qreal gap = columnWidth * kCellGap / kColumn;
-    return {head + columnWidth * (static_cast<qreal>(at.value) - 1) - scroll.x() + gap / 2,
+    const qreal column = folded == 0 ? static_cast<qreal>(at.value) - 1
+                                     : static_cast<qreal>(std::max(at.value, folded) - folded);
+    return {head + columnWidth * column - scroll.x() + gap / 2,
             top + rowHeight * static_cast<qreal>(row) - scroll.y(), columnWidth - gap, cellHeight};
 }
 
@@ -50,7 +53,7 @@ std::optional<Index> LogGrid::indexAt(QPointF point) const
     if (!window().contains(point))
         return std::nullopt;
     const auto column =
-        static_cast<std::uint32_t>((point.x() - head + scroll.x()) / columnWidth) + 1;
+        static_cast<std::uint32_t>((point.x() - head + scroll.x()) / columnWidth) + 1 + before();
     return column <= columns ? std::optional(Index{column}) : std::nullopt;
 }
 
@@ -59,8 +62,9 @@ std::pair<Index, Index> LogGrid::visible() const
     const qreal width = window().width();
     if (columns == 0 || width <= 0)
         return {};
-    const auto first = static_cast<std::uint32_t>(scroll.x() / columnWidth) + 1;
-    const auto last = static_cast<std::uint32_t>(std::ceil((scroll.x() + width) / columnWidth));
+    const auto first = static_cast<std::uint32_t>(scroll.x() / columnWidth) + 1 + before();
+    const auto last =
+        static_cast<std::uint32_t>(std::ceil((scroll.x() + width) / columnWidth)) + before();
     return {Index{first}, Index{std::min(last, columns)}};
 }
 
@@ -73,16 +77,20 @@ LogGrid logGridOf(const ClusterView &view, QSizeF size, const Theme &theme, qrea
     grid.size = size;
     grid.rows = view.servers.size();
     Index last;
+    Index first{std::numeric_limits<std::uint32_t>::max()};
     qreal name = em * 1.5, role = 0;
     for (const ServerView &server : view.servers) {
         last = std::max(last, server.log.lastIndex());
+        if (server.log.lastIndex() > Index{})
+            first = std::min(first, server.log.firstIndex());
         name = std::max(name, bold.horizontalAdvance(QString::fromStdString(server.name)));
-        role = std::max(role, small.horizontalAdvance(roleWord(server)));
+        role = std::max(role, small.horizontalAdvance(roleWord(view, server)));
     }
     // Roles change all the time; the columns must not dance with them.
     for (const char *word : {"candidate", "follower"})
         role = std::max(role, small.horizontalAdvance(Text::tr(word)));
     grid.columns = last.value + 1;
+    grid.folded = last == Index{} ? 0 : first.value - 1;
     grid.nameWidth = std::min(name, em * kWidestName) + em * 0.6;
     grid.roleWidth = role + em * 0.6;
     grid.numberWidth = em * 0.8
@@ -117,8 +125,8 @@ LogGrid logGridOf(const ClusterView &view, QSizeF size, const Theme &theme, qrea
 bool isCommitted(const ClusterView &view, const ServerView &server, Index at)
 {
     return std::any_of(view.servers.begin(), view.servers.end(), [&](const ServerView &other) {
-        return other.status.commitIndex >= at && other.log.has(at) && server.log.has(at)
-               && other.log.hashAt(at) == server.log.hashAt(at);
+        return other.status.commitIndex >= at && server.log.has(at)
+               && other.log.mayHold(at, server.log.hashAt(at));
     });
 }
 

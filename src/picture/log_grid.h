@@ -19,6 +19,8 @@ struct LogGrid {
     std::size_t rows = 0;
     /// One past the longest log: where its next entry will go.
     std::uint32_t columns = 0;
+    /// Up to this index, entries stand in one column: every log has a snapshot in their place. 0: none do.
+    std::uint32_t folded = 0;
 
     // All in pixels.
     qreal top = 0;  ///< height of the line of indexes
@@ -38,8 +40,10 @@ struct LogGrid {
     }
     [[nodiscard]] QSizeF contentSize() const
     {
-        return {columnWidth * columns, rowHeight * static_cast<qreal>(rows)};
+        return {columnWidth * (columns - before()), rowHeight * static_cast<qreal>(rows)};
     }
+    /// How many indexes there are before that of the first column.
+    [[nodiscard]] std::uint32_t before() const { return folded == 0 ? 0 : folded - 1; }
     /// A server's whole row, as it is seen.
     [[nodiscard]] QRectF row(std::size_t row) const;
     /// A cell's figure, as it is seen.

@@ -82,7 +82,8 @@ private:
         m_painter.save();
         m_painter.setClipRect(QRectF(m_grid.head, 0, m_grid.window().width(), m_grid.top));
         for (Index at = m_visible.first; at <= m_visible.second && at.value > 0; at = at.next())
-            m_lettering.draw({m_grid.cell(0, at).center().x(), y}, QString::number(at.value),
+            m_lettering.draw({m_grid.cell(0, at).center().x(), y},
+                             at.value == m_grid.folded ? rangeTo(at) : QString::number(at.value),
                              small(), m_theme.quiet);
         m_painter.restore();
     }
@@ -127,10 +128,10 @@ private:
             const qreal bars = server.up && server.paused ? m_em : 0;
             if (bars > 0)
                 drawPauseBars(m_painter, at + QPointF(m_em * 0.35, 0), m_em * 0.35, m_theme.ink);
-            m_lettering.draw(
-                at + QPointF(bars, 0),
-                m_lettering.fitted(roleWord(server), small(), m_grid.roleWidth - bars - m_em * 0.3),
-                small(), colour, CellAnchor::Left);
+            m_lettering.draw(at + QPointF(bars, 0),
+                             m_lettering.fitted(roleWord(m_view, server), small(),
+                                                m_grid.roleWidth - bars - m_em * 0.3),
+                             small(), colour, CellAnchor::Left);
             return;
         }
         const QPointF centre = at + QPointF(m_em * 0.5, 0);
@@ -142,10 +143,42 @@ private:
             drawCrown(m_painter, centre, m_em * 0.5, m_theme.ink);
     }
 
+    [[nodiscard]] static QString rangeTo(Index last)
+    {
+        return last.value == 1 ? QStringLiteral("1") : QStringLiteral("1–%1").arg(last.value);
+    }
+
+    /// What a snapshot replaced: a stack over the columns of those entries, its words where they can be seen.
+    void drawSnapshot(const ServerView &server, std::size_t row)
+    {
+        const Index last = server.log.firstIndex().previous();
+        if (last == Index{} || last < m_visible.first)
+            return;
+        const Term term = server.log.termAt(last);
+        QRectF stack = m_grid.cell(row, Index{1}).united(m_grid.cell(row, last));
+        stack.setLeft(std::max(stack.left(), m_grid.head + m_em * 0.2));
+        const qreal sheet = stack.height() * 0.12;
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(m_theme.termColour(term));
+        for (int i = 0; i < 2; ++i)
+            m_painter.drawRoundedRect(
+                QRectF(stack.left(), stack.bottom() - (i + 1) * sheet * 1.6, stack.width(), sheet),
+                2, 2);
+        stack.setBottom(stack.bottom() - sheet * 3.8);
+        m_painter.drawRoundedRect(stack, 4, 4);
+        const Lettering::Type type{m_em * 0.9};
+        m_lettering.draw(stack.center(),
+                         m_lettering.fitted(Text::tr("snapshot %1").arg(rangeTo(last)), type,
+                                            stack.width() - m_em * 0.4),
+                         type, m_theme.termInk(term));
+    }
+
     void drawEntries(const ServerView &server, std::size_t row)
     {
+        drawSnapshot(server, row);
         const Index last = std::min(m_visible.second, server.log.lastIndex());
-        for (Index at = m_visible.first; at <= last && at.value > 0; at = at.next())
+        for (Index at = std::max(m_visible.first, server.log.firstIndex());
+             at <= last && at.value > 0; at = at.next())
             drawEntry(server, at, m_grid.cell(row, at));
         if (m_options.focused && m_options.focused->first == server.id) {
             m_painter.setPen(QPen(m_theme.accent, 2));
@@ -153,6 +186,21 @@ private:
             m_painter.drawRoundedRect(
                 m_grid.cell(row, m_options.focused->second).adjusted(-3, -3, 3, 3), 6, 6);
         }
+    }
+
+    /// "S1 S2 S3", in joint consensus "S1 S2 → S2 S3".
+    [[nodiscard]] QString votersOf(const Configuration &members) const
+    {
+        const auto list = [this](NodeSet servers) {
+            QStringList names;
+            servers.forEach([&](NodeId id) {
+                if (const ServerView *server = m_view.server(id))
+                    names << QString::fromStdString(server->name);
+            });
+            return names.join(u' ');
+        };
+        return members.isJoint() ? list(members.voters) + QStringLiteral(" → ") + list(members.next)
+                                 : list(members.voters);
     }
 
     void drawEntry(const ServerView &server, Index at, const QRectF &cell)
@@ -188,10 +236,13 @@ private:
         const qreal inset = cell.height() * (committed ? 0.2 : 0.24);
         m_painter.drawLine(QPointF(cell.left() + strip, cell.top() + inset),
                            QPointF(cell.left() + strip, cell.bottom() - inset));
+        const auto members = entry.configuration();
         const bool isNoOp = !entry.command;
         const QRectF rest = cell.adjusted(strip, 0, 0, 0);
         const Lettering::Type type{isNoOp ? m_em * 0.85 : m_em * 0.95};
-        const QString words = isNoOp ? Text::tr("no-op") : beginningOf(entry.value());
+        const QString words = isNoOp    ? Text::tr("no-op")
+                              : members ? votersOf(*members)
+                                        : beginningOf(entry.value());
         m_lettering.draw({rest.center().x(), y},
                          m_lettering.fitted(words, type, rest.width() - m_em * 0.4), type,
                          isNoOp && !committed ? m_theme.quiet : ink);

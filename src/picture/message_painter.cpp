@@ -17,6 +17,16 @@ constexpr std::array<QPointF, 4> kLozenge{QPointF(-1.3, 0), QPointF(0, -1.05), Q
 constexpr qreal kHeartbeat = 0.58; ///< of an AppendEntries with entries
 constexpr qreal kAnswer = 0.86;
 constexpr qreal kPreVote = 0.72; ///< of a request for a vote, and of its answer
+constexpr int kSheets = 4;       ///< of a snapshot
+
+/// How many sheets of a snapshot are there once this part has arrived.
+int sheetsIn(const InstallSnapshot &part)
+{
+    const auto there = static_cast<qreal>(part.offset + part.data.size());
+    return part.done ? kSheets
+                     : qRound(there / static_cast<qreal>(std::max<std::uint64_t>(part.size, 1))
+                              * kSheets);
+}
 
 /// What a figure is made of.
 struct Ink {
@@ -96,6 +106,10 @@ private:
                          return std::size_t{reply.voteGranted} | std::size_t{reply.preVote} << 1;
                      },
                      [](const RequestVote &request) { return std::size_t{request.preVote}; },
+                     [](const InstallSnapshot &part) {
+                         return static_cast<std::size_t>(sheetsIn(part));
+                     },
+                     [](const InstallSnapshotReply &reply) { return std::size_t{reply.success}; },
                      [](const auto &) { return std::size_t{0}; }},
             m_message.body);
         const std::uint64_t mark = m_figure.mark ? m_figure.mark->rgba() : 0;
@@ -118,6 +132,7 @@ private:
                          return request.entries.empty() ? kHeartbeat : 1.0;
                      },
                      [](const TimeoutNow &) { return 1.0; },
+                     [](const InstallSnapshot &) { return 1.0; },
                      [](const ClientRequest &) { return 0.7; },
                      [](const ClientReply &) { return 0.7; }, [](const auto &) { return kAnswer; }},
             m_message.body);
@@ -162,6 +177,50 @@ private:
         const Ink look = hollow();
         figure(kEntries, m_half * kAnswer, look);
         yesOrNo(reply.success, m_centre - m_heading * (m_half * 0.12), look.ink, 0.46);
+    }
+
+    /// A stack that fills with each part.
+    void drawBody(const InstallSnapshot &part)
+    {
+        const Ink look = filled();
+        const qreal step = m_half * 2.2 / kSheets;
+        markBox(QRectF(m_centre - QPointF(m_half * 1.2, step * kSheets / 2),
+                       QSizeF(m_half * 2.4, step * kSheets)));
+        m_painter.setPen(QPen(look.rim, look.rimWidth));
+        for (int i = 0; i < kSheets; ++i) {
+            m_painter.setBrush(i < sheetsIn(part) ? look.inside : m_theme.panel);
+            m_painter.drawRoundedRect(QRectF(m_centre.x() - m_half * 1.2,
+                                             m_centre.y() + step * (kSheets / 2 - 1 - i),
+                                             m_half * 2.4, step * 0.8),
+                                      1.5, 1.5);
+        }
+    }
+
+    /// A sheet with the answer, and the edge of another one below.
+    void drawBody(const InstallSnapshotReply &reply)
+    {
+        const Ink look = hollow();
+        QRectF sheet(0, 0, m_half * 2, m_half * 1.5);
+        sheet.moveCenter(m_centre - QPointF(0, m_half * 0.2));
+        markBox(sheet);
+        m_painter.setPen(QPen(look.rim, look.rimWidth));
+        m_painter.setBrush(look.inside);
+        m_painter.drawLine(sheet.bottomLeft() + QPointF(0, m_half * 0.45),
+                           sheet.bottomRight() + QPointF(0, m_half * 0.45));
+        m_painter.drawRoundedRect(sheet, 1.5, 1.5);
+        yesOrNo(reply.success, sheet.center(), look.ink, 0.44);
+    }
+
+    /// Around a figure that is pointed at or chosen.
+    void markBox(const QRectF &box)
+    {
+        if (!m_figure.mark)
+            return;
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(*m_figure.mark);
+        m_painter.drawRoundedRect(box.adjusted(-4.5, -4.5, 4.5, 4.5), 4, 4);
+        m_painter.setBrush(m_theme.paper);
+        m_painter.drawRoundedRect(box.adjusted(-2.2, -2.2, 2.2, 2.2), 3, 3);
     }
 
     /// The crown is on its way.

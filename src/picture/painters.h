@@ -32,13 +32,17 @@ void drawLinks(const Drawing &drawing);
 /// The direction of a link that the user points at or has chosen.
 void drawLinkMarks(const Drawing &drawing);
 void drawServer(const Drawing &drawing, const ServerView &server);
-/// "follower", "leader", "crashed"; that it is paused stands elsewhere.
-[[nodiscard]] QString roleWord(const ServerView &server);
+/// "follower", "leader", "crashed", "learner"; that it is paused stands elsewhere.
+[[nodiscard]] QString roleWord(const ClusterView &view, const ServerView &server);
 /// A server's that reaches no majority: a cut's strokes in a disc.
 void drawCutBadge(const Drawing &drawing, QPointF centre, qreal half);
 void drawServerLabel(const Drawing &drawing, const ServerView &server);
 /// An entry of a log, with its term: solid where it is committed, dashed where it is not.
 void drawEntry(const Drawing &drawing, const QRectF &cell, Term term, bool committed);
+/// What a snapshot replaced, as sheets one above the other in the colour of its last entry's term.
+void drawFold(const Drawing &drawing, const QRectF &cell, Term term);
+/// In joint consensus: both majorities, and who agrees. Else nothing.
+void drawMajorities(const Drawing &drawing);
 /// A word at what happens next.
 void drawNext(const Drawing &drawing);
 /// A thin line to the server that a client has asked.

@@ -53,8 +53,8 @@ public:
             return;
         }
         const bool leads = m_server.up && m_server.status.role == Role::Leader;
-        line(std::array{name,
-                        piece(roleWord(m_server), leads || changed().state.contains(m_server.id))});
+        line(std::array{name, piece(roleWord(m_drawing.view, m_server),
+                                    leads || changed().state.contains(m_server.id))});
         m_y += nameLine / 2 + lineHeight() / 2;
         const bool isShort = layout.detail == ClusterLayout::Detail::Short;
         const bool isNew = m_server.log.lastIndex() == Index{}
@@ -126,15 +126,22 @@ private:
         const Log &log = m_server.log;
         const auto room =
             static_cast<std::uint32_t>(std::max(0.0, (m_place.label.width() - words - gap) / step));
-        const std::uint32_t count = std::min(room, log.lastIndex().value);
-        const qreal cells = count > 0 ? count * step + gap : 0;
+        const auto entries = static_cast<std::uint32_t>(log.count());
+        const std::uint32_t count = std::min(room, entries);
+        const bool isFolded = log.firstIndex() > Index{1} && entries < room;
+        const qreal cells = count + isFolded > 0 ? (count + isFolded) * step + gap : 0;
         qreal x = startOf(cells + words);
+        if (isFolded) {
+            drawFold(m_drawing, QRectF(x, m_y - side / 2, side, side),
+                     log.termAt(log.firstIndex().previous()));
+            x += step;
+        }
         for (std::uint32_t i = 0; i < count; ++i, x += step) {
             const Index at{log.lastIndex().value - count + 1 + i};
             drawEntry(m_drawing, QRectF(x, m_y - side / 2, side, side), log.termAt(at),
                       isShownCommitted(m_drawing.view, m_server, at));
         }
-        m_drawing.lettering.draw({x + (count > 0 ? gap : 0), m_y}, told.text, told.type,
+        m_drawing.lettering.draw({x + (cells > 0 ? gap : 0), m_y}, told.text, told.type,
                                  told.colour, Lettering::Anchor::Left);
     }
 
@@ -171,12 +178,19 @@ private:
 
 } // namespace
 
-QString roleWord(const ServerView &server)
+QString roleWord(const ClusterView &view, const ServerView &server)
 {
     if (!server.up)
         return Text::tr("crashed");
+    const Configuration &members = view.members;
     if (!server.voter)
-        return Text::tr("not a voter");
+        return members.learners.contains(server.id) ? Text::tr("learner") : Text::tr("not a voter");
+    if (server.status.role == Role::Follower && members.isJoint()) {
+        if (!members.voters.contains(server.id))
+            return Text::tr("joins");
+        if (!members.next.contains(server.id))
+            return Text::tr("leaves");
+    }
     switch (server.status.role) {
     case Role::Follower:
         return Text::tr("follower");

@@ -60,6 +60,19 @@ private:
         drawDisc();
         drawRim();
         drawInside();
+        if (m_server.status.role == Role::PreCandidate)
+            drawQuestion();
+    }
+
+    /// The sign of what it sends, on its rim.
+    void drawQuestion()
+    {
+        RequestVote question;
+        question.preVote = true;
+        const Message sign{m_server.id, m_server.id, m_server.status.currentTerm, question};
+        const QPointF aside = QPointF(M_SQRT1_2, -M_SQRT1_2) * m_radius;
+        flotilla::drawFigure(m_drawing, sign, m_centre + aside, {1, 0},
+                             std::max(9.0, m_radius * 0.42), 0);
     }
 
     void circle(qreal radius, const QPen &pen, const QBrush &brush)
@@ -87,11 +100,12 @@ private:
             circle(outer + 6, QPen(m_theme.accent, m_drawing.line(2.5)), Qt::NoBrush);
     }
 
-    /// The rim is the clock: what is left of the election timer.
+    /// The rim is the clock: what is left of the election timer; of a leader, of its lease.
     void drawClock()
     {
-        const TimerView &timer = m_server.timer;
-        if (m_server.status.role == Role::Leader || timer.due.isNever() || timer.due <= timer.set)
+        const bool leads = m_server.status.role == Role::Leader;
+        const TimerView &timer = leads ? m_server.lease : m_server.timer;
+        if (timer.due.isNever() || timer.due <= timer.set)
             return;
         const auto whole = static_cast<qreal>((timer.due - timer.set).micros);
         const auto rest = static_cast<qreal>((timer.due - m_drawing.at).micros);

@@ -71,6 +71,17 @@ void drawEntry(const Drawing &drawing, const QRectF &cell, Term term, bool commi
         [&](const Drawing &on) { paintEntry(on, cell, term, committed); });
 }
 
+void drawFold(const Drawing &drawing, const QRectF &cell, Term term)
+{
+    constexpr int kEdges = 3;
+    const qreal step = cell.height() / kEdges;
+    drawing.painter.setPen(Qt::NoPen);
+    drawing.painter.setBrush(drawing.theme.termColour(term));
+    for (int i = 0; i < kEdges; ++i)
+        drawing.painter.drawRoundedRect(
+            QRectF(cell.left(), cell.top() + i * step, cell.width(), step * 0.72), 1, 1);
+}
+
 void drawNext(const Drawing &drawing)
 {
     const Hit &next = drawing.options.next;

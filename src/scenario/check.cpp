@@ -21,7 +21,7 @@ QString onOrOff(bool on)
 QString termsOf(const Log &log)
 {
     QStringList terms;
-    for (Index at{1}; log.has(at); at = at.next())
+    for (Index at = log.firstIndex(); log.has(at); at = at.next())
         terms.append(text(log.at(at).term.value));
     return terms.join(u',');
 }
@@ -29,7 +29,7 @@ QString termsOf(const Log &log)
 QString valuesOf(const Log &log)
 {
     QStringList values;
-    for (Index at{1}; log.has(at); at = at.next())
+    for (Index at = log.firstIndex(); log.has(at); at = at.next())
         values.append(QString::fromStdString(quoted(std::string(log.at(at).value()))));
     return values.join(u',');
 }
@@ -145,6 +145,46 @@ public:
 
 private:
     const Engine &m_engine;
+};
+
+class ToldSight final : public Sight {
+public:
+    explicit ToldSight(const TraceFold &told) : m_told(told)
+    {
+        for (const auto &[id, message] : told.inFlight())
+            m_inFlight.push_back(message);
+    }
+
+    const std::vector<ServerView> &servers() const override { return m_told.servers(); }
+    const std::vector<ClientView> &clients() const override { return m_told.clients(); }
+    const Names &names() const override { return m_told.names(); }
+    NodeSet voters() const override
+    {
+        NodeSet voters;
+        for (const ServerView &server : servers())
+            if (server.voter)
+                voters.insert(server.id);
+        return voters;
+    }
+    std::size_t inFlightCount() const override { return m_inFlight.size(); }
+    std::size_t inFlightCount(const Match &match) const override
+    {
+        return countOf(m_inFlight, match, names());
+    }
+    std::optional<std::string> ledgerText(Index at) const override
+    {
+        for (const ServerView &server : servers())
+            if (server.status.commitIndex >= at && server.log.has(at))
+                return std::string(server.log.at(at).value());
+        return std::nullopt;
+    }
+    std::uint64_t sentCount() const override { return m_told.lastId(); }
+    std::vector<std::string> violations() const override { return {}; }
+    bool breaks(NodeId, Rule) const override { return false; }
+
+private:
+    const TraceFold &m_told;
+    std::vector<MessageView> m_inFlight;
 };
 
 class RecordedSight final : public Sight {
@@ -311,7 +351,7 @@ public:
         for (const ServerView &server : m_run.servers()) {
             if (what.server && *what.server != server.id)
                 continue;
-            for (Index at{1}; at <= server.status.commitIndex; at = at.next()) {
+            for (Index at = server.log.firstIndex(); at <= server.status.commitIndex; at = at.next()) {
                 const std::size_t copies = copiesOf(server, at);
                 if (copies < m_run.voters().size() / 2 + 1)
                     return {false,
@@ -427,7 +467,9 @@ private:
         std::size_t copies = 0;
         m_run.voters().forEach([&](NodeId id) {
             const Log &log = m_run.server(id).log;
-            if (log.has(at) && holder.log.has(at) && log.at(at) == holder.log.at(at))
+            if (at < log.firstIndex()) // in its snapshot
+                ++copies;
+            else if (log.has(at) && holder.log.has(at) && log.at(at) == holder.log.at(at))
                 ++copies;
         });
         return copies;
@@ -460,6 +502,22 @@ QString Reading::valueOf(const ServerView &server, const condition::Field &field
         return text(server.log.lastIndex().value);
     if (field.name == u"lastLogTerm")
         return text(server.log.lastTerm().value);
+    if (field.name == u"firstIndex")
+        return text(server.log.firstIndex().value);
+    if (field.name == u"snapshot")
+        return text(status.snapshotIndex.value);
+    if (field.name == u"voters") {
+        QStringList names;
+        server.members.allVoters().forEach([&](NodeId id) { names.append(name(id)); });
+        return names.join(u',');
+    }
+    if (field.name == u"joint")
+        return onOrOff(server.members.isJoint());
+    if (field.name == u"learner") { // which its own log may not say yet
+        const ServerView *leader = leaderAmong(m_run.servers(), {});
+        const Configuration &members = (leader ? *leader : server).members;
+        return onOrOff((members.learners - members.allVoters()).contains(server.id));
+    }
     if (field.name == u"last")
         return QStringLiteral("%1.%2")
             .arg(server.log.lastTerm().value)
@@ -505,6 +563,11 @@ Finding look(const Condition &condition, const Engine &engine, const SentMarks &
     return lookAt(condition, EngineSight(engine), marks);
 }
 
+Finding look(const Condition &condition, const TraceFold &told, const SentMarks &marks)
+{
+    return lookAt(condition, ToldSight(told), marks);
+}
+
 Finding look(const Condition &condition, const RecordedView &seen)
 {
     return lookAt(condition, RecordedSight(seen), {});
@@ -523,6 +586,11 @@ bool isRecorded(const Condition &condition)
 const ServerView *findLeader(const Engine &engine, const LeaderRef &which)
 {
     return leaderAmong(engine.servers(), which);
+}
+
+const ServerView *findLeader(const TraceFold &told, const LeaderRef &which)
+{
+    return leaderAmong(told.servers(), which);
 }
 
 } // namespace flotilla

@@ -3,6 +3,7 @@
 #include "scenario/script.h"
 #include "schedule/engine.h"
 #include "trace/timeline.h"
+#include "trace/trace_fold.h"
 
 #include <QMap>
 #include <QString>
@@ -22,6 +23,11 @@ struct Finding {
 [[nodiscard]] Finding look(const Condition &condition, const Engine &engine,
                            const SentMarks &marks);
 
+/// The same of a run that is known by the lines of its trace. Its rules cannot be broken, and what it has committed
+/// counts as the ledger.
+[[nodiscard]] Finding look(const Condition &condition, const TraceFold &told,
+                           const SentMarks &marks);
+
 /// A run right after one of its moments, as it was recorded.
 struct RecordedView {
     const Timeline &timeline;
@@ -36,5 +42,6 @@ struct RecordedView {
 
 /// The server that is up, in role Leader and of that term, or of the highest; null: there is none.
 [[nodiscard]] const ServerView *findLeader(const Engine &engine, const LeaderRef &which);
+[[nodiscard]] const ServerView *findLeader(const TraceFold &told, const LeaderRef &which);
 
 } // namespace flotilla

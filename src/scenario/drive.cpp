@@ -215,13 +215,14 @@ std::string Drive::query(std::optional<NodeId> wanted) const
         out += server.up ? ":{\"up\":true,\"st\":" : ":{\"up\":false,\"st\":";
         appendStatus(out, server.status, names);
         out += ",\"log\":[";
-        for (Index at{1}; server.log.has(at); at = at.next()) {
-            out += at.value > 1 ? "," : "";
+        const Index begin = server.log.firstIndex();
+        for (Index at = begin; server.log.has(at); at = at.next()) {
+            out += at > begin ? "," : "";
             appendEntry(out, server.log.at(at), names);
         }
         out += "],\"applied\":[";
-        for (Index at{1}; server.up && at <= server.status.lastApplied; at = at.next()) {
-            out += at.value > 1 ? ",{\"index\":" : "{\"index\":";
+        for (Index at = begin; server.up && at <= server.status.lastApplied; at = at.next()) {
+            out += at > begin ? ",{\"index\":" : "{\"index\":";
             appendNumber(out, at.value);
             out += ",\"value\":";
             appendJson(out, server.log.at(at).value());

@@ -44,7 +44,7 @@ QString nameOf(const char *text)
     return QCoreApplication::translate("FileKind", text);
 }
 
-bool has(const QString &text, const char *expression)
+bool contains(const QString &text, const char *expression)
 {
     return text.contains(
         QRegularExpression(QLatin1StringView(expression), QRegularExpression::MultilineOption));
@@ -54,12 +54,13 @@ bool has(const QString &text, const char *expression)
 KnownFile jsonKind(const QString &text)
 {
     // "ev" and "seq" are in every line of a trace, and the header has the schema.
-    if (has(text, "\\A\\s*\\{[^\\n]*\"(schema\"\\s*:\\s*\"flotilla|ev\"|seq\")"))
+    if (contains(text, "\\A\\s*\\{[^\\n]*\"(schema\"\\s*:\\s*\"flotilla|ev\"|seq\")"))
         return {FileType::Trace, {}};
-    if (has(text, "\"caller\"\\s*:\\s*\"[^\"]*(raft|etcd)|\"logger\"\\s*:\\s*\"[^\"]*(raft|etcd)"
-                  "|\"local-member-id\""))
+    if (contains(text,
+                 "\"caller\"\\s*:\\s*\"[^\"]*(raft|etcd)|\"logger\"\\s*:\\s*\"[^\"]*(raft|etcd)"
+                 "|\"local-member-id\""))
         return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "an etcd server's log"))};
-    if (has(text, "\\A\\s*\\{[^\\n]*\"(level|severity|msg|message|@timestamp)\"\\s*:"))
+    if (contains(text, "\\A\\s*\\{[^\\n]*\"(level|severity|msg|message|@timestamp)\"\\s*:"))
         return {FileType::Foreign,
                 nameOf(QT_TRANSLATE_NOOP("FileKind", "another program's log (JSON)"))};
     return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "JSON of another kind"))};
@@ -67,20 +68,20 @@ KnownFile jsonKind(const QString &text)
 
 KnownFile textKind(const QString &text)
 {
-    if (has(text, "\\A\\s*\\{\\s*(\"|\\}|$)") || has(text, "\\A\\s*\\[\\s*[\\[{\"\\d]"))
+    if (contains(text, "\\A\\s*\\{\\s*(\"|\\}|$)") || contains(text, "\\A\\s*\\[\\s*[\\[{\"\\d]"))
         return jsonKind(text);
-    if (has(text, "\\A\\s*(<\\?xml|<!DOCTYPE|<html|<svg)"))
+    if (contains(text, "\\A\\s*(<\\?xml|<!DOCTYPE|<html|<svg)"))
         return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "a web page or XML"))};
-    if (has(text, "\\A\\s*\\d{4}[-/]\\d\\d[-/]\\d\\d[ T]\\d\\d:\\d\\d"))
+    if (contains(text, "\\A\\s*\\d{4}[-/]\\d\\d[-/]\\d\\d[ T]\\d\\d:\\d\\d"))
         return {FileType::Foreign,
-                has(text, "\\b(raft|etcd)")
+                contains(text, "\\b(raft|etcd)")
                     ? nameOf(QT_TRANSLATE_NOOP("FileKind", "a Raft server's log"))
                     : nameOf(QT_TRANSLATE_NOOP("FileKind", "another program's log"))};
-    if (has(text, "\\A\\s*(#|(cluster|title|say|speed|bookmark)\\b)"))
+    if (contains(text, "\\A\\s*(#|(cluster|title|say|speed|bookmark)\\b)"))
         return {FileType::Scenario, {}};
-    if (has(text, "\\A\\s*\\[[^\\]\\n]+\\]\\s*$"))
+    if (contains(text, "\\A\\s*\\[[^\\]\\n]+\\]\\s*$"))
         return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "a settings file (INI)"))};
-    if (has(text, "\\A[^\\n,;\\t]+([,;\\t])[^\\n]*\\n[^\\n,;\\t]+\\1"))
+    if (contains(text, "\\A[^\\n,;\\t]+([,;\\t])[^\\n]*\\n[^\\n,;\\t]+\\1"))
         return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "a table (CSV)"))};
     return {FileType::Scenario, {}}; // its parser says what is wrong with it
 }

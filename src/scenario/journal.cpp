@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <tuple>
 #include <utility>
 
 namespace flotilla {
@@ -132,6 +133,7 @@ Result<Done> Journal::begin(const QString &folder, const RunSetup &begun, const 
         keepEarlier(folder);
     m_begun = begun;
     m_file.close();
+    m_size = 0;
     m_lines = {};
     m_actions = 0;
     m_seal = 0;
@@ -148,13 +150,18 @@ Result<Done> Journal::begin(const QString &folder, const RunSetup &begun, const 
     m_file.setFileName(name);
     if (!m_file.open(QIODevice::Append | QIODevice::Unbuffered))
         return failed(m_file.errorString());
+    m_size = size;
     return Done{};
 }
 
 Result<Done> Journal::goOn(const Engine &run)
 {
-    if (!m_file.isOpen())
-        return begin(m_folder, m_begun, run);
+    // What was written in part goes before the next piece.
+    if (!m_file.isOpen()
+        && (m_size == 0 || !m_file.open(QIODevice::Append | QIODevice::Unbuffered)
+            || !m_file.resize(m_size)))
+        return m_size == 0 ? begin(m_folder, m_begun, run) : failed(m_file.errorString());
+    const std::tuple before(m_actions, m_seal, m_lines);
     const std::size_t actions = m_actions;
     const std::string lines = linesSince(run);
     if (lines.empty())
@@ -162,9 +169,12 @@ Result<Done> Journal::goOn(const Engine &run)
     const std::string text = sealed(lines, run.now());
     const auto size = static_cast<qint64>(text.size());
     const qint64 written = m_file.write(text.data(), size);
-    if (written != size)
+    if (written != size) {
+        std::tie(m_actions, m_seal, m_lines) = before;
         return failed(written < 0 ? m_file.errorString()
                                   : QStringLiteral("there is not enough free space"));
+    }
+    m_size += size;
     if (m_actions > actions) // where only time is lost, the same happens again
         m_mark->write(m_seal);
     return Done{};

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/live_run.h"
 #include "cluster/run_journal.h"
+#include "cluster/run_request.h"
 #include "scenario/recording.h"
 #include "store/written_mark.h"
 
@@ -35,6 +35,7 @@ private:
     QString m_folder;
     RunSetup m_begun;
     QFile m_file;                      ///< open while all is well
+    qint64 m_size = 0;                 ///< what was written whole
     std::optional<WrittenMark> m_mark; ///< the seal of the last piece that holds an action
     RecordedLines m_lines;
     std::size_t m_actions = 0; ///< written

@@ -12,10 +12,6 @@ namespace flotilla {
 
 namespace {
 
-/// What a later version of the language has; refused by name.
-const QStringList kNotBuiltYet{QStringLiteral("reconfig"), QStringLiteral("learner"),
-                               QStringLiteral("compact")};
-
 /// Longer lines are written by programs, which don't need to be understood.
 constexpr qsizetype kLongestTidied = 4000;
 
@@ -72,6 +68,9 @@ const std::vector<Parser::Verb> &Parser::verbs()
         {"mark", &Parser::readMark, true},
         {"settle", &Parser::readSettle, true},
         {"transfer", &Parser::readTransfer, true},
+        {"compact", &Parser::readCompact, true},
+        {"reconfig", &Parser::readReconfig, true},
+        {"learner", &Parser::readLearner, true},
         {"query", &Parser::readQuery, true},
         {"title", &Parser::readTitle, false},
         {"say", &Parser::readSay, false},
@@ -151,10 +150,6 @@ Parser::Reading Parser::readStatement()
         return verb.isPlain() && name == QLatin1StringView(v.name);
     });
     if (known == verbs().end()) {
-        if (kNotBuiltYet.contains(verb.raw))
-            return complain(verb.column,
-                            QStringLiteral("%1 is not supported by this version: remove the line")
-                                .arg(told(verb.raw)));
         QStringList names;
         for (const Verb &v : verbs())
             names.append(QLatin1StringView(v.name));

@@ -98,6 +98,8 @@ private:
     std::optional<Index> index(const Value &value);
     std::optional<Term> term(const Value &value);
     std::optional<std::vector<Term>> terms(const Word &option);
+    /// `3.6`: of an entry.
+    std::optional<std::pair<Term, Index>> termAndIndex(const Value &value);
     std::optional<Duration> duration(const Value &value);
     std::optional<std::pair<Duration, Duration>> range(const Value &value);
     std::optional<double> share(const Value &value);
@@ -140,8 +142,23 @@ private:
     Reading readClient();
     bool readPresetLog(const Word &word, std::vector<Term> &log);
     bool readValues(const Word &word, std::vector<std::string> &values);
-    bool readSessions(const Word &word,
-                      std::vector<std::pair<std::string, std::uint64_t>> &sessions);
+    /// Whose command an entry is, and its number, as Command has them; without a client: a configuration's.
+    using Sessions = std::vector<std::pair<std::string, std::uint64_t>>;
+    bool readSessions(const Word &word, Sessions &sessions);
+    std::optional<Configuration> members(const Value &value);
+    /// What a log begins behind: `snapshot=2.16 holds="put x 1" answered=C1.3 answers="ok"`.
+    struct SnapshotWords {
+        std::optional<std::pair<Term, Index>> last;
+        std::optional<std::uint64_t> logHash;
+        std::vector<std::string> holds;
+        Sessions answered;
+        std::vector<std::string> answers;
+        Configuration members;
+        int column = 1; ///< of the first of these options
+    };
+    std::vector<Option> snapshotOptions(SnapshotWords &words);
+    /// Nothing where a complaint was made, nullptr where the line has no snapshot.
+    std::optional<SnapshotPtr> snapshotOf(const SnapshotWords &words);
     struct EntryWords;
     std::vector<Option> entryOptions(EntryWords &words);
     std::optional<std::vector<Entry>> entriesOf(const EntryWords &words);
@@ -174,6 +191,9 @@ private:
     Reading readSubmission(const QString &verb, NodeId client, std::string text);
     Reading readSettle();
     Reading readTransfer();
+    Reading readCompact();
+    Reading readReconfig();
+    Reading readLearner();
     template <typename What>
     Reading onOneServer();
     std::vector<Option> matchOptions(Match &match, bool withMax);

@@ -64,6 +64,10 @@ Parser::Reading Parser::readPersist()
 {
     return onOneServer<act::Persist>();
 }
+Parser::Reading Parser::readCompact()
+{
+    return onOneServer<act::Compact>();
+}
 Parser::Reading Parser::readHeal()
 {
     if (atEnd())
@@ -498,6 +502,56 @@ Parser::Reading Parser::readTransfer()
     if (!to || !expectEnd())
         return std::nullopt;
     return line::Do{act::Transfer{*from, *to}, std::nullopt};
+}
+
+Parser::Reading Parser::readReconfig()
+{
+    const auto id = takeServer();
+    if (!id)
+        return std::nullopt;
+    act::Reconfig reconfig;
+    reconfig.server = *id;
+    const Option voters{QStringLiteral("voters"), [&](const Word &option) {
+                            const auto list = serverList(option);
+                            reconfig.voters = list.value_or(std::vector<NodeId>());
+                            return list.has_value();
+                        }};
+    const Option learners{QStringLiteral("learners"), [&](const Word &option) {
+                              const Value *value = option.values.size() == 1 ? single(option) : nullptr;
+                              if (value && !value->quoted && value->text == u"none")
+                                  reconfig.learners.emplace();
+                              else
+                                  reconfig.learners = serverList(option);
+                              return reconfig.learners.has_value();
+                          }};
+    if (!readOptions(QStringLiteral("reconfig"), {voters, learners}))
+        return std::nullopt;
+    if (reconfig.voters.empty())
+        return complain(columnHere(), QStringLiteral("\"reconfig\" needs the servers that vote from "
+                                                     "now on: add for example voters=S1,S2,S3"));
+    return line::Do{std::move(reconfig), std::nullopt};
+}
+
+Parser::Reading Parser::readLearner()
+{
+    using How = act::Learner::How;
+    const Word *how = take(QStringLiteral("add, promote or remove"));
+    if (!how)
+        return std::nullopt;
+    act::Learner learner;
+    if (how->is(u"promote"))
+        learner.how = How::Promote;
+    else if (how->is(u"remove"))
+        learner.how = How::Remove;
+    else if (!how->is(u"add"))
+        return complain(how->column,
+                        QStringLiteral("\"%1\" is not possible here: write add, promote or remove")
+                            .arg(how->raw));
+    const auto id = takeServer();
+    if (!id || !expectEnd())
+        return std::nullopt;
+    learner.server = *id;
+    return line::Do{learner, std::nullopt};
 }
 
 Parser::Reading Parser::readSettle()

@@ -20,7 +20,10 @@ const QStringList &serverFields()
                                     QStringLiteral("lastLogTerm"),  QStringLiteral("last"),
                                     QStringLiteral("log"),          QStringLiteral("values"),
                                     QStringLiteral("up"),           QStringLiteral("paused"),
-                                    QStringLiteral("match.SERVER"), QStringLiteral("next.SERVER")};
+                                    QStringLiteral("match.SERVER"), QStringLiteral("next.SERVER"),
+                                    QStringLiteral("firstIndex"),   QStringLiteral("snapshot"),
+                                    QStringLiteral("voters"),       QStringLiteral("joint"),
+                                    QStringLiteral("learner")};
     return fields;
 }
 
@@ -352,6 +355,16 @@ std::optional<QString> Parser::fieldValue(const QString &field, const Word &word
         }
         return list.join(u',');
     }
+    if (field == u"voters") { // in the order of the servers
+        auto voters = serverList(word);
+        if (!voters)
+            return std::nullopt;
+        std::sort(voters->begin(), voters->end());
+        QStringList names;
+        for (const NodeId id : *voters)
+            names.append(QString::fromStdString(m_names.of(id)));
+        return names.join(u',');
+    }
     const Value *value = single(word);
     if (!value)
         return std::nullopt;
@@ -368,21 +381,13 @@ std::optional<QString> Parser::fieldValue(const QString &field, const Word &word
         const auto id = server(*value);
         return id ? std::optional(QString::fromStdString(m_names.of(*id))) : std::nullopt;
     }
-    if (field == u"up" || field == u"paused")
+    if (field == u"up" || field == u"paused" || field == u"joint" || field == u"learner")
         return onOff(*value) ? std::optional(value->text) : std::nullopt;
     if (field == u"last") {
-        const qsizetype dot = value->text.indexOf(u'.');
-        if (dot < 0)
-            return complain(
-                value->column,
-                QStringLiteral("\"%1\" is not an entry: write its term and its index, as in 3.6")
-                    .arg(value->text));
-        const auto of = term({value->text.left(dot), value->quoted, value->column});
-        const auto at = index(
-            {value->text.mid(dot + 1), value->quoted, value->column + static_cast<int>(dot) + 1});
-        if (!of || !at)
+        const auto entry = termAndIndex(*value);
+        if (!entry)
             return std::nullopt;
-        return QStringLiteral("%1.%2").arg(of->value).arg(at->value);
+        return QStringLiteral("%1.%2").arg(entry->first.value).arg(entry->second.value);
     }
     const auto n = number(*value, 0, kMostCount);
     return n ? std::optional(QString::number(*n)) : std::nullopt;

@@ -61,10 +61,11 @@ std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
             QStringLiteral("\"%1\" is too short: a timer runs for at least 1us").arg(value.text));
         return false;
     };
-    const auto countInto = [this](std::optional<std::uint32_t> &place) {
-        return [this, &place](const Word &option) {
+    const auto countInto = [this](std::optional<std::uint32_t> &place, std::uint64_t least = 1,
+                                  std::uint64_t most = kMostEntries) {
+        return [this, &place, least, most](const Word &option) {
             const Value *value = single(option);
-            const auto count = value ? number(*value, 1, kMostEntries) : std::nullopt;
+            const auto count = value ? number(*value, least, most) : std::nullopt;
             if (count)
                 place = static_cast<std::uint32_t>(*count);
             return count.has_value();
@@ -110,6 +111,18 @@ std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
                                   {"lease", ReadBy::Lease}},
                             QStringLiteral("log, index or lease"));
          }},
+        {QStringLiteral("membership"),
+         [=, this, &change](const Word &option) {
+             using Words = std::vector<std::pair<const char *, Membership>>;
+             const Value *value = single(option);
+             return value
+                    && word(*value, change.membership,
+                            Words{{"joint", Membership::Joint}, {"single", Membership::Single}},
+                            QStringLiteral("joint or single"));
+         }},
+        {QStringLiteral("compactAfter"), countInto(change.compactAfter, 0)},
+        {QStringLiteral("keepEntries"), countInto(change.keepEntries, 0)},
+        {QStringLiteral("chunk"), countInto(change.chunk, 1, kMaxCommandBytes)},
         {QStringLiteral("persist"),
          [=, this, &change](const Word &option) {
              using Words = std::vector<std::pair<const char *, Persist>>;

@@ -20,7 +20,7 @@ struct Parser::InjectWords {
     std::vector<Term> entries;
     std::optional<std::vector<std::string>> values;
     int valuesColumn = 1;
-    std::optional<std::vector<std::pair<std::string, std::uint64_t>>> sessions;
+    std::optional<Sessions> sessions;
     int sessionsColumn = 1;
     Command command; ///< of a ClientRequest
 };
@@ -181,12 +181,6 @@ Parser::Reading Parser::readInject()
     const std::string typeName = type->isPlain() ? type->raw.toStdString() : std::string();
     const MessageBody *empty = emptyMessage(typeName);
     if (!empty) {
-        const auto types = messageTypes();
-        if (std::find(types.begin(), types.end(), typeName) != types.end())
-            return complain(
-                type->column,
-                QStringLiteral("\"%1\" is not supported by this version: remove the line")
-                    .arg(type->raw));
         QStringList known;
         for (const MessageBody &body : emptyMessages())
             known.append(std::visit(

@@ -27,36 +27,11 @@ bool Parser::readValues(const Word &word, std::vector<std::string> &values)
     return true;
 }
 
-/// `sessions=-,C1.3`: of each entry the client and the number of its command, or a dash for none.
-bool Parser::readSessions(const Word &word,
-                          std::vector<std::pair<std::string, std::uint64_t>> &sessions)
-{
-    for (const Value &value : word.values) {
-        const qsizetype dot = value.text.lastIndexOf(u'.');
-        if (value.text == u"-") {
-            sessions.emplace_back(std::string(), 0);
-            continue;
-        }
-        if (value.quoted || dot <= 0) {
-            complain(value.column, QStringLiteral("\"%1\" is not a session: write a client and the "
-                                                  "number of its command, as in C1.3, or -")
-                                       .arg(value.text));
-            return false;
-        }
-        const auto op =
-            number({value.text.mid(dot + 1), false, value.column}, 1, std::uint64_t{1} << 52);
-        if (!op)
-            return false;
-        sessions.emplace_back(value.text.left(dot).toStdString(), *op);
-    }
-    return true;
-}
-
 /// The entries of a log as a line gives them: terms, texts, sessions.
 struct Parser::EntryWords {
     std::vector<Term> terms;
     std::optional<std::vector<std::string>> values;
-    std::optional<std::vector<std::pair<std::string, std::uint64_t>>> sessions;
+    std::optional<Sessions> sessions;
     int column = 1; ///< of the terms
     int valuesColumn = 1;
     int sessionsColumn = 1;
@@ -155,6 +130,9 @@ Parser::Reading Parser::readPreset()
         return m_words.front().column;
     };
     std::vector<Option> options = entryOptions(words);
+    SnapshotWords snapshotWords;
+    for (Option &option : snapshotOptions(snapshotWords))
+        options.push_back(std::move(option));
     options.push_back({QStringLiteral("term"), [&](const Word &option) {
                            const Value *value = single(option);
                            currentTerm = value ? term(*value) : std::nullopt;
@@ -198,26 +176,32 @@ Parser::Reading Parser::readPreset()
     if (!readOptions(QStringLiteral("preset"), options))
         return std::nullopt;
     const auto entries = entriesOf(words);
-    if (!entries)
+    const auto snapshot = entries ? snapshotOf(snapshotWords) : std::nullopt;
+    if (!snapshot)
         return std::nullopt;
-    if (isLost && (!entries->empty() || votedFor || role == "Leader"))
+    Log log;
+    if (*snapshot)
+        log.install(*snapshot);
+    for (const Entry &entry : *entries)
+        log.append(entry);
+    if (isLost && (log.lastIndex().value > 0 || votedFor || role == "Leader"))
         return complain(
             columnOf("disk"),
             QStringLiteral(
                 "a server with disk=lost has no saved state: remove all options but term="));
 
-    const Term last = words.terms.empty() ? Term{} : words.terms.back();
+    const Term last = log.lastTerm();
     if (currentTerm && *currentTerm < last)
         return complain(
             columnOf("term"),
             QStringLiteral("term=%1 is lower than the term of the last entry: write at least %2")
                 .arg(currentTerm->value)
                 .arg(last.value));
-    if (commit.value > entries->size())
+    if (commit > log.lastIndex())
         return complain(columnOf("commit"),
                         QStringLiteral("commit=%1 is after the end of the log: write at most %2")
                             .arg(commit.value)
-                            .arg(entries->size()));
+                            .arg(log.lastIndex().value));
     const Term own = currentTerm.value_or(last);
     if (role == "Leader") {
         if (!m_setup.voters.contains(*id))
@@ -244,8 +228,7 @@ Parser::Reading Parser::readPreset()
     ServerSetup &target = m_setup.servers[id->value];
     target.state.currentTerm = own;
     target.state.votedFor = votedFor;
-    for (const Entry &entry : *entries)
-        target.state.log.append(entry);
+    target.state.log = std::move(log);
     target.preset = {commit, role == "Leader"};
     target.isLost = isLost;
     m_preset.insert(ownName);
@@ -310,7 +293,7 @@ RunSetup Parser::setup() const
     for (const LedgerRow &row : m_setup.ledger)
         add(row.index);
     for (const ServerSetup &server : m_setup.servers)
-        for (Index at{1}; at <= server.preset.commitIndex; at = at.next())
+        for (Index at = server.state.log.firstIndex(); at <= server.preset.commitIndex; at = at.next())
             if (add(at)) {
                 const Entry &entry = server.state.log.at(at);
                 setup.ledger.push_back({at, entry, {}, entry.term, {}});

@@ -115,6 +115,20 @@ std::optional<Term> Parser::term(const Value &value)
     return result ? std::optional(Term{*result}) : std::nullopt;
 }
 
+std::optional<std::pair<Term, Index>> Parser::termAndIndex(const Value &value)
+{
+    const qsizetype dot = value.text.indexOf(u'.');
+    if (dot < 0)
+        return complain(
+            value.column,
+            QStringLiteral("\"%1\" is not an entry: write its term and its index, as in 3.6")
+                .arg(value.text));
+    const auto of = term({value.text.left(dot), value.quoted, value.column});
+    const auto at =
+        index({value.text.mid(dot + 1), value.quoted, value.column + static_cast<int>(dot) + 1});
+    return of && at ? std::optional(std::pair(*of, *at)) : std::nullopt;
+}
+
 std::optional<std::vector<Term>> Parser::terms(const Word &option)
 {
     std::vector<Term> result;

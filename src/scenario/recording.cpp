@@ -41,7 +41,11 @@ std::string extensionsText(const RaftOptions &options)
 {
     return " preVote=" + onOff(options.preVote) + " checkQuorum=" + onOff(options.checkQuorum)
            + " pipeline=" + onOff(options.pipeline)
-           + " inflight=" + std::to_string(options.inflight) + " read=" + readByName(options.read);
+           + " inflight=" + std::to_string(options.inflight) + " read=" + readByName(options.read)
+           + " compactAfter=" + std::to_string(options.compactAfter)
+           + (options.keepEntries ? " keepEntries=" + std::to_string(*options.keepEntries) : "")
+           + " chunk=" + std::to_string(options.chunk)
+           + " membership=" + membershipName(options.membership);
 }
 
 bool usesExtensions(const RunSetup &setup)
@@ -109,17 +113,16 @@ std::string clientLines(const RunSetup &setup)
 /// `log=1,1,2 values="a","b","c" sessions=-,C1.3`; a part that is not needed is left out.
 class EntryList {
 public:
+    explicit EntryList(const Names &names) : m_names(names) {}
+
     void add(const Entry &entry)
     {
         const std::string before = m_terms.empty() ? "" : ",";
         m_terms += before + std::to_string(entry.term.value);
         m_values += before + quoted(std::string(entry.value()));
         m_sessions += before;
-        if (entry.fromClient())
-            m_sessions += entry.command->client + "." + std::to_string(entry.command->op);
-        else
-            m_sessions += "-";
-        m_hasSessions = m_hasSessions || entry.fromClient();
+        m_sessions += sessionText(entry, m_names);
+        m_hasSessions = m_hasSessions || (entry.command && entry.command->op > 0);
     }
     [[nodiscard]] std::string text() const
     {
@@ -130,11 +133,39 @@ public:
     }
 
 private:
+    const Names &m_names;
     std::string m_terms;
     std::string m_values;
     std::string m_sessions;
     bool m_hasSessions = false;
 };
+
+/// `snapshot=2.16 logHash=N holds="put x 1" answered=C1.3 answers="ok"`: what a log begins behind.
+std::string snapshotText(const LogSnapshot &snapshot, const Names &names)
+{
+    const auto comma = [](const std::string &list) { return list.empty() ? "" : ","; };
+    const StateMachine state = stateIn(snapshot);
+    std::string text = " snapshot=" + std::to_string(snapshot.lastIncludedTerm.value) + "."
+                       + std::to_string(snapshot.lastIncludedIndex.value)
+                       + " logHash=" + std::to_string(snapshot.logHash);
+    std::string holds;
+    state.values.forEach([&](const std::string &key, const std::string &value) {
+        holds += comma(holds) + quoted(callText({Call::Kind::Put, key, value, {}}));
+    });
+    std::string answered;
+    std::string answers;
+    for (const auto &[client, session] : state.sessions) {
+        answered += comma(answered) + client + "." + std::to_string(session.op);
+        answers += comma(answers) + quoted(session.answer);
+    }
+    if (!holds.empty())
+        text += " holds=" + holds;
+    if (!answered.empty())
+        text += " answered=" + answered + " answers=" + answers;
+    if (!snapshot.configuration.voters.empty())
+        text += " members=" + membersText(snapshot.configuration, names);
+    return text;
+}
 
 std::string presetLine(const ServerSetup &server, const Names &names)
 {
@@ -146,8 +177,10 @@ std::string presetLine(const ServerSetup &server, const Names &names)
     std::string line = "preset " + server.name + " term=" + std::to_string(state.currentTerm.value);
     if (state.votedFor)
         line += " votedFor=" + names.of(*state.votedFor);
-    EntryList entries;
-    for (Index at{1}; state.log.has(at); at = at.next())
+    if (state.log.snapshot())
+        line += snapshotText(*state.log.snapshot(), names);
+    EntryList entries(names);
+    for (Index at = state.log.firstIndex(); state.log.has(at); at = at.next())
         entries.add(state.log.at(at));
     line += entries.text();
     if (preset.commitIndex.value > 0)
@@ -159,6 +192,7 @@ std::string presetLine(const ServerSetup &server, const Names &names)
 /// The rows that no preset says: those that an earlier run has left, in stretches without a gap.
 std::string ledgerLines(const RunSetup &setup)
 {
+    const Names names = setup.names();
     Index said;
     for (const ServerSetup &server : setup.servers)
         said = std::max(said, server.preset.commitIndex);
@@ -170,7 +204,7 @@ std::string ledgerLines(const RunSetup &setup)
         }
         const Index from = setup.ledger[i].index;
         Index at = from;
-        EntryList entries;
+        EntryList entries(names);
         std::string terms;
         for (; i < setup.ledger.size() && setup.ledger[i].index == at; ++i, at = at.next()) {
             entries.add(setup.ledger[i].entry);

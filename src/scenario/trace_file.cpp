@@ -1,5 +1,7 @@
 #include "scenario/trace_file.h"
 
+#include "recording/recording_import.h"
+#include "recording/recording_reader.h"
 #include "scenario/file_kind.h"
 #include "scenario/text_input.h"
 #include "trace/trace_lines.h"
@@ -8,6 +10,8 @@
 #include <QBuffer>
 #include <QCoreApplication>
 #include <QFile>
+#include <QFileInfo>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <optional>
@@ -137,6 +141,8 @@ auto withLines(const QString &fileName, Use &&use) -> decltype(use(std::declval<
 
 bool isTraceFile(const QString &fileName)
 {
+    if (QFileInfo(fileName).isDir()) // of recordings
+        return true;
     QFile file(fileName);
     const QByteArray begin =
         file.open(QIODevice::ReadOnly) ? file.read(kSniffedBytes) : QByteArray();
@@ -146,8 +152,29 @@ bool isTraceFile(const QString &fileName)
            || TextInput().decode(begin).trimmed().startsWith('{');
 }
 
+bool isRecordingFile(const QString &fileName)
+{
+    static const QRegularExpression header(
+        QStringLiteral("\\A\\s*\\{[^\\n]*\"schema\"\\s*:\\s*\"flotilla-raft/"));
+    QFile file(fileName);
+    return file.open(QIODevice::ReadOnly) && !file.isSequential()
+           && header.match(QString::fromUtf8(TextInput().decode(file.read(kSniffedBytes)))).hasMatch();
+}
+
+Result<RaftRecording> loadRecording(const QString &fileName)
+{
+    return withLines(fileName, [&](TraceLines &lines) {
+        return readRecording(lines, fileName.toStdString());
+    });
+}
+
 Result<ImportedTrace> loadTrace(const QString &fileName, const std::function<bool(double)> &goOn)
 {
+    if (isRecordingFile(fileName)) {
+        const auto recording = loadRecording(fileName);
+        return recording ? importRecording(*recording, checkRules(*recording), goOn)
+                         : Result<ImportedTrace>(recording.error());
+    }
     return withLines(fileName, [&](TraceLines &lines) {
         return importTrace(lines, goOn, fileName.toStdString());
     });

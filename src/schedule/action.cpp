@@ -55,6 +55,10 @@ std::vector<NodeId> namedIn(const Action &action)
                 put(named, verb.server);
             if constexpr (requires { verb.servers; })
                 put(named, verb.servers);
+            if constexpr (requires { verb.voters; }) {
+                put(named, verb.voters);
+                put(named, verb.learners.value_or(std::vector<NodeId>()));
+            }
             if constexpr (requires { verb.client; })
                 put(named, verb.client);
             if constexpr (requires { verb.at; })
@@ -91,6 +95,11 @@ void OptionsChange::applyTo(RaftOptions &options) const
     assign(options.pipeline, pipeline);
     assign(options.inflight, inflight);
     assign(options.read, read);
+    assign(options.compactAfter, compactAfter);
+    assign(options.chunk, chunk);
+    assign(options.membership, membership);
+    if (keepEntries)
+        options.keepEntries = keepEntries;
     rulesOff.forEach([&](Rule rule) { options.broken.insert(rule); });
     rulesOn.forEach([&](Rule rule) { options.broken.erase(rule); });
 }

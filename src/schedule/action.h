@@ -27,6 +27,10 @@ struct OptionsChange {
     std::optional<bool> pipeline;
     std::optional<std::uint32_t> inflight;
     std::optional<ReadBy> read;
+    std::optional<std::uint32_t> compactAfter;
+    std::optional<std::uint32_t> keepEntries;
+    std::optional<std::uint32_t> chunk;
+    std::optional<Membership> membership;
     std::optional<bool> invariants;
     RuleSet rulesOff = {};
     RuleSet rulesOn = {};
@@ -168,6 +172,20 @@ struct Transfer { ///< a leader hands its leadership over
     NodeId from;
     NodeId to;
 };
+struct Reconfig { ///< a leader changes the members
+    NodeId server;
+    std::vector<NodeId> voters;
+    std::optional<std::vector<NodeId>> learners; ///< nothing: those there are stay
+};
+struct Learner { ///< of the current leader's cluster
+    enum class How { Add, Promote, Remove };
+
+    How how = How::Add;
+    NodeId server;
+};
+struct Compact { ///< it takes a snapshot of what it has applied
+    NodeId server;
+};
 struct Settle {
     std::uint32_t rounds = 40;
 };
@@ -180,7 +198,7 @@ using AnyAct =
                  act::Heal, act::Partition, act::DeliverAll, act::DeliverRound, act::Deliver,
                  act::Drop, act::Duplicate, act::Delay, act::Inject, act::Crash, act::Restart,
                  act::Rebuild, act::Pause, act::Resume, act::Persist, act::Propose, act::Submit,
-                 act::Settle, act::Transfer>;
+                 act::Settle, act::Transfer, act::Compact, act::Reconfig, act::Learner>;
 
 /// One of them. It is copied and moved in action.cpp: what a variant of so many takes to compile is
 /// not taken in every file.
@@ -200,6 +218,11 @@ public:
 /// The action as a line of the scenario language, in one canonical wording: the trace's cmd lines
 /// and recorded runs are made of it, and the parser reads it back.
 [[nodiscard]] std::string actionText(const Action &action, const Names &names);
+
+/// A configuration in the scenario language: `S1+S2+S3`, in joint consensus `S1+S2/S2+S3`, learners behind a ~.
+[[nodiscard]] std::string membersText(const Configuration &configuration, const Names &names);
+/// What an entry is besides its term and text: `C1.3`, the members that it says, or `-`.
+[[nodiscard]] std::string sessionText(const Entry &entry, const Names &names);
 
 /// Whom an action names, whatever it wants of them. A match names nobody: it may fit nothing.
 [[nodiscard]] std::vector<NodeId> namedIn(const Action &action);

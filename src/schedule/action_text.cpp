@@ -177,10 +177,8 @@ void addField(Line &line, const char *name, const std::vector<Entry> &entries)
         values += (values.empty() ? "" : ",") + quoted(std::string(entry.value()));
         named = named || entry.value() != madeUpValue(entry.term);
         sessions += sessions.empty() ? "" : ",";
-        sessions += entry.fromClient()
-                        ? entry.command->client + "." + std::to_string(entry.command->op)
-                        : "-";
-        fromClients = fromClients || entry.fromClient();
+        sessions += sessionText(entry, line.names());
+        fromClients = fromClients || (entry.command && entry.command->op > 0);
     }
     if (!terms.empty())
         line.option(name, terms);
@@ -214,7 +212,9 @@ std::string textOf(const act::Set &set, const Names &names)
     line.given("preVote", change.preVote, switchText);
     line.given("checkQuorum", change.checkQuorum, switchText);
     line.given("pipeline", change.pipeline, switchText).given("inflight", change.inflight, number);
-    line.given("read", change.read, readByName);
+    line.given("read", change.read, readByName).given("compactAfter", change.compactAfter, number);
+    line.given("keepEntries", change.keepEntries, number).given("chunk", change.chunk, number);
+    line.given("membership", change.membership, membershipName);
     line.given("invariants", change.invariants, switchText);
     for (const auto &[rules, value] : {std::pair(change.rulesOff, "off"), {change.rulesOn, "on"}})
         rules.forEach([&line, to = value](Rule rule) { // clang captures no binding before 16
@@ -365,6 +365,24 @@ std::string textOf(const act::Transfer &transfer, const Names &names)
     return Line("transfer", names).add(transfer.from).add(transfer.to).take();
 }
 
+std::string textOf(const act::Reconfig &reconfig, const Names &names)
+{
+    Line line("reconfig", names);
+    line.add(reconfig.server).option("voters", reconfig.voters);
+    if (reconfig.learners && reconfig.learners->empty())
+        return line.option("learners", "none").take();
+    return line.option("learners", reconfig.learners.value_or(std::vector<NodeId>())).take();
+}
+
+std::string textOf(const act::Learner &learner, const Names &names)
+{
+    constexpr std::array kHow{"add", "promote", "remove"};
+    return Line("learner", names)
+        .add(kHow[static_cast<std::size_t>(learner.how)])
+        .add(learner.server)
+        .take();
+}
+
 std::string textOf(const act::Settle &settle, const Names &names)
 {
     Line line("settle", names);
@@ -406,6 +424,10 @@ std::string textOf(const act::Resume &resume, const Names &names)
 {
     return verbAndServer("resume", resume.server, names);
 }
+std::string textOf(const act::Compact &compact, const Names &names)
+{
+    return verbAndServer("compact", compact.server, names);
+}
 std::string textOf(const act::Persist &persist, const Names &names)
 {
     return verbAndServer("persist", persist.server, names);
@@ -416,6 +438,26 @@ std::string textOf(const act::Persist &persist, const Names &names)
 std::string actionText(const Action &action, const Names &names)
 {
     return std::visit([&](const auto &what) { return textOf(what, names); }, action);
+}
+
+std::string membersText(const Configuration &configuration, const Names &names)
+{
+    const auto list = [&](NodeSet set) {
+        std::string text;
+        set.forEach([&](NodeId id) { text += (text.empty() ? "" : "+") + names.of(id); });
+        return text;
+    };
+    return list(configuration.voters)
+           + (configuration.isJoint() ? "/" + list(configuration.next) : std::string())
+           + (configuration.learners.empty() ? std::string() : "~" + list(configuration.learners));
+}
+
+std::string sessionText(const Entry &entry, const Names &names)
+{
+    if (const auto configuration = entry.configuration())
+        return membersText(*configuration, names);
+    return entry.fromClient() ? entry.command->client + "." + std::to_string(entry.command->op)
+                              : std::string("-");
 }
 
 std::string durationText(Duration duration)

@@ -17,6 +17,7 @@ bool saysWhatIsBroken(std::string_view property, RuleSet broken)
         std::pair{std::string_view("Saved Before Sent"), Rule::SaveFirst},
         std::pair{std::string_view("Monotonic Term"), Rule::PersistTerm},
         std::pair{std::string_view("Commit on Majority"), Rule::Majority},
+        std::pair{std::string_view("Commit on Majority"), Rule::JointMajorities},
         std::pair{std::string_view("Commit of Own Term"), Rule::CurrentTermCommit},
     };
     for (const auto &[same, rule] : kSame)

@@ -32,7 +32,6 @@ ServerFacts &freshFacts(Turn &turn)
     auto *facts = std::get_if<ServerFacts>(&turn.facts);
     if (!facts)
         return turn.facts.emplace<ServerFacts>();
-    facts->logChange.reset();
     facts->save.reset();
     return *facts;
 }
@@ -162,9 +161,13 @@ void Endpoint::finish(Turn &turn, Effects &effects)
                        auto &facts = std::get<ServerFacts>(turn.facts);
                        facts.status = raft.status();
                        facts.leader = raft.knownLeader();
-                       if (const auto from = raft.takeChangedFrom())
-                           facts.logChange = LogChange{*from, raft.log().slice(*from, SIZE_MAX)};
+                       facts.logChange = raft.takeLogChange();
                        turn.timer = {global(raft.timerSet()), global(raft.nextTimer())};
+                       facts.changesMembers = raft.changesMembers();
+                       const auto lease = raft.leaseSince();
+                       const Duration length = raft.options().electionTimeoutMin;
+                       facts.lease =
+                           lease ? TimerView{global(*lease), global(*lease + length)} : TimerView();
                        turn.stateHash = raft.stateHash();
                    },
                    [&](Client &client) {

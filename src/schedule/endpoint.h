@@ -49,7 +49,7 @@ struct LearnServer {
 /// What the user does to one endpoint.
 using EndpointInput =
     std::variant<Propose, StandNow, HeartbeatNow, SetElectionTimer, Configure, Saved, TransferTo,
-                 Submit, Asked, Received, ShiftClock, LearnServer>;
+                 CompactNow, ChangeMembers, Submit, Asked, Received, ShiftClock, LearnServer>;
 
 /// One frame that a grant names. On sockets its bytes come from the inbox; here stands the message
 /// where there are none.

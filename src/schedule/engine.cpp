@@ -76,7 +76,7 @@ Result<Done> Engine::start()
     for (const NodeId id : m_names.serverIds()) {
         if (m_isLost.test(id.value))
             tell(id, &m_servers[id.value].status, what::Crash{});
-        watchSafety(id, Index{1});
+        watchSafety(id, m_servers[id.value].log.firstIndex());
     }
     if (m_recorder)
         m_recorder->begin(runFacts(), m_setup.ledger);
@@ -140,11 +140,17 @@ EndpointStart Engine::clientStart(NodeId id) const
 std::uint64_t Engine::firstOpOf(const std::string &client) const
 {
     std::uint64_t last = 0;
-    for (const ServerSetup &server : m_setup.servers)
-        for (Index at{1}; server.state.log.has(at); at = at.next())
+    for (const ServerSetup &server : m_setup.servers) {
+        if (const SnapshotPtr &snapshot = server.state.log.snapshot()) {
+            const StateMachine state = stateIn(*snapshot);
+            if (const auto session = state.sessions.find(client); session != state.sessions.end())
+                last = std::max(last, session->second.op);
+        }
+        for (Index at = server.state.log.firstIndex(); server.state.log.has(at); at = at.next())
             if (const Entry &entry = server.state.log.at(at);
                 entry.fromClient() && entry.command->client == client)
                 last = std::max(last, entry.command->op);
+    }
     return last + 1;
 }
 
@@ -169,6 +175,7 @@ Result<Done> Engine::raise(const EndpointStart &start)
                        server.leader = facts.leader;
                        server.timer = turn.timer;
                        server.log = std::get<ServerStart>(start.what).state.log;
+                       noteMembers(server);
                    },
                    [&](const ClientFacts &facts) {
                        m_clients[start.id.value - NodeId::kFirstClient].status = facts.status;
@@ -433,6 +440,15 @@ std::vector<Flight> Engine::bytesInFlight() const
     return flights;
 }
 
+void Engine::letGoOfPast()
+{
+    m_recording.letGoBefore(m_recording.size());
+    if (const ServerView *leader = leaderAmong(m_servers)) {
+        m_safety.letGoUpTo(leader->log.firstIndex().previous());
+        m_ledger.letGoUpTo(leader->log.firstIndex().previous());
+    }
+}
+
 std::size_t Engine::inFlightCount() const
 {
     return m_schedule.inFlightCount();
@@ -442,7 +458,8 @@ ClusterView Engine::view() const
 {
     ClusterView view;
     view.now = m_now;
-    view.voters = m_setup.voters;
+    view.members = m_members;
+    view.voters = voters();
     view.servers = m_servers;
     view.clients = m_clients;
     view.inFlight = inFlight();

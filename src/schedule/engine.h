@@ -84,7 +84,9 @@ public:
 
     [[nodiscard]] const RunSetup &setup() const { return m_setup; }
     [[nodiscard]] const Names &names() const { return m_names; }
-    [[nodiscard]] NodeSet voters() const { return m_setup.voters; }
+    /// Who votes now; setup().voters did so as the run began.
+    [[nodiscard]] NodeSet voters() const { return m_members.allVoters(); }
+    [[nodiscard]] const Configuration &members() const { return m_members; }
     [[nodiscard]] const ServerView &server(NodeId id) const { return m_servers[id.value]; }
     [[nodiscard]] const std::vector<ServerView> &servers() const { return m_servers; }
     [[nodiscard]] const std::vector<ClientView> &clients() const { return m_clients; }
@@ -118,6 +120,9 @@ public:
     using RecordedAction = flotilla::RecordedAction;
     /// Everything that was done, for the recording.
     [[nodiscard]] const Recording &recording() const { return m_recording; }
+    /// For runs without end that nobody goes back in: forgets the recorded actions before the last ones, and
+    /// what a leader's snapshot has replaced.
+    void letGoOfPast();
     /// Where the run stands.
     [[nodiscard]] RunPlace place() const { return state().place(); }
 
@@ -194,6 +199,7 @@ private:
     // engine_record.cpp: what a turn means for the run
     void record(const Turn &turn, std::uint32_t messageId, bool scheduled);
     void recordFacts(const Turn &turn, const ServerFacts &facts);
+    void recordSnapshot(NodeId id, const LogChange &change);
     void recordNote(const Turn &turn, const Note &note, std::uint32_t messageId);
     void offerToLedger(NodeId leader, const Status &status, Index from, Index to);
     void dispatch(NodeId from, const Sending &sending, const Status *status);
@@ -240,6 +246,15 @@ private:
     Result<ActionResult> apply(const act::Submit &submit);
     Result<ActionResult> apply(const act::Settle &settle);
     Result<ActionResult> apply(const act::Transfer &transfer);
+    Result<ActionResult> apply(const act::Compact &compact);
+    Result<ActionResult> apply(const act::Reconfig &reconfig);
+    Result<ActionResult> apply(const act::Learner &learner);
+    [[nodiscard]] std::optional<Error> whyNotChanged(const act::Reconfig &reconfig) const;
+    [[nodiscard]] std::optional<Error> whyNotChanged(const act::Learner &learner) const;
+    [[nodiscard]] std::optional<Error> whyNotChanged(const ServerView &leader, NodeSet voters,
+                                                     NodeSet learners) const;
+    Result<ActionResult> changeMembers(NodeId leader, NodeSet voters, NodeSet learners);
+    void noteMembers(const ServerView &changed);
     /// The way back from an action that can't be done now; it leaves no trace.
     [[nodiscard]] std::optional<Error> whyNot(const Action &action) const;
     [[nodiscard]] std::optional<Error> whyNotRebuilt(NodeId server) const;

@@ -170,6 +170,9 @@ std::optional<Error> Engine::whyNot(const Action &action) const
                                      .arg(m_names.of(a.from), m_names.of(a.to))};
                 return std::nullopt;
             },
+            [&](const act::Compact &a) -> Why { return mustBeAwake(a.server, "compact"); },
+            [&](const act::Reconfig &a) -> Why { return whyNotChanged(a); },
+            [&](const act::Learner &a) -> Why { return whyNotChanged(a); },
             [&](const act::Submit &a) -> Why {
                 if (isOutside(a.client))
                     return Error{phrase("Engine", "%1 is an external client, which sends its own "
@@ -240,6 +243,7 @@ Result<ActionResult> Engine::apply(const act::CreateServer &create)
     view.id = id;
     view.name = create.name;
     view.voter = false;
+    view.members = {m_setup.voters};
     m_servers.push_back(std::move(view));
     m_options.push_back(m_setup.options);
     m_onDisk.emplace_back();
@@ -261,7 +265,7 @@ Result<ActionResult> Engine::apply(const act::CreateServer &create)
         }
     }
     tell(id, &m_servers[id.value].status, what::Create{});
-    watchSafety(id, Index{1});
+    watchSafety(id, m_servers[id.value].log.firstIndex());
     for (const ClientView &client : m_clients)
         if (auto done = input(client.id, LearnServer{id}); !done)
             return done.error();
@@ -377,12 +381,13 @@ void Engine::afterCrash(NodeId id)
     server.downSince = m_now;
     server.log = disk.log;
     server.leader.reset();
-    server.timer = {};
+    server.timer = server.lease = {};
+    server.changesMembers = false;
     server.status = {};
     server.status.currentTerm = disk.currentTerm;
     server.status.votedFor = disk.votedFor;
-    server.status.lastLogIndex = disk.log.lastIndex();
-    server.status.lastLogTerm = disk.log.lastTerm();
+    server.status.mirror(disk.log);
+    noteMembers(server);
     m_schedule.setPaused(id, false);
     m_schedule.setTimer(id, Instant::never());
     tell(id, &server.status, what::Crash{});
@@ -478,6 +483,13 @@ Result<ActionResult> Engine::apply(const act::Propose &propose)
 Result<ActionResult> Engine::apply(const act::Transfer &transfer)
 {
     if (auto done = input(transfer.from, TransferTo{transfer.to}); !done)
+        return done.error();
+    return nothing();
+}
+
+Result<ActionResult> Engine::apply(const act::Compact &compact)
+{
+    if (auto done = input(compact.server, CompactNow{}); !done)
         return done.error();
     return nothing();
 }

@@ -57,7 +57,7 @@ Result<ActionResult> Engine::apply(const act::Rebuild &rebuild)
     }
     m_isLost.reset(id.value);
     tell(id, &m_servers[id.value].status, what::Restart{});
-    watchSafety(id, Index{1});
+    watchSafety(id, m_servers[id.value].log.firstIndex());
     return ActionResult{};
 }
 

@@ -56,6 +56,9 @@ void Engine::record(const Turn &turn, std::uint32_t messageId, bool scheduled)
         watchSafety(self, changedFrom);
     else
         watchCalls(turn);
+    if (const auto *facts = std::get_if<ServerFacts>(&turn.facts);
+        facts && facts->logChange && facts->logChange->snapshot)
+        recordSnapshot(self, *facts->logChange);
     if (!scheduled)
         return;
     if (m_recorder)
@@ -100,12 +103,30 @@ void Engine::recordFacts(const Turn &turn, const ServerFacts &facts)
     server.status = facts.status;
     server.leader = facts.leader;
     server.timer = turn.timer;
-    if (facts.logChange)
+    server.lease = facts.lease;
+    server.changesMembers = facts.changesMembers;
+    if (facts.logChange) {
+        if (facts.logChange->isInstalled)
+            server.log.install(facts.logChange->snapshot);
         server.log.replaceFrom(facts.logChange->from, facts.logChange->entries);
+    }
+    noteMembers(server);
     if (facts.save && m_options[id.value].diskMayDiffer())
         m_onDisk[id.value] = facts.save->state ? *facts.save->state
                                                : PersistentState{facts.status.currentTerm,
                                                                  facts.status.votedFor, server.log};
+}
+
+/// A turn's notes tell of entries that are gone after it.
+void Engine::recordSnapshot(NodeId id, const LogChange &change)
+{
+    ServerView &server = m_servers[id.value];
+    if (m_setup.invariants)
+        for (Violation &violation : m_safety.hasSnapshot(server, *change.snapshot))
+            if (!saysWhatIsBroken(violation.property, brokenRules()))
+                violated(std::move(violation));
+    if (!change.isInstalled)
+        server.log.compact(change.snapshot, change.first);
 }
 
 void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messageId)
@@ -137,6 +158,11 @@ void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messag
                         [](const NotePersisted &) -> EventBody { return what::Persisted{}; },
                         [](const NotePreTimeout &) -> EventBody { return what::PreTimeout{}; },
                         [](const NoteSteppedDown &) -> EventBody { return what::StepDown{}; },
+                        [&](const NoteCompacted &) -> EventBody {
+                            const Index last = note.status.snapshotIndex;
+                            return what::Compact{last, m_servers[self.value].log.termAt(last),
+                                                 note.status.firstLogIndex};
+                        },
                         [](const NoteInvoked &invoked) -> EventBody {
                             return what::Invoke{invoked.command};
                         },

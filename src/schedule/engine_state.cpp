@@ -6,9 +6,22 @@
 
 namespace flotilla {
 
+namespace {
+
+/// The first entry that a leader can write to the ledger: all before it is in a snapshot.
+Index ledgerBegin(const RunSetup &setup)
+{
+    Index begin{1};
+    for (const ServerSetup &server : setup.servers)
+        begin = std::max(begin, server.state.log.firstIndex());
+    return setup.ledger.empty() ? begin : std::min(begin, setup.ledger.front().index);
+}
+
+} // namespace
+
 EngineState::EngineState(RunSetup setup)
     : m_setup(std::move(setup)), m_names(m_setup.names()), m_links(m_setup.links),
-      m_schedule(m_setup.seed), m_ledger(m_setup.ledger), m_safety(m_setup.voters)
+      m_schedule(m_setup.seed), m_ledger(m_setup.ledger, ledgerBegin(m_setup)), m_safety(m_setup.voters)
 {
     FLOTILLA_INVARIANT(m_setup.servers.size() <= kMaxServers, "a cluster has at most 15 servers");
     for (const NodeId id : m_names.serverIds()) {
@@ -16,7 +29,6 @@ EngineState::EngineState(RunSetup setup)
         ServerView view;
         view.id = id;
         view.name = server.name;
-        view.voter = m_setup.voters.contains(id);
         view.log = server.state.log;
         if (server.isLost) {
             m_isLost.set(id.value);
@@ -27,6 +39,10 @@ EngineState::EngineState(RunSetup setup)
         m_options.push_back(server.options);
         m_onDisk.push_back(server.state);
     }
+    m_members = readMembers(m_servers, m_setup.voters);
+    m_isReconfigured =
+        std::any_of(m_servers.begin(), m_servers.end(),
+                    [](const ServerView &server) { return server.log.members().has_value(); });
     for (std::size_t i = 0; i < m_setup.clients.size(); ++i) {
         ClientView view;
         view.id = Names::clientId(i);
@@ -46,7 +62,7 @@ std::size_t EngineState::bytes() const
     };
     std::size_t entries = m_ledger.size();
     for (const ServerView &server : m_servers)
-        entries = std::max<std::size_t>(entries, server.log.lastIndex().value);
+        entries = std::max<std::size_t>(entries, server.log.count());
     return sizeof *this + entries * kBytesAnEntry + ownBytes(m_recording, sizeof(RecordedAction))
            + ownBytes(m_ledger, sizeof(LedgerRow))
            + m_schedule.inFlightCount() * sizeof(Flight) * 2;

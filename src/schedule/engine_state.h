@@ -77,6 +77,8 @@ private:
     std::uint64_t m_duplicated = 0;
     std::uint64_t m_runHash = 0;
     std::vector<ServerView> m_servers;
+    Configuration m_members;       ///< of the cluster
+    bool m_isReconfigured = false; ///< some log says who the members are
     std::vector<ClientView> m_clients;
     std::array<CommandPtr, kMaxClients> m_openCommands; ///< of the clients; null: none
     std::bitset<kMaxClients> m_isOutside;               ///< those that stand for other programs

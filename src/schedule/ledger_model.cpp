@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-LedgerModel::LedgerModel(const std::vector<LedgerRow> &rows)
+LedgerModel::LedgerModel(const std::vector<LedgerRow> &rows, Index begin) : m_begin(begin)
 {
     for (const LedgerRow &row : rows)
         offer(row);
@@ -12,12 +12,14 @@ LedgerModel::LedgerModel(const std::vector<LedgerRow> &rows)
 
 bool LedgerModel::has(Index at) const
 {
-    return at.value >= 1 && (at <= completeUpTo() || m_beyond.count(at) > 0);
+    return at >= m_begin && at > m_gone && (at <= completeUpTo() || m_beyond.count(at) > 0);
 }
 
 LedgerModel::Answer LedgerModel::offer(LedgerRow row)
 {
     const Index index = row.index;
+    if (index <= m_gone)
+        return Known{};
     if (has(index)) {
         const LedgerRow &there = at(index);
         if (there.entry == row.entry)
@@ -45,11 +47,18 @@ LedgerModel::Answer LedgerModel::offer(LedgerRow row)
     return Written{};
 }
 
+void LedgerModel::letGoUpTo(Index last)
+{
+    m_gone = std::max(m_gone, std::min(last, completeUpTo()));
+    m_rows.letGoBefore(m_gone.next().value - m_begin.value);
+}
+
 std::vector<LedgerRow> LedgerModel::rows() const
 {
     std::vector<LedgerRow> rows;
     rows.reserve(size());
-    rows.assign(m_rows.begin(), m_rows.end());
+    for (Index at = std::max(m_begin, m_gone.next()); at <= completeUpTo(); at = at.next())
+        rows.push_back(m_rows[at.value - m_begin.value]);
     for (const auto &[index, row] : m_beyond)
         rows.push_back(row);
     const auto isBefore = [](const LedgerRow &a, const LedgerRow &b) {

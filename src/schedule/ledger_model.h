@@ -21,7 +21,9 @@ public:
     };
     using Answer = std::variant<Written, Known, Refused>;
 
-    explicit LedgerModel(const std::vector<LedgerRow> &rows = {});
+    /// begin: the first row that can be offered; those before it are of an earlier run whose entries a
+    /// snapshot replaced.
+    explicit LedgerModel(const std::vector<LedgerRow> &rows = {}, Index begin = {1});
 
     Answer offer(LedgerRow row);
 
@@ -29,16 +31,20 @@ public:
     /// The row at an index that has one.
     [[nodiscard]] const LedgerRow &at(Index at) const
     {
-        return at <= completeUpTo() ? m_rows[at.value - 1] : m_beyond.at(at);
+        return at <= completeUpTo() ? m_rows[at.value - m_begin.value] : m_beyond.at(at);
     }
     /// The highest index up to which no row is missing.
-    [[nodiscard]] Index completeUpTo() const { return {static_cast<std::uint32_t>(m_rows.size())}; }
+    [[nodiscard]] Index completeUpTo() const { return m_begin.previous().plus(m_rows.size()); }
+    /// Forgets rows up to there, which are in the file; nobody will ask for them.
+    void letGoUpTo(Index last);
     [[nodiscard]] std::size_t size() const { return m_rows.size() + m_beyond.size(); }
     /// All, in an order in which they can be written.
     [[nodiscard]] std::vector<LedgerRow> rows() const;
 
 private:
-    Series<LedgerRow> m_rows;            ///< from index 1 on, as far as none is missing
+    Index m_begin;
+    Index m_gone; ///< rows up to there are let go
+    Series<LedgerRow> m_rows;            ///< from there on, as far as none is missing
     std::map<Index, LedgerRow> m_beyond; ///< after the first that is
     Term m_highestLeaderTerm;
 };

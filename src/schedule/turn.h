@@ -36,12 +36,6 @@ struct Sending {
     MessagePtr message;
 };
 
-/// How a server's log changed in a turn: from an index on it now holds these entries and no others.
-struct LogChange {
-    Index from;
-    std::vector<Entry> entries;
-};
-
 /// What has to be on the disk before a turn's messages leave: the term, the vote, and the log from
 /// an index on (where it changed).
 struct SaveOrder {
@@ -55,6 +49,8 @@ struct ServerFacts {
     std::optional<NodeId> leader;
     std::optional<LogChange> logChange;
     std::optional<SaveOrder> save;
+    TimerView lease; ///< as of ServerView
+    bool changesMembers = false;
 };
 
 struct ClientFacts {

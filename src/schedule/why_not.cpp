@@ -172,8 +172,12 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
     }
     if (m_told.isSo)
         return m_told;
-    const std::size_t needed = m_view.voters.size() / 2 + 1;
-    say(holders.size() < needed
+    if (m_view.members.isJoint())
+        say(phrase("WhyNot", "The members are changing. So the entry needs a majority of the old "
+                             "voters and one of the new voters")
+                .arg(),
+            "§6");
+    say(!m_view.isMajority(holders)
             ? phrase("WhyNot", "Entry %1 is on %2 of %3 servers; a majority needs %4")
                   .arg(text(entry.index), text(holders.size()), count(), majority())
             : phrase("WhyNot", "Entry %1 is on a majority (%2 of %3 servers), but no running "

@@ -251,11 +251,11 @@ Result<Done> Database::checkKind(const FileKind &kind) const
     const auto version = value(QStringLiteral("PRAGMA user_version"));
     if (!version)
         return version.error();
-    if (version->toInt() > kind.version)
+    if (version->toInt() > kind.newest)
         return error(QStringLiteral(
                          "a newer version of Flotilla wrote it (format %1, this version reads %2)")
                          .arg(version->toInt())
-                         .arg(kind.version),
+                         .arg(kind.newest),
                      QStringLiteral("Use the newer version, or choose another folder"));
     if (version->toInt() < kind.version)
         return error(QStringLiteral("a version from before the first release wrote it (format %1, "

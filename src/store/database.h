@@ -24,6 +24,7 @@ struct FileKind {
     int version;                 ///< of the schema
     QStringList schema;          ///< what makes an empty file one of this kind
     QString wayOut;              ///< for a file that can't be used any more
+    int newest = version; ///< up to which it is read: what it adds is there only where it is needed
 };
 
 /// Whose a file is.

@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::uint32_t kApplicationId = 0x466c6f4e; // "FloN"
 constexpr int kNodeVersion = 2;
+constexpr int kSnapshotVersion = 3; ///< with a table for a snapshot, made with the first one
 
 std::uint64_t sealOfVote(std::uint64_t file, std::uint64_t written, Term currentTerm,
                          const std::string &votedFor)
@@ -38,12 +39,22 @@ FileKind kindFor(const FileOwner &owner)
         QStringLiteral("Restore a good copy, or rebuild it from the leader (rebuild %1). Without "
                        "its saved state it could vote twice in one term")
             .arg(owner.server),
+        kSnapshotVersion,
     };
 }
 
 std::uint64_t sealOfEntry(std::uint64_t before, std::uint64_t written, Index at, const Entry &entry)
 {
     return hashOf(before, written, at.value, entry.hash());
+}
+
+std::uint64_t sealOfSnapshot(std::uint64_t file, const LogSnapshot &snapshot, const Log &log,
+                             std::uint64_t sealBefore)
+{
+    const Index before = log.firstIndex().previous();
+    return hashOf(file, snapshot.lastIncludedIndex.value, snapshot.lastIncludedTerm.value,
+                  hashOf(snapshot.data), before.value, log.termAt(before).value, log.hashAt(before),
+                  sealBefore);
 }
 
 /// `node-s1~5b1f0c3a.db`; no server's name has a ~.
@@ -120,7 +131,7 @@ NodeStore::NodeStore(std::unique_ptr<Database> database)
                                            "INSERT OR REPLACE INTO state VALUES(1, ?, ?, ?, ?)"))),
       m_cut(m_database->prepared(QStringLiteral("DELETE FROM log WHERE log_index >= ?"))),
       m_insert(m_database->prepared(QStringLiteral("INSERT INTO log VALUES(?, ?, ?, ?, ?, ?, ?)"))),
-      m_file{{}, m_database->seal()}, m_last(m_file)
+      m_file{{}, m_database->seal()}, m_beginning{false, m_file, std::nullopt}, m_last(m_file)
 {
 }
 
@@ -132,6 +143,10 @@ Result<Done> NodeStore::readWritten()
                        "written FROM log ORDER BY log_index DESC LIMIT 1), 0))"));
     if (!written)
         return written.error();
+    const auto version = m_database->value(QStringLiteral("PRAGMA user_version"));
+    if (!version)
+        return version.error();
+    m_beginning.mayHaveSnapshot = version->toInt() >= kSnapshotVersion;
     m_written = static_cast<std::uint64_t>(written->toLongLong());
     return m_database->checkWritten(m_written);
 }
@@ -173,7 +188,10 @@ Result<Done> NodeStore::loadLog(PersistentState &state) const
                        "seal FROM log ORDER BY log_index"));
     if (auto done = m_database->run(query); !done)
         return done;
-    Sealed last = m_file;
+    const auto before = loadSnapshot(state.log);
+    if (!before)
+        return before.error();
+    Sealed last = *before;
     while (query.next()) {
         const Index at = last.index.next();
         if (query.value(0).toLongLong() != at.value)
@@ -191,8 +209,34 @@ Result<Done> NodeStore::loadLog(PersistentState &state) const
     return m_database->finish(query);
 }
 
+/// Has the log begin behind what its snapshot replaced. Returns the row before, or the file.
+Result<NodeStore::Sealed> NodeStore::loadSnapshot(Log &log) const
+{
+    if (!m_beginning.mayHaveSnapshot)
+        return m_file;
+    QSqlQuery query = m_database->prepared(
+        QStringLiteral("SELECT last_index, last_term, data, log_index, log_term, log_hash, "
+                       "log_seal, seal FROM snapshot"));
+    if (auto done = m_database->run(query); !done)
+        return done.error();
+    if (!query.next())
+        return m_file;
+    const SnapshotPtr snapshot =
+        readSnapshot({query.value(0).toUInt()}, {numberAt(query, 1)}, bytesAt(query, 2));
+    const Sealed before{{query.value(3).toUInt()}, numberAt(query, 6)};
+    log = Log(before.index, {numberAt(query, 4)}, numberAt(query, 5));
+    if (!snapshot || numberAt(query, 7) != sealOfSnapshot(m_file.seal, *snapshot, log, before.seal))
+        return m_database->damaged(
+            QStringLiteral("the snapshot was changed after it was saved"));
+    log.compact(snapshot, log.firstIndex());
+    if (auto done = m_database->finish(query); !done)
+        return done.error();
+    return before;
+}
+
 Result<Done> NodeStore::begin()
 {
+    m_beginningBefore = m_beginning;
     return m_database->begin();
 }
 
@@ -200,8 +244,21 @@ Result<Done> NodeStore::save(Term currentTerm, const std::string &votedFor,
                              std::optional<Index> logFrom, const Log &log)
 {
     FLOTILLA_INVARIANT(!logFrom || logFrom->value >= 1, "the first entry's index is 1 (Figure 2)");
+    const std::pair snapshot(log.snapshot() ? log.snapshot()->lastIncludedIndex : Index{},
+                             log.firstIndex());
+    if (!m_beginning.mayHaveSnapshot && (log.snapshot() || log.members()))
+        if (auto done = beginNewerVersion(); !done)
+            return done;
+    const bool isCompacted = m_beginning.mayHaveSnapshot && m_beginning.saved != snapshot;
+    if (isCompacted) {
+        const auto from = saveSnapshot(log, logFrom);
+        if (!from)
+            return from.error();
+        logFrom = *from;
+        m_beginning.saved = snapshot;
+    }
     // The highest number always stands in the file: where the log only loses entries, with the vote.
-    const bool onlyCuts = logFrom && !log.has(*logFrom);
+    const bool onlyCuts = isCompacted || (logFrom && !log.has(*logFrom));
     if (onlyCuts || m_savedVote != std::pair(currentTerm, votedFor))
         if (auto done = saveVote(currentTerm, votedFor); !done)
             return done;
@@ -229,6 +286,65 @@ Result<Done> NodeStore::saveVote(Term currentTerm, const std::string &votedFor)
     return Done{};
 }
 
+/// What earlier versions can't read makes the file one that they refuse by its version.
+Result<Done> NodeStore::beginNewerVersion()
+{
+    m_beginning.mayHaveSnapshot = true;
+    if (auto done = m_database->run(
+            QStringLiteral("CREATE TABLE snapshot(id INTEGER PRIMARY KEY CHECK(id = 1), "
+                           "last_index INTEGER NOT NULL, last_term INTEGER NOT NULL, "
+                           "data BLOB NOT NULL, log_index INTEGER NOT NULL, "
+                           "log_term INTEGER NOT NULL, log_hash INTEGER NOT NULL, "
+                           "log_seal INTEGER NOT NULL, seal INTEGER NOT NULL)"));
+        !done)
+        return done;
+    return m_database->run(QStringLiteral("PRAGMA user_version=%1").arg(kSnapshotVersion));
+}
+
+/// Replaces the snapshot and deletes the rows that it stands for. If the entry before the log's first one is
+/// not stored, nothing holds the seals of the rows behind it: they are written anew.
+Result<std::optional<Index>> NodeStore::saveSnapshot(const Log &log, std::optional<Index> logFrom)
+{
+    const SnapshotPtr &snapshot = log.snapshot();
+    const Index first = log.firstIndex();
+    const Index before = first.previous();
+    const auto seal = m_database->value(
+        QStringLiteral("SELECT coalesce((SELECT seal FROM log WHERE log_index = %1), 0)")
+            .arg(before.value));
+    if (!seal)
+        return seal.error();
+    const bool isStored = seal->toLongLong() != 0 && (!logFrom || *logFrom > before);
+    m_beginning.before = m_file;
+    if (snapshot)
+        m_beginning.before = {before, isStored ? static_cast<std::uint64_t>(seal->toLongLong())
+                                               : m_file.seal};
+    for (const QString &statement :
+         {QStringLiteral("DELETE FROM log WHERE log_index < %1").arg(first.value),
+          QStringLiteral("DELETE FROM snapshot")})
+        if (auto done = m_database->run(statement); !done)
+            return done.error();
+    if (snapshot) {
+        QSqlQuery insert = m_database->prepared(
+            QStringLiteral("INSERT INTO snapshot VALUES(1, ?, ?, ?, ?, ?, ?, ?, ?)"));
+        const auto number = [](std::uint64_t value) { return static_cast<qint64>(value); };
+        const std::uint64_t sealBefore = m_beginning.before.seal;
+        insert.bindValue(0, snapshot->lastIncludedIndex.value);
+        insert.bindValue(1, number(snapshot->lastIncludedTerm.value));
+        insert.bindValue(2, bytesOnly(snapshot->data));
+        insert.bindValue(3, before.value);
+        insert.bindValue(4, number(log.termAt(before).value));
+        insert.bindValue(5, number(log.hashAt(before)));
+        insert.bindValue(6, number(sealBefore));
+        insert.bindValue(7, number(sealOfSnapshot(m_file.seal, *snapshot, log, sealBefore)));
+        if (auto done = m_database->run(insert); !done)
+            return done.error();
+    }
+    if (isStored)
+        return logFrom;
+    m_last = m_file; // its rows are cut
+    return std::optional(first);
+}
+
 /// From now on m_last is the row before.
 Result<Done> NodeStore::cutLog(Index from)
 {
@@ -237,8 +353,8 @@ Result<Done> NodeStore::cutLog(Index from)
     m_cut.bindValue(0, from.value);
     if (auto done = m_database->run(m_cut); !done)
         return done;
-    m_last = m_file;
-    if (from == Index{1})
+    m_last = m_beginning.before;
+    if (from == m_last.index.next())
         return Done{};
     const auto seal = m_database->value(
         QStringLiteral("SELECT seal FROM log WHERE log_index = %1").arg(from.value - 1));
@@ -273,6 +389,7 @@ void NodeStore::rollback()
 {
     m_savedVote.reset();
     m_last = m_file;
+    m_beginning = m_beginningBefore;
     m_database->rollback();
 }
 

@@ -41,8 +41,8 @@ public:
     load(const std::function<std::optional<NodeId>(std::string_view)> &idOf) const;
 
     [[nodiscard]] Result<Done> begin();
-    /// Between begin() and commit(): the term, the vote ("": none), and where logFrom is given, the
-    /// log from there to its end in place of what was stored from there on.
+    /// Between begin() and commit(): the term, the vote ("": none), the log's snapshot if it is another one,
+    /// and where logFrom is given, the log from there to its end in place of what was stored from there on.
     [[nodiscard]] Result<Done> save(Term currentTerm, const std::string &votedFor,
                                     std::optional<Index> logFrom, const Log &log);
     /// After this all that was saved since begin() outlives a crash.
@@ -62,6 +62,10 @@ private:
     explicit NodeStore(std::unique_ptr<Database> database);
     [[nodiscard]] Result<Done> readWritten();
     [[nodiscard]] Result<Done> loadLog(PersistentState &state) const;
+    [[nodiscard]] Result<Sealed> loadSnapshot(Log &log) const;
+    [[nodiscard]] Result<Done> beginNewerVersion();
+    /// Returns from where on the log has to be written anew, if it has to.
+    [[nodiscard]] Result<std::optional<Index>> saveSnapshot(const Log &log, std::optional<Index> logFrom);
     [[nodiscard]] Result<Done> saveVote(Term currentTerm, const std::string &votedFor);
     [[nodiscard]] Result<Done> cutLog(Index from);
     [[nodiscard]] Result<Done> saveEntry(Index at, const Entry &entry);
@@ -73,6 +77,14 @@ private:
     std::optional<std::pair<Term, std::string>> m_savedVote; ///< what save() need not write again
     std::uint64_t m_written = 0; ///< the highest number that a row was given
     const Sealed m_file;
+    /// What the log's first row hangs on: the file, or the last row that a snapshot replaced.
+    struct Beginning {
+        bool mayHaveSnapshot = false; ///< there is a table for it
+        Sealed before;
+        std::optional<std::pair<Index, Index>> saved; ///< lastIncludedIndex (0: none) and firstIndex()
+    };
+    Beginning m_beginning;
+    Beginning m_beginningBefore; ///< the transaction
     Sealed m_last; ///< the log's last row where that is known, else the file
 };
 

@@ -8,10 +8,10 @@ namespace flotilla {
 namespace {
 
 /// The number and its checksum.
-using Words = std::array<std::uint64_t, 2>;
-constexpr qint64 kBytes = sizeof(Words);
+using Halves = std::array<std::uint64_t, 2>;
+constexpr qint64 kBytes = sizeof(Halves);
 
-Words wordsOf(std::uint64_t written)
+Halves wordsOf(std::uint64_t written)
 {
     return {written, scramble(written)};
 }
@@ -24,7 +24,7 @@ std::optional<std::uint64_t> WrittenMark::read()
 {
     if (m_file.size() == 0) // so it is after a power cut too, where it had not reached the disk
         return 0;
-    Words words{};
+    Halves words{};
     QFile file(m_file.fileName()); // it may be read-only: the database then says so
     if (!file.open(QIODevice::ReadOnly | QIODevice::Unbuffered)
         || file.read(reinterpret_cast<char *>(words.data()), kBytes) != kBytes
@@ -35,7 +35,7 @@ std::optional<std::uint64_t> WrittenMark::read()
 
 void WrittenMark::write(std::uint64_t written)
 {
-    const Words words = wordsOf(written);
+    const Halves words = wordsOf(written);
     if (open() && m_file.seek(0))
         m_file.write(reinterpret_cast<const char *>(words.data()), kBytes);
 }

@@ -6,7 +6,7 @@ namespace flotilla {
 
 namespace {
 
-std::vector<std::string_view> wordsOf(std::string_view text)
+std::vector<std::string_view> splitWords(std::string_view text)
 {
     std::vector<std::string_view> words;
     for (std::size_t at = 0; (at = text.find_first_not_of(' ', at)) != text.npos;) {
@@ -50,7 +50,7 @@ void partition(std::string_view text, const Names &names, LinkTable &links)
     for (std::size_t at = 0; (at = text.find('{', at)) != text.npos;) {
         const std::size_t end = std::min(text.find('}', at), text.size());
         auto &group = groups.emplace_back();
-        for (const std::string_view word : wordsOf(text.substr(at + 1, end - at - 1)))
+        for (const std::string_view word : splitWords(text.substr(at + 1, end - at - 1)))
             if (const auto id = names.find(word))
                 group.push_back(*id);
         at = end;
@@ -67,7 +67,7 @@ void partition(std::string_view text, const Names &names, LinkTable &links)
 
 void applyLinks(std::string_view cmd, const Names &names, LinkTable &links)
 {
-    const std::vector<std::string_view> words = wordsOf(cmd);
+    const std::vector<std::string_view> words = splitWords(cmd);
     if (words.empty())
         return;
     const auto server = words.size() > 1 ? names.find(words[1]) : std::nullopt;

@@ -95,9 +95,9 @@ bool waitsFor(const ClusterView &view, const Command &command)
     });
 }
 
-void takeLonger(std::optional<Comparison::Delay> &longest, Comparison::Delay delay)
+void takeLonger(std::optional<RunComparison::Delay> &longest, RunComparison::Delay delay)
 {
-    const auto length = [](const Comparison::Delay &of) { return std::abs(of.by.micros); };
+    const auto length = [](const RunComparison::Delay &of) { return std::abs(of.by.micros); };
     if (delay.by.micros != 0 && (!longest || length(delay) > length(*longest)))
         longest = std::move(delay);
 }
@@ -129,11 +129,11 @@ std::string electionWords(int count)
 
 } // namespace
 
-Comparison compare(const Timeline &here, const Timeline &there, Instant at)
+RunComparison compare(const Timeline &here, const Timeline &there, Instant at)
 {
     const std::uint64_t parting = partingOf(here, there);
     const std::uint64_t known = std::max(here.first(), there.first());
-    Comparison comparison;
+    RunComparison comparison;
     comparison.isForgotten = known > 0 && parting <= known;
     if (comparison.isForgotten)
         return comparison;
@@ -173,7 +173,7 @@ Comparison compare(const Timeline &here, const Timeline &there, Instant at)
     return comparison;
 }
 
-std::string costWords(const Comparison &comparison, const std::string &act)
+std::string costWords(const RunComparison &comparison, const std::string &act)
 {
     if (comparison.isForgotten)
         return phrase("Compare", "The branches separated too long ago. That part of the history is "
@@ -208,11 +208,11 @@ std::string costWords(const Comparison &comparison, const std::string &act)
         .arg(what, time, elections);
 }
 
-std::string delayWords(const Comparison &comparison)
+std::string delayWords(const RunComparison &comparison)
 {
     if (!comparison.delay)
         return {};
-    const Comparison::Delay &delay = *comparison.delay;
+    const RunComparison::Delay &delay = *comparison.delay;
     const std::string &text = delay.command->text;
     if (!delay.here)
         return phrase("Compare", "The command “%1” is not committed yet. In the other branch it "

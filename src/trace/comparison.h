@@ -9,7 +9,7 @@
 namespace flotilla {
 
 /// What one way of a run has cost against another, from where they part up to an instant.
-struct Comparison {
+struct RunComparison {
     /// A command that both were given, and when each committed it; none: not yet.
     struct Delay {
         CommandPtr command;
@@ -33,11 +33,11 @@ struct Comparison {
 inline constexpr std::uint32_t kComparedCommands = 200;
 
 /// The instant is one that both have come to.
-[[nodiscard]] Comparison compare(const Timeline &here, const Timeline &there, Instant at);
+[[nodiscard]] RunComparison compare(const Timeline &here, const Timeline &there, Instant at);
 
 /// "“crash S3” cost 412 ms and one election."; act: what is done here and not there.
-[[nodiscard]] std::string costWords(const Comparison &comparison, const std::string &act);
+[[nodiscard]] std::string costWords(const RunComparison &comparison, const std::string &act);
 /// The delay behind it: "“x=3” was committed at 1.412 s instead of 1.000 s."; "" where there is none.
-[[nodiscard]] std::string delayWords(const Comparison &comparison);
+[[nodiscard]] std::string delayWords(const RunComparison &comparison);
 
 } // namespace flotilla

@@ -98,10 +98,17 @@ struct Act { ///< what the user did, in the scenario language
     std::string text;
 };
 struct PreTimeout {};
-struct StepDown {}; ///< of a leader that no majority answers
+struct StepDown {
+    bool isRemoved = false; ///< it has no vote any more; else no majority answers
+};
+struct Compact { ///< "snapshot": a server compacted its log
+    Index lastIncludedIndex;
+    Term lastIncludedTerm;
+    Index firstIndex; ///< of its log from now on
+};
 /// What only another program's trace tells; it is kept as it stands there.
 struct Remark {
-    std::string kind;   ///< "stepDown", "snapshot", "link", "tick", "note"
+    std::string kind;   ///< "stepDown", "link", "tick", "note"
     std::string text;   ///< its "text", for people
     std::string fields; ///< `,"key":value` of all fields that an event's first ones do not say
 };
@@ -113,7 +120,7 @@ using AnyEvent =
                  what::Commit, what::Apply, what::Persisted, what::Crash, what::Restart,
                  what::Create, what::Pause, what::Resume, what::Drop, what::Dup, what::Ledger,
                  what::Invoke, what::Return, what::Violated, what::Inject, what::Act, what::Remark,
-                 what::PreTimeout, what::StepDown>;
+                 what::PreTimeout, what::StepDown, what::Compact>;
 
 /// One of them. It is copied and moved in event.cpp: what a variant of so many takes to compile is
 /// not taken in every file.

@@ -1,5 +1,7 @@
 #include "trace/linearizability.h"
 
+#include "core/state_machine.h"
+
 #include "core/client_status.h"
 #include "trace/message_words.h"
 
@@ -56,7 +58,7 @@ Index surelyCommitted(const std::vector<ServerView> &servers)
     const auto isSame = [&](const ServerView &server) {
         return server.log.hashAt(same) == servers.front().log.hashAt(same);
     };
-    while (same.value > 0 && !std::all_of(servers.begin(), servers.end(), isSame))
+    while (same > known && !std::all_of(servers.begin(), servers.end(), isSame))
         same = same.previous();
     return std::max(known, same);
 }
@@ -138,7 +140,10 @@ void Linearizability::begin(const std::vector<ServerView> &servers)
             continue; // it can't come to lead with these, or another one has the same
         KeyValueStore store;
         std::set<std::string> keys;
-        for (Index at{1}; log.has(at); at = at.next()) {
+        if (log.snapshot())
+            store = stateIn(*log.snapshot()).values;
+        store.forEach([&](const std::string &key, const std::string &) { keys.insert(key); });
+        for (Index at = server.status.snapshotIndex.next(); log.has(at); at = at.next()) {
             const Entry &entry = log.at(at);
             const auto call = entry.fromClient() ? callIn(entry.command->text) : std::nullopt;
             if (!call)

@@ -60,8 +60,15 @@ std::uint32_t LogHistory::lineOf(const Log &log, std::uint32_t tryFirst)
         }
     // Two logs are the same up to an index exactly where their hashes are: the search may halve.
     const Log &old = m_lines[tryFirst].log;
-    std::uint32_t same = 0;
-    std::uint32_t end = std::min(old.lastIndex(), log.lastIndex()).value;
+    std::uint32_t same = std::max(old.firstIndex(), log.firstIndex()).previous().value;
+    std::uint32_t end = std::max(same, std::min(old.lastIndex(), log.lastIndex()).value);
+    const Index before = log.firstIndex().previous();
+    if (old.hashAt({same}) != log.hashAt({same})) { // nothing in common that is still known
+        m_lines.push_back({log.prefix(before)});
+        m_published.emplace_back();
+        extend(m_lines.back(), log);
+        return static_cast<std::uint32_t>(m_lines.size() - 1);
+    }
     while (same < end) {
         const std::uint32_t middle = same + (end - same + 1) / 2;
         if (old.hashAt({middle}) == log.hashAt({middle}))

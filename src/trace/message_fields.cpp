@@ -98,8 +98,6 @@ std::vector<MessageField> allFields()
                 });
             },
             body);
-    for (const char *name : {"lastIncludedIndex", "lastIncludedTerm"}) // of InstallSnapshot
-        add(name, FieldKind::Number);
     return fields;
 }
 
@@ -108,7 +106,6 @@ std::vector<std::string_view> allTypes()
     std::vector<std::string_view> types;
     for (const MessageBody &body : emptyMessages())
         types.emplace_back(std::visit([](const auto &message) { return message.kName; }, body));
-    types.insert(types.end(), {"InstallSnapshot", "InstallSnapshotReply", "TimeoutNow"});
     return types;
 }
 

@@ -45,7 +45,7 @@ std::string answerWords(const ClientReply &reply, const Names &names)
     case Outcome::Ok:
         return reply.value.empty()
                    ? phrase("Words", "reply: done")
-                   : phrase("Words", "reply: committed at index %1").arg(reply.value);
+                   : phrase("Words", "reply: the result is %1").arg(commandWords(reply.value));
     case Outcome::Fail:
         return phrase("Words", "reply: failed");
     case Outcome::Unknown:
@@ -75,6 +75,22 @@ std::string commandWords(const CommandPtr &command)
     return commandWords(command ? std::string_view(command->text) : std::string_view());
 }
 
+std::string membersWords(const Configuration &members, const Names &names)
+{
+    const auto list = [&](NodeSet set) {
+        std::string text;
+        set.forEach([&](NodeId id) { text += (text.empty() ? "" : ", ") + names.of(id); });
+        return text;
+    };
+    const std::string voters =
+        members.isJoint()
+            ? phrase("Words", "%1 and %2").arg(list(members.voters), list(members.next))
+            : list(members.voters);
+    return members.learners.empty()
+               ? voters
+               : phrase("Words", "%1; learners: %2").arg(voters, list(members.learners));
+}
+
 std::string messageNoun(const Message &message)
 {
     return std::visit(
@@ -88,6 +104,12 @@ std::string messageNoun(const Message &message)
                                      : phrase("Words", "RequestVoteReply");
             },
             [](const TimeoutNow &) -> std::string { return phrase("Words", "TimeoutNow"); },
+            [](const InstallSnapshot &) -> std::string {
+                return phrase("Words", "InstallSnapshot");
+            },
+            [](const InstallSnapshotReply &) -> std::string {
+                return phrase("Words", "InstallSnapshotReply");
+            },
             [](const AppendEntries &append) -> std::string {
                 return append.entries.empty() ? phrase("Words", "heartbeat")
                                               : phrase("Words", "AppendEntries (%1)")
@@ -115,6 +137,17 @@ std::string messageWords(const Message &message, const Names &names)
             },
             [](const TimeoutNow &) -> std::string {
                 return phrase("Words", "TimeoutNow: take over the leadership");
+            },
+            [](const InstallSnapshot &chunk) {
+                return phrase("Words", "InstallSnapshot: entries up to %1")
+                    .arg(text(chunk.lastIncludedIndex));
+            },
+            [](const InstallSnapshotReply &reply) -> std::string {
+                if (reply.matchIndex.value > 0)
+                    return phrase("Words", "InstallSnapshotReply: has all entries up to %1")
+                        .arg(text(reply.matchIndex));
+                return reply.success ? phrase("Words", "InstallSnapshotReply: stored")
+                                     : phrase("Words", "InstallSnapshotReply: rejected");
             },
             [](const RequestVoteReply &reply) -> std::string {
                 if (reply.preVote)

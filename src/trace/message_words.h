@@ -17,4 +17,7 @@ namespace flotilla {
 [[nodiscard]] std::string commandWords(std::string_view command);
 [[nodiscard]] std::string commandWords(const CommandPtr &command);
 
+/// Who votes and who learns: "S1, S2, S3", in joint consensus "S1, S2, S3 and S2, S3, S4".
+[[nodiscard]] std::string membersWords(const Configuration &members, const Names &names);
+
 } // namespace flotilla

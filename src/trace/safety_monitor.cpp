@@ -1,6 +1,7 @@
 #include "trace/safety_monitor.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <utility>
 
@@ -43,9 +44,9 @@ std::vector<Violation> SafetyMonitor::observe(const Servers &servers, NodeId cha
     if (before.up && !server.up)
         checkSaved(servers, server, before.promise);
     if (Promise &promise = before.promise;
-        changedFrom && *changedFrom <= promise.acknowledged
-        && server.log.hashAt(promise.acknowledged) != promise.acknowledgedHash) {
-        promise.acknowledged = changedFrom->previous(); // a leader had the rest replaced
+        changedFrom && !server.log.mayHold(promise.acknowledged, promise.acknowledgedHash)) {
+        // A leader had the rest replaced, entry by entry or by its snapshot.
+        promise.acknowledged = std::min(promise.acknowledged, changedFrom->previous());
         promise.acknowledgedHash = server.log.hashAt(promise.acknowledged);
     }
     if (sameLife && leads(server) && before.role == Role::Leader
@@ -57,7 +58,7 @@ std::vector<Violation> SafetyMonitor::observe(const Servers &servers, NodeId cha
         checkElectionSafety(servers, server);
         checkNewLeader(server);
     }
-    if (!known || (changedFrom && changedFrom->value <= m_committed.size()))
+    if (!known || (changedFrom && *changedFrom <= m_committed.last()))
         checkStateMachineSafety(server, before);
     if (server.up && status.commitIndex > before.commitIndex)
         checkCommit(servers, server, before);
@@ -143,7 +144,7 @@ void SafetyMonitor::checkSaved(const Servers &servers, const ServerView &server,
     else if (promise.vote && disk.currentTerm == promise.term && disk.votedFor != promise.vote)
         told("its vote for " + servers[promise.vote->value].name + " in term "
              + figure(promise.term));
-    if (server.log.hashAt(promise.acknowledged) != promise.acknowledgedHash)
+    if (!server.log.mayHold(promise.acknowledged, promise.acknowledgedHash))
         told("entries up to " + figure(promise.acknowledged) + ", which it has acknowledged");
 }
 
@@ -166,7 +167,7 @@ void SafetyMonitor::checkAppliedOnce(const ServerView &server, Index at)
 /// "A leader never overwrites or deletes entries in its log; it only appends new entries" (§5.3).
 void SafetyMonitor::checkAppendOnly(const ServerView &leader, const Seen &before)
 {
-    if (leader.log.hashAt(before.lastLogIndex) == before.logHash)
+    if (leader.log.mayHold(before.lastLogIndex, before.logHash))
         return;
     report("Leader Append-Only", leader.name + " leads term " + figure(leader.status.currentTerm)
                                      + " and changed or lost entries up to "
@@ -180,7 +181,8 @@ void SafetyMonitor::checkLogMatching(const Servers &servers, const ServerView &s
 {
     const Log &log = server.log;
     const auto matches = [&](Index at) {
-        return prefixOf(at, log.termAt(at), log.hashAt(at)).hash == log.hashAt(at);
+        return (at <= m_prefixes.last() && !m_prefixes.has(at)) // let go
+               || prefixOf(at, log.termAt(at), log.hashAt(at)).hash == log.hashAt(at);
     };
     bool fits = !log.has(from.previous()) || matches(from.previous());
     for (Index at = from; log.has(at); at = at.next()) {
@@ -215,7 +217,7 @@ void SafetyMonitor::checkLeaderHolds(const ServerView &leader, Term committedIn,
                                      Committed committed)
 {
     const Term term = leader.status.currentTerm;
-    if (leader.log.hashAt(committed.index) == committed.hash
+    if (leader.log.mayHold(committed.index, committed.hash)
         || m_incompleteLeaders[term].contains(leader.id))
         return;
     m_incompleteLeaders[term].insert(leader.id);
@@ -232,18 +234,67 @@ void SafetyMonitor::checkStateMachineSafety(const ServerView &server, Seen &befo
     const Index top = std::max(server.status.commitIndex, server.status.lastApplied);
     if (top.value == 0)
         return;
-    const Index shared{std::min(top.value, static_cast<std::uint32_t>(m_committed.size()))};
+    const Index shared = std::min(top, m_committed.last());
+    const std::uint64_t committed = m_committed.value(shared);
     const bool differs =
-        (shared.value > 0 && server.log.hashAt(shared) != m_committed[shared.value - 1])
+        (committed != 0 && !server.log.mayHold(shared, committed))
         || top > server.log.lastIndex();
     if (std::exchange(before.diverged, differs) != differs && differs)
         report("State Machine Safety",
                server.name + " takes entries up to " + figure(top)
                    + " for committed that are not the ones that were committed there");
     for (Index at = shared.next(); !differs && at <= top; at = at.next()) {
-        m_committed.push_back(server.log.hashAt(at));
-        checkAppliedOnce(server, at);
+        m_committed.push(server.log.hashAt(at));
+        if (server.log.has(at))
+            checkAppliedOnce(server, at);
     }
+}
+
+/// A snapshot replaces entries that "have been committed and applied" (§7), and is what they lead to: values,
+/// sessions and configuration.
+std::vector<Violation> SafetyMonitor::hasSnapshot(const ServerView &server, const LogSnapshot &snapshot)
+{
+    const Index last = snapshot.lastIncludedIndex;
+    const std::uint64_t committed = m_committed.value(last);
+    const std::size_t expected = expectedData(server, snapshot);
+    if (last > server.status.commitIndex)
+        report("State Machine Safety",
+               "the snapshot of " + server.name + " includes entries up to " + figure(last)
+                   + ", and only those up to " + figure(server.status.commitIndex)
+                   + " are committed");
+    else if ((committed != 0 && committed != snapshot.logHash)
+             || (expected != 0 && expected != std::hash<std::string>()(snapshot.data)))
+        report("State Machine Safety", "the snapshot of " + server.name + " up to entry "
+                                           + figure(last)
+                                           + " is not what the committed entries lead to");
+    return std::exchange(m_found, {});
+}
+
+std::size_t SafetyMonitor::expectedData(const ServerView &server, const LogSnapshot &snapshot)
+{
+    constexpr std::size_t kMostKept = 256;
+    const Index last = snapshot.lastIncludedIndex;
+    if (const auto known = m_snapshots.find(last); known != m_snapshots.end())
+        return known->second;
+    if (last <= m_applies || last > server.status.commitIndex || snapshot.data.empty())
+        return 0;
+    if (server.log.firstIndex() <= m_applies.next()) {
+        while (m_applies < last) {
+            m_applies = m_applies.next();
+            m_machine.apply(m_applies, server.log.at(m_applies));
+        }
+    } else { // as a run begins
+        m_machine = stateIn(snapshot);
+        m_applies = last;
+    }
+    LogSnapshot facts = snapshot;
+    const auto members = server.log.membersAt(last);
+    facts.configuration = members ? members->configuration : Configuration{};
+    const std::size_t expected = std::hash<std::string>()(makeSnapshot(facts, m_machine)->data);
+    m_snapshots[last] = expected;
+    if (m_snapshots.size() > kMostKept)
+        m_snapshots.erase(m_snapshots.begin());
+    return expected;
 }
 
 /// What it knows to be committed from now on has to stand on a majority, and in the logs of all who
@@ -274,10 +325,10 @@ void SafetyMonitor::checkCommit(const Servers &servers, const ServerView &server
 void SafetyMonitor::checkCommittedIsKept(const Servers &servers, const ServerView &server,
                                          const Seen &before)
 {
-    const Index last{static_cast<std::uint32_t>(m_committed.size())};
-    if (last.value > 0 && before.lastLogIndex >= last
-        && server.log.hashAt(last) != m_committed.back())
-        checkMajority(servers, server, {last, m_committed.back()});
+    const Index last = m_committed.last();
+    const std::uint64_t hash = m_committed.value(last);
+    if (hash != 0 && before.lastLogIndex >= last && !server.log.mayHold(last, hash))
+        checkMajority(servers, server, {last, hash});
 }
 
 bool SafetyMonitor::remember(Term knownIn, Committed committed)
@@ -290,26 +341,42 @@ bool SafetyMonitor::remember(Term knownIn, Committed committed)
 }
 
 /// An entry is committed once it is stored on a majority of the servers (§5.3); those that are down
-/// count with what their disks hold.
+/// count with what their disks hold. In joint consensus there are two sets of voters, each with a majority of
+/// its own (§6). A configuration is in force as soon as it is in the log, so an entry may have been committed
+/// with the members of its time, or with later ones that only some servers know.
 void SafetyMonitor::checkMajority(const Servers &servers, const ServerView &server,
                                   Committed committed)
 {
-    std::size_t holders = 0;
-    std::string names;
-    m_voters.forEach([&](NodeId voter) {
-        const ServerView &view = servers[voter.value];
-        if (view.log.hashAt(committed.index) == committed.hash) {
-            ++holders;
-            names += (names.empty() ? "" : ", ") + view.name;
-        }
-    });
-    if (holders >= m_voters.size() / 2 + 1 || m_toldNoMajority == committed.index)
+    NodeSet holders;
+    for (const ServerView &view : servers)
+        if (view.log.mayHold(committed.index, committed.hash))
+            holders.insert(view.id);
+    const auto missing = [&](const std::optional<Log::Members> &members) {
+        const Configuration configuration =
+            members ? members->configuration : Configuration{m_voters};
+        for (const NodeSet voters : {configuration.voters, configuration.next})
+            if (!voters.empty() && (holders & voters).size() <= voters.size() / 2)
+                return voters;
+        return NodeSet();
+    };
+    const auto isEnoughFor = [&](const ServerView &view) {
+        return holders.contains(view.id)
+               && (missing(view.log.members()).empty()
+                   || missing(view.log.membersAt(committed.index)).empty());
+    };
+    if (m_toldNoMajority == committed.index
+        || std::any_of(servers.begin(), servers.end(), isEnoughFor))
         return;
     m_toldNoMajority = committed.index;
+    const NodeSet voters = missing(server.log.members());
+    std::string names;
+    (holders & voters).forEach([&](NodeId id) {
+        names += (names.empty() ? "" : ", ") + servers[id.value].name;
+    });
     report("Commit on Majority",
            "after a turn of " + server.name + ", the committed entry " + figure(committed.index)
-               + " stands on " + (names.empty() ? "no voter" : names)
-               + " only: " + std::to_string(holders) + " of " + std::to_string(m_voters.size()));
+               + " stands on " + (names.empty() ? "no voter" : names) + " only: "
+               + std::to_string((holders & voters).size()) + " of " + std::to_string(voters.size()));
 }
 
 /// currentTerm "increases monotonically", and so does commitIndex until a crash (Figure 2, State).
@@ -330,9 +397,8 @@ void SafetyMonitor::checkNothingFalls(const ServerView &server, const Seen &befo
 /// The remembered prefix; where there is none yet, this one, from now on.
 SafetyMonitor::Prefix &SafetyMonitor::prefixOf(Index at, Term term, std::uint64_t hash)
 {
-    if (m_prefixes.size() < at.value)
-        m_prefixes.resize(at.value);
-    Prefix *prefix = &m_prefixes[at.value - 1];
+    m_prefixes.growTo(at);
+    Prefix *prefix = &m_prefixes[at];
     if (prefix->hash == 0)
         *prefix = {term, hash, 0};
     while (prefix->term != term) {
@@ -344,6 +410,12 @@ SafetyMonitor::Prefix &SafetyMonitor::prefixOf(Index at, Term term, std::uint64_
         prefix = &m_morePrefixes[prefix->next - 1];
     }
     return *prefix;
+}
+
+void SafetyMonitor::letGoUpTo(Index last)
+{
+    m_prefixes.letGoUpTo(std::min(last, m_committed.last()));
+    m_committed.letGoUpTo(last);
 }
 
 void SafetyMonitor::report(const char *property, std::string text)

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/state_machine.h"
+#include "trace/by_index.h"
 #include "trace/event.h"
 #include "trace/view.h"
 
@@ -24,6 +26,13 @@ public:
     /// Returns what was seen not to hold, each violation once.
     std::vector<Violation> observe(const std::vector<ServerView> &servers, NodeId changed,
                                    std::optional<Index> changedFrom);
+
+    /// A server has taken a snapshot, or installed a leader's; its log has the entries still that the snapshot
+    /// replaces.
+    std::vector<Violation> hasSnapshot(const ServerView &server, const LogSnapshot &snapshot);
+
+    /// Nothing that is told from now on is about entries up to there.
+    void letGoUpTo(Index last);
 
     /// A server handed a message to the network, before it is looked at after that turn.
     void sent(const std::vector<ServerView> &servers, const Message &message);
@@ -75,6 +84,8 @@ private:
     void checkMajority(const Servers &servers, const ServerView &server, Committed committed);
     void checkNothingFalls(const ServerView &server, const Seen &before);
 
+    /// The data that a snapshot up to an index should have, by its hash; 0: it can't be told.
+    [[nodiscard]] std::size_t expectedData(const ServerView &server, const LogSnapshot &snapshot);
     [[nodiscard]] Prefix &prefixOf(Index at, Term term, std::uint64_t hash);
     /// Notes that a server in this term knows these entries to be committed; false: that was known.
     bool remember(Term knownIn, Committed committed);
@@ -88,10 +99,13 @@ private:
     /// The last command of each session that was applied, and where.
     std::map<std::string, std::pair<std::uint64_t, Index>> m_applied;
     std::map<Term, NodeSet> m_incompleteLeaders; ///< told already
-    std::vector<Prefix> m_prefixes;              ///< by index, from 1
+    ByIndex<Prefix> m_prefixes;
     std::vector<Prefix> m_morePrefixes;          ///< of indexes that had entries of several terms
     std::set<std::tuple<Index, Term, std::uint64_t>> m_mismatches; ///< told already
-    std::vector<std::uint64_t> m_committed; ///< the log's hash up to each index, from 1
+    ByIndex<std::uint64_t> m_committed; ///< the log's hash up to each index; 0: unknown
+    StateMachine m_machine;                 ///< with all entries up to m_applies
+    Index m_applies;
+    std::map<Index, std::size_t> m_snapshots; ///< the hash of their data, by lastIncludedIndex
     /// By term: the highest index that was known to be committed in it.
     std::map<Term, Committed> m_committedByTerm;
     Index m_toldNoMajority; ///< of which entry it was told last

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <iterator>
 #include <memory>
@@ -108,6 +109,13 @@ public:
     {
         m_full[block].reset();
         m_fullIsNew = true;
+    }
+    /// The same of all full blocks before a place.
+    void letGoBefore(std::size_t place)
+    {
+        for (std::size_t block = std::min(place / kBlock, m_full.size()); block > 0 && m_full[block - 1];
+             --block)
+            letGoOfBlock(block - 1);
     }
     [[nodiscard]] std::size_t fullBlocks() const { return m_full.size(); }
     [[nodiscard]] const Block &fullBlock(std::size_t block) const { return *m_full[block]; }

@@ -238,7 +238,6 @@ ClusterView Timeline::Reading::view() const
 {
     ClusterView view;
     view.now = m_state.now;
-    view.voters = m_timeline.m_voters;
     view.links = *m_timeline.m_links[m_state.links];
     view.servers.reserve(m_state.serverCount);
     for (std::uint8_t i = 0; i < m_state.serverCount; ++i) {
@@ -248,15 +247,19 @@ ClusterView Timeline::Reading::view() const
         server.name = m_timeline.m_names->servers[i];
         server.up = state.up;
         server.paused = state.paused;
-        server.voter = m_timeline.m_voters.contains(server.id);
+        server.changesMembers = state.changesMembers;
         server.status = state.status;
         server.log = line(state.line).prefix(state.status.lastLogIndex);
+        server.log.beginAt(std::max(server.log.firstIndex(), state.status.firstLogIndex));
         server.status.lastLogTerm = server.log.lastTerm();
         server.timer = state.timer;
+        server.lease = state.lease;
         server.leader = state.leader;
         server.downSince = state.downSince;
         server.clockOffset = state.clockOffset;
     }
+    view.members = readMembers(view.servers, m_timeline.m_voters);
+    view.voters = view.members.allVoters();
     view.clients.reserve(m_state.clientCount);
     for (std::uint8_t i = 0; i < m_state.clientCount; ++i) {
         const ClientState &state = m_state.clients[i];

@@ -29,6 +29,8 @@ constexpr std::uint32_t kLog = 512;
 constexpr std::uint32_t kApplied = 1024;
 constexpr std::uint32_t kProgress = 2048;
 constexpr std::uint32_t kClock = 4096;
+constexpr std::uint32_t kSnapshot = 8192;
+constexpr std::uint32_t kLease = 16384;
 
 // What changed of a client.
 constexpr std::uint8_t kServer = 1;
@@ -143,7 +145,8 @@ void writeSeldom(ByteWriter &out, std::uint32_t seldom, ServerState &before, con
         writeInstant(out, now.timer.due, at);
     }
     if (seldom & kUpPaused)
-        out.byte(static_cast<std::uint8_t>((now.up ? 1 : 0) | (now.paused ? 2 : 0)));
+        out.byte(static_cast<std::uint8_t>((now.up ? 1 : 0) | (now.paused ? 2 : 0)
+                                           | (now.changesMembers ? 4 : 0)));
     if (seldom & kDownSince)
         writeInstant(out, now.downSince, at);
     if (seldom & kClock)
@@ -156,9 +159,19 @@ void writeSeldom(ByteWriter &out, std::uint32_t seldom, ServerState &before, con
         out.number(status.lastApplied.value);
     if (seldom & kProgress)
         writeProgress(out, old, status);
+    if (seldom & kSnapshot) {
+        out.number(status.firstLogIndex.value);
+        out.number(status.snapshotIndex.value);
+    }
+    if (seldom & kLease) {
+        writeInstant(out, now.lease.set, at);
+        writeInstant(out, now.lease.due, at);
+    }
+    before.lease = now.lease;
     before.leader = now.leader;
     before.up = now.up;
     before.paused = now.paused;
+    before.changesMembers = now.changesMembers;
     before.downSince = now.downSince;
     before.clockOffset = now.clockOffset;
     old = status;
@@ -188,6 +201,7 @@ void readSeldom(ByteReader &in, ServerState &server, Instant at)
         const std::uint8_t bits = in.byte();
         server.up = (bits & 1) != 0;
         server.paused = (bits & 2) != 0;
+        server.changesMembers = (bits & 4) != 0;
     }
     if (seldom & kDownSince)
         server.downSince = readInstant(in, at);
@@ -201,6 +215,14 @@ void readSeldom(ByteReader &in, ServerState &server, Instant at)
         status.lastApplied.value = in.small();
     if (seldom & kProgress)
         readProgress(in, status);
+    if (seldom & kSnapshot) {
+        status.firstLogIndex.value = in.small();
+        status.snapshotIndex.value = in.small();
+    }
+    if (seldom & kLease) {
+        server.lease.set = readInstant(in, at);
+        server.lease.due = readInstant(in, at);
+    }
 }
 
 /// Where the numbers of a sender's messages are expected.
@@ -401,9 +423,17 @@ bool writeServer(ByteWriter &out, ServerState &before, const Server &now, std::u
               | (now.leader != before.leader ? kLeader : 0)
               | (status.votesGranted != old.votesGranted ? kVotes : 0)
               | (status.peers != old.peers ? kPeers : 0)
-              | (now.up != before.up || now.paused != before.paused ? kUpPaused : 0)
+              | (now.up != before.up || now.paused != before.paused
+                         || now.changesMembers != before.changesMembers
+                     ? kUpPaused
+                     : 0)
               | (now.downSince != before.downSince ? kDownSince : 0)
-              | (now.clockOffset != before.clockOffset ? kClock : 0);
+              | (now.clockOffset != before.clockOffset ? kClock : 0)
+              | (status.firstLogIndex != old.firstLogIndex
+                         || status.snapshotIndex != old.snapshotIndex
+                     ? kSnapshot
+                     : 0)
+              | (now.lease != before.lease ? kLease : 0);
     if (seldom != 0) {
         common |= kSeldom;
         writeSeldom(out, seldom, before, now, line, at);

@@ -360,6 +360,8 @@ Flight TimelineRecorder::describe(const SentFacts &sent)
     m_oddBytes += sizeof(Message);
     if (const auto *append = std::get_if<AppendEntries>(&message.body))
         m_oddBytes += append->entries.capacity() * sizeof(Entry);
+    if (const auto *chunk = std::get_if<InstallSnapshot>(&message.body))
+        m_oddBytes += chunk->data.capacity();
     m_oddMessages.push(sent.message);
     return flight;
 }
@@ -377,6 +379,8 @@ bool TimelineRecorder::describeBody(const Message &message, Flight &flight) cons
     return std::visit(
         Overload{
             [](const TimeoutNow &) { return false; },
+            [](const InstallSnapshot &) { return false; },
+            [](const InstallSnapshotReply &) { return false; },
             [&](const RequestVote &request) {
                 flight.kind = MessageKind::RequestVote;
                 flight.a = request.lastLogIndex.value;

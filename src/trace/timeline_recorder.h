@@ -46,7 +46,7 @@ class TimelineRecorder {
 public:
     /// Once its chunks take more than this (some 15 million moments), the oldest are let go, and
     /// the run can be gone back to only so far. What they share goes on: logs, commands, the ledger.
-    static constexpr std::size_t kMostBytes = 256 * 1024 * 1024;
+    static constexpr std::size_t kMostBytes = std::size_t{256} * 1024 * 1024;
 
     /// mostBytes: in place of kMostBytes.
     explicit TimelineRecorder(NodeSet voters, std::size_t mostBytes = kMostBytes);

@@ -17,11 +17,13 @@ namespace flotilla::timeline {
 struct ServerState {
     Status status; ///< lastLogTerm is the log's to say
     TimerView timer;
+    TimerView lease;
     std::optional<NodeId> leader;
     Instant downSince;
     Duration clockOffset;
     bool up = true;
     bool paused = false;
+    bool changesMembers = false;
     std::uint32_t line = 0; ///< of LogHistory
 };
 

@@ -23,7 +23,8 @@ std::string digits(Index index)
 /// The first entry in which a log differs from what it was; none: in none.
 std::optional<Index> changedFrom(const Log &before, const Log &now)
 {
-    Index same{0}; // both have the same up to here, and differ behind `last`
+    // Both have the same up to here, and differ behind `last`.
+    Index same = std::max(before.firstIndex(), now.firstIndex()).previous();
     Index last{std::min(before.lastIndex().value, now.lastIndex().value)};
     if (before.hashAt(last) == now.hashAt(last))
         same = last;
@@ -48,7 +49,7 @@ public:
         m_calls.begin(m_state.servers());
         for (const ServerView &server : m_state.servers()) {
             m_applied[server.id.value] = server.status.lastApplied;
-            keep(m_safety->observe(m_state.servers(), server.id, Index{1}));
+            keep(m_safety->observe(m_state.servers(), server.id, server.log.firstIndex()));
         }
     }
     void take(const Event &event, const Names &names) override
@@ -134,6 +135,11 @@ void TraceChecker::look()
     }
     if (const auto *apply = std::get_if<what::Apply>(&m_event.body))
         checkApplied(server, *apply);
+    if (const auto *receive = std::get_if<what::Receive>(&m_event.body);
+        receive && receive->verdict == Verdict::Installed)
+        m_applied[id.value] = server.status.lastApplied;
+    if (std::holds_alternative<what::Compact>(m_event.body))
+        keep(m_safety->hasSnapshot(server, *server.log.snapshot()));
     if (const auto *send = std::get_if<what::Send>(&m_event.body))
         m_safety->sent(m_state.servers(), *send->message);
     keep(m_safety->observe(m_state.servers(), id,

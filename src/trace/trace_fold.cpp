@@ -39,10 +39,13 @@ void TraceFold::begin(const TraceHeader &header)
         view.voter = m_voters.contains(server.id);
         view.status = server.status;
         view.log = server.log;
+        if (const SnapshotPtr &snapshot = server.log.snapshot())
+            m_snapshots[{snapshot->lastIncludedIndex, snapshot->lastIncludedTerm}] = snapshot;
         if (server.status.role == Role::Leader)
             view.leader = server.id;
         m_onDisk.push_back({server.log});
     }
+    (void)readMembers(m_servers, m_voters);
     m_names.clients.clear();
     for (const std::string &name : header.names.clients)
         (void)client(name);
@@ -117,6 +120,7 @@ TraceFold::Problem TraceFold::prepare(Event &event)
                             [&](what::Receive &receive) { return check(event, receive); },
                             [&](what::Propose &propose) { return check(event, propose); },
                             [&](what::Ledger &ledger) { return check(event, ledger); },
+                            [&](what::Compact &compact) { return check(event, compact); },
                             [&](what::Return &answer) { return check(event, answer); },
                             [&](what::Commit &commit) -> Problem {
                                 commit.from = m_servers[event.node.value].status.commitIndex;
@@ -169,11 +173,31 @@ TraceFold::Problem TraceFold::check(const Event &event, const what::Propose &pro
 TraceFold::Problem TraceFold::check(const Event &event, const what::Ledger &ledger)
 {
     const ServerView &server = m_servers[event.node.value];
+    if (ledger.index < server.log.firstIndex()) // a snapshot has just replaced it
+        return std::nullopt;
     if (server.log.has(ledger.index) && server.log.at(ledger.index).term == ledger.entry.term
         && server.log.at(ledger.index).value() == ledger.entry.value())
         return std::nullopt;
     return phrase("Trace", "%1 writes entry %2 to the ledger, but its log has another entry there")
         .arg(server.name, number(ledger.index.value));
+}
+
+TraceFold::Problem TraceFold::check(const Event &event, const what::Compact &compact)
+{
+    const ServerView &server = m_servers[event.node.value];
+    const Index last = compact.lastIncludedIndex;
+    if (!server.log.has(last) || server.log.termAt(last) != compact.lastIncludedTerm)
+        return phrase("Trace", "%1 takes a snapshot up to entry %2 of term %3, but its log has no such "
+                               "entry")
+            .arg(server.name, number(last.value), number(compact.lastIncludedTerm.value));
+    const auto members = server.log.membersAt(last);
+    const SnapshotPtr snapshot = std::make_shared<const LogSnapshot>(
+        LogSnapshot{last, compact.lastIncludedTerm, server.log.hashAt(last),
+                 members ? members->configuration : Configuration{}, {}});
+    m_snapshots[{last, compact.lastIncludedTerm}] = snapshot;
+    m_log = server.log;
+    m_log->compact(snapshot, std::clamp(compact.firstIndex, server.log.firstIndex(), last.next()));
+    return std::nullopt;
 }
 
 TraceFold::Problem TraceFold::check(const Event &event, const what::Return &answer)
@@ -202,6 +226,11 @@ TraceFold::Problem TraceFold::checkLog(const Event &event)
         for (const Log &saved : m_onDisk[event.node.value])
             if (endsAsTold(saved, told))
                 m_log = saved;
+    // Any part of what was not told to be saved may have reached the disk.
+    if (std::holds_alternative<what::Crash>(event.body) && !endsAsTold(*m_log, told)
+        && told.lastLogIndex < m_log->lastIndex() && !m_log->isForgotten(told.lastLogIndex))
+        if (Log part = m_log->prefix(told.lastLogIndex); endsAsTold(part, told))
+            m_log = std::move(part);
     if (endsAsTold(*m_log, told))
         return std::nullopt;
     if (endsAsTold(server.log, told)) {
@@ -232,6 +261,8 @@ bool TraceFold::breaksRules(const Event &event)
         }
     }
     if (told.lastLogIndex >= server.log.lastIndex())
+        return false;
+    if (server.log.isForgotten(told.lastLogIndex))
         return false;
     m_log = server.log.prefix(told.lastLogIndex);
     m_isLoss = endsAsTold(*m_log, told);
@@ -272,6 +303,10 @@ Verdict TraceFold::hear(const Event &event, const Message &message)
                      return after.role == Role::Leader ? Verdict::Plain : Verdict::NotLeader;
                  },
                  [](const ClientReply &) { return Verdict::Plain; },
+                 [&](const InstallSnapshot &chunk) { return install(event, message, chunk); },
+                 [&](const InstallSnapshotReply &) {
+                     return after.role == Role::Leader ? Verdict::Plain : Verdict::NotExpected;
+                 },
                  [](const TimeoutNow &) { return Verdict::Plain; }},
         message.body);
 }
@@ -286,12 +321,14 @@ Verdict TraceFold::store(const Event &event, const Message &message, const Appen
         return Verdict::Contradiction;
     if (append.prevLogIndex > log.lastIndex())
         return Verdict::NoSuchEntry;
-    if (!holds(log, append.prevLogIndex, append.prevLogTerm))
+    if (!log.isForgotten(append.prevLogIndex)
+        && !holds(log, append.prevLogIndex, append.prevLogTerm))
         return Verdict::TermMismatch;
     std::size_t known = 0;
     Index at = append.prevLogIndex.next();
-    while (known < append.entries.size() && log.has(at)
-           && log.termAt(at) == append.entries[known].term) {
+    while (known < append.entries.size()
+           && (at < log.firstIndex()
+               || (log.has(at) && log.termAt(at) == append.entries[known].term))) {
         ++known;
         at = at.next();
     }
@@ -308,6 +345,29 @@ Verdict TraceFold::store(const Event &event, const Message &message, const Appen
     return conflicts ? Verdict::Replaced : Verdict::Appended;
 }
 
+/// The last chunk of a snapshot takes the place of a log that lacks entries of it (Figure 13).
+Verdict TraceFold::install(const Event &event, const Message &message, const InstallSnapshot &chunk)
+{
+    const ServerView &server = m_servers[event.node.value];
+    const Index last = chunk.lastIncludedIndex;
+    if (event.status->role != Role::Follower || message.from == event.node)
+        return Verdict::Contradiction;
+    if (last <= server.status.commitIndex)
+        return Verdict::Repeated;
+    if (!chunk.done || event.status->commitIndex < last)
+        return Verdict::Plain;
+    SnapshotPtr &snapshot = m_snapshots[{last, chunk.lastIncludedTerm}];
+    if (!snapshot) // another program's, which didn't tell when it was taken
+        snapshot = std::make_shared<const LogSnapshot>(
+            LogSnapshot{last, chunk.lastIncludedTerm,
+                     message.from.isServer() ? m_servers[message.from.value].log.hashAt(last) : 0,
+                     {},
+                     {}});
+    m_log = server.log;
+    m_log->install(snapshot);
+    return Verdict::Installed;
+}
+
 void TraceFold::commit(const Event &event)
 {
     if (m_created) {
@@ -317,6 +377,7 @@ void TraceFold::commit(const Event &event)
         view.id = event.node;
         view.name = m_names.of(event.node);
         view.voter = false;
+        view.members = {m_voters};
         m_onDisk.push_back({Log()});
     }
     m_madeUp = 0;
@@ -382,7 +443,7 @@ void TraceFold::commitServer(const Event &event)
     ServerView &server = m_servers[event.node.value];
     const Status &now = *event.status;
     const auto *receive = std::get_if<what::Receive>(&event.body);
-    const bool fromLeader = receive && std::holds_alternative<AppendEntries>(receive->message->body)
+    const bool fromLeader = receive && isOfLeader(*receive->message)
                             && receive->message->term == now.currentTerm
                             && now.role == Role::Follower;
     if (fromLeader)
@@ -403,6 +464,9 @@ void TraceFold::commitServer(const Event &event)
     server.status = now;
     if (m_log)
         server.log = *std::move(m_log);
+    server.status.mirror(server.log);
+    if (server.log.members())
+        (void)readMembers(m_servers, m_voters);
     if (std::holds_alternative<what::Persisted>(event.body)
         || std::holds_alternative<what::Crash>(event.body))
         m_onDisk[event.node.value] = {server.log};

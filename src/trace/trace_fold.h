@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace flotilla {
@@ -62,6 +63,7 @@ private:
     [[nodiscard]] Problem check(const Event &event, what::Receive &receive);
     [[nodiscard]] Problem check(const Event &event, const what::Propose &propose);
     [[nodiscard]] Problem check(const Event &event, const what::Ledger &ledger);
+    [[nodiscard]] Problem check(const Event &event, const what::Compact &compact);
     [[nodiscard]] Problem check(const Event &event, const what::Return &answer);
     [[nodiscard]] Problem checkLog(const Event &event);
     [[nodiscard]] bool breaksRules(const Event &event);
@@ -69,6 +71,8 @@ private:
     [[nodiscard]] Verdict hear(const Event &event, const Message &message);
     [[nodiscard]] Verdict store(const Event &event, const Message &message,
                                 const AppendEntries &append);
+    [[nodiscard]] Verdict install(const Event &event, const Message &message,
+                                  const InstallSnapshot &chunk);
     void noteSaved();
     void rebuild(const std::string &name);
     void commitServer(const Event &event);
@@ -82,6 +86,8 @@ private:
     /// By server, what may stand on its disk where it saves only when told to: its log as it was
     /// last told to be saved, and whenever that was switched on since.
     std::vector<std::vector<Log>> m_onDisk;
+    /// Those that were taken, by their last entry; without data, which a trace doesn't tell.
+    std::map<std::pair<Index, Term>, SnapshotPtr> m_snapshots;
     LinkTable m_links;
     std::map<std::uint32_t, MessageView> m_inFlight;
     std::uint32_t m_lastId = 0;

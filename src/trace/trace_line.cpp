@@ -1,6 +1,6 @@
 #include "trace/trace_line.h"
 
-#include "core/key_value.h"
+#include "core/state_machine.h"
 #include "trace/json.h"
 #include "trace/phrases.h"
 #include "trace/trace_reader.h"
@@ -236,10 +236,17 @@ void TraceLine::options(const Value &root, RaftOptions &options)
     options.pipeline = isOn("pipeline");
     if (options.pipeline && m_json.find(root, "inflight"))
         options.inflight = static_cast<std::uint32_t>(number(root, "inflight", kMostIndex));
+    if (m_json.find(root, "compactAfter")) {
+        options.compactAfter = static_cast<std::uint32_t>(number(root, "compactAfter", kMostIndex));
+        options.keepEntries = static_cast<std::uint32_t>(number(root, "keepEntries", kMostIndex));
+    }
     if (const Value *read = m_json.find(root, "read"); read && read->kind == Kind::String)
         for (const ReadBy each : {ReadBy::Index, ReadBy::Lease})
             if (JsonLine::text(*read) == readByName(each))
                 options.read = each;
+    if (const Value *membership = m_json.find(root, "membership");
+        membership && membership->raw == "\"single\"")
+        options.membership = Membership::Single;
     const std::string persist = text(root, "persist");
     options.persist = persist == "explicit" ? Persist::Explicit : Persist::Implicit;
     if (persist != "explicit" && persist != "implicit")
@@ -300,6 +307,9 @@ TraceHeader::Server TraceLine::firstState(const Value &object)
         server.status = status(*st);
     if (!m_problem)
         m_problem = TraceFold::contradictionIn(server.status);
+    if (const Value *snapshot = m_json.find(object, "snapshot"))
+        if (is(snapshot, "snapshot", Kind::Object))
+            server.log.install(this->snapshot(*snapshot));
     if (const Value *log = member(object, "log", Kind::Array))
         m_json.forEach(*log, [&](const Value &item) {
             if (is(&item, "log", Kind::Object) && !m_problem)
@@ -309,7 +319,32 @@ TraceHeader::Server TraceLine::firstState(const Value &object)
         || server.log.lastTerm() != server.status.lastLogTerm)
         fail("log", phrase("Trace", "does not end at lastLogIndex %1 of \"st\"")
                         .arg(std::to_string(server.status.lastLogIndex.value)));
+    server.status.mirror(server.log);
     return server;
+}
+
+SnapshotPtr TraceLine::snapshot(const Value &object)
+{
+    LogSnapshot facts;
+    StateMachine machine;
+    facts.lastIncludedIndex = index(object, "lastIncludedIndex");
+    facts.lastIncludedTerm = term(object, "lastIncludedTerm");
+    facts.logHash = number(object, "logHash", UINT64_MAX);
+    if (m_json.find(object, "config"))
+        facts.configuration = configuration(object);
+    if (const Value *sessions = member(object, "sessions", Kind::Array))
+        m_json.forEach(*sessions, [&](const Value &item) {
+            if (is(&item, "sessions", Kind::Object))
+                machine.sessions[text(item, "client")] = {number(item, "op", kMostNumber),
+                                                          text(item, "answer")};
+        });
+    if (const Value *state = member(object, "state", Kind::Object))
+        m_json.forEach(*state, [&](const Value &item) {
+            if (is(&item, "state", Kind::String))
+                machine.values.apply(
+                    {Call::Kind::Put, std::string(item.key), JsonLine::text(item), {}});
+        });
+    return makeSnapshot(std::move(facts), machine);
 }
 
 // Parts
@@ -388,12 +423,25 @@ void TraceLine::share(Entry &entry, const Log &log, Index at)
         entry = log.at(at);
 }
 
+/// `"config":[["S1","S2"]]`, and the learners where there are any.
+Configuration TraceLine::configuration(const Value &object)
+{
+    std::vector<NodeSet> sets;
+    if (const Value *config = member(object, "config", Kind::Array))
+        m_json.forEach(*config, [&](const Value &set) { sets.push_back(serverSet(set, "config")); });
+    if (sets.empty() || sets.size() > 2)
+        fail("config", phrase("Trace", "has %1 sets of voters; it must have one, or two in joint "
+                                       "consensus")
+                           .arg(std::to_string(sets.size())));
+    sets.resize(2);
+    const Value *learners = m_json.find(object, "learners");
+    return {sets[0], sets[1], learners ? serverSet(*learners, "learners") : NodeSet()};
+}
+
 Entry TraceLine::entry(const Value &object)
 {
     if (m_json.find(object, "config"))
-        fail("config",
-             phrase("Trace",
-                    "changes the configuration; Flotilla does not support configuration entries"));
+        return {term(object, "term"), makeCommand(configuration(object))};
     return {term(object, "term"), command(object, member(object, "value", Kind::String))};
 }
 
@@ -446,7 +494,8 @@ MessageBody TraceLine::messageBody(const Value &msg, NodeId from)
     const MessageBody *empty = emptyMessage(type);
     if (!empty) {
         fail("type", phrase("Trace", "is \"%1\"; it must be RequestVote, AppendEntries, "
-                                     "ClientRequest, one of their replies or TimeoutNow")
+                                     "InstallSnapshot, ClientRequest, one of their replies or "
+                                     "TimeoutNow")
                          .arg(type.substr(0, kMostShown)));
         return {};
     }
@@ -598,8 +647,9 @@ EventBody TraceLine::body(std::string_view what, Event &event)
     if (what == "preTimeout")
         return ofServer(what::PreTimeout{});
     if (const Value *reason = m_json.find(root, "reason");
-        what == "stepDown" && reason && reason->raw == "\"checkQuorum\"")
-        return ofServer(what::StepDown{});
+        what == "stepDown" && reason
+        && (reason->raw == "\"checkQuorum\"" || reason->raw == "\"removed\""))
+        return ofServer(what::StepDown{reason->raw == "\"removed\""});
     if (what == "becomeLeader")
         return ofServer(what::BecomeLeader{});
     if (what == "propose")
@@ -655,6 +705,12 @@ EventBody TraceLine::body(std::string_view what, Event &event)
         return what::Violated{{text(root, "property"), text(root, "text")}};
     if (what == "cmd")
         return what::Act{text(root, "text")};
+    if (what == "snapshot" && m_json.find(root, "lastIncludedIndex")
+        && m_json.find(root, "lastIncludedTerm")) {
+        const Index last = index(root, "lastIncludedIndex");
+        const Index first = m_json.find(root, "firstIndex") ? index(root, "firstIndex") : last.next();
+        return ofServer(what::Compact{last, term(root, "lastIncludedTerm"), first});
+    }
     if (what == "stepDown" || what == "snapshot")
         mustBeOfServer();
     else if (what != "link" && what != "tick" && what != "note")

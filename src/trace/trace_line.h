@@ -47,6 +47,8 @@ private:
     void indexes(const Value &object, std::string_view key, NodeSet &peers,
                  std::array<Index, kMaxServers> &indexes);
     [[nodiscard]] Entry entry(const Value &object);
+    [[nodiscard]] Configuration configuration(const Value &object);
+    [[nodiscard]] SnapshotPtr snapshot(const Value &object);
     static void share(Entry &entry, const Log &log, Index at);
     [[nodiscard]] CommandPtr command(const Value &object, const Value *value);
     [[nodiscard]] EventBody body(std::string_view what, Event &event);

@@ -1,8 +1,9 @@
 #include "trace/trace_writer.h"
 
-#include "core/key_value.h"
+#include "core/state_machine.h"
 #include "trace/json.h"
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -78,6 +79,9 @@ public:
     }
 
     LineWriter &status(const Status &st);
+    LineWriter &snapshot(const LogSnapshot &snapshot);
+    /// Each set of voters, and the learners where there are any.
+    LineWriter &members(const Configuration &configuration);
     /// term, value and session, the way they stand in every kind of entry.
     LineWriter &entryFields(const Entry &entry);
     LineWriter &entry(Index index, const Entry &entry);
@@ -125,6 +129,37 @@ LineWriter &LineWriter::status(const Status &st)
     return raw("}");
 }
 
+LineWriter &LineWriter::members(const Configuration &configuration)
+{
+    raw("\"config\":[").array(configuration.voters);
+    if (configuration.isJoint())
+        raw(",").array(configuration.next);
+    raw("]");
+    return configuration.learners.empty() ? *this
+                                          : raw(",\"learners\":").array(configuration.learners);
+}
+
+LineWriter &LineWriter::snapshot(const LogSnapshot &snapshot)
+{
+    const StateMachine state = stateIn(snapshot);
+    raw("{\"lastIncludedIndex\":").value(snapshot.lastIncludedIndex);
+    raw(",\"lastIncludedTerm\":").value(snapshot.lastIncludedTerm);
+    raw(",\"logHash\":").number(snapshot.logHash);
+    if (!snapshot.configuration.voters.empty())
+        raw(",").members(snapshot.configuration);
+    raw(",\"sessions\":").array(state.sessions, [this](const auto &session) {
+        raw("{\"client\":").value(session.first).raw(",\"op\":").number(session.second.op);
+        raw(",\"answer\":").value(session.second.answer).raw("}");
+    });
+    char before = '{';
+    raw(",\"state\":");
+    state.values.forEach([&](const std::string &key, const std::string &value) {
+        m_out += std::exchange(before, ',');
+        this->value(key).raw(":").value(value);
+    });
+    return raw(before == '{' ? "{}}" : "}}");
+}
+
 LineWriter &LineWriter::session(const CommandPtr &command)
 {
     raw("\"client\":").value(command ? std::string_view(command->client) : std::string_view());
@@ -134,6 +169,8 @@ LineWriter &LineWriter::session(const CommandPtr &command)
 LineWriter &LineWriter::entryFields(const Entry &entry)
 {
     raw("\"term\":").value(entry.term).raw(",\"value\":").value(entry.value());
+    if (const auto configuration = entry.configuration()) [[unlikely]]
+        return raw(",").members(*configuration);
     return entry.fromClient() ? raw(",").session(entry.command) : *this;
 }
 
@@ -185,7 +222,14 @@ LineWriter &LineWriter::body(const EventBody &body)
                 if (receive.verdict == Verdict::HearsLeader)
                     raw(R"(,"ignored":"lease")");
             },
-            [&](const what::StepDown &) { raw(R"(,"reason":"checkQuorum")"); },
+            [&](const what::StepDown &stepDown) {
+                raw(stepDown.isRemoved ? R"(,"reason":"removed")" : R"(,"reason":"checkQuorum")");
+            },
+            [&](const what::Compact &compact) {
+                raw(",\"lastIncludedIndex\":").value(compact.lastIncludedIndex);
+                raw(",\"lastIncludedTerm\":").value(compact.lastIncludedTerm);
+                raw(",\"firstIndex\":").value(compact.firstIndex);
+            },
             [&](const what::Inject &inject) { withMessage(inject); },
             [&](const what::Propose &propose) { withEntry(propose); },
             [&](const what::Apply &apply) { withEntry(apply); },
@@ -248,7 +292,7 @@ const char *eventName(const Event &event)
         "timeout", "send",       "recv",    "becomeLeader", "propose",   "commit", "apply",
         "persist", "crash",      "restart", "create",       "pause",     "resume", "drop",
         "dup",     "ledger",     "invoke",  "return",       "violation", "inject", "cmd",
-        "",        "preTimeout", "stepDown"};
+        "",        "preTimeout", "stepDown", "snapshot"};
     return kNames[event.body.index()];
 }
 
@@ -288,6 +332,13 @@ void TraceWriter::begin(const TraceHeader &header)
         line.raw(",\"pipeline\":true,\"inflight\":").number(options.inflight);
     if (options.read != ReadBy::Log)
         line.raw(",\"read\":").value(readByName(options.read));
+    if (options.compactAfter > 0)
+        line.raw(",\"compactAfter\":")
+            .number(options.compactAfter)
+            .raw(",\"keepEntries\":")
+            .number(options.keptEntries());
+    if (options.membership == Membership::Single)
+        line.raw(R"(,"membership":"single")");
     line.raw(",\"persist\":");
     line.value(options.persist == Persist::Implicit ? "implicit" : "explicit");
     line.raw(",\"seed\":").number(header.seed);
@@ -303,8 +354,11 @@ void TraceWriter::begin(const TraceHeader &header)
     line.raw(",\"init\":");
     line.array(header.servers, [&](const TraceHeader::Server &server) {
         line.raw("{\"node\":").value(server.id).raw(",\"st\":").status(server.status);
+        if (server.log.snapshot())
+            line.raw(",\"snapshot\":").snapshot(*server.log.snapshot());
+        const Index first = std::max(server.log.firstIndex(), server.status.snapshotIndex.next());
         line.raw(",\"log\":")
-            .array(server.log.slice(Index{1}, server.log.lastIndex().value),
+            .array(server.log.slice(first, server.log.count()),
                    [&](const Entry &entry) { line.raw("{").entryFields(entry).raw("}"); });
         line.raw("}");
     });

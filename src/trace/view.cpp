@@ -24,10 +24,38 @@ const ServerView *leaderAmong(const std::vector<ServerView> &servers)
     return found;
 }
 
+Configuration readMembers(std::vector<ServerView> &servers, NodeSet first)
+{
+    const auto place = [](const ServerView &server) {
+        return std::pair(server.log.lastTerm(), server.log.lastIndex());
+    };
+    const ServerView *newest = leaderAmong(servers);
+    const bool isLed = newest != nullptr;
+    for (ServerView &server : servers) {
+        const auto members = server.log.members();
+        server.members = members ? members->configuration : Configuration{first};
+        if (!isLed && (!newest || place(server) > place(*newest)))
+            newest = &server;
+    }
+    const Configuration members = newest ? newest->members : Configuration{first};
+    for (ServerView &server : servers)
+        server.voter = members.allVoters().contains(server.id);
+    return members;
+}
+
+bool ClusterView::isMajority(NodeSet some) const
+{
+    const auto isMostOf = [&](NodeSet set) {
+        return set.empty() || (some & set).size() > set.size() / 2;
+    };
+    return isMostOf(members.isJoint() ? members.voters : voters) && isMostOf(members.next);
+}
+
 Reach ClusterView::reach(NodeId server) const
 {
     std::size_t others = 0;
-    std::size_t reached = 0;
+    NodeSet reached;
+    reached.insert(server);
     bool cutOff = true;
     voters.forEach([&](NodeId voter) {
         if (voter == server)
@@ -35,7 +63,8 @@ Reach ClusterView::reach(NodeId server) const
         const bool there = links.isUp(server, voter);
         const bool back = links.isUp(voter, server);
         ++others;
-        reached += there && back ? 1 : 0;
+        if (there && back)
+            reached.insert(voter);
         cutOff = cutOff && !there && !back;
     });
     if (others == 0)
@@ -43,7 +72,7 @@ Reach ClusterView::reach(NodeId server) const
     if (cutOff)
         return Reach::CutOff;
     const bool needsNone = !voters.contains(server);
-    return needsNone || reached + 1 > voters.size() / 2 ? Reach::Majority : Reach::NoMajority;
+    return needsNone || isMajority(reached) ? Reach::Majority : Reach::NoMajority;
 }
 
 Changes changesBetween(const ClusterView &before, const ClusterView &after)

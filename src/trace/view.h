@@ -24,10 +24,16 @@ struct ServerView {
     std::string name;
     bool up = true;
     bool paused = false;
-    bool voter = true;
+    bool voter = true;     ///< in the cluster's configuration, ClusterView::members
+    Configuration members; ///< that it acts on: the latest in its log, committed or not (§6)
+    /// Of a leader: a change of members is under way. New voters are learners until they have caught up.
+    bool changesMembers = false;
     Status status; ///< of a crashed one: what its disk holds
+    /// Its entries from log.firstIndex() on. What a snapshot replaced (up to status.snapshotIndex) is folded.
     Log log;
     TimerView timer;              ///< election timer; of a leader, its next heartbeat
+    /// Of a leader that answers reads by lease (read=lease): since when it may, and until when.
+    TimerView lease;
     std::optional<NodeId> leader; ///< whom it takes for the leader
     Instant downSince;            ///< where it is down
     Duration clockOffset;         ///< its own clock less the run's time
@@ -66,10 +72,15 @@ enum class Reach {
 /// The server in role Leader that is up and has the highest term; null: there is none.
 [[nodiscard]] const ServerView *leaderAmong(const std::vector<ServerView> &servers);
 
+/// Fills in members and voter of each server, by the logs, and returns the cluster's configuration. first: the
+/// voters that the run began with.
+Configuration readMembers(std::vector<ServerView> &servers, NodeSet first);
+
 /// All that a picture needs, at one instant.
 struct ClusterView {
     Instant now;
-    NodeSet voters;
+    Configuration members; ///< the leader's; where nobody leads, that of the newest log
+    NodeSet voters;        ///< all of them: in joint consensus the old and the new ones
     std::vector<ServerView> servers;
     std::vector<ClientView> clients;
     std::vector<MessageView> inFlight; ///< by id
@@ -81,6 +92,8 @@ struct ClusterView {
     }
     [[nodiscard]] const ServerView *leader() const { return leaderAmong(servers); }
     [[nodiscard]] Reach reach(NodeId server) const;
+    /// True if these are a majority of the voters; in joint consensus of the old and of the new ones.
+    [[nodiscard]] bool isMajority(NodeSet some) const;
 
     bool operator==(const ClusterView &) const = default;
 };

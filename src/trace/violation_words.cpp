@@ -90,6 +90,17 @@ const std::array kSentences = {
                                "the committed entry %2 is not on a majority, but on %4 "
                                "of %5 servers: %3");
              }},
+    Sentence{"the snapshot of %1 includes entries up to %2, and only those up to %3 are committed",
+             [] {
+                 return phrase("Violation",
+                               "the snapshot of %1 includes entries up to %2, but only "
+                               "those up to %3 are committed");
+             }},
+    Sentence{"the snapshot of %1 up to entry %2 is not what the committed entries lead to",
+             [] {
+                 return phrase("Violation", "the snapshot of %1 up to entry %2 differs from the "
+                                            "state that the committed entries lead to");
+             }},
     Sentence{"currentTerm of %1 fell from %2 to %3",
              [] { return phrase("Violation", "currentTerm of %1 decreased from %2 to %3"); }},
     Sentence{"commitIndex of %1 fell from %2 to %3",

@@ -18,8 +18,9 @@ void WhyTeller::handled(At at, const Passage &passage, const AppendEntries &requ
 {
     const ServerView &was = before(at, passage.message->to);
     const bool stale = passage.message->term < was.status.currentTerm;
-    const bool fits = request.prevLogIndex <= was.log.lastIndex()
-                      && was.log.termAt(request.prevLogIndex) == request.prevLogTerm;
+    const bool fits = was.log.isForgotten(request.prevLogIndex)
+                      || (request.prevLogIndex <= was.log.lastIndex()
+                          && was.log.termAt(request.prevLogIndex) == request.prevLogTerm);
     if (stale || !fits)
         refused(at, passage, request, leadsTo);
     else
@@ -76,8 +77,10 @@ void WhyTeller::appended(At at, const Passage &passage, const AppendEntries &req
     const Index prev = request.prevLogIndex;
     const Index last = prev.plus(request.entries.size());
     std::size_t known = 0;
-    while (known < request.entries.size() && was.log.has(prev.plus(known + 1))
-           && was.log.termAt(prev.plus(known + 1)) == request.entries[known].term)
+    while (known < request.entries.size()
+           && (prev.plus(known + 1) < was.log.firstIndex()
+               || (was.log.has(prev.plus(known + 1))
+                   && was.log.termAt(prev.plus(known + 1)) == request.entries[known].term)))
         ++known;
     const Index next = prev.plus(known + 1);
 

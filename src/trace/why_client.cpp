@@ -5,6 +5,20 @@
 
 namespace flotilla {
 
+namespace {
+
+/// Returns the index of a server's last entry that fits; 0: there is none.
+template <typename Fits>
+Index lastEntry(const ServerView &server, Fits fits)
+{
+    Index at = server.log.lastIndex();
+    while (server.log.has(at) && !fits(server.log.at(at)))
+        at = at.previous();
+    return server.log.has(at) ? at : Index{};
+}
+
+} // namespace
+
 void WhyTeller::tell(std::uint64_t moment, const why::Letter &subject)
 {
     At at = moment;
@@ -117,15 +131,13 @@ void WhyTeller::handled(At at, const Passage &passage, const ClientRequest &requ
             "§5.3", leadsTo, {passage.id});
         return;
     }
-    const auto isIt = [&](const Entry &entry) {
-        return entry.fromClient() && request.command
-               && entry.command->client == request.command->client
-               && entry.command->op == request.command->op;
-    };
-    bool isInLog = false;
-    for (Index place = was.log.lastIndex(); was.log.has(place) && !isInLog;
-         place = place.previous())
-        isInLog = isIt(was.log.at(place));
+    const bool isInLog = lastEntry(was,
+                                   [&](const Entry &entry) {
+                                       return entry.fromClient() && request.command
+                                              && entry.command->client == request.command->client
+                                              && entry.command->op == request.command->op;
+                                   })
+                         > Index{};
     const auto call = request.command ? callIn(request.command->text) : std::nullopt;
     if (!isInLog && call && call->kind == Call::Kind::Get) {
         add(at, server,
@@ -176,23 +188,59 @@ void WhyTeller::handled(At at, const Passage &passage, const ClientReply &reply,
                 handled(*answered, *request, *asks, step);
         return;
     }
+    const auto isIt = [&](const Entry &entry) {
+        return entry.fromClient() && entry.command->client == who && entry.command->op == reply.op;
+    };
+    const Index entry = answered ? lastEntry(after(*answered, server), isIt) : Index{};
+    if (answered && entry == Index{} && readWithoutEntry(*answered, passage, reply, leadsTo))
+        return;
     const std::size_t step = add(
         at, message.to,
-        reply.value.empty()
+        entry == Index{}
             ? phrase("Why", "%1 received the reply from %2: its command is done")
                   .arg(who, name(server))
             : phrase(
                   "Why",
                   "%1 received the reply from %2: its command is committed and applied as entry %3")
-                  .arg(who, name(server), reply.value),
+                  .arg(who, name(server), whyText(entry)),
         "§8", leadsTo, {passage.id});
-    if (!answered)
-        return;
-    Index at8{};
-    for (const char digit : reply.value)
-        at8.value = at8.value * 10 + static_cast<std::uint32_t>(digit - '0');
-    if (at8.value > 0 && after(*answered, server).status.commitIndex >= at8)
-        committed(*answered, server, at8, step);
+    if (entry > Index{} && after(*answered, server).status.commitIndex >= entry)
+        committed(*answered, server, entry, step);
+}
+
+/// Of a get that went by index or by lease. Returns false if the command was no get.
+bool WhyTeller::readWithoutEntry(At answered, const Passage &passage, const ClientReply &reply,
+                                 std::size_t leadsTo)
+{
+    const NodeId client = passage.message->to;
+    const NodeId server = passage.message->from;
+    std::optional<Call> call;
+    for (const ClientView &asks : m_past.view(answered).clients)
+        if (asks.id == client && asks.status.open && asks.status.op == reply.op)
+            call = callIn(asks.command);
+    if (!call || call->kind != Call::Kind::Get)
+        return false;
+    const std::string &who = name(server);
+    const std::size_t step = add(passage.endMoment, client,
+                                 phrase("Why", "%1 received the value of %3 from %2: %4")
+                                     .arg(name(client), who, call->key, commandWords(reply.value)),
+                                 "§8", leadsTo, {passage.id});
+    const auto isRequest = [&](const Message &message) {
+        return message.from == client && std::holds_alternative<ClientRequest>(message.body);
+    };
+    const RaftOptions &options = m_past.timeline().options(answered)[server.value];
+    const auto request = received(answered, server, isRequest);
+    const Phrase why =
+        options.broken.contains(Rule::ConfirmRead) || options.broken.contains(Rule::ReadAfterCommit)
+            ? phrase("Why",
+                     "%1 answered without making sure that it still leads, because a rule is "
+                     "off. The value may be old")
+        : request ? phrase("Why", "%1 answered at once: its lease had not expired, so no other "
+                                  "server could lead")
+                  : phrase("Why", "%1 answered as soon as a majority had answered a heartbeat that "
+                                  "it sent after the get arrived");
+    add(answered, server, why.arg(who), "§8", step);
+    return true;
 }
 
 /// Why a message that is still under way left its sender.
@@ -219,6 +267,7 @@ void WhyTeller::sent(At at, const Passage &passage, std::size_t leadsTo)
                         .arg(name(from), name(message.to)),
                     "", leadsTo, {passage.id});
             },
+            [&](const InstallSnapshot &chunk) { sent(at, passage, chunk, leadsTo); },
             [&](const AppendEntries &append) {
                 const std::size_t step =
                     add(*left, from,

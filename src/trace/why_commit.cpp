@@ -109,6 +109,11 @@ void WhyTeller::committedByWord(At at, NodeId follower, Index index, std::size_t
         const auto *append = std::get_if<AppendEntries>(&message.body);
         return append && append->leaderCommit >= index;
     });
+    const auto snapshot = word ? std::nullopt : received(at, follower, [](const Message &message) {
+        return std::holds_alternative<InstallSnapshot>(message.body);
+    });
+    if (snapshot)
+        return handled(at, *snapshot, std::get<InstallSnapshot>(snapshot->message->body), leadsTo);
     if (!word) {
         add(at, follower,
             phrase("Why", "%1 learned from its leader that entry %2 is committed")
@@ -151,11 +156,16 @@ void WhyTeller::acknowledged(At at, NodeId leader, NodeId peer, Index upTo, std:
 /// How an entry of the leader's own term came into its log.
 void WhyTeller::originOf(At at, NodeId leader, Index index, std::size_t leadsTo)
 {
-    const ServerView &now = after(at, leader);
-    const Term term = now.status.currentTerm;
+    // A snapshot may have replaced the entry as soon as it was committed.
+    const bool isThere = after(at, leader).log.has(index);
+    if (!isThere && !before(at, leader).log.has(index))
+        return;
+    const ServerView &now = isThere ? after(at, leader) : before(at, leader);
+    const Term term = after(at, leader).status.currentTerm;
     const At since = m_past.since(at, [&](const ClusterView &view) {
         const ServerView *then = view.server(leader);
-        return then->status.currentTerm == term && then->log.termAt(index) == term;
+        return then->status.currentTerm == term
+               && (then->log.termAt(index) == term || index < then->log.firstIndex());
     });
     const Entry &entry = now.log.at(index);
     const std::string command = commandWords(entry.command);

@@ -98,12 +98,14 @@ void WhyTeller::follows(At at, NodeId server, std::size_t leadsTo)
     }
     if (const ServerView &was = before(since, server);
         !leader && was.up && was.status.role == Role::Leader && was.status.currentTerm == term) {
+        const bool isRemoved = !after(since, server).members.allVoters().contains(server);
         add(since, server,
-            phrase("Why",
-                   "%1 led term %2 and stepped down: no majority had answered it for as long "
-                   "as the longest election timeout")
+            (isRemoved ? phrase("Why", "%1 led term %2 and stepped down: the configuration that "
+                                       "takes its vote was committed")
+                       : phrase("Why", "%1 led term %2 and stepped down: no majority had answered "
+                                       "it for as long as the longest election timeout"))
                 .arg(who, whyText(term)),
-            "", leadsTo);
+            isRemoved ? "§6" : "", leadsTo);
         return;
     }
     if (!before(since, server).up) {

@@ -52,6 +52,12 @@ private:
     void backedUp(At at, NodeId leader, NodeId peer, Index next, std::size_t leadsTo);
     [[nodiscard]] std::string entriesWords(Index first, Index last) const;
 
+    // why_snapshot.cpp (§7)
+    void handled(At at, const Passage &passage, const InstallSnapshot &chunk, std::size_t leadsTo);
+    void handled(At at, const Passage &passage, const InstallSnapshotReply &reply,
+                 std::size_t leadsTo);
+    void sent(At at, const Passage &passage, const InstallSnapshot &chunk, std::size_t leadsTo);
+
     // why_vote.cpp (§5.1, §5.2, §5.4.1)
     /// What a server did with a vote request: granted or refused it.
     void handled(At at, const Passage &passage, const RequestVote &request, std::size_t leadsTo);
@@ -80,6 +86,8 @@ private:
     // why_client.cpp (§8)
     void handled(At at, const Passage &passage, const ClientRequest &request, std::size_t leadsTo);
     void handled(At at, const Passage &passage, const ClientReply &reply, std::size_t leadsTo);
+    bool readWithoutEntry(At answered, const Passage &passage, const ClientReply &reply,
+                          std::size_t leadsTo);
     void lost(At at, const Passage &passage, std::size_t leadsTo);
     void sent(At at, const Passage &passage, std::size_t leadsTo);
 

@@ -75,7 +75,7 @@ void Words::remember(const Event &event)
     if (seeksVotes(event.status->role))
         known.votesGranted = event.status->votesGranted;
     const auto *receive = std::get_if<what::Receive>(&event.body);
-    const bool fromLeader = receive && std::holds_alternative<AppendEntries>(receive->message->body)
+    const bool fromLeader = receive && isOfLeader(*receive->message)
                             && receive->message->term == event.status->currentTerm
                             && event.status->role == Role::Follower;
     if (fromLeader)
@@ -102,10 +102,12 @@ Words::Line Words::say(const what::PreTimeout &)
                     .arg(numeral(m_now->currentTerm.next()))};
 }
 
-Words::Line Words::say(const what::StepDown &)
+Words::Line Words::say(const what::StepDown &stepDown)
 {
     return Said{FeedKind::Election,
-                phrase("Words", "steps down: no majority has answered in time")};
+                stepDown.isRemoved
+                    ? phrase("Words", "steps down: it is not a voter any more")
+                    : phrase("Words", "steps down: no majority has answered in time")};
 }
 
 /// Of what is sent only a client's command is told; the rest is told by whoever hears it.
@@ -141,8 +143,8 @@ Words::Line Words::hear(const what::Receive &receive, const TimeoutNow &)
 {
     if (receive.verdict != Verdict::Plain)
         return std::nullopt;
-    return Said{FeedKind::Election, phrase("Words", "is told by %1 to take over the leadership")
-                                        .arg(name(receive.message->from))};
+    return Said{FeedKind::Election,
+                phrase("Words", "is to take over from %1").arg(name(receive.message->from))};
 }
 
 Words::Line Words::hear(const what::Receive &receive, const RequestVote &request)
@@ -184,6 +186,7 @@ Words::Line Words::hear(const what::Receive &receive, const RequestVote &request
     case Verdict::Repeated:
     case Verdict::HandingOver:
     case Verdict::HearsLeader:
+    case Verdict::Installed:
         return std::nullopt;
     }
     return std::nullopt;
@@ -238,7 +241,12 @@ Words::Line Words::hear(const what::Receive &receive, const AppendEntries &reque
             FeedKind::Fault,
             phrase("Words", "ignores AppendEntries from %1: it contradicts the log of term %2")
                 .arg(sender, numeral(message.term))};
-    Line heard = hearLeader(receive, request);
+    return follow(receive, hearLeader(receive, request));
+}
+
+Words::Line Words::follow(const what::Receive &receive, Line heard)
+{
+    const Message &message = *receive.message;
     const bool known = m_known[m_node.value].following == message.from
                        && m_before->currentTerm == m_now->currentTerm;
     if (known)
@@ -246,7 +254,7 @@ Words::Line Words::hear(const what::Receive &receive, const AppendEntries &reque
     const std::string follows =
         (m_before->role == Role::Leader ? phrase("Words", "steps down, follows %1 in term %2")
                                         : phrase("Words", "follows %1 in term %2"))
-            .arg(sender, numeral(m_now->currentTerm));
+            .arg(name(message.from), numeral(m_now->currentTerm));
     if (!heard || heard->kind == FeedKind::Heartbeat)
         return Said{FeedKind::Election, follows};
     return Said{heard->kind == FeedKind::Confirmation ? FeedKind::Election : heard->kind,
@@ -324,6 +332,43 @@ Words::Line Words::hear(const what::Receive &receive, const AppendEntriesReply &
                     .arg(name(peer), numeral(reply.matchIndex))};
 }
 
+Words::Line Words::hear(const what::Receive &receive, const InstallSnapshot &chunk)
+{
+    const std::string leader = name(receive.message->from);
+    const std::string last = numeral(chunk.lastIncludedIndex);
+    if (receive.verdict == Verdict::StaleTerm)
+        return Said{FeedKind::Replication, staleTerm(receive)};
+    if (receive.verdict == Verdict::Installed)
+        return follow(receive, Said{FeedKind::Replication,
+                                    phrase("Words", "installs the snapshot of %1 up to entry %2")
+                                        .arg(leader, last)});
+    if (receive.verdict == Verdict::Repeated)
+        return follow(receive,
+                      Said{FeedKind::Heartbeat,
+                           phrase("Words", "already has all entries of the snapshot of %1")
+                               .arg(leader)});
+    return follow(receive,
+                  Said{FeedKind::Heartbeat,
+                       phrase("Words", "receives a part of the snapshot of %1").arg(leader)});
+}
+
+Words::Line Words::hear(const what::Receive &receive, const InstallSnapshotReply &reply)
+{
+    const std::string peer = name(receive.message->from);
+    if (m_now->currentTerm > m_before->currentTerm)
+        return hearNewerTerm(*receive.message);
+    if (receive.verdict != Verdict::Plain)
+        return std::nullopt;
+    if (reply.matchIndex.value > 0)
+        return Said{FeedKind::Confirmation,
+                    phrase("Words", "learns that %1 has all entries up to %2")
+                        .arg(peer, numeral(reply.matchIndex))};
+    return Said{FeedKind::Heartbeat,
+                (reply.success ? phrase("Words", "learns that %1 has stored a part of its snapshot")
+                               : phrase("Words", "begins again to send its snapshot to %1"))
+                    .arg(peer)};
+}
+
 /// "If RPC request or response contains term T > currentTerm: convert to follower" (§5.1).
 Words::Line Words::hearNewerTerm(const Message &message)
 {
@@ -386,6 +431,12 @@ Words::Line Words::say(const what::BecomeLeader &)
 
 Words::Line Words::say(const what::Propose &propose)
 {
+    if (const auto members = propose.entry.configuration()) {
+        m_voters = members->allVoters();
+        return Said{FeedKind::Replication,
+                    phrase("Words", "appends new members as entry %1: %2")
+                        .arg(numeral(propose.index), membersWords(*members, *m_names))};
+    }
     const std::string what =
         propose.entry.command ? commandWords(propose.entry.command) : phrase("Words", "a no-op");
     return Said{FeedKind::Replication,
@@ -416,7 +467,7 @@ Words::Line Words::say(const what::Apply &apply)
 {
     if (m_now->role != Role::Leader)
         return std::nullopt; // all others follow
-    if (!apply.entry.command)
+    if (!apply.entry.command || apply.entry.configuration())
         return Said{FeedKind::Confirmation,
                     phrase("Words", "applies entry %1").arg(numeral(apply.index))};
     return Said{FeedKind::Confirmation,
@@ -429,6 +480,13 @@ Words::Line Words::say(const what::Persisted &)
     return Said{FeedKind::Replication,
                 phrase("Words", "saves its term, vote and log up to entry %1")
                     .arg(numeral(m_now->lastLogIndex))};
+}
+
+Words::Line Words::say(const what::Compact &compact)
+{
+    return Said{FeedKind::Replication,
+                phrase("Words", "takes a snapshot up to entry %1; its log begins with entry %2")
+                    .arg(numeral(compact.lastIncludedIndex), numeral(compact.firstIndex))};
 }
 
 Words::Line Words::say(const what::Crash &)

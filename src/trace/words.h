@@ -53,7 +53,8 @@ private:
     Line say(const what::Act &act);
     Line say(const what::Remark &remark);
     Line say(const what::PreTimeout &);
-    Line say(const what::StepDown &);
+    Line say(const what::StepDown &stepDown);
+    Line say(const what::Compact &compact);
 
     Line hear(const what::Receive &receive, const RequestVote &request);
     Line hear(const what::Receive &receive, const RequestVoteReply &reply);
@@ -62,6 +63,10 @@ private:
     Line hear(const what::Receive &receive, const ClientRequest &request);
     Line hear(const what::Receive &receive, const ClientReply &reply);
     Line hear(const what::Receive &receive, const TimeoutNow &);
+    Line hear(const what::Receive &receive, const InstallSnapshot &chunk);
+    Line hear(const what::Receive &receive, const InstallSnapshotReply &reply);
+    /// What it heard, and that it follows another leader now if it does.
+    Line follow(const what::Receive &receive, Line heard);
     Line hearPreVote(const what::Receive &receive);
     Line hearLeader(const what::Receive &receive, const AppendEntries &request);
     Line hearNewerTerm(const Message &message);

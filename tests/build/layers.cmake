@@ -6,23 +6,25 @@ cmake_minimum_required(VERSION 3.25)
 # What each layer may include, itself aside.
 set(may_core)
 set(may_trace core)
+set(may_recording core trace)
 set(may_schedule core trace)
 set(may_explore core trace schedule)
 set(may_link core)
 set(may_store core trace)
 set(may_node core trace schedule link store)
 set(may_cluster ${may_node} node)
-set(may_scenario ${may_cluster} cluster explore)
+set(may_scenario ${may_cluster} cluster explore recording)
+set(may_etcd core trace schedule scenario)
 set(may_picture core trace)
-set(may_gui core trace schedule explore store cluster scenario picture) # never node or link
-set(may_app ${may_scenario} scenario picture gui)
-set(layers core trace schedule explore link store node cluster scenario picture gui app)
-set(without_qt core trace schedule explore)
+set(may_gui core trace recording schedule explore store cluster scenario picture) # never node or link
+set(may_app ${may_scenario} scenario etcd picture gui)
+set(layers core trace recording schedule explore link store node cluster scenario etcd picture gui app)
+set(without_qt core trace recording schedule explore)
 
 # What of the core is no rule of Raft but what is said of servers, logs and messages. Only that may be
 # seen by trace/, where the safety monitor is: what proves the rules can't be built on them.
-set(core_facts client_status effects entry invariant key_value log message options result rules status
-    types)
+set(core_facts client_status configuration effects entry invariant key_value log message options result rules
+    snapshot state_machine status types)
 
 set(root_may_hold CMakeLists.txt CMakePresets.json README.md ARCHITECTURE.md LICENSE CHANGELOG.md
     src ui resources tests packaging build)

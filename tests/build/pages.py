@@ -218,7 +218,7 @@ def installed_complaints() -> list[str]:
 def command_line_complaints(cli: Path) -> list[str]:
     """Returns the commands and options of flotilla-cli that its page lacks."""
     page = (ROOT / "resources/docs/command-line.md").read_text(encoding="utf-8")
-    other = (ROOT / "resources/docs/render.md").read_text(encoding="utf-8")
+    others = {"render": "render.md", "etcd": "etcd.md", "watch": "etcd.md"}
 
     def help_of(*command: str) -> str:
         return subprocess.run([cli, *command, "--help"], capture_output=True, text=True, check=False,
@@ -226,7 +226,7 @@ def command_line_complaints(cli: Path) -> list[str]:
 
     complaints = []
     for command in re.findall(r"^  ([a-z]+) .*", help_of(), re.MULTILINE):
-        text = other if command == "render" else page
+        text = (ROOT / "resources/docs" / others.get(command, "command-line.md")).read_text(encoding="utf-8")
         for option in sorted(set(re.findall(r"(?:^|[ \[])(--[a-z-]+)", help_of(command))) - {"--help"}):
             if option not in text and option != "--json":
                 complaints.append(f"resources/docs: {option} of flotilla-cli {command} is not described")

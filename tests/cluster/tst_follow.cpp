@@ -1,5 +1,5 @@
-#include "cluster/follow_pace.h"
 #include "cluster/interest.h"
+#include "cluster/pacer.h"
 #include "cluster/watched.h"
 
 #include <QElapsedTimer>

@@ -265,6 +265,26 @@ private Q_SLOTS:
         QVERIFY(run.cluster->server(S4).up);
     }
 
+    /// A log names members by their place, so another order would give the vote to others.
+    void changedMembersKeepTheirOrder()
+    {
+        const QTemporaryDir folder;
+        {
+            RealRun run(clusterOf(3), inFolder(folder.path()));
+            elect(*run.cluster, S1);
+            runFor(*run.cluster, Duration::millis(200));
+            perform(*run.cluster, act::Reconfig{S1, {S1, S2}, {}});
+            runFor(*run.cluster, Duration::seconds(1));
+        }
+        RunSetup turned = clusterOf(3);
+        std::swap(turned.servers.front(), turned.servers.back());
+        const QString why = whyNotMade(std::move(turned), inFolder(folder.path(), true));
+        QVERIFY2(why.contains(u"its servers have to be named in the same order: S1, S2, S3"),
+                 qPrintable(why));
+        RealRun run(clusterOf(3), inFolder(folder.path(), true));
+        QVERIFY(run.cluster->server(S1).log.members().has_value());
+    }
+
     /// "Where a majority is lost, say what can't be known any more."
     void saysWhatCannotBeKnownWithoutAMajority()
     {

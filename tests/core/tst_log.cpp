@@ -225,6 +225,41 @@ private Q_SLOTS:
         }
     }
 
+    /// What was compacted (§7) is gone; all else stands where it stood, at every place around a chunk's edge.
+    void goesOnWithoutItsBeginning_data()
+    {
+        QTest::addColumn<unsigned>("first");
+        for (const unsigned first : {1U, 2U, 127U, 128U, 129U, 130U, 256U, 257U, 300U, 301U})
+            QTest::addRow("from %u", first) << first;
+    }
+    void goesOnWithoutItsBeginning()
+    {
+        QFETCH(unsigned, first);
+        const Log whole = threeOfEachTerm(300);
+        Log log = whole;
+        log.beginAt(Index{first});
+        Log other(Index{first - 1}, whole.termAt(Index{first - 1}), whole.hashAt(Index{first - 1}));
+        other.replaceFrom(Index{first}, whole.slice(Index{first}, 300));
+        for (Log *each : {&log, &other}) {
+            QCOMPARE(each->firstIndex().value, first);
+            QCOMPARE(each->count(), std::size_t{301 - first});
+            QVERIFY(!each->has(Index{first - 1}));
+            QVERIFY(*each == whole);
+            for (unsigned at = first - 1; at <= 300; ++at) {
+                QCOMPARE(each->termAt(Index{at}).value, whole.termAt(Index{at}).value);
+                QCOMPARE(each->hashAt(Index{at}), whole.hashAt(Index{at}));
+            }
+            each->append(entry(900, "new"));
+            QCOMPARE(each->at(Index{301}).value(), std::string_view("new"));
+            QVERIFY(each->prefix(Index{300}) == whole);
+            each->truncateFrom(Index{first});
+            QCOMPARE(each->lastIndex().value, first - 1);
+            QCOMPARE(each->lastTerm().value, whole.termAt(Index{first - 1}).value);
+            each->append(entry(901, "again"));
+            QCOMPARE(each->at(Index{first}).value(), std::string_view("again"));
+        }
+    }
+
     void whatWasCutOffDoesNotComeBack()
     {
         Log log = threeOfEachTerm(200);

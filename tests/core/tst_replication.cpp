@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(server.status().lastLogIndex.value, 4U);
         QCOMPARE(server.status().lastLogTerm.value, 8U);
         QCOMPARE(server.noted<NoteReceived>().front().verdict, Verdict::Replaced);
-        QCOMPARE(server.raft().takeChangedFrom().value_or(Index{}).value, 4U);
+        QCOMPARE(server.raft().takeLogChange().value_or(LogChange{}).from.value, 4U);
     }
     // "4. Append any new entries not already in the log."
     void appendsOnlyWhatIsNew()

@@ -181,6 +181,59 @@ private Q_SLOTS:
         }
     }
 
+    /// Of the leader itself, to the server that has the longest log.
+    void transfersTheLeadership()
+    {
+        m_window->showOpened(oneOfEach()); // S1 leads, S2 is down
+        std::vector<Action> asked;
+        connect(m_window.get(), &MainWindow::actionRequested, this,
+                [&asked](const Action &action) { asked.push_back(action); });
+        QAction *transfer = commands()[CommandId::TransferLeadership];
+        m_window->selection().choose(NodeId{1});
+        QVERIFY(!transfer->isEnabled());
+        QCOMPARE(commands().whyNot(transfer), QStringLiteral("S2 is down"));
+        for (const std::uint8_t chosen : {std::uint8_t{2}, std::uint8_t{0}}) {
+            m_window->selection().choose(NodeId{chosen});
+            QCOMPARE(transfer->text(), QStringLiteral("Transfer leadership to S3"));
+            transfer->trigger();
+            const auto *done = std::get_if<act::Transfer>(&asked.back());
+            QVERIFY(done && done->from == NodeId{0} && done->to == NodeId{2});
+        }
+        QCOMPARE(asked.size(), std::size_t{2});
+    }
+
+    /// A new server is created first, and gets its vote as soon as it is there.
+    void changesMembersThroughTheLog()
+    {
+        Snapshot snapshot = oneOfEach();
+        auto view = std::make_shared<ClusterView>(*snapshot.view);
+        view->now = Instant{1000};
+        view->members.voters = view->voters;
+        snapshot.view = view;
+        m_window->showOpened(snapshot);
+        std::vector<Action> asked;
+        connect(m_window.get(), &MainWindow::actionRequested, this,
+                [&asked](const Action &action) { asked.push_back(action); });
+        const auto voters = [&asked] {
+            const auto *change = std::get_if<act::Reconfig>(&asked.back());
+            return change ? change->voters.size() : 0;
+        };
+        commands()[CommandId::AddServer]->trigger();
+        const auto *created = std::get_if<act::CreateServer>(&asked.back());
+        QVERIFY(created && created->name == "S4");
+        auto more = std::make_shared<ClusterView>(*view);
+        more->servers.push_back(view->servers.back());
+        more->servers.back().id = NodeId{3};
+        more->servers.back().name = "S4";
+        more->servers.back().voter = false;
+        snapshot.view = more;
+        m_window->showSnapshot(snapshot);
+        QCOMPARE(voters(), std::size_t{4});
+        m_window->selection().choose(NodeId{2});
+        commands()[CommandId::RemoveServer]->trigger();
+        QCOMPARE(voters(), std::size_t{2});
+    }
+
     void isFoundInThePalette()
     {
         commands()[CommandId::CommandPalette]->trigger();

@@ -7,6 +7,7 @@
 #include "picture/picture_export.h"
 #include "scenario/recording.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QDir>
 #include <QDoubleSpinBox>
@@ -243,6 +244,7 @@ private Q_SLOTS:
         shortest->setValue(400); // beyond the longest, which gives way
         dialog.findChild<QDoubleSpinBox *>(QStringLiteral("heartbeatBox"))->setValue(20.5);
         dialog.findChild<QDoubleSpinBox *>(QStringLiteral("latencyMaxBox"))->setValue(30);
+        dialog.findChild<QCheckBox *>(QStringLiteral("preVoteBox"))->click();
         dialog.accept();
         const RunSetup setup = chosen.front().front().value<RunSetup>();
         QCOMPARE(setup.servers.size(), std::size_t{7});
@@ -250,6 +252,7 @@ private Q_SLOTS:
         QCOMPARE(setup.servers.back().options.electionTimeoutMin, Duration::millis(400));
         QCOMPARE(setup.servers.back().options.electionTimeoutMax, Duration::millis(400));
         QCOMPARE(setup.options.heartbeat, Duration{20'500});
+        QVERIFY(setup.servers.back().options.preVote);
         QCOMPARE(setup.links.commonTraits().delayMax, Duration::millis(30));
     }
 

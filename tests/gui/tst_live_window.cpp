@@ -1,3 +1,4 @@
+#include "cluster/live_run.h"
 #include "core/hash.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/conductor.h"

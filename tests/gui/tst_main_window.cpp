@@ -392,6 +392,7 @@ private Q_SLOTS:
         m_window->opener().openSetup(setup);
         Snapshot opened = threeServers(); // one less than it began with
         auto view = std::make_shared<ClusterView>(*opened.view);
+        view->now = {}; // later the leader would add it
         view->links.setTraits(slow);
         opened.view = view;
         m_window->showOpened(opened);

@@ -3,6 +3,7 @@
 #include "gui/panels/timing_advice.h"
 #include "gui/panels/timing_panel.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDoubleSpinBox>
 #include <QLabel>
@@ -219,6 +220,28 @@ private Q_SLOTS:
         QVERIFY(set->change.electionTimeout
                 == std::pair(Duration::millis(150), Duration::millis(300)));
         QCOMPARE(set->change.heartbeat, std::optional(Duration::millis(50)));
+    }
+
+    /// A lease holds only with check-quorum, so the two are switched together.
+    void setsWhatGoesBeyondThePaper()
+    {
+        m_panel->findChild<QCheckBox *>(QStringLiteral("preVoteBox"))->click();
+        QVERIFY(only() && only()->change.preVote == true && !only()->change.checkQuorum);
+        m_actions.clear();
+        auto *read = m_panel->findChild<QComboBox *>(QStringLiteral("readBox"));
+        read->setFocus();
+        QTest::keyClick(read, Qt::Key_End);
+        QVERIFY(only() && only()->change.read == ReadBy::Lease
+                && only()->change.checkQuorum == true);
+        m_actions.clear();
+        m_panel->findChild<QCheckBox *>(QStringLiteral("checkQuorumBox"))->click();
+        QVERIFY(only() && only()->change.checkQuorum == false
+                && only()->change.read == ReadBy::Index);
+        m_options[0].preVote = true;
+        m_options[0].read = ReadBy::Index;
+        show(cluster());
+        QVERIFY(m_panel->findChild<QCheckBox *>(QStringLiteral("preVoteBox"))->isChecked());
+        QCOMPARE(read->currentIndex(), 1);
     }
 
     void alignsTheTimers()

@@ -55,8 +55,6 @@ private Q_SLOTS:
     void bringsBackARunThatAnotherReplaced_data()
     {
         QTest::addColumn<QString>("command");
-        QTest::addRow("one server more") << QStringLiteral("AddServer");
-        QTest::addRow("one server less") << QStringLiteral("RemoveServer");
         QTest::addRow("diverged logs") << QStringLiteral("DivergedLogs");
         QTest::addRow("a lesson") << QString();
     }

@@ -219,8 +219,9 @@ void TestCodec::refusesWhatNoSenderWrites_data()
                                << QStringLiteral("outside of every run");
     QTest::newRow("type 0") << changed(vote, 26, 0)
                             << QStringLiteral("no message type with the number 0");
-    QTest::newRow("type 8") << changed(vote, 26, 8)
-                            << QStringLiteral("no message type with the number 8");
+    const auto unknown = static_cast<int>(emptyMessages().size()) + 1;
+    QTest::newRow("type") << changed(vote, 26, static_cast<char>(unknown))
+                          << QStringLiteral("no message type with the number %1").arg(unknown);
     QTest::newRow("switch") << changed(vote, 35, 2) << QStringLiteral("a switch is 2");
     const Frame append = frameWith(AppendEntries{{1}, {1}, {{{1}, nullptr}}, {0}});
     QTest::newRow("count") << changed(append, 47, 3) << QStringLiteral("announces 3 entries");

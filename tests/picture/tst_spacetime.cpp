@@ -5,6 +5,7 @@
 
 #include <QElapsedTimer>
 #include <QImage>
+#include <QLocale>
 #include <QTest>
 
 #include <set>
@@ -235,6 +236,7 @@ private Q_SLOTS:
 
     void tellsThatThereIsTooMuch()
     {
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); // for its "20,000"
         const Theme theme =
             Theme::make(Theme::Ground::Light, Theme::Palette::Standard, pinnedFont());
         const DiagramMaker made = manyMessages(20'000);

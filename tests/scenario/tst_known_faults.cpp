@@ -58,6 +58,43 @@ private Q_SLOTS:
         QCOMPARE(played.refusal + played.failure, QString());
     }
 
+    /// A snapshot that arrives in another order, twice, and after what came behind it.
+    void survivesASnapshotThatComesLateAndTwice()
+    {
+        const auto played =
+            play("cluster S1 S2 S3 chunk=30 seed=5\nclient C1\ntimeout S1\nrun until applied 1\n"
+                 "isolate S3\ncall C1 put x 1\ncall C1 put y 2\nrun until client C1 done\n"
+                 "run 100ms\ncompact S1\ncompact S2\n"
+                 "net delay=1..40 dup=0.5 reorder=0.5 loss=0.1 longreorder=on\nheal\nrun 5s\n"
+                 "net delay=5..15 dup=0 reorder=0 loss=0\nrun 2s\n"
+                 "expect S3 snapshot=3\nexpect sync\n");
+        QCOMPARE(played.refusal + played.failure, QString());
+    }
+
+    /// It knows nothing of its removal, and stands for election again and again.
+    void isNotDisturbedByARemovedServer()
+    {
+        const QByteArray script = "\ntimeout S1\nrun until applied 1\nreconfig S1 voters=S1,S2\n"
+                                  "run 5s\nexpect S1 state=Leader currentTerm=1 voters=S1,S2\n";
+        const auto right = play("cluster S1 S2 S3 preVote=on checkQuorum=on" + script);
+        QCOMPARE(right.refusal + right.failure, QString());
+        QVERIFY(!play("cluster S1 S2 S3" + script).failure.isEmpty());
+    }
+
+    /// Two leaders change the members from the same start, neither has committed in its term (2015).
+    void losesNothingByChangesOfSingleServers()
+    {
+        const QByteArray script =
+            "\ncreate S5\ntimeout S1\nrun until S1 state=Leader within 1s\n"
+            "link S1 S2 down\nlink S1 S3 down\nlink S1 S4 down\nlearner add S5\n";
+        const auto right = play("cluster S1 S2 S3 S4 membership=single noop=off" + script);
+        QVERIFY2(right.failure.contains(u"has not committed an entry of its term"),
+                 qPrintable(right.failure));
+        const auto wrong =
+            play("cluster S1 S2 S3 S4 membership=single noop=off rule.commitFirst=off" + script);
+        QCOMPARE(wrong.refusal + wrong.failure, QString());
+    }
+
     /// A majority that returns from a crash may still owe its leader the lease.
     void electsNobodyWithinALease()
     {

@@ -111,7 +111,13 @@ private Q_SLOTS:
         QVERIFY2(imported.ok(), imported ? "" : imported.error().message.c_str());
         const ClusterView view = imported->timeline.at(imported->timeline.end() - 1);
         QCOMPARE(view.inFlight.size(), std::size_t{1});
-        QVERIFY(*view.inFlight.front().message == message);
+        Message told = message;
+        if (auto *chunk =
+                std::get_if<InstallSnapshot>(&told.body)) { // a trace leaves out what it holds
+            chunk->data.clear();
+            chunk->size = 0;
+        }
+        QVERIFY(*view.inFlight.front().message == told);
 
         // A line of a scenario.
         const QString line = QString::fromStdString(actionText(act::Inject{message}, kNames));

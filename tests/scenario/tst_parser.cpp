@@ -40,17 +40,17 @@ private Q_SLOTS:
         row("run until violation \"Elecion Safety\"",
             "f:3:21: ", "Did you mean \"Election Safety\"?");
         row("run until rule.onevote=off", "f:3:11: ", "Did you mean \"oneVote\"?");
-        row("reconfig leader voters=S1", "f:3:1: ", "not supported by this version");
+        row("reconfig leader learners=S1", "f:3:28: ", "needs the servers that vote");
+        row("reconfig leader voters=S9", "f:3:24: ", "is unknown");
         row("call C1 swap x 1", "f:3:9: ", "write put, get, append or cas");
         row("call C1 put x", "f:3:14: ", "a value is missing");
         row("call C1 cas x 1", "f:3:16: ", "the expected value is missing");
         row("call C1 get x 1", "f:3:15: ", "is not an option of");
         row("call C9 get x", "f:3:6: ", "the client \"C9\" is unknown");
-        row("learner add S4", "f:3:1: ", "not supported by this version");
-        row("compact S1 3", "f:3:1: ", "not supported by this version");
+        row("learner join S3", "f:3:9: ", "write add, promote or remove");
+        row("compact S1 3", "f:3:12: ", "remove it");
         row("set rule.upToDat=off", "f:3:5: ", "Did you mean \"rule.upToDate=\"?");
         row("set rule.upToDate=no", "f:3:19: ", "write on or off");
-        row("inject S1 InstallSnapshot from=S2", "f:3:11: ", "not supported by this version");
         row("inject S1 RequestVote term=2", "f:3:29: ", "add for example from=S1");
         row("inject S1 RequestVote from=S1", "f:3:23: ", "the sender and the receiver are the same");
         row("inject S1 RequestVot from=S2", "f:3:11: ", "Did you mean \"RequestVote\"?");

@@ -56,13 +56,13 @@ struct Ways {
         for (WatchedEngine *way : {&without, with.get()})
             runFor(*way, Duration::seconds(2));
     }
-    [[nodiscard]] Comparison at(Instant instant) const
+    [[nodiscard]] RunComparison at(Instant instant) const
     {
         return compare(with->timeline(), without.timeline(), instant);
     }
 };
 
-QString costOf(const Comparison &comparison, const char *act)
+QString costOf(const RunComparison &comparison, const char *act)
 {
     return QString::fromStdString(costWords(comparison, act));
 }
@@ -123,7 +123,7 @@ private Q_SLOTS:
     void tellsWhatADroppedMessageCost()
     {
         const Ways ways(act::Drop{}); // the entry on its way to both followers
-        const Comparison comparison = ways.at(ways.with->now());
+        const RunComparison comparison = ways.at(ways.with->now());
         QCOMPARE(*comparison.parting, ways.parting);
         QCOMPARE(comparison.elections, 0);
         QVERIFY(comparison.delay);
@@ -136,7 +136,7 @@ private Q_SLOTS:
         const QString millis = QString::number(double((late.micros + 50) / 100) / 10);
         QCOMPARE(costOf(comparison, "drop all"), words.arg(QStringLiteral("costs"), millis));
         // The other way round, it is the act's absence that saved it.
-        const Comparison other =
+        const RunComparison other =
             compare(ways.without.timeline(), ways.with->timeline(), ways.with->now());
         QCOMPARE(costOf(other, "drop all"), words.arg(QStringLiteral("saves"), millis));
     }
@@ -144,13 +144,13 @@ private Q_SLOTS:
     void tellsOfElectionsAndOfWhatStillWaits()
     {
         const Ways ways(act::Crash{S1});
-        const Comparison comparison = ways.at(ways.with->now());
+        const RunComparison comparison = ways.at(ways.with->now());
         QCOMPARE(comparison.elections, 1);
         QVERIFY(comparison.delay && comparison.delay->by > Duration::millis(150));
         QVERIFY2(costOf(comparison, "crash S1").endsWith(u" ms and one election."),
                  qPrintable(costOf(comparison, "crash S1")));
         const Instant soon = ways.parting + Duration::millis(100);
-        const Comparison early = ways.at(soon);
+        const RunComparison early = ways.at(soon);
         QVERIFY(early.delay && !early.delay->here);
         QCOMPARE(early.delay->by, soon - *early.delay->there);
         QCOMPARE(costOf(early, "crash S1"), QStringLiteral("“crash S1” costs 80 ms so far."));

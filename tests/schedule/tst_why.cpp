@@ -92,6 +92,7 @@ const char *sectionOf(const Verdicts::Heard &heard)
     case Verdict::Repeated:
     case Verdict::HandingOver:
     case Verdict::HearsLeader:
+    case Verdict::Installed:
         break;
     }
     return "";
@@ -111,6 +112,8 @@ private Q_SLOTS:
     void saysWhyEachServerStandsAsItDoes();
     void saysWhyAMessageWasLost();
     void saysWhyAClientIsSentOn();
+    void saysHowAReadWasAnswered_data();
+    void saysHowAReadWasAnswered();
 };
 
 void TestWhy::saysOfEachAnswerWhatTheCoreSaid()
@@ -294,6 +297,45 @@ void TestWhy::saysWhyAClientIsSentOn()
     QCOMPARE(answered.steps[0].text,
              "C1 received the reply from S2: its command is committed and applied as entry 2");
     QVERIFY(answered.steps[1].text.find("S2 committed entry 2: it is of the current term") == 0);
+}
+
+void TestWhy::saysHowAReadWasAnswered_data()
+{
+    QTest::addColumn<int>("read");
+    QTest::addColumn<QByteArray>("first");
+    QTest::addColumn<QByteArray>("second");
+    QTest::addRow("log") << int(ReadBy::Log)
+                         << QByteArray("C1 received the reply from S1: its command is committed "
+                                       "and applied as entry 3")
+                         << QByteArray("S1 committed entry 3");
+    QTest::addRow("index") << int(ReadBy::Index)
+                           << QByteArray("C1 received the value of x from S1: \"7\"")
+                           << QByteArray("S1 answered as soon as a majority had answered");
+    QTest::addRow("lease") << int(ReadBy::Lease)
+                           << QByteArray("C1 received the value of x from S1: \"7\"")
+                           << QByteArray("S1 answered at once: its lease had not expired");
+}
+
+void TestWhy::saysHowAReadWasAnswered()
+{
+    QFETCH(const int, read);
+    Recorded engine(clusterOf(3, 1));
+    OptionsChange change;
+    change.read = static_cast<ReadBy>(read);
+    change.checkQuorum = change.read == ReadBy::Lease;
+    perform(engine, act::Set{{}, change});
+    perform(engine, act::Timeout{S1});
+    runFor(engine, Duration::millis(200));
+    for (const char *command : {"put x 7", "get x"}) {
+        perform(engine, act::Submit{C1, command, S1});
+        runFor(engine, Duration::millis(200));
+    }
+    const Timeline timeline = engine.timeline();
+    const Explanation told = explain(timeline, timeline.end() - 1, why::Client{C1});
+    QVERIFY(told.steps.size() > 1);
+    QTEST(QByteArray::fromStdString(told.steps[0].text), "first");
+    QFETCH(const QByteArray, second);
+    QVERIFY2(told.steps[1].text.find(second.toStdString()) == 0, told.steps[1].text.c_str());
 }
 
 QTEST_GUILESS_MAIN(TestWhy)

@@ -1,5 +1,6 @@
 #include <utility>
 
+#include "core/state_machine.h"
 #include "store/ledger_file.h"
 #include "store/node_store.h"
 
@@ -24,18 +25,24 @@ std::optional<NodeId> idOf(std::string_view name)
 }
 
 /// What a server has to save one transaction later: it votes, gets entries, and now and then a new
-/// leader's in place of its last ones.
+/// leader's in place of its last ones, or takes a snapshot.
 PersistentState after(PersistentState state, int i)
 {
     if (i % 4 == 0) {
         state.currentTerm.value += 1;
         state.votedFor = NodeId{static_cast<std::uint8_t>(i % 8 == 0)};
     }
-    if (i % 16 == 4 && state.log.has({3}))
+    if (i % 16 == 4 && state.log.count() > 2)
         state.log.truncateFrom(state.log.lastIndex().previous());
     for (int k = 0; k < i % 4; ++k)
         state.log.append({state.currentTerm, makeCommand("command " + std::to_string(i), "C1",
                                                          static_cast<std::uint64_t>(4 * i + k))});
+    if (i % 16 == 14) {
+        const Index last = state.log.lastIndex().previous();
+        state.log.compact(makeSnapshot({last, state.log.termAt(last), state.log.hashAt(last), {}, {}},
+                                       StateMachine()),
+                          i % 32 == 14 ? last : last.next());
+    }
     return state;
 }
 
@@ -43,7 +50,7 @@ Result<Done> save(NodeStore &store, const PersistentState &before, const Persist
 {
     std::optional<Index> from;
     if (!(now.log == before.log)) {
-        from = Index{1};
+        from = now.log.firstIndex();
         while (now.log.has(*from) && before.log.has(*from)
                && now.log.at(*from) == before.log.at(*from))
             from = from->next();
@@ -277,6 +284,12 @@ private Q_SLOTS:
                 QVERIFY(save(**store, state, next));
                 state = next;
             }
+            // Snapshots have left room in the file: fill it, so that most bits count.
+            PersistentState last = state;
+            for (std::uint64_t op = 1000; op < 1300; ++op)
+                last.log.append({last.currentTerm, makeCommand("command", "C1", op)});
+            QVERIFY(save(**store, state, last));
+            state = last;
             keep();
         }
         if (suffix.isEmpty())

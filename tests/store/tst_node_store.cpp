@@ -2,6 +2,7 @@
 
 #include "store/node_store.h"
 
+#include "core/state_machine.h"
 #include "raw_sqlite.h"
 
 #include <QDir>
@@ -93,6 +94,9 @@ private Q_SLOTS:
     void refusesALogThatCannotBe_data();
     void refusesALogThatCannotBe();
     void refusesAVoteForAnUnknownServer();
+    void keepsASnapshotInPlaceOfEntries();
+    void refusesAChangedSnapshot();
+    void staysAsItWasWithoutSnapshots();
     void saysSoWhenTheDiskTakesNoMore();
     void saysSoWhenAnotherProgramHoldsTheFile();
 
@@ -312,9 +316,9 @@ void TestNodeStore::refusesAnotherClustersFile()
 void TestNodeStore::refusesAnotherVersion()
 {
     opened().reset();
-    rawSql(m_file, QStringLiteral("PRAGMA user_version=3"));
+    rawSql(m_file, QStringLiteral("PRAGMA user_version=4"));
     QVERIFY2(whyNotOpened().contains(
-                 u"newer version of Flotilla wrote it (format 3, this version reads 2)"),
+                 u"newer version of Flotilla wrote it (format 4, this version reads 3)"),
              qPrintable(whyNotOpened()));
     rawSql(m_file, QStringLiteral("PRAGMA user_version=1"));
     QVERIFY2(whyNotOpened().contains(u"before the first release wrote it"),
@@ -453,6 +457,71 @@ void TestNodeStore::refusesAVoteForAnUnknownServer()
 {
     QCOMPARE(saveAll(*opened(), {1}, "S9", {1}, Log{}), QString());
     QVERIFY(problem(opened()->load(idOf)).contains(u"votedFor is S9"));
+}
+
+namespace {
+
+/// A log of `count` entries whose first ones, up to `last`, are in a snapshot, and begin with `first`.
+Log compacted(std::uint32_t count, std::uint32_t last, std::uint32_t first)
+{
+    Log log;
+    StateMachine state;
+    for (std::uint32_t i = 1; i <= count; ++i) {
+        log.append({{1}, makeCommand("put k " + std::to_string(i), "C1", i)});
+        if (i <= last)
+            state.apply({i}, log.at({i}));
+    }
+    log.compact(makeSnapshot({{last}, {1}, log.hashAt({last}), {}, {}}, state), {first});
+    return log;
+}
+
+} // namespace
+
+/// At each place that a snapshot can take, with the entries behind it stored already or not.
+void TestNodeStore::keepsASnapshotInPlaceOfEntries()
+{
+    const Log whole = compacted(8, 1, 1);
+    for (const std::uint32_t last : {1U, 4U, 8U})
+        for (const std::uint32_t first : {1U, last, last + 1})
+            for (const std::optional<Index> from : {std::optional<Index>(), {Index{first}}, {Index{1}}}) {
+                init();
+                const StorePtr store = opened();
+                QCOMPARE(saveAll(*store, {1}, "S1", {1}, from ? Log() : whole), QString());
+                const Log log = compacted(8, last, first);
+                QVERIFY(store->begin() && store->save({1}, "S1", from, log) && store->commit());
+                for (const PersistentState &state : {*store->load(idOf), stored()}) {
+                    QVERIFY(state.log == log);
+                    QCOMPARE(state.log.firstIndex().value, first);
+                    QCOMPARE(state.log.snapshot()->data, log.snapshot()->data);
+                }
+                // It goes on from there, and is replaced by the next one.
+                Log next = compacted(9, last + 1, last + 1);
+                QVERIFY(store->begin() && store->save({1}, "S1", Index{9}, next) && store->commit());
+                QVERIFY(stored().log == next);
+                QCOMPARE(stored().log.firstIndex().value, last + 1);
+            }
+}
+
+void TestNodeStore::refusesAChangedSnapshot()
+{
+    QCOMPARE(saveAll(*opened(), {1}, "S1", {1}, compacted(4, 2, 3)), QString());
+    rawSql(m_file, QStringLiteral("UPDATE snapshot SET last_term = 2"));
+    const auto state = opened()->load(idOf);
+    QVERIFY(!state);
+    QVERIFY2(problem(state).contains(u"the snapshot was changed after it was saved"),
+             qPrintable(problem(state)));
+}
+
+/// Earlier versions read it as long as it has nothing that they don't know.
+void TestNodeStore::staysAsItWasWithoutSnapshots()
+{
+    QCOMPARE(saveAll(*opened(), {1}, "S1", {1}, logOf({entry(1, "a")})), QString());
+    QCOMPARE(rawSql(m_file, QStringLiteral("PRAGMA user_version")), QVariantList{2});
+    QCOMPARE(saveAll(*opened(), {1}, "S1", {1}, compacted(4, 2, 3)), QString());
+    QCOMPARE(rawSql(m_file, QStringLiteral("PRAGMA user_version")), QVariantList{3});
+    QCOMPARE(saveAll(*opened(), {1}, "S1", {1}, logOf({entry(1, "a")})), QString()); // as after "rebuild"
+    QVERIFY(stored().log == logOf({entry(1, "a")}));
+    QVERIFY(!stored().log.snapshot());
 }
 
 void TestNodeStore::saysSoWhenTheDiskTakesNoMore()

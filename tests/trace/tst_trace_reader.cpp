@@ -96,6 +96,15 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(imported->feed.front().text), QStringLiteral("look"));
     }
 
+    /// Other programs tell of a snapshot without saying what it holds.
+    void aSnapshotWithoutDetailsIsANote()
+    {
+        const std::string line =
+            R"({"seq":1,"t":3,"ev":"snapshot","node":"S1","st":{"currentTerm":0,"state":"Follower",)"
+            R"("votedFor":"","commitIndex":0,"lastApplied":0,"lastLogIndex":0,"lastLogTerm":0}})";
+        QCOMPARE(refusalOf(traceOf({kHeader, line})), QString());
+    }
+
     void namesLineFieldValueAndWayOut_data()
     {
         QTest::addColumn<QString>("trace");

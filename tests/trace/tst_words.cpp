@@ -287,7 +287,7 @@ private Q_SLOTS:
         QCOMPARE(words(AppendEntriesReply{false, {}, Conflict{Index{6}, Term{2}}}),
                  u"AppendEntriesReply: rejected, entries from 6 on have term 2");
         QCOMPARE(words(ClientRequest{makeCommand("x=3")}), u"command \"x=3\"");
-        QCOMPARE(words(ClientReply{1, Outcome::Ok, "4", {}}), u"reply: committed at index 4");
+        QCOMPARE(words(ClientReply{1, Outcome::Ok, "4", {}}), u"reply: the result is \"4\"");
         QCOMPARE(words(ClientReply{1, Outcome::Redirect, "", kS3}), u"reply: redirected to S3");
         QCOMPARE(words(ClientReply{1, Outcome::Redirect, "", {}}), u"reply: no leader known");
     }

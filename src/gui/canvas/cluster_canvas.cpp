@@ -102,6 +102,12 @@ void ClusterCanvas::setPast(bool isPast)
         update();
 }
 
+void ClusterCanvas::setReadOnly(bool isReadOnly)
+{
+    if (std::exchange(m_isReadOnly, isReadOnly) != isReadOnly)
+        update();
+}
+
 void ClusterCanvas::setDiffering(const Changes &differs)
 {
     if (m_differs == differs)
@@ -455,6 +461,8 @@ void ClusterCanvas::paintStripBelow(QPainter &painter) const
     }
     if (drags)
         words.acts = QStringList{tr("Release: leave it here"), tr("Esc: put it back")};
+    else if (m_isReadOnly)
+        words.acts = QStringList{tr("Arrow keys select")};
     else if (words.detailMatters && !m_menu
              && (isByKeyboard() || !(m_selection->pointed() == Hit())))
         words.acts = actWords(*m_view, m_selection->current(), isByKeyboard());

@@ -43,6 +43,9 @@ public:
     void setView(std::shared_ptr<const ClusterView> view);
     /// What is shown has passed: a frame around it says so.
     void setPast(bool isPast);
+    /// A trace is shown. No action on it is offered.
+    void setReadOnly(bool isReadOnly);
+    [[nodiscard]] bool isReadOnly() const { return m_isReadOnly; }
     /// What is otherwise in the branch that is shown beside it; nothing: none is.
     void setDiffering(const Changes &differs);
     /// Marks the next event, and names it below the picture; while time runs, both are empty.
@@ -171,6 +174,7 @@ private:
     MovingPicture m_picture;
     bool m_unpainted = false; ///< a view was set that is not on the screen yet
     bool m_isPast = false;
+    bool m_isReadOnly = false;
     Hit m_next;
     RuleSet m_broken;
     QString m_nextWords;

@@ -63,6 +63,64 @@ Found electionTimer(const ClusterView &view)
             .arg(nameOf(view, first->id))};
 }
 
+Found snapshotPart(const ClusterView &view)
+{
+    const MessageView *flying = lastInFlight(view, [](const Message &message) {
+        return std::holds_alternative<InstallSnapshot>(message.body);
+    });
+    if (!flying)
+        return std::nullopt;
+    return Sign{{},
+                MessageHit{flying->id},
+                false,
+                between(view,
+                        Signs::tr("InstallSnapshot: %1 no longer has the entries that %2 needs, so "
+                                  "it sends what they led to. The stack fills with each part."),
+                        *flying)};
+}
+
+Found preCandidate(const ClusterView &view)
+{
+    for (const ServerView &server : view.servers)
+        if (server.up && server.status.role == Role::PreCandidate)
+            return Sign{{},
+                        server.id,
+                        false,
+                        Signs::tr("Pre-vote: %1 asks the others whether it could win an election. "
+                                  "Its term stays as it is.")
+                            .arg(nameOf(view, server.id))};
+    return std::nullopt;
+}
+
+Found lease(const ClusterView &view)
+{
+    const ServerView *leader = view.leader();
+    if (!leader || leader->lease.due.isNever())
+        return std::nullopt;
+    return Sign{{},
+                leader->id,
+                false,
+                Signs::tr("The ring of a leader is its lease: until it expires, %1 answers reads "
+                          "without asking the others.")
+                    .arg(nameOf(view, leader->id))};
+}
+
+Found transfer(const ClusterView &view)
+{
+    const MessageView *flying = lastInFlight(view, [](const Message &message) {
+        return std::holds_alternative<TimeoutNow>(message.body);
+    });
+    if (!flying)
+        return std::nullopt;
+    return Sign{{},
+                MessageHit{flying->id},
+                false,
+                between(view,
+                        Signs::tr("TimeoutNow: %1 hands the leadership over, and %2 starts an "
+                                  "election at once."),
+                        *flying)};
+}
+
 Found voteRequest(const ClusterView &view)
 {
     const MessageView *flying = lastInFlight(view, [](const Message &message) {
@@ -210,11 +268,15 @@ struct Topic {
 
 /// What passes comes before what stays.
 constexpr std::array kTopics{
+    Topic{"transfer", transfer, nullptr, false},
+    Topic{"preCandidate", preCandidate, nullptr, false},
+    Topic{"snapshot", snapshotPart, nullptr, false},
     Topic{"voteRequest", voteRequest, nullptr, true},
     Topic{"vote", vote, "voteRequest", true},
     Topic{"crashed", crashed, nullptr, false},
     Topic{"undeliverable", undeliverable, "crashed", false},
     Topic{"command", command, nullptr, false},
+    Topic{"lease", lease, nullptr, false},
     Topic{"crown", crown, nullptr, true},
     Topic{"newEntry", newEntry, "crown", true},
     Topic{"electionTimer", electionTimer, nullptr, true},

@@ -149,8 +149,15 @@ private:
                             "election.");
         else if (m_view.reach(leader.id) != Reach::Majority)
             out.detail = tr("Its links reach no majority, so it cannot commit anything.");
+        else if (m_view.members.isJoint())
+            out.detail =
+                tr("Its members are changing. Until that is done, every decision needs two "
+                   "majorities: one of the old voters and one of the new ones.");
         else if (leader.log.has(next))
             out.detail = commits(leader, next);
+        else if (leader.changesMembers)
+            out.detail = tr("New servers get its log first. They vote as soon as they have caught "
+                            "up.");
         else if (keepsAllFollowing(leader))
             out.detail = tr("All its entries are committed. Its heartbeats keep the other servers "
                             "from starting an election.");
@@ -186,7 +193,7 @@ private:
         for (const ServerView &server : m_view.servers) {
             if (!hasCommitted(server))
                 continue;
-            if (server.log.hashAt(at) == leader.log.hashAt(at))
+            if (server.log.mayHold(at, leader.log.hashAt(at)))
                 return tr("Entry %1 is committed. %2 learns that with the first entry of its own "
                           "term.")
                     .arg(QString::number(at.value), name(leader));
@@ -216,6 +223,13 @@ private:
     /// There is neither a leader nor a candidate.
     [[nodiscard]] Situation waiting() const
     {
+        for (const ServerView &server : m_view.servers)
+            if (server.up && server.status.role == Role::PreCandidate)
+                return {tr("%1 asks whether it could win an election.").arg(name(server)),
+                        tr("%1 of %2 servers would vote for it. With %3 it becomes a candidate.")
+                            .arg(server.status.votesGranted.size())
+                            .arg(voters())
+                            .arg(majority())};
         const ServerView *first = nullptr;
         for (const ServerView &server : m_view.servers)
             if (server.up && !server.paused && server.voter && !server.timer.due.isNever()

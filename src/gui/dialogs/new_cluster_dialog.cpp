@@ -2,6 +2,7 @@
 
 #include "gui/files/run_opener.h"
 #include "gui/panels/timing_advice.h"
+#include "gui/widgets/extension_rows.h"
 #include "gui/widgets/growing.h"
 #include "ui_new_cluster_dialog.h"
 
@@ -16,6 +17,7 @@ NewClusterDialog::NewClusterDialog(QWidget *parent)
     : QDialog(parent), m_ui(std::make_unique<Ui::NewClusterDialog>())
 {
     m_ui->setupUi(this);
+    m_extensions = new ExtensionRows(m_ui->form);
     show(plainSetup(5, RunOpener::kUsualSeed));
     keepInOrder(m_ui->timeoutMinBox, m_ui->timeoutMaxBox);
     keepInOrder(m_ui->latencyMinBox, m_ui->latencyMaxBox);
@@ -47,6 +49,7 @@ void NewClusterDialog::show(const RunSetup &setup)
     m_ui->heartbeatBox->show(setup.options.heartbeat);
     m_ui->latencyMinBox->show(setup.links.commonTraits().delayMin);
     m_ui->latencyMaxBox->show(setup.links.commonTraits().delayMax);
+    m_extensions->show(setup.options);
 }
 
 /// A timing that can't work is told, and may be tried: seeing it fail teaches too.
@@ -65,6 +68,7 @@ RaftOptions NewClusterDialog::options() const
     options.electionTimeoutMin = m_ui->timeoutMinBox->duration();
     options.electionTimeoutMax = m_ui->timeoutMaxBox->duration();
     options.heartbeat = m_ui->heartbeatBox->duration();
+    m_extensions->applyTo(options);
     return options;
 }
 

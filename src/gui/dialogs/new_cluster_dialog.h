@@ -8,6 +8,8 @@
 
 namespace flotilla {
 
+class ExtensionRows;
+
 namespace Ui {
 class NewClusterDialog;
 }
@@ -31,6 +33,7 @@ private:
     [[nodiscard]] RunSetup wished() const;
 
     std::unique_ptr<Ui::NewClusterDialog> m_ui;
+    ExtensionRows *m_extensions;
 };
 
 } // namespace flotilla

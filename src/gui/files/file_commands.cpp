@@ -9,6 +9,7 @@
 #include "gui/files/print_picture.h"
 #include "gui/files/recent_files.h"
 #include "gui/files/run_opener.h"
+#include "gui/files/test_list.h"
 #include "scenario/recording.h"
 #include "scenario/run_link.h"
 #include "scenario/trace_file.h"
@@ -73,6 +74,7 @@ FileCommands::~FileCommands() = default;
 FileCommands::FileCommands(Commands *commands, RunOpener *opener, std::function<Picture()> picture,
                            QMainWindow *window)
     : QObject(window), m_commands(commands), m_opener(opener), m_recent(new RecentFiles(window)),
+      m_tests(new TestList(window)),
       m_chooser(FileChooser::make(window)), m_picture(std::move(picture)), m_window(window)
 {
     const auto when = [this](CommandId command, auto slot) {
@@ -86,11 +88,14 @@ FileCommands::FileCommands(Commands *commands, RunOpener *opener, std::function<
     when(CommandId::CopyPicture, [this] { copyPicture(); });
     connect(m_opener, &RunOpener::fileNamed, this, &FileCommands::open);
     connect(m_recent, &RecentFiles::chosen, this, &FileCommands::open);
+    connect(m_tests, &TestList::chosen, this, &FileCommands::open);
+    connect(m_tests, &TestList::failed, this, [this](const QString &why) {
+        beginSomething();
+        Q_EMIT told(MessageBar::Tone::Problem, why);
+    });
     when(CommandId::DivergedLogs, [this] {
         m_opener->openScenario(QStringLiteral(":/flotilla/scenarios/figure-7.flotilla"));
     });
-    when(CommandId::AddServer, [this] { changeServerCount(1); });
-    when(CommandId::RemoveServer, [this] { changeServerCount(-1); });
     when(CommandId::PreviousRun, [this] { m_opener->goBack(); });
     when(CommandId::Print, [this] { choosePrinter(); });
     auto *menu = window->menuBar()->findChild<QMenu *>(QStringLiteral("menuFile"));
@@ -133,8 +138,6 @@ void FileCommands::showSnapshot(const Snapshot &snapshot)
         (*m_commands)[command]->setEnabled(snapshot.view != nullptr);
     (*m_commands)[CommandId::PreviousRun]->setEnabled(m_opener->canGoBack());
     m_servers = snapshot.view ? snapshot.view->servers.size() : 0;
-    (*m_commands)[CommandId::AddServer]->setEnabled(m_servers > 0 && m_servers < kMaxServers);
-    (*m_commands)[CommandId::RemoveServer]->setEnabled(m_servers > 1);
     m_timeline = snapshot.timeline;
     m_speed = snapshot.speed;
     m_isTrace = !snapshot.traceFile.isEmpty();
@@ -164,7 +167,7 @@ void FileCommands::chooseFile()
 {
     m_chooser->chooseToRead(
         {tr("Open a scenario, a saved run or a trace"),
-         {tr("Scenarios and traces (*.flotilla *.ndjson)"), tr("All files (*)")},
+         {tr("Scenarios and traces (*.flotilla *.ndjson *.raft)"), tr("All files (*)")},
          0,
          folder(),
          {}},
@@ -178,6 +181,8 @@ void FileCommands::open(const QString &file)
             beginSomething();
         return;
     }
+    if (QFileInfo(file).isDir())
+        return m_tests->open(file);
     noteFolder(file);
     const QString path = QFileInfo(file).absoluteFilePath();
     if (!QFileInfo::exists(file) && RecentFiles::list().contains(path)) {

@@ -22,6 +22,7 @@ class FileChooser;
 class FilmDialog;
 class RecentFiles;
 class RunOpener;
+class TestList;
 struct RunRecord;
 
 /// The commands that start, open and save runs, and export pictures of them.
@@ -42,6 +43,8 @@ public:
     /// Opens the file or link that was dropped, whatever its name; of several, tells that one is wanted.
     void drop(const QMimeData *mime);
     void open(const QString &file);
+    /// Opens a new run with so many servers more.
+    void changeServerCount(int by);
     /// Returns true if the window can close without losing the run. Otherwise asks the user what to do with it,
     /// and closes the window if the answer is to save or to discard it.
     [[nodiscard]] bool mayClose();
@@ -59,7 +62,6 @@ private:
     void chooseCluster();
     /// A plain cluster, where the program was started with a file that can't be opened.
     void beginSomething();
-    void changeServerCount(int by);
     void chooseFile();
     void choosePicture();
     void choosePrinter();
@@ -85,6 +87,7 @@ private:
     Commands *m_commands;
     RunOpener *m_opener;
     RecentFiles *m_recent;
+    TestList *m_tests;
     std::unique_ptr<FileChooser> m_chooser;
     std::function<Picture()> m_picture;
     QMainWindow *m_window;

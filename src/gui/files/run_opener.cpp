@@ -7,6 +7,7 @@
 #include "scenario/runner.h"
 #include "scenario/trace_file.h"
 #include "store/node_store.h"
+#include "trace/plain_text.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -352,8 +353,15 @@ void RunOpener::openTrace(const QString &file, std::shared_ptr<const ImportedTra
     run.traceFile = file;
     run.trace = std::move(trace);
     m_inBook = false;
+    std::optional<Violation> broken;
+    if (!run.trace->violations.empty() && isRecordingFile(file))
+        broken = run.trace->violations.front();
     begin(std::move(run));
     name(QFileInfo(file).fileName());
+    if (!broken)
+        return;
+    m_look = broken->at;
+    m_news = {MessageBar::Tone::Problem, QString::fromStdString(plainText(broken->text)), {}, {}};
 }
 
 void RunOpener::openPast(const PastRun &past)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/playback.h"
+#include "cluster/run_request.h"
 #include "gui/files/run_book.h"
 #include "gui/widgets/message_bar.h"
 #include "scenario/found_run.h"

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "cluster/playback.h"
+#include "cluster/run_request.h"
 #include "gui/finder/finder_bar.h"
 #include "gui/finder/run_search.h"
 #include "scenario/found_run.h"

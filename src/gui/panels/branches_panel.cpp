@@ -1,7 +1,7 @@
 #include "gui/panels/branches_panel.h"
 
-#include "gui/panels/branches_delegate.h"
 #include "gui/panels/branches_model.h"
+#include "gui/widgets/row_delegate.h"
 
 #include <QLabel>
 #include <QTreeView>
@@ -9,9 +9,22 @@
 
 namespace flotilla {
 
+namespace {
+
+/// Its title, and below what it has come to.
+Row describeBranch(const QModelIndex &index, bool)
+{
+    using enum RowPart::Ink;
+    return {{{index.data().toString(), Plain, index.data(BranchesModel::IsCurrentRole).toBool()}},
+            {{index.data(BranchesModel::WordsRole).toString(), Quiet}}};
+}
+
+} // namespace
+
 BranchesPanel::BranchesPanel(Selection *selection, Commands *commands, QWidget *parent)
     : Panel(selection, commands, parent), m_model(new BranchesModel(this)),
-      m_delegate(new BranchesDelegate(this)), m_tree(new QTreeView(this)), m_hint(new QLabel(this))
+      m_delegate(new RowDelegate(RowDelegate::Lines::Two, describeBranch, this)),
+      m_tree(new QTreeView(this)), m_hint(new QLabel(this))
 {
     m_hint->setText(tr("To start a branch, go back in the timeline and act there, for example "
                        "crash a server. The original run stays as a branch of its own."));

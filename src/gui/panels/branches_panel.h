@@ -7,7 +7,7 @@ class QTreeView;
 
 namespace flotilla {
 
-class BranchesDelegate;
+class RowDelegate;
 class BranchesModel;
 
 /// The ways that a run has gone: to go on with one that was left, to name it, to forget it.
@@ -33,7 +33,7 @@ private:
     [[nodiscard]] int markedId() const;
 
     BranchesModel *m_model;
-    BranchesDelegate *m_delegate;
+    RowDelegate *m_delegate;
     QTreeView *m_tree;
     QLabel *m_hint;
     BranchesPtr m_branches;

@@ -1,17 +1,66 @@
 #include "gui/panels/clients_panel.h"
 
-#include "gui/panels/clients_delegate.h"
 #include "gui/panels/clients_model.h"
 #include "gui/widgets/empty_note.h"
+#include "gui/widgets/row_delegate.h"
 #include "ui_clients_panel.h"
 
+#include <QPainter>
 #include <QScopedValueRollback>
 
 namespace flotilla {
 
+namespace {
+
+/// As an entry of a log: dashed until it is committed.
+template <ClientsModel::State state>
+void paintState(QPainter &painter, const QRectF &within, const Theme &theme)
+{
+    const qreal em = theme.readingSize();
+    const QRectF box(within.left(), within.center().y() - em * 0.45, em * 0.9, em * 0.9);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const bool committed = state == ClientsModel::State::Committed;
+    painter.setBrush(committed ? QBrush(theme.ink) : QBrush(Qt::NoBrush));
+    painter.setPen(QPen(theme.ink, 1.3, committed ? Qt::SolidLine : Qt::DotLine));
+    painter.drawRoundedRect(box, 2, 2);
+    if (state != ClientsModel::State::Unknown)
+        return;
+    painter.setFont(theme.font(em * 0.75, true));
+    painter.drawText(box, Qt::AlignCenter, QStringLiteral("?"));
+}
+
+/// Its name and command, and below what became of it.
+Row describeClient(const QModelIndex &index, bool)
+{
+    using enum RowPart::Ink;
+    using enum ClientsModel::State;
+    Row row{{{index.data(ClientsModel::NameRole).toString(), Plain, true, 1.8, 10},
+             {index.data(ClientsModel::CommandRole).toString()}},
+            {},
+            index.data(ClientsModel::MoreRole).toString()};
+    const auto state =
+        static_cast<ClientsModel::State>(index.data(ClientsModel::StateRole).toInt());
+    if (state != Idle)
+        row.second.push_back({{},
+                              Plain,
+                              false,
+                              1.5,
+                              1.5,
+                              {},
+                              state == Committed ? paintState<Committed>
+                              : state == Unknown ? paintState<Unknown>
+                                                 : paintState<Pending>});
+    row.second.push_back(
+        {index.data(ClientsModel::StateWordsRole).toString(), state == Idle ? Quiet : Plain});
+    return row;
+}
+
+} // namespace
+
 ClientsPanel::ClientsPanel(Selection *selection, Commands *commands, QWidget *parent)
     : Panel(selection, commands, parent), m_ui(std::make_unique<Ui::ClientsPanel>()),
-      m_model(new ClientsModel(this)), m_delegate(new ClientsDelegate(this))
+      m_model(new ClientsModel(this)),
+      m_delegate(new RowDelegate(RowDelegate::Lines::Two, describeClient, this))
 {
     m_ui->setupUi(this);
     m_ui->clientsView->setModel(m_model);

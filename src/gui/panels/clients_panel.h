@@ -11,7 +11,7 @@ class QComboBox;
 
 namespace flotilla {
 
-class ClientsDelegate;
+class RowDelegate;
 class ClientsModel;
 namespace Ui {
 class ClientsPanel;
@@ -39,7 +39,7 @@ private:
 
     std::unique_ptr<Ui::ClientsPanel> m_ui;
     ClientsModel *m_model;
-    ClientsDelegate *m_delegate;
+    RowDelegate *m_delegate;
     QStringList m_clients; ///< by name, as the choosers have them
     QStringList m_servers;
     bool m_following = false; ///< nobody chooses

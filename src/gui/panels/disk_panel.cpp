@@ -321,7 +321,8 @@ void DiskPanel::showRecordedServer(const ServerView &server)
         return QVariantList{index, QVariant::fromValue(qulonglong(entry.term.value))}
                + commandFields(entry) + QVariantList{opOf(entry)};
     };
-    m_table->show(columns, 1, static_cast<qint64>(server.log.lastIndex().value), rowOf);
+    m_table->show(columns, server.log.firstIndex().value,
+                  static_cast<qint64>(server.log.lastIndex().value), rowOf);
 }
 
 QString DiskPanel::stateWords(DiskFile &look) const

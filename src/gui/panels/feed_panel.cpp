@@ -1,10 +1,10 @@
 #include "gui/panels/feed_panel.h"
 
-#include "gui/panels/feed_delegate.h"
 #include "gui/panels/feed_filter.h"
 #include "gui/panels/feed_model.h"
 #include "gui/widgets/empty_note.h"
 #include "gui/widgets/row_copier.h"
+#include "gui/widgets/row_delegate.h"
 #include "ui_feed_panel.h"
 
 #include <QLocale>
@@ -15,10 +15,33 @@
 
 namespace flotilla {
 
+namespace {
+
+/// When, in which term, who, what.
+Row describeEvent(const QModelIndex &index, bool)
+{
+    using enum RowPart::Ink;
+    const auto kind = static_cast<FeedKind>(index.data(FeedModel::KindRole).toInt());
+    const bool isFault = kind == FeedKind::Fault;
+    Row row{{{index.data(FeedModel::AtRole).toString(), Quiet, false, 3.2},
+             {{}, Plain, false, 2.1, 100, Term{index.data(FeedModel::TermRole).toULongLong()}},
+             {index.data(FeedModel::SubjectRole).toString(),
+              isFault                 ? Alarm
+              : kind == FeedKind::Act ? Accent
+                                      : Plain,
+              true, 2.2, 8.4},
+             {index.data(FeedModel::TextRole).toString(), isFault ? Alarm : Plain}}};
+    row.wraps = true;
+    row.isFaint = index.data(FeedModel::AheadRole).toBool();
+    return row;
+}
+
+} // namespace
+
 FeedPanel::FeedPanel(Selection *selection, Commands *commands, QWidget *parent)
     : Panel(selection, commands, parent), m_ui(std::make_unique<Ui::FeedPanel>()),
       m_model(new FeedModel(this)), m_filter(new FeedFilter(this)),
-      m_delegate(new FeedDelegate(this))
+      m_delegate(new RowDelegate(RowDelegate::Lines::TwoIfNarrow, describeEvent, this))
 {
     m_ui->setupUi(this);
     m_filter->setSourceModel(m_model);

@@ -13,7 +13,7 @@ namespace Ui {
 class FeedPanel;
 }
 
-class FeedDelegate;
+class RowDelegate;
 class FeedFilter;
 class FeedModel;
 
@@ -44,7 +44,7 @@ private:
     std::unique_ptr<Ui::FeedPanel> m_ui;
     FeedModel *m_model;
     FeedFilter *m_filter;
-    FeedDelegate *m_delegate;
+    RowDelegate *m_delegate;
     std::optional<std::uint64_t> m_seen; ///< none: the present is shown
     QStringList m_names;                 ///< that can be chosen among
 };

@@ -41,10 +41,25 @@ QVariant InspectorModel::data(const QModelIndex &index, int role) const
         return line.isHeading ? line.field : QStringLiteral("%1: %2").arg(line.field, line.value);
     case Qt::ToolTipRole:
         return line.isHeading ? QVariant() : plainTip(line.field + u'\n' + line.value);
-    case HeadingRole:
-        return line.isHeading;
-    case BrokenRole:
-        return line.isBroken && index.column() == ValueColumn;
+    default:
+        return look(line, index.column(), role);
+    }
+}
+
+QVariant InspectorModel::look(const InspectionLine &line, int column, int role) const
+{
+    const qreal em = m_theme.readingSize();
+    switch (role) {
+    case Qt::FontRole:
+        return line.isHeading ? m_theme.font(em * 0.9, true) : m_theme.font(em);
+    case Qt::ForegroundRole:
+        return line.isHeading || column == FieldColumn ? m_theme.quiet
+               : line.isBroken                         ? m_theme.alarm
+                                                       : m_theme.ink;
+    case Qt::SizeHintRole:
+        return QSize(0, static_cast<int>(em * (line.isHeading ? 2.3 : 1.65)));
+    case Qt::TextAlignmentRole:
+        return line.isHeading ? QVariant(Qt::AlignLeft | Qt::AlignBottom) : QVariant();
     default:
         return {};
     }

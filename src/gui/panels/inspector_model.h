@@ -1,6 +1,7 @@
 #pragma once
 
 #include "gui/panels/inspection.h"
+#include "picture/theme.h"
 
 #include <QAbstractTableModel>
 #include <QColor>
@@ -14,7 +15,6 @@ class InspectorModel : public QAbstractTableModel {
 
 public:
     enum Column { FieldColumn, ValueColumn, ColumnCount };
-    enum Role { HeadingRole = Qt::UserRole, BrokenRole };
 
     using QAbstractTableModel::QAbstractTableModel;
 
@@ -22,6 +22,7 @@ public:
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
 
+    void setTheme(const Theme &theme) { m_theme = theme; }
     void show(const std::vector<InspectionLine> &lines);
     [[nodiscard]] const InspectionLine &line(int row) const
     {
@@ -29,7 +30,10 @@ public:
     }
 
 private:
+    [[nodiscard]] QVariant look(const InspectionLine &line, int column, int role) const;
+
     std::vector<InspectionLine> m_lines;
+    Theme m_theme;
 };
 
 } // namespace flotilla

@@ -1,6 +1,5 @@
 #include "gui/panels/inspector_panel.h"
 
-#include "gui/panels/inspector_delegate.h"
 #include "gui/panels/inspector_model.h"
 #include "gui/widgets/elided_label.h"
 #include "gui/widgets/empty_note.h"
@@ -18,8 +17,7 @@ namespace flotilla {
 
 InspectorPanel::InspectorPanel(Selection *selection, Commands *commands, QWidget *parent)
     : Panel(selection, commands, parent), m_name(new ElidedLabel(this)),
-      m_kind(new ElidedLabel(this)), m_list(new QTreeView(this)), m_model(new InspectorModel(this)),
-      m_delegate(new InspectorDelegate(this))
+      m_kind(new ElidedLabel(this)), m_list(new QTreeView(this)), m_model(new InspectorModel(this))
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(9, 0, 0, 0);
@@ -60,7 +58,6 @@ void InspectorPanel::setUpList()
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_list->setModel(m_model);
-    m_list->setItemDelegate(m_delegate);
     m_list->header()->setStretchLastSection(true);
     m_list->header()->setMinimumSectionSize(20);
 
@@ -96,7 +93,7 @@ void InspectorPanel::showSnapshot(const Snapshot &snapshot)
 
 void InspectorPanel::setTheme(const Theme &theme)
 {
-    m_delegate->setTheme(theme);
+    m_model->setTheme(theme);
     m_name->setFont(theme.font(theme.nameSize(), true));
     m_kind->setFont(theme.font(theme.readingSize()));
     m_list->header()->resizeSection(InspectorModel::FieldColumn,

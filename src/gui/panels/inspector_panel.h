@@ -7,7 +7,6 @@ class QTreeView;
 namespace flotilla {
 
 class ElidedLabel;
-class InspectorDelegate;
 class InspectorModel;
 
 /// All that is to be known of what the user points at, else of what is chosen.
@@ -32,7 +31,6 @@ private:
     ElidedLabel *m_kind;
     QTreeView *m_list;
     InspectorModel *m_model;
-    InspectorDelegate *m_delegate;
     Snapshot m_snapshot; ///< of the last one what is told here
 };
 

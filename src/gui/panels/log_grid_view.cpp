@@ -138,7 +138,8 @@ void LogGridView::showCell(std::size_t row, Index at)
 void LogGridView::goTo(std::size_t row, Index at)
 {
     const ServerView &server = m_view->servers[row];
-    const Index there = std::clamp(at, Index{1}, server.log.lastIndex().next());
+    const Index least = std::max(Index{1}, server.log.firstIndex().previous());
+    const Index there = std::clamp(at, least, server.log.lastIndex().next());
     m_current = {server.id, there};
     m_selection->takeUp(EntryHit{server.id, there});
     showCell(row, there);

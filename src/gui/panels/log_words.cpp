@@ -1,7 +1,9 @@
 #include "gui/panels/log_words.h"
 
+#include "core/state_machine.h"
 #include "gui/words.h"
 #include "picture/log_grid.h"
+#include "trace/message_words.h"
 #include "trace/plain_text.h"
 
 #include <QCoreApplication>
@@ -35,7 +37,8 @@ QString originWords(const ClusterView &view, const Entry &entry)
     QString words = entry.fromClient() ? LogPhrases::tr("command %1 of %2")
                                              .arg(entry.command->op)
                                              .arg(QString::fromStdString(entry.command->client))
-                    : entry.command ? LogPhrases::tr("proposed directly to the leader")
+                    : entry.configuration() ? LogPhrases::tr("in force as soon as it is in a log")
+                    : entry.command         ? LogPhrases::tr("proposed directly to the leader")
                                     : LogPhrases::tr("empty entry that a new leader appends first");
     if (const auto leader = leaderOf(view, entry.term))
         words += LogPhrases::tr(", appended by %1, the leader of term %2")
@@ -56,6 +59,32 @@ QString commitWords(const ClusterView &view, const ServerView &server, Index at)
                      : LogPhrases::tr("committed");
 }
 
+/// What took the place of a log's beginning: the state that those entries led to.
+QString snapshotWords(const ServerView &server)
+{
+    constexpr int kMost = 8; // values
+    const SnapshotPtr &snapshot = server.log.snapshot();
+    if (!snapshot)
+        return {};
+    QStringList lines{LogPhrases::tr("%1, snapshot of entries 1 to %2, the last one of term %3")
+                          .arg(QString::fromStdString(server.name))
+                          .arg(snapshot->lastIncludedIndex.value)
+                          .arg(snapshot->lastIncludedTerm.value)};
+    const StateMachine state = stateIn(*snapshot);
+    int left = kMost;
+    state.values.forEach([&](const std::string &key, const std::string &value) {
+        if (left-- > 0)
+            lines << QString::fromStdString(plainText(key) + " = " + plainText(value));
+    });
+    if (left < 0)
+        lines << LogPhrases::tr("and %1 more values").arg(-left);
+    for (const auto &[client, session] : state.sessions)
+        lines << LogPhrases::tr("last command of %1: number %2")
+                     .arg(QString::fromStdString(client))
+                     .arg(session.op);
+    return lines.join(u'\n');
+}
+
 } // namespace
 
 QString entryWords(const ClusterView &view, const ServerView &server, Index at)
@@ -65,12 +94,17 @@ QString entryWords(const ClusterView &view, const ServerView &server, Index at)
         return LogPhrases::tr("%1, index %2: free, the next entry is appended here")
             .arg(name)
             .arg(at.value);
+    if (at < server.log.firstIndex())
+        return snapshotWords(server);
     if (!server.log.has(at))
         return {};
     const Entry &entry = server.log.at(at);
+    const auto members = entry.configuration();
     const QString command =
-        entry.command ? u'“' + QString::fromStdString(plainText(entry.command->text)) + u'”'
-                      : LogPhrases::tr("no-op");
+        members ? LogPhrases::tr("members: %1")
+                      .arg(QString::fromStdString(membersWords(*members, namesNow(view))))
+        : entry.command ? u'“' + QString::fromStdString(plainText(entry.command->text)) + u'”'
+                        : LogPhrases::tr("no-op");
     return LogPhrases::tr("%1, entry %2, term %3: %4", "server, index, term, committed or not")
                .arg(name)
                .arg(at.value)

@@ -106,6 +106,19 @@ RuleWords RuleText::of(Rule rule)
             tr("With read=index, a leader first makes sure that a majority still follows it. So a "
                "deposed leader does not answer with old values."),
             QStringLiteral("§8")};
+    case Rule::SnapshotApplied:
+        return {tr("Snapshots hold applied entries"),
+                tr("A snapshot includes only entries that are committed and applied."),
+                QStringLiteral("§7")};
+    case Rule::JointMajorities:
+        return {tr("Joint consensus needs two majorities"),
+                tr("While members change, the old and the new voters each need a majority."),
+                QStringLiteral("§6")};
+    case Rule::CommitFirst:
+        return {tr("A leader commits before it changes members"),
+                tr("A leader changes members only after it has committed an entry of its own "
+                   "term."),
+                QStringLiteral("§6")};
     }
     return {};
 }

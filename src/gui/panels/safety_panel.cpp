@@ -96,6 +96,22 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
         m_first.append(Violation{});
         lines.append(line);
     }
+    // A recording of another Raft names broken rules of Figure 2.
+    for (const Violation &violation : snapshot.violations) {
+        const auto isKnown = [&](const auto &known) { return known.property == violation.property; };
+        if (std::any_of(m_first.begin(), m_first.end(), isKnown))
+            continue;
+        m_first.insert(fallen, violation);
+        lines.insert(fallen,
+                     {Claim::Standing::Fell,
+                      QString::fromStdString(violation.property),
+                      {},
+                      {},
+                      tr("%1 s: %2")
+                          .arg(clockWords(violation.at), QString::fromStdString(violation.text)),
+                      {}});
+        ++fallen;
+    }
     m_model->show(lines);
     if (fallen > 0 && m_first[0].seq != before)
         m_list->scrollToTop();

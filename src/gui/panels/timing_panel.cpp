@@ -1,6 +1,7 @@
 #include "gui/panels/timing_panel.h"
 
 #include "gui/panels/timing_advice.h"
+#include "gui/widgets/extension_rows.h"
 #include "ui_timing_panel.h"
 
 #include <algorithm>
@@ -46,6 +47,8 @@ TimingPanel::TimingPanel(Selection *selection, Commands *commands, QWidget *pare
     : Panel(selection, commands, parent), m_ui(std::make_unique<Ui::TimingPanel>()), m_rest(this)
 {
     m_ui->setupUi(this);
+    m_extensions = new ExtensionRows(m_ui->form);
+    connect(m_extensions, &ExtensionRows::changed, this, &TimingPanel::set);
     m_ui->bars->setSelection(selection);
     setUp(m_ui->alignButton, (*commands)[CommandId::AlignTimers]);
     setUp(m_ui->spreadButton, (*commands)[CommandId::SpreadTimers]);
@@ -58,6 +61,8 @@ TimingPanel::TimingPanel(Selection *selection, Commands *commands, QWidget *pare
     connect(m_ui->scopeBox, &QComboBox::activated, this, [this] {
         m_rest.forget();
         showOptions();
+        if (m_view)
+            m_extensions->show(shownOptions());
     });
     connect(m_ui->paperButton, &QToolButton::clicked, this, [this] {
         m_rest.forget();
@@ -99,6 +104,7 @@ void TimingPanel::showSnapshot(const Snapshot &snapshot)
     // Else what is being typed, or is on its way, would be taken back for a moment.
     if (first || (!m_rest.isPending() && !isSameTiming(shownOptions(), m_shown)))
         showOptions();
+    m_extensions->show(shownOptions());
     showWords();
 }
 

@@ -7,6 +7,8 @@
 
 namespace flotilla {
 
+class ExtensionRows;
+
 namespace Ui {
 class TimingPanel;
 }
@@ -39,6 +41,7 @@ private:
     [[nodiscard]] bool differ() const;
 
     std::unique_ptr<Ui::TimingPanel> m_ui;
+    ExtensionRows *m_extensions;
     std::shared_ptr<const ClusterView> m_view;
     std::vector<RaftOptions> m_options; ///< by server
     RaftOptions m_shown;                ///< in the boxes, before anybody turned them

@@ -20,16 +20,6 @@ bool sameWords(const Coming &a, const Coming &b)
     return a.at == b.at && a.waits == b.waits && a.words == b.words;
 }
 
-Names namesNow(const ClusterView &view)
-{
-    Names names;
-    for (const ServerView &server : view.servers)
-        names.servers.push_back(server.name);
-    for (const ClientView &client : view.clients)
-        names.clients.push_back(client.name);
-    return names;
-}
-
 } // namespace
 
 int UpNextModel::rowCount(const QModelIndex &parent) const

@@ -1,21 +1,63 @@
 #include "gui/panels/up_next_panel.h"
 
 #include "gui/panels/up_next_buttons.h"
-#include "gui/panels/up_next_delegate.h"
 #include "gui/panels/up_next_model.h"
 #include "gui/widgets/empty_note.h"
+#include "gui/widgets/row_delegate.h"
 
 #include <QListView>
 #include <QMenu>
 #include <QMouseEvent>
+#include <QPainter>
 #include <QScopedValueRollback>
 #include <QVBoxLayout>
 
 namespace flotilla {
 
+namespace {
+
+/// A clock that has a quarter left, as around the servers.
+void paintTimer(QPainter &painter, const QRectF &within, const Theme &theme)
+{
+    const qreal r = theme.readingSize() * 0.42;
+    QRectF ring(0, 0, 2 * r, 2 * r);
+    ring.moveCenter(within.center());
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setBrush(Qt::NoBrush);
+    painter.setPen(QPen(theme.thin, r * 0.4));
+    painter.drawEllipse(ring);
+    painter.setPen(QPen(theme.quiet, r * 0.4));
+    painter.drawArc(ring, 90 * 16, 90 * 16);
+}
+
+/// When, a clock or the message's term, who; what comes stands below where there is little room.
+Row describeComing(const QModelIndex &index, bool isHigh)
+{
+    using enum RowPart::Ink;
+    const auto waits = static_cast<Coming::Waits>(index.data(UpNextModel::WaitsRole).toInt());
+    const bool needsUser = waits == Coming::Waits::ForWord;
+    RowPart sign{{}, Plain, false, 2.1, 2.1};
+    if (index.data(UpNextModel::TimerRole).toBool())
+        sign.sign = paintTimer;
+    else
+        sign.term = Term{index.data(UpNextModel::TermRole).toULongLong()};
+    const RowPart what{index.data(UpNextModel::WhatRole).toString()};
+    Row row{{{index.data(UpNextModel::AtRole).toString(), needsUser ? Accent : Quiet, needsUser, 4},
+             sign,
+             {index.data(UpNextModel::WhoRole).toString(), Plain, true, 5, 12.4}}};
+    if (isHigh)
+        row.second = {{{}, Plain, false, 6.1}, what};
+    else
+        row.first.push_back(what);
+    return row;
+}
+
+} // namespace
+
 UpNextPanel::UpNextPanel(Selection *selection, Commands *commands, QWidget *parent)
     : Panel(selection, commands, parent), m_list(new QListView(this)),
-      m_model(new UpNextModel(this)), m_delegate(new UpNextDelegate(this)),
+      m_model(new UpNextModel(this)),
+      m_delegate(new RowDelegate(RowDelegate::Lines::TwoIfNarrow, describeComing, this)),
       m_buttons(new UpNextButtons(*commands, m_list->viewport()))
 {
     auto *column = new QVBoxLayout(this);

@@ -9,7 +9,7 @@ class QListView;
 namespace flotilla {
 
 class UpNextButtons;
-class UpNextDelegate;
+class RowDelegate;
 class UpNextModel;
 
 /// The schedule: what happens next, and what can be done about it.
@@ -36,7 +36,7 @@ private:
 
     QListView *m_list;
     UpNextModel *m_model;
-    UpNextDelegate *m_delegate;
+    RowDelegate *m_delegate;
     UpNextButtons *m_buttons;
     QPersistentModelIndex m_pointed; ///< the row that the mouse went to
     bool m_following = false;        ///< rows change by themselves, nobody chooses

@@ -110,7 +110,7 @@ void SideBySide::compareWith(const BranchFacts &here, const BranchFacts &there, 
     const bool actIsHere = isParent == parted.isUndo; // what was taken back is in the other one
     const bool isActOfOne = isChild || isParent;
     const Timeline &ours = m_timeline;
-    const Comparison comparison = !isActOfOne || actIsHere ? compare(ours, there.timeline, at)
+    const RunComparison comparison = !isActOfOne || actIsHere ? compare(ours, there.timeline, at)
                                                            : compare(there.timeline, ours, at);
     const QString act = isActOfOne ? parted.cause : branchTitle(here);
     const QString cost = QString::fromStdString(costWords(comparison, act.toStdString()));

@@ -1,5 +1,7 @@
 #include "gui/time/time_cursor.h"
 
+#include "scenario/trace_file.h"
+
 #include <algorithm>
 #include <cmath>
 #include <utility>
@@ -13,6 +15,10 @@ using namespace std::chrono_literals;
 constexpr auto kFrame = 16ms;
 /// After a pause of the wall clock (a laptop's lid) time does not jump.
 constexpr double kMostWallMicros = 100'000;
+/// Of a recording, how long a moment is shown at the usual speed.
+constexpr double kUsualSpeed = 0.02;
+constexpr double kLeastWallMicros = 250'000;
+constexpr double kMostWallOfMoment = 800'000;
 /// "As fast as it can", of what needs only be read: virtual time a wall-clock time.
 constexpr double kFastest = 20;
 /// How many coming events the past tells.
@@ -45,6 +51,8 @@ void TimeCursor::setPresent(const Snapshot &present)
     m_now = present.view ? present.view->now : Instant{};
     m_speed = present.speed;
     m_follows = present.following;
+    if (std::exchange(m_traceFile, present.traceFile) != present.traceFile)
+        m_isRecording = isRecordingFile(m_traceFile);
     // What is looked at may have been let go: the tape is not endless.
     if (m_past && m_past->moment.number < m_timeline.first())
         show(m_timeline.first(), m_timeline.moment(m_timeline.first()).at);
@@ -231,13 +239,28 @@ void TimeCursor::advance()
         std::min(static_cast<double>(m_wall.nsecsElapsed()) / 1000, kMostWallMicros);
     m_wall.start();
     double speed = std::isinf(m_speed) ? kFastest : m_speed;
-    if (m_follows && !std::isinf(m_speed))
+    if (m_isRecording && !std::isinf(m_speed))
+        speed = evenSpeed();
+    else if (m_follows && !std::isinf(m_speed))
         speed *= m_followPace.take(wall, m_speed, aheadOfInterest());
     const Instant next{m_past->at.micros + std::max<std::int64_t>(1, std::llround(wall * speed))};
     if (next < m_now)
         return lookAt(next);
     toPresent();
     Q_EMIT arrived();
+}
+
+/// Messages of a program that runs in real time take 0.1 ms, and its heartbeats are 100 ms apart. So each
+/// moment is given a time in which the eye can follow it.
+double TimeCursor::evenSpeed() const
+{
+    const std::uint64_t next = m_past->moment.number + 1;
+    if (next >= m_timeline.end())
+        return m_speed;
+    const auto micros =
+        static_cast<double>((m_timeline.moment(next).at - m_past->moment.at).micros);
+    const double wall = std::clamp(micros / kUsualSpeed, kLeastWallMicros, kMostWallOfMoment);
+    return std::max(micros, 1.0) / wall * (m_speed / kUsualSpeed);
 }
 
 /// As FollowPace wants it.

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/follow_pace.h"
+#include "cluster/pacer.h"
 #include "cluster/snapshot.h"
 
 #include <QElapsedTimer>
@@ -74,11 +74,14 @@ private:
     void show(std::uint64_t number, Instant at);
     void advance();
     [[nodiscard]] Duration aheadOfInterest() const;
+    [[nodiscard]] double evenSpeed() const;
 
     Timeline m_timeline;
     Instant m_now; ///< of the present
     double m_speed = 0.02;
     bool m_follows = false;
+    QString m_traceFile;
+    bool m_isRecording = false; ///< of a program in real time: messages take no time to speak of
     std::optional<Past> m_past; ///< none: the present is shown
     QTimer m_timer;             ///< of the frames while it plays
     QElapsedTimer m_wall;

@@ -1,0 +1,105 @@
+#include "app/cli_recorder.h"
+
+#include "app/cli_verb.h"
+#include "app/terminal.h"
+
+#include <QDir>
+#include <QFile>
+#include <QRegularExpression>
+#include <QTextStream>
+
+#include <algorithm>
+#include <array>
+
+namespace flotilla {
+
+namespace {
+
+constexpr const char *kRecorderHelp =
+    "Usage: flotilla-cli recorder go|cpp|python [FOLDER]\n"
+    "Writes the file that lets your own Raft record itself into FOLDER, or into this folder.\n"
+    "Its first lines show how to use it.\n\n"
+    "  go      flotilla.go, for the MIT 6.5840 labs and other programs\n"
+    "  cpp     flotilla_recorder.h\n"
+    "  python  flotilla_recorder.py\n\n"
+    "  flotilla-cli recorder go src/raft\n"
+    "  FLOTILLA=runs go test -run 2B\n"
+    "  flotilla-cli check runs\n\n"
+    "Exit code: 0 written, 2 invalid usage, 4 the file cannot be written.\n";
+
+struct Language {
+    const char *name;
+    const char *file;
+};
+constexpr std::array<Language, 3> kLanguages{
+    {{"go", "flotilla.go"}, {"cpp", "flotilla_recorder.h"}, {"python", "flotilla_recorder.py"}}};
+
+QByteArray contentOf(const QString &name)
+{
+    QFile file(name);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+/// All files of a folder belong to one package, and so has the recorder to.
+QByteArray inPackageOf(const QDir &folder, QByteArray recorder)
+{
+    static const QRegularExpression package(QStringLiteral("^package (\\w+)"),
+                                            QRegularExpression::MultilineOption);
+    for (const QString &name : folder.entryList({QStringLiteral("*.go")}, QDir::Files)) {
+        const auto found = package.match(QString::fromUtf8(contentOf(folder.filePath(name))));
+        if (name == u"flotilla.go" || name.endsWith(u"_test.go") || !found.hasMatch())
+            continue;
+        return recorder.replace("package raft\n", "package " + found.captured(1).toUtf8() + '\n');
+    }
+    return recorder;
+}
+
+Result<Done> writeRecorder(const Language &language, const QDir &folder)
+{
+    const QString name = QString::fromLatin1(language.file);
+    QByteArray recorder = contentOf(QStringLiteral(":/flotilla/recorders/") + name);
+    if (name.endsWith(u".go"))
+        recorder = inPackageOf(folder, recorder);
+    QFile file(folder.filePath(name));
+    if (file.exists() && !contentOf(file.fileName()).left(2000).contains("Flotilla's recorder"))
+        return Error{
+            file.fileName().toStdString()
+                + ": there is another file of this name; move it, or choose another folder",
+            Fault::BadInput};
+    if (!file.open(QIODevice::WriteOnly) || file.write(recorder) != recorder.size()
+        || !file.flush())
+        return Error{QStringLiteral("%1 cannot be written (%2); choose a writable folder")
+                         .arg(file.fileName(), file.errorString())
+                         .toStdString(),
+                     Fault::Environment};
+    return Done{};
+}
+
+} // namespace
+
+int runRecorder(const QStringList &arguments)
+{
+    if (asksForHelp(arguments)) {
+        QTextStream(stdout) << kRecorderHelp;
+        return 0;
+    }
+    const QString wanted = arguments.value(0);
+    const auto *language =
+        std::find_if(kLanguages.begin(), kLanguages.end(), [&](const Language &known) {
+            return wanted == QLatin1StringView(known.name);
+        });
+    if (language == kLanguages.end() || arguments.size() > 2)
+        return fail({"recorder needs a language: go, cpp or python, for example: flotilla-cli "
+                     "recorder go",
+                     Fault::BadInput});
+    const QDir folder(arguments.value(1, QStringLiteral(".")));
+    if (!folder.exists())
+        return fail({"there is no folder " + folder.path().toStdString(), Fault::BadInput});
+    if (const auto written = writeRecorder(*language, folder); !written)
+        return fail(written.error());
+    say(stdout, folder.filePath(QString::fromLatin1(language->file)).toStdString()
+                    + " is written. Its first lines show how to use it");
+    return 0;
+}
+
+} // namespace flotilla

@@ -1,0 +1,214 @@
+#include "app/cli_repeat.h"
+
+#include "app/cli_verb.h"
+#include "app/terminal.h"
+#include "scenario/recorded_test.h"
+
+#include <QDir>
+#include <QEventLoop>
+#include <QProcess>
+#include <QThread>
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+constexpr int kMostRuns = 100'000;
+
+struct RepeatOptions {
+    QCommandLineOption jobs{
+        QStringLiteral("jobs"),
+        QStringLiteral("Runs at the same time. Default: one for each processor."),
+        QStringLiteral("N")};
+    QCommandLineOption out{QStringLiteral("out"),
+                           QStringLiteral("Folder for the recordings. Default: runs."),
+                           QStringLiteral("FOLDER"), QStringLiteral("runs")};
+};
+
+/// Runs of one command, some side by side, each with a folder of its own for its recordings.
+class Repeater {
+public:
+    Repeater(QStringList command, const QDir &folder)
+        : m_command(std::move(command)), m_folder(folder)
+    {
+    }
+
+    Result<Done> run(int runs, int jobs);
+    void printSummary() const;
+    [[nodiscard]] int exitCode() const { return m_broken > 0 ? 3 : m_failed > 0 ? 1 : 0; }
+
+private:
+    void start(int number);
+    void end(int number, const QProcess &process);
+
+    QStringList m_command;
+    QDir m_folder;
+    QEventLoop m_loop;
+    std::map<int, std::unique_ptr<QProcess>> m_running;
+    QString m_problem; ///< the command cannot be started
+    int m_runs = 0;
+    int m_broken = 0;
+    int m_failed = 0;
+    int m_recorded = 0;
+    std::map<std::string, int> m_rules; ///< runs, by broken rule with its source line
+};
+
+void Repeater::start(int number)
+{
+    const QString name = QString::number(number);
+    m_folder.mkpath(name);
+    auto process = std::make_unique<QProcess>();
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("FLOTILLA"), m_folder.absoluteFilePath(name));
+    process->setProcessEnvironment(environment);
+    process->setProcessChannelMode(QProcess::MergedChannels);
+    process->setStandardOutputFile(m_folder.filePath(name + QStringLiteral("/output.txt")));
+    process->setStandardInputFile(QProcess::nullDevice());
+    const auto stop = [this] { m_loop.quit(); };
+    QObject::connect(process.get(), &QProcess::finished, &m_loop, stop, Qt::QueuedConnection);
+    QObject::connect(process.get(), &QProcess::errorOccurred, &m_loop, stop, Qt::QueuedConnection);
+    process->start(m_command.front(), m_command.mid(1));
+    m_running.emplace(number, std::move(process));
+}
+
+void Repeater::end(int number, const QProcess &process)
+{
+    if (process.error() == QProcess::FailedToStart) {
+        m_problem = process.errorString();
+        return;
+    }
+    ++m_runs;
+    QDir folder(m_folder.filePath(QString::number(number)));
+    const bool hasFailed = process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0;
+    std::set<std::string> rules;
+    std::string first;
+    const QStringList files = recordingsIn(folder.path());
+    m_recorded += files.isEmpty() ? 0 : 1;
+    for (const QString &file : files) {
+        const RecordedTest test = checkRecording(file);
+        for (const BrokenRule &broken : test.broken)
+            rules.insert(broken.rule + (broken.source.empty() ? "" : ", " + broken.source));
+        if (first.empty() && !test.broken.empty())
+            first = test.name.toStdString() + ": " + test.broken.front().words();
+    }
+    for (const std::string &rule : rules)
+        ++m_rules[rule];
+    m_broken += rules.empty() ? 0 : 1;
+    m_failed += hasFailed ? 1 : 0;
+    if (rules.empty() && !hasFailed) {
+        folder.removeRecursively();
+        return;
+    }
+    say(stdout, folder.path().toStdString() + ": "
+                    + (hasFailed ? "the command failed" : "the command succeeded")
+                    + (first.empty() ? std::string() : "; " + first));
+    std::fflush(stdout);
+}
+
+Result<Done> Repeater::run(int runs, int jobs)
+{
+    int started = 0;
+    while (m_problem.isEmpty() && (started < runs || !m_running.empty())) {
+        while (started < runs && static_cast<int>(m_running.size()) < jobs)
+            start(++started);
+        const auto isOver = [](const auto &running) {
+            return running.second->state() == QProcess::NotRunning;
+        };
+        const auto over = std::find_if(m_running.begin(), m_running.end(), isOver);
+        if (over == m_running.end()) {
+            m_loop.exec();
+            continue;
+        }
+        const auto [number, process] = std::move(*over);
+        m_running.erase(over);
+        end(number, *process);
+    }
+    if (m_problem.isEmpty())
+        return Done{};
+    m_folder.removeRecursively();
+    return Error{QStringLiteral("%1 cannot be started (%2); check its name")
+                     .arg(m_command.front(), m_problem)
+                     .toStdString(),
+                 Fault::BadInput};
+}
+
+void Repeater::printSummary() const
+{
+    std::vector<std::pair<int, std::string>> byCount;
+    for (const auto &[rule, count] : m_rules)
+        byCount.emplace_back(-count, rule);
+    std::sort(byCount.begin(), byCount.end());
+    for (const auto &[count, rule] : byCount)
+        say(stdout, "broken in " + std::to_string(-count) + " of " + std::to_string(m_runs)
+                        + " runs: " + rule);
+    say(stdout, std::to_string(m_runs) + " runs, " + std::to_string(m_failed) + " failed, "
+                    + std::to_string(m_broken) + " broke a rule"
+                    + (m_failed + m_broken > 0
+                           ? "; their recordings are in " + m_folder.path().toStdString()
+                           : ""));
+    if (m_recorded == 0)
+        say(stdout, "No run wrote a recording: has the program a recorder? (see flotilla-cli "
+                    "recorder --help)");
+}
+
+/// A new folder in that one: recordings of earlier repetitions are kept.
+Result<QDir> newFolderIn(const QString &name)
+{
+    QDir folder(name);
+    int number = 1;
+    while (folder.exists(QStringLiteral("repeat-%1").arg(number)))
+        ++number;
+    const QString path = folder.filePath(QStringLiteral("repeat-%1").arg(number));
+    if (!QDir().mkpath(path))
+        return Error{path.toStdString() + " cannot be created; choose another folder with --out",
+                     Fault::Environment};
+    return QDir(path);
+}
+
+} // namespace
+
+int runRepeat(const QStringList &arguments)
+{
+    const RepeatOptions options;
+    CliVerb verb(
+        QStringLiteral("repeat"), {options.jobs, options.out},
+        QStringLiteral("Runs a command many times, some side by side, and checks what it "
+                       "records of its own Raft.\nRuns that fail or break a rule are kept, "
+                       "with their output.\n\nExit code: 0 all is well, 1 a run failed, 2 "
+                       "invalid usage, 3 a rule was broken."));
+    const qsizetype end = arguments.indexOf(QStringLiteral("--"));
+    const QStringList own = end < 0 ? arguments : arguments.first(end);
+    if (asksForHelp(own)) {
+        QTextStream(stdout) << verb.help({QStringLiteral("repeat N [options] -- COMMAND")});
+        return 0;
+    }
+    if (auto read = verb.read(own); !read)
+        return fail(read.error());
+    const QStringList command = end < 0 ? QStringList() : arguments.mid(end + 1);
+    const int runs = verb.files().value(0).toInt();
+    const int jobs = verb.isSet(options.jobs) ? verb.value(options.jobs).toInt()
+                                              : std::max(1, QThread::idealThreadCount());
+    if (command.isEmpty() || verb.files().size() != 1 || runs < 1 || runs > kMostRuns || jobs < 1)
+        return fail(verb.wrong(QStringLiteral("repeat needs a number of runs and a command, for "
+                                              "example: flotilla-cli repeat 200 -- go test -run "
+                                              "2B")));
+    const auto folder = newFolderIn(verb.value(options.out));
+    if (!folder)
+        return fail(folder.error());
+    Repeater repeater(command, *folder);
+    if (auto done = repeater.run(runs, jobs); !done)
+        return fail(done.error());
+    repeater.printSummary();
+    if (repeater.exitCode() == 0)
+        QDir(*folder).removeRecursively();
+    return repeater.exitCode();
+}
+
+} // namespace flotilla

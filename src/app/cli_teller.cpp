@@ -1,0 +1,38 @@
+#include "app/cli_teller.h"
+
+#include "app/terminal.h"
+
+#include <cstdio>
+
+namespace flotilla {
+
+namespace {
+
+std::string timeText(Instant at)
+{
+    char text[40];
+    std::snprintf(text, sizeof text, "%10.3f ms  ", static_cast<double>(at.micros) / 1000);
+    return text;
+}
+
+} // namespace
+
+void Teller::take(const Event &event, const Names &names)
+{
+    if (const auto line = m_words.describe(event, names); line && line->kind != FeedKind::Heartbeat)
+        say(stdout, timeText(line->at) + line->subject + " " + line->text);
+}
+
+void Teller::note(const Statement &statement)
+{
+    std::visit(Overload{
+                   [](const line::Title &title) { say(stdout, "== " + title.text.toStdString()); },
+                   [](const line::Say &words) { say(stdout, "-- " + words.text.toStdString()); },
+                   [](const line::Bookmark &mark) { say(stdout, "** " + mark.text.toStdString()); },
+                   [](const line::Try &aim) { say(stdout, "?? " + aim.text.toStdString()); },
+                   [](const auto &) {}, // for the window only
+               },
+               statement.what);
+}
+
+} // namespace flotilla

@@ -1,0 +1,163 @@
+#include "core/invariant.h"
+#include "core/raft.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+/// Log compaction (§7).
+void Raft::compactWhenDue()
+{
+    if (m_options.compactAfter > 0
+        && m_status.lastApplied >= m_status.snapshotIndex.plus(m_options.compactAfter))
+        compact();
+}
+
+/// "The entire current system state is written to a snapshot on stable storage, then the entire log up to
+/// that point is discarded", but for some entries that slow followers may need.
+void Raft::compact()
+{
+    StateMachine state = m_machine;
+    Index last = m_status.lastApplied;
+    if (!holds(Rule::SnapshotApplied))
+        while (m_log.has(last.next())) {
+            last = last.next();
+            state.apply(last, m_log.at(last));
+        }
+    if (last <= m_status.snapshotIndex || !m_log.has(last))
+        return;
+    const auto members = m_log.membersAt(last);
+    SnapshotPtr snapshot = makeSnapshot({last,
+                                         m_log.termAt(last),
+                                         m_log.hashAt(last),
+                                         members ? members->configuration : Configuration{},
+                                         {}},
+                                        state);
+
+    // What changed in this turn has to be told though it is gone.
+    const std::uint32_t kept = holds(Rule::SnapshotApplied) ? m_options.keptEntries() : 0;
+    const Index before = m_log.firstIndex();
+    const Index first = std::max(before, Index{last.value - std::min(last.value, kept)}.next());
+    if (!m_compaction)
+        m_compaction.emplace();
+    if (m_changedFrom)
+        for (Index at = std::max(*m_changedFrom, before); at < first; at = at.next())
+            m_compaction->entries.push_back(m_log.at(at));
+    m_compaction->snapshot = snapshot;
+    m_compaction->first = first;
+    m_log.compact(std::move(snapshot), first);
+    changed();
+    m_status.mirror(m_log);
+    note(NoteCompacted{});
+}
+
+/// "The leader must occasionally send snapshots to followers that lag behind": when it has "already
+/// discarded the next log entry that it needs to send".
+bool Raft::needsSnapshot(NodeId peer) const
+{
+    return m_log.isForgotten(m_status.nextIndex[peer.value].previous());
+}
+
+/// One chunk at a time; a heartbeat sends again what was not answered.
+void Raft::sendSnapshot(NodeId peer)
+{
+    auto &leader = std::get<Leader>(m_role);
+    Sending &sending = leader.snapshots[peer];
+    if (!sending.snapshot)
+        sending.snapshot = m_log.snapshot();
+    const LogSnapshot &snapshot = *sending.snapshot;
+    std::string data = snapshot.data.substr(sending.offset, m_options.chunk);
+    sending.isSent = true;
+    sending.next = sending.offset + data.size();
+    send(peer, InstallSnapshot{snapshot.lastIncludedIndex, snapshot.lastIncludedTerm,
+                               sending.offset, sending.next == snapshot.data.size(),
+                               snapshot.data.size(), std::move(data), leader.lastRound});
+}
+
+/// The receiver's rules of InstallSnapshot (Figure 13).
+Verdict Raft::handle(const Message &message, const InstallSnapshot &chunk)
+{
+    const auto answer = [&](bool success, Index matchIndex = {}) {
+        sendWhenSaved(message.from,
+                      InstallSnapshotReply{success, chunk.offset, matchIndex, chunk.round});
+    };
+    // "1. Reply immediately if term < currentTerm."
+    if (message.term < m_status.currentTerm) {
+        answer(false);
+        return Verdict::StaleTerm;
+    }
+    if (std::holds_alternative<Leader>(m_role))
+        return Verdict::Contradiction;
+    hearLeader(message.from);
+    if (chunk.lastIncludedIndex <= m_status.commitIndex) { // it has all of that
+        m_received = {};
+        answer(true, chunk.done ? chunk.lastIncludedIndex : Index{});
+        return Verdict::Repeated;
+    }
+    // "2. Create new snapshot file if first chunk (offset is 0). 3. Write data into snapshot file at
+    // given offset." What is there already stays, since chunks may come twice.
+    const bool isSame = m_received.lastIncludedIndex == chunk.lastIncludedIndex
+                        && m_received.lastIncludedTerm == chunk.lastIncludedTerm;
+    std::string &data = m_received.data;
+    if (!isSame) // "discard any existing or partial snapshot with a smaller index"
+        data.clear();
+    m_received.lastIncludedIndex = chunk.lastIncludedIndex;
+    m_received.lastIncludedTerm = chunk.lastIncludedTerm;
+    if (chunk.offset > data.size()) { // what came before is lost: from the beginning
+        answer(false);
+        return Verdict::NotExpected;
+    }
+    if (chunk.offset + chunk.data.size() > data.size()) {
+        data.resize(chunk.offset);
+        data += chunk.data;
+    }
+    // "4. Reply and wait for more data chunks if done is false."
+    if (!chunk.done) {
+        answer(true);
+        return Verdict::Plain;
+    }
+    SnapshotPtr snapshot = readSnapshot(chunk.lastIncludedIndex, chunk.lastIncludedTerm,
+                                        std::exchange(m_received, {}).data);
+    if (!snapshot) {
+        answer(false);
+        return Verdict::Contradiction;
+    }
+    install(std::move(snapshot));
+    answer(true, chunk.lastIncludedIndex);
+    return Verdict::Installed;
+}
+
+/// "8. Reset state machine using snapshot contents."
+void Raft::install(SnapshotPtr snapshot)
+{
+    const Index last = snapshot->lastIncludedIndex;
+    m_machine = stateIn(*snapshot);
+    m_log.install(snapshot);
+    m_compaction = LogChange{last.next(), {}, std::move(snapshot), last.next(), true};
+    m_status.commitIndex = m_status.lastApplied = last;
+    changed(last.next());
+}
+
+Verdict Raft::handle(const Message &message, const InstallSnapshotReply &reply)
+{
+    auto *leader = std::get_if<Leader>(&m_role);
+    const NodeId peer = message.from;
+    if (!leader || !isOfThisTerm(message) || !m_status.peers.contains(peer)
+        || reply.matchIndex > m_log.lastIndex())
+        return Verdict::NotExpected;
+    if (m_options.countsRounds())
+        heardFrom(peer, reply.round);
+    const auto sending = leader->snapshots.find(peer);
+    if (sending == leader->snapshots.end() || sending->second.offset != reply.offset)
+        return Verdict::NotExpected; // an earlier chunk, answered twice
+    if (reply.matchIndex.value > 0) {
+        leader->snapshots.erase(sending);
+        isStored(peer, reply.matchIndex);
+        return Verdict::Plain;
+    }
+    sending->second.isSent = false;
+    sending->second.offset = reply.success ? sending->second.next : 0;
+    return Verdict::Plain;
+}
+
+} // namespace flotilla

@@ -1,0 +1,62 @@
+#include "etcd/etcd_cluster.h"
+
+namespace flotilla {
+
+QString EtcdCluster::markFolder(const QString &name) const
+{
+    const QString safe = QString::fromLatin1(name.toUtf8().toHex());
+    return m_files->path() + QStringLiteral("/marks/") + safe;
+}
+
+Result<Done> EtcdCluster::keepMark(const QString &name)
+{
+    if (!m_hasBegun || isBusy())
+        return Error{"a mark can be kept when all members have started or ended"};
+    std::vector<MemberProcess *> stopped;
+    for (const Member &member : m_members)
+        if (member.process->isRunning() && !member.process->isStopped()) {
+            member.process->stop();
+            stopped.push_back(member.process.get());
+        }
+    Result<Done> copied = Done{};
+    for (std::size_t i = 0; i < m_members.size() && copied; ++i)
+        copied = RunFiles::copy(m_members[i].folder,
+                                markFolder(name) + QStringLiteral("/%1").arg(i + 1));
+    for (MemberProcess *process : stopped)
+        process->goOn();
+    if (copied)
+        m_marks[name] = {m_traffic.links()};
+    return copied;
+}
+
+Result<Done> EtcdCluster::goBack(const QString &name)
+{
+    const auto mark = m_marks.constFind(name);
+    if (mark == m_marks.constEnd())
+        return Error{"there is no mark \"" + name.toStdString() + "\""};
+    m_hasBegun = false;
+    m_isStepping = false;
+    m_stoppedToStep.clear();
+    m_killed.clear();
+    m_starting.clear();
+    m_clients.clear();
+    ++m_run;
+    m_changing = 0;
+    m_asking.stop();
+    m_early.clear();
+    for (Member &member : m_members) {
+        disconnect(member.process.get(), nullptr, this, nullptr);
+        member.process.reset(); // which ends it
+    }
+    m_traffic.forget();
+    m_traffic.links() = mark->links;
+    for (std::size_t i = 0; i < m_members.size(); ++i)
+        if (auto copied = RunFiles::copy(markFolder(name) + QStringLiteral("/%1").arg(i + 1),
+                                         m_members[i].folder);
+            !copied)
+            return copied;
+    start();
+    return Done{};
+}
+
+} // namespace flotilla

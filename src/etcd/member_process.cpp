@@ -1,0 +1,103 @@
+#include "etcd/member_process.h"
+
+#include <QFile>
+
+#ifdef Q_OS_UNIX
+#include <csignal>
+#endif
+
+namespace flotilla {
+
+namespace {
+
+/// Runs a server and says its number. Standard input ends when Flotilla does; then the server is killed.
+constexpr const char *kShell = R"(log=$1; shift
+exec 3<&0
+"$@" </dev/null >>"$log" 2>&1 3<&- &
+server=$!
+echo $server
+{ trap "" INT HUP TERM; read -r _ <&3; kill -KILL $server; } >/dev/null 2>&1 &
+guard=$!
+exec 3<&-
+wait $server
+kill -KILL $guard)";
+
+constexpr int kPatienceMillis = 5000;
+
+} // namespace
+
+MemberProcess::MemberProcess(QString program, QStringList arguments, QString logFile)
+    : m_program(std::move(program)), m_arguments(std::move(arguments)),
+      m_logFile(std::move(logFile))
+{
+    connect(&m_shell, &QProcess::readyReadStandardOutput, this, [this] {
+        if (m_shell.canReadLine()) {
+            m_pid = m_shell.readLine().trimmed().toLongLong();
+            Q_EMIT began();
+        }
+    });
+    connect(&m_shell, &QProcess::finished, this, [this] {
+        m_pid = 0;
+        m_isStopped = false;
+        Q_EMIT ended();
+    });
+}
+
+MemberProcess::~MemberProcess()
+{
+    disconnect(&m_shell, nullptr, this, nullptr);
+    m_shell.closeWriteChannel(); // which kills the server
+    if (m_shell.state() != QProcess::NotRunning)
+        m_shell.waitForFinished(kPatienceMillis);
+}
+
+void MemberProcess::start()
+{
+    m_shell.start(QStringLiteral("/bin/sh"),
+                  QStringList{QStringLiteral("-c"), QString::fromLatin1(kShell),
+                              QStringLiteral("sh"), m_logFile, m_program}
+                      + m_arguments);
+}
+
+void MemberProcess::signal([[maybe_unused]] int number) const
+{
+#ifdef Q_OS_UNIX
+    if (m_pid > 0)
+        ::kill(static_cast<pid_t>(m_pid), number);
+#endif
+}
+
+void MemberProcess::kill()
+{
+#ifdef Q_OS_UNIX
+    signal(SIGKILL);
+#endif
+}
+
+void MemberProcess::stop()
+{
+#ifdef Q_OS_UNIX
+    signal(SIGSTOP);
+    m_isStopped = isRunning();
+#endif
+}
+
+void MemberProcess::goOn()
+{
+#ifdef Q_OS_UNIX
+    signal(SIGCONT);
+    m_isStopped = false;
+#endif
+}
+
+QString MemberProcess::lastWords() const
+{
+    constexpr qint64 kMostBytes = 2000;
+    QFile log(m_logFile);
+    if (!log.open(QIODevice::ReadOnly))
+        return {};
+    log.seek(std::max<qint64>(0, log.size() - kMostBytes));
+    return QString::fromUtf8(log.readAll()).trimmed();
+}
+
+} // namespace flotilla

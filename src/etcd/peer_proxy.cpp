@@ -1,0 +1,24 @@
+#include "etcd/peer_proxy.h"
+
+#include "etcd/peer_connection.h"
+
+#include <QHostAddress>
+#include <QNetworkProxy>
+
+namespace flotilla {
+
+Result<Done> PeerProxy::listen(quint16 memberPort)
+{
+    m_memberPort = memberPort;
+    m_server.setProxy(QNetworkProxy::NoProxy);
+    connect(&m_server, &QTcpServer::newConnection, this, [this] {
+        while (QTcpSocket *dialler = m_server.nextPendingConnection())
+            new PeerConnection(dialler, m_memberPort, m_taker, this);
+    });
+    if (!m_server.listen(QHostAddress::LocalHost, 0))
+        return Error{"cannot listen on 127.0.0.1: " + m_server.errorString().toStdString(),
+                     Fault::Environment};
+    return Done{};
+}
+
+} // namespace flotilla

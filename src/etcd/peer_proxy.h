@@ -1,0 +1,31 @@
+#pragma once
+
+#include <utility>
+
+#include "core/result.h"
+#include "etcd/parcel.h"
+
+#include <QObject>
+#include <QTcpServer>
+
+namespace flotilla {
+
+/// Stands in front of a member's peer port: the other members connect to it instead.
+class PeerProxy : public QObject {
+    Q_OBJECT
+
+public:
+    /// taker: must not be called before all that it uses exists.
+    explicit PeerProxy(ParcelTaker taker) : m_taker(std::move(taker)) {}
+
+    /// Listens on a free port of 127.0.0.1, and passes on to the member's port.
+    Result<Done> listen(quint16 memberPort);
+    [[nodiscard]] quint16 port() const { return m_server.serverPort(); }
+
+private:
+    ParcelTaker m_taker;
+    QTcpServer m_server;
+    quint16 m_memberPort = 0;
+};
+
+} // namespace flotilla

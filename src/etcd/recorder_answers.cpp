@@ -1,0 +1,299 @@
+#include "etcd/recorder.h"
+
+#include "etcd/request_words.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+/// A vote is answered at once, or not at all while a leader is heard.
+constexpr Duration kVotePatience = Duration::millis(200);
+/// A member that runs answers within this time, or its connection has lost the message.
+constexpr Duration kAnswerPatience = Duration::seconds(10);
+
+Index lastIn(const WireMessage &append)
+{
+    return {static_cast<std::uint32_t>(append.index + append.entries.size())};
+}
+
+/// Whether a log has all entries that a message brings.
+bool hasEntries(const Log &log, const WireMessage &append)
+{
+    return std::all_of(append.entries.begin(), append.entries.end(), [&](const WireEntry &entry) {
+        return log.termAt({static_cast<std::uint32_t>(entry.index)}).value == entry.term;
+    });
+}
+
+} // namespace
+
+bool Recorder::isAnswered(WireType type)
+{
+    return type == WireType::App || type == WireType::Heartbeat || type == WireType::Vote
+           || type == WireType::PreVote;
+}
+
+void Recorder::passed(std::uint32_t id)
+{
+    const auto found = m_onTheWay.find(id);
+    if (found == m_onTheWay.end())
+        return;
+    const MessagePtr message = m_fold->message(id);
+    const Pending passed{id, message->from, std::move(found->second), m_sources.now()};
+    m_onTheWay.erase(found);
+    const ServerView &receiver = server(message->to);
+    if (!receiver.up)
+        dropped(id, DropReason::Crash);
+    else if (receiver.paused || isAnswered(passed.wire.type))
+        m_pending[message->to.value].push_back(passed);
+    else
+        handledSilently(message->to, passed);
+}
+
+void Recorder::dropped(std::uint32_t id, DropReason reason)
+{
+    m_onTheWay.erase(id);
+    if (MessagePtr message = m_fold->message(id))
+        tell({}, nullptr, what::Drop{id, std::move(message), reason});
+}
+
+void Recorder::tick()
+{
+    const Instant now = m_sources.now();
+    for (const ServerView &member : m_fold->servers()) {
+        PendingList &pending = m_pending[member.id.value];
+        for (const Pending &message : std::exchange(pending, {})) {
+            const bool isVote =
+                message.wire.type == WireType::Vote || message.wire.type == WireType::PreVote;
+            const Duration age = now - message.since;
+            const Status status = member.status;
+            if (member.paused || age < (isVote ? kVotePatience : kAnswerPatience))
+                pending.push_back(message);
+            else if (isVote)
+                receive(member.id, message.id, status, Verdict::HearsLeader);
+            else
+                dropped(message.id, DropReason::Loss);
+        }
+    }
+}
+
+void Recorder::handledSilently(NodeId member, const Pending &message)
+{
+    Status status = server(member).status;
+    const WireMessage &wire = message.wire;
+    const bool isPromise = wire.type == WireType::PreVoteResp && !wire.reject;
+    if (wire.term > status.currentTerm.value && !isPromise) {
+        status.currentTerm = {wire.term};
+        status.role = Role::Follower;
+        status.votedFor.reset();
+        status.votesGranted = {};
+    }
+    const bool isOfTerm = wire.term == status.currentTerm.value;
+    const bool isVote = wire.type == WireType::VoteResp && !wire.reject && isOfTerm
+                        && status.role == Role::Candidate;
+    if (isVote || (isPromise && status.role == Role::PreCandidate))
+        status.votesGranted.insert(message.from);
+    if (wire.type == WireType::AppResp && status.role == Role::Leader && isOfTerm) {
+        Index &match = status.matchIndex[message.from.value];
+        if (!wire.reject)
+            match = std::max(match, lastIn(wire));
+        status.nextIndex[message.from.value] = std::max(
+            match.next(),
+            wire.reject ? Index{static_cast<std::uint32_t>(wire.rejectHint)}.next() : match.next());
+    }
+    receive(member, message.id, status);
+}
+
+/// Messages of a link are handled in their order, so those before it have been handled too.
+void Recorder::showHandled(NodeId member, NodeId asker, const WireMessage &answer)
+{
+    const bool isAnswer = answer.type == WireType::AppResp || answer.type == WireType::HeartbeatResp
+                          || answer.type == WireType::VoteResp
+                          || answer.type == WireType::PreVoteResp;
+    if (!isAnswer)
+        return;
+    PendingList &pending = m_pending[member.value];
+    const auto found = answeredBy(pending, asker, answer);
+    if (found != pending.end()) {
+        const Pending request = *found;
+        PendingList before;
+        std::copy_if(pending.begin(), found, std::back_inserter(before), [&](const Pending &other) {
+            return other.from == asker && other.wire.type == request.wire.type;
+        });
+        std::erase_if(pending, [&](const Pending &other) {
+            return other.id == request.id
+                   || std::any_of(before.begin(), before.end(),
+                                  [&](const Pending &one) { return one.id == other.id; });
+        });
+        for (const Pending &earlier : before)
+            handled(member, earlier, answer);
+        handled(member, request, answer);
+    }
+    // Entries that it acknowledges it has, however they came.
+    const Index acknowledged{static_cast<std::uint32_t>(answer.index)};
+    if (answer.type == WireType::AppResp && !answer.reject
+        && acknowledged > server(member).log.lastIndex())
+        catchUp(member, acknowledged, server(asker).log, asker);
+}
+
+Recorder::PendingList::iterator Recorder::answeredBy(PendingList &pending, NodeId asker,
+                                                     const WireMessage &answer) const
+{
+    const auto first = [&](auto fits) {
+        return std::find_if(pending.begin(), pending.end(), [&](const Pending &request) {
+            return request.from == asker && fits(request.wire);
+        });
+    };
+    const auto ofType = [&](WireType type) {
+        return first([&](const WireMessage &wire) { return wire.type == type; });
+    };
+    switch (answer.type) {
+    case WireType::VoteResp:
+        return ofType(WireType::Vote);
+    case WireType::PreVoteResp:
+        return ofType(WireType::PreVote);
+    case WireType::HeartbeatResp:
+        return ofType(WireType::Heartbeat);
+    default:
+        break;
+    }
+    const auto exact = first([&](const WireMessage &wire) {
+        return wire.type == WireType::App
+               && (answer.reject ? wire.index : lastIn(wire).value) == answer.index;
+    });
+    if (exact != pending.end())
+        return exact;
+    return first([&](const WireMessage &wire) { // one of an earlier term is answered with this one
+        return wire.term < answer.term
+               && (wire.type == WireType::App || wire.type == WireType::Heartbeat);
+    });
+}
+
+/// The answer shows the member's term, and whether it agreed.
+void Recorder::handled(NodeId member, const Pending &request, const WireMessage &answer)
+{
+    Status status = server(member).status;
+    const bool isPromise = answer.type == WireType::PreVoteResp && !answer.reject;
+    if (answer.term > status.currentTerm.value && !isPromise) {
+        status.currentTerm = {answer.term};
+        status.role = Role::Follower;
+        status.votedFor.reset();
+        status.votesGranted = {};
+    }
+    const bool isCurrent = request.wire.term == status.currentTerm.value;
+    if (answer.type == WireType::VoteResp && !answer.reject && isCurrent)
+        status.votedFor = request.from;
+    if (!isCurrent || request.wire.type == WireType::Vote || request.wire.type == WireType::PreVote)
+        return receive(member, request.id, status);
+    status.role = Role::Follower;
+    status.votesGranted = {};
+    if (request.wire.type == WireType::App
+        && !(answer.reject && answer.index == request.wire.index))
+        return stored(member, request, status);
+    if (request.wire.type == WireType::Heartbeat)
+        status.commitIndex = std::max(
+            status.commitIndex,
+            std::min(Index{static_cast<std::uint32_t>(request.wire.commit)}, status.lastLogIndex));
+    receive(member, request.id, status);
+    apply(member);
+}
+
+/// "4. Append any new entries not already in the log. 5. .. set commitIndex = min(leaderCommit, index of last new
+/// entry)" (Figure 2, AppendEntries).
+void Recorder::stored(NodeId member, const Pending &request, Status status)
+{
+    const WireMessage &wire = request.wire;
+    const Index previous{static_cast<std::uint32_t>(wire.index)};
+    if (server(member).log.termAt(previous).value != wire.logTerm) {
+        catchUp(member, previous, server(request.from).log, request.from);
+        status.lastLogIndex = server(member).log.lastIndex();
+        status.lastLogTerm = server(member).log.lastTerm();
+    }
+    if (!hasEntries(server(member).log, wire)) {
+        status.lastLogIndex = lastIn(wire);
+        status.lastLogTerm = {wire.entries.back().term};
+    }
+    const Index known = std::min(Index{static_cast<std::uint32_t>(wire.commit)}, lastIn(wire));
+    status.commitIndex = std::max(status.commitIndex, std::min(known, status.lastLogIndex));
+    receive(member, request.id, status);
+    apply(member);
+}
+
+/// Entries whose way was not seen: they came with a snapshot, or were on the disk. The trace has a made-up message for
+/// them.
+void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from)
+{
+    const Log &log = server(member).log;
+    Index same = std::min(log.lastIndex(), source.lastIndex());
+    while (same.value > 0 && log.hashAt(same) != source.hashAt(same))
+        same = same.previous();
+    if (upTo <= same || !source.has(upTo))
+        return;
+    Status status = server(member).status;
+    AppendEntries append{same, source.termAt(same),
+                         source.slice(same.next(), upTo.value - same.value), status.commitIndex};
+    status.role = Role::Follower;
+    status.votesGranted = {};
+    status.lastLogIndex = upTo;
+    status.lastLogTerm = source.termAt(upTo);
+    const std::uint32_t id = m_fold->lastId() + 1;
+    const auto message = std::make_shared<const Message>(
+        Message{from, member, status.currentTerm, std::move(append)});
+    const auto now = std::exchange(m_sources.now, [at = std::max(m_now, m_sources.now())] {
+        return at; // it is received when it is made up
+    });
+    if (tell(member, nullptr, what::Inject{id, message}))
+        receive(member, id, status);
+    m_sources.now = now;
+}
+
+/// What was on its way when it went down has been handled if it is on the disk.
+void Recorder::matchDisk(NodeId member, const DiskState &disk)
+{
+    Log saved;
+    for (const WireEntry &entry : disk.entries)
+        saved.append(entryOf(entry));
+    for (const Pending &message : std::exchange(m_pending[member.value], {})) {
+        const bool isStored = message.wire.type == WireType::App && message.wire.term <= disk.term
+                              && !message.wire.entries.empty() && hasEntries(saved, message.wire)
+                              && !hasEntries(server(member).log, message.wire);
+        Status status = server(member).status;
+        status.currentTerm = std::max(status.currentTerm, Term{message.wire.term});
+        status.role = Role::Follower;
+        if (isStored)
+            stored(member, message, status);
+        else
+            dropped(message.id, DropReason::Crash);
+    }
+    if (saved.lastIndex() <= server(member).log.lastIndex())
+        return;
+    if (server(member).status.role != Role::Leader)
+        return catchUp(member, saved.lastIndex(), saved, member);
+    for (Index next = server(member).log.lastIndex().next(); saved.has(next); next = next.next())
+        propose(member, saved.at(next));
+}
+
+void Recorder::crashed(NodeId member, const DiskState &disk)
+{
+    if (!disk.entries.empty()) // a member begins with some
+        matchDisk(member, disk);
+    Status status;
+    const Log &log = server(member).log;
+    const Index last{static_cast<std::uint32_t>(disk.entries.size())};
+    status.currentTerm = {disk.term};
+    status.votedFor = memberOf(disk.vote);
+    status.lastLogIndex = std::min(last, log.lastIndex());
+    status.lastLogTerm = log.termAt(status.lastLogIndex);
+    status.commitIndex =
+        std::min(Index{static_cast<std::uint32_t>(disk.commit)}, status.lastLogIndex);
+    status.lastApplied = status.commitIndex;
+    if (tell(member, &status, what::Crash{}))
+        return;
+    status.lastLogIndex = log.lastIndex();
+    status.lastLogTerm = log.lastTerm();
+    tell(member, &status, what::Crash{});
+}
+
+} // namespace flotilla

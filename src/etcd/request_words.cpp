@@ -1,0 +1,159 @@
+#include "etcd/request_words.h"
+
+#include "core/key_value.h"
+#include "core/types.h"
+
+#include <map>
+#include <optional>
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+/// Fields of etcd's InternalRaftRequest, other than its header and its number.
+enum class RequestField : std::uint8_t { V2 = 2, Range = 3, Put = 4, Delete = 5, Txn = 6 };
+
+const char *plainRequest(std::uint64_t field)
+{
+    static const std::map<std::uint64_t, const char *> kWords = {{7, "compaction"},
+                                                                 {8, "lease grant"},
+                                                                 {9, "lease revoke"},
+                                                                 {10, "alarm"},
+                                                                 {11, "lease checkpoint"},
+                                                                 {1000, "auth enable"},
+                                                                 {1011, "auth disable"},
+                                                                 {1012, "authenticate"},
+                                                                 {1013, "auth status"},
+                                                                 {1100, "user add"},
+                                                                 {1101, "user delete"},
+                                                                 {1102, "user get"},
+                                                                 {1103, "user password"},
+                                                                 {1104, "user grant role"},
+                                                                 {1105, "user revoke role"},
+                                                                 {1106, "user list"},
+                                                                 {1107, "role list"},
+                                                                 {1200, "role add"},
+                                                                 {1201, "role delete"},
+                                                                 {1202, "role get"},
+                                                                 {1203, "role grant permission"},
+                                                                 {1204, "role revoke permission"},
+                                                                 {1300, "cluster version"},
+                                                                 {1301, "member attributes"},
+                                                                 {1302, "downgrade"}};
+    const auto found = kWords.find(field);
+    return found == kWords.end() ? "request" : found->second;
+}
+
+/// The fields of a part by number; of a repeated one the last.
+std::map<std::uint64_t, WireField> fieldsOf(std::string_view bytes)
+{
+    std::map<std::uint64_t, WireField> byNumber;
+    WireFields fields(bytes);
+    while (const auto field = fields.next())
+        byNumber[field->number] = *field;
+    return byNumber;
+}
+
+/// A part of what the fields were read from.
+std::string_view partIn(const std::map<std::uint64_t, WireField> &fields, std::uint64_t number)
+{
+    const auto found = fields.find(number);
+    return found == fields.end() ? std::string_view() : found->second.bytes;
+}
+
+std::string bytesIn(const std::map<std::uint64_t, WireField> &fields, std::uint64_t number)
+{
+    return std::string(partIn(fields, number));
+}
+
+std::string putWords(std::string_view bytes)
+{
+    const auto put = fieldsOf(bytes);
+    return callText({Call::Kind::Put, bytesIn(put, 1), bytesIn(put, 2), {}});
+}
+
+/// A request of etcd 2, by which members still tell of themselves: "PUT /0/version".
+std::string oldWords(const std::map<std::uint64_t, WireField> &request)
+{
+    return bytesIn(request, 2) + ' ' + bytesIn(request, 3);
+}
+
+/// A transaction with one comparison of a value and one put is a `cas`.
+std::string txnWords(std::string_view bytes)
+{
+    constexpr std::uint64_t kValue = 3; // what the comparison is about
+    std::size_t parts = 0;
+    WireFields counted(bytes);
+    while (counted.next())
+        ++parts;
+    const auto txn = fieldsOf(bytes);
+    const auto compare = fieldsOf(partIn(txn, 1));
+    const auto then = fieldsOf(partIn(txn, 2));
+    const bool isEqual = !compare.contains(1) || compare.at(1).value == 0;
+    const std::uint64_t target = compare.contains(2) ? compare.at(2).value : 0;
+    const bool isNew = target == 0 && (!compare.contains(4) || compare.at(4).value == 0);
+    if (parts != 2 || !txn.contains(1) || !txn.contains(2) || !then.contains(2) || !isEqual
+        || (target != kValue && !isNew))
+        return "txn";
+    const auto put = fieldsOf(then.at(2).bytes);
+    if (bytesIn(put, 1) != bytesIn(compare, 3))
+        return "txn";
+    return callText({Call::Kind::Cas, bytesIn(put, 1), bytesIn(put, 2), bytesIn(compare, 7)});
+}
+
+/// No longer than a command may be.
+std::string shortened(std::string text)
+{
+    constexpr std::size_t kMostWords = 4096;
+    if (text.size() <= kMostWords)
+        return text;
+    const std::string more = " .. (" + std::to_string(text.size()) + " bytes)";
+    text.resize(kMostWords - more.size());
+    return text + more;
+}
+
+} // namespace
+
+std::string requestWords(std::string_view data)
+{
+    const auto fields = fieldsOf(data);
+    if (bytesIn(fields, 3).starts_with('/')) // without an envelope
+        return shortened(oldWords(fields));
+    for (const auto &[number, field] : fields) {
+        if (!field.isBytes || number == 100) // its header
+            continue;
+        const std::string_view bytes = field.bytes;
+        switch (static_cast<RequestField>(number)) {
+        case RequestField::V2:
+            return shortened(oldWords(fieldsOf(bytes)));
+        case RequestField::Range:
+            return shortened(callText({Call::Kind::Get, bytesIn(fieldsOf(bytes), 1), {}, {}}));
+        case RequestField::Put:
+            return shortened(putWords(bytes));
+        case RequestField::Delete:
+            return shortened("delete " + bytesIn(fieldsOf(bytes), 1));
+        case RequestField::Txn:
+            return shortened(txnWords(bytes));
+        }
+        return plainRequest(number);
+    }
+    return "request";
+}
+
+Entry entryOf(const WireEntry &entry)
+{
+    static const char *const kChanges[] = {"member add", "member remove", "member update",
+                                           "member add as learner"};
+    if (entry.data.empty() && entry.type == 0)
+        return {{entry.term}, nullptr}; // of a new leader
+    if (entry.type == 0)
+        return {{entry.term}, makeCommand(requestWords(entry.data))};
+    if (entry.type == 2)
+        return {{entry.term}, makeCommand("members")};
+    const auto change = fieldsOf(entry.data);
+    const std::uint64_t kind = change.contains(2) ? change.at(2).value : 0;
+    return {{entry.term}, makeCommand(kind < std::size(kChanges) ? kChanges[kind] : "members")};
+}
+
+} // namespace flotilla

@@ -1,0 +1,106 @@
+#include "etcd/run_files.h"
+
+#include <QDir>
+#include <QDirIterator>
+#include <QFile>
+#include <QTemporaryDir>
+
+namespace flotilla {
+
+namespace {
+
+/// The servers may write until they have ended.
+constexpr const char *kRemover = R"(trap "" INT HUP TERM
+read -r _
+for try in 1 2 3 4 5 6 7 8 9 10; do
+    rm -rf -- "$1"
+    [ -e "$1" ] || exit 0
+    sleep 0.2
+done)";
+
+Error cannotWrite(const QString &path, const QString &why)
+{
+    return {"cannot write \"" + path.toStdString() + "\": " + why.toStdString(),
+            Fault::Environment};
+}
+
+Result<Done> copyFile(const QString &from, const QString &to)
+{
+    constexpr qint64 kBlock = 64LL * 1024;
+    QFile source(from);
+    QFile target(to);
+    if (!source.open(QIODevice::ReadOnly))
+        return Error{"cannot read \"" + from.toStdString()
+                         + "\": " + source.errorString().toStdString(),
+                     Fault::Environment};
+    if (!target.open(QIODevice::WriteOnly))
+        return cannotWrite(to, target.errorString());
+    const QByteArray zeros(kBlock, '\0');
+    while (!source.atEnd()) {
+        const QByteArray block = source.read(kBlock);
+        if (block == zeros)
+            target.seek(source.pos());
+        else if (target.write(block) != block.size())
+            return cannotWrite(to, target.errorString());
+    }
+    if (!target.resize(source.size()))
+        return cannotWrite(to, target.errorString());
+    return Done{};
+}
+
+} // namespace
+
+Result<std::unique_ptr<RunFiles>> RunFiles::make(const QString &folder)
+{
+    if (folder.isEmpty()) {
+        QTemporaryDir made(QDir::tempPath() + QStringLiteral("/flotilla-etcd-XXXXXX"));
+        if (!made.isValid())
+            return cannotWrite(QDir::tempPath(), made.errorString());
+        made.setAutoRemove(false);
+        std::unique_ptr<RunFiles> files(new RunFiles(made.path()));
+        files->m_remover.start(QStringLiteral("/bin/sh"),
+                               {QStringLiteral("-c"), QString::fromLatin1(kRemover),
+                                QStringLiteral("sh"), made.path()});
+        return files;
+    }
+    const QDir wanted(folder);
+    if (wanted.exists() && !wanted.isEmpty())
+        return Error{"the folder \"" + folder.toStdString()
+                         + "\" is not empty; choose a new one for the members' data",
+                     Fault::BadInput};
+    if (!wanted.mkpath(QStringLiteral(".")))
+        return cannotWrite(folder, QStringLiteral("the folder cannot be created"));
+    return std::unique_ptr<RunFiles>(new RunFiles(wanted.absolutePath()));
+}
+
+RunFiles::~RunFiles()
+{
+    m_remover.closeWriteChannel();
+    if (m_remover.state() != QProcess::NotRunning)
+        m_remover.waitForFinished();
+}
+
+Result<Done> RunFiles::copy(const QString &from, const QString &to)
+{
+    QDir(to).removeRecursively();
+    QDirIterator each(from, QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot | QDir::Hidden,
+                      QDirIterator::Subdirectories);
+    QDir().mkpath(to);
+    const QDir source(from);
+    while (each.hasNext()) {
+        const QString path = each.next();
+        const QString copy = to + u'/' + source.relativeFilePath(path);
+        if (each.fileInfo().isDir()) {
+            QDir().mkpath(copy);
+            QFile::setPermissions(copy, each.fileInfo().permissions()); // etcd insists on them
+            continue;
+        }
+        QDir().mkpath(QFileInfo(copy).path());
+        if (auto copied = copyFile(path, copy); !copied)
+            return copied;
+        QFile::setPermissions(copy, each.fileInfo().permissions());
+    }
+    return Done{};
+}
+
+} // namespace flotilla

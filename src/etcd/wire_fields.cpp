@@ -1,0 +1,104 @@
+#include "etcd/wire_fields.h"
+
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+enum WireKind : std::uint8_t { Varint = 0, Bytes = 2 };
+
+void appendVarint(std::string &out, std::uint64_t value)
+{
+    for (; value >= 0x80; value >>= 7U)
+        out += static_cast<char>((value & 0x7fU) | 0x80U);
+    out += static_cast<char>(value);
+}
+
+} // namespace
+
+void WireFields::fail(std::size_t at, std::string why)
+{
+    m_misfit = {m_begin + at, std::move(why)};
+}
+
+std::optional<std::uint64_t> WireFields::varint()
+{
+    const std::size_t begin = m_at;
+    std::uint64_t value = 0;
+    for (unsigned shift = 0; shift < 64; shift += 7) {
+        if (m_at == m_bytes.size()) {
+            fail(begin, "a number is cut off");
+            return std::nullopt;
+        }
+        const auto byte = static_cast<std::uint8_t>(m_bytes[m_at++]);
+        value |= std::uint64_t{byte & 0x7fU} << shift;
+        if (byte < 0x80)
+            return value;
+    }
+    fail(begin, "a number has more than 10 bytes");
+    return std::nullopt;
+}
+
+std::optional<WireField> WireFields::next()
+{
+    if (m_misfit || m_at == m_bytes.size())
+        return std::nullopt;
+    WireField field;
+    field.at = m_begin + m_at;
+    const std::size_t begin = m_at;
+    const auto key = varint();
+    if (!key)
+        return std::nullopt;
+    field.number = *key >> 3U;
+    const auto kind = static_cast<std::uint8_t>(*key & 7U);
+    if (kind != Varint && kind != Bytes) {
+        fail(begin, "field " + std::to_string(field.number) + " has the unexpected wire type "
+                        + std::to_string(kind));
+        return std::nullopt;
+    }
+    const auto value = varint();
+    if (!value)
+        return std::nullopt;
+    field.value = *value;
+    field.isBytes = kind == Bytes;
+    if (!field.isBytes)
+        return field;
+    if (*value > m_bytes.size() - m_at) {
+        fail(begin, "field " + std::to_string(field.number) + " is cut off");
+        return std::nullopt;
+    }
+    field.bytesAt = m_begin + m_at;
+    field.bytes = m_bytes.substr(m_at, *value);
+    m_at += *value;
+    return field;
+}
+
+void appendField(std::string &out, std::uint32_t number, std::uint64_t value)
+{
+    appendVarint(out, std::uint64_t{number} << 3U | Varint);
+    appendVarint(out, value);
+}
+
+void appendField(std::string &out, std::uint32_t number, std::string_view bytes)
+{
+    appendVarint(out, std::uint64_t{number} << 3U | Bytes);
+    appendVarint(out, bytes.size());
+    out += bytes;
+}
+
+std::uint64_t bigEndian(std::string_view bytes)
+{
+    std::uint64_t value = 0;
+    for (const char byte : bytes.substr(0, 8))
+        value = value << 8U | static_cast<std::uint8_t>(byte);
+    return value;
+}
+
+void appendBigEndian(std::string &out, std::uint64_t value)
+{
+    for (unsigned shift = 64; shift > 0; shift -= 8)
+        out += static_cast<char>(value >> (shift - 8) & 0xffU);
+}
+
+} // namespace flotilla

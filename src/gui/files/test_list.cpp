@@ -1,0 +1,112 @@
+#include "gui/files/test_list.h"
+
+#include "gui/files/errand.h"
+#include "gui/widgets/plain_tip.h"
+#include "trace/plain_text.h"
+
+#include <QDir>
+#include <QHeaderView>
+#include <QLabel>
+#include <QTreeWidget>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <memory>
+
+namespace flotilla {
+
+namespace {
+
+constexpr int kFileRole = Qt::UserRole;
+
+/// What a program has written, as plain text in one line.
+QString plainLine(const std::string &text)
+{
+    return QString::fromStdString(plainText(text));
+}
+
+} // namespace
+
+TestList::TestList(QWidget *window)
+    : QDialog(window), m_window(window), m_summary(new QLabel(this)), m_tests(new QTreeWidget(this))
+{
+    setObjectName(QStringLiteral("testList"));
+    m_summary->setTextFormat(Qt::PlainText);
+    m_summary->setWordWrap(true);
+    m_tests->setObjectName(QStringLiteral("recordedTests"));
+    m_tests->setAccessibleName(tr("Recorded tests"));
+    m_tests->setHeaderLabels({tr("Test"), tr("Broken rule"), tr("Source")});
+    m_tests->setRootIsDecorated(false);
+    m_tests->setUniformRowHeights(true);
+    m_tests->setAllColumnsShowFocus(true);
+    auto *column = new QVBoxLayout(this);
+    column->addWidget(m_summary);
+    column->addWidget(m_tests, 1);
+    connect(m_tests, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem *item) {
+        Q_EMIT chosen(item->data(0, kFileRole).toString());
+    });
+    connect(m_tests, &QTreeWidget::itemClicked, m_tests, &QTreeWidget::itemActivated);
+    resize(640, 360);
+}
+
+void TestList::open(const QString &folder)
+{
+    const auto tests = std::make_shared<QList<RecordedTest>>();
+    runErrand(
+        m_window, tr("Checking the recordings in %1").arg(QDir::toNativeSeparators(folder)),
+        [folder, tests](const ErrandGoesOn &goOn) -> Result<Done> {
+            const QStringList files = recordingsIn(folder);
+            for (const QString &file : files) {
+                if (!goOn(static_cast<double>(tests->size()) / static_cast<double>(files.size())))
+                    return Error{};
+                tests->append(checkRecording(file));
+            }
+            sortByVerdict(*tests);
+            return Done{};
+        },
+        [this, folder, tests](const Result<Done> &) {
+            if (tests->isEmpty())
+                Q_EMIT failed(tr("%1 has no recordings of a Raft (*.raft). Help > Manual > “Debug "
+                                 "your own Raft” shows how to make some.")
+                                  .arg(QDir::toNativeSeparators(folder)));
+            else
+                show(folder, *tests);
+        });
+}
+
+void TestList::show(const QString &folder, const QList<RecordedTest> &tests)
+{
+    setWindowTitle(tr("Tests in %1").arg(QDir(folder).dirName()));
+    m_tests->clear();
+    int broken = 0;
+    for (const RecordedTest &test : tests) {
+        auto *item = new QTreeWidgetItem(m_tests);
+        item->setText(0, plainLine(test.name.toStdString()));
+        item->setData(0, kFileRole, test.file);
+        item->setToolTip(0, plainTip(QDir::toNativeSeparators(test.file)));
+        if (!test.problem.isEmpty()) {
+            item->setText(1, tr("cannot be read"));
+            item->setToolTip(1, plainTip(test.problem));
+        } else if (test.broken.empty()) {
+            item->setText(1, tr("none"));
+        } else {
+            const BrokenRule &first = test.broken.front();
+            ++broken;
+            item->setText(1, plainLine(first.rule + ": " + first.text));
+            item->setToolTip(1, plainTip(item->text(1)));
+            item->setText(2, plainLine(first.source));
+        }
+    }
+    m_summary->setText(broken == 0
+                           ? tr("%1 tests were recorded. None broke a rule.").arg(tests.size())
+                           : tr("%1 tests were recorded. %2 broke a rule of the paper's Figure 2.")
+                                 .arg(tests.size())
+                                 .arg(broken));
+    m_tests->header()->resizeSection(0, 170);
+    m_tests->header()->resizeSection(1, 330);
+    m_tests->setCurrentItem(m_tests->topLevelItem(0));
+    QDialog::show();
+    Q_EMIT chosen(tests.front().file);
+}
+
+} // namespace flotilla

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "cluster/snapshot.h"
+#include "gui/commands.h"
+#include "gui/selection.h"
+
+#include <QObject>
+
+#include <memory>
+#include <string>
+
+namespace flotilla {
+
+/// The commands that change who leads the cluster and who belongs to it. Members change through the log, as long
+/// as there is a leader.
+class MemberCommands : public QObject {
+    Q_OBJECT
+
+public:
+    MemberCommands(Commands *commands, Selection *selection, QObject *parent);
+
+    void showSnapshot(const Snapshot &snapshot);
+
+Q_SIGNALS:
+    void actionRequested(const flotilla::Action &action);
+    /// Emitted when no leader can change the members: a new run is to have so many servers more.
+    void resizeRequested(int by);
+
+private:
+    void update();
+    void transfer();
+    void add();
+    void remove();
+    void changeVoters(NodeSet voters);
+    [[nodiscard]] const ServerView *chosen() const;
+    /// Returns the server that takes over: the selected one; if that leads, the one with the longest log.
+    [[nodiscard]] const ServerView *successor() const;
+    /// Returns the selected member, or the last voter that does not lead.
+    [[nodiscard]] const ServerView *leaving() const;
+    /// Returns the leader that can change the members, or nullptr.
+    [[nodiscard]] const ServerView *leader() const;
+
+    Commands *m_commands;
+    Selection *m_selection;
+    std::shared_ptr<const ClusterView> m_view; ///< null: there is no run
+    bool m_isTrace = false;
+    std::string m_joins; ///< a server that becomes a voter as soon as it is there; "": none
+};
+
+} // namespace flotilla

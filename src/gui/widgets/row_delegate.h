@@ -1,0 +1,69 @@
+#pragma once
+
+#include "core/types.h"
+#include "picture/theme.h"
+
+#include <QPersistentModelIndex>
+#include <QStyledItemDelegate>
+
+#include <functional>
+#include <vector>
+
+namespace flotilla {
+
+/// A piece of a row: a text, a term on its colour, or a sign that is drawn. Widths are in sizes of type.
+struct RowPart {
+    enum class Ink { Plain, Quiet, Accent, Alarm };
+
+    QString text = {};
+    Ink ink = Ink::Plain;
+    bool isStrong = false;
+    qreal least = 0;
+    qreal most = 100; ///< the last part of a line takes all the room that is left
+    Term term = {};   ///< 0: the text
+    std::function<void(QPainter &, const QRectF &, const Theme &)> sign = {}; ///< in place of both
+};
+
+/// What a row of a list shows, from left to right.
+struct Row {
+    std::vector<RowPart> first;
+    std::vector<RowPart> second = {}; ///< below
+    QString aside = {};               ///< at the right of the first line
+    bool wraps = false;               ///< the last part may fill both lines
+    bool isFaint = false;
+};
+
+/// Paints the rows of all lists that are not drawings: one line or two of texts, terms and signs.
+class RowDelegate : public QStyledItemDelegate {
+public:
+    /// Returns what a row shows; isHigh: there is room for two lines.
+    using Describe = std::function<Row(const QModelIndex &index, bool isHigh)>;
+    enum class Lines { Two, TwoIfNarrow };
+
+    RowDelegate(Lines lines, Describe describe, QObject *parent);
+
+    void setTheme(const Theme &theme) { m_theme = theme; }
+    /// Texts of this row give way to buttons at its right, so many pixels wide.
+    void setOffered(const QModelIndex &index, int width);
+    /// Returns where the buttons of a row stand.
+    [[nodiscard]] QRect buttonRoom(const QRect &row, int width) const;
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override;
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option,
+                                 const QModelIndex &index) const override;
+    void updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
+                              const QModelIndex &index) const override;
+
+private:
+    [[nodiscard]] qreal lineHeight() const;
+    void write(QPainter &painter, QRectF room, const std::vector<RowPart> &parts) const;
+
+    Lines m_lines;
+    Describe m_describe;
+    Theme m_theme;
+    QPersistentModelIndex m_offered;
+    int m_offeredWidth = 0;
+};
+
+} // namespace flotilla

@@ -1,0 +1,367 @@
+#include "recording/recording_import.h"
+
+#include "recording/recorded_view.h"
+#include "recording/recorded_words.h"
+#include "trace/phrases.h"
+#include "trace/timeline_recorder.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+constexpr std::size_t kStepsBetweenQuestions = 4096;
+/// A lost message is drawn this long; when its sender notices is no matter of the network.
+constexpr Duration kLostAfter{1000};
+
+/// Parts a recording into moments, and has them recorded like those of a run.
+class RecordingImport {
+public:
+    RecordingImport(const RaftRecording &recording, const std::vector<BrokenRule> &broken);
+
+    void take(std::size_t at);
+    [[nodiscard]] ImportedTrace finish();
+
+private:
+    using Kind = RecordedStep::Kind;
+    static constexpr std::size_t kNone = RecordedStep::kNone;
+
+    void begin();
+    void upOrDown(std::size_t at);
+    void section(std::size_t at);
+    void send(std::size_t at);
+    void answer(const RecordedStep &got);
+    void comeBack(const RecordedStep &back);
+    void loseUpTo(Instant now);
+    void post(const MessagePtr &message, std::uint32_t id, Instant arrives, bool isLost);
+    void openTurn(const RecordedStep &step, std::uint32_t messageId, bool logChanged);
+    void closeTurn();
+    void tellBroken(std::size_t at);
+    void tellReply(const RecordedStep &step, const what::Receive &receive,
+                   const ServerView &before);
+    void tellState(const RecordedStep &step, const ServerView &before);
+    [[nodiscard]] std::uint32_t replyTo(std::size_t call) const;
+    [[nodiscard]] std::optional<Instant> handled(std::size_t call) const;
+    [[nodiscard]] RunFacts facts() const;
+    [[nodiscard]] Event event(const RecordedStep &step, EventBody body) const;
+
+    const RaftRecording &m_recording;
+    const std::vector<BrokenRule> &m_broken;
+    RecordedCluster m_cluster;
+    RecordedView m_view;
+    TraceHeader m_header;
+    std::optional<RecordedWords> m_words;
+    TimelineRecorder m_recorder;
+    std::vector<ClientView> m_clients;
+    LinkTable m_links;
+    std::vector<RaftOptions> m_options;
+    std::map<std::size_t, std::size_t> m_handlers; ///< of replies, by step of the call
+    std::map<std::uint32_t, MessageView> m_flights;
+    std::multimap<Instant, std::uint32_t> m_lost;    ///< still drawn until then
+    std::map<std::size_t, std::uint32_t> m_requests; ///< ids, by step of the call
+    std::map<std::size_t, std::uint32_t> m_replies;
+    std::vector<Violation> m_violations;
+    std::size_t m_nextBroken = 0;
+    std::optional<std::uint8_t> m_turn; ///< whose turn is open
+    Instant m_now;
+    std::uint64_t m_seq = 0;
+    std::uint32_t m_lastId = 0;
+};
+
+NodeSet allOf(std::size_t servers)
+{
+    NodeSet all;
+    for (std::size_t i = 0; i < servers; ++i)
+        all.insert({static_cast<std::uint8_t>(i)});
+    return all;
+}
+
+RecordingImport::RecordingImport(const RaftRecording &recording,
+                                 const std::vector<BrokenRule> &broken)
+    : m_recording(recording), m_broken(broken), m_cluster(recording.servers),
+      m_view(recording.servers), m_recorder(allOf(recording.servers)),
+      m_options(recording.servers, RaftOptions{})
+{
+    m_header.voters = allOf(recording.servers);
+    for (const ServerView &server : m_view.servers()) {
+        m_header.names.servers.push_back(server.name);
+        m_header.servers.push_back({server.id, server.status, server.log});
+    }
+    m_words.emplace(m_header);
+    for (std::size_t at = 0; at < recording.steps.size(); ++at)
+        if (const RecordedStep &step = recording.steps[at];
+            step.kind == Kind::State && step.callStep != kNone)
+            m_handlers.emplace(step.callStep, at);
+    m_recorder.begin(facts(), {});
+}
+
+RunFacts RecordingImport::facts() const
+{
+    RunFacts facts{m_now,   m_seq,     m_lastId, m_header.names, m_view.servers(), m_clients,
+                   m_links, m_options, {}};
+    for (const auto &[id, message] : m_flights)
+        facts.inFlight.push_back(message);
+    return facts;
+}
+
+Event RecordingImport::event(const RecordedStep &step, EventBody body) const
+{
+    return {m_seq, m_now, {step.server}, &m_view.at(step.server).status, std::move(body)};
+}
+
+void RecordingImport::openTurn(const RecordedStep &step, std::uint32_t messageId, bool logChanged)
+{
+    closeTurn();
+    m_recorder.turn(m_view.at(step.server), logChanged, messageId, m_now);
+    m_flights.erase(messageId);
+    m_turn = step.server;
+}
+
+void RecordingImport::closeTurn()
+{
+    if (std::exchange(m_turn, std::nullopt))
+        m_recorder.endTurn(m_seq);
+}
+
+/// Messages that nobody has handled go before the next step.
+void RecordingImport::loseUpTo(Instant now)
+{
+    while (!m_lost.empty() && m_lost.begin()->first <= now) {
+        const auto [at, id] = *m_lost.begin();
+        m_lost.erase(m_lost.begin());
+        if (m_flights.erase(id) == 0)
+            continue;
+        closeTurn();
+        m_recorder.lost(id, std::max(at, m_now), m_seq);
+        m_now = std::max(at, m_now);
+    }
+}
+
+void RecordingImport::post(const MessagePtr &message, std::uint32_t id, Instant arrives,
+                           bool isLost)
+{
+    const std::optional<Instant> due = std::max(arrives, m_now);
+    m_recorder.sent({id, message, m_now, due, false, false});
+    m_flights.emplace(id, MessageView{id, message, m_now, due, false});
+    if (isLost)
+        m_lost.emplace(*due, id);
+}
+
+/// When a call's reply is handled; nothing if it never is.
+std::optional<Instant> RecordingImport::handled(std::size_t call) const
+{
+    const std::size_t back = m_recording.steps[call].backStep;
+    if (back == kNone || !m_recording.steps[back].reply)
+        return std::nullopt;
+    const auto handler = m_handlers.find(call);
+    return Instant{m_recording.steps[handler == m_handlers.end() ? back : handler->second].micros};
+}
+
+void RecordingImport::send(std::size_t at)
+{
+    const RecordedStep &call = m_recording.steps[at];
+    if (call.request.kind == RequestKind::Other || call.server == call.to)
+        return;
+    if (m_turn != call.server)
+        openTurn(call, 0, false);
+    const bool isLost = call.gotStep == kNone;
+    const Instant arrives =
+        isLost ? m_now + kLostAfter : Instant{m_recording.steps[call.gotStep].micros};
+    const std::uint32_t id = ++m_lastId;
+    m_requests.emplace(at, id);
+    post(requestOf(call, m_view.at(call.server).log), id, arrives, isLost);
+    if (isLost)
+        m_words->tell(++m_seq, m_now, {call.server}, m_view.at(call.server).status.currentTerm,
+                      FeedKind::Confirmation,
+                      phrase("Recording", "→ %1: %2 gets lost")
+                          .arg(m_view.at(call.to).name, call.request.type),
+                      call.source);
+}
+
+void RecordingImport::answer(const RecordedStep &got)
+{
+    if (got.callStep == kNone || m_requests.count(got.callStep) == 0)
+        return;
+    const std::uint8_t to = m_recording.steps[got.callStep].server;
+    const std::optional<Instant> arrives = handled(got.callStep);
+    const std::uint32_t id = ++m_lastId;
+    m_replies.emplace(got.callStep, id);
+    post(replyOf(got, to, m_view.at(got.server).status.currentTerm), id,
+         arrives.value_or(m_now + kLostAfter), !arrives);
+}
+
+std::uint32_t RecordingImport::replyTo(std::size_t call) const
+{
+    const auto reply = m_replies.find(call);
+    return reply != m_replies.end() && m_flights.count(reply->second) != 0 ? reply->second : 0;
+}
+
+/// A reply that changes nothing is handled as soon as it is there.
+void RecordingImport::comeBack(const RecordedStep &back)
+{
+    if (back.callStep == kNone || !back.reply)
+        return;
+    const RecordedStep &call = m_recording.steps[back.callStep];
+    if (call.request.kind == RequestKind::Vote && back.reply->yes.value_or(false)
+        && call.request.term == m_cluster.at(back.server).term)
+        m_view.voted(back.server, call.to);
+    if (m_handlers.count(back.callStep) != 0)
+        return;
+    if (const std::uint32_t id = replyTo(back.callStep); id != 0)
+        openTurn(back, id, false);
+}
+
+/// A server starts or stops, which is no turn of its own.
+void RecordingImport::upOrDown(std::size_t at)
+{
+    const RecordedStep &step = m_recording.steps[at];
+    closeTurn();
+    const bool isFirst = step.kind == Kind::Make && !m_cluster.at(step.server).isMade;
+    m_cluster.take(step);
+    m_view.take(step, m_cluster.at(step.server));
+    ++m_seq;
+    if (!isFirst)
+        m_words->tell(step.kind == Kind::Kill ? event(step, what::Crash{})
+                                              : event(step, what::Restart{}),
+                      step.source);
+    tellBroken(at);
+    m_recorder.acted(facts());
+}
+
+void RecordingImport::section(std::size_t at)
+{
+    const RecordedStep &step = m_recording.steps[at];
+    const ServerView before = m_view.at(step.server);
+    m_cluster.take(step);
+    m_view.take(step, m_cluster.at(step.server));
+    std::uint32_t id = 0;
+    if (step.callStep != kNone && step.kind == Kind::Got) {
+        const auto request = m_requests.find(step.callStep);
+        id = request != m_requests.end() && m_flights.count(request->second) != 0 ? request->second
+                                                                                  : 0;
+    } else if (step.callStep != kNone) {
+        id = replyTo(step.callStep);
+    }
+    const MessagePtr message = id == 0 ? nullptr : m_flights.at(id).message;
+    openTurn(step, id, step.log.has_value() || step.snapshot.has_value());
+    ++m_seq;
+    if (message && step.kind == Kind::Got)
+        m_words->tell(
+            event(step, what::Receive{id, message,
+                                      verdictOf(step, before.status, m_view.at(step.server).status,
+                                                before.log)}),
+            step.source);
+    else if (message)
+        tellReply(step, {id, message, Verdict::Plain}, before);
+    tellState(step, before);
+    if (step.kind == Kind::Got)
+        answer(step);
+}
+
+/// A vote counts in the election that it may end.
+void RecordingImport::tellReply(const RecordedStep &step, const what::Receive &receive,
+                                const ServerView &before)
+{
+    Event told = event(step, receive);
+    if (std::holds_alternative<RequestVoteReply>(receive.message->body)
+        && before.status.currentTerm == told.status->currentTerm)
+        told.status = &before.status;
+    m_words->tell(told, step.source);
+}
+
+void RecordingImport::tellState(const RecordedStep &step, const ServerView &before)
+{
+    const ServerView &server = m_view.at(step.server);
+    const Status &now = server.status;
+    const auto mark = [&](EventBody body, const NoteBody &note) {
+        m_recorder.noted(server.id, note);
+        m_words->tell(event(step, std::move(body)), step.source);
+    };
+    if (now.role == Role::Candidate
+        && (before.status.role != Role::Candidate || now.currentTerm > before.status.currentTerm))
+        mark(what::Timeout{}, NoteTimeout{});
+    if (now.role != Role::Leader)
+        return;
+    if (before.status.role != Role::Leader)
+        mark(what::BecomeLeader{}, NoteBecameLeader{});
+    for (Index index = before.status.lastLogIndex.next(); index <= now.lastLogIndex;
+         index = index.next())
+        m_words->tell(event(step, what::Propose{index, server.log.at(index)}), step.source);
+    if (now.commitIndex > before.status.commitIndex)
+        mark(what::Commit{before.status.commitIndex}, NoteCommitted{before.status.commitIndex});
+}
+
+void RecordingImport::tellBroken(std::size_t at)
+{
+    for (; m_nextBroken < m_broken.size() && m_broken[m_nextBroken].step <= at; ++m_nextBroken) {
+        const BrokenRule &broken = m_broken[m_nextBroken];
+        const NodeId who{m_recording.steps[broken.step].server};
+        const std::string text = broken.text + " (" + broken.rule + ", " + broken.section + ')';
+        ++m_seq;
+        m_recorder.violated();
+        m_violations.push_back(
+            {broken.rule,
+             broken.source.empty() ? broken.text : broken.source + ": " + broken.text,
+             m_now,
+             m_seq,
+             {}});
+        m_words->tell(m_seq, m_now, who, m_view.at(who.value).status.currentTerm, FeedKind::Fault,
+                      text, broken.source);
+    }
+}
+
+void RecordingImport::take(std::size_t at)
+{
+    const RecordedStep &step = m_recording.steps[at];
+    loseUpTo({step.micros});
+    if (m_turn && *m_turn != step.server)
+        closeTurn();
+    if (!m_turn)
+        m_now = std::max(m_now, Instant{step.micros});
+    if (step.kind != Kind::Make && !m_cluster.at(step.server).isUp)
+        return;
+    if (step.kind == Kind::Call)
+        return send(at);
+    closeTurn();
+    m_now = std::max(m_now, Instant{step.micros});
+    if (step.kind == Kind::Make || step.kind == Kind::Kill) {
+        upOrDown(at);
+    } else if (step.kind == Kind::Back) {
+        comeBack(step);
+    } else if (step.kind == Kind::Note) {
+        openTurn(step, 0, false);
+        m_words->tell(++m_seq, m_now, {step.server}, m_view.at(step.server).status.currentTerm,
+                      FeedKind::Act, step.text, step.source);
+    } else {
+        section(at);
+    }
+    tellBroken(at);
+}
+
+ImportedTrace RecordingImport::finish()
+{
+    closeTurn();
+    return {m_recorder.timeline(m_now), m_header, m_words->finish(), std::move(m_violations)};
+}
+
+} // namespace
+
+Result<ImportedTrace> importRecording(const RaftRecording &recording,
+                                      const std::vector<BrokenRule> &broken,
+                                      const std::function<bool(double)> &goOn)
+{
+    RecordingImport import(recording, broken);
+    for (std::size_t at = 0; at < recording.steps.size(); ++at) {
+        if (goOn && at % kStepsBetweenQuestions == 0
+            && !goOn(static_cast<double>(at) / static_cast<double>(recording.steps.size())))
+            return Error{phrase("Trace", "cancelled"), Fault::Refused};
+        import.take(at);
+    }
+    return import.finish();
+}
+
+} // namespace flotilla

@@ -1,0 +1,126 @@
+#include "schedule/engine.h"
+#include "trace/phrases.h"
+
+namespace flotilla {
+
+namespace {
+
+NodeSet setOf(const std::vector<NodeId> &servers)
+{
+    NodeSet set;
+    for (const NodeId id : servers)
+        set.insert(id);
+    return set;
+}
+
+/// The members with a learner more, or fewer, or with one that votes from now on.
+Configuration withLearner(const Configuration &members, const act::Learner &learner)
+{
+    Configuration wanted{members.voters, {}, members.learners};
+    if (learner.how == act::Learner::How::Add)
+        wanted.learners.insert(learner.server);
+    else
+        wanted.learners.erase(learner.server);
+    if (learner.how == act::Learner::How::Promote)
+        wanted.voters.insert(learner.server);
+    return wanted;
+}
+
+} // namespace
+
+void Engine::noteMembers(const ServerView &changed)
+{
+    m_isReconfigured = m_isReconfigured || changed.log.members();
+    if (m_isReconfigured)
+        m_members = readMembers(m_servers, m_setup.voters);
+}
+
+std::optional<Error> Engine::whyNotChanged(const ServerView &leader, NodeSet voters,
+                                           NodeSet learners) const
+{
+    if (leader.changesMembers)
+        return Error{phrase("Engine", "another change of members is under way at %1; let time run "
+                                      "until it is done")
+                         .arg(leader.name)};
+    if (voters == leader.members.voters && learners == leader.members.learners)
+        return Error{phrase("Engine", "these are the members already; name others").arg()};
+    const RaftOptions &options = m_options[leader.id.value];
+    if (leader.log.termAt(leader.status.commitIndex) != leader.status.currentTerm
+        && !options.broken.contains(Rule::CommitFirst))
+        return Error{phrase("Engine", "%1 has not committed an entry of its term %2 yet; let time "
+                                      "run until it has")
+                         .arg(leader.name, std::to_string(leader.status.currentTerm.value))};
+    const NodeSet differ = (voters - leader.members.voters) | (leader.members.voters - voters);
+    if (options.membership == Membership::Single && differ.size() > 1)
+        return Error{phrase("Engine", "with membership=single only one voter may change at a time; "
+                                      "change them one after the other, or set membership=joint")
+                         .arg()};
+    return std::nullopt;
+}
+
+std::optional<Error> Engine::whyNotChanged(const act::Reconfig &reconfig) const
+{
+    if (auto error = mustBeAwake(reconfig.server, "reconfig"))
+        return error;
+    const ServerView &leader = m_servers[reconfig.server.value];
+    if (leader.status.role != Role::Leader)
+        return Error{phrase("Engine", "reconfig %1: it is not a leader; name the leader, or write "
+                                      "\"reconfig leader\"")
+                         .arg(leader.name)};
+    const NodeSet voters = setOf(reconfig.voters);
+    return whyNotChanged(leader, voters,
+                         (reconfig.learners ? setOf(*reconfig.learners) : leader.members.learners)
+                             - voters);
+}
+
+std::optional<Error> Engine::whyNotChanged(const act::Learner &learner) const
+{
+    const ServerView *leader = leaderAmong(m_servers);
+    const std::string &who = m_names.of(learner.server);
+    if (!leader)
+        return Error{phrase("Engine", "learner %1: there is no leader that could change the "
+                                      "members; wait until one is elected")
+                         .arg(who)};
+    if (auto error = mustBeAwake(leader->id, "learner"))
+        return error;
+    const bool isAdded = learner.how == act::Learner::How::Add;
+    const Configuration &members = leader->members;
+    if (members.voters.contains(learner.server))
+        return Error{phrase("Engine", "learner %1: it votes; take its vote with \"reconfig leader "
+                                      "voters=…\"")
+                         .arg(who)};
+    if (!isAdded && !members.learners.contains(learner.server))
+        return Error{
+            phrase("Engine", "learner %1: it is not a learner; add it with \"learner add %1\"")
+                .arg(who)};
+    const Configuration wanted = withLearner(members, learner);
+    return whyNotChanged(*leader, wanted.voters, wanted.learners);
+}
+
+Result<ActionResult> Engine::changeMembers(NodeId leader, NodeSet voters, NodeSet learners)
+{
+    const ServerView &server = m_servers[leader.value];
+    const Index at = server.log.lastIndex().next();
+    const Term term = server.status.currentTerm;
+    if (auto done = input(leader, ChangeMembers{voters, learners}); !done)
+        return done.error();
+    if (server.log.lastIndex() < at) // it waits for a learner to catch up
+        return ActionResult{};
+    return ActionResult{at, term};
+}
+
+Result<ActionResult> Engine::apply(const act::Reconfig &reconfig)
+{
+    const Configuration &members = m_servers[reconfig.server.value].members;
+    return changeMembers(reconfig.server, setOf(reconfig.voters),
+                         reconfig.learners ? setOf(*reconfig.learners) : members.learners);
+}
+
+Result<ActionResult> Engine::apply(const act::Learner &learner)
+{
+    const ServerView &leader = *leaderAmong(m_servers);
+    const Configuration wanted = withLearner(leader.members, learner);
+    return changeMembers(leader.id, wanted.voters, wanted.learners);
+}
+
+} // namespace flotilla

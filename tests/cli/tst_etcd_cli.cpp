@@ -1,0 +1,209 @@
+#include <QDir>
+#include <QFile>
+#include <QProcess>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <algorithm>
+
+namespace {
+
+struct Outcome {
+    int code = -1;
+    QString out;
+    QString err;
+};
+
+Outcome cli(const QStringList &arguments, const QByteArray &input = {})
+{
+    QProcess process;
+    process.start(QStringLiteral(FLOTILLA_CLI), arguments);
+    process.write(input);
+    process.closeWriteChannel();
+    process.waitForFinished(100'000);
+    return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()),
+            QString::fromUtf8(process.readAllStandardError())};
+}
+
+/// Processes with files in that folder, each after its state ("T": stopped).
+QStringList processesIn(const QString &folder)
+{
+    QProcess ps;
+    ps.start(QStringLiteral("ps"), {QStringLiteral("-eo"), QStringLiteral("stat,args")});
+    ps.waitForFinished();
+    QStringList processes = QString::fromUtf8(ps.readAllStandardOutput()).split(u'\n');
+    processes.removeIf([&](const QString &line) { return !line.contains(folder + u'/'); });
+    return processes;
+}
+
+} // namespace
+
+class TestEtcdCli : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void refusesWhatDoesNotApply_data();
+    void refusesWhatDoesNotApply();
+    void asksBeforeItWatches();
+    void refusesBadAddresses_data();
+    void refusesBadAddresses();
+    void playsAScenario();
+    void tellsTheLineThatFails();
+    void endsMembersWhenItIsKilled();
+
+private:
+    [[nodiscard]] QString write(const QString &text) const
+    {
+        QFile file(m_folder.filePath(QStringLiteral("a.flotilla")));
+        if (file.open(QIODevice::WriteOnly))
+            file.write(text.toUtf8());
+        return file.fileName();
+    }
+    static bool hasEtcd()
+    {
+        return !QStandardPaths::findExecutable(QStringLiteral("etcd")).isEmpty();
+    }
+
+    QTemporaryDir m_folder;
+};
+
+void TestEtcdCli::refusesWhatDoesNotApply_data()
+{
+    QTest::addColumn<QString>("script");
+    QTest::addColumn<QString>("expected");
+    QTest::newRow("timeout") << "cluster 3\ntimeout S1\n"
+                             << ":2: timeout S1: etcd has no command that starts an election";
+    QTest::newRow("text") << "cluster 3\nclient C1\nsubmit C1 \"hello\"\n"
+                          << ":3: submit C1 \"hello\": etcd stores keys and values";
+    QTest::newRow("preset") << "cluster 3\npreset S1 log=1,1\nrun 1s\n"
+                            << ":2: preset S1 log=1,1: etcd members begin with an empty log";
+    QTest::newRow("rule") << "cluster 3 rule.noop=off\nrun 1s\n"
+                          << ":1: ";
+    QTest::newRow("range")
+        << "cluster 3\nset electionTimeout=500..700\nrun 1s\n"
+        << ":2: set electionTimeout=500..700: etcd chooses a time between T and 2T";
+    QTest::newRow("leader") << "cluster 3\nrun until leader\nheartbeat leader\n"
+                            << ":3: heartbeat leader: etcd has no command";
+    QTest::newRow("four") << "cluster 4\nrun 1s\n"
+                          << "1, 3, 5 or 7 members, not 4";
+    QTest::newRow("timers") << "cluster 3 heartbeat=300 electionTimeout=1000..2000\nrun 1s\n"
+                            << "must be at least 5 heartbeat intervals";
+}
+
+/// Before any member is started.
+void TestEtcdCli::refusesWhatDoesNotApply()
+{
+    QFETCH(const QString, script);
+    QFETCH(const QString, expected);
+    const Outcome run = cli({QStringLiteral("etcd"), write(script)});
+    QVERIFY2(run.err.contains(expected), qPrintable(run.err));
+    QCOMPARE(run.code, 2);
+    QVERIFY(run.out.isEmpty());
+}
+
+void TestEtcdCli::asksBeforeItWatches()
+{
+    const QStringList watch{QStringLiteral("watch"), QStringLiteral("--endpoints"),
+                            QStringLiteral("127.0.0.1:9"), QStringLiteral("--once")};
+    for (const char *answer : {"n\n", "", "\n"}) {
+        const Outcome run = cli(watch, answer);
+        QCOMPARE(run.code, 1);
+        QVERIFY2(run.err.contains(QStringLiteral("  http://127.0.0.1:9\n")), qPrintable(run.err));
+        QVERIFY(run.err.contains(QStringLiteral("not confirmed: nothing was sent")));
+    }
+}
+
+void TestEtcdCli::refusesBadAddresses_data()
+{
+    QTest::addColumn<QString>("options");
+    QTest::addColumn<QString>("expected");
+    QTest::newRow("none") << ""
+                          << "--endpoints needs the client addresses";
+    QTest::newRow("no port") << "--endpoints localhost"
+                             << "\"localhost\" is not a member's";
+    QTest::newRow("path") << "--endpoints http://localhost:1/x"
+                          << "is not a member's address";
+    QTest::newRow("twice") << "--endpoints a:1,a:1"
+                           << "\"a:1\" is named twice";
+    QTest::newRow("half") << "--endpoints a:1 --cert x"
+                          << "give both";
+    QTest::newRow("file") << "--endpoints a:1 --cacert /nowhere"
+                          << "cannot use \"/nowhere\"";
+}
+
+/// Before anything is sent.
+void TestEtcdCli::refusesBadAddresses()
+{
+    QFETCH(const QString, options);
+    QFETCH(const QString, expected);
+    const Outcome run =
+        cli(QStringList{QStringLiteral("watch")} + options.split(u' ', Qt::SkipEmptyParts));
+    QVERIFY2(run.err.contains(expected), qPrintable(run.err));
+    QCOMPARE(run.code, 2);
+}
+
+/// The scenario of the manual, and its trace.
+void TestEtcdCli::playsAScenario()
+{
+    if (!hasEtcd())
+        QSKIP("there is no etcd in PATH");
+    QFile page(QStringLiteral(FLOTILLA_SOURCE_DIR "/resources/docs/etcd.md"));
+    QVERIFY(page.open(QIODevice::ReadOnly));
+    const QString text = QString::fromUtf8(page.readAll());
+    const QString example =
+        text.section(QStringLiteral("```flotilla\n"), 1, 1).section(QStringLiteral("```"), 0, 0);
+    const QString trace = m_folder.filePath(QStringLiteral("a.ndjson"));
+    const Outcome run =
+        cli({QStringLiteral("etcd"), write(example), QStringLiteral("--trace"), trace});
+    QVERIFY2(run.code == 0, qPrintable(run.out.right(2000) + run.err));
+    QVERIFY(run.err.isEmpty());
+    QVERIFY(run.out.contains(QStringLiteral("put x 1")));
+    const Outcome check = cli({QStringLiteral("check"), trace});
+    QVERIFY2(check.code == 0, qPrintable(check.out));
+}
+
+void TestEtcdCli::tellsTheLineThatFails()
+{
+    if (!hasEtcd())
+        QSKIP("there is no etcd in PATH");
+    const Outcome run =
+        cli({QStringLiteral("etcd"),
+             write(QStringLiteral(
+                 "cluster 1\nrun until leader within 30s\nexpect S1 commitIndex=1000\n")),
+             QStringLiteral("--quiet")});
+    QCOMPARE(run.code, 1);
+    QVERIFY2(run.err.contains(QStringLiteral(":3: expect S1 commitIndex=1000: got ")),
+             qPrintable(run.err));
+}
+
+/// Also stopped ones; and their temporary folder goes.
+void TestEtcdCli::endsMembersWhenItIsKilled()
+{
+    if (!hasEtcd())
+        QSKIP("there is no etcd in PATH");
+    const QTemporaryDir temporary;
+    QProcess process;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("TMPDIR"), temporary.path());
+    process.setProcessEnvironment(environment);
+    process.start(QStringLiteral(FLOTILLA_CLI),
+                  {QStringLiteral("etcd"),
+                   write(QStringLiteral("cluster 3\nrun until leader\npause S1\nrun 600s\n"))});
+    const auto isStopped = [&] {
+        const QStringList processes = processesIn(temporary.path());
+        return std::any_of(processes.begin(), processes.end(),
+                           [](const QString &line) { return line.startsWith(u'T'); });
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isStopped(), 60'000);
+    QVERIFY(processesIn(temporary.path()).size() >= 3); // and their shells
+    process.kill();
+    process.waitForFinished();
+    QTRY_VERIFY_WITH_TIMEOUT(processesIn(temporary.path()).isEmpty(), 20'000);
+    const QDir folder(temporary.path());
+    QTRY_VERIFY_WITH_TIMEOUT(
+        folder.entryList({QStringLiteral("flotilla-etcd-*")}, QDir::Dirs).isEmpty(), 20'000);
+}
+
+QTEST_GUILESS_MAIN(TestEtcdCli)
+#include "tst_etcd_cli.moc"
