@@ -7,6 +7,7 @@ set -euo pipefail
 rm -rf apt sources.part
 mkdir -p apt/from apt/lists sources.part
 for file in /etc/apt/sources.list /etc/apt/sources.list.d/*; do
+    [ -f "$file" ] || continue
     case $file in
     *.list) sed -n 's/^deb /deb-src /p' "$file" >"apt/from/$(basename "$file")" ;;
     *.sources) sed 's/^Types:.*/Types: deb-src/' "$file" >"apt/from/$(basename "$file")" ;;

@@ -10,7 +10,7 @@ qt=$PWD/qt
 
 # Features that Flotilla does not use, and libraries of which Qt has a copy in its own sources.
 off=(androiddeployqt concurrent dbus direct2d direct2d1_1 directwrite directwrite3 dnslookup glib graphicsview
-    http icu localserver mdiarea networklistmanager pkg_config qmake schannel sql_odbc ssl system_doubleconversion
+    icu mdiarea networklistmanager pkg_config qmake sql_odbc system_doubleconversion
     system_freetype system_harfbuzz system_jpeg system_pcre2 system_png system_sqlite system_zlib tabletevent
     tuiotouch udpsocket vulkan wizard xml zstd)
 off=("${off[@]/#/-DFEATURE_}")
@@ -20,6 +20,7 @@ fetch_sources() { # package ..
     mkdir -p apt/from apt/lists sources
     local file
     for file in /etc/apt/sources.list /etc/apt/sources.list.d/*; do
+        [ -f "$file" ] || continue
         case $file in
         *.list) sed -n 's/^deb /deb-src /p' "$file" >"apt/from/$(basename "$file")" ;;
         *.sources) sed 's/^Types:.*/Types: deb-src/' "$file" >"apt/from/$(basename "$file")" ;;
