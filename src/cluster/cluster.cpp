@@ -87,7 +87,7 @@ Cluster::Cluster(const EngineCheckpoint &from, const ClusterOptions &options,
 {
     if (m_options.oracle) {
         EngineCheckpoint same = from;
-        same.state.setInvariants(false); // watched here already
+        same.state.setup.invariants = false; // watched here already
         m_oracle = std::make_unique<PureEngine>(std::move(same));
     }
     setUp(past.timeline);

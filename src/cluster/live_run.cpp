@@ -108,7 +108,7 @@ Result<RunState> LiveRun::stateAt(const RunPlace &place) const
         return checkpoint.error();
     RunState state;
     state.past = {engine().timeline(), cluster->checkpoints()};
-    state.feed = feed.linesUpTo(checkpoint->state.seq());
+    state.feed = feed.linesUpTo(checkpoint->state.seq);
     state.checkpoint = std::make_shared<const EngineCheckpoint>(*std::move(checkpoint));
     std::copy_if(userActs.begin(), userActs.end(), std::back_inserter(state.userActs),
                  [&](const UserAct &act) { return act.place < place.actions; });

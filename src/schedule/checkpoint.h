@@ -41,7 +41,7 @@ public:
 
     [[nodiscard]] bool isDue(std::uint64_t turns) const
     {
-        return m_all.empty() || turns >= m_all.back()->state.turns() + m_spacing;
+        return m_all.empty() || turns >= m_all.back()->state.turns + m_spacing;
     }
     /// Of a place after all that were added.
     void add(CheckpointPtr checkpoint);

@@ -26,9 +26,9 @@ std::uint64_t momentAt(const Timeline &timeline, Instant now, std::uint64_t seq)
 
 } // namespace
 
-Engine::Engine(RunSetup setup) : EngineState(std::move(setup)) {}
+Engine::Engine(RunSetup setup) : m_run(std::move(setup)) {}
 
-Engine::Engine(EngineState state) : EngineState(std::move(state)), m_isRestored(true) {}
+Engine::Engine(EngineState state) : m_run(std::move(state)), m_isRestored(true) {}
 
 Engine::~Engine() = default;
 
@@ -40,46 +40,47 @@ void Engine::addSink(TraceSink *sink)
 void Engine::keepTimeline(Timeline before)
 {
     m_before = std::move(before);
-    m_recorder = std::make_unique<TimelineRecorder>(m_setup.voters);
+    m_recorder = std::make_unique<TimelineRecorder>(m_run.setup.voters);
 }
 
 Timeline Engine::timeline() const
 {
-    return m_recorder ? m_recorder->timeline(m_now) : Timeline();
+    return m_recorder ? m_recorder->timeline(m_run.now) : Timeline();
 }
 
 RunFacts Engine::runFacts() const
 {
-    return {m_now, m_seq, m_lastId, m_names, m_servers, m_clients, m_links, m_options, inFlight()};
+    return {m_run.now,     m_run.seq,   m_run.lastId,  m_run.names, m_run.servers,
+            m_run.clients, m_run.links, m_run.options, inFlight()};
 }
 
 const RaftOptions &Engine::optionsOf(NodeId server) const
 {
-    return m_options[server.value];
+    return m_run.options[server.value];
 }
 
 Result<Done> Engine::start()
 {
     if (m_isRestored)
         return startAgain();
-    for (const NodeId id : m_names.serverIds())
-        if (!m_isLost.test(id.value))
-            if (auto up = raise(serverStart(id, m_setup.servers[id.value].preset, true)); !up)
+    for (const NodeId id : m_run.names.serverIds())
+        if (!m_run.isLost.test(id.value))
+            if (auto up = raise(serverStart(id, m_run.setup.servers[id.value].preset, true)); !up)
                 return up;
-    for (const ClientView &client : m_clients)
+    for (const ClientView &client : m_run.clients)
         if (auto up = raise(clientStart(client.id)); !up)
             return up;
-    m_linearizability.begin(m_servers);
+    m_run.linearizability.begin(m_run.servers);
     const TraceHeader first = header();
     for (TraceSink *sink : m_sinks)
         sink->begin(first);
-    for (const NodeId id : m_names.serverIds()) {
-        if (m_isLost.test(id.value))
-            tell(id, &m_servers[id.value].status, what::Crash{});
-        watchSafety(id, m_servers[id.value].log.firstIndex());
+    for (const NodeId id : m_run.names.serverIds()) {
+        if (m_run.isLost.test(id.value))
+            tell(id, &m_run.servers[id.value].status, what::Crash{});
+        watchSafety(id, m_run.servers[id.value].log.firstIndex());
     }
     if (m_recorder)
-        m_recorder->begin(runFacts(), m_setup.ledger);
+        m_recorder->begin(runFacts(), m_run.setup.ledger);
     return started();
 }
 
@@ -91,11 +92,12 @@ Result<Done> Engine::startAgain()
     for (TraceSink *sink : m_sinks)
         sink->begin(first);
     if (const Timeline before = std::exchange(m_before, {}); m_recorder && !before.isEmpty()) {
-        m_recorder->goOn(before, momentAt(before, m_now, m_seq), runFacts());
+        m_recorder->goOn(before, momentAt(before, m_run.now, m_run.seq), runFacts());
     } else if (m_recorder) {
-        for (const ClientView &client : m_clients)
-            m_recorder->opened(client.id, m_openCommands[client.id.value - NodeId::kFirstClient]);
-        m_recorder->begin(runFacts(), m_ledger.rows());
+        for (const ClientView &client : m_run.clients)
+            m_recorder->opened(client.id,
+                               m_run.openCommands[client.id.value - NodeId::kFirstClient]);
+        m_recorder->begin(runFacts(), m_run.ledger.rows());
     }
     return started();
 }
@@ -103,11 +105,11 @@ Result<Done> Engine::startAgain()
 TraceHeader Engine::header() const
 {
     TraceHeader header;
-    header.names = m_names;
-    header.voters = m_setup.voters;
-    header.options = m_setup.options;
-    header.seed = m_setup.seed;
-    for (const ServerView &server : m_servers)
+    header.names = m_run.names;
+    header.voters = m_run.setup.voters;
+    header.options = m_run.setup.options;
+    header.seed = m_run.setup.seed;
+    for (const ServerView &server : m_run.servers)
         header.servers.push_back({server.id, server.status, server.log});
     return header;
 }
@@ -115,23 +117,23 @@ TraceHeader Engine::header() const
 EndpointStart Engine::serverStart(NodeId id, const Preset &preset, bool first) const
 {
     return {id,
-            m_now,
-            m_servers[id.value].clockOffset,
-            m_counters[id.value],
+            m_run.now,
+            m_run.servers[id.value].clockOffset,
+            m_run.counters[id.value],
             first,
-            ServerStart{Identity{id, m_setup.voters, m_setup.seed}, m_options[id.value],
-                        m_onDisk[id.value], preset}};
+            ServerStart{Identity{id, m_run.setup.voters, m_run.setup.seed}, m_run.options[id.value],
+                        m_run.onDisk[id.value], preset}};
 }
 
 EndpointStart Engine::clientStart(NodeId id) const
 {
-    const ClientView &client = m_clients[id.value - NodeId::kFirstClient];
+    const ClientView &client = m_run.clients[id.value - NodeId::kFirstClient];
     return {id,
-            m_now,
+            m_run.now,
             Duration{},
-            m_counters[id.value],
+            m_run.counters[id.value],
             true,
-            ClientStart{client.name, m_names.serverIds(), client.status.server,
+            ClientStart{client.name, m_run.names.serverIds(), client.status.server,
                         firstOpOf(client.name)}};
 }
 
@@ -140,7 +142,7 @@ EndpointStart Engine::clientStart(NodeId id) const
 std::uint64_t Engine::firstOpOf(const std::string &client) const
 {
     std::uint64_t last = 0;
-    for (const ServerSetup &server : m_setup.servers) {
+    for (const ServerSetup &server : m_run.setup.servers) {
         if (const SnapshotPtr &snapshot = server.state.log.snapshot()) {
             const StateMachine state = stateIn(*snapshot);
             if (const auto session = state.sessions.find(client); session != state.sessions.end())
@@ -156,7 +158,7 @@ std::uint64_t Engine::firstOpOf(const std::string &client) const
 
 std::uint64_t Engine::lastOpOf(NodeId client) const
 {
-    const ClientView &view = m_clients[client.value - NodeId::kFirstClient];
+    const ClientView &view = m_run.clients[client.value - NodeId::kFirstClient];
     return std::max(view.status.op, firstOpOf(view.name) - 1);
 }
 
@@ -165,11 +167,11 @@ Result<Done> Engine::raise(const EndpointStart &start)
     if (auto up = bringUp(start); !up)
         return up;
     // The state it comes up in, by the same way as every other: an endpoint of our own says it.
-    const Turn turn = Endpoint(start).report(m_now);
-    m_schedule.setTimer(start.id, turn.timer.due);
+    const Turn turn = Endpoint(start).report(m_run.now);
+    m_run.schedule.setTimer(start.id, turn.timer.due);
     std::visit(Overload{
                    [&](const ServerFacts &facts) {
-                       ServerView &server = m_servers[start.id.value];
+                       ServerView &server = m_run.servers[start.id.value];
                        server.up = true;
                        server.status = facts.status;
                        server.leader = facts.leader;
@@ -178,7 +180,7 @@ Result<Done> Engine::raise(const EndpointStart &start)
                        noteMembers(server);
                    },
                    [&](const ClientFacts &facts) {
-                       m_clients[start.id.value - NodeId::kFirstClient].status = facts.status;
+                       m_run.clients[start.id.value - NodeId::kFirstClient].status = facts.status;
                    },
                },
                turn.facts);
@@ -187,11 +189,11 @@ Result<Done> Engine::raise(const EndpointStart &start)
 
 void Engine::moveTo(Instant at)
 {
-    if (at <= m_now)
+    if (at <= m_run.now)
         return;
     tellAction();
-    m_now = at;
-    m_turnsHere = 0;
+    m_run.now = at;
+    m_run.turnsHere = 0;
 }
 
 Result<Done> Engine::run(Instant until)
@@ -207,7 +209,7 @@ Result<Done> Engine::run(Instant until)
                 break;
         }
     } else {
-        while (m_schedule.next(until))
+        while (m_run.schedule.next(until))
             if (auto done = runWindow(until); !done)
                 return done;
     }
@@ -229,18 +231,18 @@ Result<bool> Engine::step(Instant before)
     const auto due = takeLost(before);
     if (!due) {
         for (const Schedule::Due &lost : m_frames)
-            m_schedule.putBack(lost);
+            m_run.schedule.putBack(lost);
         return false;
     }
     m_orders.clear();
     if (due->key.kind == EventKind::Timer) {
         order(due->key.endpoint, TakeTimer{due->key});
     } else {
-        m_schedule.takeOff(*due);
+        m_run.schedule.takeOff(*due);
         order(due->key.endpoint, TakeFrame{frameOrder(*due)});
         m_frames.push_back(*due);
     }
-    m_orders.front().now = std::max(m_now, due->key.instant);
+    m_orders.front().now = std::max(m_run.now, due->key.instant);
     if (auto done = carryOut(true); !done)
         return done.error();
     return true;
@@ -249,22 +251,22 @@ Result<bool> Engine::step(Instant before)
 /// All endpoints work side by side up to a horizon that nothing sent meanwhile can reach.
 Result<Done> Engine::runWindow(Instant until)
 {
-    const Instant earliest = std::max(m_now, m_schedule.next(until)->key.instant);
-    const Duration reach = m_links.isManual() ? kLongestWindow : m_links.leastLatency();
+    const Instant earliest = std::max(m_run.now, m_run.schedule.next(until)->key.instant);
+    const Duration reach = m_run.links.isManual() ? kLongestWindow : m_run.links.leastLatency();
     const Instant horizon = std::min(until, earliest + std::min(reach, kLongestWindow));
     std::array<TakeWindow, kEndpoints> windows;
     m_frames.clear();
     m_orders.clear();
-    for (auto due = m_schedule.next(horizon); due; due = m_schedule.next(horizon)) {
+    for (auto due = m_run.schedule.next(horizon); due; due = m_run.schedule.next(horizon)) {
         if (due->key.kind == EventKind::Timer) {
             // The endpoint fires its own timers; here it is only named, once.
-            m_schedule.setTimer(due->key.endpoint, Instant::never());
+            m_run.schedule.setTimer(due->key.endpoint, Instant::never());
             windows[due->key.endpoint.value].horizon = horizon;
             continue;
         }
-        m_schedule.takeOff(*due);
+        m_run.schedule.takeOff(*due);
         m_frames.push_back(*due);
-        if (lossOnArrival(m_schedule.flight(due->handle)))
+        if (lossOnArrival(m_run.schedule.flight(due->handle)))
             continue;
         windows[due->key.endpoint.value].horizon = horizon;
         windows[due->key.endpoint.value].frames.push_back(frameOrder(*due));
@@ -279,12 +281,12 @@ Result<Done> Engine::runWindow(Instant until)
 /// next.
 std::optional<Schedule::Due> Engine::takeLost(Instant before)
 {
-    auto due = m_schedule.next(before);
+    auto due = m_run.schedule.next(before);
     while (due && due->key.kind == EventKind::Frame
-           && lossOnArrival(m_schedule.flight(due->handle))) {
-        m_schedule.takeOff(*due);
+           && lossOnArrival(m_run.schedule.flight(due->handle))) {
+        m_run.schedule.takeOff(*due);
         m_frames.push_back(*due);
-        due = m_schedule.next(before);
+        due = m_run.schedule.next(before);
     }
     return due;
 }
@@ -295,21 +297,22 @@ std::optional<DropReason> Engine::lossOnArrival(const Flight &flight) const
 {
     if (flight.doomed)
         return DropReason::Crash;
-    if (!m_links.isUp(flight.message->from, flight.message->to))
+    if (!m_run.links.isUp(flight.message->from, flight.message->to))
         return DropReason::Partition;
     return std::nullopt;
 }
 
 FrameOrder Engine::frameOrder(const Schedule::Due &due)
 {
-    return {due.key, m_schedule.flight(due.handle).message, m_schedule.releaseName(due.handle)};
+    return {due.key, m_run.schedule.flight(due.handle).message,
+            m_run.schedule.releaseName(due.handle)};
 }
 
 void Engine::order(NodeId endpoint, Work work)
 {
     Order &order = m_orders.emplace_back();
     order.endpoint = endpoint;
-    order.now = m_now;
+    order.now = m_run.now;
     order.work = std::move(work);
     order.discards = std::exchange(m_discards[endpoint.value], {});
 }
@@ -339,8 +342,8 @@ Result<Done> Engine::carryOut(bool scheduled)
         if (turn.key.kind == EventKind::Frame) {
             FLOTILLA_INVARIANT(frame != frames.end() && frame->key == turn.key,
                                "an endpoint handles the frames that a grant names, in their order");
-            messageId = m_schedule.flight(frame->handle).id;
-            m_schedule.remove(frame->handle);
+            messageId = m_run.schedule.flight(frame->handle).id;
+            m_run.schedule.remove(frame->handle);
             ++frame;
         }
         record(turn, messageId, scheduled);
@@ -357,10 +360,10 @@ void Engine::crashOnFailedSave(const SaveFailure &failure)
     const Action crash = act::Crash{failure.server};
     const bool isTold =
         std::exchange(m_isTold, true); // it comes before what the action at hand does
-    tell({}, nullptr, what::Act{actionText(crash, m_names)});
+    tell({}, nullptr, what::Act{actionText(crash, m_run.names)});
     afterCrash(failure.server);
-    m_recording.push({m_now, m_turnsHere, crash});
-    m_turnsHere = 0;
+    m_run.recording.push({m_run.now, m_run.turnsHere, crash});
+    m_run.turnsHere = 0;
     saveFailed(failure);
     keepAction();
     acted(crash);
@@ -371,7 +374,7 @@ void Engine::crashOnFailedSave(const SaveFailure &failure)
 std::shared_ptr<const LinkTable> Engine::linksToTell()
 {
     if (!m_linksToTell)
-        m_linksToTell = std::make_shared<const LinkTable>(m_links);
+        m_linksToTell = std::make_shared<const LinkTable>(m_run.links);
     return m_linksToTell;
 }
 
@@ -400,14 +403,14 @@ std::optional<Upcoming> Engine::upcoming() const
 std::vector<Upcoming> Engine::upcoming(std::size_t count) const
 {
     std::vector<Upcoming> coming;
-    for (const Schedule::Due &due : m_schedule.preview(SIZE_MAX)) {
+    for (const Schedule::Due &due : m_run.schedule.preview(SIZE_MAX)) {
         if (coming.size() == count)
             break;
         if (due.key.kind == EventKind::Timer) {
             coming.push_back({due.key, 0, nullptr});
             continue;
         }
-        const Flight &flight = m_schedule.flight(due.handle);
+        const Flight &flight = m_run.schedule.flight(due.handle);
         if (!lossOnArrival(flight))
             coming.push_back({due.key, flight.id, flight.message});
     }
@@ -417,8 +420,8 @@ std::vector<Upcoming> Engine::upcoming(std::size_t count) const
 std::vector<MessageView> Engine::inFlight() const
 {
     std::vector<MessageView> views;
-    for (const Schedule::Handle handle : m_schedule.inFlight()) {
-        const Flight &flight = m_schedule.flight(handle);
+    for (const Schedule::Handle handle : m_run.schedule.inFlight()) {
+        const Flight &flight = m_run.schedule.flight(handle);
         views.push_back({flight.id, flight.message, flight.sent, flight.due, flight.doomed});
     }
     return views;
@@ -430,8 +433,8 @@ std::vector<Flight> Engine::bytesInFlight() const
         return std::tuple(flight.message->from, flight.message->to, flight.sequence);
     };
     std::vector<Flight> flights;
-    for (const Schedule::Handle handle : m_schedule.inFlight())
-        if (const Flight &flight = m_schedule.flight(handle); !flight.doomed)
+    for (const Schedule::Handle handle : m_run.schedule.inFlight())
+        if (const Flight &flight = m_run.schedule.flight(handle); !flight.doomed)
             flights.push_back(flight);
     std::stable_sort(flights.begin(), flights.end(),
                      [&](const Flight &a, const Flight &b) { return link(a) < link(b); });
@@ -442,28 +445,28 @@ std::vector<Flight> Engine::bytesInFlight() const
 
 void Engine::letGoOfPast()
 {
-    m_recording.letGoBefore(m_recording.size());
-    if (const ServerView *leader = leaderAmong(m_servers)) {
-        m_safety.letGoUpTo(leader->log.firstIndex().previous());
-        m_ledger.letGoUpTo(leader->log.firstIndex().previous());
+    m_run.recording.letGoBefore(m_run.recording.size());
+    if (const ServerView *leader = leaderAmong(m_run.servers)) {
+        m_run.safety.letGoUpTo(leader->log.firstIndex().previous());
+        m_run.ledger.letGoUpTo(leader->log.firstIndex().previous());
     }
 }
 
 std::size_t Engine::inFlightCount() const
 {
-    return m_schedule.inFlightCount();
+    return m_run.schedule.inFlightCount();
 }
 
 ClusterView Engine::view() const
 {
     ClusterView view;
-    view.now = m_now;
-    view.members = m_members;
+    view.now = m_run.now;
+    view.members = m_run.members;
     view.voters = voters();
-    view.servers = m_servers;
-    view.clients = m_clients;
+    view.servers = m_run.servers;
+    view.clients = m_run.clients;
     view.inFlight = inFlight();
-    view.links = m_links;
+    view.links = m_run.links;
     return view;
 }
 

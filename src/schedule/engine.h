@@ -45,7 +45,7 @@ enum class Grant { Step, Window };
 ///
 /// All of virtual time is here; where an endpoint's turn is really taken is left to a subclass: in
 /// this thread (PureEngine), or on threads and sockets (Cluster).
-class Engine : private EngineState {
+class Engine {
 public:
     explicit Engine(RunSetup setup);
     /// A run that goes on from where another one stood; start() brings its endpoints up as they were.
@@ -72,54 +72,54 @@ public:
     /// Handles one event, if one is due before that instant; false: none is.
     Result<bool> step(Instant before = Instant::never());
 
-    [[nodiscard]] Instant now() const { return m_now; }
+    [[nodiscard]] Instant now() const { return m_run.now; }
     /// Turns handled since the last action or since the time was last moved without one: what a
     /// recording needs to place an action among the events of one instant.
-    [[nodiscard]] std::uint64_t turnsAtThisInstant() const { return m_turnsHere; }
-    [[nodiscard]] std::uint64_t turns() const { return m_turns; }
+    [[nodiscard]] std::uint64_t turnsAtThisInstant() const { return m_run.turnsHere; }
+    [[nodiscard]] std::uint64_t turns() const { return m_run.turns; }
     /// The next turn; none where nothing at all is scheduled.
     [[nodiscard]] std::optional<Upcoming> upcoming() const;
     /// At most count coming turns as they stand now, in order.
     [[nodiscard]] std::vector<Upcoming> upcoming(std::size_t count) const;
 
-    [[nodiscard]] const RunSetup &setup() const { return m_setup; }
-    [[nodiscard]] const Names &names() const { return m_names; }
+    [[nodiscard]] const RunSetup &setup() const { return m_run.setup; }
+    [[nodiscard]] const Names &names() const { return m_run.names; }
     /// Who votes now; setup().voters did so as the run began.
-    [[nodiscard]] NodeSet voters() const { return m_members.allVoters(); }
-    [[nodiscard]] const Configuration &members() const { return m_members; }
-    [[nodiscard]] const ServerView &server(NodeId id) const { return m_servers[id.value]; }
-    [[nodiscard]] const std::vector<ServerView> &servers() const { return m_servers; }
-    [[nodiscard]] const std::vector<ClientView> &clients() const { return m_clients; }
+    [[nodiscard]] NodeSet voters() const { return m_run.members.allVoters(); }
+    [[nodiscard]] const Configuration &members() const { return m_run.members; }
+    [[nodiscard]] const ServerView &server(NodeId id) const { return m_run.servers[id.value]; }
+    [[nodiscard]] const std::vector<ServerView> &servers() const { return m_run.servers; }
+    [[nodiscard]] const std::vector<ClientView> &clients() const { return m_run.clients; }
     /// A client that stands for another program.
     [[nodiscard]] bool isOutside(NodeId client) const
     {
-        return client.isClient() && m_isOutside.test(client.value - NodeId::kFirstClient);
+        return client.isClient() && m_run.isOutside.test(client.value - NodeId::kFirstClient);
     }
     /// The number of the last command that a client has sent, in an earlier run too.
     [[nodiscard]] std::uint64_t lastOpOf(NodeId client) const;
     [[nodiscard]] const RaftOptions &optionsOf(NodeId server) const;
     /// Those that some server breaks.
     [[nodiscard]] RuleSet brokenRules() const;
-    [[nodiscard]] const LedgerModel &ledger() const { return m_ledger; }
-    [[nodiscard]] const LinkTable &links() const { return m_links; }
+    [[nodiscard]] const LedgerModel &ledger() const { return m_run.ledger; }
+    [[nodiscard]] const LinkTable &links() const { return m_run.links; }
     /// In the order of sending.
     [[nodiscard]] std::vector<MessageView> inFlight() const;
     [[nodiscard]] std::size_t inFlightCount() const;
     /// Messages sent so far by servers and clients.
-    [[nodiscard]] std::uint64_t sentCount() const { return m_sent; }
+    [[nodiscard]] std::uint64_t sentCount() const { return m_run.sent; }
     /// Of those, how many were lost, and how many the network made a second time.
-    [[nodiscard]] std::uint64_t lostCount() const { return m_lostCount; }
-    [[nodiscard]] std::uint64_t duplicatedCount() const { return m_duplicated; }
+    [[nodiscard]] std::uint64_t lostCount() const { return m_run.lostCount; }
+    [[nodiscard]] std::uint64_t duplicatedCount() const { return m_run.duplicated; }
     [[nodiscard]] ClusterView view() const;
     /// All that has happened, where it is kept; a value that other threads may read.
     [[nodiscard]] Timeline timeline() const;
     /// Safety properties that were seen not to hold.
-    [[nodiscard]] const std::vector<Violation> &violations() const { return m_violations; }
+    [[nodiscard]] const std::vector<Violation> &violations() const { return m_run.violations; }
     /// A number for the whole run so far: every turn's key, state and messages.
-    [[nodiscard]] std::uint64_t runHash() const { return m_runHash; }
+    [[nodiscard]] std::uint64_t runHash() const { return m_run.runHash; }
     using RecordedAction = flotilla::RecordedAction;
     /// Everything that was done, for the recording.
-    [[nodiscard]] const Recording &recording() const { return m_recording; }
+    [[nodiscard]] const Recording &recording() const { return m_run.recording; }
     /// For runs without end that nobody goes back in: forgets the recorded actions before the last ones, and
     /// what a leader's snapshot has replaced.
     void letGoOfPast();
@@ -128,7 +128,7 @@ public:
 
 protected:
     /// All of the run but its endpoints; between two calls only.
-    [[nodiscard]] const EngineState &state() const { return *this; }
+    [[nodiscard]] const EngineState &state() const { return m_run; }
     [[nodiscard]] bool isRestored() const { return m_isRestored; }
     [[nodiscard]] EndpointStart serverStart(NodeId id, const Preset &preset, bool first) const;
     /// What a server's disk holds.
@@ -137,7 +137,10 @@ protected:
     /// their link carries them.
     [[nodiscard]] std::vector<Flight> bytesInFlight() const;
     /// How many messages an endpoint has sent to each other.
-    [[nodiscard]] const LinkCounters &countersOf(NodeId id) const { return m_counters[id.value]; }
+    [[nodiscard]] const LinkCounters &countersOf(NodeId id) const
+    {
+        return m_run.counters[id.value];
+    }
     /// The virtual network as it is now, to be handed to other threads.
     [[nodiscard]] std::shared_ptr<const LinkTable> linksToTell();
 
@@ -274,8 +277,9 @@ private:
     Result<Done> settleRound();
     [[nodiscard]] bool isSettled() const;
 
+    EngineState m_run;
     Grant m_grant = Grant::Window;
-    std::shared_ptr<const LinkTable> m_linksToTell; ///< a copy of m_links; none after a change
+    std::shared_ptr<const LinkTable> m_linksToTell; ///< a copy of m_run.links; none after a change
     std::vector<TraceSink *> m_sinks;
     Timeline m_before;                            ///< until start()
     std::unique_ptr<TimelineRecorder> m_recorder; ///< null: the run is not kept

@@ -47,7 +47,7 @@ Result<ActionResult> Engine::act(const Action &action)
         }
         tellAction();
     }
-    m_turnsHere = 0;
+    m_run.turnsHere = 0;
     keepAction();
     acted(m_action);
     if (auto written = flushLedger(); !written)
@@ -59,26 +59,26 @@ void Engine::tellAction()
 {
     if (std::exchange(m_isTold, true))
         return;
-    tell({}, nullptr, what::Act{actionText(m_action, m_names)});
-    m_recording.push({m_now, m_turnsHere, m_action});
+    tell({}, nullptr, what::Act{actionText(m_action, m_run.names)});
+    m_run.recording.push({m_run.now, m_run.turnsHere, m_action});
 }
 
 std::optional<Error> Engine::mustBeUp(NodeId server, const char *verb) const
 {
-    if (m_servers[server.value].up)
+    if (m_run.servers[server.value].up)
         return std::nullopt;
     return Error{phrase("Engine", "%1 %2: %2 is down; restart it first")
-                     .arg(std::string(verb), m_names.of(server))};
+                     .arg(std::string(verb), m_run.names.of(server))};
 }
 
 std::optional<Error> Engine::mustBeAwake(NodeId server, const char *verb) const
 {
     if (auto error = mustBeUp(server, verb))
         return error;
-    if (!m_servers[server.value].paused)
+    if (!m_run.servers[server.value].paused)
         return std::nullopt;
     return Error{phrase("Engine", "%1 %2: %2 is paused; resume it first")
-                     .arg(std::string(verb), m_names.of(server))};
+                     .arg(std::string(verb), m_run.names.of(server))};
 }
 
 std::optional<Error> Engine::whyNot(const Action &action) const
@@ -91,7 +91,7 @@ std::optional<Error> Engine::whyNot(const Action &action) const
                          .arg(std::to_string(text.size()), std::to_string(kMaxCommandBytes))};
     };
     const auto taken = [this](const std::string &name, std::size_t count, std::size_t most) -> Why {
-        if (m_names.find(name))
+        if (m_run.names.find(name))
             return Error{phrase("Engine", "%1 already exists; choose another name").arg(name)};
         if (count >= most)
             return Error{phrase("Engine", "%1 cannot be added; a run has at most %2")
@@ -99,13 +99,13 @@ std::optional<Error> Engine::whyNot(const Action &action) const
         return std::nullopt;
     };
     for (const NodeId id : namedIn(action))
-        if (m_names.of(id).empty())
+        if (m_run.names.of(id).empty())
             return notHere(id);
     return std::visit(
         Overload{
             [&](const act::Set &a) -> Why {
-                for (const NodeId id : a.servers.empty() ? m_names.serverIds() : a.servers) {
-                    RaftOptions options = m_options[id.value];
+                for (const NodeId id : a.servers.empty() ? m_run.names.serverIds() : a.servers) {
+                    RaftOptions options = m_run.options[id.value];
                     a.change.applyTo(options);
                     if (!options.leaseIsSafe())
                         return Error{phrase("Engine",
@@ -115,10 +115,10 @@ std::optional<Error> Engine::whyNot(const Action &action) const
                 return std::nullopt;
             },
             [&](const act::CreateServer &a) -> Why {
-                return taken(a.name, m_servers.size(), kMaxServers);
+                return taken(a.name, m_run.servers.size(), kMaxServers);
             },
             [&](const act::AddClient &a) -> Why {
-                return taken(a.name, m_clients.size(), kMaxClients);
+                return taken(a.name, m_run.clients.size(), kMaxClients);
             },
             [&](const act::Timeout &a) -> Why { return mustBeAwake(a.server, "timeout"); },
             [&](const act::Heartbeat &a) -> Why { return mustBeAwake(a.server, "heartbeat"); },
@@ -128,15 +128,15 @@ std::optional<Error> Engine::whyNot(const Action &action) const
             [&](const act::Crash &a) -> Why { return mustBeUp(a.server, "crash"); },
             [&](const act::Restart &a) -> Why {
                 for (const NodeId id : a.servers)
-                    if (m_servers[id.value].up)
+                    if (m_run.servers[id.value].up)
                         return Error{phrase("Engine", "restart %1: it is up; crash it first")
-                                         .arg(m_names.of(id))};
-                    else if (m_isLost.test(id.value))
+                                         .arg(m_run.names.of(id))};
+                    else if (m_run.isLost.test(id.value))
                         return Error{
                             phrase("Engine",
                                    "restart %1: its saved state is lost, so it could vote twice in "
                                    "one term; rebuild it from the leader instead (rebuild %1)")
-                                .arg(m_names.of(id))};
+                                .arg(m_run.names.of(id))};
                 return std::nullopt;
             },
             [&](const act::Rebuild &a) -> Why { return whyNotRebuilt(a.server); },
@@ -146,28 +146,28 @@ std::optional<Error> Engine::whyNot(const Action &action) const
             [&](const act::Propose &a) -> Why {
                 if (auto error = mustBeAwake(a.server, "propose"))
                     return error;
-                if (m_servers[a.server.value].status.role != Role::Leader)
+                if (m_run.servers[a.server.value].status.role != Role::Leader)
                     return Error{
                         phrase("Engine", "propose %1: it is not the leader (%2 in term %3); "
                                          "propose to the leader, or use submit")
-                            .arg(m_names.of(a.server),
-                                 std::string(roleName(m_servers[a.server.value].status.role)),
+                            .arg(m_run.names.of(a.server),
+                                 std::string(roleName(m_run.servers[a.server.value].status.role)),
                                  std::to_string(
-                                     m_servers[a.server.value].status.currentTerm.value))};
+                                     m_run.servers[a.server.value].status.currentTerm.value))};
                 return tooLong(a.text);
             },
             [&](const act::Transfer &a) -> Why {
                 if (auto error = mustBeAwake(a.from, "transfer"))
                     return error;
-                if (m_servers[a.from.value].status.role != Role::Leader)
+                if (m_run.servers[a.from.value].status.role != Role::Leader)
                     return Error{phrase("Engine", "transfer %1 %2: %1 is not a leader; name the "
                                                   "leader first")
-                                     .arg(m_names.of(a.from), m_names.of(a.to))};
-                if (a.from == a.to || !m_servers[a.to.value].voter)
+                                     .arg(m_run.names.of(a.from), m_run.names.of(a.to))};
+                if (a.from == a.to || !m_run.servers[a.to.value].voter)
                     return Error{phrase("Engine",
                                         "transfer %1 %2: %2 cannot take over; name another "
                                         "server that votes")
-                                     .arg(m_names.of(a.from), m_names.of(a.to))};
+                                     .arg(m_run.names.of(a.from), m_run.names.of(a.to))};
                 return std::nullopt;
             },
             [&](const act::Compact &a) -> Why { return mustBeAwake(a.server, "compact"); },
@@ -177,7 +177,7 @@ std::optional<Error> Engine::whyNot(const Action &action) const
                 if (isOutside(a.client))
                     return Error{phrase("Engine", "%1 is an external client, which sends its own "
                                                   "commands; choose or add another client")
-                                     .arg(m_names.of(a.client))};
+                                     .arg(m_run.names.of(a.client))};
                 return tooLong(a.text);
             },
             [](const auto &) -> Why { return std::nullopt; },
@@ -203,9 +203,10 @@ Result<Done> Engine::carryOutAlone(NodeId endpoint, Work work, std::optional<Sch
 /// Timers that have come due fire one by one, within an action.
 Result<Done> Engine::fireTimers(NodeId endpoint)
 {
-    while (m_schedule.timer(endpoint) <= m_now && !m_schedule.isPaused(endpoint)
-           && (endpoint.isClient() || m_servers[endpoint.value].up)) {
-        const EventKey key{m_schedule.timer(endpoint), endpoint, EventKind::Timer, NodeId{}, 0, 0};
+    while (m_run.schedule.timer(endpoint) <= m_run.now && !m_run.schedule.isPaused(endpoint)
+           && (endpoint.isClient() || m_run.servers[endpoint.value].up)) {
+        const EventKey key{
+            m_run.schedule.timer(endpoint), endpoint, EventKind::Timer, NodeId{}, 0, 0};
         if (auto done = carryOutAlone(endpoint, TakeTimer{key}); !done)
             return done;
     }
@@ -217,16 +218,17 @@ Result<Done> Engine::fireTimers(NodeId endpoint)
 Result<ActionResult> Engine::apply(const act::Set &set)
 {
     if (set.change.invariants)
-        m_setup.invariants = *set.change.invariants;
+        m_run.setup.invariants = *set.change.invariants;
     if (set.servers.empty())
-        set.change.applyTo(m_setup.options);
-    for (const NodeId id : set.servers.empty() ? m_names.serverIds() : set.servers) {
-        RaftOptions &options = m_options[id.value];
+        set.change.applyTo(m_run.setup.options);
+    for (const NodeId id : set.servers.empty() ? m_run.names.serverIds() : set.servers) {
+        RaftOptions &options = m_run.options[id.value];
         const bool differed = options.diskMayDiffer();
         set.change.applyTo(options);
-        ServerView &server = m_servers[id.value];
+        ServerView &server = m_run.servers[id.value];
         if (!differed && options.diskMayDiffer() && server.up)
-            m_onDisk[id.value] = {server.status.currentTerm, server.status.votedFor, server.log};
+            m_run.onDisk[id.value] = {server.status.currentTerm, server.status.votedFor,
+                                      server.log};
         if (!server.up)
             continue;
         if (auto done = input(id, Configure{options}); !done)
@@ -237,36 +239,36 @@ Result<ActionResult> Engine::apply(const act::Set &set)
 
 Result<ActionResult> Engine::apply(const act::CreateServer &create)
 {
-    const NodeId id = Names::serverId(m_servers.size());
-    m_names.servers.push_back(create.name);
+    const NodeId id = Names::serverId(m_run.servers.size());
+    m_run.names.servers.push_back(create.name);
     ServerView view;
     view.id = id;
     view.name = create.name;
     view.voter = false;
-    view.members = {m_setup.voters};
-    m_servers.push_back(std::move(view));
-    m_options.push_back(m_setup.options);
-    m_onDisk.emplace_back();
-    m_setup.servers.push_back({create.name, m_setup.options, {}, {}});
+    view.members = {m_run.setup.voters};
+    m_run.servers.push_back(std::move(view));
+    m_run.options.push_back(m_run.setup.options);
+    m_run.onDisk.emplace_back();
+    m_run.setup.servers.push_back({create.name, m_run.setup.options, {}, {}});
     if (auto up = raise(serverStart(id, {}, true)); !up) {
-        m_names.servers.pop_back();
-        m_servers.pop_back();
-        m_options.pop_back();
-        m_onDisk.pop_back();
-        m_setup.servers.pop_back();
+        m_run.names.servers.pop_back();
+        m_run.servers.pop_back();
+        m_run.options.pop_back();
+        m_run.onDisk.pop_back();
+        m_run.setup.servers.pop_back();
         return up.error();
     }
     if (create.connect) {
-        for (const NodeId other : m_names.serverIds()) {
+        for (const NodeId other : m_run.names.serverIds()) {
             const bool up = std::find(create.connect->begin(), create.connect->end(), other)
                             != create.connect->end();
             changeLinks().setUp(id, other, up);
             changeLinks().setUp(other, id, up);
         }
     }
-    tell(id, &m_servers[id.value].status, what::Create{});
-    watchSafety(id, m_servers[id.value].log.firstIndex());
-    for (const ClientView &client : m_clients)
+    tell(id, &m_run.servers[id.value].status, what::Create{});
+    watchSafety(id, m_run.servers[id.value].log.firstIndex());
+    for (const ClientView &client : m_run.clients)
         if (auto done = input(client.id, LearnServer{id}); !done)
             return done.error();
     return nothing();
@@ -274,17 +276,17 @@ Result<ActionResult> Engine::apply(const act::CreateServer &create)
 
 Result<ActionResult> Engine::apply(const act::AddClient &add)
 {
-    const NodeId id = Names::clientId(m_clients.size());
-    m_names.clients.push_back(add.name);
+    const NodeId id = Names::clientId(m_run.clients.size());
+    m_run.names.clients.push_back(add.name);
     ClientView view;
     view.id = id;
     view.name = add.name;
     view.status.server = add.at.value_or(Names::serverId(0));
-    m_clients.push_back(std::move(view));
-    m_isOutside.set(m_clients.size() - 1, add.outside);
+    m_run.clients.push_back(std::move(view));
+    m_run.isOutside.set(m_run.clients.size() - 1, add.outside);
     if (auto up = raise(clientStart(id)); !up) {
-        m_names.clients.pop_back();
-        m_clients.pop_back();
+        m_run.names.clients.pop_back();
+        m_run.clients.pop_back();
         return up.error();
     }
     return nothing();
@@ -296,7 +298,7 @@ Result<ActionResult> Engine::apply(const act::Advance &advance)
 {
     if (!advance.servers.empty()) {
         for (const NodeId id : advance.servers) {
-            ServerView &server = m_servers[id.value];
+            ServerView &server = m_run.servers[id.value];
             server.clockOffset = server.clockOffset + advance.by;
             if (!server.up)
                 continue;
@@ -307,15 +309,15 @@ Result<ActionResult> Engine::apply(const act::Advance &advance)
         }
         return nothing();
     }
-    const Instant begin = m_now;
-    const Instant end = m_now + advance.by;
-    while (const auto due = m_schedule.nextTimer(end)) {
-        moveTo(std::max(m_now, due->key.instant));
+    const Instant begin = m_run.now;
+    const Instant end = m_run.now + advance.by;
+    while (const auto due = m_run.schedule.nextTimer(end)) {
+        moveTo(std::max(m_run.now, due->key.instant));
         if (auto done = carryOutAlone(due->key.endpoint, TakeTimer{due->key}); !done)
             return done.error();
     }
     moveTo(end);
-    m_schedule.postpone(begin, end, advance.by);
+    m_run.schedule.postpone(begin, end, advance.by);
     return nothing();
 }
 
@@ -337,22 +339,22 @@ Result<ActionResult> Engine::apply(const act::Heartbeat &heartbeat)
 Result<ActionResult> Engine::apply(const act::Timers &timers)
 {
     std::vector<NodeId> meant;
-    for (const NodeId id : timers.servers.empty() ? m_names.serverIds() : timers.servers)
-        if (const ServerView &s = m_servers[id.value];
+    for (const NodeId id : timers.servers.empty() ? m_run.names.serverIds() : timers.servers)
+        if (const ServerView &s = m_run.servers[id.value];
             s.up && s.voter && s.status.role != Role::Leader)
             meant.push_back(id);
     if (meant.empty())
         return nothing();
     Instant due = Instant::never();
     for (const NodeId id : meant)
-        due = std::min(due, m_schedule.timer(id));
-    const RaftOptions &options = m_options[meant.front().value];
+        due = std::min(due, m_run.schedule.timer(id));
+    const RaftOptions &options = m_run.options[meant.front().value];
     const Duration range = options.electionTimeoutMax - options.electionTimeoutMin;
     const auto steps = static_cast<std::int64_t>(std::max<std::size_t>(meant.size() - 1, 1));
     const Duration gap = std::max(Duration{range.micros / steps}, options.heartbeat);
     for (std::size_t i = 0; i < meant.size(); ++i) {
         const Instant spread =
-            m_now + options.electionTimeoutMin + gap * static_cast<std::int64_t>(i);
+            m_run.now + options.electionTimeoutMin + gap * static_cast<std::int64_t>(i);
         if (auto done = input(meant[i], SetElectionTimer{timers.align ? due : spread}); !done)
             return done.error();
     }
@@ -363,9 +365,9 @@ Result<ActionResult> Engine::apply(const act::Timers &timers)
 
 PersistentState Engine::diskOf(NodeId id) const
 {
-    const ServerView &server = m_servers[id.value];
-    if (!server.up || m_options[id.value].diskMayDiffer())
-        return m_onDisk[id.value];
+    const ServerView &server = m_run.servers[id.value];
+    if (!server.up || m_run.options[id.value].diskMayDiffer())
+        return m_run.onDisk[id.value];
     return {server.status.currentTerm, server.status.votedFor, server.log};
 }
 
@@ -373,12 +375,12 @@ PersistentState Engine::diskOf(NodeId id) const
 /// to it is lost.
 void Engine::afterCrash(NodeId id)
 {
-    ServerView &server = m_servers[id.value];
-    m_onDisk[id.value] = diskOf(id);
-    const PersistentState &disk = m_onDisk[id.value];
+    ServerView &server = m_run.servers[id.value];
+    m_run.onDisk[id.value] = diskOf(id);
+    const PersistentState &disk = m_run.onDisk[id.value];
     server.up = false;
     server.paused = false;
-    server.downSince = m_now;
+    server.downSince = m_run.now;
     server.log = disk.log;
     server.leader.reset();
     server.timer = server.lease = {};
@@ -388,11 +390,11 @@ void Engine::afterCrash(NodeId id)
     server.status.votedFor = disk.votedFor;
     server.status.mirror(disk.log);
     noteMembers(server);
-    m_schedule.setPaused(id, false);
-    m_schedule.setTimer(id, Instant::never());
+    m_run.schedule.setPaused(id, false);
+    m_run.schedule.setTimer(id, Instant::never());
     tell(id, &server.status, what::Crash{});
-    for (const Schedule::Handle handle : m_schedule.inFlight())
-        if (const Flight &flight = m_schedule.flight(handle);
+    for (const Schedule::Handle handle : m_run.schedule.inFlight())
+        if (const Flight &flight = m_run.schedule.flight(handle);
             flight.message->to == id && !flight.doomed)
             lose(handle, DropReason::Crash);
     m_discards[id.value].clear(); // its inbox is gone
@@ -411,8 +413,8 @@ Result<ActionResult> Engine::apply(const act::Restart &restart)
 {
     std::vector<NodeId> raised;
     std::optional<Error> failure;
-    for (const NodeId id : restart.servers.empty() ? m_names.serverIds() : restart.servers) {
-        if (m_servers[id.value].up || m_isLost.test(id.value))
+    for (const NodeId id : restart.servers.empty() ? m_run.names.serverIds() : restart.servers) {
+        if (m_run.servers[id.value].up || m_run.isLost.test(id.value))
             continue;
         if (auto up = raise(serverStart(id, {}, false)); !up)
             failure = up.error(); // it stays down, the others come up
@@ -424,7 +426,7 @@ Result<ActionResult> Engine::apply(const act::Restart &restart)
     if (failure)
         m_action = act::Restart{raised};
     for (const NodeId id : raised) {
-        tell(id, &m_servers[id.value].status, what::Restart{});
+        tell(id, &m_run.servers[id.value].status, what::Restart{});
         watchSafety(id, std::nullopt);
     }
     if (failure)
@@ -434,22 +436,22 @@ Result<ActionResult> Engine::apply(const act::Restart &restart)
 
 Result<ActionResult> Engine::apply(const act::Pause &pause)
 {
-    ServerView &server = m_servers[pause.server.value];
+    ServerView &server = m_run.servers[pause.server.value];
     if (server.paused)
         return nothing();
     server.paused = true;
-    m_schedule.setPaused(pause.server, true);
+    m_run.schedule.setPaused(pause.server, true);
     tell(pause.server, &server.status, what::Pause{});
     return nothing();
 }
 
 Result<ActionResult> Engine::apply(const act::Resume &resume)
 {
-    ServerView &server = m_servers[resume.server.value];
+    ServerView &server = m_run.servers[resume.server.value];
     if (!server.paused)
         return nothing();
     server.paused = false;
-    m_schedule.setPaused(resume.server, false);
+    m_run.schedule.setPaused(resume.server, false);
     tell(resume.server, &server.status, what::Resume{});
     return nothing();
 }
@@ -458,7 +460,7 @@ Result<ActionResult> Engine::apply(const act::Persist &persist)
 {
     // With persist=implicit all that it has to save is on the disk already; the trace tells
     // nothing.
-    if (m_options[persist.server.value].persist == Persist::Implicit)
+    if (m_run.options[persist.server.value].persist == Persist::Implicit)
         return nothing();
     if (auto done = input(persist.server, Saved{true}); !done)
         return done.error();
@@ -469,14 +471,14 @@ Result<ActionResult> Engine::apply(const act::Persist &persist)
 
 Result<ActionResult> Engine::apply(const act::Propose &propose)
 {
-    const Index at = m_servers[propose.server.value].log.lastIndex().next();
-    const Term term = m_servers[propose.server.value].status.currentTerm;
+    const Index at = m_run.servers[propose.server.value].log.lastIndex().next();
+    const Term term = m_run.servers[propose.server.value].status.currentTerm;
     if (auto done = input(propose.server, Propose{makeCommand(propose.text)}); !done)
         return done.error();
-    if (m_servers[propose.server.value].log.lastIndex() < at)
+    if (m_run.servers[propose.server.value].log.lastIndex() < at)
         return Error{phrase("Engine", "propose %1: it is handing its leadership over and takes no "
                                       "new commands; wait for the next leader")
-                         .arg(m_names.of(propose.server))};
+                         .arg(m_run.names.of(propose.server))};
     return ActionResult{at, term};
 }
 

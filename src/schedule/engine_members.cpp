@@ -30,9 +30,9 @@ Configuration withLearner(const Configuration &members, const act::Learner &lear
 
 void Engine::noteMembers(const ServerView &changed)
 {
-    m_isReconfigured = m_isReconfigured || changed.log.members();
-    if (m_isReconfigured)
-        m_members = readMembers(m_servers, m_setup.voters);
+    m_run.isReconfigured = m_run.isReconfigured || changed.log.members();
+    if (m_run.isReconfigured)
+        m_run.members = readMembers(m_run.servers, m_run.setup.voters);
 }
 
 std::optional<Error> Engine::whyNotChanged(const ServerView &leader, NodeSet voters,
@@ -44,7 +44,7 @@ std::optional<Error> Engine::whyNotChanged(const ServerView &leader, NodeSet vot
                          .arg(leader.name)};
     if (voters == leader.members.voters && learners == leader.members.learners)
         return Error{phrase("Engine", "these are the members already; name others").arg()};
-    const RaftOptions &options = m_options[leader.id.value];
+    const RaftOptions &options = m_run.options[leader.id.value];
     if (leader.log.termAt(leader.status.commitIndex) != leader.status.currentTerm
         && !options.broken.contains(Rule::CommitFirst))
         return Error{phrase("Engine", "%1 has not committed an entry of its term %2 yet; let time "
@@ -62,7 +62,7 @@ std::optional<Error> Engine::whyNotChanged(const act::Reconfig &reconfig) const
 {
     if (auto error = mustBeAwake(reconfig.server, "reconfig"))
         return error;
-    const ServerView &leader = m_servers[reconfig.server.value];
+    const ServerView &leader = m_run.servers[reconfig.server.value];
     if (leader.status.role != Role::Leader)
         return Error{phrase("Engine", "reconfig %1: it is not a leader; name the leader, or write "
                                       "\"reconfig leader\"")
@@ -75,8 +75,8 @@ std::optional<Error> Engine::whyNotChanged(const act::Reconfig &reconfig) const
 
 std::optional<Error> Engine::whyNotChanged(const act::Learner &learner) const
 {
-    const ServerView *leader = leaderAmong(m_servers);
-    const std::string &who = m_names.of(learner.server);
+    const ServerView *leader = leaderAmong(m_run.servers);
+    const std::string &who = m_run.names.of(learner.server);
     if (!leader)
         return Error{phrase("Engine", "learner %1: there is no leader that could change the "
                                       "members; wait until one is elected")
@@ -99,7 +99,7 @@ std::optional<Error> Engine::whyNotChanged(const act::Learner &learner) const
 
 Result<ActionResult> Engine::changeMembers(NodeId leader, NodeSet voters, NodeSet learners)
 {
-    const ServerView &server = m_servers[leader.value];
+    const ServerView &server = m_run.servers[leader.value];
     const Index at = server.log.lastIndex().next();
     const Term term = server.status.currentTerm;
     if (auto done = input(leader, ChangeMembers{voters, learners}); !done)
@@ -111,14 +111,14 @@ Result<ActionResult> Engine::changeMembers(NodeId leader, NodeSet voters, NodeSe
 
 Result<ActionResult> Engine::apply(const act::Reconfig &reconfig)
 {
-    const Configuration &members = m_servers[reconfig.server.value].members;
+    const Configuration &members = m_run.servers[reconfig.server.value].members;
     return changeMembers(reconfig.server, setOf(reconfig.voters),
                          reconfig.learners ? setOf(*reconfig.learners) : members.learners);
 }
 
 Result<ActionResult> Engine::apply(const act::Learner &learner)
 {
-    const ServerView &leader = *leaderAmong(m_servers);
+    const ServerView &leader = *leaderAmong(m_run.servers);
     const Configuration wanted = withLearner(leader.members, learner);
     return changeMembers(leader.id, wanted.voters, wanted.learners);
 }

@@ -8,22 +8,22 @@ namespace flotilla {
 Result<ActionResult> Engine::apply(const act::Net &net)
 {
     if (!(net.change == TraitsChange{})) { // "net" with options is for all links
-        LinkTraits traits = m_links.commonTraits();
+        LinkTraits traits = m_run.links.commonTraits();
         net.change.applyTo(traits);
         changeLinks().setTraits(traits);
     }
-    if (net.manual == m_links.isManual())
+    if (net.manual == m_run.links.isManual())
         return ActionResult{};
     changeLinks().setManual(net.manual);
-    for (const Schedule::Handle handle : m_schedule.inFlight()) {
+    for (const Schedule::Handle handle : m_run.schedule.inFlight()) {
         if (net.manual) {
-            m_schedule.setDue(handle, std::nullopt);
+            m_run.schedule.setDue(handle, std::nullopt);
             continue;
         }
-        Flight flight = m_schedule.flight(handle);
-        m_schedule.drawArrival(flight, m_links.traits(flight.message->from, flight.message->to),
-                               m_now);
-        m_schedule.setDue(handle, flight.due);
+        Flight flight = m_run.schedule.flight(handle);
+        m_run.schedule.drawArrival(
+            flight, m_run.links.traits(flight.message->from, flight.message->to), m_run.now);
+        m_run.schedule.setDue(handle, flight.due);
     }
     return ActionResult{};
 }
@@ -31,7 +31,7 @@ Result<ActionResult> Engine::apply(const act::Net &net)
 Result<ActionResult> Engine::apply(const act::NetLink &link)
 {
     const auto change = [&](NodeId from, NodeId to) {
-        LinkTraits traits = m_links.traits(from, to);
+        LinkTraits traits = m_run.links.traits(from, to);
         link.change.applyTo(traits);
         changeLinks().setTraits(from, to, traits);
     };
@@ -54,13 +54,13 @@ LinkTable &Engine::changeLinks()
     m_linksToTell.reset();
     if (m_recorder)
         m_recorder->linksChanged();
-    return m_links;
+    return m_run.links;
 }
 
 /// All links between one server and the other servers.
 void Engine::setLinks(NodeId server, bool up)
 {
-    for (const NodeId other : m_names.serverIds()) {
+    for (const NodeId other : m_run.names.serverIds()) {
         if (other == server)
             continue;
         changeLinks().setUp(server, other, up);
@@ -76,7 +76,7 @@ Result<ActionResult> Engine::apply(const act::Isolate &isolate)
 
 Result<ActionResult> Engine::apply(const act::Heal &heal)
 {
-    for (const NodeId id : m_names.serverIds())
+    for (const NodeId id : m_run.names.serverIds())
         if (!heal.server || *heal.server == id)
             setLinks(id, true);
     return ActionResult{};
@@ -97,11 +97,11 @@ Result<ActionResult> Engine::apply(const act::Partition &partition)
 std::vector<Schedule::Handle> Engine::matching(const Match &match) const
 {
     std::vector<Schedule::Handle> handles;
-    for (const Schedule::Handle handle : m_schedule.inFlight()) {
+    for (const Schedule::Handle handle : m_run.schedule.inFlight()) {
         if (match.max && handles.size() >= *match.max)
             break;
-        const Flight &flight = m_schedule.flight(handle);
-        if (match.matches(flight.id, *flight.message, m_names))
+        const Flight &flight = m_run.schedule.flight(handle);
+        if (match.matches(flight.id, *flight.message, m_run.names))
             handles.push_back(handle);
     }
     return handles;
@@ -110,30 +110,31 @@ std::vector<Schedule::Handle> Engine::matching(const Match &match) const
 /// A message arrives now, whenever it would have. A paused receiver has it at its resume.
 Result<Done> Engine::deliver(Schedule::Handle handle)
 {
-    if (!m_schedule.has(handle))
+    if (!m_run.schedule.has(handle))
         return Done{};
-    const Flight &flight = m_schedule.flight(handle);
+    const Flight &flight = m_run.schedule.flight(handle);
     if (const auto reason = lossOnArrival(flight)) {
         lose(handle, *reason);
         return Done{};
     }
     const NodeId to = flight.message->to;
-    if (m_schedule.isPaused(to)) {
-        if (!flight.due || *flight.due > m_now)
-            m_schedule.setDue(handle, m_now);
+    if (m_run.schedule.isPaused(to)) {
+        if (!flight.due || *flight.due > m_run.now)
+            m_run.schedule.setDue(handle, m_run.now);
         return Done{};
     }
     const Schedule::Due due{
-        {m_now, to, EventKind::Frame, flight.message->from, flight.sequence, flight.copy}, handle};
+        {m_run.now, to, EventKind::Frame, flight.message->from, flight.sequence, flight.copy},
+        handle};
     return carryOutAlone(to, TakeFrame{frameOrder(due)}, due);
 }
 
 /// What is in flight at this moment, sender by sender.
 Result<Done> Engine::deliverRound()
 {
-    std::vector<Schedule::Handle> handles = m_schedule.inFlight();
+    std::vector<Schedule::Handle> handles = m_run.schedule.inFlight();
     std::stable_sort(handles.begin(), handles.end(), [this](auto a, auto b) {
-        return m_schedule.flight(a).message->from < m_schedule.flight(b).message->from;
+        return m_run.schedule.flight(a).message->from < m_run.schedule.flight(b).message->from;
     });
     for (const Schedule::Handle handle : handles)
         if (auto done = deliver(handle); !done)
@@ -143,7 +144,7 @@ Result<Done> Engine::deliverRound()
 
 Result<ActionResult> Engine::apply(const act::DeliverAll &all)
 {
-    for (std::uint32_t round = 0; round < all.rounds && m_schedule.inFlightCount() > 0; ++round)
+    for (std::uint32_t round = 0; round < all.rounds && m_run.schedule.inFlightCount() > 0; ++round)
         if (auto done = deliverRound(); !done)
             return done.error();
     return ActionResult{};
@@ -176,16 +177,16 @@ Result<ActionResult> Engine::apply(const act::Duplicate &duplicate)
     Match match = duplicate.match;
     match.max = match.max.value_or(1);
     for (const Schedule::Handle handle : matching(match)) {
-        const Flight &original = m_schedule.flight(handle);
+        const Flight &original = m_run.schedule.flight(handle);
         Flight copy = original;
-        copy.copy = m_schedule.nextCopy(original);
-        copy.id = ++m_lastId;
-        copy.sent = m_now;
+        copy.copy = m_run.schedule.nextCopy(original);
+        copy.id = ++m_run.lastId;
+        copy.sent = m_run.now;
         tell({}, nullptr, what::Dup{original.id, original.message, copy.id});
         if (copy.due)
-            m_schedule.drawArrival(copy, m_links.traits(copy.message->from, copy.message->to),
-                                   m_now);
-        m_schedule.add(std::move(copy));
+            m_run.schedule.drawArrival(
+                copy, m_run.links.traits(copy.message->from, copy.message->to), m_run.now);
+        m_run.schedule.add(std::move(copy));
     }
     return ActionResult{};
 }
@@ -193,8 +194,8 @@ Result<ActionResult> Engine::apply(const act::Duplicate &duplicate)
 Result<ActionResult> Engine::apply(const act::Delay &delay)
 {
     for (const Schedule::Handle handle : matching(delay.match))
-        if (const auto due = m_schedule.flight(handle).due)
-            m_schedule.setDue(handle, *due + delay.by);
+        if (const auto due = m_run.schedule.flight(handle).due)
+            m_run.schedule.setDue(handle, *due + delay.by);
     return ActionResult{};
 }
 
@@ -205,7 +206,7 @@ Result<ActionResult> Engine::apply(const act::Inject &inject)
         request && isOutside(message->from))
         if (auto asked = input(message->from, Asked{request->command, message->to}); !asked)
             return asked.error();
-    const std::uint32_t id = ++m_lastId;
+    const std::uint32_t id = ++m_run.lastId;
     tell(message->to, nullptr, what::Inject{id, message});
     m_injected = id;
     auto done = input(message->to, Received{message});

@@ -14,17 +14,17 @@ namespace flotilla {
 /// back; it could vote a second time.
 std::optional<Error> Engine::whyNotRebuilt(NodeId server) const
 {
-    const std::string &who = m_names.of(server);
-    if (m_servers[server.value].up)
+    const std::string &who = m_run.names.of(server);
+    if (m_run.servers[server.value].up)
         return Error{
             phrase("Engine", "rebuild %1: it is up and has its saved state; crash it first")
                 .arg(who)};
-    const ServerView *leader = leaderAmong(m_servers);
+    const ServerView *leader = leaderAmong(m_run.servers);
     if (!leader)
         return Error{phrase("Engine", "rebuild %1: there is no leader to copy the log from; wait "
                                       "until a leader is elected")
                          .arg(who)};
-    const PersistentState &had = m_onDisk[server.value];
+    const PersistentState &had = m_run.onDisk[server.value];
     const Term term = leader->status.currentTerm;
     if (had.currentTerm > term)
         return Error{
@@ -39,7 +39,7 @@ std::optional<Error> Engine::whyNotRebuilt(NodeId server) const
             phrase("Engine",
                    "rebuild %1: in term %2 of the leader %3 it voted for %4, and it could vote a "
                    "second time. Wait until a leader is elected in a later term")
-                .arg(who, std::to_string(term.value), leader->name, m_names.of(*had.votedFor))};
+                .arg(who, std::to_string(term.value), leader->name, m_run.names.of(*had.votedFor))};
     return std::nullopt;
 }
 
@@ -48,16 +48,16 @@ Result<ActionResult> Engine::apply(const act::Rebuild &rebuild)
     const NodeId id = rebuild.server;
     if (auto done = putAside(id); !done)
         return done.error();
-    const ServerView leader = *leaderAmong(m_servers);
+    const ServerView leader = *leaderAmong(m_run.servers);
     PersistentState lost = std::exchange(
-        m_onDisk[id.value], PersistentState{leader.status.currentTerm, leader.id, leader.log});
+        m_run.onDisk[id.value], PersistentState{leader.status.currentTerm, leader.id, leader.log});
     if (auto up = raise(serverStart(id, {}, true)); !up) {
-        m_onDisk[id.value] = std::move(lost);
+        m_run.onDisk[id.value] = std::move(lost);
         return up.error();
     }
-    m_isLost.reset(id.value);
-    tell(id, &m_servers[id.value].status, what::Restart{});
-    watchSafety(id, m_servers[id.value].log.firstIndex());
+    m_run.isLost.reset(id.value);
+    tell(id, &m_run.servers[id.value].status, what::Restart{});
+    watchSafety(id, m_run.servers[id.value].log.firstIndex());
     return ActionResult{};
 }
 

@@ -13,12 +13,12 @@ void Engine::record(const Turn &turn, std::uint32_t messageId, bool scheduled)
     tellAction();
     if (scheduled) {
         moveTo(turn.at);
-        ++m_turnsHere;
+        ++m_run.turnsHere;
     }
-    ++m_turns;
-    m_runHash = combine(m_runHash, fingerprint(turn.stateHash, turn.key.instant.micros,
-                                               turn.key.endpoint.value, turn.key.kind,
-                                               turn.key.sender.value, turn.key.sequence));
+    ++m_run.turns;
+    m_run.runHash = combine(m_run.runHash, fingerprint(turn.stateHash, turn.key.instant.micros,
+                                                       turn.key.endpoint.value, turn.key.kind,
+                                                       turn.key.sender.value, turn.key.sequence));
     const NodeId self = turn.key.endpoint;
     const Status *status = nullptr;
     std::optional<Index> changedFrom;
@@ -30,14 +30,14 @@ void Engine::record(const Turn &turn, std::uint32_t messageId, bool scheduled)
                            changedFrom = facts.logChange->from;
                    },
                    [&](const ClientFacts &facts) {
-                       ClientView &client = m_clients[self.value - NodeId::kFirstClient];
+                       ClientView &client = m_run.clients[self.value - NodeId::kFirstClient];
                        client.status = facts.status;
-                       m_openCommands[self.value - NodeId::kFirstClient] = facts.open;
+                       m_run.openCommands[self.value - NodeId::kFirstClient] = facts.open;
                        client.command = facts.open ? facts.open->text : std::string();
                    },
                },
                turn.facts);
-    m_schedule.setTimer(self, turn.timer.due);
+    m_run.schedule.setTimer(self, turn.timer.due);
     if (m_recorder)
         keepTurn(turn, messageId, scheduled);
 
@@ -45,8 +45,8 @@ void Engine::record(const Turn &turn, std::uint32_t messageId, bool scheduled)
         recordNote(turn, note, messageId);
     // A new leader fills in what it knows to be committed and the ledger lacks; a leader's commit
     // adds what is new. A trace has these lines after all notes and before all sends.
-    if (status && status->role == Role::Leader && status->commitIndex > m_ledger.completeUpTo())
-        offerToLedger(self, *status, m_ledger.completeUpTo().next(), status->commitIndex);
+    if (status && status->role == Role::Leader && status->commitIndex > m_run.ledger.completeUpTo())
+        offerToLedger(self, *status, m_run.ledger.completeUpTo().next(), status->commitIndex);
     for (const Note &note : turn.notes)
         if (const auto *committed = std::get_if<NoteCommitted>(&note.body))
             offerToLedger(self, *status, committed->from.next(), note.status.commitIndex);
@@ -62,7 +62,7 @@ void Engine::record(const Turn &turn, std::uint32_t messageId, bool scheduled)
     if (!scheduled)
         return;
     if (m_recorder)
-        m_recorder->endTurn(m_seq);
+        m_recorder->endTurn(m_run.seq);
     turnRecorded(turn);
 }
 
@@ -75,13 +75,13 @@ void Engine::keepTurn(const Turn &turn, std::uint32_t messageId, bool scheduled)
         m_recorder->handled(messageId);
     if (const auto *server = std::get_if<ServerFacts>(&turn.facts)) {
         if (scheduled)
-            m_recorder->turn(m_servers[self.value], server->logChange.has_value(), messageId,
-                             m_now);
+            m_recorder->turn(m_run.servers[self.value], server->logChange.has_value(), messageId,
+                             m_run.now);
         return;
     }
     m_recorder->opened(self, std::get<ClientFacts>(turn.facts).open);
     if (scheduled)
-        m_recorder->turn(m_clients[self.value - NodeId::kFirstClient], messageId, m_now);
+        m_recorder->turn(m_run.clients[self.value - NodeId::kFirstClient], messageId, m_run.now);
 }
 
 void Engine::keepSending(const Flight &flight, bool lost)
@@ -99,7 +99,7 @@ void Engine::keepAction()
 void Engine::recordFacts(const Turn &turn, const ServerFacts &facts)
 {
     const NodeId id = turn.key.endpoint;
-    ServerView &server = m_servers[id.value];
+    ServerView &server = m_run.servers[id.value];
     server.status = facts.status;
     server.leader = facts.leader;
     server.timer = turn.timer;
@@ -111,18 +111,19 @@ void Engine::recordFacts(const Turn &turn, const ServerFacts &facts)
         server.log.replaceFrom(facts.logChange->from, facts.logChange->entries);
     }
     noteMembers(server);
-    if (facts.save && m_options[id.value].diskMayDiffer())
-        m_onDisk[id.value] = facts.save->state ? *facts.save->state
-                                               : PersistentState{facts.status.currentTerm,
-                                                                 facts.status.votedFor, server.log};
+    if (facts.save && m_run.options[id.value].diskMayDiffer())
+        m_run.onDisk[id.value] =
+            facts.save->state
+                ? *facts.save->state
+                : PersistentState{facts.status.currentTerm, facts.status.votedFor, server.log};
 }
 
 /// A turn's notes tell of entries that are gone after it.
 void Engine::recordSnapshot(NodeId id, const LogChange &change)
 {
-    ServerView &server = m_servers[id.value];
-    if (m_setup.invariants)
-        for (Violation &violation : m_safety.hasSnapshot(server, *change.snapshot))
+    ServerView &server = m_run.servers[id.value];
+    if (m_run.setup.invariants)
+        for (Violation &violation : m_run.safety.hasSnapshot(server, *change.snapshot))
             if (!saysWhatIsBroken(violation.property, brokenRules()))
                 violated(std::move(violation));
     if (!change.isInstalled)
@@ -132,12 +133,12 @@ void Engine::recordSnapshot(NodeId id, const LogChange &change)
 void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messageId)
 {
     if (m_sinks.empty()) {
-        ++m_seq;
+        ++m_run.seq;
         return;
     }
     const NodeId self = turn.key.endpoint;
     const Status *status = self.isServer() ? &note.status : nullptr;
-    const auto entryAt = [&](Index index) { return m_servers[self.value].log.at(index); };
+    const auto entryAt = [&](Index index) { return m_run.servers[self.value].log.at(index); };
     tell(self, status,
          std::visit(Overload{
                         [&](const NoteReceived &received) -> EventBody {
@@ -160,7 +161,7 @@ void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messag
                         [](const NoteSteppedDown &) -> EventBody { return what::StepDown{}; },
                         [&](const NoteCompacted &) -> EventBody {
                             const Index last = note.status.snapshotIndex;
-                            return what::Compact{last, m_servers[self.value].log.termAt(last),
+                            return what::Compact{last, m_run.servers[self.value].log.termAt(last),
                                                  note.status.firstLogIndex};
                         },
                         [](const NoteInvoked &invoked) -> EventBody {
@@ -175,10 +176,10 @@ void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messag
 
 void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Index to)
 {
-    const Log &log = m_servers[leader.value].log;
+    const Log &log = m_run.servers[leader.value].log;
     for (Index at = from; at <= std::min(to, log.lastIndex()); at = at.next()) {
-        LedgerRow row{at, log.at(at), m_names.of(leader), status.currentTerm, m_now};
-        const auto answer = m_ledger.offer(row);
+        LedgerRow row{at, log.at(at), m_run.names.of(leader), status.currentTerm, m_run.now};
+        const auto answer = m_run.ledger.offer(row);
         if (std::holds_alternative<LedgerModel::Written>(answer)) {
             tell(leader, &status, what::Ledger{at, row.entry});
             if (m_recorder)
@@ -186,7 +187,7 @@ void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Inde
             m_newRows.push_back(std::move(row));
         } else if (const auto *refused = std::get_if<LedgerModel::Refused>(&answer)) {
             // The leader offers what the ledger lacks with each of its turns; told once.
-            if (m_ledgerRefusals.insert(refused->why).second)
+            if (m_run.ledgerRefusals.insert(refused->why).second)
                 violated({"Ledger", refused->why});
         }
     }
@@ -195,125 +196,126 @@ void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Inde
 /// A message leaves: the virtual network decides what becomes of it.
 void Engine::dispatch(NodeId from, const Sending &sending, const Status *status)
 {
-    m_counters[from.value][sending.to.value] = sending.sequence;
-    ++m_sent;
+    m_run.counters[from.value][sending.to.value] = sending.sequence;
+    ++m_run.sent;
     Flight flight;
-    flight.id = ++m_lastId;
+    flight.id = ++m_run.lastId;
     flight.message = sending.message;
     flight.sequence = sending.sequence;
-    flight.sent = m_now;
-    flight.doomed = sending.to.isServer() && !m_servers[sending.to.value].up;
+    flight.sent = m_run.now;
+    flight.doomed = sending.to.isServer() && !m_run.servers[sending.to.value].up;
     if (m_sinks.empty())
-        ++m_seq;
+        ++m_run.seq;
     else
         tell(from, status, what::Send{flight.id, flight.message});
 
     const Message &message = *flight.message;
-    if (m_setup.invariants && from.isServer())
-        m_safety.sent(m_servers, message);
-    const LinkTraits &traits = m_links.traits(from, sending.to);
-    const bool automatic = !m_links.isManual();
+    if (m_run.setup.invariants && from.isServer())
+        m_run.safety.sent(m_run.servers, message);
+    const LinkTraits &traits = m_run.links.traits(from, sending.to);
+    const bool automatic = !m_run.links.isManual();
     std::optional<DropReason> lost;
-    if (!m_links.isUp(from, sending.to))
+    if (!m_run.links.isUp(from, sending.to))
         lost = DropReason::Partition;
-    else if (automatic && m_schedule.drawsLoss(traits, message, flight.sequence))
+    else if (automatic && m_run.schedule.drawsLoss(traits, message, flight.sequence))
         lost = DropReason::Loss;
     if (automatic && !lost)
-        m_schedule.drawArrival(flight, traits, m_now);
+        m_run.schedule.drawArrival(flight, traits, m_run.now);
     const bool twice =
-        automatic && !lost && m_schedule.drawsDuplicate(traits, message, flight.sequence);
+        automatic && !lost && m_run.schedule.drawsDuplicate(traits, message, flight.sequence);
     keepSending(flight, lost.has_value());
-    const Schedule::Handle handle = m_schedule.add(std::move(flight));
+    const Schedule::Handle handle = m_run.schedule.add(std::move(flight));
     if (lost)
         lose(handle, *lost);
     if (!twice)
         return;
-    ++m_duplicated;
-    Flight copy = m_schedule.flight(handle);
-    tell({}, nullptr, what::Dup{copy.id, copy.message, m_lastId + 1});
-    copy.id = ++m_lastId;
+    ++m_run.duplicated;
+    Flight copy = m_run.schedule.flight(handle);
+    tell({}, nullptr, what::Dup{copy.id, copy.message, m_run.lastId + 1});
+    copy.id = ++m_run.lastId;
     copy.copy = 1;
-    m_schedule.drawArrival(copy, traits, m_now);
+    m_run.schedule.drawArrival(copy, traits, m_run.now);
     keepSending(copy, false);
-    m_schedule.add(std::move(copy));
+    m_run.schedule.add(std::move(copy));
 }
 
 void Engine::loseOnArrival(const Schedule::Due &due)
 {
-    if (!m_schedule.has(due.handle))
+    if (!m_run.schedule.has(due.handle))
         return; // gone with its receiver
-    moveTo(std::max(m_now, due.key.instant));
-    const auto reason = lossOnArrival(m_schedule.flight(due.handle));
+    moveTo(std::max(m_run.now, due.key.instant));
+    const auto reason = lossOnArrival(m_run.schedule.flight(due.handle));
     FLOTILLA_INVARIANT(reason.has_value(), "a frame that a grant names is handled or lost");
-    const std::uint32_t id = m_schedule.flight(due.handle).id;
+    const std::uint32_t id = m_run.schedule.flight(due.handle).id;
     lose(due.handle, *reason);
     if (m_recorder)
-        m_recorder->lost(id, m_now, m_seq);
+        m_recorder->lost(id, m_run.now, m_run.seq);
 }
 
 void Engine::lose(Schedule::Handle handle, DropReason reason)
 {
-    ++m_lostCount;
-    const Flight flight = m_schedule.flight(handle);
+    ++m_run.lostCount;
+    const Flight flight = m_run.schedule.flight(handle);
     const NodeId to = flight.message->to;
     tell({}, nullptr, what::Drop{flight.id, flight.message, reason});
-    const bool lastName = flight.released || m_schedule.releaseName(handle);
+    const bool lastName = flight.released || m_run.schedule.releaseName(handle);
     if (lastName && !flight.doomed)
         m_discards[to.value].push_back(
-            {m_now, to, EventKind::Frame, flight.message->from, flight.sequence, flight.copy});
-    m_schedule.remove(handle);
+            {m_run.now, to, EventKind::Frame, flight.message->from, flight.sequence, flight.copy});
+    m_run.schedule.remove(handle);
 }
 
 void Engine::watchSafety(NodeId server, std::optional<Index> changedFrom)
 {
-    if (!m_setup.invariants)
+    if (!m_run.setup.invariants)
         return;
-    for (Violation &violation : m_safety.observe(m_servers, server, changedFrom))
+    for (Violation &violation : m_run.safety.observe(m_run.servers, server, changedFrom))
         if (!saysWhatIsBroken(violation.property, brokenRules()))
             violated(std::move(violation));
 }
 
 void Engine::watchCalls(const Turn &turn)
 {
-    if (!m_setup.invariants)
+    if (!m_run.setup.invariants)
         return;
     const NodeId client = turn.key.endpoint;
     for (const Note &note : turn.notes) {
         if (const auto *invoked = std::get_if<NoteInvoked>(&note.body))
-            m_linearizability.called(client, *invoked->command, m_now);
+            m_run.linearizability.called(client, *invoked->command, m_run.now);
         const auto *returned = std::get_if<NoteReturned>(&note.body);
         if (!returned)
             continue;
-        if (auto why = m_linearizability.answered(client, *returned->command, returned->outcome,
-                                                  returned->value, m_now, m_names.clients))
+        if (auto why =
+                m_run.linearizability.answered(client, *returned->command, returned->outcome,
+                                               returned->value, m_run.now, m_run.names.clients))
             violated(*std::move(why));
     }
 }
 
 RuleSet Engine::brokenRules() const
 {
-    return brokenIn(m_options);
+    return brokenIn(m_run.options);
 }
 
 void Engine::violated(Violation violation)
 {
-    violation.at = m_now;
+    violation.at = m_run.now;
     tell({}, nullptr, what::Violated{violation});
-    violation.seq = m_seq;
+    violation.seq = m_run.seq;
     if (m_recorder)
         m_recorder->violated();
-    m_violations.push_back(std::move(violation));
+    m_run.violations.push_back(std::move(violation));
 }
 
 void Engine::tell(NodeId node, const Status *status, EventBody body)
 {
     tellAction();
-    ++m_seq;
+    ++m_run.seq;
     if (m_sinks.empty())
         return;
-    const Event event{m_seq, m_now, node, status, std::move(body)};
+    const Event event{m_run.seq, m_run.now, node, status, std::move(body)};
     for (TraceSink *sink : m_sinks)
-        sink->take(event, m_names);
+        sink->take(event, m_run.names);
 }
 
 } // namespace flotilla

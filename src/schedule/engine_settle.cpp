@@ -15,7 +15,7 @@ bool Engine::isSettled() const
 {
     const ServerView *first = nullptr;
     bool isLed = false;
-    for (const ServerView &server : m_servers) {
+    for (const ServerView &server : m_run.servers) {
         if (!server.up || !server.voter || server.paused)
             continue;
         if (!first)
@@ -37,7 +37,7 @@ Result<Done> Engine::settleRound()
     const auto upToDate = [](const ServerView &s) {
         return std::pair(s.log.lastTerm(), s.log.lastIndex());
     };
-    for (const ServerView &server : m_servers) {
+    for (const ServerView &server : m_run.servers) {
         if (!server.up || !server.voter || server.paused)
             continue;
         if (server.status.role == Role::Leader
@@ -52,11 +52,11 @@ Result<Done> Engine::settleRound()
     auto done = leader ? input(acting, HeartbeatNow{}) : input(acting, StandNow{true});
     for (std::uint32_t i = 0; done && i < kSettleDeliveries; ++i) {
         // What waits for its save is not in flight yet.
-        for (const ServerView &server : m_servers)
+        for (const ServerView &server : m_run.servers)
             if (done && server.up && !server.paused
-                && m_options[server.id.value].persist == Persist::Explicit)
+                && m_run.options[server.id.value].persist == Persist::Explicit)
                 done = input(server.id, Saved{true});
-        if (!done || m_schedule.inFlightCount() == 0)
+        if (!done || m_run.schedule.inFlightCount() == 0)
             break;
         done = deliverRound();
     }
@@ -76,9 +76,9 @@ Result<ActionResult> Engine::apply(const act::Settle &settle)
         if (auto done = settleRound(); !done)
             return done.error();
         // Entries of earlier terms are committed with one of the leader's own (§5.4.2).
-        for (const ServerView &server : m_servers) {
+        for (const ServerView &server : m_run.servers) {
             if (proposed || !server.up || server.paused || server.status.role != Role::Leader
-                || m_options[server.id.value].noop)
+                || m_run.options[server.id.value].noop)
                 continue;
             proposed = true;
             if (auto done = input(server.id, Propose{nullptr}); !done)

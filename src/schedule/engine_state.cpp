@@ -19,37 +19,37 @@ Index ledgerBegin(const RunSetup &setup)
 
 } // namespace
 
-EngineState::EngineState(RunSetup setup)
-    : m_setup(std::move(setup)), m_names(m_setup.names()), m_links(m_setup.links),
-      m_schedule(m_setup.seed), m_ledger(m_setup.ledger, ledgerBegin(m_setup)), m_safety(m_setup.voters)
+EngineState::EngineState(RunSetup begun)
+    : setup(std::move(begun)), names(setup.names()), links(setup.links), schedule(setup.seed),
+      ledger(setup.ledger, ledgerBegin(setup)), safety(setup.voters)
 {
-    FLOTILLA_INVARIANT(m_setup.servers.size() <= kMaxServers, "a cluster has at most 15 servers");
-    for (const NodeId id : m_names.serverIds()) {
-        const ServerSetup &server = m_setup.servers[id.value];
+    FLOTILLA_INVARIANT(setup.servers.size() <= kMaxServers, "a cluster has at most 15 servers");
+    for (const NodeId id : names.serverIds()) {
+        const ServerSetup &server = setup.servers[id.value];
         ServerView view;
         view.id = id;
         view.name = server.name;
         view.log = server.state.log;
         if (server.isLost) {
-            m_isLost.set(id.value);
+            isLost.set(id.value);
             view.up = false;
             view.status.currentTerm = server.state.currentTerm;
         }
-        m_servers.push_back(std::move(view));
-        m_options.push_back(server.options);
-        m_onDisk.push_back(server.state);
+        servers.push_back(std::move(view));
+        options.push_back(server.options);
+        onDisk.push_back(server.state);
     }
-    m_members = readMembers(m_servers, m_setup.voters);
-    m_isReconfigured =
-        std::any_of(m_servers.begin(), m_servers.end(),
-                    [](const ServerView &server) { return server.log.members().has_value(); });
-    for (std::size_t i = 0; i < m_setup.clients.size(); ++i) {
+    members = readMembers(servers, setup.voters);
+    isReconfigured = std::any_of(servers.begin(), servers.end(), [](const ServerView &server) {
+        return server.log.members().has_value();
+    });
+    for (std::size_t i = 0; i < setup.clients.size(); ++i) {
         ClientView view;
         view.id = Names::clientId(i);
-        view.name = m_setup.clients[i].name;
-        view.status.server = m_setup.clients[i].at;
-        m_clients.push_back(std::move(view));
-        m_isOutside.set(i, m_setup.clients[i].outside);
+        view.name = setup.clients[i].name;
+        view.status.server = setup.clients[i].at;
+        clients.push_back(std::move(view));
+        isOutside.set(i, setup.clients[i].outside);
     }
 }
 
@@ -60,12 +60,11 @@ std::size_t EngineState::bytes() const
         return series.size() % Recording::kBlockSize * each
                + series.size() / Recording::kBlockSize * sizeof(std::shared_ptr<void>);
     };
-    std::size_t entries = m_ledger.size();
-    for (const ServerView &server : m_servers)
+    std::size_t entries = ledger.size();
+    for (const ServerView &server : servers)
         entries = std::max<std::size_t>(entries, server.log.count());
-    return sizeof *this + entries * kBytesAnEntry + ownBytes(m_recording, sizeof(RecordedAction))
-           + ownBytes(m_ledger, sizeof(LedgerRow))
-           + m_schedule.inFlightCount() * sizeof(Flight) * 2;
+    return sizeof *this + entries * kBytesAnEntry + ownBytes(recording, sizeof(RecordedAction))
+           + ownBytes(ledger, sizeof(LedgerRow)) + schedule.inFlightCount() * sizeof(Flight) * 2;
 }
 
 } // namespace flotilla

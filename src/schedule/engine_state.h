@@ -43,54 +43,44 @@ struct RunPlace {
 /// All of a run but its endpoints, as a value: network, schedule, clocks, ledger, what the servers
 /// and clients were seen to be, and what was done. Two runs whose states and endpoints are equal go
 /// on equally.
-class EngineState {
-public:
-    explicit EngineState(RunSetup setup);
+struct EngineState {
+    explicit EngineState(RunSetup begun);
 
-    [[nodiscard]] RunPlace place() const { return {m_recording.size(), m_now, m_turnsHere}; }
-    [[nodiscard]] std::uint64_t turns() const { return m_turns; }
-    [[nodiscard]] std::uint64_t runHash() const { return m_runHash; }
-    /// Of the trace's last event.
-    [[nodiscard]] std::uint64_t seq() const { return m_seq; }
+    [[nodiscard]] RunPlace place() const { return {recording.size(), now, turnsHere}; }
     /// What it takes in memory, about; not what it shares with others: logs, messages, rows.
     [[nodiscard]] std::size_t bytes() const;
-    /// Safety is watched for by someone else.
-    void setInvariants(bool on) { m_setup.invariants = on; }
 
-private:
-    friend class Engine;
-
-    RunSetup m_setup;
-    Names m_names;
-    LinkTable m_links;
-    Schedule m_schedule;
-    LedgerModel m_ledger;
-    SafetyMonitor m_safety;
-    Linearizability m_linearizability;
-    Instant m_now;
-    std::uint64_t m_turns = 0;
-    std::uint64_t m_turnsHere = 0;
-    std::uint64_t m_seq = 0;
-    std::uint32_t m_lastId = 0;
-    std::uint64_t m_sent = 0;
-    std::uint64_t m_lostCount = 0;
-    std::uint64_t m_duplicated = 0;
-    std::uint64_t m_runHash = 0;
-    std::vector<ServerView> m_servers;
-    Configuration m_members;       ///< of the cluster
-    bool m_isReconfigured = false; ///< some log says who the members are
-    std::vector<ClientView> m_clients;
-    std::array<CommandPtr, kMaxClients> m_openCommands; ///< of the clients; null: none
-    std::bitset<kMaxClients> m_isOutside;               ///< those that stand for other programs
-    std::vector<RaftOptions> m_options;
+    RunSetup setup;
+    Names names;
+    LinkTable links;
+    Schedule schedule;
+    LedgerModel ledger;
+    SafetyMonitor safety;
+    Linearizability linearizability;
+    Instant now;
+    std::uint64_t turns = 0;
+    std::uint64_t turnsHere = 0;
+    std::uint64_t seq = 0; ///< of the trace's last event
+    std::uint32_t lastId = 0;
+    std::uint64_t sent = 0;
+    std::uint64_t lostCount = 0;
+    std::uint64_t duplicated = 0;
+    std::uint64_t runHash = 0;
+    std::vector<ServerView> servers;
+    Configuration members;       ///< of the cluster
+    bool isReconfigured = false; ///< some log says who the members are
+    std::vector<ClientView> clients;
+    std::array<CommandPtr, kMaxClients> openCommands; ///< of the clients; null: none
+    std::bitset<kMaxClients> isOutside;               ///< those that stand for other programs
+    std::vector<RaftOptions> options;
     /// What stands on a server's disk where that may be other than what it holds, and of one that is
     /// down.
-    std::vector<PersistentState> m_onDisk;
-    std::bitset<kMaxServers> m_isLost; ///< what they had saved can't be read; they are down
-    std::array<LinkCounters, kEndpoints> m_counters{};
-    std::set<std::string> m_ledgerRefusals; ///< told already
-    std::vector<Violation> m_violations;
-    Recording m_recording;
+    std::vector<PersistentState> onDisk;
+    std::bitset<kMaxServers> isLost; ///< what they had saved can't be read; they are down
+    std::array<LinkCounters, kEndpoints> counters{};
+    std::set<std::string> ledgerRefusals; ///< told already
+    std::vector<Violation> violations;
+    Recording recording;
 };
 
 } // namespace flotilla
