@@ -10,6 +10,7 @@
 #include "app/cli_verb.h"
 #include "app/terminal.h"
 #include "scenario/nearest.h"
+#include "scenario/parser.h"
 
 #include <QCoreApplication>
 #include <QGuiApplication>
@@ -55,7 +56,7 @@ QString generalHelp()
 int runOrDrive(const QString &verb, const QStringList &arguments)
 {
     if (asksForHelp(arguments)) {
-        QTextStream(stdout) << helpText(verb);
+        QTextStream(stdout) << helpText(verb) << "\nScenario commands:\n" << Parser::help();
         return 0;
     }
     const auto options = readCliOptions(verb, arguments);

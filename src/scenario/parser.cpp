@@ -29,61 +29,6 @@ Parser::Parser(QString fileName, Naming naming) : m_fileName(std::move(fileName)
 {
 }
 
-const std::vector<Parser::Verb> &Parser::verbs()
-{
-    static const std::vector<Verb> all{
-        {"cluster", &Parser::readCluster, false},
-        {"set", &Parser::readSet, false},
-        {"preset", &Parser::readPreset, false},
-        {"ledger", &Parser::readLedger, false},
-        {"create", &Parser::readCreate, false},
-        {"client", &Parser::readClient, false},
-        {"run", &Parser::readRun, true},
-        {"step", &Parser::readStep, true},
-        {"at", &Parser::readAt, true},
-        {"advance", &Parser::readAdvance, true},
-        {"timeout", &Parser::readTimeout, true},
-        {"heartbeat", &Parser::readHeartbeat, true},
-        {"timers", &Parser::readTimers, true},
-        {"net", &Parser::readNet, false},
-        {"link", &Parser::readLink, false},
-        {"isolate", &Parser::readIsolate, false},
-        {"heal", &Parser::readHeal, false},
-        {"partition", &Parser::readPartition, false},
-        {"deliver", &Parser::readDeliver, true},
-        {"drop", &Parser::readDrop, true},
-        {"dup", &Parser::readDup, true},
-        {"delay", &Parser::readDelay, true},
-        {"inject", &Parser::readInject, true},
-        {"crash", &Parser::readCrash, true},
-        {"restart", &Parser::readRestart, true},
-        {"rebuild", &Parser::readRebuild, true},
-        {"pause", &Parser::readPause, true},
-        {"resume", &Parser::readResume, true},
-        {"persist", &Parser::readPersist, true},
-        {"propose", &Parser::readPropose, true},
-        {"submit", &Parser::readSubmit, true},
-        {"call", &Parser::readCall, true},
-        {"expect", &Parser::readExpect, true},
-        {"mark", &Parser::readMark, true},
-        {"settle", &Parser::readSettle, true},
-        {"transfer", &Parser::readTransfer, true},
-        {"compact", &Parser::readCompact, true},
-        {"reconfig", &Parser::readReconfig, true},
-        {"learner", &Parser::readLearner, true},
-        {"query", &Parser::readQuery, true},
-        {"title", &Parser::readTitle, false},
-        {"say", &Parser::readSay, false},
-        {"look", &Parser::readLook, false},
-        {"bookmark", &Parser::readBookmark, false},
-        {"speed", &Parser::readSpeed, false},
-        {"try", &Parser::readTry, true},
-        {"answer", &Parser::readAnswer, true},
-        {"end", &Parser::readEnd, false},
-    };
-    return all;
-}
-
 Result<std::optional<Statement>> Parser::read(const QString &text, int number)
 {
     // A refused line changes nothing.
@@ -162,17 +107,14 @@ Parser::Reading Parser::readStatement()
                             : QStringLiteral("%1 is not a command. Did you mean \"%2\"?")
                                   .arg(told(verb.raw), near));
     }
-    static const QStringList beforeCluster{QStringLiteral("cluster"),  QStringLiteral("title"),
-                                           QStringLiteral("say"),      QStringLiteral("speed"),
-                                           QStringLiteral("bookmark"), QStringLiteral("end")};
-    if (!m_hasCluster && !beforeCluster.contains(name))
+    if (!m_hasCluster && known->when != Verb::When::Always)
         return complain(
             verb.column,
             QStringLiteral(
                 "%1 needs servers: begin the file with a line such as \"cluster S1 S2 S3\"")
                 .arg(told(verb.raw)));
     Reading reading = (this->*known->read)();
-    if (reading && known->begins)
+    if (reading && known->when == Verb::When::Run)
         m_begun = true;
     return reading;
 }

@@ -38,6 +38,9 @@ class Parser {
 public:
     explicit Parser(QString fileName, Naming naming = Naming::AsMeant);
 
+    /// Returns the syntax and purpose of every command.
+    [[nodiscard]] static QString help();
+
     /// One line: its statement, or nothing for a blank one. number: from 1.
     Result<std::optional<Statement>> read(const QString &text, int number);
     /// What is still missing when the last line has been read.
@@ -63,9 +66,13 @@ private:
     using Body = decltype(Statement::what);
     using Reading = std::optional<Body>;
     struct Verb {
+        /// Always: also before `cluster`. Run: the line ends the set-up.
+        enum class When { Always, SetUp, Run };
         const char *name;
         Reading (Parser::*read)();
-        bool begins; ///< the run has begun when this line has been read
+        When when;
+        const char *help;
+        const char *syntax; ///< one line per form; a test compares the manual with it
     };
     struct Option {
         QString name;

@@ -235,15 +235,14 @@ def command_line_complaints(cli: Path) -> list[str]:
     return complaints
 
 
-def scenario_complaints() -> list[str]:
-    """Returns the commands of the scenario language that its page lacks."""
-    parser = (ROOT / "src/scenario/parser.cpp").read_text(encoding="utf-8")
+def scenario_complaints(cli: Path) -> list[str]:
+    """Returns the lines of syntax in which the page of the scenario language differs from the parser's table."""
     page = (ROOT / "resources/docs/scenario.md").read_text(encoding="utf-8")
-    syntax = "\n".join(match["text"] for match in FENCE.finditer(page) if match["info"] == "text")
-    commands = re.findall(r'\{"([a-z]+)", &Parser::read', parser)
-    missing = [c for c in commands if not re.search(rf"^{c}\b", syntax, re.MULTILINE)]
-    return [f"resources/docs/scenario.md: {command} has no line of syntax" for command in missing or []] or (
-        [] if commands else ["pages.py finds no commands in src/scenario/parser.cpp"])
+    written = {line for match in FENCE.finditer(page) if match["info"] == "text" for line in match["text"].splitlines()}
+    table = subprocess.run([cli, "run", "--help"], capture_output=True, text=True, check=True).stdout
+    accepted = set(re.findall(r"^  (\S.*)", table.partition("Scenario commands:")[2], re.MULTILINE))
+    return [f"resources/docs/scenario.md and src/scenario/parser_commands.cpp differ in: {line}"
+            for line in sorted(written ^ accepted)]
 
 
 def lesson_complaints() -> list[str]:
@@ -320,7 +319,7 @@ def main(cli: Path, build: Path, only: list[str]) -> int:
         complaints = sum(workers.map(lambda page: example_complaints(page, cli), pages), [])
     if not only:
         complaints += link_complaints(pages, ROOT) + installed_complaints() + menu_complaints(pages)
-        complaints += command_line_complaints(cli) + scenario_complaints() + lesson_complaints()
+        complaints += command_line_complaints(cli) + scenario_complaints(cli) + lesson_complaints()
         complaints += version_complaints(build)
     print("\n".join(complaints), file=sys.stderr)
     return 1 if complaints else 0
