@@ -1,196 +1,11 @@
 #include "trace/trace_check.h"
 
-#include "trace/linearizability.h"
-#include "trace/message_words.h"
-#include "trace/safety_monitor.h"
+#include "trace/trace_checker.h"
 #include "trace/trace_reader.h"
 
-#include <algorithm>
-#include <array>
-#include <map>
-#include <optional>
 #include <utility>
 
 namespace flotilla {
-
-namespace {
-
-std::string digits(Index index)
-{
-    return std::to_string(index.value);
-}
-
-/// The first entry in which a log differs from what it was; none: in none.
-std::optional<Index> changedFrom(const Log &before, const Log &now)
-{
-    // Both have the same up to here, and differ behind `last`.
-    Index same = std::max(before.firstIndex(), now.firstIndex()).previous();
-    Index last{std::min(before.lastIndex().value, now.lastIndex().value)};
-    if (before.hashAt(last) == now.hashAt(last))
-        same = last;
-    while (same < last) {
-        const Index middle{same.value + (last.value - same.value + 1) / 2};
-        if (before.hashAt(middle) == now.hashAt(middle))
-            same = middle;
-        else
-            last = middle.previous();
-    }
-    return before == now ? std::nullopt : std::optional(same.next());
-}
-
-/// Holds each event, once it has happened, against what has to hold.
-class TraceChecker final : public TraceSink {
-public:
-    explicit TraceChecker(const TraceReader &reader) : m_reader(reader), m_state(reader.state()) {}
-
-    void begin(const TraceHeader &header) override
-    {
-        m_safety.emplace(header.voters);
-        m_calls.begin(m_state.servers());
-        for (const ServerView &server : m_state.servers()) {
-            m_applied[server.id.value] = server.status.lastApplied;
-            keep(m_safety->observe(m_state.servers(), server.id, server.log.firstIndex()));
-        }
-    }
-    void take(const Event &event, const Names &names) override
-    {
-        m_event = event;
-        m_event.status = nullptr; // it goes with this call
-        m_before = event.node.isServer() && event.node.value < m_state.servers().size()
-                       ? m_state.servers()[event.node.value].log
-                       : Log();
-        std::visit(Overload{[&](const what::Invoke &invoke) {
-                                m_calls.called(event.node, *invoke.command, event.at);
-                            },
-                            [&](const what::Return &answer) {
-                                ++m_operations;
-                                if (auto found = m_calls.answered(event.node, *answer.command,
-                                                                  answer.outcome, answer.value,
-                                                                  event.at, names.clients))
-                                    keep(*std::move(found));
-                            },
-                            [](const auto &) {}},
-                   event.body);
-    }
-    /// The event that was taken has happened to the state.
-    void look();
-
-    void keep(Violation violation)
-    {
-        violation.at = m_event.at;
-        violation.seq = m_event.seq;
-        if (m_proofs.size() < TraceVerdict::kMostProofs)
-            m_proofs.push_back({m_reader.lines(),
-                                std::string(m_reader.line().substr(0, Proof::kMostShown)),
-                                std::move(violation)});
-    }
-    [[nodiscard]] std::vector<Proof> takeProofs() { return std::move(m_proofs); }
-    [[nodiscard]] std::uint64_t operations() const { return m_operations; }
-
-private:
-    void keep(std::vector<Violation> violations)
-    {
-        for (Violation &violation : violations)
-            keep(std::move(violation));
-    }
-    void checkVote(const ServerView &server);
-    void checkKept(const ServerView &server);
-    void checkApplied(const ServerView &server, const what::Apply &apply);
-
-    struct Vote {
-        Term term;
-        std::optional<NodeId> votedFor;
-    };
-
-    const TraceReader &m_reader;
-    const TraceFold &m_state;
-    std::optional<SafetyMonitor> m_safety; ///< none before the header
-    Linearizability m_calls;
-    Event m_event;
-    Log m_before; ///< of its server
-    std::uint64_t m_operations = 0;
-    std::array<Vote, kMaxServers> m_votes{};
-    std::array<Index, kMaxServers> m_applied{}; ///< by server, the last entry
-    struct Applied {
-        Entry entry;
-        NodeId by;
-    };
-    std::map<Index, Applied> m_entries; ///< as they were applied first
-    std::vector<Proof> m_proofs;
-};
-
-void TraceChecker::look()
-{
-    if (!m_safety || !m_event.node.isServer())
-        return;
-    const NodeId id = m_event.node;
-    const ServerView &server = m_state.servers()[id.value];
-    const bool goesDown = std::holds_alternative<what::Crash>(m_event.body);
-    if (goesDown || std::holds_alternative<what::Restart>(m_event.body)) {
-        m_votes[id.value] = {};
-        m_applied[id.value] = server.status.lastApplied; // the state machine begins anew
-    } else {
-        checkVote(server);
-        checkKept(server);
-    }
-    if (const auto *apply = std::get_if<what::Apply>(&m_event.body))
-        checkApplied(server, *apply);
-    if (const auto *receive = std::get_if<what::Receive>(&m_event.body);
-        receive && receive->verdict == Verdict::Installed)
-        m_applied[id.value] = server.status.lastApplied;
-    if (std::holds_alternative<what::Compact>(m_event.body))
-        keep(m_safety->hasSnapshot(server, *server.log.snapshot()));
-    if (const auto *send = std::get_if<what::Send>(&m_event.body))
-        m_safety->sent(m_state.servers(), *send->message);
-    keep(m_safety->observe(m_state.servers(), id,
-                           goesDown ? std::nullopt : changedFrom(m_before, server.log)));
-}
-
-/// One vote a term (§5.2), by what it says of itself; what it says to others the monitor watches.
-void TraceChecker::checkVote(const ServerView &server)
-{
-    Vote &before = m_votes[server.id.value];
-    const Status &now = server.status;
-    if (before.votedFor && before.term == now.currentTerm && before.votedFor != now.votedFor)
-        keep(Violation{
-            "One Vote",
-            server.name + " has voted for " + m_state.names().of(*before.votedFor) + " in term "
-                + std::to_string(now.currentTerm.value) + ", and now for "
-                + (now.votedFor ? m_state.names().of(*now.votedFor) : std::string("nobody"))});
-    before = {now.currentTerm, now.votedFor};
-}
-
-/// An entry leaves a log only where a leader has another one in its place (§5.3).
-void TraceChecker::checkKept(const ServerView &server)
-{
-    if (m_state.isLoss())
-        keep(Violation{"Log Kept", server.name + " has lost what stood in its log behind entry "
-                                       + digits(server.log.lastIndex()) + ", up to entry "
-                                       + digits(m_before.lastIndex())
-                                       + ", and no leader had it removed"});
-}
-
-/// What is applied is in the log, one entry after the other, and the same everywhere (§5.3, §5.4.3).
-void TraceChecker::checkApplied(const ServerView &server, const what::Apply &apply)
-{
-    Index &last = m_applied[server.id.value];
-    const auto told = [&](const std::string &what) {
-        keep(Violation{"State Machine Safety",
-                       server.name + " applies " + commandWords(std::string(apply.entry.value()))
-                           + " as entry " + digits(apply.index) + ", " + what});
-    };
-    if (apply.index != last.next())
-        told("but the last one that it applied is entry " + digits(last));
-    last = apply.index;
-    if (!server.log.has(apply.index) || !(server.log.at(apply.index) == apply.entry))
-        told("which its log does not have there");
-    const auto [known, isNew] = m_entries.try_emplace(apply.index, Applied{apply.entry, server.id});
-    if (!isNew && !(known->second.entry == apply.entry))
-        told("where " + m_state.names().of(known->second.by) + " applied "
-             + commandWords(std::string(known->second.entry.value())));
-}
-
-} // namespace
 
 Result<TraceVerdict> checkTrace(TraceLines &lines, const std::string &name)
 {
@@ -198,14 +13,18 @@ Result<TraceVerdict> checkTrace(TraceLines &lines, const std::string &name)
         return begun.error();
     TraceReader reader(name);
     reader.state().acceptAll();
-    TraceChecker checker(reader);
+    TraceVerdict verdict;
+    TraceChecker checker(reader.state(), TraceChecker::Clients::All, [&](Violation violation) {
+        if (verdict.proofs.size() < TraceVerdict::kMostProofs)
+            verdict.proofs.push_back({reader.lines(),
+                                      std::string(reader.line().substr(0, Proof::kMostShown)),
+                                      std::move(violation)});
+    });
     reader.addSink(&checker);
     const auto done = reader.takeAll(lines, [&] {
         checker.look();
         return true;
     });
-    TraceVerdict verdict;
-    verdict.proofs = checker.takeProofs();
     if (!done && reader.contradiction())
         verdict.proofs.push_back({reader.lines(),
                                   std::string(reader.line().substr(0, Proof::kMostShown)),
