@@ -90,6 +90,7 @@ Result<Done> Drive::begin(const QString &setUpLine)
     const auto statement = read(setUpLine);
     if (!statement)
         return statement.error();
+    m_parser.endSetUp();
     return start();
 }
 

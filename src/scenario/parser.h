@@ -51,6 +51,8 @@ public:
     [[nodiscard]] bool hasPresets() const { return !m_preset.isEmpty(); }
     /// No set-up line can come any more.
     [[nodiscard]] bool hasBegun() const { return m_begun; }
+    /// The run has begun without a line that says so: from now on, `set` is an action.
+    void endSetUp() { m_begun = true; }
     [[nodiscard]] const Names &names() const { return m_names; }
     /// What follows `run until`, of a run whose servers and clients are known. An error tells what is
     /// wrong, and not where.

@@ -148,6 +148,14 @@ private Q_SLOTS:
         QCOMPARE(cluster.code(), 0);
     }
 
+    void takesAnOptionAsItsFirstCommand()
+    {
+        Program cluster({QStringLiteral("serve")});
+        cluster.sayLast("set compactAfter=1\nrun until S1 snapshot=1 within 5s\nend");
+        QCOMPARE(cluster.code(), 0);
+        QVERIFY2(cluster.lines().value(4).startsWith("{\"ok\":true"), cluster.lines().value(4));
+    }
+
     void namesThePortThatIsTaken()
     {
         QTcpServer other;
