@@ -3,7 +3,7 @@
 
 cmake_minimum_required(VERSION 3.25)
 
-file(GLOB lessons "${SOURCE_DIR}/resources/lessons/*.flotilla" "${SOURCE_DIR}/resources/scenarios/*.flotilla")
+file(GLOB_RECURSE lessons "${SOURCE_DIR}/resources/lessons/*.flotilla" "${SOURCE_DIR}/resources/scenarios/*.flotilla")
 set(texts "")
 foreach(file IN LISTS lessons)
     file(READ "${file}" text)

@@ -27,6 +27,12 @@ if(MSVC)
 else() # __FILE__ is the same wherever the sources lie
     target_compile_options(flotilla_settings INTERFACE "-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=")
 endif()
+if(NOT MSVC) # Nothing here throws or catches, and the code for unwinding takes a sixth of the build's time.
+    target_compile_options(flotilla_settings INTERFACE -fno-exceptions)
+endif()
+if(FLOTILLA_LARGE_UNITS) # g++ would spend a tenth of its time collecting garbage; in kilobytes
+    target_compile_options(flotilla_settings INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
+endif()
 if(FLOTILLA_SANITIZE)
     target_compile_options(flotilla_settings INTERFACE
         -fsanitize=${FLOTILLA_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
@@ -135,11 +141,18 @@ set(language "/(lexer|nearest|parser|script|text_input|file_kind)[^/]*$")
 flotilla_layer(language WITH scenario FOLDER scenario ONLY "${language}" QT Core USES schedule)
 flotilla_layer(scenario WITHOUT "${language}" QT Core USES cluster explore language recording
     PRECOMPILE <scenario/runner.h>)
-if(NOT EMSCRIPTEN) # a browser starts no processes
-    flotilla_layer(etcd QT Core Network USES language)
+if(EMSCRIPTEN) # a browser starts no processes
+    flotilla_layer(etcd ONLY "_in_browser" QT Core USES scenario)
+else()
+    flotilla_layer(etcd WITHOUT "_in_browser" QT Core Network USES scenario)
 endif()
 flotilla_layer(picture QT Gui Svg USES trace PRECOMPILE <picture/theme.h> <trace/view.h> <QPainter>)
-flotilla_layer(gui QT Widgets Svg USES scenario picture PRECOMPILE <gui/panel.h>)
+flotilla_layer(gui QT Widgets Svg USES scenario etcd picture PRECOMPILE <gui/panel.h>)
+
+# These layers spend their time in Qt or waiting, so they are optimised only as far as it is quick to build.
+foreach(layer scenario etcd gui)
+    target_compile_options(flotilla_${layer} PRIVATE $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-Og>)
+endforeach()
 
 if(TARGET flotilla_gui)
     # Its headers are included by their whole path, so that one file alone depends on it.

@@ -174,6 +174,10 @@ foreach(layer core trace recording schedule explore link store node cluster scen
     endforeach()
 endforeach()
 
+if(tst_window_etcd_command) # it takes real time
+    set_tests_properties(gui/tst_window_etcd PROPERTIES TIMEOUT 600)
+endif()
+
 if(UNIX AND tst_cluster_command) # as on systems without GLib
     add_test(NAME cluster/tst_cluster_plain_loop COMMAND ${tst_cluster_command})
     set_tests_properties(cluster/tst_cluster_plain_loop PROPERTIES LABELS cluster TIMEOUT 300

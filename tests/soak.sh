@@ -1,17 +1,12 @@
 #!/usr/bin/env bash
-# The long tests: the whole suite under each sanitizer; the same trace from 60 runs; 20,000 hostile runs,
-# 60 of them on real servers too; the fuzzers; disks that fail in every way at every place; no
-# acknowledged command lost over 20 kills of flotilla-cli, 200 of the window, and 10 crashes of the leader
-# that clients outside talk to; 20 monkeys at the window; 200 instants of the past and 100 branches from
-# it; the window closed 50 times, and the program ends; all code read by compilers like those of Windows
-# and macOS; half an hour of faults over real etcd members; on Debian, the program and the suite for Windows, under wine, and the page for browsers.
+# The long tests; tests/README.md says what each part does.
 # Usage: tests/soak.sh [PART ..]
 set -euo pipefail
 
 # Painting is shared out by Qt's own pool of threads, and between the window and the conductor its own queue
 # carries the values: the thread sanitizer sees neither's locks.
 threaded=(link store node cluster scenario cli)
-parts=(asan tsan determinism swarm fuzz disk kill9 clients monkeys past close elsewhere etcd windows web)
+parts=(asan tsan determinism swarm fuzz disk kill9 clients serve monkeys past close elsewhere etcd windows web)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 release=$root/build/release
@@ -54,7 +49,8 @@ for part in "$@"; do
         bash "$root/tests/soak/determinism.sh" "$release/bin/flotilla-cli" || failed+=("$part")
         ;;
     etcd)
-        build_release flotilla-cli tst_etcd_cluster
+        build_release flotilla-cli tst_etcd_cluster tst_window_etcd
+        all_of gui/tst_window_etcd playsLessons || failed+=("$part")
         bash "$root/tests/soak/etcd.sh" "$release" || failed+=("$part")
         ;;
     disk)
@@ -70,6 +66,10 @@ for part in "$@"; do
     clients)
         build_release flotilla-cli tst_serve
         all_of cli/tst_serve || failed+=("$part")
+        ;;
+    serve)
+        build_release flotilla-cli
+        python3 "$root/tests/soak/serve.py" "$release/bin/flotilla-cli" || failed+=("$part")
         ;;
     monkeys)
         build_release tst_monkey
@@ -97,7 +97,9 @@ for part in "$@"; do
         ;;
     web) bash "$root/tests/soak/web.sh" || failed+=("$part") ;;
     swarm)
-        build_release flotilla-cli tst_found_run
+        build_release flotilla-cli tst_found_run tst_all_features
+        "$release/bin/flotilla-cli" explore --seeds 1..10000 --features || failed+=("$part")
+        all_of scenario/tst_all_features || failed+=("$part")
         "$release/bin/flotilla-cli" explore --seeds 1..10000 --profile both || failed+=("$part")
         all_of scenario/tst_found_run || failed+=("$part")
         ;;

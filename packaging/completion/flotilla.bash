@@ -28,7 +28,7 @@ _flotilla_cli() {
             repeat) words="--jobs --out --help" ;;
             etcd) words="--trace --program --data --quiet --help" ;;
             watch) words="--endpoints --cacert --cert --key --yes --once --help" ;;
-            bench) words="--json pure timeline branch servers guard paint window" ;;
+            bench) words="--json pure timeline branch servers guard paint window etcd" ;;
             esac
             [[ $word == -* || ${COMP_WORDS[1]} == bench || ( ${COMP_WORDS[1]} == recorder && $COMP_CWORD -eq 2 ) ]] || { compopt -o default; return; }
         fi

@@ -1374,6 +1374,198 @@ With joint consensus, S3 would also have needed one of S1 and S2.</source>
 
 在联合共识下，S3 还需要 S1 和 S2 中的一台。</translation>
     </message>
+    <message>
+        <source>etcd: the leader dies under load</source>
+        <translation>etcd：领导者在负载下崩溃</translation>
+    </message>
+    <message>
+        <source>These are three real etcd members on your computer. All their Raft messages pass through Flotilla. The first three log entries are etcd&apos;s own: they name the members.
+
+Next, they elect a leader, and two clients begin to write.</source>
+        <translation>这是你电脑上的三个真实 etcd 成员。它们所有的 Raft 消息都经过 Flotilla。前三个日志条目是 etcd 自己的，用来列出成员。
+
+接下来它们会选出领导者，两个客户端开始写入。</translation>
+    </message>
+    <message>
+        <source>The write “balance 100” was acknowledged, and more writes are on their way. Flotilla has stopped all three processes while you read.</source>
+        <translation>写入“balance 100”已得到确认，还有更多写入正在途中。在你阅读时，Flotilla 暂停了全部三个进程。</translation>
+    </message>
+    <message>
+        <source>Kill the leader: click it, or press K.</source>
+        <translation>终止领导者：点击它，或按 K。</translation>
+    </message>
+    <message>
+        <source>No write could be committed until an election timer expired. With etcd&apos;s defaults, that takes one to two seconds. The clients cannot know whether their writes in flight were committed.
+
+Point at the new leader and press Y to see why the old one was lost.</source>
+        <translation>在选举计时器到期之前，任何写入都无法提交。按 etcd 的默认设置，这需要一到两秒。客户端无法知道途中的写入是否已提交。
+
+指向新的领导者并按 Y，查看为什么失去了原来的领导者。</translation>
+    </message>
+    <message>
+        <source>C1 has read the balance again: it is 100. An acknowledged write is on a majority, so every new leader has it.</source>
+        <translation>C1 再次读取了余额：是 100。已确认的写入保存在多数成员上，所以每个新领导者都有它。</translation>
+    </message>
+    <message>
+        <source>Restart the killed member: click it, or press B.</source>
+        <translation>重启被终止的成员：点击它，或按 B。</translation>
+    </message>
+    <message>
+        <source>The member has read its log from its disk and got the missing entries from the leader.
+
+A client of etcd needs the addresses of all members, and must be ready to repeat a write.</source>
+        <translation>该成员从磁盘读取了日志，并从领导者那里得到了缺少的条目。
+
+etcd 的客户端需要所有成员的地址，并且必须能够重试写入。</translation>
+    </message>
+    <message>
+        <source>etcd: a slow disk or link</source>
+        <translation>etcd：缓慢的磁盘或链路</translation>
+    </message>
+    <message>
+        <source>An etcd leader writes its log and sends heartbeats in the same loop. While its disk stalls, it sends nothing. Here, pausing the process takes the place of such a disk.
+
+Next, S1 becomes the leader and stalls for 0.3 s.</source>
+        <translation>etcd 的领导者在同一个循环中写日志和发送心跳。磁盘卡住时，它什么也发不出去。这里用暂停进程来代替这样的磁盘。
+
+接下来 S1 成为领导者，并卡住 0.3 秒。</translation>
+    </message>
+    <message>
+        <source>The followers missed a few heartbeats. They wait for at least the election timeout of 1 s, so a short stall only delays writes.</source>
+        <translation>跟随者错过了几次心跳。它们至少会等待 1 秒的选举超时，所以短暂的卡顿只会推迟写入。</translation>
+    </message>
+    <message>
+        <source>Let it stall for longer: point at S1 and press P.</source>
+        <translation>让它卡得更久：指向 S1 并按 P。</translation>
+    </message>
+    <message>
+        <source>The followers cannot tell a slow leader from a crashed one. They have elected another leader. S1 learns that when it continues.
+
+Next, S1 continues and leads again. Then its messages suddenly take 3 s.</source>
+        <translation>跟随者无法区分缓慢的领导者和崩溃的领导者。它们选出了另一个领导者。S1 继续运行后才会得知。
+
+接下来 S1 继续运行并再次成为领导者，然后它的消息突然需要 3 秒才能到达。</translation>
+    </message>
+    <message>
+        <source>A slow link has the same effect, although no message was lost.
+
+If a real cluster often changes its leader, compare the election timeout with the slowest disk writes and round trips.</source>
+        <translation>缓慢的链路有同样的后果，尽管没有消息丢失。
+
+如果真实集群经常更换领导者，请把选举超时与最慢的磁盘写入和往返时间作比较。</translation>
+    </message>
+    <message>
+        <source>etcd: a link cut one way</source>
+        <translation>etcd：单向切断的链路</translation>
+    </message>
+    <message>
+        <source>A wrong firewall rule can cut a link in one direction only. This cluster runs without pre-vote, as etcd 3.4 does by default.
+
+Next, S1 becomes the leader, and its messages to S3 are dropped.</source>
+        <translation>一条错误的防火墙规则可能只切断链路的一个方向。这个集群没有启用预投票，与 etcd 3.4 的默认设置相同。
+
+接下来 S1 成为领导者，它发给 S3 的消息会被丢弃。</translation>
+    </message>
+    <message>
+        <source>S3 gets no heartbeats and starts one election after another, each in a higher term. S1 and S2 ignore its RequestVote, because they know of a live leader.</source>
+        <translation>S3 收不到心跳，不断发起选举，任期一次比一次高。S1 和 S2 知道领导者仍在工作，所以忽略它的 RequestVote。</translation>
+    </message>
+    <message>
+        <source>Heal the link: press H.</source>
+        <translation>恢复链路：按 H。</translation>
+    </message>
+    <message>
+        <source>S3 answered the first heartbeat with its higher term, so S1 had to step down. The repair has caused an outage.
+
+Next, all members restart with pre-vote, and the same link is cut again.</source>
+        <translation>S3 用更高的任期回复了第一次心跳，所以 S1 必须退位。修复反而造成了中断。
+
+接下来所有成员启用预投票并重启，同一条链路再次被切断。</translation>
+    </message>
+    <message>
+        <source>Now S3 only asks whether it could win an election. Its term stays the same.</source>
+        <translation>现在 S3 只是询问自己能否赢得选举。它的任期保持不变。</translation>
+    </message>
+    <message>
+        <source>S3 follows again, and no election was needed. Pre-vote is the default since etcd 3.5. In etcd 3.4, start the members with --pre-vote.</source>
+        <translation>S3 重新成为跟随者，不需要选举。从 etcd 3.5 起默认启用预投票。在 etcd 3.4 中，请用 --pre-vote 启动成员。</translation>
+    </message>
+    <message>
+        <source>etcd: timers and the round trip</source>
+        <translation>etcd：计时器与往返时间</translation>
+    </message>
+    <message>
+        <source>These members run with --heartbeat-interval=40 and --election-timeout=200. That fits their round trip of 10 ms.
+
+Next, they elect a leader. Then they move far apart: a round trip takes 500 ms.</source>
+        <translation>这些成员以 --heartbeat-interval=40 和 --election-timeout=200 运行。这适合它们 10 毫秒的往返时间。
+
+接下来它们选出领导者，然后彼此相距很远：一次往返需要 500 毫秒。</translation>
+    </message>
+    <message>
+        <source>The terms rise, and there is no leader. A candidate waits 200 to 400 ms for its votes, but they take 500 ms.
+
+Choose a heartbeat interval of about one round trip, and an election timeout of ten. Next, all members restart with 500 and 5000.</source>
+        <translation>任期不断升高，却没有领导者。候选者只等待选票 200 到 400 毫秒，而选票需要 500 毫秒。
+
+心跳间隔应约为一次往返时间，选举超时应为十次。接下来所有成员以 500 和 5000 重启。</translation>
+    </message>
+    <message>
+        <source>Now the votes arrive in time, and the leader stays. Long timers have a cost, though.</source>
+        <translation>现在选票能及时到达，领导者保持不变。不过，较长的计时器也有代价。</translation>
+    </message>
+    <message>
+        <source>Kill the leader, and watch the clock: click it, or press K.</source>
+        <translation>终止领导者并观察时钟：点击它，或按 K。</translation>
+    </message>
+    <message>
+        <source>The cluster took no writes for about five seconds or more. The election timeout is also the shortest outage after a crash.
+
+Measure the round trip, add the time of a slow disk write, and give all members the same timers.</source>
+        <translation>集群有大约五秒或更久无法接受写入。选举超时也就是崩溃后最短的中断时间。
+
+请测量往返时间，加上一次缓慢磁盘写入的时间，并给所有成员设置相同的计时器。</translation>
+    </message>
+    <message>
+        <source>Find the bug in a recorded Raft</source>
+        <translation>在记录下来的 Raft 中找出错误</translation>
+    </message>
+    <message>
+        <source>This is a recording of a Raft written in Go, as in a course. A few added lines made it write down what its servers did.
+
+The program has one bug. Can you see where it first shows?</source>
+        <translation>这是一个用 Go 编写的 Raft 的记录，就像课程作业那样。只加了几行代码，它就写下了各服务器所做的事。
+
+程序里有一个错误。你能看出它最早出现在哪里吗？</translation>
+    </message>
+    <message>
+        <source>S0 leads term 1. The test has cut off S2, so “pay 5” is on S0 and S1 only. That is a majority: the entry is committed, and must never be lost.</source>
+        <translation>S0 是任期 1 的领导者。测试隔离了 S2，所以“pay 5”只在 S0 和 S1 上。这已是多数：该条目已提交，绝不能丢失。</translation>
+    </message>
+    <message>
+        <source>The test has killed S0 and reconnected S2. Now S2 asks S1 for its vote.
+
+Compare their logs. What must S1 answer?</source>
+        <translation>测试终止了 S0，并重新连接了 S2。现在 S2 向 S1 请求选票。
+
+比较它们的日志。S1 必须怎样回答？</translation>
+    </message>
+    <message>
+        <source>S1 grants the vote, although its own log is more up to date. This breaks rule 2 of RequestVote (§5.4).
+
+Flotilla names the rule and the line of the source: raft.go:239. Point at the hollow diamond and press Y to see what led to it.</source>
+        <translation>S1 投出了选票，尽管它自己的日志更新。这违反了 RequestVote 的规则 2（§5.4）。
+
+Flotilla 指出了规则和源代码行：raft.go:239。指向空心菱形并按 Y，查看起因。</translation>
+    </message>
+    <message>
+        <source>S2 now leads without “pay 5”, and its next entry would overwrite it. A test would fail only then, far from the cause.
+
+To record your own Raft, press F1 and read “Debug your own Raft”.</source>
+        <translation>S2 现在是领导者，却没有“pay 5”，它的下一个条目会将其覆盖。测试要到那时才会失败，离起因已经很远。
+
+要记录你自己的 Raft，请按 F1 并阅读“Debug your own Raft”。</translation>
+    </message>
 </context>
 <context>
     <name>Picture</name>
@@ -1684,6 +1876,14 @@ With joint consensus, S3 would also have needed one of S1 and S2.</source>
     <message>
         <source>leaves</source>
         <translation>离开中</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <translation>落后 %1</translation>
+    </message>
+    <message>
+        <source>no reply</source>
+        <translation>无回复</translation>
     </message>
 </context>
 <context>
@@ -3127,6 +3327,10 @@ With joint consensus, S3 would also have needed one of S1 and S2.</source>
     <message>
         <source>%1 led term %2 and stepped down: the configuration that takes its vote was committed</source>
         <translation>%1 领导任期 %2 后退位：取消其投票权的配置已提交</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 became slower than the election timeout</source>
+        <translation>从 %1 到 %2 的链路延迟超过了选举超时</translation>
     </message>
 </context>
 <context>
@@ -4713,6 +4917,62 @@ With joint consensus, S3 would also have needed one of S1 and S2.</source>
         <source>The leader removes the selected server. Without a leader, a new run starts with one less; this run is kept</source>
         <translation>领导者移除所选服务器。没有领导者时，会开始少一台服务器的新运行；当前运行会保留</translation>
     </message>
+    <message>
+        <source>New etc&amp;d cluster…</source>
+        <translation>新建 etcd 集群(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Start real etcd members on this computer, with Flotilla between them</source>
+        <translation>在这台电脑上启动真实的 etcd 成员，它们的消息经过 Flotilla</translation>
+    </message>
+    <message>
+        <source>&amp;Watch an etcd cluster…</source>
+        <translation>观察 etcd 集群(&amp;W)…</translation>
+    </message>
+    <message>
+        <source>Show the state of a running etcd cluster, without changing it</source>
+        <translation>显示运行中的 etcd 集群的状态，不作任何更改</translation>
+    </message>
+    <message>
+        <source>Hold</source>
+        <translation>扣留</translation>
+    </message>
+    <message>
+        <source>Hold the selected message, or all messages of the selected link; or release them</source>
+        <translation>扣留所选消息或所选链路上的所有消息，或将其放行</translation>
+    </message>
+    <message>
+        <source>Compare with a &amp;file…</source>
+        <translation>与文件比较(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Show a recording or a trace beside this run, at the same time</source>
+        <translation>在本次运行旁边显示一份记录或跟踪的同一时刻</translation>
+    </message>
+    <message>
+        <source>Keep a ma&amp;rk</source>
+        <translation>保存标记(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Copy the members&apos; data, so that you can go back to this time</source>
+        <translation>复制各成员的数据，以便回到这一时刻</translation>
+    </message>
+    <message>
+        <source>&amp;Go back to the last mark</source>
+        <translation>回到上一个标记(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Restart all members with their data of the last mark, in a new branch</source>
+        <translation>在新分支中，用上一个标记的数据重启所有成员</translation>
+    </message>
+    <message>
+        <source>Ter&amp;minal</source>
+        <translation>终端(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Send put, get, watch and lease commands to etcd, and go back to marks</source>
+        <translation>向 etcd 发送 put、get、watch 和 lease 命令，或回到标记</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AboutDialog</name>
@@ -5436,6 +5696,10 @@ Double-click: continue this branch</source>
         <source>currentTerm %1 · votedFor %2 · simulated, not in a file</source>
         <translation>currentTerm %1 · votedFor %2 · 模拟，不在文件中</translation>
     </message>
+    <message>
+        <source>The servers of this run have no SQLite files.</source>
+        <translation>本次运行的服务器没有 SQLite 文件。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::DiskTable</name>
@@ -5461,6 +5725,230 @@ Double-click: continue this branch</source>
     <message>
         <source>Panels in the same place</source>
         <translation>同一位置的面板</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::EtcdCommands</name>
+    <message>
+        <source>go to live first</source>
+        <translation>请先转到实时</translation>
+    </message>
+    <message>
+        <source>select a message or a link</source>
+        <translation>请选择消息或链路</translation>
+    </message>
+    <message>
+        <source>keep a mark first</source>
+        <translation>请先保存标记</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::EtcdDialog</name>
+    <message>
+        <source> ms</source>
+        <translation> ms</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>选择…</translation>
+    </message>
+    <message>
+        <source>Choose: %1</source>
+        <translation>选择：%1</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>New etcd cluster</source>
+        <translation>新建 etcd 集群</translation>
+    </message>
+    <message>
+        <source>Flotilla starts unmodified etcd members on this computer and shows their Raft messages. Every run is different. You can look at any earlier time, but continue only from marks that you keep.</source>
+        <translation>Flotilla 在这台电脑上启动未经修改的 etcd 成员，并显示它们的 Raft 消息。每次运行都不同。你可以查看之前的任何时刻，但只能从保存的标记继续。</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Heartbeat interval</source>
+        <translation>心跳间隔</translation>
+    </message>
+    <message>
+        <source>Election timeout</source>
+        <translation>选举超时</translation>
+    </message>
+    <message>
+        <source>Delay of each message</source>
+        <translation>每条消息的延迟</translation>
+    </message>
+    <message>
+        <source>Pre-vote</source>
+        <translation>预投票</translation>
+    </message>
+    <message>
+        <source>Program</source>
+        <translation>程序</translation>
+    </message>
+    <message>
+        <source>Keep the data in</source>
+        <translation>数据保存到</translation>
+    </message>
+    <message>
+        <source>deleted with the cluster</source>
+        <translation>随集群一起删除</translation>
+    </message>
+    <message>
+        <source>Start members</source>
+        <translation>启动成员</translation>
+    </message>
+    <message>
+        <source>Watch an etcd cluster</source>
+        <translation>观察 etcd 集群</translation>
+    </message>
+    <message>
+        <source>Enter the client address of each member. After you confirm, Flotilla sends one status request per second (GET /debug/vars) to each address, and nothing else.</source>
+        <translation>请输入每个成员的客户端地址。你确认后，Flotilla 每秒向每个地址发送一次状态请求（GET /debug/vars），不发送其他内容。</translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>CA 证书</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>客户端证书</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>客户端密钥</translation>
+    </message>
+    <message>
+        <source>Watch these addresses</source>
+        <translation>观察这些地址</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::EtcdStage</name>
+    <message>
+        <source>A message was not understood. It was passed on, but is not shown: %1</source>
+        <translation>有一条消息无法解析。它已被转发，但不会显示：%1</translation>
+    </message>
+    <message>
+        <source>%1 has ended unexpectedly. Its last output is in the terminal.</source>
+        <translation>%1 意外结束。它最后的输出在终端中。</translation>
+    </message>
+    <message>
+        <source>etcd stores keys and values. Write x=1, put x 1 or get x.</source>
+        <translation>etcd 存储键和值。请输入 x=1、put x 1 或 get x。</translation>
+    </message>
+    <message>
+        <source>This message has reached its receiver already. Choose one that is still on its way.</source>
+        <translation>这条消息已到达接收方。请选择仍在途中的消息。</translation>
+    </message>
+    <message>
+        <source>The members are starting. Try again in a moment.</source>
+        <translation>成员正在启动。请稍后再试。</translation>
+    </message>
+    <message>
+        <source>(The members are paused. Press Play or Step to get a reply.)</source>
+        <translation>（成员已暂停。按“播放”或“单步”以获得回复。）</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2. Choose another place.</source>
+        <translation>无法写入 %1：%2。请另选一个位置。</translation>
+    </message>
+    <message>
+        <source>This is not possible with etcd: %1.</source>
+        <translation>etcd 无法执行此操作：%1。</translation>
+    </message>
+    <message>
+        <source>It did not happen within %1.</source>
+        <translation>在 %1 内没有发生。</translation>
+    </message>
+    <message>
+        <source>The members run for one heartbeat interval</source>
+        <translation>各成员运行一个心跳间隔</translation>
+    </message>
+    <message>
+        <source>Real etcd members: every run is different</source>
+        <translation>真实的 etcd 成员：每次运行都不同</translation>
+    </message>
+    <message>
+        <source>There are too many branches. Delete one in the panel “Branches”.</source>
+        <translation>分支太多。请在“分支”面板中删除一个。</translation>
+    </message>
+    <message>
+        <source>all members restart at mark %1</source>
+        <translation>所有成员在标记 %1 处重启</translation>
+    </message>
+    <message>
+        <source>etcd cannot continue from the history. Press End to act on the live cluster, or go back to a mark in the panel “Terminal”.</source>
+        <translation>etcd 无法从历史继续。按 End 操作实时集群，或在“终端”面板中回到某个标记。</translation>
+    </message>
+    <message>
+        <source>etcd members can be started on Linux and macOS only, because Windows cannot pause them. You can watch a cluster that runs elsewhere.</source>
+        <translation>etcd 成员只能在 Linux 和 macOS 上启动，因为 Windows 无法暂停它们。你可以观察在别处运行的集群。</translation>
+    </message>
+    <message>
+        <source>There is no program “%1”. Install etcd with “apt install etcd-server” (Debian, Ubuntu) or “brew install etcd” (macOS), or choose its file in File &gt; New etcd cluster.</source>
+        <translation>找不到程序“%1”。请用“apt install etcd-server”（Debian、Ubuntu）或“brew install etcd”（macOS）安装 etcd，或在“文件 &gt; 新建 etcd 集群”中选择它的文件。</translation>
+    </message>
+    <message>
+        <source>A browser cannot start or reach etcd. Use the desktop program.</source>
+        <translation>浏览器无法启动或连接 etcd。请使用桌面程序。</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::EtcdTerminal</name>
+    <message>
+        <source>Write one of these, with &quot;quotes&quot; around a text with spaces:</source>
+        <translation>请输入以下命令之一，含空格的文本要加&quot;引号&quot;：</translation>
+    </message>
+    <message>
+        <source>(%1 keys in all)</source>
+        <translation>（共 %1 个键）</translation>
+    </message>
+    <message>
+        <source>(no such key)</source>
+        <translation>（没有这个键）</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>已删除 %1 个</translation>
+    </message>
+    <message>
+        <source>lease %1 expires in %2 s</source>
+        <translation>租约 %1 将在 %2 秒后到期</translation>
+    </message>
+    <message>
+        <source>lease %1 has expired</source>
+        <translation>租约 %1 已到期</translation>
+    </message>
+    <message>
+        <source>(no lease)</source>
+        <translation>（没有租约）</translation>
+    </message>
+    <message>
+        <source>Error: %1</source>
+        <translation>错误：%1</translation>
+    </message>
+    <message>
+        <source>Watching %1 until you type unwatch</source>
+        <translation>正在监视 %1，输入 unwatch 结束</translation>
+    </message>
+    <message>
+        <source>The watch of %1 has ended</source>
+        <translation>对 %1 的监视已结束</translation>
     </message>
 </context>
 <context>
@@ -5675,10 +6163,6 @@ Double-click: continue this branch</source>
         <translation>运行</translation>
     </message>
     <message>
-        <source>A trace has a fixed number of servers. Open a new cluster to choose how many there are.</source>
-        <translation>跟踪文件中的服务器数量是固定的。请新建集群以选择数量。</translation>
-    </message>
-    <message>
         <source>%1 is missing. If it was moved, open it from its new folder.</source>
         <translation>找不到 %1。如果它被移动过，请从新的文件夹打开。</translation>
     </message>
@@ -5721,6 +6205,14 @@ Double-click: continue this branch</source>
     <message>
         <source>Scenarios and traces (*.flotilla *.ndjson *.raft)</source>
         <translation>场景和跟踪文件 (*.flotilla *.ndjson *.raft)</translation>
+    </message>
+    <message>
+        <source>Compare with a recording or a trace</source>
+        <translation>与记录或跟踪比较</translation>
+    </message>
+    <message>
+        <source>Recordings and traces (*.raft *.ndjson)</source>
+        <translation>记录和跟踪 (*.raft *.ndjson)</translation>
     </message>
 </context>
 <context>
@@ -7441,6 +7933,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <source>members: %1</source>
         <translation>成员：%1</translation>
     </message>
+    <message>
+        <source>no reply</source>
+        <translation>无回复</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Playback</name>
@@ -7768,6 +8264,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <source>Run from a link</source>
         <translation>来自链接的运行</translation>
     </message>
+    <message>
+        <source>Your etcd run is paused, and kept until you leave another run.</source>
+        <translation>你的 etcd 运行已暂停，并会保留到你离开另一次运行为止。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::RunUntil</name>
@@ -7821,6 +8321,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>This is a trace. The panel shows the violations that it records.</source>
         <translation>这是一份跟踪文件。此面板显示其中记录的违反。</translation>
+    </message>
+    <message>
+        <source>Nothing is checked, because messages and logs are not known.</source>
+        <translation>消息和日志未知，因此不作检查。</translation>
     </message>
 </context>
 <context>
@@ -7919,6 +8423,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>Compared with “%1”: %2</source>
         <translation>与“%1”相比：%2</translation>
+    </message>
+    <message>
+        <source>These are separate runs, so some differences are chance.</source>
+        <translation>这是两次独立的运行，有些差异是偶然的。</translation>
     </message>
 </context>
 <context>
@@ -8095,10 +8603,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>没有领导者。</translation>
     </message>
     <message>
-        <source>No election timer is running.</source>
-        <translation>没有选举计时器在运行。</translation>
-    </message>
-    <message>
         <source>The election timer of %1 expires first. Then %1 starts an election.</source>
         <translation>%1 的选举计时器将最先到期，届时 %1 会发起选举。</translation>
     </message>
@@ -8117,6 +8621,18 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>New servers get its log first. They vote as soon as they have caught up.</source>
         <translation>新服务器先得到它的日志。一跟上，它们就开始投票。</translation>
+    </message>
+    <message>
+        <source>No member reports that it leads.</source>
+        <translation>没有成员报告自己是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 members reply to status requests.</source>
+        <translation>%2 个成员中有 %1 个回复状态请求。</translation>
+    </message>
+    <message>
+        <source>The first server whose election timer expires starts an election.</source>
+        <translation>选举计时器最先到期的服务器将发起选举。</translation>
     </message>
 </context>
 <context>
@@ -8258,6 +8774,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <source>Simulated servers</source>
         <translation>模拟的服务器</translation>
     </message>
+    <message>
+        <source>Click to see where the files of this run are.</source>
+        <translation>点击查看本次运行的文件位置。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Strip</name>
@@ -8398,6 +8918,45 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>term %1, no leader yet</source>
         <translation>任期 %1，还没有领导者</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::TerminalPanel</name>
+    <message>
+        <source>Replies of etcd</source>
+        <translation>etcd 的回复</translation>
+    </message>
+    <message>
+        <source>Command for etcd</source>
+        <translation>发给 etcd 的命令</translation>
+    </message>
+    <message>
+        <source>put, get, del, watch or lease</source>
+        <translation>put、get、del、watch 或 lease</translation>
+    </message>
+    <message>
+        <source>Go back to</source>
+        <translation>回到</translation>
+    </message>
+    <message>
+        <source>Restart all members with their data of a mark, in a new branch</source>
+        <translation>在新分支中，用某个标记的数据重启所有成员</translation>
+    </message>
+    <message>
+        <source>Copy the etcdctl command</source>
+        <translation>复制 etcdctl 命令</translation>
+    </message>
+    <message>
+        <source>Copy a command line with the addresses of the members</source>
+        <translation>复制包含各成员地址的命令行</translation>
+    </message>
+    <message>
+        <source>Other clients connect with:</source>
+        <translation>其他客户端的连接方式：</translation>
+    </message>
+    <message>
+        <source>Mark %1 at %2</source>
+        <translation>标记 %1，位于 %2</translation>
     </message>
 </context>
 <context>
@@ -8725,6 +9284,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <source>Submit a command</source>
         <translation>提交命令</translation>
     </message>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::UntilBar</name>
@@ -8871,6 +9434,61 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     </message>
 </context>
 <context>
+    <name>flotilla::WatchStage</name>
+    <message>
+        <source>Enter at least one address, such as https://HOST:2379.</source>
+        <translation>请至少输入一个地址，例如 https://HOST:2379。</translation>
+    </message>
+    <message>
+        <source>A client certificate needs its key. Choose both files.</source>
+        <translation>客户端证书需要对应的密钥。请选择这两个文件。</translation>
+    </message>
+    <message>
+        <source>The window shows at most %1 members.</source>
+        <translation>窗口最多显示 %1 个成员。</translation>
+    </message>
+    <message>
+        <source>is %1</source>
+        <translation>是 %1</translation>
+    </message>
+    <message>
+        <source>Flotilla only watches this cluster, and never changes it.</source>
+        <translation>Flotilla 只观察这个集群，从不更改它。</translation>
+    </message>
+    <message>
+        <source>no member replied (%1: %2). Check the addresses and the certificates.</source>
+        <translation>没有成员回复（%1：%2）。请检查地址和证书。</translation>
+    </message>
+    <message>
+        <source>leads term %1</source>
+        <translation>是任期 %1 的领导者</translation>
+    </message>
+    <message>
+        <source>is a follower in term %1</source>
+        <translation>是任期 %1 的跟随者</translation>
+    </message>
+    <message>
+        <source>is a candidate in term %1</source>
+        <translation>是任期 %1 的候选者</translation>
+    </message>
+    <message>
+        <source>is a pre-candidate in term %1</source>
+        <translation>是任期 %1 的预候选者</translation>
+    </message>
+    <message>
+        <source>%1, and voted for %2</source>
+        <translation>%1，并投票给了 %2</translation>
+    </message>
+    <message>
+        <source>Read only: one status request per second to each member</source>
+        <translation>只读：每秒向每个成员发送一次状态请求</translation>
+    </message>
+    <message>
+        <source>Paused: no requests are sent, and changes are missed</source>
+        <translation>已暂停：不发送请求，期间的变化不会记录</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::WhyButton</name>
     <message>
         <source>Show how it came about, step by step</source>
@@ -8996,6 +9614,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>Why does %1 ask for votes in advance?</source>
         <translation>%1 为什么预先询问选票？</translation>
+    </message>
+    <message>
+        <source>The cause is not known: a watched cluster shows no messages.</source>
+        <translation>原因未知：被观察的集群不显示消息。</translation>
     </message>
 </context>
 <context>

@@ -19,7 +19,7 @@ endif()
 # flotilla: the window.
 if(TARGET flotilla_gui)
     qt_add_executable(flotilla main_gui.cpp terminal.cpp terminal.h window_measure.cpp window_measure.h
-        bench_workload.cpp)
+        window_measure_etcd.cpp bench_workload.cpp)
     if(WIN32)
         target_sources(flotilla PRIVATE "${icon}")
     elseif(EMSCRIPTEN)

@@ -37,6 +37,7 @@ using bench::Figures;
 struct Part {
     QLatin1StringView name;
     Result<Done> (*measure)(Figures &figures);
+    bool isUsual = true; ///< else it is measured only if it is named
 };
 /// In the order in which they are measured.
 constexpr Part kParts[] = {{QLatin1StringView("pure"), bench::measurePure},
@@ -45,7 +46,8 @@ constexpr Part kParts[] = {{QLatin1StringView("pure"), bench::measurePure},
                            {QLatin1StringView("servers"), bench::measureReal},
                            {QLatin1StringView("guard"), bench::measureGuard},
                            {QLatin1StringView("paint"), bench::measurePaint},
-                           {QLatin1StringView("window"), bench::measureWindow}};
+                           {QLatin1StringView("window"), bench::measureWindow},
+                           {QLatin1StringView("etcd"), bench::measureEtcd, false}};
 
 QStringList partNames()
 {
@@ -71,7 +73,7 @@ Result<Figures> measure(const QStringList &parts)
 {
     Figures figures;
     for (const Part &part : kParts) {
-        if (!parts.isEmpty() && !parts.contains(part.name))
+        if (parts.isEmpty() ? !part.isUsual : !parts.contains(part.name))
             continue;
         if (auto done = part.measure(figures); !done)
             return done.error();

@@ -58,5 +58,6 @@ Result<Done> measureGuard(Figures &figures);
 Result<Done> measurePaint(Figures &figures);
 /// The program with the window.
 Result<Done> measureWindow(Figures &figures);
+Result<Done> measureEtcd(Figures &figures);
 
 } // namespace flotilla::bench

@@ -1,5 +1,6 @@
 #include "app/bench_figures.h"
 #include "app/bench_screen.h"
+#include "etcd/stages.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -127,6 +128,24 @@ Result<Done> measureWindow(Figures &figures)
     figures.push_back({QStringLiteral("window paused, nobody touches it"),
                        value(QStringLiteral("idleMillisPerSecond")), B::AtMost, 1,
                        QStringLiteral("ms of CPU a second")});
+    return Done{};
+}
+
+Result<Done> measureEtcd(Figures &figures)
+{
+    const VirtualScreen screen;
+    if (screen.display().isEmpty() || !whyNoEtcd(EtcdOptions().program).isEmpty())
+        return Error{"this part needs Xvfb and etcd; install both", Fault::Environment};
+    const auto said = Program(screen.display()).run({QStringLiteral("--measure-etcd")});
+    if (!said)
+        return said.error();
+    const auto counts = QJsonDocument::fromJson(*said);
+    figures.push_back({QStringLiteral("window with 3 etcd members: writes"),
+                       counts[u"writes"].toDouble(), Figure::Bound::AtLeast, 10'000,
+                       QStringLiteral("in a minute")});
+    figures.push_back({QStringLiteral("window with 3 etcd members: frames"),
+                       counts[u"frames"].toDouble() / 60, Figure::Bound::AtLeast, 60,
+                       QStringLiteral("per second")});
     return Done{};
 }
 

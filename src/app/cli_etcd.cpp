@@ -1,15 +1,16 @@
 #include "app/cli_etcd.h"
 
-#include "app/cli_etcd_play.h"
-#include "app/cli_etcd_script.h"
 #include "app/cli_teller.h"
 #include "app/cli_trace_file.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
+#include "etcd/etcd_player.h"
+#include "etcd/etcd_script.h"
 #include "scenario/parser.h"
 #include "scenario/runner.h"
 #include "scenario/trace_file.h"
 
+#include <QEventLoop>
 #include <QTemporaryDir>
 #include <QTextStream>
 
@@ -68,21 +69,36 @@ int playOn(EtcdCluster &cluster, const Script &script, bool quiet)
         &cluster, &EtcdCluster::memberLost, [](const QString &member, const QString &lastWords) {
             complain(member.toStdString() + " has ended unexpectedly: " + lastWords.toStdString());
         });
-    const auto tellAddresses = [&] {
-        QStringList addresses;
-        for (const NodeId member : cluster.state().names().serverIds())
-            addresses.append(cluster.endpoint(member).toString());
-        if (!quiet)
-            say(stdout,
-                "clients can connect: etcdctl --endpoints " + addresses.join(u',').toStdString());
-        std::fflush(stdout);
-    };
-    EtcdPlay play(script, cluster, tellAddresses, [&](const Statement &statement) {
+    const auto begins = [&](const Statement &statement) {
         if (!quiet)
             Teller::note(statement);
-        std::fflush(stdout); // who reads along sees the run as it happens
+        std::fflush(stdout); // the run is read while it happens
+        return EtcdPlayer::Cue::Play;
+    };
+    EtcdPlayer player(script, cluster,
+                      {begins, [](const Statement &) {}, [&] { cluster.setSpeed(1); }});
+    Result<Done> played = Done{};
+    QEventLoop loop;
+    QTimer timer;
+    QObject::connect(&timer, &QTimer::timeout, &loop, [&] {
+        played = player.goOn();
+        if (player.isFinished()) {
+            timer.stop();
+            loop.quit();
+        }
     });
-    const auto played = play.play();
+    QObject::connect(&cluster, &EtcdCluster::told, &loop, [&] { player.look(); });
+    QObject::connect(&cluster, &EtcdCluster::began, &loop, [&] {
+        if (!quiet)
+            say(stdout, "clients can connect: " + cluster.clientCommand().toStdString());
+        timer.start(std::chrono::milliseconds(2));
+    });
+    QObject::connect(&cluster, &EtcdCluster::failed, &loop, [&](const QString &why) {
+        played = Error{why.toStdString(), Fault::Environment};
+        loop.quit();
+    });
+    cluster.start();
+    loop.exec();
     if (played && cluster.contradiction())
         complain("an event is missing in the trace: " + *cluster.contradiction());
     if (played)

@@ -32,6 +32,7 @@ struct Arguments {
     QString font; ///< file of a font for Chinese characters; "": the system's
     // For the bench:
     bool quitAfterFirstFrame = false;
+    bool measureEtcd = false;
     bool measure = false;
 };
 
@@ -76,7 +77,10 @@ Arguments readArguments(const QApplication &app)
     firstFrame.setFlags(QCommandLineOption::HiddenFromHelp);
     QCommandLineOption measure(QStringLiteral("measure"));
     measure.setFlags(QCommandLineOption::HiddenFromHelp);
-    parser.addOptions({data, resume, simulated, continues, page, font, firstFrame, measure});
+    QCommandLineOption measureEtcd(QStringLiteral("measure-etcd"));
+    measureEtcd.setFlags(QCommandLineOption::HiddenFromHelp);
+    parser.addOptions(
+        {data, resume, simulated, continues, page, font, firstFrame, measure, measureEtcd});
     parser.addPositionalArgument(
         QStringLiteral("FILE"),
         QCoreApplication::translate("main", "A scenario, a trace or a link to open."),
@@ -103,6 +107,7 @@ Arguments readArguments(const QApplication &app)
     arguments.font = parser.value(font);
     arguments.quitAfterFirstFrame = parser.isSet(firstFrame);
     arguments.measure = parser.isSet(measure);
+    arguments.measureEtcd = parser.isSet(measureEtcd);
     return arguments;
 }
 
@@ -184,6 +189,8 @@ int main(int argc, char **argv)
                          Qt::QueuedConnection); // a frame is painted to its end
     if (arguments.measure)
         new WindowMeasure(window); // its child
+    if (arguments.measureEtcd)
+        measureWithEtcd(window);
 #ifdef Q_OS_WASM // the page is its frame
     window.setWindowFlag(Qt::FramelessWindowHint);
     window.showMaximized();

@@ -46,4 +46,7 @@ private:
     double m_scrubFrames = 0; ///< a second, in the best round
 };
 
+/// Writes to three etcd members for a minute, prints the numbers of writes and frames as JSON, and closes the window.
+void measureWithEtcd(MainWindow &window);
+
 } // namespace flotilla

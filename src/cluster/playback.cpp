@@ -23,7 +23,7 @@ constexpr std::size_t kMostComing = 100;
 
 } // namespace
 
-Playback::Playback(QObject *parent) : QObject(parent), m_timer(new QTimer(this))
+Playback::Playback(QObject *parent) : Stage(parent), m_timer(new QTimer(this))
 {
     m_timer->setTimerType(Qt::PreciseTimer);
     m_timer->setInterval(kFrame);
@@ -58,6 +58,17 @@ void Playback::open(const RunRequest &request)
     whenIdle([this, request] { begin(request); });
 }
 
+void Playback::giveWay(const std::function<void()> &then)
+{
+    whenIdle([this, then] {
+        tellLeft();
+        endRun();
+        m_branches.forget();
+        m_trace.reset();
+        then();
+    });
+}
+
 void Playback::goOn(std::function<void()> call)
 {
     whenIdle([this, call = std::move(call)] {
@@ -78,8 +89,8 @@ void Playback::begin(const RunRequest &request)
     if (m_trace) {
         m_traceFile = request.traceFile;
         m_isTraceTold = false;
-        m_isShown = false;
-        m_isStale = false;
+        m_traceLesson = request.traceLesson;
+        awaitShown();
         Q_EMIT opened(snapshot());
         return;
     }
@@ -132,8 +143,7 @@ void Playback::adopt(std::unique_ptr<LiveRun> run)
     listenTo(m_run->cluster.get());
     m_pacer.restart();
     m_violationsTold = m_run->engine().violations().size();
-    m_isShown = false;
-    m_isStale = false;
+    awaitShown();
     m_branches.journal.begin(m_begun, m_run->engine(), *m_branches.tree.facts());
 }
 
@@ -473,11 +483,7 @@ void Playback::heed(const TimeWish &wish)
 
 void Playback::shown()
 {
-    whenIdle([this] {
-        m_isShown = true;
-        if (std::exchange(m_isStale, false))
-            offerSnapshot();
-    });
+    whenIdle([this] { Stage::shown(); });
 }
 
 void Playback::offerSnapshot()
@@ -486,12 +492,7 @@ void Playback::offerSnapshot()
         return;
     if (m_run && (!m_playing || m_branches.journal.isDue()))
         m_branches.journal.goOn(m_run->engine());
-    if (!m_isShown) {
-        m_isStale = true;
-        return;
-    }
-    m_isShown = false;
-    Q_EMIT snapshotTaken(snapshot());
+    Stage::offerSnapshot();
 }
 
 Snapshot Playback::snapshot()

@@ -6,8 +6,7 @@
 #include "cluster/pacer.h"
 #include "cluster/run_branches.h"
 #include "cluster/run_request.h"
-#include "cluster/snapshot.h"
-#include "schedule/branch_point.h"
+#include "cluster/stage.h"
 
 #include <QObject>
 #include <QTimer>
@@ -20,12 +19,11 @@
 
 namespace flotilla {
 
-/// A cluster at the user's pace. It lives on the conductor's thread; the window calls its slots
-/// queued and gets at most one snapshot a frame.
+/// The built-in servers at the user's pace, or a trace.
 ///
 /// Pace is only about when turns are granted. A snapshot that the window has not yet shown holds
 /// back the next one, never an event.
-class Playback : public QObject {
+class Playback : public Stage {
     Q_OBJECT
 
 public:
@@ -45,64 +43,44 @@ public:
     /// the conductor's thread, like the slots.
     void inspect(const Look &look);
 
-public Q_SLOTS:
-    /// Ends the run at hand, and begins another, paused.
-    void open(const flotilla::RunRequest &request);
+    /// Ends the current run, and begins another, paused.
+    void open(const RunRequest &request) override;
+    /// Ends the current run for one on another stage, and calls `then`.
+    void giveWay(const std::function<void()> &then);
     void close();
-    void play();
-    void pause();
-    /// One event.
-    void step();
-    /// Virtual time a wall-clock time, 1/1000 and up; infinity: as fast as it can.
-    void setSpeed(double speed);
+    void play() override;
+    void pause() override;
+    void step() override;
+    void setSpeed(double speed) override;
     /// Stretches in which nothing is to be watched pass quickly; all else at the speed that is set.
     void setFollowing(bool follows);
-    /// Lets events happen as fast as it can until right after the next of that kind; then it is
-    /// paused. What never comes is told by refused(), what has come of a condition by reached().
-    void runTo(const flotilla::RunGoal &goal);
+    void runTo(const RunGoal &goal) override;
     /// Faults that come by themselves; they are actions like the user's.
-    void setAutopilot(const flotilla::Autopilot &autopilot);
+    void setAutopilot(const Autopilot &autopilot);
     /// Whether clients that are other programs may come in; as a run begins, they may not.
     void takeClients(bool takes);
-    /// Ends a run to something.
-    void cancel();
-    /// Does what a lesson asks for, in the reader's place.
-    void help();
-    /// Does something at the run's frontier; what is refused comes back by refused().
-    void act(const flotilla::Action &action);
+    void cancel() override;
+    void help() override;
+    void act(const Action &action) override;
     /// Another branch: as if the user's last act had not been. No more where there is none.
     void undo();
-    /// Another branch: from that point on, with this act. What can't be done there is refused, and
-    /// nothing changes. A script's lines that were to come after that are not played in it.
-    void branchAt(const flotilla::BranchPoint &point, const flotilla::Action &action);
+    /// A script's lines that were to come after that point are not played in the new branch.
+    void branchAt(const BranchPoint &point, const Action &action) override;
     /// Asks how the run stands; stateTold() answers.
     void tellState();
     /// A branch of the run at hand, which has stood so.
-    void beginPlayed(const flotilla::PlayedBranch &branch);
-    /// A branch that was left goes on from where it was left.
-    void goToBranch(int id);
-    /// It goes for good, with all that parted from it.
-    void removeBranch(int id);
-    void nameBranch(int id, const QString &name);
-    /// The window has shown the last snapshot.
-    void shown();
+    void beginPlayed(const PlayedBranch &branch);
+    void goToBranch(int id) override;
+    void removeBranch(int id) override;
+    void nameBranch(int id, const QString &name) override;
+    void shown() override;
 
 Q_SIGNALS:
     /// The run at hand is about to end, or can't go on. Not emitted where nothing has happened in it.
     void left(const flotilla::LeftRunPtr &run);
-    void opened(const flotilla::Snapshot &snapshot);
-    /// Another branch is lived now, paused; what happened in it is told from the beginning.
-    void branched(const flotilla::Snapshot &snapshot);
-    void snapshotTaken(const flotilla::Snapshot &snapshot);
     void stateTold(const flotilla::RunStatePtr &state);
-    /// The condition that was run to holds, so much virtual time later.
-    void reached(const flotilla::RunGoal &goal, flotilla::Instant at, flotilla::Duration after);
-    /// Something could not be done; in words for the user.
-    void refused(const QString &message);
     /// A server that was to come up can't; in words for the user. Maybe it can be rebuilt.
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
-    /// The run can't go on (disk, sockets); in words for the user.
-    void failed(const QString &message);
     void closed();
 
 private:
@@ -142,8 +120,8 @@ private:
     void handle(const Result<Done> &result);
     void heed(const TimeWish &wish);
     void setPlaying(bool playing);
-    void offerSnapshot();
-    [[nodiscard]] Snapshot snapshot();
+    void offerSnapshot() override;
+    [[nodiscard]] Snapshot snapshot() override;
 
     bool m_escapes = false;               ///< its files are about to be in memory
     std::unique_ptr<ClientPorts> m_ports; ///< listens to the run, and outlives it; null: none yet
@@ -153,6 +131,7 @@ private:
     RunSetup m_begun;                     ///< how all of them began
     std::shared_ptr<const ImportedTrace> m_trace; ///< in place of a run
     QString m_traceFile;
+    TellingPtr m_traceLesson;
     bool m_isTraceTold = false; ///< its feed has been handed on
     std::deque<std::function<void()>> m_waiting;
     bool m_busy = false;
@@ -160,8 +139,6 @@ private:
     Pacer m_pacer;
     bool m_playing = false;
     std::optional<GoalRun> m_goal; ///< what it runs to; only while it is playing
-    bool m_isShown = true;         ///< the window has shown all that it was sent
-    bool m_isStale = false;        ///< and there is more since
     std::size_t m_violationsTold = 0;
 };
 

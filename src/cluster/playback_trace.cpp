@@ -31,6 +31,10 @@ Snapshot Playback::snapshotOfTrace()
     if (!std::exchange(m_isTraceTold, true))
         now.feed = m_trace->feed;
     now.traceFile = m_traceFile;
+    now.telling = m_traceLesson;
+    now.parts.ports = now.parts.repeats = false;
+    now.parts.safety = EngineParts::Safety::None;
+    now.parts.takes = [](const Action &) { return false; };
     now.ledgerRows = now.timeline.ledger(now.timeline.end() - 1).size();
     now.speed = m_pacer.speed();
     now.effectiveSpeed = m_pacer.speed();

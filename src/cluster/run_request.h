@@ -13,6 +13,7 @@
 
 namespace flotilla {
 
+class Stage;
 struct ImportedTrace;
 struct LeftRun;
 struct RunState;
@@ -30,6 +31,12 @@ struct PastBranches {
 
 using LeftRunPtr = std::shared_ptr<const LeftRun>;
 
+/// Makes the stage of a run on other servers than the built-in ones. The stage is kept as long as this is.
+using StageMaker = std::shared_ptr<const std::function<std::unique_ptr<Stage>()>>;
+
+/// A request to the stage, which is carried out on its thread.
+using StageCall = std::function<void(Stage &)>;
+
 /// What a run is opened with.
 struct RunRequest {
     RunSetup setup;
@@ -46,6 +53,8 @@ struct RunRequest {
     QString traceFile = {};
     /// How far it is played before anything of it is shown.
     Instant playedTo = {};
+    TellingPtr traceLesson = {}; ///< pages about the trace; null: none
+    StageMaker stage = {};       ///< null: the built-in servers
 };
 
 /// All of a run at one place, so that another one can be gone on with from there.

@@ -33,6 +33,16 @@ struct EngineParts {
     bool files = true; ///< each server saves its state in a file, and the ledger is one
     bool ports = true; ///< external clients can connect to the servers
     bool check = true; ///< the reference simulation repeats each event and compares the state
+    bool repeats =
+        true; ///< its actions determine the run: it can be saved as a scenario, undone and searched
+    bool paces = true; ///< it has a speed, and steps
+    bool proxies =
+        false; ///< other programs behind proxies: it has marks, held links and a terminal
+    /// Which properties are checked: those of the servers, and linearizability too.
+    enum class Safety { None, Servers, All };
+    Safety safety = Safety::All;
+    /// Returns false for a kind of action that it never does.
+    bool (*takes)(const Action &) = [](const Action &) { return true; };
 };
 
 /// Everything that the window shows of a run, at most once a frame.
@@ -69,6 +79,12 @@ struct Snapshot {
     std::vector<RaftOptions> options; ///< by server
     DeterminismReport determinism;
     std::vector<Violation> violations;
+    QString
+        engineWords; ///< what differs from the built-in servers, for the status line; "": nothing
+    // With parts.proxies:
+    QString clientCommand;      ///< a command line that connects to the cluster
+    std::vector<Instant> marks; ///< times to go back to
+    std::vector<std::pair<NodeId, NodeId>> heldLinks; ///< from, to
 };
 
 } // namespace flotilla

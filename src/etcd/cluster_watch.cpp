@@ -60,8 +60,9 @@ Result<QSslConfiguration> readCertificates(const CertificateFiles &files)
 Result<QList<QUrl>> readEndpoints(const QString &text, bool isSecure)
 {
     QList<QUrl> endpoints;
-    for (const QString &part : text.split(u',', Qt::SkipEmptyParts)) {
-        const QString word = part.trimmed();
+    const QString plain =
+        text.normalized(QString::NormalizationForm_KC).simplified().replace(u' ', u',');
+    for (const QString &word : plain.split(u',', Qt::SkipEmptyParts)) {
         const QString scheme = isSecure ? QStringLiteral("https://") : QStringLiteral("http://");
         const QUrl url(word.contains(u"://") ? word : scheme + word, QUrl::StrictMode);
         const bool isWeb = url.scheme() == u"http" || url.scheme() == u"https";
@@ -70,9 +71,9 @@ Result<QList<QUrl>> readEndpoints(const QString &text, bool isSecure)
             return Error{"\"" + word.toStdString()
                              + "\" is not a member's address; write https://HOST:2379",
                          Fault::BadInput};
-        if (endpoints.contains(url))
+        if (endpoints.contains(url.adjusted(QUrl::RemovePath)))
             return Error{"\"" + word.toStdString() + "\" is named twice", Fault::BadInput};
-        endpoints.append(url);
+        endpoints.append(url.adjusted(QUrl::RemovePath));
     }
     if (endpoints.isEmpty())
         return Error{"--endpoints needs the client addresses of the members", Fault::BadInput};
@@ -89,8 +90,10 @@ ClusterWatch::ClusterWatch(const QList<QUrl> &endpoints, const QSslConfiguration
 
 void ClusterWatch::start()
 {
+    m_timer.setTimerType(Qt::PreciseTimer); // a coarse one may be early
     m_timer.start(kBetweenRequests);
-    ask();
+    if (!std::exchange(m_hasAsked, true))
+        ask();
 }
 
 void ClusterWatch::ask()

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/result.h"
+#include "etcd/etcd_options.h"
 #include "etcd/member_requests.h"
 
 #include <QList>
@@ -18,12 +19,6 @@
 
 namespace flotilla {
 
-/// Files in PEM format; "": none.
-struct CertificateFiles {
-    QString authority;
-    QString certificate;
-    QString key;
-};
 /// Returns what connections with these certificates need. Refused if a file cannot be read, or one of a pair is missing.
 [[nodiscard]] Result<QSslConfiguration> readCertificates(const CertificateFiles &files);
 /// Reads client addresses with commas between them. One without http:// or https:// gets https if isSecure.
@@ -34,18 +29,6 @@ class ClusterWatch : public QObject {
     Q_OBJECT
 
 public:
-    ClusterWatch(const QList<QUrl> &endpoints, const QSslConfiguration &security);
-
-    /// Sends the first requests.
-    void start();
-
-Q_SIGNALS:
-    /// Emitted if a member's status differs from the one before. words: its role, term, vote, commit index and delay.
-    void changed(const QString &member, const QString &words);
-    /// Emitted after each reply, or failure.
-    void answered(bool isReached);
-
-private:
     struct Watched {
         QUrl endpoint;
         std::optional<MemberStatus> status;
@@ -54,6 +37,21 @@ private:
         bool isAsked = false; ///< and has not answered
     };
 
+    ClusterWatch(const QList<QUrl> &endpoints, const QSslConfiguration &security);
+
+    /// Sends the first requests at once; after stop(), a second later.
+    void start();
+    void stop() { m_timer.stop(); }
+    [[nodiscard]] bool isRunning() const { return m_timer.isActive(); }
+    [[nodiscard]] const std::vector<Watched> &members() const { return m_members; }
+
+Q_SIGNALS:
+    /// Emitted if a member's status differs from the one before. words: its role, term, vote, commit index and delay.
+    void changed(const QString &member, const QString &words);
+    /// Emitted after each reply, or failure.
+    void answered(bool isReached);
+
+private:
     void ask();
     void take(std::size_t place, const Result<MemberStatus> &status);
     void tell();
@@ -63,6 +61,7 @@ private:
     MemberRequests m_requests;
     std::vector<Watched> m_members;
     QTimer m_timer;
+    bool m_hasAsked = false;
 };
 
 } // namespace flotilla

@@ -4,14 +4,10 @@
 #include "trace/cmd_links.h"
 
 #include <algorithm>
-#include <chrono>
 
 namespace flotilla {
 
 namespace {
-
-/// How long a receiver runs in a step: enough to handle a message, too short for its timers.
-constexpr std::chrono::milliseconds kStepTime{8};
 
 Error refused(const std::string &why)
 {
@@ -30,8 +26,6 @@ Result<Done> EtcdCluster::apply(const Action &action)
 {
     if (const auto why = whyNot(action))
         return refused(*why);
-    if (m_isStepping)
-        goOn();
     return carryOut(action);
 }
 
@@ -68,6 +62,7 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                          return refused("there can be at most " + std::to_string(kMaxClients)
                                         + " clients");
                      m_clients[id].at = client.at;
+                     tell();
                      return Done{};
                  },
                  [&](const act::Net &net) -> Result<Done> {
@@ -139,8 +134,8 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                      if (!isUp(pause.server))
                          return refused(name(pause.server) + " is down");
                      tell();
-                     member(pause.server).process->stop();
                      m_recorder.paused(pause.server);
+                     signalMembers();
                      return Done{};
                  },
                  [&](const act::Resume &resume) -> Result<Done> {
@@ -148,11 +143,13 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                          return refused(name(resume.server) + " is not paused");
                      tell();
                      m_recorder.resumed(resume.server);
-                     member(resume.server).process->goOn();
+                     signalMembers();
                      return Done{};
                  },
                  [&](const act::Submit &submission) { return submit(submission); },
                  [&](const act::Transfer &transfer) -> Result<Done> {
+                     if (transfer.from == transfer.to)
+                         return Done{};
                      tell();
                      m_requests.transfer(endpoint(transfer.from), member(transfer.to).id,
                                          [this](const Result<Done> &done) {
@@ -161,6 +158,7 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                                          });
                      return Done{};
                  },
+                 [&](const act::Set &set) { return renew(set); },
                  [&](const act::SetLink &) { return changeLinks(); },
                  [&](const act::Isolate &) { return changeLinks(); },
                  [&](const act::Heal &) { return changeLinks(); },
@@ -191,14 +189,7 @@ void EtcdCluster::askNext(NodeId id)
     client.waiting.pop_front();
     if (request.at)
         client.at = request.at;
-    const auto &servers = state().servers();
-    const ServerView *leader = leaderAmong(servers);
-    const auto up = std::find_if(servers.begin(), servers.end(),
-                                 [](const ServerView &server) { return server.up; });
-    const NodeId to = client.at             ? *client.at
-                      : leader              ? leader->id
-                      : up != servers.end() ? up->id
-                                            : servers.front().id;
+    const NodeId to = client.at.value_or(memberToAsk());
     const std::uint32_t message = m_recorder.asked(id, request.command, to);
     m_requests.call(
         endpoint(to), *callIn(request.command->text),
@@ -210,58 +201,47 @@ void EtcdCluster::askNext(NodeId id)
         });
 }
 
-void EtcdCluster::step()
+NodeId EtcdCluster::memberToAsk() const
 {
-    if (!m_isStepping) {
-        m_isStepping = true;
-        m_wasManual = m_traffic.links().isManual();
-        m_traffic.links().setManual(true);
-        for (const ServerView &server : state().servers())
-            if (server.up && !server.paused)
-                m_stoppedToStep.push_back(server.id);
-        for (const NodeId id : m_stoppedToStep) {
-            member(id).process->stop();
-            m_recorder.paused(id);
-        }
-    }
-    const auto &waiting = m_traffic.waiting();
-    const auto next = std::find_if(waiting.begin(), waiting.end(), [&](const auto &each) {
-        return std::count(m_stoppedToStep.begin(), m_stoppedToStep.end(), each.second.to) > 0;
-    });
-    std::vector<NodeId> running = m_stoppedToStep; // without a message only timers can bring one
-    if (next != waiting.end()) {
-        running = {next->second.to};
-        m_traffic.release(next->first);
-    }
-    ++m_changing;
-    for (const NodeId id : running) {
-        m_recorder.resumed(id);
-        member(id).process->goOn();
-    }
-    QTimer::singleShot(kStepTime, Qt::PreciseTimer, this, [this, running, run = m_run] {
-        if (run != m_run)
-            return;
-        --m_changing;
-        for (const NodeId id : running)
-            if (m_isStepping && state().servers()[id.value].up) {
-                member(id).process->stop();
-                m_recorder.paused(id);
-            }
-    });
+    const auto &servers = state().servers();
+    const ServerView *leader = leaderAmong(servers);
+    const auto up = std::find_if(servers.begin(), servers.end(),
+                                 [](const ServerView &server) { return server.up; });
+    return leader ? leader->id : up != servers.end() ? up->id : servers.front().id;
 }
 
-void EtcdCluster::goOn()
+/// etcd reads its options when it starts, so all members are restarted.
+Result<Done> EtcdCluster::renew(const act::Set &set)
 {
-    if (!std::exchange(m_isStepping, false))
-        return;
-    for (const NodeId id : std::exchange(m_stoppedToStep, {}))
-        if (state().servers()[id.value].paused) {
-            m_recorder.resumed(id);
-            member(id).process->goOn();
+    EtcdOptions options = m_options;
+    options.heartbeat = set.change.heartbeat.value_or(options.heartbeat);
+    options.preVote = set.change.preVote.value_or(options.preVote);
+    if (set.change.electionTimeout)
+        options.electionTimeout = set.change.electionTimeout->first;
+    if (auto checked = checkTimers(options); !checked)
+        return checked;
+    m_options = options;
+    m_recorder.acted(actionText(set, state().names()));
+    for (const ServerView &server : state().servers())
+        if (server.up) {
+            m_killed.insert(server.id);
+            m_renewed.insert(server.id);
+            member(server.id).process->kill();
         }
-    m_traffic.links().setManual(m_wasManual);
-    if (!m_wasManual)
-        m_traffic.releaseAll();
+    return Done{};
+}
+
+void EtcdCluster::hold(std::uint32_t id)
+{
+    m_recorder.noted("hold id=" + std::to_string(id));
+    m_traffic.hold(id);
+}
+
+void EtcdCluster::hold(Traffic::Link link, bool held)
+{
+    m_recorder.noted((held ? "hold " : "release ") + state().names().of(link.first) + ' '
+                     + state().names().of(link.second));
+    m_traffic.hold(link, held);
 }
 
 } // namespace flotilla

@@ -57,6 +57,17 @@ Error badTimers(const std::string &what)
 
 } // namespace
 
+Result<Done> EtcdCluster::checkTimers(const EtcdOptions &options)
+{
+    if (options.heartbeat < Duration::millis(1))
+        return badTimers("the heartbeat interval must be at least 1 ms");
+    if (options.electionTimeout < options.heartbeat * 5)
+        return badTimers("the election timeout must be at least 5 heartbeat intervals");
+    if (options.electionTimeout > Duration::seconds(50))
+        return badTimers("the election timeout must be at most 50 s");
+    return Done{};
+}
+
 Result<std::unique_ptr<EtcdCluster>> EtcdCluster::make(EtcdOptions options)
 {
     if (!kCanRunMembers)
@@ -67,12 +78,8 @@ Result<std::unique_ptr<EtcdCluster>> EtcdCluster::make(EtcdOptions options)
     if (count != 1 && count != 3 && count != 5 && count != 7)
         return Error{"an etcd cluster has 1, 3, 5 or 7 members, not " + std::to_string(count),
                      Fault::BadInput};
-    if (options.heartbeat < Duration::millis(1))
-        return badTimers("the heartbeat interval must be at least 1 ms");
-    if (options.electionTimeout < options.heartbeat * 5)
-        return badTimers("the election timeout must be at least 5 heartbeat intervals");
-    if (options.electionTimeout > Duration::seconds(50))
-        return badTimers("the election timeout must be at most 50 s");
+    if (const auto checked = checkTimers(options); !checked)
+        return checked.error();
     const QString found = QStandardPaths::findExecutable(options.program);
     if (found.isEmpty())
         return Error{"there is no program \"" + options.program.toStdString()
@@ -91,13 +98,20 @@ Result<std::unique_ptr<EtcdCluster>> EtcdCluster::make(EtcdOptions options)
 
 EtcdCluster::EtcdCluster(EtcdOptions options, std::unique_ptr<RunFiles> files)
     : m_options(std::move(options)), m_files(std::move(files)),
-      m_recorder({[this] { return now(); },
+      m_recorder({[this] { return m_clock.now(); },
                   [this](NodeId id) { return readDiskState(member(id).folder); },
                   [this] { Q_EMIT told(); }}),
-      m_traffic({[this](std::uint32_t id) { m_recorder.passed(id); },
+      m_traffic(m_clock,
+                {[this](std::uint32_t id) { m_recorder.passed(id); },
                  [this](std::uint32_t id, DropReason why) { m_recorder.dropped(id, why); }})
 {
-    m_clock.start();
+    m_traffic.links().setTraits({m_options.delay, m_options.delay});
+    for (QTimer *timer : {&m_ticking, &m_resting}) {
+        timer->setSingleShot(true);
+        timer->setTimerType(Qt::PreciseTimer);
+    }
+    connect(&m_ticking, &QTimer::timeout, this, &EtcdCluster::tick);
+    connect(&m_resting, &QTimer::timeout, this, [this] { wake({}); });
     connect(&m_asking, &QTimer::timeout, this, &EtcdCluster::ask);
     connect(&m_awaiting, &QTimer::timeout, this, &EtcdCluster::awaitMembers);
 }
@@ -171,6 +185,7 @@ void EtcdCluster::startProcess(std::size_t place)
             return;
         m_recorder.restarted(id);
         m_starting.erase(id);
+        signalMembers();
     });
     connect(process, &MemberProcess::ended, this, [this, id] { hasEnded(id); });
     process->start();
@@ -178,7 +193,6 @@ void EtcdCluster::startProcess(std::size_t place)
 
 void EtcdCluster::start()
 {
-    ++m_changing;
     for (std::size_t i = 0; i < m_members.size(); ++i)
         startProcess(i);
     m_startClock.start();
@@ -207,7 +221,7 @@ void EtcdCluster::awaitMembers()
     }
 }
 
-void EtcdCluster::begin(const std::vector<DiskState> &disks)
+RaftOptions EtcdCluster::raftOptions() const
 {
     RaftOptions options;
     options.heartbeat = m_options.heartbeat;
@@ -215,13 +229,19 @@ void EtcdCluster::begin(const std::vector<DiskState> &disks)
     options.electionTimeoutMax = m_options.electionTimeout * 2;
     options.preVote = m_options.preVote;
     options.checkQuorum = true;
+    return options;
+}
+
+void EtcdCluster::begin(const std::vector<DiskState> &disks)
+{
     std::vector<std::uint64_t> ids;
     for (const Member &member : m_members)
         ids.push_back(member.id);
-    m_clock.restart();
-    m_recorder.begin({m_options.names, {}}, std::move(ids), options, disks);
+    m_clock.set(m_beginsAt);
+    m_nextTick = m_beginsAt;
+    m_recorder.begin({m_options.names, {}}, std::move(ids), raftOptions(), disks);
     m_hasBegun = true;
-    --m_changing;
+    signalMembers();
     tellLinks();
     for (Parcel &parcel : std::exchange(m_early, {}))
         take(std::move(parcel));
@@ -280,6 +300,10 @@ void EtcdCluster::hasEnded(NodeId id)
             return;
         const auto disk = readDiskState(member(id).folder);
         m_recorder.crashed(id, disk ? *disk : DiskState{});
+        if (m_renewed.erase(id) > 0) {
+            m_starting.insert(id);
+            startProcess(id.value);
+        }
     });
 }
 
@@ -289,13 +313,24 @@ void EtcdCluster::ask()
     m_recorder.tick();
     for (const ServerView &server : state().servers()) {
         const NodeId id = server.id;
-        if (!server.up || server.paused || !member(id).process->isRunning())
+        if (!server.up || server.paused || m_clock.isStopped() || !member(id).process->isRunning()
+            || !m_asked.insert(id).second)
             continue;
-        m_requests.askStatus(endpoint(id), [this, id, asked = now()](const auto &status) {
-            if (status && m_hasBegun)
-                m_recorder.observed(id, *status, asked);
-        });
+        m_requests.askStatus(endpoint(id),
+                             [this, id, asked = now(), run = m_run](const auto &status) {
+                                 m_asked.erase(id);
+                                 if (status && run == m_run)
+                                     m_recorder.observed(id, *status, asked);
+                             });
     }
+}
+
+QString EtcdCluster::clientCommand() const
+{
+    QStringList addresses;
+    for (const Member &member : m_members)
+        addresses.append(local(member.clientPort));
+    return QStringLiteral("etcdctl --endpoints ") + addresses.join(u',');
 }
 
 QUrl EtcdCluster::endpoint(NodeId member) const

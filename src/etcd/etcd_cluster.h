@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/result.h"
+#include "etcd/etcd_options.h"
 #include "etcd/member_process.h"
 #include "etcd/member_requests.h"
 #include "etcd/peer_proxy.h"
@@ -17,6 +18,7 @@
 #include <QString>
 #include <QTimer>
 
+#include <algorithm>
 #include <deque>
 #include <memory>
 #include <set>
@@ -24,17 +26,6 @@
 #include <vector>
 
 namespace flotilla {
-
-/// How a cluster of real etcd members begins.
-struct EtcdOptions {
-    QString program = QStringLiteral("etcd"); ///< a path, or a name to be found in PATH
-    std::vector<std::string> names;           ///< of the members: 1, 3, 5 or 7
-    Duration heartbeat = Duration::millis(100);
-    Duration electionTimeout =
-        Duration::millis(1000); ///< the shortest; members choose up to twice that
-    bool preVote = false;
-    QString dataFolder; ///< new or empty, and kept; "": a temporary one
-};
 
 /// A cluster of unmodified etcd members on this computer, with Flotilla between them.
 ///
@@ -46,6 +37,8 @@ public:
     /// Refused if there is no such program, or the timers are none that etcd accepts.
     static Result<std::unique_ptr<EtcdCluster>> make(EtcdOptions options);
     ~EtcdCluster() override;
+    /// Refused if etcd does not accept these timers.
+    [[nodiscard]] static Result<Done> checkTimers(const EtcdOptions &options);
 
     /// It must outlive the cluster. begin() is called when the members have begun, and again by goBack().
     void addSink(TraceSink *sink) { m_recorder.addSink(sink); }
@@ -54,12 +47,13 @@ public:
 
     /// Returns the run so far; to be called after began().
     [[nodiscard]] const TraceFold &state() const { return m_recorder.state(); }
-    [[nodiscard]] Instant now() const { return {m_clock.nsecsElapsed() / 1000}; }
+    [[nodiscard]] Instant now() const { return std::max(m_clock.now(), m_recorder.now()); }
     [[nodiscard]] std::uint32_t sentCount() const { return m_recorder.sentCount(); }
-    /// True while members are being started or killed.
+    /// True while members are being started or killed, and during a step.
     [[nodiscard]] bool isBusy() const
     {
-        return m_changing > 0 || !m_killed.empty() || !m_starting.empty();
+        return !m_hasBegun || (m_clock.isStopped() && m_resting.isActive()) || !m_killed.empty()
+               || !m_starting.empty();
     }
     [[nodiscard]] bool isClientBusy(NodeId client) const
     {
@@ -73,6 +67,11 @@ public:
     }
     /// Returns the address of a member's client port.
     [[nodiscard]] QUrl endpoint(NodeId member) const;
+    /// Returns the command line of a client: `etcdctl --endpoints ..`.
+    [[nodiscard]] QString clientCommand() const;
+    /// Returns the member that clients ask: the leader, or any that is up.
+    [[nodiscard]] NodeId memberToAsk() const;
+    [[nodiscard]] RaftOptions raftOptions() const;
     [[nodiscard]] const QString &dataFolder() const { return m_files->path(); }
     /// Returns the messages that are neither passed on nor dropped.
     [[nodiscard]] const Traffic &traffic() const { return m_traffic; }
@@ -81,10 +80,14 @@ public:
     [[nodiscard]] static std::optional<std::string> whyNot(const Action &action);
     /// Refused if that cannot be done now. Its effects come later: isBusy().
     Result<Done> apply(const Action &action);
-    /// Passes on the message that waits longest, and lets its receiver run for some milliseconds. All else is stopped,
-    /// and all messages are held, until goOn().
+    /// Holds one message, or those of a link.
+    void hold(std::uint32_t id);
+    void hold(Traffic::Link link, bool held);
+
+    /// Sets the members' time per wall-clock time: 0 stops them, 1 and more is real time.
+    void setSpeed(double speed);
+    /// Stops all members, passes on the message that is due next, and lets its receiver run for some milliseconds.
     void step();
-    void goOn();
 
     /// Keeps what the members have on their disks, to go back to.
     Result<Done> keepMark(const QString &name);
@@ -123,6 +126,8 @@ private:
     };
     struct Kept {
         LinkTable links;
+        EtcdOptions options;
+        Instant at;
     };
 
     EtcdCluster(EtcdOptions options, std::unique_ptr<RunFiles> files);
@@ -135,6 +140,10 @@ private:
     void take(Parcel parcel);
     void hasEnded(NodeId member);
     void ask();
+    void tick();
+    void wake(NodeSet members);
+    void signalMembers();
+    Result<Done> renew(const act::Set &set);
     void askNext(NodeId client);
     template <typename Do>
     void forMatching(const Match &match, Do act);
@@ -145,7 +154,7 @@ private:
 
     EtcdOptions m_options;
     std::unique_ptr<RunFiles> m_files;
-    QElapsedTimer m_clock;
+    MemberClock m_clock;
     Recorder m_recorder;
     Traffic m_traffic;
     MemberRequests m_requests;
@@ -156,14 +165,18 @@ private:
     QTimer m_asking;
     QTimer m_awaiting;
     QElapsedTimer m_startClock;
-    int m_changing = 0; ///< steps, and the beginning
     std::set<NodeId> m_killed;
     std::set<NodeId> m_starting;
-    unsigned m_run = 0; ///< counts how often a mark was gone back to
+    std::set<NodeId> m_renewed; ///< killed, to be started with other options
+    std::set<NodeId> m_asked;   ///< for their status, without a reply yet
+    unsigned m_run = 0;         ///< counts how often a mark was gone back to
     bool m_hasBegun = false;
-    bool m_isStepping = false;
-    bool m_wasManual = false; ///< before the first step
-    std::vector<NodeId> m_stoppedToStep;
+    Instant m_beginsAt; ///< of the mark that was gone back to
+    // Below real time:
+    NodeSet m_awake; ///< the members that run at the moment
+    Instant m_nextTick;
+    QTimer m_ticking;
+    QTimer m_resting;
 };
 
 } // namespace flotilla

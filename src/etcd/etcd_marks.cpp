@@ -10,7 +10,7 @@ QString EtcdCluster::markFolder(const QString &name) const
 
 Result<Done> EtcdCluster::keepMark(const QString &name)
 {
-    if (!m_hasBegun || isBusy())
+    if (isBusy())
         return Error{"a mark can be kept when all members have started or ended"};
     std::vector<MemberProcess *> stopped;
     for (const Member &member : m_members)
@@ -25,7 +25,7 @@ Result<Done> EtcdCluster::keepMark(const QString &name)
     for (MemberProcess *process : stopped)
         process->goOn();
     if (copied)
-        m_marks[name] = {m_traffic.links()};
+        m_marks[name] = {m_traffic.links(), m_options, now()};
     return copied;
 }
 
@@ -35,13 +35,13 @@ Result<Done> EtcdCluster::goBack(const QString &name)
     if (mark == m_marks.constEnd())
         return Error{"there is no mark \"" + name.toStdString() + "\""};
     m_hasBegun = false;
-    m_isStepping = false;
-    m_stoppedToStep.clear();
+    m_beginsAt = mark->at;
+    m_options = mark->options;
+    m_renewed.clear();
     m_killed.clear();
     m_starting.clear();
     m_clients.clear();
     ++m_run;
-    m_changing = 0;
     m_asking.stop();
     m_early.clear();
     for (Member &member : m_members) {

@@ -17,14 +17,21 @@ constexpr const char *kOverTcp =
 struct ReasonAgainst {
     using Reason = std::optional<std::string>;
 
-    Reason operator()(const act::Set &) const
+    Reason operator()(const act::Set &set) const
     {
-        return "etcd's options are fixed when a member starts; write them before the first line "
-               "that lets time pass";
+        if (!set.servers.empty())
+            return "all members are started with the same options";
+        act::Set others = set;
+        others.change.heartbeat.reset();
+        others.change.electionTimeout.reset();
+        others.change.preVote.reset();
+        if (actionText(others, {}) != actionText(act::Set{}, {}))
+            return "etcd has the options heartbeat, electionTimeout and preVote only";
+        return std::nullopt;
     }
     Reason operator()(const act::CreateServer &) const
     {
-        return "all members start together; use \"etcdctl member add\" for more";
+        return "all members start together; start a larger cluster";
     }
     Reason operator()(const act::Advance &) const
     {
@@ -95,7 +102,7 @@ struct ReasonAgainst {
 private:
     static Reason ofTraits(const TraitsChange &change)
     {
-        if (change.dup || change.reorder || change.longReorder)
+        if (change.dup > 0 || change.reorder > 0 || change.longReorder == true)
             return kOverTcp;
         return std::nullopt;
     }

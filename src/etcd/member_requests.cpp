@@ -58,7 +58,7 @@ QString valueIn(const Call &call, const QJsonObject &answer)
                                                             : QStringLiteral("no");
     if (call.kind != Call::Kind::Get)
         return QStringLiteral("ok");
-    const QJsonObject found = answer[QStringLiteral("kvs")].toArray().first().toObject();
+    const QJsonObject found = answer[QStringLiteral("kvs")].toArray().at(0).toObject();
     return QString::fromUtf8(
         QByteArray::fromBase64(found[QStringLiteral("value")].toString().toLatin1()));
 }
@@ -125,14 +125,14 @@ void MemberRequests::askStatus(const QUrl &endpoint,
 }
 
 QNetworkReply *MemberRequests::post(const QUrl &endpoint, const QString &path,
-                                    const QJsonObject &body)
+                                    const QJsonObject &body, bool isStream)
 {
     QUrl url = endpoint;
     url.setPath(path);
     QNetworkRequest request(url);
     request.setSslConfiguration(m_security);
     request.setHeader(QNetworkRequest::ContentTypeHeader, QStringLiteral("application/json"));
-    request.setTransferTimeout(kCallPatienceMillis);
+    request.setTransferTimeout(isStream ? 0 : kCallPatienceMillis);
     QNetworkReply *reply =
         m_network.post(request, QJsonDocument(body).toJson(QJsonDocument::Compact));
     connect(reply, &QNetworkReply::finished, reply, &QObject::deleteLater);

@@ -38,10 +38,11 @@ public:
     /// Has the leader hand its leadership over. to: a member's id.
     void transfer(const QUrl &leader, std::uint64_t to,
                   const std::function<void(Result<Done>)> &done);
+    /// Sends any request of etcd's JSON gateway. The reply deletes itself. isStream: it may stay silent for ever.
+    QNetworkReply *post(const QUrl &endpoint, const QString &path, const QJsonObject &body,
+                        bool isStream = false);
 
 private:
-    QNetworkReply *post(const QUrl &endpoint, const QString &path, const QJsonObject &body);
-
     QNetworkAccessManager m_network;
     QSslConfiguration m_security;
 };

@@ -42,6 +42,7 @@ void Recorder::begin(Names names, std::vector<std::uint64_t> memberIds, const Ra
     m_onTheWay.clear();
     m_seq = 0;
     m_now = {};
+    m_heartbeat = options.heartbeat;
     TraceHeader header;
     header.names = std::move(names);
     header.options = options;
@@ -73,7 +74,8 @@ std::optional<NodeId> Recorder::memberOf(std::uint64_t memberId) const
 
 bool Recorder::tell(NodeId node, const Status *status, EventBody body)
 {
-    m_now = std::max(m_now, m_sources.now());
+    if (!m_isOneStep)
+        m_now = std::max(m_now + Duration{1}, m_sources.now());
     Event event{m_seq + 1, m_now, node, status, std::move(body)};
     if (auto problem = m_fold->prepare(event)) {
         if (!m_contradiction)
@@ -88,6 +90,13 @@ bool Recorder::tell(NodeId node, const Status *status, EventBody body)
         m_changed[node.value] = m_now;
     m_sources.told();
     return true;
+}
+
+QScopedValueRollback<bool> Recorder::oneStep()
+{
+    if (!m_isOneStep)
+        m_now = std::max(m_now + Duration{1}, m_sources.now());
+    return QScopedValueRollback(m_isOneStep, true);
 }
 
 void Recorder::receive(NodeId member, std::uint32_t id, const Status &status, Verdict verdict)
@@ -158,6 +167,7 @@ std::uint32_t Recorder::sent(const WireMessage &wire)
     const auto to = memberOf(wire.to);
     if (!from || !to)
         return m_untold++;
+    const auto step = oneStep();
     if (server(*from).up) { // its last messages may come out after its end
         showHandled(*from, *to, wire);
         showSender(*from, wire);
@@ -370,6 +380,7 @@ void Recorder::observed(NodeId member, const MemberStatus &status, Instant asked
 
 std::uint32_t Recorder::asked(NodeId client, const CommandPtr &command, NodeId member)
 {
+    const auto step = oneStep();
     tell(client, nullptr, what::Invoke{command});
     const std::uint32_t id = m_fold->lastId() + 1;
     tell(client, nullptr,
@@ -382,10 +393,11 @@ std::uint32_t Recorder::asked(NodeId client, const CommandPtr &command, NodeId m
 void Recorder::answered(NodeId client, const CommandPtr &command, std::uint32_t request,
                         Outcome outcome, const std::string &value)
 {
+    const auto step = oneStep();
     const MessagePtr asked = m_fold->message(request);
-    if (asked && outcome == Outcome::Unknown) {
+    if (asked && (outcome != Outcome::Ok || !server(asked->to).up)) {
         dropped(request, DropReason::Crash);
-    } else if (asked && server(asked->to).up) {
+    } else if (asked) {
         const NodeId member = asked->to;
         const Status status = server(member).status;
         receive(member, request, status);

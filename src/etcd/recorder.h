@@ -6,6 +6,8 @@
 #include "trace/event.h"
 #include "trace/trace_fold.h"
 
+#include <QScopedValueRollback>
+
 #include <functional>
 #include <map>
 #include <optional>
@@ -37,6 +39,8 @@ public:
     void begin(Names names, std::vector<std::uint64_t> memberIds, const RaftOptions &options,
                const std::vector<DiskState> &disks);
 
+    /// Returns the time of the last event.
+    [[nodiscard]] Instant now() const { return m_now; }
     /// The run so far.
     [[nodiscard]] const TraceFold &state() const { return *m_fold; }
     /// Returns nothing for an id that no member of this cluster has.
@@ -84,6 +88,8 @@ private:
     using PendingList = std::vector<Pending>;
 
     [[nodiscard]] static bool isAnswered(WireType type);
+    /// While the result lives, events get the same time: they are one step of a member.
+    [[nodiscard]] QScopedValueRollback<bool> oneStep();
     bool tell(NodeId node, const Status *status, EventBody body);
     [[nodiscard]] const ServerView &server(NodeId id) const { return m_fold->servers()[id.value]; }
     [[nodiscard]] std::optional<Message> messageOf(const WireMessage &wire, NodeId from,
@@ -120,6 +126,8 @@ private:
     std::uint64_t m_seq = 0;
     std::uint32_t m_untold = kUntold;
     Instant m_now;
+    Duration m_heartbeat;
+    bool m_isOneStep = false;
     std::optional<std::string> m_contradiction;
 };
 

@@ -32,7 +32,7 @@ bool hasEntries(const Log &log, const WireMessage &append)
 bool Recorder::isAnswered(WireType type)
 {
     return type == WireType::App || type == WireType::Heartbeat || type == WireType::Vote
-           || type == WireType::PreVote;
+           || type == WireType::PreVote || type == WireType::TimeoutNow;
 }
 
 void Recorder::passed(std::uint32_t id)
@@ -69,8 +69,14 @@ void Recorder::tick()
                 message.wire.type == WireType::Vote || message.wire.type == WireType::PreVote;
             const Duration age = now - message.since;
             const Status status = member.status;
-            if (member.paused || age < (isVote ? kVotePatience : kAnswerPatience))
+            // An answer to a member that has ended never shows.
+            const bool isOrphan =
+                m_fold->inFlight().at(message.id).sent < server(message.from).downSince;
+            if (member.paused
+                || age < (isVote || isOrphan ? kVotePatience + m_heartbeat * 3 : kAnswerPatience))
                 pending.push_back(message);
+            else if (isOrphan)
+                handledSilently(member.id, message);
             else if (isVote)
                 receive(member.id, message.id, status, Verdict::HearsLeader);
             else
@@ -112,9 +118,15 @@ void Recorder::showHandled(NodeId member, NodeId asker, const WireMessage &answe
     const bool isAnswer = answer.type == WireType::AppResp || answer.type == WireType::HeartbeatResp
                           || answer.type == WireType::VoteResp
                           || answer.type == WireType::PreVoteResp;
+    PendingList &pending = m_pending[member.value];
+    if (answer.type == WireType::Vote && answer.context == "CampaignTransfer")
+        std::erase_if(pending, [&](const Pending &message) {
+            if (message.wire.type == WireType::TimeoutNow)
+                handledSilently(member, message);
+            return message.wire.type == WireType::TimeoutNow;
+        });
     if (!isAnswer)
         return;
-    PendingList &pending = m_pending[member.value];
     const auto found = answeredBy(pending, asker, answer);
     if (found != pending.end()) {
         const Pending request = *found;
@@ -241,12 +253,9 @@ void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from
     const std::uint32_t id = m_fold->lastId() + 1;
     const auto message = std::make_shared<const Message>(
         Message{from, member, status.currentTerm, std::move(append)});
-    const auto now = std::exchange(m_sources.now, [at = std::max(m_now, m_sources.now())] {
-        return at; // it is received when it is made up
-    });
+    const auto step = oneStep(); // it is received when it is made up
     if (tell(member, nullptr, what::Inject{id, message}))
         receive(member, id, status);
-    m_sources.now = now;
 }
 
 /// What was on its way when it went down has been handled if it is on the disk.

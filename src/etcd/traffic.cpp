@@ -1,53 +1,46 @@
 #include "etcd/traffic.h"
 
 #include <algorithm>
-#include <chrono>
 #include <vector>
 
 namespace flotilla {
 
-namespace {
-
-constexpr std::int64_t kNanosPerMicro = 1000;
-
-} // namespace
-
-Traffic::Traffic(Listener listener) : m_listener(std::move(listener))
+Traffic::Traffic(const MemberClock &clock, Listener listener)
+    : m_clock(clock), m_listener(std::move(listener))
 {
     LinkTraits traits;
     traits.delayMin = traits.delayMax = Duration{};
     m_links.setTraits(traits);
-    m_clock.start();
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &Traffic::passDue);
 }
 
-std::int64_t Traffic::delayOf(const LinkTraits &traits)
+Duration Traffic::delayOf(const LinkTraits &traits)
 {
     std::uniform_int_distribution<std::int64_t> micros(traits.delayMin.micros,
                                                        traits.delayMax.micros);
-    return traits.delayMax.micros == 0 ? 0 : micros(m_random) * kNanosPerMicro;
+    return {micros(m_random)};
 }
 
 void Traffic::take(std::uint32_t id, NodeId from, NodeId to, Parcel parcel)
 {
     const LinkTraits &traits = m_links.traits(from, to);
-    const std::int64_t now = m_clock.nsecsElapsed();
+    const Instant now = m_clock.now();
     const std::pair link(from, to);
     Waiting &waiting = m_waiting[id] = {from, to, std::move(parcel), now + delayOf(traits)};
     if (!m_links.isUp(from, to))
         return drop(id, DropReason::Partition);
     if (std::uniform_real_distribution<>()(m_random) < traits.loss)
         return drop(id, DropReason::Loss);
-    if (m_links.isManual() || m_held[link]) {
-        waiting.dueNanos = kHeld;
+    if (m_links.isManual() || m_held.contains(link)) {
+        waiting.due = Instant::never();
         return;
     }
     // A link keeps its order.
-    std::int64_t &last = m_last[link];
-    waiting.dueNanos = last = std::max(waiting.dueNanos, last);
-    if (waiting.dueNanos <= now)
+    Instant &last = m_last[link];
+    waiting.due = last = std::max(waiting.due, last);
+    if (waiting.due <= now && !m_clock.isStopped())
         release(id);
     else
         schedule();
@@ -63,9 +56,22 @@ void Traffic::applyLinks()
         drop(id, DropReason::Partition);
 }
 
-void Traffic::hold(NodeId from, NodeId to, bool held)
+void Traffic::hold(Link link, bool held)
 {
-    m_held[{from, to}] = held;
+    if (held)
+        m_held.insert(link);
+    else
+        m_held.erase(link);
+    for (auto &[id, waiting] : m_waiting)
+        if (Link(waiting.from, waiting.to) == link)
+            waiting.due = held ? Instant::never() : m_clock.now();
+    schedule();
+}
+
+void Traffic::hold(std::uint32_t id)
+{
+    if (const auto found = m_waiting.find(id); found != m_waiting.end())
+        found->second.due = Instant::never();
 }
 
 void Traffic::release(std::uint32_t id)
@@ -97,9 +103,8 @@ void Traffic::delay(std::uint32_t id, Duration by)
     const auto found = m_waiting.find(id);
     if (found == m_waiting.end())
         return;
-    const std::int64_t due = found->second.dueNanos;
-    const std::int64_t from = due == kHeld ? m_clock.nsecsElapsed() : due;
-    found->second.dueNanos = from + by.micros * kNanosPerMicro;
+    Instant &due = found->second.due;
+    due = (due.isNever() ? m_clock.now() : due) + by;
     schedule();
 }
 
@@ -107,7 +112,7 @@ void Traffic::releaseAll()
 {
     std::vector<std::uint32_t> held;
     for (const auto &[id, waiting] : m_waiting)
-        if (waiting.dueNanos == kHeld)
+        if (waiting.due.isNever())
             held.push_back(id);
     for (const std::uint32_t id : held)
         release(id);
@@ -117,15 +122,16 @@ void Traffic::forget()
 {
     m_waiting.clear();
     m_last.clear();
+    m_held.clear();
     m_timer.stop();
 }
 
 void Traffic::passDue()
 {
     std::vector<std::uint32_t> due;
-    const std::int64_t now = m_clock.nsecsElapsed();
+    const Instant now = m_clock.now();
     for (const auto &[id, waiting] : m_waiting)
-        if (waiting.dueNanos <= now)
+        if (waiting.due <= now)
             due.push_back(id);
     for (const std::uint32_t id : due)
         release(id);
@@ -134,14 +140,13 @@ void Traffic::passDue()
 
 void Traffic::schedule()
 {
-    std::int64_t next = kHeld;
+    Instant next = Instant::never();
     for (const auto &[id, waiting] : m_waiting)
-        next = std::min(next, waiting.dueNanos);
-    if (next == kHeld)
-        return m_timer.stop();
-    const auto left =
-        std::chrono::nanoseconds(std::max<std::int64_t>(next - m_clock.nsecsElapsed(), 0));
-    m_timer.start(std::chrono::ceil<std::chrono::milliseconds>(left));
+        next = std::min(next, waiting.due);
+    if (next.isNever() || m_clock.isStopped())
+        m_timer.stop();
+    else
+        m_timer.start(m_clock.until(next));
 }
 
 } // namespace flotilla

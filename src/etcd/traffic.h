@@ -2,11 +2,11 @@
 
 #include <utility>
 
+#include "etcd/member_clock.h"
 #include "etcd/parcel.h"
 #include "trace/event.h"
 #include "trace/link_table.h"
 
-#include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
 
@@ -14,6 +14,7 @@
 #include <functional>
 #include <map>
 #include <random>
+#include <set>
 
 namespace flotilla {
 
@@ -26,16 +27,16 @@ public:
         NodeId from;
         NodeId to;
         Parcel parcel;
-        std::int64_t dueNanos = 0; ///< by m_clock; kHeld: when it is released
+        Instant due; ///< never: it is held
     };
-    static constexpr std::int64_t kHeld = std::numeric_limits<std::int64_t>::max();
+    using Link = std::pair<NodeId, NodeId>; ///< from, to
 
     struct Listener {
         std::function<void(std::uint32_t id)> passed;
         std::function<void(std::uint32_t id, DropReason)> dropped;
     };
 
-    explicit Traffic(Listener listener);
+    Traffic(const MemberClock &clock, Listener listener);
 
     /// A message has come. id: higher than those before.
     void take(std::uint32_t id, NodeId from, NodeId to, Parcel parcel);
@@ -45,11 +46,15 @@ public:
     [[nodiscard]] const LinkTable &links() const { return m_links; }
     /// To be called after a change of links(): messages of links that were cut are dropped.
     void applyLinks();
-    /// Messages of one link, or of all from one member, are held from now on.
-    void hold(NodeId from, NodeId to, bool held);
+    /// Holds the messages of a link from now on, or releases them.
+    void hold(Link link, bool held);
+    [[nodiscard]] const std::set<Link> &heldLinks() const { return m_held; }
+    /// To be called when the clock has changed its speed. While it is stopped, only release() passes messages on.
+    void schedule();
 
     /// Returns what is neither passed on nor dropped, by id.
     [[nodiscard]] const std::map<std::uint32_t, Waiting> &waiting() const { return m_waiting; }
+    void hold(std::uint32_t id);
     void release(std::uint32_t id);
     void drop(std::uint32_t id, DropReason reason);
     void delay(std::uint32_t id, Duration by);
@@ -60,16 +65,14 @@ public:
 
 private:
     void passDue();
-    void schedule();
-    [[nodiscard]] std::int64_t delayOf(const LinkTraits &traits);
+    [[nodiscard]] Duration delayOf(const LinkTraits &traits);
 
+    const MemberClock &m_clock;
     Listener m_listener;
     LinkTable m_links;
     std::map<std::uint32_t, Waiting> m_waiting;
-    std::map<std::pair<NodeId, NodeId>, std::int64_t>
-        m_last; ///< due time of each link's last message
-    std::map<std::pair<NodeId, NodeId>, bool> m_held;
-    QElapsedTimer m_clock;
+    std::map<Link, Instant> m_last; ///< due time of each link's last message
+    std::set<Link> m_held;
     QTimer m_timer;
     std::mt19937_64 m_random{std::random_device{}()};
 };

@@ -222,6 +222,8 @@ void Acts::slow(const LinkHit &link, bool slow)
     const std::int64_t times = slow ? kSlow : 1;
     TraitsChange change;
     change.delay = {common.delayMin * times, common.delayMax * times};
+    if (slow && common.delayMax == Duration{})
+        change.delay = {kDelay, kDelay};
     if (!slow) {
         change.loss = common.loss;
         change.dup = common.dup;
@@ -357,7 +359,7 @@ void Acts::updateLink()
         on(command).setEnabled(some);
     const bool there = some && !now->links.isUp(link->from, link->to);
     const bool back = some && !now->links.isUp(link->to, link->from);
-    const bool slow = some
+    const bool slow = some && now->links.traits(link->from, link->to).delayMax > Duration{}
                       && now->links.traits(link->from, link->to).delayMin
                              >= now->links.commonTraits().delayMin * kSlow;
     on(CommandId::CutLink).setChecked(there && back);

@@ -19,6 +19,8 @@ namespace flotilla {
 enum class CommandId {
     // File
     NewCluster,
+    NewEtcd,
+    WatchEtcd,
     OpenFile,
     OpenLink,
     PreviousRun,
@@ -67,6 +69,7 @@ enum class CommandId {
     CutLinkOneWay,
     SlowLink,
     HealLink,
+    Hold,
     Inspect,
     Why,
     // Time
@@ -85,10 +88,13 @@ enum class CommandId {
     ToBeginning,
     ToPresent,
     SideBySide,
+    CompareWithFile,
     GoToBranch,
     RenameBranch,
     DeleteBranch,
     Bookmark,
+    KeepMark,
+    BackToMark,
     Slower,
     Faster,
     Follow,
@@ -108,6 +114,7 @@ enum class CommandId {
     ShowTiming,
     ShowClients,
     ShowBranches,
+    ShowTerminal,
     Legend,
     Everything,
     ThemeSystem,

@@ -7,15 +7,34 @@
 
 #include <QTimer>
 
+#include <algorithm>
 #include <chrono>
 
 namespace flotilla {
 
-Conductor::Conductor(QObject *parent) : QObject(parent), m_playback(new Playback)
+namespace {
+
+void showStage(const Stage *stage, const MainWindow *window)
+{
+    QObject::connect(stage, &Stage::opened, window, &MainWindow::showOpened);
+    QObject::connect(stage, &Stage::snapshotTaken, window, &MainWindow::showSnapshot);
+    QObject::connect(stage, &Stage::branched, window, &MainWindow::showBranched);
+    QObject::connect(stage, &Stage::reached, window, &MainWindow::showReached);
+    QObject::connect(stage, &Stage::refused, window, &MainWindow::showRefusal);
+    QObject::connect(stage, &Stage::failed, window, &MainWindow::showFailure);
+    QObject::connect(stage, &Stage::printed, window, &MainWindow::printed);
+    QObject::connect(stage, &Stage::saved, window, &MainWindow::traceSaved);
+}
+
+} // namespace
+
+Conductor::Conductor(QObject *parent)
+    : QObject(parent), m_playback(new Playback), m_stage(m_playback)
 {
     m_playback->keepJournal(std::make_unique<Journal>());
     qRegisterMetaType<Snapshot>();
     qRegisterMetaType<RunRequest>();
+    qRegisterMetaType<StageCall>();
     qRegisterMetaType<Action>();
     qRegisterMetaType<RunGoal>();
     qRegisterMetaType<Instant>();
@@ -40,6 +59,10 @@ Conductor::Conductor(QObject *parent) : QObject(parent), m_playback(new Playback
 
 Conductor::~Conductor()
 {
+    connect(m_playback, &Playback::closed, m_playback, [this] {
+        m_stage = m_playback;
+        m_guests.clear();
+    });
     // Straight from that thread: this one waits and handles no events.
     connect(m_playback, &Playback::closed, &m_thread, &QThread::quit, Qt::DirectConnection);
     QMetaObject::invokeMethod(m_playback, &Playback::close, Qt::QueuedConnection);
@@ -56,40 +79,65 @@ void Conductor::record(const std::vector<RunBookmark> &bookmarks)
         Qt::QueuedConnection);
 }
 
+void Conductor::open(const RunRequest &request, const QPointer<MainWindow> &window)
+{
+    if (Stage *before = std::exchange(m_stage, m_playback); before != m_playback) {
+        before->blockSignals(true);
+        before->pause();
+    }
+    std::erase_if(m_guests, [](const Guest &guest) { return guest.maker.expired(); });
+    if (!request.stage)
+        return m_playback->open(request);
+    m_playback->giveWay([this, request, window] {
+        auto guest = std::find_if(m_guests.begin(), m_guests.end(), [&](const Guest &each) {
+            return each.maker.lock() == request.stage;
+        });
+        if (guest == m_guests.end()) {
+            guest = m_guests.insert(guest, {request.stage, (*request.stage)()});
+            showStage(guest->stage.get(), window);
+        }
+        m_stage = guest->stage.get();
+        m_stage->blockSignals(false);
+        m_stage->open(request);
+    });
+}
+
 void Conductor::serve(MainWindow &window)
 {
-    connect(&window, &MainWindow::openRequested, m_playback, &Playback::open);
-    connect(&window, &MainWindow::playRequested, m_playback, &Playback::play);
-    connect(&window, &MainWindow::pauseRequested, m_playback, &Playback::pause);
-    connect(&window, &MainWindow::stepRequested, m_playback, &Playback::step);
-    connect(&window, &MainWindow::speedRequested, m_playback, &Playback::setSpeed);
-    connect(&window, &MainWindow::actionRequested, m_playback, &Playback::act);
-    connect(&window, &MainWindow::runToRequested, m_playback, &Playback::runTo);
+    const auto pass = [&]<typename... Values>(auto signal, void (Stage::*call)(Values...)) {
+        connect(&window, signal, m_playback,
+                [this, call](Values... values) { (m_stage->*call)(values...); });
+    };
+    connect(&window, &MainWindow::openRequested, m_playback,
+            [this, shown = QPointer(&window)](const RunRequest &request) { open(request, shown); });
+    connect(&window, &MainWindow::stageCalled, m_playback,
+            [this](const StageCall &call) { call(*m_stage); });
+    showStage(m_playback, &window);
+    pass(&MainWindow::playRequested, &Stage::play);
+    pass(&MainWindow::pauseRequested, &Stage::pause);
+    pass(&MainWindow::stepRequested, &Stage::step);
+    pass(&MainWindow::speedRequested, &Stage::setSpeed);
+    pass(&MainWindow::actionRequested, &Stage::act);
+    pass(&MainWindow::runToRequested, &Stage::runTo);
     connect(&window, &MainWindow::followRequested, m_playback, &Playback::setFollowing);
     connect(&window, &MainWindow::autopilotRequested, m_playback, &Playback::setAutopilot);
     connect(&window, &MainWindow::clientsRequested, m_playback, &Playback::takeClients);
-    connect(&window, &MainWindow::cancelRequested, m_playback, &Playback::cancel);
-    connect(&window, &MainWindow::helpRequested, m_playback, &Playback::help);
+    pass(&MainWindow::cancelRequested, &Stage::cancel);
+    pass(&MainWindow::helpRequested, &Stage::help);
     connect(&window, &MainWindow::undoRequested, m_playback, &Playback::undo);
-    connect(&window, &MainWindow::branchRequested, m_playback, &Playback::branchAt);
-    connect(&window, &MainWindow::goToBranchRequested, m_playback, &Playback::goToBranch);
-    connect(&window, &MainWindow::removeBranchRequested, m_playback, &Playback::removeBranch);
-    connect(&window, &MainWindow::nameBranchRequested, m_playback, &Playback::nameBranch);
+    pass(&MainWindow::branchRequested, &Stage::branchAt);
+    pass(&MainWindow::goToBranchRequested, &Stage::goToBranch);
+    pass(&MainWindow::removeBranchRequested, &Stage::removeBranch);
+    pass(&MainWindow::nameBranchRequested, &Stage::nameBranch);
     RunFinder *finder = &window.finder();
     connect(finder, &RunFinder::stateRequested, m_playback, &Playback::tellState);
     connect(m_playback, &Playback::stateTold, finder, &RunFinder::showState);
     connect(finder, &RunFinder::branchRequested, m_playback, &Playback::beginPlayed);
-    connect(&window, &MainWindow::snapshotShown, m_playback, &Playback::shown);
+    pass(&MainWindow::snapshotShown, &Stage::shown);
     connect(&window, &MainWindow::recordingRequested, this, &Conductor::record);
     connect(this, &Conductor::recorded, &window, &MainWindow::saveRecording, Qt::QueuedConnection);
     connect(m_playback, &Playback::left, &window.opener(), &RunOpener::showLeft);
-    connect(m_playback, &Playback::opened, &window, &MainWindow::showOpened);
-    connect(m_playback, &Playback::snapshotTaken, &window, &MainWindow::showSnapshot);
-    connect(m_playback, &Playback::branched, &window, &MainWindow::showBranched);
-    connect(m_playback, &Playback::reached, &window, &MainWindow::showReached);
-    connect(m_playback, &Playback::refused, &window, &MainWindow::showRefusal);
     connect(m_playback, &Playback::staysDown, &window, &MainWindow::showDown);
-    connect(m_playback, &Playback::failed, &window, &MainWindow::showFailure);
 }
 
 } // namespace flotilla

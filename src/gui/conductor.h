@@ -1,8 +1,10 @@
 #pragma once
 
+#include "cluster/run_request.h"
 #include "scenario/recording.h"
 
 #include <QObject>
+#include <QPointer>
 #include <QThread>
 
 #include <vector>
@@ -33,8 +35,19 @@ Q_SIGNALS:
     void recorded(const flotilla::RunRecord &run);
 
 private:
+    /// The stage of other servers than the built-in ones.
+    struct Guest {
+        StageMaker::weak_type maker;
+        std::unique_ptr<Stage> stage;
+    };
+    /// Opens a run on its stage; on the conductor's thread.
+    void open(const RunRequest &request, const QPointer<MainWindow> &window);
+
     QThread m_thread;
     Playback *m_playback; ///< lives and dies on the thread
+    // Used on the thread only:
+    Stage *m_stage;              ///< that the window shows
+    std::vector<Guest> m_guests; ///< paused unless they are shown; the window can return to them
 };
 
 } // namespace flotilla

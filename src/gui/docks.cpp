@@ -11,6 +11,7 @@
 #include "gui/panels/rules_panel.h"
 #include "gui/panels/safety_panel.h"
 #include "gui/panels/spacetime_panel.h"
+#include "gui/panels/terminal_panel.h"
 #include "gui/panels/timing_panel.h"
 #include "gui/panels/up_next_panel.h"
 #include "gui/panels/why_panel.h"
@@ -51,6 +52,7 @@ Docks::Docks(QMainWindow *window, Selection *selection, Commands *commands)
     add(new TimingPanel(selection, commands, window), "timingDock", ShowTiming, Tools);
     add(new ClientsPanel(selection, commands, window), "clientsDock", ShowClients, Tools);
     add(m_branches, "branchesDock", ShowBranches, Tools);
+    add(new TerminalPanel(selection, commands, window), "terminalDock", ShowTerminal, Tools);
     connect(m_lessons, &LessonPanel::pointed, this, &Docks::point);
     arrange();
     for (const Docked &docked : std::as_const(m_docked))
@@ -71,7 +73,7 @@ void Docks::add(Panel *panel, const char *name, CommandId toggle, Place place)
     connect(panel, &Panel::branchRequested, this, &Docks::branchRequested);
     connect(panel, &Panel::refused, this, &Docks::refused);
     connectToggle(dock, action);
-    const Docked docked{dock, panel, place};
+    const Docked docked{dock, panel, place, action};
     connect(dock, &QDockWidget::visibilityChanged, this, [this, docked](bool visible) {
         docked.panel->setEnabled(visible); // Tab would go through what stands behind another panel
         if (visible && !docked.panel->gathers())
@@ -195,6 +197,19 @@ void Docks::raise(const QString &name)
     }
 }
 
+void Docks::closeUnavailable()
+{
+    for (const Docked &docked : std::as_const(m_docked)) {
+        if (docked.toggle->isVisible()) {
+            if (m_unavailable.removeOne(docked.dock))
+                docked.dock->show();
+        } else if (m_folded.removeOne(docked.dock) || !docked.dock->isHidden()) {
+            m_unavailable.append(docked.dock);
+            docked.dock->hide();
+        }
+    }
+}
+
 void Docks::favour(const QString &name)
 {
     m_favoured = name;
@@ -212,7 +227,6 @@ double Docks::partOfText() const
     return m_pointsAtTool ? 0.58 : 0.67;
 }
 
-/// Gives a panel that part of what it and the one beside, above or below it have.
 void Docks::share(const QString &name, Qt::Orientation with, double part)
 {
     auto *dock = m_window->findChild<QDockWidget *>(name);

@@ -39,6 +39,10 @@ public:
     [[nodiscard]] BranchesPanel &branches() const { return *m_branches; }
     /// Brings a panel into sight, by its dock's name ("inspectorDock").
     void raise(const QString &name);
+    /// Closes the panels whose commands are hidden in this run. They open again with a run that has them.
+    void closeUnavailable();
+    /// Gives a panel that part of what it and the one beside, above or below it have.
+    void share(const QString &name, Qt::Orientation with, double part);
     /// Into sight, with more room than the panels above or below it: there is something to read.
     void favour(const QString &name);
     /// Too little room for the docks beside the cluster, or for those below it: they are put away, and
@@ -71,6 +75,7 @@ private:
         QDockWidget *dock;
         Panel *panel;
         Place place;
+        QAction *toggle;
     };
     /// toggle: opens and closes the panel, and names it.
     void add(Panel *panel, const char *name, CommandId toggle, Place place);
@@ -79,7 +84,6 @@ private:
     void widenReading();
     void feed(const Docked &docked);
     void fold(Qt::DockWidgetAreas areas, bool away);
-    void share(const QString &name, Qt::Orientation with, double part);
     [[nodiscard]] double partOfText() const;
 
     QMainWindow *m_window;
@@ -91,6 +95,7 @@ private:
     QByteArray m_arranged;                   ///< the window's state at the first start
     QString m_favoured;                      ///< the dock that is never folded
     QList<QDockWidget *> m_folded;           ///< closed for want of room, not by the user
+    QList<QDockWidget *> m_unavailable;      ///< closed for this run
     Snapshot m_snapshot;                     ///< the last one, without its feed
     bool m_crampedBeside = false;
     bool m_crampedBelow = false;

@@ -6,11 +6,13 @@
 #include "gui/canvas/start_card.h"
 #include "gui/canvas/why_button.h"
 #include "gui/docks.h"
+#include "gui/etcd_commands.h"
 #include "gui/files/file_commands.h"
 #include "gui/files/link_commands.h"
 #include "gui/finder/run_finder.h"
 #include "gui/help_commands.h"
 #include "gui/panels/broken_rules_bar.h"
+#include "gui/possible_commands.h"
 #include "gui/presentation.h"
 #include "gui/status_line.h"
 #include "gui/time/autopilot_bar.h"
@@ -98,6 +100,7 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     connectPast();
     connectBranches();
     connectFile();
+    connectEtcd();
     connectLook();
     connectFirstSteps();
     connectRules();
@@ -220,14 +223,17 @@ void MainWindow::showOpened(const Snapshot &snapshot)
     m_ui->canvas->zoomToFit();
     m_bookmarks->begin(m_opener->takeBookmarks());
     const bool isLesson = snapshot.telling && !snapshot.telling->pages.empty();
-    const bool isPlain = !isLesson && !snapshot.scriptRunning && snapshot.turns == 0;
+    const bool isPlain =
+        !isLesson && !snapshot.scriptRunning && snapshot.turns == 0 && !snapshot.parts.proxies;
     if (!isPlain)
         m_opening->end();
     const bool follows =
         !m_opening->isOn() && QSettings().value(QStringLiteral("follow"), true).toBool();
     if (follows != snapshot.following && !isLesson) // a lesson has a pace of its own
         Q_EMIT followRequested(follows);
-    m_ui->canvas->callouts().setSilent(isLesson);
+    m_ui->canvas->callouts().setSilent(isLesson || !snapshot.parts.repeats);
+    showPossibleCommands(*m_commands, snapshot.parts);
+    m_docks->closeUnavailable();
     showSnapshot(snapshot);
     if (!snapshot.traceFile.isEmpty())
         m_cursor->toBeginning();
@@ -235,7 +241,12 @@ void MainWindow::showOpened(const Snapshot &snapshot)
         m_cursor->lookAt(*look);
     if (isLesson)
         m_docks->favour(QStringLiteral("lessonDock"));
-    if (isLesson || snapshot.turns > 0 || !snapshot.traceFile.isEmpty())
+    if (!isLesson && snapshot.parts.proxies) {
+        m_docks->raise(QStringLiteral("terminalDock"));
+        layout()->activate();
+        m_docks->share(QStringLiteral("terminalDock"), Qt::Vertical, 0.45);
+    }
+    if (isLesson || snapshot.turns > 0 || !snapshot.parts.repeats)
         m_start->hide();
     else
         m_start->offer();
@@ -272,7 +283,8 @@ void MainWindow::showSnapshot(const Snapshot &snapshot)
 {
     if (m_opener->isOvertaken())
         return;
-    if (snapshot.violations.size() > m_present.violations.size())
+    const bool isExplained = snapshot.telling && !snapshot.traceFile.isEmpty();
+    if (snapshot.violations.size() > m_present.violations.size() && !isExplained)
         m_docks->raise(QStringLiteral("safetyDock")); // the clock has stopped for it
     if (snapshot.clientPort != 0 && m_present.clientPort == 0)
         m_messages->tell(MessageBar::Tone::Note,
@@ -295,7 +307,7 @@ void MainWindow::showSeen(Snapshot snapshot)
     m_acts->showSnapshot(snapshot);
     m_ui->canvas->setView(snapshot.view);
     m_ui->canvas->setPast(snapshot.past.has_value());
-    m_ui->canvas->setReadOnly(!snapshot.traceFile.isEmpty());
+    m_ui->canvas->setReadOnly(!snapshot.parts.takes(act::Crash{}));
     m_ui->canvas->setNext(nextIn(snapshot), snapshot.playing ? QString() : snapshot.nextEvent);
     m_ui->canvas->setBroken(brokenIn(snapshot.options));
     if (snapshot.playing || (snapshot.view && snapshot.view->now > Instant{}))
@@ -324,16 +336,17 @@ void MainWindow::updateActions()
     m_time->show(m_snapshot, m_appearance.theme());
     on(CommandId::Follow).setEnabled(some);
     on(CommandId::Bookmark).setEnabled(some);
-    on(CommandId::FindRun).setEnabled(some && m_snapshot.traceFile.isEmpty());
+    on(CommandId::FindRun).setEnabled(some);
     on(CommandId::Follow).setChecked(m_snapshot.following);
     on(CommandId::Autopilot).setEnabled(some);
     on(CommandId::Autopilot).setChecked(m_snapshot.autopilot.on);
     on(CommandId::TakeClients).setEnabled(some);
-    on(CommandId::TakeClients).setVisible(m_snapshot.parts.ports);
     on(CommandId::TakeClients).setChecked(m_snapshot.clientPort != 0);
     on(CommandId::Cancel).setEnabled(m_snapshot.goal || m_until->isSearching());
     m_files->showSnapshot(m_snapshot);
     m_links->showSnapshot(m_snapshot);
+    m_etcd->showSnapshot(m_snapshot);
+    showPossibleCommands(*m_commands, m_snapshot.parts);
 }
 
 /// What is meant for a run that is about to end does not befall the one that follows.

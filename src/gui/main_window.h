@@ -26,6 +26,7 @@ class BrokenRulesBar;
 class Docks;
 class CornerColumn;
 class CutTool;
+class EtcdCommands;
 class FileCommands;
 class LinkCommands;
 class OpeningPace;
@@ -90,6 +91,10 @@ Q_SIGNALS:
     void cancelRequested();
     void recordingRequested(const std::vector<flotilla::RunBookmark> &bookmarks);
     void snapshotShown();
+    void stageCalled(const flotilla::StageCall &call);
+    // From the stage, for the parts of the window:
+    void printed(const QString &text);
+    void traceSaved(const QString &file);
 
 public Q_SLOTS:
     void showOpened(const flotilla::Snapshot &snapshot);
@@ -121,6 +126,7 @@ private:
     void connectPast();
     void connectBranches();
     void connectFile();
+    void connectEtcd();
     void connectLook();
     void connectFirstSteps();
     void connectCanvas();
@@ -150,6 +156,7 @@ private:
     Docks *m_docks;
     FileCommands *m_files;
     LinkCommands *m_links;
+    EtcdCommands *m_etcd = nullptr;
     TimeCursor *m_cursor;
     TimeCommands *m_time = nullptr;
     TransportBar *m_transport;

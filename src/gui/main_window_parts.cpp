@@ -7,6 +7,7 @@
 #include "gui/canvas/start_card.h"
 #include "gui/canvas/why_button.h"
 #include "gui/docks.h"
+#include "gui/etcd_commands.h"
 #include "gui/files/file_commands.h"
 #include "gui/files/link_commands.h"
 #include "gui/finder/run_finder.h"
@@ -14,6 +15,7 @@
 #include "gui/look_commands.h"
 #include "gui/panels/branches_panel.h"
 #include "gui/panels/feed_panel.h"
+#include "gui/panels/terminal_panel.h"
 #include "gui/presentation.h"
 #include "gui/time/autopilot_bar.h"
 #include "gui/time/beside_bar.h"
@@ -117,7 +119,7 @@ void MainWindow::connectPast()
 {
     connect(m_cursor, &TimeCursor::moved, this, [this] {
         m_start->hide();
-        if (m_cursor->isPast() && m_present.playing)
+        if (m_cursor->isPast() && m_present.playing && m_present.parts.paces)
             Q_EMIT pauseRequested(); // the servers rest while one looks back
         Snapshot present = m_present;
         showSeen(m_cursor->asSeen(present));
@@ -192,12 +194,24 @@ void MainWindow::connectFile()
             [this] { Q_EMIT recordingRequested(m_bookmarks->all()); });
     connect(m_files, &FileCommands::told, this,
             [this](MessageBar::Tone tone, const QString &text) { m_messages->tell(tone, text); });
+    connect(m_files, &FileCommands::comparisonRead, m_beside, &SideBySide::showBeside);
     m_links = new LinkCommands(m_commands, m_opener, m_opener->page(), this);
     connect(m_links, &LinkCommands::recordingRequested, m_files, &FileCommands::recordingRequested);
     connect(m_links, &LinkCommands::told, m_files, &FileCommands::told);
     when(CommandId::Quit, &QWidget::close);
     connect(m_opener, &RunOpener::ended, m_messages, &QWidget::hide);
     connect(m_opener, &RunOpener::ended, findChild<FeedPanel *>(), &FeedPanel::showAll);
+}
+
+void MainWindow::connectEtcd()
+{
+    auto *terminal = findChild<TerminalPanel *>();
+    m_etcd = new EtcdCommands(m_commands, m_selection, m_opener, this);
+    connect(m_etcd, &EtcdCommands::stageCalled, this, &MainWindow::stageCalled);
+    connect(terminal, &TerminalPanel::stageCalled, this, &MainWindow::stageCalled);
+    connect(m_files, &FileCommands::stageCalled, this, &MainWindow::stageCalled);
+    connect(this, &MainWindow::printed, terminal, &TerminalPanel::print);
+    connect(this, &MainWindow::traceSaved, m_files, &FileCommands::endSaving);
 }
 
 void MainWindow::connectLook()

@@ -21,7 +21,6 @@ MemberCommands::MemberCommands(Commands *commands, Selection *selection, QObject
 void MemberCommands::showSnapshot(const Snapshot &snapshot)
 {
     m_view = snapshot.view;
-    m_isTrace = !snapshot.traceFile.isEmpty();
     update();
     if (!m_view || snapshot.past || m_joins.empty())
         return;
@@ -37,7 +36,7 @@ void MemberCommands::showSnapshot(const Snapshot &snapshot)
 
 const ServerView *MemberCommands::leader() const
 {
-    return m_view && !m_isTrace && m_view->now > Instant{} ? m_view->leader() : nullptr;
+    return m_view && m_view->now > Instant{} ? m_view->leader() : nullptr;
 }
 
 const ServerView *MemberCommands::chosen() const

@@ -43,7 +43,6 @@ private:
     Commands *m_commands;
     Selection *m_selection;
     std::shared_ptr<const ClusterView> m_view; ///< null: there is no run
-    bool m_isTrace = false;
     std::string m_joins; ///< a server that becomes a voter as soon as it is there; "": none
 };
 

@@ -81,8 +81,9 @@ void StatusLine::show(const Snapshot &snapshot)
     m_hash->setText(snapshot.turns == 0
                         ? tr("none yet")
                         : QStringLiteral("%1").arg(snapshot.runHash, 16, 16, QLatin1Char('0')));
-    static_cast<QFormLayout *>(m_folder->parentWidget()->layout())
-        ->setRowVisible(m_folder, snapshot.parts.files);
+    auto *form = static_cast<QFormLayout *>(m_folder->parentWidget()->layout());
+    form->setRowVisible(m_hash, snapshot.parts.repeats);
+    form->setRowVisible(m_folder, snapshot.parts.files);
     m_folder->setText(QDir::toNativeSeparators(snapshot.traceFile.isEmpty() ? snapshot.dataFolder
                                                                             : snapshot.traceFile));
 }
@@ -96,7 +97,8 @@ void StatusLine::showCheck(const Snapshot &snapshot)
                           : report.equal ? m_appearance->good()
                                          : m_appearance->theme().alarm;
     m_check->setToolTip(
-        isTrace || isChecked
+        !snapshot.parts.repeats ? tr("Click to see where the files of this run are.")
+        : isChecked
             ? tr("The reference simulation repeats the run without sockets and files. Both must "
                  "have the same state after every event. Click to see the run's hash and folder.")
             : tr(
@@ -108,6 +110,8 @@ void StatusLine::showCheck(const Snapshot &snapshot)
     }
     if (isTrace)
         m_check->setText(tr("A recording: no servers are running"));
+    else if (!snapshot.engineWords.isEmpty())
+        m_check->setText(snapshot.engineWords);
     else if (!isChecked)
         m_check->setText(tr("Simulated servers"));
     else if (!report.equal)

@@ -176,7 +176,7 @@ QString nameOf(const ClusterView &view, NodeId id)
 QString roleWords(const ServerView &server)
 {
     if (!server.up)
-        return Phrases::tr("crashed");
+        return server.isPolled ? Phrases::tr("no reply") : Phrases::tr("crashed");
     if (server.paused)
         return Phrases::tr("paused");
     switch (server.status.role) {

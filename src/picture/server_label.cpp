@@ -56,6 +56,8 @@ public:
         line(std::array{name, piece(roleWord(m_drawing.view, m_server),
                                     leads || changed().state.contains(m_server.id))});
         m_y += nameLine / 2 + lineHeight() / 2;
+        if (m_server.isPolled)
+            return drawPolled();
         const bool isShort = layout.detail == ClusterLayout::Detail::Short;
         const bool isNew = m_server.log.lastIndex() == Index{}
                            && m_server.status.lastLogIndex == Index{}
@@ -100,6 +102,22 @@ private:
         m_y += lineHeight();
         line(
             std::array{commit, piece(QStringLiteral("·"), false), isHindered ? hindered : applied});
+    }
+
+    /// Its commit index, and how many committed entries the leader knows it to lack.
+    void drawPolled()
+    {
+        const Index commit = m_server.status.commitIndex;
+        if (m_server.up && commit != Index{})
+            line(std::array{piece(Text::tr("commit %1").arg(commit.value), false)});
+        const ServerView *leader = m_drawing.view.leader();
+        if (!leader || !leader->status.peers.contains(m_server.id))
+            return;
+        const Index match = leader->status.matchIndex[m_server.id.value];
+        m_y += m_server.up ? lineHeight() : 0;
+        if (match != Index{} && match < leader->status.commitIndex)
+            line(std::array{piece(
+                Text::tr("%1 behind").arg(leader->status.commitIndex.value - match.value), true)});
     }
 
     void drawDown(bool isShort)
@@ -181,7 +199,7 @@ private:
 QString roleWord(const ClusterView &view, const ServerView &server)
 {
     if (!server.up)
-        return Text::tr("crashed");
+        return server.isPolled ? Text::tr("no reply") : Text::tr("crashed");
     const Configuration &members = view.members;
     if (!server.voter)
         return members.learners.contains(server.id) ? Text::tr("learner") : Text::tr("not a voter");

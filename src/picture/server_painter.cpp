@@ -245,8 +245,8 @@ private:
         const bool words = m_radius >= kRoomForWords;
         drawCross(m_painter, at(words ? -0.16 : 0), m_radius * 0.36, m_theme.alarm);
         if (words)
-            m_drawing.lettering.draw(at(0.5), Text::tr("crashed"), {std::max(8.0, m_radius * 0.25)},
-                                     m_theme.quiet);
+            m_drawing.lettering.draw(at(0.5), roleWord(m_drawing.view, m_server),
+                                     {std::max(8.0, m_radius * 0.25)}, m_theme.quiet);
     }
 
     [[nodiscard]] QPointF at(qreal down) const { return m_centre + QPointF(0, m_radius * down); }

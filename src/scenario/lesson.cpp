@@ -1,7 +1,5 @@
 #include "scenario/lesson.h"
 
-#include "scenario/check.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -24,10 +22,9 @@ bool belongsToPage(const Statement &statement)
                       statement.what);
 }
 
-Telling::Page pageAt(const Engine &engine, const QString &text)
+Telling::Page pageAt(const Timeline &timeline, const QString &text)
 {
-    const Timeline timeline = engine.timeline();
-    return {text, {}, {}, false, engine.now(), timeline.isEmpty() ? 0 : timeline.end() - 1};
+    return {text, {}, {}, false, timeline.frontier(), timeline.isEmpty() ? 0 : timeline.end() - 1};
 }
 
 } // namespace
@@ -74,7 +71,8 @@ bool Lesson::mayBegin(const Statement &statement)
     return false;
 }
 
-bool Lesson::begin(const Statement &statement, const Engine &engine)
+bool Lesson::begin(const Statement &statement, const std::function<Timeline()> &timeline,
+                   const ServerView *leader)
 {
     return std::visit(
         Overload{
@@ -83,14 +81,15 @@ bool Lesson::begin(const Statement &statement, const Engine &engine)
                 return false;
             },
             [&](const line::Say &say) {
-                change(
-                    [&](Telling &telling) { telling.pages.push_back(pageAt(engine, say.text)); });
+                change([&](Telling &telling) {
+                    telling.pages.push_back(pageAt(timeline(), say.text));
+                });
                 m_isUnread = true;
                 return false;
             },
             [&](const line::Look &look) {
-                const ServerView *leader = look.at == u"leader" ? findLeader(engine, {}) : nullptr;
-                const QString at = leader ? QString::fromStdString(leader->name) : look.at;
+                const QString at =
+                    leader && look.at == u"leader" ? QString::fromStdString(leader->name) : look.at;
                 change([&](Telling &telling) {
                     if (!telling.pages.empty())
                         telling.pages.back().looks.append(at);
@@ -104,7 +103,7 @@ bool Lesson::begin(const Statement &statement, const Engine &engine)
             [&](const line::Try &task) {
                 change([&](Telling &telling) {
                     if (telling.pages.empty())
-                        telling.pages.push_back(pageAt(engine, {}));
+                        telling.pages.push_back(pageAt(timeline(), {}));
                     telling.pages.back().task = task.text;
                 });
                 if (isRead())
@@ -140,6 +139,27 @@ void Lesson::end(const QString &trouble)
 TimeWish Lesson::takeWish()
 {
     return std::exchange(m_wish, {});
+}
+
+TellingPtr lessonAbout(const Timeline &timeline, const Script &script)
+{
+    auto telling = std::make_shared<Telling>();
+    Instant at;
+    for (const Statement &statement : script.statements)
+        std::visit(
+            Overload{
+                [&](const line::Title &title) { telling->title = title.text; },
+                [&](const line::At &line) { at = line.instant; },
+                [&](const line::Say &say) {
+                    telling->pages.push_back({say.text, {}, {}, false, at, timeline.lastUpTo(at)});
+                },
+                [&](const line::Look &look) { telling->pages.back().looks.append(look.at); },
+                [](const auto &) {}},
+            statement.what);
+    telling->file = script.fileName;
+    telling->pageCount = telling->pages.size();
+    telling->isOver = true;
+    return telling;
 }
 
 } // namespace flotilla

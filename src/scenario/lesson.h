@@ -23,7 +23,8 @@ public:
     /// False: the page at hand is to be read first, and time is to stop.
     [[nodiscard]] bool mayBegin(const Statement &statement);
     /// A line begins. True: it is a task, and time waits for the reader to take it up.
-    bool begin(const Statement &statement, const Engine &engine);
+    bool begin(const Statement &statement, const std::function<Timeline()> &timeline,
+               const ServerView *leader);
     /// The line has been played to its end.
     void finish(const Statement &statement);
     /// The last line has been played, or, with trouble, one that could not be.
@@ -44,5 +45,8 @@ private:
     bool m_isUnread = false; ///< the page at hand is new
     TimeWish m_wish;
 };
+
+/// Returns all pages of a lesson about a recorded run. Its `at` lines say which time each page shows.
+[[nodiscard]] TellingPtr lessonAbout(const Timeline &timeline, const Script &script);
 
 } // namespace flotilla

@@ -131,7 +131,10 @@ bool Runner::begin(const Statement &statement)
     tell(statement);
     Statement begun = statement;
     auto *task = std::get_if<line::Try>(&begun.what);
-    const bool isTaken = m_lesson && m_lesson->begin(statement, m_engine);
+    const bool isTaken =
+        m_lesson
+        && m_lesson->begin(
+            statement, [this] { return m_engine.timeline(); }, findLeader(m_engine, {}));
     if (isTaken)
         task->until.within = kReadersPatience;
     m_helps = task && !isTaken;

@@ -247,6 +247,7 @@ ClusterView Timeline::Reading::view() const
         server.name = m_timeline.m_names->servers[i];
         server.up = state.up;
         server.paused = state.paused;
+        server.isPolled = m_timeline.m_isPolled;
         server.changesMembers = state.changesMembers;
         server.status = state.status;
         server.log = line(state.line).prefix(state.status.lastLogIndex);

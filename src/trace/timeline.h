@@ -221,6 +221,7 @@ private:
     std::uint64_t m_end = 0;
     Instant m_frontier;
     NodeSet m_voters;
+    bool m_isPolled = false; ///< as in ServerView, of all servers
     std::size_t m_bytes = 0;
     /// What is shared by all moments takes, of m_bytes.
     struct Shared {

@@ -107,6 +107,7 @@ private:
     [[nodiscard]] std::size_t bytes() const;
 
     NodeSet m_voters;
+    bool m_isPolled = false;
     std::size_t m_mostBytes;
     std::shared_ptr<const Names> m_names;
     timeline::State m_state; ///< as the bytes tell it

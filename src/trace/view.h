@@ -24,6 +24,8 @@ struct ServerView {
     std::string name;
     bool up = true;
     bool paused = false;
+    /// Only its status is known, by polling: its log is left empty, and "down" means that it does not reply.
+    bool isPolled = false;
     bool voter = true;     ///< in the cluster's configuration, ClusterView::members
     Configuration members; ///< that it acts on: the latest in its log, committed or not (§6)
     /// Of a leader: a change of members is under way. New voters are learners until they have caught up.

@@ -115,8 +115,10 @@ bool WhyTeller::stoodAtOnce(At at, NodeId candidate, Term term, std::size_t lead
         handled(at, *told, TimeoutNow{}, leadsTo);
         return true;
     }
-    if (before(at, candidate).status.role != Role::PreCandidate
-        || !m_past.moment(at).marks.contains(Mark::Message))
+    const ServerView &was = before(at, candidate);
+    const bool isByTimer =
+        !m_past.moment(at).marks.contains(Mark::Message) && !was.timer.due.isNever();
+    if (was.status.role != Role::PreCandidate || isByTimer)
         return false;
     const std::size_t step =
         add(at, candidate,

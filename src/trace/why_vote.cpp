@@ -265,8 +265,22 @@ void WhyTeller::stood(At at, NodeId candidate, Term term, std::size_t leadsTo)
 /// What kept a leader from being heard.
 void WhyTeller::silenceOf(At at, const ServerView &waiting, std::size_t leadsTo)
 {
-    if (!waiting.leader || full())
+    if (full())
         return;
+    if (!waiting.leader) {
+        // Without timers to explain a split vote, the answer goes on with the loss of the last leader.
+        const At since = !waiting.timer.due.isNever()
+                             ? m_past.first()
+                             : m_past.since(at, [&](const ClusterView &view) {
+                                   const ServerView *then = view.server(waiting.id);
+                                   return then && then->up && !then->leader;
+                               });
+        const ServerView *was =
+            since == m_past.first() ? nullptr : m_past.server(since - 1, waiting.id);
+        if (was && was->leader && was->leader != was->id)
+            silenceOf(since - 1, *was, leadsTo);
+        return;
+    }
     const NodeId leader = *waiting.leader;
     const NodeId follower = waiting.id;
     const ServerView &then = after(at, leader);
@@ -281,10 +295,22 @@ void WhyTeller::silenceOf(At at, const ServerView &waiting, std::size_t leadsTo)
         return;
     }
     const auto isCut = [&](const ClusterView &view) { return !view.links.isUp(leader, follower); };
+    const RaftOptions &options = m_past.timeline().options(at)[follower.value];
+    const auto isSlow = [&](const ClusterView &view) {
+        return view.links.traits(leader, follower).delayMin >= options.electionTimeoutMin;
+    };
     if (isCut(m_past.view(at)))
         add(m_past.since(at, isCut), leader,
             phrase("Why", "The link from %1 to %2 was cut").arg(name(leader), name(follower)), "",
             leadsTo);
+    else if (isSlow(m_past.view(at)))
+        add(m_past.since(at, isSlow), leader,
+            phrase("Why", "The link from %1 to %2 became slower than the election timeout")
+                .arg(name(leader), name(follower)),
+            "", leadsTo);
+    else if (options.checkQuorum && !then.leader && then.status.role == Role::Follower
+             && then.status.currentTerm == waiting.status.currentTerm)
+        follows(at, leader, leadsTo); // it has stepped down
 }
 
 /// "If votes received from majority of servers: become leader" (Figure 2, Candidates, §5.2).

@@ -51,6 +51,6 @@ def _flags_of(entry: dict[str, Any]) -> tuple[list[str], str | None]:
             header = words.pop(0)
         elif word == "-o":
             words.pop(0)
-        elif word not in ("-c", "-Winvalid-pch", entry["file"]):
+        elif word not in ("-c", "-Winvalid-pch", entry["file"]) and not word.startswith("--param"):
             flags.append(word)
     return flags, header

@@ -14,9 +14,9 @@ set(may_store core trace)
 set(may_node core trace schedule link store)
 set(may_cluster ${may_node} node)
 set(may_scenario ${may_cluster} cluster explore recording)
-set(may_etcd core trace schedule scenario)
+set(may_etcd core trace schedule cluster scenario)
 set(may_picture core trace)
-set(may_gui core trace recording schedule explore store cluster scenario picture) # never node or link
+set(may_gui core trace recording schedule explore store cluster scenario etcd picture) # never node or link
 set(may_app ${may_scenario} scenario etcd picture gui)
 set(layers core trace recording schedule explore link store node cluster scenario etcd picture gui app)
 set(without_qt core trace recording schedule explore)

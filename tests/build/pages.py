@@ -249,7 +249,7 @@ def lesson_complaints() -> list[str]:
     """Returns the lessons that the page on teaching lacks."""
     page = (ROOT / "resources/docs/teaching.md").read_text(encoding="utf-8")
     complaints = []
-    for number, lesson in enumerate(sorted((ROOT / "resources/lessons").glob("*.flotilla")), 1):
+    for number, lesson in enumerate(sorted((ROOT / "resources/lessons").rglob("*.flotilla"), key=lambda f: f.name), 1):
         title = re.search(r'^title "(.+)"', lesson.read_text(encoding="utf-8"), re.MULTILINE)
         if title and f"| {number} {title[1]} |" not in page:
             complaints.append(f"resources/docs/teaching.md: lesson {number} is {title[1]}")

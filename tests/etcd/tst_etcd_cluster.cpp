@@ -198,7 +198,7 @@ class TestEtcdCluster : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (QStandardPaths::findExecutable(QStringLiteral("etcd")).isEmpty())
+        if (!kCanRunMembers || QStandardPaths::findExecutable(QStringLiteral("etcd")).isEmpty())
             QSKIP("there is no etcd in PATH");
     }
     void doesWhatItIsTold();
@@ -261,7 +261,7 @@ void TestEtcdCluster::doesWhatItIsTold()
     const std::uint32_t sent = run.cluster->sentCount();
     QTest::qWait(300); // many heartbeats long
     QCOMPARE(run.cluster->sentCount(), sent);
-    run.cluster->goOn();
+    run.cluster->setSpeed(1);
     QTRY_VERIFY_WITH_TIMEOUT(run.cluster->sentCount() > sent, kPatience);
 
     QVERIFY(run.cluster->goBack(QStringLiteral("a")));

@@ -1,5 +1,6 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/conductor.h"
+#include "gui/files/lesson_shelf.h"
 #include "gui/files/run_book.h"
 #include "gui/main_window.h"
 #include "gui/time/tape_view.h"
@@ -77,14 +78,48 @@ private Q_SLOTS:
             open({m_trace, {}, false});
             if (!past)
                 m_window->cursor().toPresent();
-            action("CrashRandom")->trigger();
+            QVERIFY(!action("CrashRandom")->isVisible());
+            Q_EMIT m_window->findChild<ClusterCanvas *>()->activated(Names::serverId(0));
             QTRY_VERIFY(bar()->text().contains(QStringLiteral("This is a trace")));
             QVERIFY(view()->servers.front().up);
         }
         action("SaveRun")->trigger();
         QVERIFY(bar()->text().contains(QStringLiteral("cannot be saved as a scenario")));
-        action("AddServer")->trigger();
-        QVERIFY(bar()->text().contains(QStringLiteral("fixed number of servers")));
+        QVERIFY(!action("AddServer")->isVisible());
+    }
+
+    /// A folder opens on its first broken rule, and a good run can stand beside it.
+    void showsRecordingsSideBySide()
+    {
+        const QString runs = QStringLiteral(FLOTILLA_SOURCE_DIR "/tests/recording/runs");
+        open({runs, {}, false});
+        QTRY_VERIFY(bar()->text().contains(QStringLiteral("electionHandler.go:39")));
+        QCOMPARE(view()->now.micros / 10'000, 116);
+        action("CompareWithFile")->trigger();
+        auto *dialog = m_window->findChild<QFileDialog *>();
+        Q_EMIT dialog->fileSelected(runs + QStringLiteral("/right-2.raft"));
+        dialog->close();
+        auto *beside = m_window->findChild<QWidget *>(QStringLiteral("branchPicture"));
+        QTRY_VERIFY_WITH_TIMEOUT(beside->isVisible(), 20'000);
+        QVERIFY(beside->accessibleName().contains(QStringLiteral("right-2.raft")));
+    }
+
+    /// Each page shows the state that its text speaks of.
+    void explainsABrokenRecording()
+    {
+        const QString lesson = shelfLessons()[15].file;
+        QVERIFY(m_window->opener().openScenario(lesson));
+        QTRY_VERIFY_WITH_TIMEOUT(action("LessonNext")->isEnabled(), 20'000);
+        const auto next = [this](std::size_t server) {
+            action("LessonNext")->trigger();
+            return view()->servers[server].status;
+        };
+        QCOMPARE(next(0).commitIndex, Index{1});
+        QCOMPARE(next(1).votedFor, Names::serverId(0));
+        QCOMPARE(next(1).votedFor, Names::serverId(2));
+        QVERIFY(!isLessonDone(lesson));
+        QCOMPARE(next(2).role, Role::Leader);
+        QVERIFY(isLessonDone(lesson));
     }
 
     /// What is wrong is told with its line, and there is something to see all the same.

@@ -14,10 +14,10 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
     };
     static constexpr std::initializer_list<CommandId> kClient = {SubmitCommand, Inspect, Why};
     static constexpr std::initializer_list<CommandId> kMessage = {
-        DeliverMessage, DropMessage, DelayMessage, DuplicateMessage, Inspect, Why,
+        DeliverMessage, DropMessage, DelayMessage, DuplicateMessage, Hold, Inspect, Why,
     };
     static constexpr std::initializer_list<CommandId> kLink = {
-        CutLink, CutLinkOneWay, SlowLink, HealLink, Inspect,
+        CutLink, CutLinkOneWay, SlowLink, HealLink, Hold, Inspect,
     };
     static constexpr std::initializer_list<CommandId> kCluster = {
         SubmitSomething, CrashLeader, BringAllBack, Partition,

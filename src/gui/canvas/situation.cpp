@@ -41,6 +41,12 @@ public:
                         .arg(termOf(*rivals.front())),
                     tr("A term must have one leader at most: Election Safety is violated.")};
         const ServerView *leader = m_leaders.empty() ? nullptr : m_leaders.front();
+        if (m_view.servers.front().isPolled)
+            return {leader ? tr("%1 leads term %2.").arg(name(*leader)).arg(termOf(*leader))
+                           : tr("No member reports that it leads."),
+                    tr("%1 of %2 members reply to status requests.")
+                        .arg(voters() - m_down)
+                        .arg(voters())};
         if (voters() - m_down - m_paused < majority())
             return withoutMajority(leader);
         if (const Servers candidates = candidatesAfter(leader); !candidates.empty())
@@ -236,8 +242,9 @@ private:
                 && (!first || server.timer.due < first->timer.due))
                 first = &server;
         const QString headline = tr("There is no leader.");
-        if (!first)
-            return {headline, tr("No election timer is running.")};
+        if (!first) // the timers of other programs are not known
+            return {headline,
+                    tr("The first server whose election timer expires starts an election.")};
         return {headline, tr("The election timer of %1 expires first. Then %1 starts an election.")
                               .arg(name(*first))};
     }

@@ -1,5 +1,6 @@
 #include "gui/files/file_commands.h"
 
+#include "cluster/stage.h"
 #include "gui/commands.h"
 #include "gui/dialogs/film_dialog.h"
 #include "gui/dialogs/new_cluster_dialog.h"
@@ -82,6 +83,7 @@ FileCommands::FileCommands(Commands *commands, RunOpener *opener, std::function<
     };
     when(CommandId::NewCluster, [this] { chooseCluster(); });
     when(CommandId::OpenFile, [this] { chooseFile(); });
+    when(CommandId::CompareWithFile, [this] { chooseComparison(); });
     when(CommandId::SaveRun, [this] { saveRun(); });
     when(CommandId::ExportPicture, [this] { choosePicture(); });
     when(CommandId::ExportFilm, [this] { showFilmDialog(); });
@@ -134,12 +136,13 @@ void FileCommands::showSnapshot(const Snapshot &snapshot)
 {
     for (const CommandId command :
          {CommandId::SaveRun, CommandId::ExportPicture, CommandId::CopyPicture,
-          CommandId::ExportFilm, CommandId::Print})
+          CommandId::ExportFilm, CommandId::Print, CommandId::CompareWithFile})
         (*m_commands)[command]->setEnabled(snapshot.view != nullptr);
     (*m_commands)[CommandId::PreviousRun]->setEnabled(m_opener->canGoBack());
     m_servers = snapshot.view ? snapshot.view->servers.size() : 0;
     m_timeline = snapshot.timeline;
     m_speed = snapshot.speed;
+    m_repeats = snapshot.parts.repeats;
     m_isTrace = !snapshot.traceFile.isEmpty();
 }
 
@@ -153,10 +156,6 @@ void FileCommands::chooseCluster()
 
 void FileCommands::changeServerCount(int by)
 {
-    if (m_isTrace)
-        return Q_EMIT told(MessageBar::Tone::Problem,
-                           tr("A trace has a fixed number of servers. Open a new cluster to choose "
-                              "how many there are."));
     // Pressed twice, it counts from the run that is being opened.
     const std::size_t now = m_opener->isOpening() ? m_opener->setup().servers.size() : m_servers;
     if (m_servers > 0)
@@ -192,7 +191,7 @@ void FileCommands::open(const QString &file)
                         .arg(QDir::toNativeSeparators(file)));
         beginSomething();
     } else if (isTraceFile(file)) {
-        openTrace(file);
+        readTrace(file, [this, file](const auto &trace) { m_opener->openTrace(file, trace); });
     } else if (m_opener->openScenario(file)) {
         m_recent->note(file);
     } else {
@@ -206,7 +205,22 @@ void FileCommands::beginSomething()
         m_opener->openPlain(5, RunOpener::kUsualSeed);
 }
 
-void FileCommands::openTrace(const QString &file)
+void FileCommands::chooseComparison()
+{
+    m_chooser->chooseToRead({tr("Compare with a recording or a trace"),
+                             {tr("Recordings and traces (*.raft *.ndjson)"), tr("All files (*)")},
+                             0,
+                             folder(),
+                             {}},
+                            [this](const QString &file) {
+                                readTrace(file, [this, file](const auto &trace) {
+                                    Q_EMIT comparisonRead(QFileInfo(file).fileName(),
+                                                          trace->timeline);
+                                });
+                            });
+}
+
+void FileCommands::readTrace(const QString &file, const TraceRead &then)
 {
     const auto read = std::make_shared<std::shared_ptr<const ImportedTrace>>();
     runErrand(
@@ -218,14 +232,14 @@ void FileCommands::openTrace(const QString &file)
             *read = std::make_shared<const ImportedTrace>(*std::move(trace));
             return Done{};
         },
-        [this, file, read](const Result<Done> &done) {
+        [this, file, read, then](const Result<Done> &done) {
             if (!done) {
                 beginSomething();
                 return Q_EMIT told(MessageBar::Tone::Problem,
                                    QString::fromStdString(done.error().message));
             }
             m_recent->note(file);
-            m_opener->openTrace(file, *read);
+            then(*read);
         });
 }
 
@@ -236,8 +250,18 @@ void FileCommands::saveRun()
         Q_EMIT told(MessageBar::Tone::Problem,
                     tr("A trace contains events but no actions, so it cannot be saved as a "
                        "scenario. The trace file itself is the record."));
-    else
+    else if (m_repeats)
         Q_EMIT recordingRequested();
+    else
+        m_chooser->chooseToSave({tr("Save the run"),
+                                 {tr("Trace: all events (*.ndjson)")},
+                                 0,
+                                 folder(),
+                                 proposed(QStringLiteral("ndjson"))},
+                                [this](const QString &file, int) {
+                                    Q_EMIT stageCalled(
+                                        [file](Stage &stage) { stage.saveTrace(file); });
+                                });
 }
 
 bool FileCommands::mayClose()

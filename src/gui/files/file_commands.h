@@ -1,5 +1,6 @@
 #pragma once
 
+#include "cluster/run_request.h"
 #include "cluster/snapshot.h"
 #include "gui/widgets/message_bar.h"
 #include "picture/film.h"
@@ -38,6 +39,8 @@ public:
     void showSnapshot(const Snapshot &snapshot);
     /// Asks where to, and writes the run there.
     void saveRecording(const RunRecord &run);
+    /// The run has been saved there.
+    void endSaving(const QString &file);
     /// Returns true for files and for links to Flotilla.
     [[nodiscard]] static bool canDrop(const QMimeData *mime);
     /// Opens the file or link that was dropped, whatever its name; of several, tells that one is wanted.
@@ -51,6 +54,9 @@ public:
 
 Q_SIGNALS:
     void recordingRequested();
+    void stageCalled(const flotilla::StageCall &call);
+    /// Emitted with the run that is to be shown beside the open one.
+    void comparisonRead(const QString &name, const flotilla::Timeline &timeline);
     void told(flotilla::MessageBar::Tone tone, const QString &text);
 
 protected:
@@ -66,7 +72,9 @@ private:
     void choosePicture();
     void choosePrinter();
     void copyPicture();
-    void openTrace(const QString &file);
+    using TraceRead = std::function<void(const std::shared_ptr<const ImportedTrace> &)>;
+    void readTrace(const QString &file, const TraceRead &then);
+    void chooseComparison();
     void saveRun();
     void saveTrace(const QString &file, const RunRecord &run);
     void save(const QString &file, const QString &scenario);
@@ -81,8 +89,6 @@ private:
     [[nodiscard]] QString proposed(const QString &suffix) const;
     void noteFolder(const QString &file);
     void tellSaved(const QString &file);
-    /// The run has been saved there.
-    void endSaving(const QString &file);
 
     Commands *m_commands;
     RunOpener *m_opener;
@@ -96,6 +102,7 @@ private:
     std::size_t m_servers = 0; ///< 0: there is no run
     double m_speed = 0.02;
     bool m_isTrace = false; ///< and no run is shown
+    bool m_repeats = true;  ///< as in EngineParts
     enum class Closing { No, WhenSaved, Yes };
     Closing m_closing = Closing::No;
 };

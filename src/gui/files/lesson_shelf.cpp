@@ -20,6 +20,17 @@ QString folder()
     return QStringLiteral(":/flotilla/lessons");
 }
 
+QStringList lessonFiles()
+{
+    QStringList files;
+    for (const char *part : {"", "/recorded", "/etcd"})
+        for (const QFileInfo &file :
+             QDir(folder() + QLatin1StringView(part)).entryInfoList(QDir::Files, QDir::Name))
+            if (file.suffix() == u"flotilla")
+                files.append(file.filePath());
+    return files;
+}
+
 /// Found without reading the whole scenario: the window has ten of them at its start.
 QString titleIn(const QString &fileName)
 {
@@ -67,10 +78,8 @@ QString lessonText(const QString &text)
 QList<ShelfLesson> shelfLessons()
 {
     QList<ShelfLesson> all;
-    for (const QString &name : QDir(folder()).entryList(QDir::Files, QDir::Name)) {
-        const QString file = folder() + u'/' + name;
+    for (const QString &file : lessonFiles())
         all.append({file, lessonText(titleIn(file))});
-    }
     return all;
 }
 
@@ -81,10 +90,19 @@ bool isOnShelf(const QString &file)
 
 QString lessonAfter(const QString &file)
 {
-    const QStringList names = QDir(folder()).entryList(QDir::Files, QDir::Name);
-    const qsizetype place = names.indexOf(QFileInfo(file).fileName());
-    return isOnShelf(file) && place >= 0 && place + 1 < names.size()
-               ? folder() + u'/' + names[place + 1]
+    const QStringList files = lessonFiles();
+    return files.contains(file) ? files.value(files.indexOf(file) + 1) : QString();
+}
+
+bool isEtcdLesson(const QString &file)
+{
+    return file.startsWith(folder() + QStringLiteral("/etcd/"));
+}
+
+QString recordingOfLesson(const QString &file)
+{
+    return file.startsWith(folder() + QStringLiteral("/recorded/"))
+               ? file.section(u'.', 0, -2) + QStringLiteral(".raft")
                : QString();
 }
 
@@ -106,8 +124,9 @@ void keepProgress(const Telling &telling)
     const bool isRead = telling.isOver && telling.trouble.isEmpty();
     if (isRead)
         settings.setValue(doneKey(telling.file), true);
-    settings.setValue(pageKey(telling.file),
-                      isRead ? 1U : static_cast<unsigned>(telling.pages.size()));
+    settings.setValue(pageKey(telling.file), isRead || isEtcdLesson(telling.file)
+                                                 ? 1U
+                                                 : static_cast<unsigned>(telling.pages.size()));
 }
 
 void noteOpenLesson(const QString &file)

@@ -35,4 +35,9 @@ void noteOpenLesson(const QString &file);
 /// Returns the lesson that was open last and has not been read to its end; "": none, or something else was open.
 [[nodiscard]] QString openLesson();
 
+/// True if the lesson runs on real etcd members. It always begins at its first page.
+[[nodiscard]] bool isEtcdLesson(const QString &file);
+/// Returns the recording that a lesson explains; "" if it has servers of its own.
+[[nodiscard]] QString recordingOfLesson(const QString &file);
+
 } // namespace flotilla

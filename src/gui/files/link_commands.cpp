@@ -43,7 +43,7 @@ LinkCommands::LinkCommands(Commands *commands, RunOpener *opener, QString page, 
 void LinkCommands::showSnapshot(const Snapshot &snapshot)
 {
     // A trace has events and no actions.
-    (*m_commands)[CommandId::CopyLink]->setEnabled(snapshot.view && snapshot.traceFile.isEmpty());
+    (*m_commands)[CommandId::CopyLink]->setEnabled(snapshot.view && snapshot.parts.repeats);
     m_lesson = lessonIn(snapshot);
     m_past.reset();
     if (snapshot.past && snapshot.view)

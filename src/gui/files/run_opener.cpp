@@ -1,5 +1,7 @@
 #include "gui/files/run_opener.h"
 
+#include "etcd/stages.h"
+#include "gui/dialogs/etcd_dialogs.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/words.h"
 #include "scenario/journal.h"
@@ -126,14 +128,17 @@ bool RunOpener::leave()
         return false; // it has been left already
     const TellingPtr &telling = m_snapshot.telling;
     const bool isLesson = telling && isOnShelf(telling->file);
-    if (!m_trace && (!m_played || (isLesson && telling->isOver)))
+    if ((!m_trace && !m_played) || (isLesson && telling->isOver))
         return false;
     m_before = {{}, isOnDisk() ? m_folder : QString(), m_title, m_setup, m_marks, {}, {}, m_trace};
+    m_before.stage = m_stage;
     if (m_trace) {
         m_before.traceFile = m_snapshot.traceFile;
         m_before.words = tr("The trace that was open before is kept.");
     } else if (isLesson) {
         m_before.words = tr("Your lesson is kept at page %1.").arg(telling->pages.size());
+    } else if (m_stage) {
+        m_before.words = tr("Your etcd run is paused, and kept until you leave another run.");
     } else {
         const Timeline &all = m_snapshot.timeline;
         m_before.words =
@@ -156,6 +161,8 @@ void RunOpener::goBack()
     const Before before = std::exchange(m_before, {}); // the run at hand takes its place
     if (before.trace)
         openTrace(before.traceFile, before.trace);
+    else if (before.stage)
+        openStage(before.stage, before.title);
     else if (before.run)
         openLeft(before);
     else if (!before.root.isEmpty())
@@ -244,13 +251,39 @@ void RunOpener::openSetup(const RunSetup &setup)
 bool RunOpener::openScenario(const QString &file, std::size_t fromPage)
 {
     auto script = loadScript(file);
-    if (!script) {
-        tell(MessageBar::Tone::Problem, QString::fromStdString(script.error().message));
+    if (const auto done = script ? openLoaded(*std::move(script), fromPage) : script.error();
+        !done) {
+        tell(MessageBar::Tone::Problem, QString::fromStdString(done.error().message));
         return false;
     }
-    openScript(*std::move(script), fromPage);
     name(file.startsWith(u':') ? QFileInfo(file).completeBaseName() : QFileInfo(file).fileName());
     return true;
+}
+
+/// Some lessons run on etcd, or explain a recording.
+Result<Done> RunOpener::openLoaded(Script script, std::size_t fromPage)
+{
+    if (isEtcdLesson(script.fileName)) {
+        const auto stage = etcdStage(script, chosenEtcdProgram());
+        if (!stage)
+            return stage.error();
+        openStage(*stage, {});
+    } else if (const QString file = recordingOfLesson(script.fileName); !file.isEmpty()) {
+        const auto trace = std::make_shared<const ImportedTrace>(*loadTrace(file));
+        openTrace(file, trace, lessonAbout(trace->timeline, script));
+    } else {
+        openScript(std::move(script), fromPage);
+    }
+    return Done{};
+}
+
+void RunOpener::openStage(const StageMaker &stage, const QString &title)
+{
+    RunRequest run;
+    run.setup = plainSetup(5, kUsualSeed); // unused, but an empty one means that no run is open
+    run.stage = stage;
+    beginUnkept(std::move(run));
+    name(title);
 }
 
 void RunOpener::openScript(Script script, std::size_t fromPage, std::optional<Instant> look)
@@ -344,7 +377,8 @@ void RunOpener::openFound(const FoundRun &found, const QString &title)
     name(title);
 }
 
-void RunOpener::openTrace(const QString &file, std::shared_ptr<const ImportedTrace> trace)
+void RunOpener::openTrace(const QString &file, std::shared_ptr<const ImportedTrace> trace,
+                          TellingPtr lesson)
 {
     note();
     RunRequest run;
@@ -352,9 +386,10 @@ void RunOpener::openTrace(const QString &file, std::shared_ptr<const ImportedTra
     run.setup = plainSetup(header.servers.size(), header.seed);
     run.traceFile = file;
     run.trace = std::move(trace);
+    run.traceLesson = std::move(lesson);
     m_inBook = false;
     std::optional<Violation> broken;
-    if (!run.trace->violations.empty() && isRecordingFile(file))
+    if (!run.traceLesson && !run.trace->violations.empty() && isRecordingFile(file))
         broken = run.trace->violations.front();
     begin(std::move(run));
     name(QFileInfo(file).fileName());
@@ -435,6 +470,7 @@ void RunOpener::begin(RunRequest run)
         Q_EMIT ended();
     m_setup = run.setup;
     m_trace = run.trace;
+    m_stage = run.stage;
     m_bookmarks.clear();
     m_look.reset();
     m_news = {};
@@ -481,7 +517,8 @@ bool RunOpener::isOnDisk() const
 bool RunOpener::isOnlyInMemory() const
 {
     const bool isLesson = m_snapshot.telling && isOnShelf(m_snapshot.telling->file);
-    return m_played && !m_trace && !isLesson && !m_snapshot.dataFolder.isEmpty() && !isOnDisk();
+    return m_played && !m_trace && !m_stage && !isLesson && !m_snapshot.dataFolder.isEmpty()
+           && !isOnDisk();
 }
 
 void RunOpener::note() const
@@ -542,7 +579,7 @@ bool RunOpener::failed(const QString &message)
     if (!std::exchange(m_opening, false)) {
         note();
         const QString words = tr("The run has stopped: %1").arg(message);
-        const bool isKept = leave();
+        const bool isKept = !m_stage && leave();
         m_hasStopped = true;
         if (!isKept) {
             tell(MessageBar::Tone::Problem, words, tr("New cluster"), again);

@@ -65,7 +65,10 @@ public:
     /// A run that was found, played to its end.
     void openFound(const FoundRun &found, const QString &title);
     /// A trace that was read, to be looked at in place of a run.
-    void openTrace(const QString &file, std::shared_ptr<const ImportedTrace> trace);
+    void openTrace(const QString &file, std::shared_ptr<const ImportedTrace> trace,
+                   TellingPtr lesson = {});
+    /// Opens a run on other servers than the built-in ones.
+    void openStage(const StageMaker &stage, const QString &title);
     /// As it was left, by its journal.
     void openPast(const PastRun &run);
     /// A plain run whose files are gone when it ends.
@@ -127,6 +130,7 @@ private:
         // In place of a run:
         QString traceFile;
         std::shared_ptr<const ImportedTrace> trace;
+        StageMaker stage = {};
     };
     /// To be told as soon as the run is there.
     struct News {
@@ -147,6 +151,7 @@ private:
     [[nodiscard]] bool isOnDisk() const;
     /// Plays a script, or continues the saved run that it is. look: the time to show; empty for the usual one.
     void openScript(Script script, std::size_t fromPage = 1, std::optional<Instant> look = {});
+    Result<Done> openLoaded(Script script, std::size_t fromPage);
     bool openLinked(const LinkedLesson &lesson);
     bool openLinked(const LinkedScenario &scenario);
     bool openLinked(const LinkedRun &run);
@@ -173,6 +178,7 @@ private:
     QString m_toldTitle;                          ///< by the scenario, in its own words
     std::shared_ptr<const ImportedTrace> m_trace; ///< in place of a run
     std::vector<RunBookmark> m_marks;             ///< of the run at hand, as they are now
+    StageMaker m_stage;                           ///< null: the built-in servers
     Before m_before;
     LeftRunPtr m_stopped;       ///< told before it is told that the run has stopped
     bool m_awaitsLeft = false;  ///< how the run before stood is about to be told

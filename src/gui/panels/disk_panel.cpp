@@ -128,8 +128,12 @@ void DiskPanel::beginRun()
 void DiskPanel::showSnapshot(const Snapshot &snapshot)
 {
     m_hasFiles = snapshot.parts.files;
-    if (!snapshot.view || (m_hasFiles && snapshot.ledgerFile.isEmpty()))
-        return beginRun();
+    if (!snapshot.view || (m_hasFiles && snapshot.ledgerFile.isEmpty())) {
+        beginRun();
+        if (snapshot.view && !snapshot.parts.repeats)
+            m_note->setText(tr("The servers of this run have no SQLite files."));
+        return;
+    }
     m_view = snapshot.view;
     m_timeline = snapshot.timeline;
     m_past = snapshot.past;

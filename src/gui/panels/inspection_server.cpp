@@ -49,7 +49,7 @@ QString kindOf(const ServerView &server)
 {
     const auto term = server.status.currentTerm.value;
     if (!server.up)
-        return ServerPhrases::tr("crashed");
+        return roleWords(server);
     QString kind = ServerPhrases::tr("follower in term %1").arg(term);
     if (!server.voter)
         kind = ServerPhrases::tr("not a voter, in term %1").arg(term);
@@ -70,7 +70,8 @@ void tellPersistent(InspectionMaker &maker, const ClusterView &view, const Serve
     maker.number(field("currentTerm"), status.currentTerm.value);
     maker.line(field("votedFor"),
                status.votedFor ? nameOf(view, *status.votedFor) : ServerPhrases::tr("none"));
-    maker.line(field("log[]"), logWords(server.log));
+    if (!server.isPolled)
+        maker.line(field("log[]"), logWords(server.log));
 }
 
 void tellVolatile(InspectionMaker &maker, const ServerView &server)
@@ -164,6 +165,14 @@ Inspection inspectionOf(const Snapshot &snapshot, const ServerView &server)
     const ClusterView &view = *snapshot.view;
     InspectionMaker maker(QString::fromStdString(server.name), kindOf(server));
     tellPersistent(maker, view, server);
+    if (server.isPolled) {
+        tellVolatile(maker, server);
+        server.status.peers.forEach([&](NodeId id) {
+            maker.number(QStringLiteral("matchIndex[%1]").arg(nameOf(view, id)),
+                         server.status.matchIndex[id.value].value);
+        });
+        return maker.take();
+    }
     if (!server.up) {
         maker.heading(ServerPhrases::tr("Crash"));
         maker.line(ServerPhrases::tr("down since"), clockText(server.downSince), true);
@@ -181,8 +190,10 @@ Inspection inspectionOf(const Snapshot &snapshot, const ServerView &server)
                                                       ? ServerPhrases::tr("itself")
                                                   : server.leader ? nameOf(view, *server.leader)
                                                                   : ServerPhrases::tr("none"));
-    tellSessions(maker, server);
-    tellTime(maker, snapshot, server);
+    if (!snapshot.parts.proxies) { // etcd has no sessions, and does not report its timers
+        tellSessions(maker, server);
+        tellTime(maker, snapshot, server);
+    }
     return maker.take();
 }
 

@@ -147,7 +147,8 @@ void LessonPanel::showSnapshot(const Snapshot &snapshot)
     m_snapshot.feed.clear();
     if (isTurned) {
         m_turnedTo = m_telling->pages.size() - 1;
-        keepProgress(*m_telling);
+        if (snapshot.traceFile.isEmpty()) // else all pages are there before they are read
+            keepProgress(*m_telling);
     }
     if (isTold && isFirst)
         m_ui->stack->setCurrentWidget(m_ui->lesson);
@@ -228,6 +229,8 @@ void LessonPanel::turnTo(std::size_t page)
 {
     m_turnedTo = page;
     const Telling::Page &to = m_telling->pages[page];
+    if (page + 1 == m_telling->pageCount)
+        keepProgress(*m_telling);
     if (page + 1 == m_telling->pages.size())
         Q_EMIT instantRequested(Instant::never()); // the present
     else if (m_snapshot.timeline.lastUpTo(to.at) == to.moment)

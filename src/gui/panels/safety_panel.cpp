@@ -53,6 +53,7 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
     if (!snapshot.view)
         return beginRun();
     const bool isTrace = !snapshot.traceFile.isEmpty();
+    const EngineParts::Safety safety = snapshot.parts.safety;
     const RuleSet broken = brokenIn(snapshot.options);
     const quint64 before = std::exchange(m_first, {}).value(0).seq;
     QList<Claim> lines;
@@ -84,7 +85,10 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
             ++fallen;
             continue;
         }
-        if (line.standing == Claim::Standing::Holds && isTrace) {
+        const bool isChecked = safety == EngineParts::Safety::All
+                               || (safety == EngineParts::Safety::Servers
+                                   && std::string_view(words.property) != "Linearizability");
+        if (line.standing == Claim::Standing::Holds && !isChecked) {
             line.standing = Claim::Standing::NotWatched;
         } else if (line.standing == Claim::Standing::Holds
                    && saysWhatIsBroken(words.property, broken)) {
@@ -122,6 +126,8 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
                 : tr("%1 properties are violated. Click one to see the event.").arg(fallen));
     else if (isTrace)
         m_summary->setText(tr("This is a trace. The panel shows the violations that it records."));
+    else if (safety == EngineParts::Safety::None)
+        m_summary->setText(tr("Nothing is checked, because messages and logs are not known."));
     else
         m_summary->setText(
             tr("Checked after every event. %1 properties are satisfied.").arg(holding));

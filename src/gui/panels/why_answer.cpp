@@ -250,14 +250,24 @@ WhyAnswer answerWhy(const Snapshot &snapshot, const WhyHit &question)
     if (!snapshot.view || snapshot.timeline.isEmpty())
         return {};
     Answering answering(snapshot);
-    std::visit([&](const auto &of) { answering.answer(of); }, question);
+    const bool isPolled =
+        !snapshot.view->servers.empty() && snapshot.view->servers.front().isPolled;
+    if (!isPolled)
+        std::visit([&](const auto &of) { answering.answer(of); }, question);
     WhyAnswer answer = answering.finish();
+    if (!std::all_of(answer.remedies.begin(), answer.remedies.end(),
+                     [&](const Remedy &remedy) { return snapshot.parts.takes(remedy.action); })) {
+        answer.remedies.clear();
+        answer.remedyTitle.clear();
+    }
     if (answer.title.isEmpty())
         answer.title = WhyWords::tr("Why?");
     if (answer.lines.isEmpty())
         answer.lines.append(
             {WhyLine::Kind::Missing,
-             WhyWords::tr("No recorded event caused this. It was so when the recording began."),
+             isPolled ? WhyWords::tr("The cause is not known: a watched cluster shows no messages.")
+                      : WhyWords::tr(
+                          "No recorded event caused this. It was so when the recording began."),
              {},
              {},
              {},

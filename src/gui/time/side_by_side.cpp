@@ -36,6 +36,7 @@ void SideBySide::beginRun()
     m_view.reset();
     m_timeline = {};
     m_branches.reset();
+    m_file.reset();
     m_lived = m_other = 0;
 }
 
@@ -44,9 +45,11 @@ void SideBySide::show(const Snapshot &seen)
     m_view = seen.view;
     m_timeline = seen.timeline;
     m_branches = seen.branches;
+    m_repeats = seen.parts.repeats;
     if (seen.branches && seen.branches->current != m_lived) {
         // What was lived before is what one wants to see beside what came of it.
         m_other = std::exchange(m_lived, seen.branches->current);
+        m_file.reset();
     }
     update();
 }
@@ -56,6 +59,15 @@ void SideBySide::prefer(int id)
     if (id == m_lived)
         return;
     m_other = id;
+    m_file.reset();
+    update();
+}
+
+void SideBySide::showBeside(const QString &name, const Timeline &timeline)
+{
+    m_file.emplace().name = name;
+    m_file->timeline = timeline;
+    m_toggle->setChecked(true);
     update();
 }
 
@@ -71,7 +83,7 @@ void SideBySide::choose(const Branches &branches)
 
 void SideBySide::update()
 {
-    const bool isThere = m_view && m_branches && m_branches->all.size() > 1;
+    const bool isThere = m_view && m_branches && (m_file || m_branches->all.size() > 1);
     m_toggle->setEnabled(isThere);
     const bool isOn = isThere && m_toggle->isChecked();
     m_picture->setVisible(isOn);
@@ -80,15 +92,19 @@ void SideBySide::update()
         return m_canvas->setDiffering({});
     choose(*m_branches);
     const BranchFacts &here = *m_branches->find(m_lived);
-    const BranchFacts &there = *m_branches->find(m_other);
+    const BranchFacts &there = m_file ? *m_file : *m_branches->find(m_other);
     const Instant at = std::min(m_view->now, there.timeline.frontier());
     auto view = std::make_shared<const ClusterView>(there.timeline.at(at));
-    const Changes differs = changesBetween(*m_view, *view);
+    const Changes differs =
+        m_view->servers.size() == view->servers.size() ? changesBetween(*m_view, *view) : Changes{};
     m_canvas->setDiffering(differs);
     m_picture->setWishes(m_canvas->wishes());
     m_picture->setView(std::move(view), differs);
     name(here, there);
-    compareWith(here, there, at);
+    if (m_file || !m_repeats)
+        m_bar->tell(tr("These are separate runs, so some differences are chance."), {});
+    else
+        compareWith(here, there, at);
 }
 
 void SideBySide::name(const BranchFacts &here, const BranchFacts &there)

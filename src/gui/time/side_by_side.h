@@ -28,6 +28,8 @@ public:
     void show(const Snapshot &seen);
     /// That branch is to be the other one, where it is not the one that is lived.
     void prefer(int id);
+    /// Shows another run in place of a branch.
+    void showBeside(const QString &name, const Timeline &timeline);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -45,6 +47,8 @@ private:
     std::shared_ptr<const ClusterView> m_view; ///< that the window shows
     Timeline m_timeline;                       ///< of the branch that is lived
     BranchesPtr m_branches;
+    std::optional<BranchFacts> m_file; ///< the other run; empty: a branch is shown
+    bool m_repeats = true;             ///< as in EngineParts
     int m_lived = 0; ///< id of the branch that is lived
     int m_other = 0; ///< of the one beside it; 0: none was asked for
 };

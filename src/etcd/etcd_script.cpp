@@ -1,4 +1,4 @@
-#include "app/cli_etcd_script.h"
+#include "etcd/etcd_script.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,0 +1,65 @@
+#include "app/window_measure.h"
+
+#include "cluster/stage.h"
+#include "etcd/stages.h"
+#include "gui/canvas/cluster_canvas.h"
+#include "gui/main_window.h"
+
+#include <QCoreApplication>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTextStream>
+#include <QTimer>
+
+namespace flotilla {
+
+void measureWithEtcd(MainWindow &window)
+{
+    constexpr qint64 kMinuteMillis = 60'000;
+    constexpr qint64 kWritesPerMinute = 10'200;
+    struct Counts {
+        QElapsedTimer wall; ///< since there is a leader
+        bool isOpened = false;
+        qint64 frames = 0;
+        qint64 sent = 0;
+        qint64 written = 0;
+    };
+    const auto counts = std::make_shared<Counts>();
+    QObject::connect(&window, &MainWindow::snapshotShown, &window, [counts] { ++counts->frames; });
+    QObject::connect(&window, &MainWindow::printed, &window,
+                     [counts](const QString &reply) { counts->written += reply == u"OK" ? 1 : 0; });
+    const auto prepare = [counts, &window] {
+        if (counts->frames == 0 || window.opener().isOpening())
+            return;
+        if (!std::exchange(counts->isOpened, true)) {
+            EtcdOptions options;
+            options.names = {"S1", "S2", "S3"};
+            const auto stage = etcdStage(options);
+            return stage ? window.opener().openStage(*stage, {}) : QCoreApplication::exit(4);
+        }
+        Q_EMIT window.playRequested();
+        if (const auto view = window.findChild<ClusterCanvas *>()->view(); view && view->leader()) {
+            counts->frames = 0;
+            counts->wall.start();
+        }
+    };
+    auto *timer = new QTimer(&window);
+    QObject::connect(timer, &QTimer::timeout, &window, [=, &window] {
+        if (!counts->wall.isValid())
+            return prepare();
+        while (counts->sent < counts->wall.elapsed() * kWritesPerMinute / kMinuteMillis)
+            Q_EMIT window.stageCalled([number = ++counts->sent](Stage &stage) {
+                stage.type(QStringLiteral("put x %1").arg(number));
+            });
+        if (!counts->wall.hasExpired(kMinuteMillis))
+            return;
+        timer->stop();
+        const QJsonObject found{{QStringLiteral("frames"), counts->frames},
+                                {QStringLiteral("writes"), counts->written}};
+        QTextStream(stdout) << QJsonDocument(found).toJson(QJsonDocument::Compact) << '\n';
+        window.close();
+    });
+    timer->start(std::chrono::milliseconds(5));
+}
+
+} // namespace flotilla

@@ -1,0 +1,85 @@
+#include "etcd/etcd_history.h"
+
+#include "trace/trace_check.h"
+
+#include <QSaveFile>
+
+namespace flotilla {
+
+EtcdHistory::EtcdHistory(const EtcdCluster &cluster, int branch)
+    : m_cluster(cluster),
+      m_moments(
+          cluster.state(), cluster.traffic().links(),
+          [this](std::uint32_t id, Instant) { return arrivalOf(id); }, feed, cluster.now()),
+      m_checker(cluster.state(), TraceChecker::Clients::Some,
+                [this](Violation violation) {
+                    if (violations.size() < TraceVerdict::kMostProofs)
+                        violations.push_back(std::move(violation));
+                }),
+      m_file(cluster.dataFolder() + QStringLiteral("/branch-%1.ndjson").arg(branch)),
+      m_writer([this](std::string_view lines) {
+          const auto size = static_cast<qint64>(lines.size());
+          if (m_writeError.isEmpty()
+              && (m_file.write(lines.data(), size) != size || !m_file.flush()))
+              m_writeError = m_file.errorString();
+      })
+{
+    if (!m_file.open(QIODevice::WriteOnly))
+        m_writeError = m_file.errorString();
+}
+
+EtcdHistory::~EtcdHistory()
+{
+    m_writer.flush();
+}
+
+void EtcdHistory::begin(const TraceHeader &header)
+{
+    for (TraceSink *sink :
+         std::initializer_list<TraceSink *>{&m_moments, &m_checker, &milestones, &m_writer})
+        sink->begin(header);
+}
+
+void EtcdHistory::take(const Event &event, const Names &names)
+{
+    for (TraceSink *sink :
+         std::initializer_list<TraceSink *>{&m_moments, &m_checker, &milestones, &m_writer})
+        sink->take(event, names);
+    if (std::holds_alternative<what::Act>(event.body))
+        m_moments.setOptions(m_cluster.raftOptions());
+}
+
+/// A message that was passed on is drawn at its receiver until that answers.
+std::optional<Instant> EtcdHistory::arrivalOf(std::uint32_t id) const
+{
+    const auto &waiting = m_cluster.traffic().waiting();
+    const auto found = waiting.find(id);
+    if (found == waiting.end())
+        return m_cluster.now();
+    return found->second.due.isNever() ? std::nullopt : std::optional(found->second.due);
+}
+
+Timeline EtcdHistory::timeline()
+{
+    return m_moments.timeline(m_cluster.now());
+}
+
+Result<Done> EtcdHistory::saveTrace(const QString &fileName)
+{
+    constexpr qint64 kBlockBytes = 1 << 20;
+    m_writer.flush();
+    if (!m_writeError.isEmpty())
+        return Error{(m_file.fileName() + QStringLiteral(": ") + m_writeError).toStdString()};
+    QFile from(m_file.fileName());
+    if (!from.open(QIODevice::ReadOnly))
+        return Error{from.errorString().toStdString()};
+    QSaveFile to(fileName);
+    bool ok = to.open(QIODevice::WriteOnly);
+    while (ok && !from.atEnd())
+        ok = to.write(from.read(kBlockBytes)) > 0;
+    if (!ok || !to.commit())
+        return Error{to.errorString().toStdString()};
+    return Done{};
+}
+
+} // namespace flotilla

@@ -1,0 +1,45 @@
+#pragma once
+
+#include <utility>
+
+#include "cluster/feed.h"
+#include "cluster/milestones.h"
+#include "etcd/etcd_cluster.h"
+#include "trace/timeline_sink.h"
+#include "trace/trace_checker.h"
+#include "trace/trace_writer.h"
+
+#include <QFile>
+
+namespace flotilla {
+
+/// What the window keeps of one branch of a run on etcd: timeline, list of events, violations and trace file.
+class EtcdHistory final : public TraceSink {
+public:
+    EtcdHistory(const EtcdCluster &cluster, int branch);
+    ~EtcdHistory() override;
+
+    void begin(const TraceHeader &header) override;
+    void take(const Event &event, const Names &names) override;
+    /// Checks the state after the last event.
+    void look() { m_checker.look(); }
+
+    [[nodiscard]] Timeline timeline();
+    Result<Done> saveTrace(const QString &fileName);
+
+    Feed feed;
+    Milestones milestones;
+    std::vector<Violation> violations;
+
+private:
+    [[nodiscard]] std::optional<Instant> arrivalOf(std::uint32_t id) const;
+
+    const EtcdCluster &m_cluster;
+    TimelineSink m_moments;
+    TraceChecker m_checker;
+    QFile m_file;
+    QString m_writeError; ///< "": the file has all events
+    TraceWriter m_writer;
+};
+
+} // namespace flotilla

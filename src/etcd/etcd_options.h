@@ -1,0 +1,31 @@
+#pragma once
+
+#include "core/types.h"
+
+#include <QString>
+
+#include <string>
+#include <vector>
+
+namespace flotilla {
+
+/// How a cluster of real etcd members begins.
+struct EtcdOptions {
+    QString program = QStringLiteral("etcd"); ///< a path, or a name to be found in PATH
+    std::vector<std::string> names;           ///< of the members: 1, 3, 5 or 7
+    Duration heartbeat = Duration::millis(100);
+    Duration electionTimeout =
+        Duration::millis(1000); ///< the shortest; members choose up to twice that
+    bool preVote = false;
+    Duration delay;     ///< of each message between members
+    QString dataFolder; ///< new or empty, and kept; "": a temporary one
+};
+
+/// Files in PEM format; "": none.
+struct CertificateFiles {
+    QString authority;
+    QString certificate;
+    QString key;
+};
+
+} // namespace flotilla

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <utility>
+
+#include "etcd/member_requests.h"
+
+#include <QPointer>
+
+namespace flotilla {
+
+/// Carries out the most common commands of etcdctl: put, get, del, watch and lease.
+class EtcdTerminal : public QObject {
+    Q_OBJECT
+
+public:
+    /// Sends a command to a member. Its reply, or what is wrong with the line, is printed.
+    void type(const QString &line, const QUrl &member);
+
+Q_SIGNALS:
+    void printed(const QString &text);
+
+private:
+    using Words = std::function<QString(const QJsonObject &)>;
+
+    bool useKey(const QStringList &words, const QStringList &options);
+    bool useLease(const QStringList &words);
+    void ask(const char *path, const QJsonObject &body, const Words &words);
+    void watch(const QString &key, const QJsonObject &range);
+
+    MemberRequests m_requests;
+    QUrl m_member;
+    QPointer<QNetworkReply> m_watch; ///< a new watch ends it
+};
+
+} // namespace flotilla

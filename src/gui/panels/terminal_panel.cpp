@@ -1,0 +1,101 @@
+#include "gui/panels/terminal_panel.h"
+
+#include "cluster/stage.h"
+#include "gui/words.h"
+
+#include <QClipboard>
+#include <QGridLayout>
+#include <QGuiApplication>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPlainTextEdit>
+#include <QToolButton>
+
+namespace flotilla {
+
+namespace {
+
+constexpr int kMostOutputLines = 2000;
+constexpr qsizetype kMostPrinted = 20'000; ///< characters at once
+
+} // namespace
+
+TerminalPanel::TerminalPanel(Selection *selection, Commands *commands, QWidget *parent)
+    : Panel(selection, commands, parent), m_output(new QPlainTextEdit(this)),
+      m_input(new QLineEdit(this)), m_back(new QToolButton(this))
+{
+    m_output->setObjectName(QStringLiteral("terminalOutput"));
+    m_output->setAccessibleName(tr("Replies of etcd"));
+    m_output->setReadOnly(true);
+    m_output->setTabChangesFocus(true);
+    m_output->setFrameShape(QFrame::NoFrame);
+    m_output->setMaximumBlockCount(kMostOutputLines);
+    m_input->setObjectName(QStringLiteral("terminalInput"));
+    m_input->setAccessibleName(tr("Command for etcd"));
+    m_input->setPlaceholderText(tr("put, get, del, watch or lease"));
+    auto *keep = new QToolButton(this);
+    keep->setDefaultAction((*commands)[CommandId::KeepMark]);
+    m_back->setText(tr("Go back to"));
+    m_back->setToolTip(tr("Restart all members with their data of a mark, in a new branch"));
+    m_back->setPopupMode(QToolButton::InstantPopup);
+    m_back->setMenu(new QMenu(m_back));
+    auto *copy = new QToolButton(this);
+    copy->setObjectName(QStringLiteral("copyClientCommand"));
+    copy->setText(tr("Copy the etcdctl command"));
+    copy->setToolTip(tr("Copy a command line with the addresses of the members"));
+    for (QToolButton *button : {keep, m_back, copy}) {
+        button->setAccessibleName(button->text());
+        button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    }
+    setTabOrder(keep, m_back);
+    auto *grid = new QGridLayout(this);
+    grid->addWidget(m_output, 0, 0, 1, 2);
+    grid->addWidget(m_input, 1, 0, 1, 2);
+    grid->addWidget(keep, 2, 0);
+    grid->addWidget(m_back, 2, 1);
+    grid->addWidget(copy, 3, 0, 1, 2);
+    connect(m_input, &QLineEdit::returnPressed, this, &TerminalPanel::send);
+    connect(copy, &QToolButton::clicked, this,
+            [this] { QGuiApplication::clipboard()->setText(m_clientCommand); });
+    showMarks();
+}
+
+void TerminalPanel::showSnapshot(const Snapshot &snapshot)
+{
+    if (std::exchange(m_clientCommand, snapshot.clientCommand) != snapshot.clientCommand)
+        m_output->setPlainText(tr("Other clients connect with:") + u'\n' + m_clientCommand + u'\n');
+    if (std::exchange(m_marks, snapshot.marks) != snapshot.marks)
+        showMarks();
+}
+
+void TerminalPanel::showMarks()
+{
+    m_back->menu()->clear();
+    m_back->setEnabled(!m_marks.empty());
+    QString words;
+    int place = 0;
+    for (const Instant at : m_marks) {
+        words = tr("Mark %1 at %2").arg(place + 1).arg(clockText(at));
+        m_back->menu()->addAction(words, this, [this, place] {
+            Q_EMIT stageCalled([place](Stage &stage) { stage.goBackToMark(place); });
+        });
+        ++place;
+    }
+    if (!words.isEmpty())
+        print(words);
+}
+
+void TerminalPanel::print(const QString &text)
+{
+    m_output->appendPlainText(text.size() > kMostPrinted ? text.left(kMostPrinted) + u'…' : text);
+}
+
+void TerminalPanel::send()
+{
+    const QString line = m_input->text();
+    m_input->clear();
+    print(QStringLiteral("> ") + line);
+    Q_EMIT stageCalled([line](Stage &stage) { stage.type(line); });
+}
+
+} // namespace flotilla

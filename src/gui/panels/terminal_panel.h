@@ -1,0 +1,39 @@
+#pragma once
+
+#include <utility>
+
+#include "cluster/run_request.h"
+#include "gui/panel.h"
+
+class QLineEdit;
+class QPlainTextEdit;
+class QToolButton;
+
+namespace flotilla {
+
+/// A command line for the cluster's clients, and the marks to go back to.
+class TerminalPanel : public Panel {
+    Q_OBJECT
+
+public:
+    TerminalPanel(Selection *selection, Commands *commands, QWidget *parent);
+
+    void showSnapshot(const Snapshot &snapshot) override;
+    [[nodiscard]] bool gathers() const override { return true; }
+    void print(const QString &text);
+
+Q_SIGNALS:
+    void stageCalled(const flotilla::StageCall &call);
+
+private:
+    void send();
+    void showMarks();
+
+    QPlainTextEdit *m_output;
+    QLineEdit *m_input;
+    QToolButton *m_back;
+    QString m_clientCommand;
+    std::vector<Instant> m_marks;
+};
+
+} // namespace flotilla

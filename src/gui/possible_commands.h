@@ -1,0 +1,11 @@
+#pragma once
+
+#include "cluster/snapshot.h"
+#include "gui/commands.h"
+
+namespace flotilla {
+
+/// Hides the commands that the engine of this run never carries out, and shows the others.
+void showPossibleCommands(const Commands &commands, const EngineParts &parts);
+
+} // namespace flotilla
