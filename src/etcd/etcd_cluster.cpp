@@ -4,6 +4,7 @@
 
 #include <QCryptographicHash>
 #include <QDir>
+#include <QRandomGenerator>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -34,14 +35,19 @@ std::uint64_t memberIdOf(quint16 advertisedPort)
     return bigEndian(std::string_view(hash.constData(), 8));
 }
 
-/// Free ports of 127.0.0.1, all different.
+/// Returns different free ports of 127.0.0.1. They are below those that the system hands out, because any new
+/// connection could get one of these while its member is not running.
 Result<std::vector<quint16>> freePorts(std::size_t count)
 {
     std::vector<std::unique_ptr<QTcpServer>> holders;
     std::vector<quint16> ports;
     for (std::size_t i = 0; i < count; ++i) {
         auto &holder = holders.emplace_back(std::make_unique<QTcpServer>());
-        if (!holder->listen(QHostAddress::LocalHost, 0))
+        for (int tries = 0; tries < 100 && !holder->isListening(); ++tries)
+            holder->listen(
+                QHostAddress::LocalHost,
+                static_cast<quint16>(QRandomGenerator::global()->bounded(10'000, 32'000)));
+        if (!holder->isListening())
             return Error{"no free port on 127.0.0.1: " + holder->errorString().toStdString(),
                          Fault::Environment};
         ports.push_back(holder->serverPort());

@@ -244,7 +244,8 @@ private Q_SLOTS:
             line->selectAll();
             line->insert(name);
             const auto *found = list->model();
-            QVERIFY2(!found->match(found->index(0, 0), Qt::DisplayRole, name).isEmpty(),
+            QVERIFY2(found->match(found->index(0, 0), Qt::DisplayRole, name).isEmpty()
+                         != action->isVisible(),
                      qPrintable(name));
         }
     }

@@ -91,6 +91,9 @@ private Q_SLOTS:
         QFETCH(const quint64, seed);
         m_seed = seed;
         QSettings().clear();
+        if (!qEnvironmentVariableIsSet("FLOTILLA_SOAK")) // runs on etcd do not repeat
+            QSettings().setValue(QStringLiteral("etcd/program"),
+                                 m_folder.filePath(QStringLiteral("none")));
         QStringList complaints;
         warnings = &complaints;
         usual = qInstallMessageHandler(gather);

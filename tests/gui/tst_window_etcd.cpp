@@ -29,7 +29,7 @@
 using namespace flotilla;
 
 #define EVENTUALLY(condition)                                                                      \
-    QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(bar()->text()), 40'000)
+    QTRY_VERIFY2_WITH_TIMEOUT(view() && (condition), qPrintable(bar()->text()), 40'000)
 
 namespace {
 
@@ -73,7 +73,7 @@ private Q_SLOTS:
         m_conductor->serve(*m_window);
         m_window->resize(1000, 800);
         m_window->show();
-        EVENTUALLY(view());
+        EVENTUALLY(view()->servers.size() == 5);
     }
 
     void cleanup()

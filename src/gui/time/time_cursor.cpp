@@ -52,7 +52,7 @@ void TimeCursor::setPresent(const Snapshot &present)
     m_speed = present.speed;
     m_follows = present.following;
     if (std::exchange(m_traceFile, present.traceFile) != present.traceFile)
-        m_isRecording = isRecordingFile(m_traceFile);
+        m_isRecording = !m_traceFile.isEmpty() && isRecordingFile(m_traceFile);
     // What is looked at may have been let go: the tape is not endless.
     if (m_past && m_past->moment.number < m_timeline.first())
         show(m_timeline.first(), m_timeline.moment(m_timeline.first()).at);
