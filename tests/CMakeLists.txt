@@ -250,6 +250,9 @@ if(UNIX AND TARGET flotilla) # --version is answered where there is no screen
 endif()
 
 if(SYSTEM_PYTHON AND TARGET flotilla-cli)
+    add_test(NAME cli/extensions COMMAND "${SYSTEM_PYTHON}"
+        "${CMAKE_CURRENT_SOURCE_DIR}/cli/extensions.py" "$<TARGET_FILE:flotilla-cli>")
+    set_tests_properties(cli/extensions PROPERTIES LABELS cli TIMEOUT 300)
     add_test(NAME recording/go COMMAND "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/recording/record.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(recording/go PROPERTIES LABELS recording TIMEOUT 300 SKIP_RETURN_CODE 77)

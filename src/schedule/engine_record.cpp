@@ -158,7 +158,9 @@ void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messag
                         },
                         [](const NotePersisted &) -> EventBody { return what::Persisted{}; },
                         [](const NotePreTimeout &) -> EventBody { return what::PreTimeout{}; },
-                        [](const NoteSteppedDown &) -> EventBody { return what::StepDown{}; },
+                        [](const NoteSteppedDown &down) -> EventBody {
+                            return what::StepDown{down.isRemoved};
+                        },
                         [&](const NoteCompacted &) -> EventBody {
                             const Index last = note.status.snapshotIndex;
                             return what::Compact{last, m_run.servers[self.value].log.termAt(last),
