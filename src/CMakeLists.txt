@@ -153,6 +153,11 @@ flotilla_layer(gui QT Widgets Svg USES scenario etcd picture PRECOMPILE <gui/pan
 foreach(layer scenario etcd gui)
     target_compile_options(flotilla_${layer} PRIVATE $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-Og>)
 endforeach()
+# These handle each event or frame. Inlining gives them most of the speed of -O2, in the build time of -O1.
+foreach(layer trace explore picture)
+    target_compile_options(flotilla_${layer} PRIVATE
+        "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-finline-small-functions;-finline-functions;-fstrict-aliasing>")
+endforeach()
 
 if(TARGET flotilla_gui)
     # Its headers are included by their whole path, so that one file alone depends on it.

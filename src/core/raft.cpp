@@ -234,10 +234,10 @@ std::optional<NodeId> Raft::knownLeader() const
 
 std::optional<LogChange> Raft::takeLogChange()
 {
+    if (!m_compaction && !m_changedFrom)
+        return std::nullopt;
     std::optional<LogChange> change = std::exchange(m_compaction, std::nullopt);
     const auto from = std::exchange(m_changedFrom, std::nullopt);
-    if (!change && !from)
-        return change;
     if (!change)
         change.emplace();
     change->from = from.value_or(m_log.lastIndex().next());
@@ -293,13 +293,13 @@ void Raft::changed(std::optional<Index> from)
         m_savedIndex = from->previous();
 }
 
-void Raft::send(NodeId to, Term term, MessageBody body)
+void Raft::send(NodeId to, Term term, MessageBody &&body)
 {
     m_effects->sends.push_back(
         std::make_shared<const Message>(Message{m_identity.self, to, term, std::move(body)}));
 }
 
-void Raft::sendWhenSaved(NodeId to, MessageBody body)
+void Raft::sendWhenSaved(NodeId to, MessageBody &&body)
 {
     if (isSaved()) {
         send(to, std::move(body));
@@ -309,7 +309,7 @@ void Raft::sendWhenSaved(NodeId to, MessageBody body)
         Message{m_identity.self, to, m_status.currentTerm, std::move(body)}));
 }
 
-void Raft::note(NoteBody body)
+void Raft::note(NoteBody &&body)
 {
     m_effects->notes.push_back({std::move(body), m_status});
 }

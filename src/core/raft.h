@@ -277,11 +277,11 @@ private:
     [[nodiscard]] bool isSaved() const { return !m_unsaved || answersUnsaved(); }
     /// Persistent state changed; the log too where an index is given.
     void changed(std::optional<Index> from = std::nullopt);
-    void send(NodeId to, MessageBody body) { send(to, m_status.currentTerm, std::move(body)); }
-    void send(NodeId to, Term term, MessageBody body);
+    void send(NodeId to, MessageBody &&body) { send(to, m_status.currentTerm, std::move(body)); }
+    void send(NodeId to, Term term, MessageBody &&body);
     /// For what promises persistent state: waits until that is saved.
-    void sendWhenSaved(NodeId to, MessageBody body);
-    void note(NoteBody body);
+    void sendWhenSaved(NodeId to, MessageBody &&body);
+    void note(NoteBody &&body);
 
     Identity m_identity;
     RaftOptions m_options;

@@ -308,7 +308,7 @@ FrameOrder Engine::frameOrder(const Schedule::Due &due)
             m_run.schedule.releaseName(due.handle)};
 }
 
-void Engine::order(NodeId endpoint, Work work)
+void Engine::order(NodeId endpoint, Work &&work)
 {
     Order &order = m_orders.emplace_back();
     order.endpoint = endpoint;

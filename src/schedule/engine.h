@@ -192,7 +192,7 @@ private:
     FrameOrder frameOrder(const Schedule::Due &due);
     /// Has the turns of m_orders taken and records them among m_frames, in the order of their keys.
     Result<Done> carryOut(bool scheduled);
-    void order(NodeId endpoint, Work work);
+    void order(NodeId endpoint, Work &&work);
     /// One endpoint's turn within an action.
     Result<Done> carryOutAlone(NodeId endpoint, Work work, std::optional<Schedule::Due> frame = {});
     void crashOnFailedSave(const SaveFailure &failure);

@@ -32,7 +32,8 @@ Duration drawLatency(std::uint64_t seed, const LinkTraits &traits, NodeId from, 
 
 void Schedule::setTimer(NodeId endpoint, Instant due)
 {
-    m_timers[endpoint.value] = due;
+    if (!std::exchange(m_timers[endpoint.value], due).isNever())
+        return; // it is listed already
     const auto place = std::lower_bound(m_endpoints.begin(), m_endpoints.end(), endpoint);
     if (place == m_endpoints.end() || *place != endpoint)
         m_endpoints.insert(place, endpoint);

@@ -20,7 +20,7 @@ FORMAT_VERSION = "version 14."  # others break some lines elsewhere
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 ANY_INCLUDE = re.compile(r'^#include (<[^>]+>|"[^"]+\.h")', re.MULTILINE)
 SKIPPED = 77
-SOURCES_AT_ONCE = 8
+SOURCES_AT_ONCE = 24
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 
@@ -68,10 +68,12 @@ def tidy_complaints(sources: list[Source], files: list[str]) -> str:
     """Returns the warnings of clang-tidy in these files. Headers are read with the sources that include them.
 
     Most of the time goes into headers of Qt and the standard library, so sources with the same flags are read as one.
-    If two of them use the same name, so that they don't compile together, each is read by itself."""
+    If two of them use the same name, so that they don't compile together, each half is read by itself."""
     heaps: dict[str, list[Source]] = {}
-    for source in sources:
-        heaps.setdefault(" ".join(source.flags), []).append(source)
+    moc_folders = sorted({flag for source in sources for flag in source.flags if flag.endswith("_moc")})
+    for source in sources:  # the programs of a layer's tests differ in these folders only
+        flags = [flag for flag in source.flags if flag not in moc_folders] + moc_folders
+        heaps.setdefault(" ".join(flags), []).append(source._replace(flags=flags))
     with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(2) as pool:
         only = json.dumps([{"name": os.path.basename(name)} for name in files])
 
@@ -88,7 +90,7 @@ def tidy_complaints(sources: list[Source], files: list[str]) -> str:
                                    f"--line-filter={only}", unit],
                                   text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
             if len(heap) > 1 and "[clang-diagnostic-error" in done.stdout:
-                return "".join(read([source]) for source in heap)
+                return read(heap[:len(heap) // 2]) + read(heap[len(heap) // 2:])
             return re.sub(r"^\d+ warnings? generated\.\n", "", done.stdout, flags=re.MULTILINE) if done.returncode else ""
 
         parts = [heap[i:i + SOURCES_AT_ONCE] for heap in heaps.values() for i in range(0, len(heap), SOURCES_AT_ONCE)]

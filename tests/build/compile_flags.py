@@ -7,6 +7,7 @@ import shlex
 from typing import Any, NamedTuple
 
 INCLUDED = re.compile(r'^\s*#include "(/[^"]+\.cpp)"', re.MULTILINE)
+ONLY_GCC = ("--param", "-finline-")
 
 
 class Source(NamedTuple):
@@ -51,6 +52,6 @@ def _flags_of(entry: dict[str, Any]) -> tuple[list[str], str | None]:
             header = words.pop(0)
         elif word == "-o":
             words.pop(0)
-        elif word not in ("-c", "-Winvalid-pch", entry["file"]) and not word.startswith("--param"):
+        elif word not in ("-c", "-Winvalid-pch", entry["file"]) and not word.startswith(ONLY_GCC):
             flags.append(word)
     return flags, header
