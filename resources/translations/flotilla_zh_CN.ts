@@ -5110,8 +5110,8 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
 <context>
     <name>flotilla::BranchPicture</name>
     <message>
-        <source>This branch is a recording. To continue it, switch to it.</source>
-        <translation>这个分支是记录。要继续它，请切换过去。</translation>
+        <source>This side is a recording. Its servers are not running.</source>
+        <translation>这一侧是记录，它的服务器没有运行。</translation>
     </message>
 </context>
 <context>

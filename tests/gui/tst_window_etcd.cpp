@@ -167,6 +167,8 @@ private Q_SLOTS:
             return find<QPlainTextEdit>("terminalOutput")->toPlainText();
         };
         QVERIFY(output().contains(u"etcdctl --endpoints http:"));
+        QTest::keyClick(find<QPlainTextEdit>("terminalOutput"), 'k');
+        QCOMPARE(find<QLineEdit>("terminalInput")->text(), u"k");
         type("watch k --prefix");
         EVENTUALLY(output().contains(u"Watching k"));
         type("lease grant 600");

@@ -89,7 +89,7 @@ void BranchPicture::paintEvent(QPaintEvent *)
     StripWords words;
     words.headline = situationOf(*m_view).headline;
     words.detail =
-        told.isEmpty() ? tr("This branch is a recording. To continue it, switch to it.") : told;
+        told.isEmpty() ? tr("This side is a recording. Its servers are not running.") : told;
     words.detailMatters = !told.isEmpty();
     paintStrip(painter, {0, pictureRect().bottom(), qreal(width()), stripHeight(m_theme)}, m_theme,
                std::move(words));

@@ -74,8 +74,9 @@ void WhyButton::offerAbout(const WhyHit &about)
         return forget(); // there is nothing to ask: the title says so
     m_about = about;
     m_state = stateOf(*m_seen().view, about);
-    setText(title);
-    setAccessibleName(text());
+    setText(fontMetrics().elidedText(title, Qt::ElideRight,
+                                     m_canvas->width() / 2 - 2 * fontInfo().pixelSize()));
+    setAccessibleName(title);
     setToolTip(tr("Show how it came about, step by step"));
     setVisible(true);
     place();

@@ -35,7 +35,7 @@ TestList::TestList(QWidget *window)
     m_summary->setWordWrap(true);
     m_tests->setObjectName(QStringLiteral("recordedTests"));
     m_tests->setAccessibleName(tr("Recorded tests"));
-    m_tests->setHeaderLabels({tr("Test"), tr("Broken rule"), tr("Source")});
+    m_tests->setHeaderLabels({tr("Test"), tr("Source"), tr("Broken rule")});
     m_tests->setRootIsDecorated(false);
     m_tests->setUniformRowHeights(true);
     m_tests->setAllColumnsShowFocus(true);
@@ -46,7 +46,7 @@ TestList::TestList(QWidget *window)
         Q_EMIT chosen(item->data(0, kFileRole).toString());
     });
     connect(m_tests, &QTreeWidget::itemClicked, m_tests, &QTreeWidget::itemActivated);
-    resize(640, 360);
+    resize(820, 300);
 }
 
 void TestList::open(const QString &folder)
@@ -85,16 +85,16 @@ void TestList::show(const QString &folder, const QList<RecordedTest> &tests)
         item->setData(0, kFileRole, test.file);
         item->setToolTip(0, plainTip(QDir::toNativeSeparators(test.file)));
         if (!test.problem.isEmpty()) {
-            item->setText(1, tr("cannot be read"));
-            item->setToolTip(1, plainTip(test.problem));
+            item->setText(2, tr("cannot be read"));
+            item->setToolTip(2, plainTip(test.problem));
         } else if (test.broken.empty()) {
-            item->setText(1, tr("none"));
+            item->setText(2, tr("none"));
         } else {
             const BrokenRule &first = test.broken.front();
             ++broken;
-            item->setText(1, plainLine(first.rule + ": " + first.text));
-            item->setToolTip(1, plainTip(item->text(1)));
-            item->setText(2, plainLine(first.source));
+            item->setText(2, plainLine(first.rule + ": " + first.text));
+            item->setToolTip(2, plainTip(item->text(2)));
+            item->setText(1, plainLine(first.source));
         }
     }
     m_summary->setText(broken == 0
@@ -102,8 +102,7 @@ void TestList::show(const QString &folder, const QList<RecordedTest> &tests)
                            : tr("%1 tests were recorded. %2 broke a rule of the paper's Figure 2.")
                                  .arg(tests.size())
                                  .arg(broken));
-    m_tests->header()->resizeSection(0, 170);
-    m_tests->header()->resizeSection(1, 330);
+    m_tests->header()->resizeSections(QHeaderView::ResizeToContents);
     m_tests->setCurrentItem(m_tests->topLevelItem(0));
     QDialog::show();
     Q_EMIT chosen(tests.front().file);

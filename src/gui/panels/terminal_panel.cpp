@@ -6,6 +6,7 @@
 #include <QClipboard>
 #include <QGridLayout>
 #include <QGuiApplication>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPlainTextEdit>
@@ -26,6 +27,7 @@ TerminalPanel::TerminalPanel(Selection *selection, Commands *commands, QWidget *
 {
     m_output->setObjectName(QStringLiteral("terminalOutput"));
     m_output->setAccessibleName(tr("Replies of etcd"));
+    m_output->installEventFilter(this);
     m_output->setReadOnly(true);
     m_output->setTabChangesFocus(true);
     m_output->setFrameShape(QFrame::NoFrame);
@@ -58,6 +60,24 @@ TerminalPanel::TerminalPanel(Selection *selection, Commands *commands, QWidget *
     connect(copy, &QToolButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_clientCommand); });
     showMarks();
+}
+
+/// Text that is typed in the output goes to the input, as in any terminal. Else "k" would crash the leader.
+bool TerminalPanel::eventFilter(QObject *watched, QEvent *event)
+{
+    const bool isPress = event->type() == QEvent::KeyPress;
+    const auto *key = isPress || event->type() == QEvent::ShortcutOverride
+                          ? static_cast<QKeyEvent *>(event)
+                          : nullptr;
+    if (!key || key->text().isEmpty() || !key->text().front().isPrint()
+        || key->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier))
+        return Panel::eventFilter(watched, event);
+    if (isPress) {
+        m_input->setFocus(Qt::OtherFocusReason);
+        m_input->insert(key->text());
+    }
+    event->accept();
+    return true;
 }
 
 void TerminalPanel::showSnapshot(const Snapshot &snapshot)

@@ -25,6 +25,9 @@ public:
 Q_SIGNALS:
     void stageCalled(const flotilla::StageCall &call);
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     void send();
     void showMarks();

@@ -232,7 +232,7 @@ void TransportBar::showClients(const ClusterView &view)
                          .arg(QString::fromStdString(view.clients.front().name),
                               QString::fromStdString(server.name));
     }
-    if (words == m_chooserWords)
+    if (words == m_chooserWords && m_ui->submitEdit->isEnabled() != words.isEmpty())
         return;
     m_chooserWords = words;
     forgetOutcome();
