@@ -1,6 +1,7 @@
 #include "recording/call_matcher.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -51,16 +52,40 @@ std::pair<int, std::size_t> distance(const std::vector<RecordedStep> &steps, std
     return {steps[back].reply == got.reply ? 0 : 2, back};
 }
 
+/// Some handlers finish their reply after Unlock; then the one that the caller got counts. Equal calls that were open
+/// together (twins) may be mixed up, so a different reply to one of them does not show such a handler.
+void completeReplies(std::vector<RecordedStep> &steps, const std::set<std::size_t> &twins)
+{
+    const auto returned = [&](const RecordedStep &got) {
+        const bool isMatched = got.kind == Kind::Got && got.callStep != kNone;
+        const std::size_t back = isMatched ? steps[got.callStep].backStep : kNone;
+        return back == kNone ? std::nullopt : steps[back].reply;
+    };
+    std::set<std::string> lateTypes;
+    for (const RecordedStep &got : steps)
+        if (const auto reply = returned(got);
+            reply && reply != got.reply && !twins.contains(got.callStep))
+            lateTypes.insert(got.request.type);
+    for (RecordedStep &got : steps)
+        if (const auto reply = returned(got);
+            reply && (!got.reply || lateTypes.contains(got.request.type)))
+            got.reply = reply;
+}
+
 } // namespace
 
 void matchCalls(std::vector<RecordedStep> &steps)
 {
     matchReturns(steps);
     std::map<Address, std::vector<std::size_t>> open;
+    std::set<std::size_t> twins;
     for (std::size_t at = 0; at < steps.size(); ++at) {
         RecordedStep &step = steps[at];
         if (step.kind == Kind::Call) {
-            open[addressOf(step.to, step.request)].push_back(at);
+            auto &same = open[addressOf(step.to, step.request)];
+            if (!same.empty())
+                twins.insert({same.back(), at});
+            same.push_back(at);
         } else if (step.kind == Kind::Back && step.callStep != kNone) {
             const RecordedStep &call = steps[step.callStep];
             const auto same = open.find(addressOf(call.to, call.request));
@@ -82,6 +107,7 @@ void matchCalls(std::vector<RecordedStep> &steps)
                 open.erase(same);
         }
     }
+    completeReplies(steps, twins);
 }
 
 } // namespace flotilla

@@ -77,11 +77,6 @@ std::vector<BrokenRule> RuleJudge::finish()
 
 bool RuleJudge::saysYes(const RecordedStep &got) const
 {
-    if (got.callStep != RecordedStep::kNone) {
-        const std::size_t back = m_recording.steps[got.callStep].backStep;
-        if (back != RecordedStep::kNone && m_recording.steps[back].reply)
-            return m_recording.steps[back].reply->yes.value_or(false);
-    }
     return got.reply && got.reply->yes.value_or(false);
 }
 

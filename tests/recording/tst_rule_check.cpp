@@ -95,6 +95,36 @@ private Q_SLOTS:
         QCOMPARE(broken.front().text, std::string("S1 restarts in term 1, and had been in term 2"));
     }
 
+    /// S0 refuses two of three equal heartbeats, and accepts the third when it has the entry.
+    void doesNotMixUpTheRepliesToEqualRequests()
+    {
+        const std::string heartbeat =
+            R"("type":"AppendEntries","msg":{"term":1,"from":1,"prevIndex":2,"prevTerm":1,"count":0,"commit":0}})"
+            "\n";
+        const auto call = [&](const std::string &id) {
+            return R"({"ev":"call","n":1,"to":0,"id":)" + id + ',' + heartbeat;
+        };
+        const auto got = [&](const std::string &yes) {
+            return R"({"ev":"got","n":0,"reply":{"term":1,"yes":)" + yes + "}," + heartbeat;
+        };
+        const std::string lost = R"({"ev":"back","n":1,"id":2}
+)";
+        const std::string entry = R"({"ev":"st","n":0,"log":[2,[[1,"b"]]]}
+)";
+        const std::string accepted = R"({"ev":"back","n":1,"id":3,"reply":{"term":1,"yes":true}}
+)";
+        const auto isAccused = [](const std::string &lines) {
+            const auto broken = checkRules(*recordingOf(kBegin + lines));
+            return std::any_of(broken.begin(), broken.end(), [](const BrokenRule &each) {
+                return each.rule == "AppendEntries 2";
+            });
+        };
+        QVERIFY(!isAccused(call("1") + call("2") + call("3") + got("false") + lost + got("false")
+                           + entry + got("true") + accepted));
+        QVERIFY(
+            isAccused(call("3") + got("false") + accepted)); // the reply was finished after Unlock
+    }
+
     void readsWhatBrokenProgramsWrite()
     {
         const auto recording =
