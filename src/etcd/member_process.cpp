@@ -20,6 +20,7 @@ echo $server
 guard=$!
 exec 3<&-
 wait $server
+echo "exit status $?" >>"$log"
 kill -KILL $guard)";
 
 constexpr int kPatienceMillis = 5000;
