@@ -72,6 +72,9 @@ function(flotilla_test_program layer files labels)
         string(REPLACE "tst_" "tst_${layer}_" target "${target}")
     endif()
     add_executable(${target} "${source}")
+    if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8 AND NOT MSVC) # QTRY_VERIFY narrows its own timeout
+        set_property(SOURCE "${source}" APPEND PROPERTY COMPILE_OPTIONS -Wno-conversion)
+    endif()
     set_target_properties(${target} PROPERTIES
         RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests/${layer}")
     target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/${target}_moc")
