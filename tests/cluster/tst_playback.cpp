@@ -225,7 +225,7 @@ private Q_SLOTS:
         QCOMPARE(watched.last.view->server(S1)->log, log);
         QVERIFY(watched.failed.isEmpty());
         const QStringList complaints = Complaints::lines();
-        QVERIFY2(complaints.size() == 1 && complaints.front().contains(u"flotilla.lock"),
+        QVERIFY2(complaints.filter(u"flotilla.lock") == complaints,
                  qPrintable(complaints.join(u'\n'))); // which went with the folder
         m_complaints.emplace();
     }

@@ -307,7 +307,8 @@ private:
         for (const QString &file : files)
             urls << QUrl::fromLocalFile(file);
         mime.setUrls(urls);
-        QDragEnterEvent enter({5, 5}, Qt::CopyAction, &mime, Qt::LeftButton, Qt::NoModifier);
+        QT_IGNORE_DEPRECATIONS( // Qt 6.4 takes no QPointF
+            QDragEnterEvent enter(QPoint(5, 5), Qt::CopyAction, &mime, Qt::LeftButton, {});)
         enter.ignore();
         QCoreApplication::sendEvent(m_window.get(), &enter);
         if (!enter.isAccepted())

@@ -342,9 +342,9 @@ private:
         victim.setProcessEnvironment(environment);
         QStringList arguments{QStringLiteral("isTheOneThatIsKilled")};
         const QString program = QCoreApplication::applicationFilePath();
-        const QString test = QCoreApplication::arguments().constFirst();
-        if (!program.endsWith(QFileInfo(test).fileName())) // it is one of several in this program
-            arguments.prepend(test);
+        if (const QString test = QStringLiteral("tst_live_window");
+            QFileInfo(program).baseName() != test)
+            arguments.prepend(test); // it is one of several in this program
         victim.start(program, arguments);
     }
     /// One that is killed at a moment that is drawn.

@@ -34,6 +34,18 @@ inline QImage difference(const QImage &actual, const QImage &golden)
     return shown;
 }
 
+/// Newer versions of Qt round the width of some texts differently, which moves edges by a fraction of a pixel.
+inline bool isSameButForRounding(const QImage &actual, const QImage &golden)
+{
+    if (QT_VERSION < QT_VERSION_CHECK(6, 9, 0) || actual.size() != golden.size())
+        return false;
+    int different = 0;
+    for (int y = 0; y < actual.height(); ++y)
+        for (int x = 0; x < actual.width(); ++x)
+            different += qAbs(qGray(actual.pixel(x, y)) - qGray(golden.pixel(x, y))) > 64 ? 1 : 0;
+    return different < 50;
+}
+
 inline bool savePicture(const QImage &image, const QString &name)
 {
     constexpr int kSmallest = 0;
@@ -50,7 +62,7 @@ inline void mustBeAsItWas(const QImage &actual, const QString &name)
         QVERIFY2(savePicture(actual, golden), qPrintable(golden));
     }
     const QImage expected = QImage(golden).convertToFormat(QImage::Format_RGB32);
-    if (actual == expected)
+    if (actual == expected || isSameButForRounding(actual, expected))
         return;
     const QString folder = QCoreApplication::applicationDirPath() + QStringLiteral("/pictures/");
     QVERIFY(QDir().mkpath(folder));
