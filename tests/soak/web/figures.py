@@ -1,0 +1,54 @@
+"""Measures the page beside the desktop's simulation, in one run. Usage: figures.py [chromium|firefox ..]"""
+
+from __future__ import annotations
+
+import base64
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import zlib
+
+from browser import Browser
+from page_test import DESKTOP, PAGE, SCREEN
+from server import served
+from window import Window
+
+# `flotilla --measure` prints its figures to the console.
+CATCH_FIGURES = """() => {
+    const log = console.log;
+    console.log = line => String(line).includes('framesPerSecond') ? window.figures = line : log(line);
+}"""
+
+
+def link_to(servers: int) -> str:
+    """Returns the ending of a link to a new cluster."""
+    text = f"cluster {servers}\nclient C1\nclient C2\n".encode()
+    return "#run=" + base64.urlsafe_b64encode(len(text).to_bytes(4, "big") + zlib.compress(text)).decode().rstrip("=")
+
+
+def words(figures: str) -> str:
+    found = json.loads(figures)
+    return f"{found['framesPerSecond']:.0f} frames and {found['eventsPerSecond']:,.0f} simulated events per second"
+
+
+def main(names: list[str]) -> None:
+    print(f"page: {sum(file.stat().st_size for file in PAGE.iterdir()) / 1e6:.1f} MB")
+    for servers in (5, 15):
+        with tempfile.TemporaryDirectory() as home:
+            command = [DESKTOP / "flotilla", "--simulated", "--measure", link_to(servers)]
+            environment = {"PATH": os.environ["PATH"], "HOME": home, "QT_QPA_PLATFORM": "offscreen"}
+            desktop = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
+        print(f"desktop, {servers} servers: {words(desktop.stdout)}", flush=True)
+        for name in names:
+            with served(PAGE) as address, Browser(name) as browser:
+                browser.resize(*SCREEN)
+                browser.prepare(CATCH_FIGURES)
+                seconds = Window(browser, address).open(link_to(servers), "--measure")
+                figures = browser.wait("figures", "window.figures")
+            print(f"{name}, {servers} servers: first picture after {seconds:.1f} s, {words(figures)}", flush=True)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:] or ["chromium", "firefox"])
