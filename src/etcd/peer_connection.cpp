@@ -16,7 +16,8 @@ constexpr std::string_view kStreams = "/raft/stream/";
 
 void write(QTcpSocket *socket, std::string_view bytes)
 {
-    socket->write(bytes.data(), static_cast<qint64>(bytes.size()));
+    if (socket->isOpen())
+        socket->write(bytes.data(), static_cast<qint64>(bytes.size()));
     socket->flush();
 }
 

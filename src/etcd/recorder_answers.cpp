@@ -201,8 +201,11 @@ void Recorder::handled(NodeId member, const Pending &request, const WireMessage 
         return receive(member, request.id, status);
     status.role = Role::Follower;
     status.votesGranted = {};
-    if (request.wire.type == WireType::App
-        && !(answer.reject && answer.index == request.wire.index))
+    // The answer may be to a later request: this one was then stored only if it fitted the log.
+    const Index previous{static_cast<std::uint32_t>(request.wire.index)};
+    const bool fits = server(member).log.termAt(previous).value == request.wire.logTerm;
+    const bool isAcknowledged = !answer.reject && answer.index == lastIn(request.wire).value;
+    if (request.wire.type == WireType::App && (isAcknowledged || (fits && !answer.reject)))
         return stored(member, request, status);
     if (request.wire.type == WireType::Heartbeat)
         status.commitIndex = std::max(
@@ -278,8 +281,9 @@ void Recorder::matchDisk(NodeId member, const DiskState &disk)
     }
     if (saved.lastIndex() <= server(member).log.lastIndex())
         return;
-    if (server(member).status.role != Role::Leader)
-        return catchUp(member, saved.lastIndex(), saved, member);
+    if (server(member).status.role != Role::Leader) // the disk does not say who sent them
+        return catchUp(member, saved.lastIndex(), saved,
+                       Names::serverId((member.value + 1U) % m_memberIds.size()));
     for (Index next = server(member).log.lastIndex().next(); saved.has(next); next = next.next())
         propose(member, saved.at(next));
 }
