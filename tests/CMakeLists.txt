@@ -233,7 +233,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
 
     add_test(NAME build/added_files COMMAND "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/build/added_files.py" "${CMAKE_BINARY_DIR}")
-    set_tests_properties(build/added_files PROPERTIES LABELS build TIMEOUT 1200 SKIP_RETURN_CODE 77)
+    set_tests_properties(build/added_files PROPERTIES LABELS build TIMEOUT 2400 SKIP_RETURN_CODE 77)
 
     # Runs every command and example of the documentation, and follows every link.
     add_test(NAME build/pages COMMAND "${SYSTEM_PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/build/pages.py"

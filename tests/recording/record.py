@@ -25,8 +25,10 @@ MISTAKES = {
     "TestSetsTimerTooOften": "Election timer",
     "TestIgnoresNewerTerm": "A newer term makes a follower",
 }
+# An old leader's request that does not fit the log is refused, so only the timer shows that it was obeyed.
+SIDE_EFFECTS = {"TestObeysOldLeader": "Election timer"}
 RIGHT_RUNS = 50
-TRIES = 4  # a mistake shows only if the network has given it an occasion
+TRIES = 10  # a mistake shows only if the network has given it an occasion
 SKIPPED = 77
 HERE = os.path.dirname(os.path.abspath(__file__))
 
@@ -84,6 +86,8 @@ def main() -> int:
                 test = name.split("-")[0]
                 if test == "TestRight" and first:
                     faults.append(f"{name} is right, but: {first}")
+                elif test in SIDE_EFFECTS and f"({SIDE_EFFECTS[test]}, " in first:
+                    continue
                 elif first and f"({MISTAKES[test]}, " not in first:
                     faults.append(f"{name} breaks {MISTAKES[test]} first, but: {first}")
                 elif first:
