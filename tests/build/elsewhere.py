@@ -58,7 +58,11 @@ def main(build, system, scope="what differs"):
             flags = source.flags
             if source.precompiled in precompiled:
                 flags = ["-include", precompiled[source.precompiled], *flags]
-            return read(compiler, flags, source.file, source.directory)
+            text = read(compiler, flags, source.file, source.directory)
+            if "qwindowdefs_win.h: No such file" in text:
+                print(f"{source.file} is not read: this Qt lacks the headers of Qt GUI for Windows.")
+                return ""
+            return text
 
         if scope == "all":
             for source in sources:
