@@ -16,14 +16,6 @@ Index indexOf(std::uint64_t index)
     return {static_cast<std::uint32_t>(index)};
 }
 
-Log logOf(const DiskState &disk)
-{
-    Log log;
-    for (const WireEntry &entry : disk.entries)
-        log.append(entryOf(entry));
-    return log;
-}
-
 what::Remark noteOf(const std::string &text)
 {
     what::Remark note{"note", text, ",\"text\":"};
@@ -32,6 +24,14 @@ what::Remark noteOf(const std::string &text)
 }
 
 } // namespace
+
+Log Recorder::logOf(const DiskState &disk)
+{
+    Log log;
+    for (const WireEntry &entry : disk.entries)
+        log.append(entryOf(entry));
+    return log;
+}
 
 void Recorder::begin(Names names, std::vector<std::uint64_t> memberIds, const RaftOptions &options,
                      const std::vector<DiskState> &disks)
@@ -187,9 +187,16 @@ std::uint32_t Recorder::sent(const WireMessage &wire)
 
 void Recorder::showSender(NodeId from, const WireMessage &wire)
 {
-    Status status = server(from).status;
-    if (wire.term < status.currentTerm.value)
+    if (wire.term < server(from).status.currentTerm.value)
         return; // a later message has come first, on another connection
+    if (wire.type == WireType::Vote || wire.type == WireType::PreVote) {
+        const Status &known = server(from).status;
+        if (wire.term == known.currentTerm.value
+            && (known.votedFor == from || wire.type == WireType::PreVote))
+            return; // its request to another member came first
+        showLastEntry(from, wire);
+    }
+    Status status = server(from).status;
     switch (wire.type) {
     case WireType::PreVote:
         if (status.role == Role::PreCandidate)
@@ -201,8 +208,6 @@ void Recorder::showSender(NodeId from, const WireMessage &wire)
         tell(from, &status, what::PreTimeout{});
         return;
     case WireType::Vote:
-        if (status.role == Role::Candidate && status.currentTerm.value == wire.term)
-            return;
         status.currentTerm = {wire.term};
         status.role = Role::Candidate;
         status.votedFor = from;

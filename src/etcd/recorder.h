@@ -88,6 +88,7 @@ private:
     using PendingList = std::vector<Pending>;
 
     [[nodiscard]] static bool isAnswered(WireType type);
+    [[nodiscard]] static Log logOf(const DiskState &disk);
     /// While the result lives, events get the same time: they are one step of a member.
     [[nodiscard]] QScopedValueRollback<bool> oneStep();
     bool tell(NodeId node, const Status *status, EventBody body);
@@ -111,7 +112,10 @@ private:
     void handled(NodeId member, const Pending &request, const WireMessage &answer);
     void stored(NodeId member, const Pending &request, Status status);
     void handledSilently(NodeId member, const Pending &message);
-    void catchUp(NodeId member, Index upTo, const Log &source, NodeId from);
+    void showLog(NodeId member, Index upTo, NodeId leader, Term term);
+    void showLastEntry(NodeId member, const WireMessage &request);
+    void showSaved(NodeId member, const Log &saved);
+    void catchUp(NodeId member, Index upTo, const Log &source, NodeId from, Term term);
     void matchDisk(NodeId member, const DiskState &disk);
     void receive(NodeId member, std::uint32_t id, const Status &status,
                  Verdict verdict = Verdict::Plain);

@@ -1,7 +1,5 @@
 #include "etcd/recorder.h"
 
-#include "etcd/request_words.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -25,6 +23,17 @@ bool hasEntries(const Log &log, const WireMessage &append)
     return std::all_of(append.entries.begin(), append.entries.end(), [&](const WireEntry &entry) {
         return log.termAt({static_cast<std::uint32_t>(entry.index)}).value == entry.term;
     });
+}
+
+/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2).
+void learnTerm(Status &status, std::uint64_t term)
+{
+    if (term <= status.currentTerm.value)
+        return;
+    status.currentTerm = {term};
+    status.role = Role::Follower;
+    status.votedFor.reset();
+    status.votesGranted = {};
 }
 
 } // namespace
@@ -90,12 +99,8 @@ void Recorder::handledSilently(NodeId member, const Pending &message)
     Status status = server(member).status;
     const WireMessage &wire = message.wire;
     const bool isPromise = wire.type == WireType::PreVoteResp && !wire.reject;
-    if (wire.term > status.currentTerm.value && !isPromise) {
-        status.currentTerm = {wire.term};
-        status.role = Role::Follower;
-        status.votedFor.reset();
-        status.votesGranted = {};
-    }
+    if (!isPromise)
+        learnTerm(status, wire.term);
     const bool isOfTerm = wire.term == status.currentTerm.value;
     const bool isVote = wire.type == WireType::VoteResp && !wire.reject && isOfTerm
                         && status.role == Role::Candidate;
@@ -144,10 +149,8 @@ void Recorder::showHandled(NodeId member, NodeId asker, const WireMessage &answe
         handled(member, request, answer);
     }
     // Entries that it acknowledges it has, however they came.
-    const Index acknowledged{static_cast<std::uint32_t>(answer.index)};
-    if (answer.type == WireType::AppResp && !answer.reject
-        && acknowledged > server(member).log.lastIndex())
-        catchUp(member, acknowledged, server(asker).log, asker);
+    if (answer.type == WireType::AppResp && !answer.reject)
+        showLog(member, {static_cast<std::uint32_t>(answer.index)}, asker, {answer.term});
 }
 
 Recorder::PendingList::iterator Recorder::answeredBy(PendingList &pending, NodeId asker,
@@ -188,12 +191,8 @@ void Recorder::handled(NodeId member, const Pending &request, const WireMessage 
 {
     Status status = server(member).status;
     const bool isPromise = answer.type == WireType::PreVoteResp && !answer.reject;
-    if (answer.term > status.currentTerm.value && !isPromise) {
-        status.currentTerm = {answer.term};
-        status.role = Role::Follower;
-        status.votedFor.reset();
-        status.votesGranted = {};
-    }
+    if (!isPromise)
+        learnTerm(status, answer.term);
     const bool isCurrent = request.wire.term == status.currentTerm.value;
     if (answer.type == WireType::VoteResp && !answer.reject && isCurrent)
         status.votedFor = request.from;
@@ -222,7 +221,7 @@ void Recorder::stored(NodeId member, const Pending &request, Status status)
     const WireMessage &wire = request.wire;
     const Index previous{static_cast<std::uint32_t>(wire.index)};
     if (server(member).log.termAt(previous).value != wire.logTerm) {
-        catchUp(member, previous, server(request.from).log, request.from);
+        showLog(member, previous, request.from, {wire.term});
         status.lastLogIndex = server(member).log.lastIndex();
         status.lastLogTerm = server(member).log.lastTerm();
     }
@@ -236,9 +235,43 @@ void Recorder::stored(NodeId member, const Pending &request, Status status)
     apply(member);
 }
 
+/// The member's log equals that of a term's leader up to an entry. One that leads no more may have lost entries since.
+void Recorder::showLog(NodeId member, Index upTo, NodeId leader, Term term)
+{
+    const ServerView &source = server(leader);
+    if (upTo <= server(member).status.commitIndex || term < server(member).status.currentTerm
+        || server(member).log.termAt(upTo) == term)
+        return;
+    if (source.status.role == Role::Leader && source.status.currentTerm == term)
+        catchUp(member, upTo, source.log, leader, term);
+    else if (const auto disk = m_sources.disk(member))
+        catchUp(member, upTo, logOf(*disk), leader, term);
+}
+
+/// A request for votes names its sender's last entry.
+void Recorder::showLastEntry(NodeId member, const WireMessage &request)
+{
+    const Index last{static_cast<std::uint32_t>(request.index)};
+    if (server(member).log.termAt(last).value != request.logTerm)
+        if (const auto disk = m_sources.disk(member))
+            if (const Log saved = logOf(*disk); saved.has(last))
+                showSaved(member, saved.prefix(last));
+}
+
+/// Entries on a member's disk that no message has shown: a leader's own, or those of a sender that is not known.
+void Recorder::showSaved(NodeId member, const Log &saved)
+{
+    const ServerView &known = server(member);
+    if (known.status.role != Role::Leader || saved.lastTerm() > known.status.currentTerm)
+        return catchUp(member, saved.lastIndex(), saved,
+                       Names::serverId((member.value + 1U) % m_memberIds.size()), saved.lastTerm());
+    for (Index next = known.log.lastIndex().next(); saved.has(next); next = next.next())
+        propose(member, saved.at(next));
+}
+
 /// Entries whose way was not seen: they came with a snapshot, or were on the disk. The trace has a made-up message for
 /// them.
-void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from)
+void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from, Term term)
 {
     const Log &log = server(member).log;
     Index same = std::min(log.lastIndex(), source.lastIndex());
@@ -249,6 +282,7 @@ void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from
     Status status = server(member).status;
     AppendEntries append{same, source.termAt(same),
                          source.slice(same.next(), upTo.value - same.value), status.commitIndex};
+    learnTerm(status, term.value);
     status.role = Role::Follower;
     status.votesGranted = {};
     status.lastLogIndex = upTo;
@@ -264,28 +298,21 @@ void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from
 /// What was on its way when it went down has been handled if it is on the disk.
 void Recorder::matchDisk(NodeId member, const DiskState &disk)
 {
-    Log saved;
-    for (const WireEntry &entry : disk.entries)
-        saved.append(entryOf(entry));
+    const Log saved = logOf(disk);
     for (const Pending &message : std::exchange(m_pending[member.value], {})) {
         const bool isStored = message.wire.type == WireType::App && message.wire.term <= disk.term
+                              && message.wire.term >= server(member).status.currentTerm.value
                               && !message.wire.entries.empty() && hasEntries(saved, message.wire)
                               && !hasEntries(server(member).log, message.wire);
         Status status = server(member).status;
-        status.currentTerm = std::max(status.currentTerm, Term{message.wire.term});
+        learnTerm(status, message.wire.term);
         status.role = Role::Follower;
         if (isStored)
             stored(member, message, status);
         else
             dropped(message.id, DropReason::Crash);
     }
-    if (saved.lastIndex() <= server(member).log.lastIndex())
-        return;
-    if (server(member).status.role != Role::Leader) // the disk does not say who sent them
-        return catchUp(member, saved.lastIndex(), saved,
-                       Names::serverId((member.value + 1U) % m_memberIds.size()));
-    for (Index next = server(member).log.lastIndex().next(); saved.has(next); next = next.next())
-        propose(member, saved.at(next));
+    showSaved(member, saved);
 }
 
 void Recorder::crashed(NodeId member, const DiskState &disk)
@@ -302,10 +329,6 @@ void Recorder::crashed(NodeId member, const DiskState &disk)
     status.commitIndex =
         std::min(Index{static_cast<std::uint32_t>(disk.commit)}, status.lastLogIndex);
     status.lastApplied = status.commitIndex;
-    if (tell(member, &status, what::Crash{}))
-        return;
-    status.lastLogIndex = log.lastIndex();
-    status.lastLogTerm = log.lastTerm();
     tell(member, &status, what::Crash{});
 }
 

@@ -102,7 +102,7 @@ public:
     void ends()
     {
         m_writer->flush();
-        QCOMPARE(cluster->contradiction().value_or(""), std::string());
+        QCOMPARE(cluster->contradiction().value_or("").c_str(), "");
         for (const std::string &trace : traces) {
             const auto checked = checkTrace(trace);
             QVERIFY2(checked, checked ? "" : checked.error().message.c_str());
@@ -313,6 +313,7 @@ void TestEtcdCluster::survivesFaults()
     QElapsedTimer clock;
     clock.start();
     while (!clock.hasExpired(1000LL * (seconds == 0 ? 6 : seconds))) {
+        QCOMPARE(run.cluster->contradiction().value_or("").c_str(), "");
         faults.next();
         QTest::qWait(300);
         QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isBusy(), kPatience);

@@ -1,0 +1,132 @@
+#include "etcd/recorder.h"
+#include "trace/trace_check.h"
+#include "trace/trace_writer.h"
+
+#include <QTest>
+
+#include <string>
+#include <vector>
+
+using namespace flotilla;
+
+namespace {
+
+using Terms = std::vector<std::uint64_t>;
+
+DiskState diskWith(std::uint64_t term, const Terms &entries)
+{
+    DiskState disk{term, 0, 1, {}};
+    for (const std::uint64_t each : entries)
+        disk.entries.push_back({0, each, disk.entries.size() + 1, {}});
+    return disk;
+}
+
+/// Three members, 1 to 3, whose messages and disks the test makes up. The first has an entry that the others lack.
+struct MadeUpMembers {
+    MadeUpMembers()
+    {
+        Names names;
+        names.servers = {"S1", "S2", "S3"};
+        recorder.addSink(&writer);
+        recorder.begin(names, {1, 2, 3}, {}, disks);
+    }
+
+    void send(WireType type, std::uint64_t from, std::uint64_t to, std::uint64_t term,
+              WireSnapshot after, const Terms &entries = {})
+    {
+        WireMessage wire;
+        wire.type = type;
+        wire.from = from;
+        wire.to = to;
+        wire.term = term;
+        wire.index = after.index;
+        wire.logTerm = after.term;
+        for (const std::uint64_t each : entries)
+            wire.entries.push_back({0, each, after.index + wire.entries.size() + 1, {}});
+        recorder.passed(recorder.sent(wire));
+    }
+    /// S2 wins term 3 and sends its first entry to S1, which stores it. No answer shows.
+    void replaceUnseen()
+    {
+        send(WireType::Vote, 2, 3, 3, {1, 1});
+        send(WireType::VoteResp, 3, 2, 3, {});
+        send(WireType::App, 2, 1, 3, {1, 1}, {3});
+        disks[0] = diskWith(3, {1, 3});
+        now = now + Duration::seconds(60);
+        recorder.tick();
+    }
+    /// S1 has entries of these terms, and the trace is whole and right.
+    void expect(const Terms &terms)
+    {
+        QCOMPARE(recorder.contradiction().value_or("").c_str(), "");
+        const Log &log = recorder.state().servers()[0].log;
+        Terms told;
+        for (Index at{1}; log.has(at); at = at.next())
+            told.push_back(log.termAt(at).value);
+        QVERIFY(told == terms);
+        writer.flush();
+        const auto checked = checkTrace(trace);
+        QVERIFY2(checked, checked ? "" : checked.error().message.c_str());
+        for (const Proof &proof : checked->proofs)
+            QFAIL(proof.violation.text.c_str());
+    }
+
+    std::vector<DiskState> disks{diskWith(2, {1, 2}), diskWith(2, {1}), diskWith(2, {1})};
+    Instant now;
+    std::string trace;
+    TraceWriter writer{[this](std::string_view piece) { trace += piece; }};
+    Recorder recorder{{[this] { return now; },
+                       [this](NodeId id) -> Result<DiskState> { return disks[id.value]; }, [] {}}};
+};
+
+} // namespace
+
+class TestMemberRecorder : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    static void crashShowsReplacedEntries()
+    {
+        MadeUpMembers members;
+        members.replaceUnseen();
+        members.recorder.crashed(Names::serverId(0), members.disks[0]);
+        members.expect({1, 3});
+    }
+    static void candidacyShowsReplacedEntries()
+    {
+        MadeUpMembers members;
+        members.replaceUnseen();
+        members.send(WireType::Vote, 1, 3, 4, {2, 3});
+        members.expect({1, 3});
+    }
+    static void lateAnswerShowsReplacedEntries()
+    {
+        MadeUpMembers members;
+        members.replaceUnseen();
+        members.send(WireType::AppResp, 1, 2, 3, {2, 0});
+        members.expect({1, 3});
+    }
+    /// A leader sends entries while it writes them.
+    static void answerShowsEntriesThatTheirLeaderLost()
+    {
+        MadeUpMembers members;
+        members.replaceUnseen();
+        members.disks[1] = diskWith(3, {1});
+        members.disks[1].vote = 2;
+        members.recorder.crashed(Names::serverId(1), members.disks[1]);
+        members.send(WireType::AppResp, 1, 2, 3, {2, 0});
+        members.expect({1, 3});
+    }
+    static void unansweredEntriesThatDoNotFitAreNotStored()
+    {
+        MadeUpMembers members;
+        members.replaceUnseen();
+        members.send(WireType::App, 2, 1, 3, {2, 3}, {3});
+        members.send(WireType::App, 2, 1, 3, {1, 1}, {3});
+        members.send(WireType::AppResp, 1, 2, 3, {2, 0});
+        members.expect({1, 3});
+    }
+};
+
+QTEST_GUILESS_MAIN(TestMemberRecorder)
+#include "tst_member_recorder.moc"
