@@ -73,11 +73,14 @@ if(FLOTILLA_LARGE_UNITS AND NOT FLOTILLA_SANITIZE)
     set(FLOTILLA_JOIN_LAYERS ON)
 endif()
 
+set(gcc_release "$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>")
+
 # flotilla_layer(NAME [QT component ..] [USES layer ..] [PRECOMPILE header ..]
 #     [FOLDER folder] [ONLY regex] [WITHOUT regex]: of that folder's files these
-#     [WITH layer]: compiled together with this layer, which comes later)
+#     [WITH layer]: compiled together with this layer, which comes later
+#     [HOT regex]: of all that is compiled with it, these files are optimised fully)
 function(flotilla_layer name)
-    cmake_parse_arguments(ARG "" "FOLDER;ONLY;WITHOUT;WITH" "QT;USES;PRECOMPILE" ${ARGN})
+    cmake_parse_arguments(ARG "" "FOLDER;ONLY;WITHOUT;WITH;HOT" "QT;USES;PRECOMPILE" ${ARGN})
     if(NOT ARG_FOLDER)
         set(ARG_FOLDER ${name})
     endif()
@@ -111,7 +114,20 @@ function(flotilla_layer name)
     list(APPEND ARG_USES ${joined_uses})
     list(REMOVE_DUPLICATES ARG_USES)
     list(REMOVE_ITEM ARG_USES "" ${joined})
-    add_library(flotilla_${name} STATIC ${joined_sources} ${sources})
+    list(PREPEND sources ${joined_sources})
+    if(ARG_HOT AND FLOTILLA_JOIN_LAYERS)
+        set(hot ${sources})
+        list(FILTER hot INCLUDE REGEX "${ARG_HOT}")
+        list(REMOVE_ITEM sources ${hot})
+        list(SORT hot)
+        add_library(flotilla_hot OBJECT ${hot})
+        target_link_libraries(flotilla_hot PRIVATE flotilla_settings)
+        target_compile_options(flotilla_hot PRIVATE "$<${gcc_release}:-O2;--param=inline-unit-growth=200>"
+            "$<${gcc_release}:--param=early-inlining-insns=14;-fno-schedule-insns2>")
+        flotilla_join_sources(flotilla_hot)
+        list(PREPEND sources $<TARGET_OBJECTS:flotilla_hot>)
+    endif()
+    add_library(flotilla_${name} STATIC ${sources})
     if(ARG_QT)
         flotilla_moc(flotilla_${name})
     endif()
@@ -127,11 +143,15 @@ endfunction()
 # What is precompiled is what most files of the layer include anyway, and little more: g++ goes
 # through a precompiled header's pending templates again in every file, so <QtWidgets> costs each of
 # them 2.5 s that three headers of it don't. Small layers do without.
-flotilla_layer(core WITH trace PRECOMPILE <core/raft.h>)
-flotilla_layer(trace USES core PRECOMPILE <trace/timeline.h>)
+flotilla_layer(core WITH explore PRECOMPILE <core/raft.h>)
+flotilla_layer(trace WITH explore USES core PRECOMPILE <trace/timeline.h>)
 flotilla_layer(recording WITH explore USES trace)
 flotilla_layer(schedule WITH explore USES trace PRECOMPILE <schedule/engine.h>)
-flotilla_layer(explore USES schedule)
+# Hot is what each event passes through.
+set(hot_core "client|election|entry|log|members|quorum|raft|reads|replication|sessions|snapshots|state_machine")
+set(hot_schedule "endpoint|engine|engine_record|ledger_model|pure_engine|schedule")
+set(hot_trace "log_history|timeline|timeline_codec|timeline_recorder|timeline_state")
+flotilla_layer(explore USES schedule HOT "/(core/(${hot_core})|schedule/(${hot_schedule})|trace/(${hot_trace}))\\.cpp$")
 flotilla_layer(link WITH cluster QT Core Network USES core)
 flotilla_layer(store WITH cluster QT Core Sql USES trace)
 flotilla_layer(node WITH cluster QT Core USES schedule link store)
@@ -151,13 +171,11 @@ flotilla_layer(gui QT Widgets Svg USES scenario etcd picture PRECOMPILE <gui/pan
 
 # These layers spend their time in Qt or waiting, so they are optimised only as far as it is quick to build.
 foreach(layer scenario etcd gui)
-    target_compile_options(flotilla_${layer} PRIVATE $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-Og>)
+    target_compile_options(flotilla_${layer} PRIVATE $<${gcc_release}:-Og>)
 endforeach()
-# These handle each event or frame. Inlining gives them most of the speed of -O2, in the build time of -O1.
-foreach(layer trace explore picture)
-    target_compile_options(flotilla_${layer} PRIVATE
-        "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-finline-small-functions;-finline-functions;-fstrict-aliasing>")
-endforeach()
+# Inlining gives the picture most of the speed of -O2, in the build time of -O1.
+target_compile_options(flotilla_picture PRIVATE
+    "$<${gcc_release}:-finline-small-functions;-finline-functions;-fstrict-aliasing>")
 
 if(TARGET flotilla_gui)
     # Its headers are included by their whole path, so that one file alone depends on it.

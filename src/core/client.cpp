@@ -57,7 +57,7 @@ void Client::take(const TimerDue &)
 
 void Client::take(const Received &received)
 {
-    m_effects->notes.push_back({NoteReceived{received.message, Verdict::Plain}, {}});
+    m_effects->notes.emplace_back(NoteReceived{received.message, Verdict::Plain}, Status{});
     const auto *reply = std::get_if<ClientReply>(&received.message->body);
     if (!reply || !m_open || reply->op != m_open->op)
         return; // an answer to a command that has been answered
@@ -77,7 +77,7 @@ void Client::take(const Received &received)
         }
         return;
     }
-    m_effects->notes.push_back({NoteReturned{m_open, reply->outcome, reply->value}, {}});
+    m_effects->notes.emplace_back(NoteReturned{m_open, reply->outcome, reply->value}, Status{});
     m_status.lastIndex = committedAt(*m_open, reply->value);
     m_open.reset();
     m_pausing = false;
@@ -107,7 +107,7 @@ void Client::open(CommandPtr command)
     m_status.op = m_open->op;
     m_status.open = true;
     m_status.redirectedFrom.reset();
-    m_effects->notes.push_back({NoteInvoked{m_open}, {}});
+    m_effects->notes.emplace_back(NoteInvoked{m_open}, Status{});
 }
 
 void Client::ask()

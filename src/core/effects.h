@@ -66,6 +66,11 @@ using NoteBody = std::variant<NoteReceived, NoteTimeout, NoteBecameLeader, NoteP
                               NotePreTimeout, NoteSteppedDown, NoteCompacted>;
 
 struct Note {
+    template <typename Body>
+    Note(Body &&what, const Status &after) : body(std::forward<Body>(what)), status(after)
+    {
+    }
+
     NoteBody body;
     Status status; ///< of a server; a client's has no meaning
 };

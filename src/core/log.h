@@ -62,7 +62,10 @@ public:
     };
     /// The latest configuration up to an index; nothing: that which the run began with.
     [[nodiscard]] std::optional<Members> membersAt(Index last) const;
-    [[nodiscard]] std::optional<Members> members() const { return membersAt(lastIndex()); }
+    [[nodiscard]] std::optional<Members> members() const
+    {
+        return m_members.empty() && !m_snapshot ? std::nullopt : membersAt(lastIndex());
+    }
 
     /// The first index of the run of equal terms that the entry at an index stands in.
     [[nodiscard]] Index firstIndexOfTermAt(Index at) const;

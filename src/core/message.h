@@ -138,6 +138,18 @@ struct Message {
 };
 using MessagePtr = std::shared_ptr<const Message>;
 
+/// Makes a message in its place, which is quicker than moving a variant there.
+template <typename Body>
+[[nodiscard]] MessagePtr makeMessage(NodeId from, NodeId to, Term term, Body body)
+{
+    auto message = std::make_shared<Message>();
+    message->from = from;
+    message->to = to;
+    message->term = term;
+    message->body.emplace<Body>(std::move(body));
+    return message;
+}
+
 /// Returns the name of its type in traces and scenarios: "RequestVote", "AppendEntriesReply" …
 [[nodiscard]] const char *typeName(const Message &message);
 /// Returns an empty message of each type, in the order of MessageBody.

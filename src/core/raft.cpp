@@ -293,25 +293,4 @@ void Raft::changed(std::optional<Index> from)
         m_savedIndex = from->previous();
 }
 
-void Raft::send(NodeId to, Term term, MessageBody &&body)
-{
-    m_effects->sends.push_back(
-        std::make_shared<const Message>(Message{m_identity.self, to, term, std::move(body)}));
-}
-
-void Raft::sendWhenSaved(NodeId to, MessageBody &&body)
-{
-    if (isSaved()) {
-        send(to, std::move(body));
-        return;
-    }
-    m_waitingForSave.push_back(std::make_shared<const Message>(
-        Message{m_identity.self, to, m_status.currentTerm, std::move(body)}));
-}
-
-void Raft::note(NoteBody &&body)
-{
-    m_effects->notes.push_back({std::move(body), m_status});
-}
-
 } // namespace flotilla

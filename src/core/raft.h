@@ -277,11 +277,18 @@ private:
     [[nodiscard]] bool isSaved() const { return !m_unsaved || answersUnsaved(); }
     /// Persistent state changed; the log too where an index is given.
     void changed(std::optional<Index> from = std::nullopt);
-    void send(NodeId to, MessageBody &&body) { send(to, m_status.currentTerm, std::move(body)); }
-    void send(NodeId to, Term term, MessageBody &&body);
+    void send(NodeId to, auto body) { send(to, m_status.currentTerm, std::move(body)); }
+    void send(NodeId to, Term term, auto body)
+    {
+        m_effects->sends.push_back(makeMessage(m_identity.self, to, term, std::move(body)));
+    }
     /// For what promises persistent state: waits until that is saved.
-    void sendWhenSaved(NodeId to, MessageBody &&body);
-    void note(NoteBody &&body);
+    void sendWhenSaved(NodeId to, auto body)
+    {
+        (isSaved() ? m_effects->sends : m_waitingForSave)
+            .push_back(makeMessage(m_identity.self, to, m_status.currentTerm, std::move(body)));
+    }
+    void note(auto body) { m_effects->notes.emplace_back(std::move(body), m_status); }
 
     Identity m_identity;
     RaftOptions m_options;
@@ -323,15 +330,20 @@ T Raft::onMajority(const std::array<T, kMaxServers> &ofPeers, T own) const
     for (const NodeSet voters : quorums()) {
         if (voters.empty())
             continue;
-        std::array<T, kMaxServers> values{};
+        std::array<T, kMaxServers> values{}; // highest first
         std::size_t count = 0;
         voters.forEach([&](NodeId id) {
-            values[count++] = id == m_identity.self ? own : ofPeers[id.value];
+            T value = id == m_identity.self ? own : ofPeers[id.value];
+            for (std::size_t i = 0; i < count;
+                 ++i) { // without branches, which would be guessed wrong
+                const T there = values[i];
+                values[i] = there < value ? value : there;
+                value = there < value ? there : value;
+            }
+            values[count++] = value;
         });
-        const auto nth = values.begin() + static_cast<std::ptrdiff_t>(majorityOf(voters) - 1);
-        std::nth_element(values.begin(), nth, values.begin() + static_cast<std::ptrdiff_t>(count),
-                         std::greater<>());
-        least = least ? std::min(*least, *nth) : *nth;
+        const T reached = values[majorityOf(voters) - 1];
+        least = least ? std::min(*least, reached) : reached;
     }
     return least.value_or(T{});
 }

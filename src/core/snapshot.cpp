@@ -11,19 +11,19 @@ namespace {
 
 constexpr int kNumberBytes = 8;
 
-void put(std::string &out, std::uint64_t number)
+void putField(std::string &out, std::uint64_t number)
 {
     for (int i = 0; i < kNumberBytes; ++i)
         out += static_cast<char>(number >> (8 * i) & 0xffU);
 }
 
-void put(std::string &out, std::string_view text)
+void putField(std::string &out, std::string_view text)
 {
-    put(out, text.size());
+    putField(out, text.size());
     out += text;
 }
 
-/// Reads what put() wrote; past the end it reads zeros, and is broken.
+/// Reads what putField() wrote; past the end it reads zeros, and is broken.
 class SnapshotReader {
 public:
     explicit SnapshotReader(std::string_view bytes) : m_left(bytes) {}
@@ -92,20 +92,20 @@ SnapshotPtr makeSnapshot(LogSnapshot facts, const StateMachine &state)
 {
     std::string &data = facts.data;
     data.clear();
-    put(data, facts.logHash);
+    putField(data, facts.logHash);
     for (const NodeSet set :
          {facts.configuration.voters, facts.configuration.next, facts.configuration.learners})
-        put(data, std::uint64_t{set.bits()});
-    put(data, state.sessions.size());
+        putField(data, std::uint64_t{set.bits()});
+    putField(data, state.sessions.size());
     for (const auto &[client, session] : state.sessions) {
-        put(data, client);
-        put(data, session.op);
-        put(data, session.answer);
+        putField(data, client);
+        putField(data, session.op);
+        putField(data, session.answer);
     }
-    put(data, state.values.size());
+    putField(data, state.values.size());
     state.values.forEach([&](const std::string &key, const std::string &value) {
-        put(data, key);
-        put(data, value);
+        putField(data, key);
+        putField(data, value);
     });
     return std::make_shared<const LogSnapshot>(std::move(facts));
 }

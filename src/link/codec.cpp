@@ -70,7 +70,8 @@ public:
     requires std::is_class_v<Fields>
     void put(const Fields &fields)
     {
-        forEachField(fields, [this](const char *, const auto &value, auto...) { put(value); });
+        forEachField(fields,
+                     [this](const char *, const auto &value, auto...) { this->put(value); });
     }
     [[nodiscard]] std::size_t count() const { return m_count; }
 
@@ -201,7 +202,7 @@ public:
     requires std::is_class_v<Fields>
     void take(Fields &fields)
     {
-        forEachField(fields, [this](const char *, auto &value, auto...) { take(value); });
+        forEachField(fields, [this](const char *, auto &value, auto...) { this->take(value); });
     }
 
 private:

@@ -9,7 +9,6 @@ namespace flotilla {
 
 namespace {
 
-using Kind = RecordedStep::Kind;
 constexpr std::size_t kNone = RecordedStep::kNone;
 
 /// The same for a request where it is sent and where it is handled.
@@ -27,17 +26,17 @@ void matchReturns(std::vector<RecordedStep> &steps)
     std::map<std::pair<std::uint8_t, std::int64_t>, std::size_t> calls;
     for (std::size_t at = 0; at < steps.size(); ++at) {
         RecordedStep &step = steps[at];
-        if (step.kind == Kind::Call) {
+        if (step.kind == RecordedStep::Kind::Call) {
             calls[{step.server, step.call}] = at;
             continue;
         }
-        if (step.call == 0 || step.kind == Kind::Got)
+        if (step.call == 0 || step.kind == RecordedStep::Kind::Got)
             continue;
         const auto call = calls.find({step.server, step.call});
         if (call == calls.end())
             continue;
         step.callStep = call->second;
-        if (step.kind == Kind::Back)
+        if (step.kind == RecordedStep::Kind::Back)
             steps[call->second].backStep = at;
     }
 }
@@ -57,7 +56,7 @@ std::pair<int, std::size_t> distance(const std::vector<RecordedStep> &steps, std
 void completeReplies(std::vector<RecordedStep> &steps, const std::set<std::size_t> &twins)
 {
     const auto returned = [&](const RecordedStep &got) {
-        const bool isMatched = got.kind == Kind::Got && got.callStep != kNone;
+        const bool isMatched = got.kind == RecordedStep::Kind::Got && got.callStep != kNone;
         const std::size_t back = isMatched ? steps[got.callStep].backStep : kNone;
         return back == kNone ? std::nullopt : steps[back].reply;
     };
@@ -81,18 +80,18 @@ void matchCalls(std::vector<RecordedStep> &steps)
     std::set<std::size_t> twins;
     for (std::size_t at = 0; at < steps.size(); ++at) {
         RecordedStep &step = steps[at];
-        if (step.kind == Kind::Call) {
+        if (step.kind == RecordedStep::Kind::Call) {
             auto &same = open[addressOf(step.to, step.request)];
             if (!same.empty())
                 twins.insert({same.back(), at});
             same.push_back(at);
-        } else if (step.kind == Kind::Back && step.callStep != kNone) {
+        } else if (step.kind == RecordedStep::Kind::Back && step.callStep != kNone) {
             const RecordedStep &call = steps[step.callStep];
             const auto same = open.find(addressOf(call.to, call.request));
             if (same != open.end() && std::erase(same->second, step.callStep) > 0
                 && same->second.empty())
                 open.erase(same);
-        } else if (step.kind == Kind::Got) {
+        } else if (step.kind == RecordedStep::Kind::Got) {
             const auto same = open.find(addressOf(step.server, step.request));
             if (same == open.end())
                 continue;

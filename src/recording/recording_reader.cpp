@@ -16,7 +16,7 @@ namespace {
 using StepKind = RecordedStep::Kind;
 
 /// Far more than a test can have; a wrong number must not take all memory.
-constexpr std::int64_t kMostIndex = 1'000'000;
+constexpr std::int64_t kMostRecordedIndex = 1'000'000;
 constexpr std::int64_t kMostMicros = 1'000'000'000'000'000;
 
 std::string lowerCase(std::string_view text)
@@ -67,7 +67,7 @@ private:
 std::int64_t StepScan::index()
 {
     const std::int64_t value = m_scan.number();
-    if (value > kMostIndex)
+    if (value > kMostRecordedIndex)
         m_scan.fail(phrase("Recording", "the index %1 is too large").arg(std::to_string(value)));
     return value;
 }

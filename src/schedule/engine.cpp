@@ -234,15 +234,19 @@ Result<bool> Engine::step(Instant before)
             m_run.schedule.putBack(lost);
         return false;
     }
-    m_orders.clear();
+    m_orders.resize(1); // the order of the step before is used again
+    Order &next = m_orders.front();
+    next.endpoint = due->key.endpoint;
+    next.now = std::max(m_run.now, due->key.instant);
+    next.discards.clear();
+    next.discards.swap(m_discards[next.endpoint.value]);
     if (due->key.kind == EventKind::Timer) {
-        order(due->key.endpoint, TakeTimer{due->key});
+        next.work = TakeTimer{due->key};
     } else {
         m_run.schedule.takeOff(*due);
-        order(due->key.endpoint, TakeFrame{frameOrder(*due)});
+        next.work = TakeFrame{frameOrder(*due)};
         m_frames.push_back(*due);
     }
-    m_orders.front().now = std::max(m_run.now, due->key.instant);
     if (auto done = carryOut(true); !done)
         return done.error();
     return true;

@@ -10,12 +10,12 @@ namespace flotilla {
 
 namespace {
 
-std::string text(Index index)
+std::string numberWords(Index index)
 {
     return std::to_string(index.value);
 }
 
-std::string text(Term term)
+std::string numberWords(Term term)
 {
     return std::to_string(term.value);
 }
@@ -29,14 +29,15 @@ std::string entryCount(std::size_t count)
 std::string answerWords(const AppendEntriesReply &reply)
 {
     if (reply.success)
-        return phrase("Words", "AppendEntriesReply: stored up to %1").arg(text(reply.matchIndex));
+        return phrase("Words", "AppendEntriesReply: stored up to %1")
+            .arg(numberWords(reply.matchIndex));
     if (!reply.conflict)
         return phrase("Words", "AppendEntriesReply: rejected, old term");
     if (reply.conflict->term == Term{})
         return phrase("Words", "AppendEntriesReply: rejected, entry %1 is missing")
-            .arg(text(reply.conflict->index));
+            .arg(numberWords(reply.conflict->index));
     return phrase("Words", "AppendEntriesReply: rejected, entries from %1 on have term %2")
-        .arg(text(reply.conflict->index), text(reply.conflict->term));
+        .arg(numberWords(reply.conflict->index), numberWords(reply.conflict->term));
 }
 
 std::string answerWords(const ClientReply &reply, const Names &names)
@@ -133,19 +134,19 @@ std::string messageWords(const Message &message, const Names &names)
             [&](const RequestVote &request) {
                 return (request.preVote ? phrase("Words", "asks about an election in term %1")
                                         : phrase("Words", "RequestVote, term %1"))
-                    .arg(text(message.term));
+                    .arg(numberWords(message.term));
             },
             [](const TimeoutNow &) -> std::string {
                 return phrase("Words", "TimeoutNow: take over the leadership");
             },
             [](const InstallSnapshot &chunk) {
                 return phrase("Words", "InstallSnapshot: entries up to %1")
-                    .arg(text(chunk.lastIncludedIndex));
+                    .arg(numberWords(chunk.lastIncludedIndex));
             },
             [](const InstallSnapshotReply &reply) -> std::string {
                 if (reply.matchIndex.value > 0)
                     return phrase("Words", "InstallSnapshotReply: has all entries up to %1")
-                        .arg(text(reply.matchIndex));
+                        .arg(numberWords(reply.matchIndex));
                 return reply.success ? phrase("Words", "InstallSnapshotReply: stored")
                                      : phrase("Words", "InstallSnapshotReply: rejected");
             },

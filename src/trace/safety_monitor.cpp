@@ -272,7 +272,7 @@ std::vector<Violation> SafetyMonitor::hasSnapshot(const ServerView &server, cons
 
 std::size_t SafetyMonitor::expectedData(const ServerView &server, const LogSnapshot &snapshot)
 {
-    constexpr std::size_t kMostKept = 256;
+    constexpr std::size_t kMostSnapshots = 256;
     const Index last = snapshot.lastIncludedIndex;
     if (const auto known = m_snapshots.find(last); known != m_snapshots.end())
         return known->second;
@@ -292,7 +292,7 @@ std::size_t SafetyMonitor::expectedData(const ServerView &server, const LogSnaps
     facts.configuration = members ? members->configuration : Configuration{};
     const std::size_t expected = std::hash<std::string>()(makeSnapshot(facts, m_machine)->data);
     m_snapshots[last] = expected;
-    if (m_snapshots.size() > kMostKept)
+    if (m_snapshots.size() > kMostSnapshots)
         m_snapshots.erase(m_snapshots.begin());
     return expected;
 }

@@ -143,6 +143,8 @@ public:
 
     /// There is one only where a run has begun.
     [[nodiscard]] bool isEmpty() const { return m_end == 0; }
+    /// True of a cluster that is only watched (ServerView::isPolled).
+    [[nodiscard]] bool isPolled() const { return m_isPolled; }
     /// The moments that are there: [first, end). first is 0 unless the run has outgrown
     /// TimelineRecorder::kMostBytes.
     [[nodiscard]] std::uint64_t first() const { return m_first; }

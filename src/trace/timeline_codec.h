@@ -29,7 +29,7 @@ public:
     /// Room for so many more bytes; every write needs it.
     void need(std::size_t count)
     {
-        if (m_bytes.size() - m_at < count)
+        if (m_bytes.size() - m_at < count) [[unlikely]]
             m_bytes.resize((m_bytes.size() + count) * 2);
     }
     void byte(std::uint8_t value) { m_bytes[m_at++] = value; }
@@ -42,11 +42,12 @@ public:
     }
     void number(std::uint64_t value)
     {
-        while (value >= 0x80) {
-            byte(static_cast<std::uint8_t>(value | 0x80));
-            value >>= 7;
-        }
-        byte(static_cast<std::uint8_t>(value));
+        std::uint8_t *const bytes = m_bytes.data(); // a member would be read again after each byte
+        std::size_t at = m_at;
+        for (; value >= 0x80; value >>= 7)
+            bytes[at++] = static_cast<std::uint8_t>(value | 0x80);
+        bytes[at] = static_cast<std::uint8_t>(value);
+        m_at = at + 1;
     }
     /// A number with a sign, small ones short.
     void signedNumber(std::int64_t value) { number(folded(value)); }

@@ -250,7 +250,7 @@ void TimelineRecorder::turn(const ServerView &server, bool logChanged, std::uint
     beginTurn(server.id, messageId, now);
     NodeId peer;
     if (messageId != 0) {
-        Flight *flight = m_state.flights.find(messageId);
+        timeline::Flight *flight = m_state.flights.find(messageId);
         FLOTILLA_INVARIANT(flight != nullptr, "what is handled was in flight");
         peer = flight->from;
         Flights::remove(*flight);
@@ -271,7 +271,7 @@ void TimelineRecorder::turn(const ClientView &client, std::uint32_t messageId, I
 
 void TimelineRecorder::remove(std::uint32_t messageId)
 {
-    Flight *flight = m_state.flights.find(messageId);
+    timeline::Flight *flight = m_state.flights.find(messageId);
     FLOTILLA_INVARIANT(flight != nullptr, "what is handled or lost was in flight");
     Flights::remove(*flight);
 }
@@ -280,7 +280,7 @@ void TimelineRecorder::sent(const SentFacts &message)
 {
     if (!m_inTurn)
         return; // an action is looked at when it is done
-    const Flight flight = describe(message);
+    const timeline::Flight flight = describe(message);
     writeSend(m_out, flight, message.lost, m_state);
     m_state.lastId = flight.id;
     if (!message.lost)
@@ -299,7 +299,7 @@ void TimelineRecorder::lost(std::uint32_t messageId, Instant now, std::uint64_t 
 {
     beginMoment(Kind::Loss, now);
     m_out.number(m_state.lastId - messageId);
-    const Flight *flight = m_state.flights.find(messageId);
+    const timeline::Flight *flight = m_state.flights.find(messageId);
     FLOTILLA_INVARIANT(flight != nullptr, "what is lost was in flight");
     const NodeId to = flight->to;
     remove(messageId);
@@ -343,10 +343,10 @@ void TimelineRecorder::wrote(const LedgerRow &row, NodeId leader, const Log &log
 
 // Messages
 
-Flight TimelineRecorder::describe(const SentFacts &sent)
+timeline::Flight TimelineRecorder::describe(const SentFacts &sent)
 {
     const Message &message = *sent.message;
-    Flight flight;
+    timeline::Flight flight;
     flight.id = sent.id;
     flight.from = message.from;
     flight.to = message.to;
@@ -369,7 +369,7 @@ Flight TimelineRecorder::describe(const SentFacts &sent)
 
 /// Says a message by what its sender has; false where that does not do, or where the message says more than a
 /// flight can: then it is kept whole.
-bool TimelineRecorder::describeBody(const Message &message, Flight &flight) const
+bool TimelineRecorder::describeBody(const Message &message, timeline::Flight &flight) const
 {
     const NodeId from = message.from;
     const std::uint32_t line = from.isServer() ? m_state.servers[from.value].line : 0;
@@ -527,7 +527,7 @@ bool TimelineRecorder::actedOnFlights(const RunFacts &facts)
 {
     bool changed = facts.lastId != m_state.lastId;
     auto now = facts.inFlight.begin();
-    m_state.flights.forEach([&](Flight &flight) {
+    m_state.flights.forEach([&](timeline::Flight &flight) {
         while (now != facts.inFlight.end() && now->id < flight.id)
             ++now;
         m_out.need(kMostBytesOfFrame);
@@ -555,7 +555,7 @@ bool TimelineRecorder::actedOnFlights(const RunFacts &facts)
                      [&](const MessageView &message) { return message.id > m_state.lastId; });
     m_out.number(static_cast<std::uint64_t>(facts.inFlight.end() - firstNew));
     std::for_each(firstNew, facts.inFlight.end(), [&](const MessageView &message) {
-        const Flight flight = describe(factsOf(message));
+        const timeline::Flight flight = describe(factsOf(message));
         writeFlight(m_out, flight, facts.now);
         m_state.flights.add(flight);
     });

@@ -419,9 +419,9 @@ void TraceFold::commit(const Event &event)
 /// A change of options may have begun with a save; which it was, a crash will tell.
 void TraceFold::noteSaved()
 {
-    constexpr std::size_t kMostKept = 16;
+    constexpr std::size_t kMostLogs = 16;
     for (const ServerView &server : m_servers)
-        if (auto &kept = m_onDisk[server.id.value]; kept.size() < kMostKept)
+        if (auto &kept = m_onDisk[server.id.value]; kept.size() < kMostLogs)
             kept.push_back(server.log);
         else
             kept.back() = server.log;

@@ -193,7 +193,7 @@ LineWriter &LineWriter::fields(const Message &message)
 {
     forEachField(message, [this](const char *name, const auto &value, auto... told) {
         if ((told && ...))
-            field(name, value);
+            this->field(name, value);
     });
     return *this;
 }
@@ -288,12 +288,12 @@ const char *eventName(const Event &event)
 {
     if (const auto *remark = std::get_if<what::Remark>(&event.body))
         return remark->kind.c_str();
-    constexpr std::array<const char *, std::variant_size_v<AnyEvent>> kNames = {
-        "timeout", "send",       "recv",    "becomeLeader", "propose",   "commit", "apply",
-        "persist", "crash",      "restart", "create",       "pause",     "resume", "drop",
-        "dup",     "ledger",     "invoke",  "return",       "violation", "inject", "cmd",
+    constexpr std::array<const char *, std::variant_size_v<AnyEvent>> kKinds = {
+        "timeout", "send",       "recv",     "becomeLeader", "propose",   "commit", "apply",
+        "persist", "crash",      "restart",  "create",       "pause",     "resume", "drop",
+        "dup",     "ledger",     "invoke",   "return",       "violation", "inject", "cmd",
         "",        "preTimeout", "stepDown", "snapshot"};
-    return kNames[event.body.index()];
+    return kKinds[event.body.index()];
 }
 
 void appendStatus(std::string &out, const Status &status, const Names &names)
