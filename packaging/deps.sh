@@ -46,7 +46,7 @@ LIST
             "desktop-file-validate desktop-file-utils" "appstreamcli appstream" \
             "x86_64-w64-mingw32-g++-posix g++-mingw-w64-x86-64-posix" "clang++ clang" "- libc++-dev" \
             "clang-format clang-format" "clang-tidy clang-tidy" \
-            "- libsqlite3-dev" "go golang-go" "etcd etcd-server"
+            "- libsqlite3-dev" "go golang-go" "etcd etcd-server" "openssl openssl"
     fi
     if [ "$purpose" = soak ]; then
         printf '%s\n' "sqlite3 sqlite3" "clang++ clang" "xdotool xdotool" "xvfb-run xvfb" "xauth xauth" \

@@ -267,6 +267,77 @@
     </message>
 </context>
 <context>
+    <name>Etcd</name>
+    <message>
+        <source>cannot use &quot;%1&quot;: %2</source>
+        <translation>无法使用“%1”：%2</translation>
+    </message>
+    <message>
+        <source>a client certificate and its key belong together: give both</source>
+        <translation>客户端证书与其密钥须同时给出</translation>
+    </message>
+    <message>
+        <source>it has no certificate in PEM format</source>
+        <translation>其中没有 PEM 格式的证书</translation>
+    </message>
+    <message>
+        <source>it has no key in PEM format without a password</source>
+        <translation>其中没有不带密码的 PEM 格式密钥</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a member&apos;s address; write https://HOST:2379</source>
+        <translation>“%1”不是成员的地址；请写成 https://HOST:2379</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is named twice</source>
+        <translation>“%1”出现了两次</translation>
+    </message>
+    <message>
+        <source>no status: %1</source>
+        <translation>没有状态：%1</translation>
+    </message>
+    <message>
+        <source>there can be at most %1 clients</source>
+        <translation>最多只能有 %1 个客户端</translation>
+    </message>
+    <message>
+        <source>%1 is down already</source>
+        <translation>%1 已经宕机</translation>
+    </message>
+    <message>
+        <source>%1 is up</source>
+        <translation>%1 正在运行</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已停机</translation>
+    </message>
+    <message>
+        <source>%1 is not paused</source>
+        <translation>%1 没有暂停</translation>
+    </message>
+    <message>
+        <source>there is no program &quot;%1&quot;; install etcd (Debian and Ubuntu: apt install etcd-server; macOS: brew install etcd), or name its file</source>
+        <translation>找不到程序“%1”；请安装 etcd（Debian 和 Ubuntu：apt install etcd-server；macOS：brew install etcd），或指定其文件</translation>
+    </message>
+    <message>
+        <source>a mark can be kept when all members have started or ended</source>
+        <translation>所有成员都已启动或结束后才能保留标记</translation>
+    </message>
+    <message>
+        <source>the folder &quot;%1&quot; is not empty; choose a new one for the members&apos; data</source>
+        <translation>文件夹“%1”不是空的；请为成员的数据另选一个新文件夹</translation>
+    </message>
+    <message>
+        <source>no reply in time</source>
+        <translation>没有及时应答</translation>
+    </message>
+    <message>
+        <source>%1; the member may need a client certificate</source>
+        <translation>%1；该成员可能需要客户端证书</translation>
+    </message>
+</context>
+<context>
     <name>FileKind</name>
     <message>
         <source>an SQLite database</source>
@@ -8918,6 +8989,14 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>term %1, no leader yet</source>
         <translation>任期 %1，还没有领导者</translation>
+    </message>
+    <message>
+        <source>%1 does not reply</source>
+        <translation>%1 没有应答</translation>
+    </message>
+    <message>
+        <source>%1 replies again</source>
+        <translation>%1 恢复应答</translation>
     </message>
 </context>
 <context>

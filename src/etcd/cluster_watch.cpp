@@ -1,5 +1,7 @@
 #include "etcd/cluster_watch.h"
 
+#include "trace/phrases.h"
+
 #include <QFile>
 #include <QSslCertificate>
 #include <QSslKey>
@@ -13,9 +15,9 @@ namespace {
 
 constexpr std::chrono::seconds kBetweenRequests{1};
 
-Error badFile(const QString &name, const QString &why)
+Error badFile(const QString &name, const std::string &why)
 {
-    return {"cannot use \"" + name.toStdString() + "\": " + why.toStdString(), Fault::BadInput};
+    return {phrase("Etcd", "cannot use \"%1\": %2").arg(name.toStdString(), why), Fault::BadInput};
 }
 
 QSslKey keyIn(const QByteArray &pem)
@@ -34,24 +36,26 @@ Result<QSslConfiguration> readCertificates(const CertificateFiles &files)
 {
     QSslConfiguration security = QSslConfiguration::defaultConfiguration();
     if (files.certificate.isEmpty() != files.key.isEmpty())
-        return Error{"--cert and --key belong together: give both", Fault::BadInput};
+        return Error{
+            phrase("Etcd", "a client certificate and its key belong together: give both").arg(),
+            Fault::BadInput};
     if (!files.authority.isEmpty()) {
         const auto authorities = QSslCertificate::fromPath(files.authority);
         if (authorities.isEmpty())
-            return badFile(files.authority, QStringLiteral("it has no certificate in PEM format"));
+            return badFile(files.authority, phrase("Etcd", "it has no certificate in PEM format"));
         security.setCaCertificates(authorities);
     }
     if (files.certificate.isEmpty())
         return security;
     const auto certificates = QSslCertificate::fromPath(files.certificate);
     if (certificates.isEmpty())
-        return badFile(files.certificate, QStringLiteral("it has no certificate in PEM format"));
+        return badFile(files.certificate, phrase("Etcd", "it has no certificate in PEM format"));
     QFile file(files.key);
     if (!file.open(QIODevice::ReadOnly))
-        return badFile(files.key, file.errorString());
+        return badFile(files.key, file.errorString().toStdString());
     const QSslKey key = keyIn(file.readAll());
     if (key.isNull())
-        return badFile(files.key, QStringLiteral("it has no key in PEM format without a password"));
+        return badFile(files.key, phrase("Etcd", "it has no key in PEM format without a password"));
     security.setLocalCertificateChain(certificates);
     security.setPrivateKey(key);
     return security;
@@ -68,11 +72,12 @@ Result<QList<QUrl>> readEndpoints(const QString &text, bool isSecure)
         const bool isWeb = url.scheme() == u"http" || url.scheme() == u"https";
         if (!url.isValid() || !isWeb || url.host().isEmpty() || url.port() < 1
             || !(url.path().isEmpty() || url.path() == u"/") || url.hasQuery())
-            return Error{"\"" + word.toStdString()
-                             + "\" is not a member's address; write https://HOST:2379",
+            return Error{phrase("Etcd", "\"%1\" is not a member's address; write https://HOST:2379")
+                             .arg(word.toStdString()),
                          Fault::BadInput};
         if (endpoints.contains(url.adjusted(QUrl::RemovePath)))
-            return Error{"\"" + word.toStdString() + "\" is named twice", Fault::BadInput};
+            return Error{phrase("Etcd", "\"%1\" is named twice").arg(word.toStdString()),
+                         Fault::BadInput};
         endpoints.append(url.adjusted(QUrl::RemovePath));
     }
     if (endpoints.isEmpty())
@@ -155,7 +160,7 @@ void ClusterWatch::take(std::size_t place, const Result<MemberStatus> &status)
         member.status = *status;
     else
         member.failure =
-            QStringLiteral("no status: ") + QString::fromStdString(status.error().message);
+            QString::fromStdString(phrase("Etcd", "no status: %1").arg(status.error().message));
     tell();
     Q_EMIT answered(status.ok());
 }

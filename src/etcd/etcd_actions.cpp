@@ -2,6 +2,7 @@
 
 #include "core/key_value.h"
 #include "trace/cmd_links.h"
+#include "trace/phrases.h"
 
 #include <algorithm>
 
@@ -56,114 +57,114 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
         return Result<Done>(Done{});
     };
     return std::visit(
-        Overload{[&](const act::AddClient &client) -> Result<Done> {
-                     const NodeId id = m_recorder.addClient(client.name);
-                     if (!id.isClient())
-                         return refused("there can be at most " + std::to_string(kMaxClients)
-                                        + " clients");
-                     m_clients[id].at = client.at;
-                     tell();
-                     return Done{};
-                 },
-                 [&](const act::Net &net) -> Result<Done> {
-                     tell();
-                     LinkTable &links = m_traffic.links();
-                     links.setManual(net.manual);
-                     links.setTraits(changed(links.commonTraits(), net.change));
-                     if (!net.manual)
-                         m_traffic.releaseAll();
-                     return Done{};
-                 },
-                 [&](const act::NetLink &net) -> Result<Done> {
-                     tell();
-                     LinkTable &links = m_traffic.links();
-                     const auto change = [&](NodeId from, NodeId to) {
-                         links.setTraits(from, to, changed(links.traits(from, to), net.change));
-                     };
-                     change(net.from, net.to);
-                     if (!net.oneWay)
-                         change(net.to, net.from);
-                     return Done{};
-                 },
-                 [&](const act::DeliverRound &) -> Result<Done> {
-                     tell();
-                     m_traffic.releaseAll();
-                     return Done{};
-                 },
-                 [&](const act::Deliver &deliver) -> Result<Done> {
-                     tell();
-                     forMatching(deliver.match, [&](std::uint32_t id) { m_traffic.release(id); });
-                     return Done{};
-                 },
-                 [&](const act::Drop &drop) -> Result<Done> {
-                     tell();
-                     forMatching(drop.match,
-                                 [&](std::uint32_t id) { m_traffic.drop(id, DropReason::User); });
-                     return Done{};
-                 },
-                 [&](const act::Delay &delay) -> Result<Done> {
-                     tell();
-                     forMatching(delay.match,
-                                 [&](std::uint32_t id) { m_traffic.delay(id, delay.by); });
-                     return Done{};
-                 },
-                 [&](const act::Crash &crash) -> Result<Done> {
-                     if (!isUp(crash.server))
-                         return refused(name(crash.server) + " is down already");
-                     tell();
-                     m_killed.insert(crash.server);
-                     member(crash.server).process->kill();
-                     return Done{};
-                 },
-                 [&](const act::Restart &restarts) -> Result<Done> {
-                     std::vector<NodeId> down = restarts.servers;
-                     for (const ServerView &server : state().servers())
-                         if (restarts.servers.empty() && !server.up)
-                             down.push_back(server.id);
-                     for (const NodeId id : down)
-                         if (isUp(id))
-                             return refused(name(id) + " is up");
-                     tell();
-                     for (const NodeId id : down) {
-                         m_starting.insert(id);
-                         startProcess(id.value);
-                     }
-                     return Done{};
-                 },
-                 [&](const act::Pause &pause) -> Result<Done> {
-                     if (!isUp(pause.server))
-                         return refused(name(pause.server) + " is down");
-                     tell();
-                     m_recorder.paused(pause.server);
-                     signalMembers();
-                     return Done{};
-                 },
-                 [&](const act::Resume &resume) -> Result<Done> {
-                     if (!state().servers()[resume.server.value].paused)
-                         return refused(name(resume.server) + " is not paused");
-                     tell();
-                     m_recorder.resumed(resume.server);
-                     signalMembers();
-                     return Done{};
-                 },
-                 [&](const act::Submit &submission) { return submit(submission); },
-                 [&](const act::Transfer &transfer) -> Result<Done> {
-                     if (transfer.from == transfer.to)
-                         return Done{};
-                     tell();
-                     m_requests.transfer(endpoint(transfer.from), member(transfer.to).id,
-                                         [this](const Result<Done> &done) {
-                                             if (!done && m_hasBegun)
-                                                 m_recorder.noted(done.error().message);
-                                         });
-                     return Done{};
-                 },
-                 [&](const act::Set &set) { return renew(set); },
-                 [&](const act::SetLink &) { return changeLinks(); },
-                 [&](const act::Isolate &) { return changeLinks(); },
-                 [&](const act::Heal &) { return changeLinks(); },
-                 [&](const act::Partition &) { return changeLinks(); },
-                 [](const auto &) -> Result<Done> { return refused("members cannot do that"); }},
+        Overload{
+            [&](const act::AddClient &client) -> Result<Done> {
+                const NodeId id = m_recorder.addClient(client.name);
+                if (!id.isClient())
+                    return refused(phrase("Etcd", "there can be at most %1 clients")
+                                       .arg(std::to_string(kMaxClients)));
+                m_clients[id].at = client.at;
+                tell();
+                return Done{};
+            },
+            [&](const act::Net &net) -> Result<Done> {
+                tell();
+                LinkTable &links = m_traffic.links();
+                links.setManual(net.manual);
+                links.setTraits(changed(links.commonTraits(), net.change));
+                if (!net.manual)
+                    m_traffic.releaseAll();
+                return Done{};
+            },
+            [&](const act::NetLink &net) -> Result<Done> {
+                tell();
+                LinkTable &links = m_traffic.links();
+                const auto change = [&](NodeId from, NodeId to) {
+                    links.setTraits(from, to, changed(links.traits(from, to), net.change));
+                };
+                change(net.from, net.to);
+                if (!net.oneWay)
+                    change(net.to, net.from);
+                return Done{};
+            },
+            [&](const act::DeliverRound &) -> Result<Done> {
+                tell();
+                m_traffic.releaseAll();
+                return Done{};
+            },
+            [&](const act::Deliver &deliver) -> Result<Done> {
+                tell();
+                forMatching(deliver.match, [&](std::uint32_t id) { m_traffic.release(id); });
+                return Done{};
+            },
+            [&](const act::Drop &drop) -> Result<Done> {
+                tell();
+                forMatching(drop.match,
+                            [&](std::uint32_t id) { m_traffic.drop(id, DropReason::User); });
+                return Done{};
+            },
+            [&](const act::Delay &delay) -> Result<Done> {
+                tell();
+                forMatching(delay.match, [&](std::uint32_t id) { m_traffic.delay(id, delay.by); });
+                return Done{};
+            },
+            [&](const act::Crash &crash) -> Result<Done> {
+                if (!isUp(crash.server))
+                    return refused(phrase("Etcd", "%1 is down already").arg(name(crash.server)));
+                tell();
+                m_killed.insert(crash.server);
+                member(crash.server).process->kill();
+                return Done{};
+            },
+            [&](const act::Restart &restarts) -> Result<Done> {
+                std::vector<NodeId> down = restarts.servers;
+                for (const ServerView &server : state().servers())
+                    if (restarts.servers.empty() && !server.up)
+                        down.push_back(server.id);
+                for (const NodeId id : down)
+                    if (isUp(id))
+                        return refused(phrase("Etcd", "%1 is up").arg(name(id)));
+                tell();
+                for (const NodeId id : down) {
+                    m_starting.insert(id);
+                    startProcess(id.value);
+                }
+                return Done{};
+            },
+            [&](const act::Pause &pause) -> Result<Done> {
+                if (!isUp(pause.server))
+                    return refused(phrase("Etcd", "%1 is down").arg(name(pause.server)));
+                tell();
+                m_recorder.paused(pause.server);
+                signalMembers();
+                return Done{};
+            },
+            [&](const act::Resume &resume) -> Result<Done> {
+                if (!state().servers()[resume.server.value].paused)
+                    return refused(phrase("Etcd", "%1 is not paused").arg(name(resume.server)));
+                tell();
+                m_recorder.resumed(resume.server);
+                signalMembers();
+                return Done{};
+            },
+            [&](const act::Submit &submission) { return submit(submission); },
+            [&](const act::Transfer &transfer) -> Result<Done> {
+                if (transfer.from == transfer.to)
+                    return Done{};
+                tell();
+                m_requests.transfer(endpoint(transfer.from), member(transfer.to).id,
+                                    [this](const Result<Done> &done) {
+                                        if (!done && m_hasBegun)
+                                            m_recorder.noted(done.error().message);
+                                    });
+                return Done{};
+            },
+            [&](const act::Set &set) { return renew(set); },
+            [&](const act::SetLink &) { return changeLinks(); },
+            [&](const act::Isolate &) { return changeLinks(); },
+            [&](const act::Heal &) { return changeLinks(); },
+            [&](const act::Partition &) { return changeLinks(); },
+            [](const auto &) -> Result<Done> { return refused("members cannot do that"); }},
         action);
 }
 

@@ -1,11 +1,13 @@
 #include "etcd/etcd_cluster.h"
 
 #include "trace/cmd_links.h"
+#include "trace/phrases.h"
 
 #include <QCryptographicHash>
 #include <QDir>
 #include <QRandomGenerator>
 #include <QStandardPaths>
+#include <QUdpSocket>
 
 #include <algorithm>
 #include <chrono>
@@ -37,20 +39,23 @@ std::uint64_t memberIdOf(quint16 advertisedPort)
 
 /// Returns different free ports of 127.0.0.1. They are below those that the system hands out, because any new
 /// connection could get one of these while its member is not running.
-Result<std::vector<quint16>> freePorts(std::size_t count)
+/// The owner holds the UDP ports of the same numbers, which keeps other Flotillas from choosing them.
+Result<std::vector<quint16>> freePorts(std::size_t count, QObject *owner)
 {
-    std::vector<std::unique_ptr<QTcpServer>> holders;
     std::vector<quint16> ports;
-    for (std::size_t i = 0; i < count; ++i) {
-        auto &holder = holders.emplace_back(std::make_unique<QTcpServer>());
-        for (int tries = 0; tries < 100 && !holder->isListening(); ++tries)
-            holder->listen(
-                QHostAddress::LocalHost,
-                static_cast<quint16>(QRandomGenerator::global()->bounded(10'000, 32'000)));
-        if (!holder->isListening())
-            return Error{"no free port on 127.0.0.1: " + holder->errorString().toStdString(),
-                         Fault::Environment};
-        ports.push_back(holder->serverPort());
+    for (int tries = 0; ports.size() < count; ++tries) {
+        const auto port = static_cast<quint16>(QRandomGenerator::global()->bounded(10'000, 32'000));
+        auto claim = std::make_unique<QUdpSocket>();
+        QTcpServer trial;
+        const bool isClaimed =
+            claim->bind(QHostAddress::LocalHost, port, QUdpSocket::DontShareAddress);
+        if (isClaimed && trial.listen(QHostAddress::LocalHost, port)) {
+            claim.release()->setParent(owner);
+            ports.push_back(port);
+        } else if (tries > 1000) {
+            const QString cause = isClaimed ? trial.errorString() : claim->errorString();
+            return Error{"no free port on 127.0.0.1: " + cause.toStdString(), Fault::Environment};
+        }
     }
     return ports;
 }
@@ -76,22 +81,24 @@ Result<Done> EtcdCluster::checkTimers(const EtcdOptions &options)
 
 Result<std::unique_ptr<EtcdCluster>> EtcdCluster::make(EtcdOptions options)
 {
-    if (!kCanRunMembers)
-        return Error{"etcd members can be started on Linux and macOS only: on this system they "
-                     "could not be stopped, nor ended with Flotilla",
-                     Fault::Environment};
     const std::size_t count = options.names.size();
     if (count != 1 && count != 3 && count != 5 && count != 7)
         return Error{"an etcd cluster has 1, 3, 5 or 7 members, not " + std::to_string(count),
                      Fault::BadInput};
     if (const auto checked = checkTimers(options); !checked)
         return checked.error();
+    if (!kCanRunMembers)
+        return Error{"etcd members can be started on Linux and macOS only: on this system they "
+                     "could not be stopped, nor ended with Flotilla",
+                     Fault::Environment};
     const QString found = QStandardPaths::findExecutable(options.program);
     if (found.isEmpty())
-        return Error{"there is no program \"" + options.program.toStdString()
-                         + "\"; install etcd (Debian and Ubuntu: apt install etcd-server; macOS: "
-                           "brew install etcd), or name its file",
-                     Fault::Environment};
+        return Error{
+            phrase("Etcd",
+                   "there is no program \"%1\"; install etcd (Debian and Ubuntu: apt install "
+                   "etcd-server; macOS: brew install etcd), or name its file")
+                .arg(options.program.toStdString()),
+            Fault::Environment};
     options.program = found;
     auto files = RunFiles::make(options.dataFolder);
     if (!files)
@@ -136,7 +143,7 @@ EtcdCluster::~EtcdCluster()
 Result<Done> EtcdCluster::prepare()
 {
     const std::size_t count = m_options.names.size();
-    const auto ports = freePorts(2 * count);
+    const auto ports = freePorts(2 * count, this);
     if (!ports)
         return ports.error();
     const ParcelTaker taker{[this](Parcel parcel) { take(std::move(parcel)); },

@@ -1,5 +1,7 @@
 #include "etcd/etcd_cluster.h"
 
+#include "trace/phrases.h"
+
 namespace flotilla {
 
 QString EtcdCluster::markFolder(const QString &name) const
@@ -11,7 +13,8 @@ QString EtcdCluster::markFolder(const QString &name) const
 Result<Done> EtcdCluster::keepMark(const QString &name)
 {
     if (isBusy())
-        return Error{"a mark can be kept when all members have started or ended"};
+        return Error{
+            phrase("Etcd", "a mark can be kept when all members have started or ended").arg()};
     std::vector<MemberProcess *> stopped;
     for (const Member &member : m_members)
         if (member.process->isRunning() && !member.process->isStopped()) {

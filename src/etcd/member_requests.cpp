@@ -1,5 +1,7 @@
 #include "etcd/member_requests.h"
 
+#include "trace/phrases.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QNetworkProxy>
@@ -66,7 +68,19 @@ QString valueIn(const Call &call, const QJsonObject &answer)
 QString causeIn(QNetworkReply &reply)
 {
     const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
-    return status == 0 ? reply.errorString() : QStringLiteral("HTTP status %1").arg(status);
+    if (status != 0)
+        return QStringLiteral("HTTP status %1").arg(status);
+    const bool isSilent = reply.error() == QNetworkReply::OperationCanceledError
+                          || reply.error() == QNetworkReply::TimeoutError;
+    std::string cause =
+        isSilent ? phrase("Etcd", "no reply in time").arg() : reply.errorString().toStdString();
+    // TLS 1.3 refuses a client after the handshake, which looks like a broken connection.
+    const bool isReached = reply.error() != QNetworkReply::ConnectionRefusedError
+                           && reply.error() != QNetworkReply::HostNotFoundError;
+    if (isReached && reply.url().scheme() == u"https"
+        && reply.request().sslConfiguration().localCertificate().isNull())
+        cause = phrase("Etcd", "%1; the member may need a client certificate").arg(cause);
+    return QString::fromStdString(cause);
 }
 
 } // namespace

@@ -169,6 +169,9 @@ std::uint32_t Recorder::sent(const WireMessage &wire)
         return m_untold++;
     const auto step = oneStep();
     if (server(*from).up) { // its last messages may come out after its end
+        const bool namesNextTerm = wire.type == WireType::Vote || wire.type == WireType::PreVote;
+        if (wire.type != WireType::PreVoteResp)
+            showTerm(*from, wire.term - (namesNextTerm ? 1 : 0));
         showHandled(*from, *to, wire);
         showSender(*from, wire);
     }
@@ -191,9 +194,10 @@ void Recorder::showSender(NodeId from, const WireMessage &wire)
         return; // a later message has come first, on another connection
     if (wire.type == WireType::Vote || wire.type == WireType::PreVote) {
         const Status &known = server(from).status;
-        if (wire.term == known.currentTerm.value
-            && (known.votedFor == from || wire.type == WireType::PreVote))
-            return; // its request to another member came first
+        const bool isKnown = wire.term == known.currentTerm.value
+                             && (known.votedFor == from || wire.type == WireType::PreVote);
+        if (isKnown) // from its request to another member, or its status
+            return;
         showLastEntry(from, wire);
     }
     Status status = server(from).status;
@@ -332,11 +336,9 @@ void Recorder::resumed(NodeId member)
 {
     const Status status = server(member).status;
     tell(member, &status, what::Resume{});
-    for (const Pending &message : std::exchange(m_pending[member.value], {}))
-        if (isAnswered(message.wire.type))
-            m_pending[member.value].push_back(message);
-        else
-            handledSilently(member, message);
+    for (Pending &message : m_pending[member.value])
+        message.since = m_now;
+    showTerm(member, status.currentTerm.value);
 }
 
 void Recorder::acted(const std::string &text)
@@ -353,6 +355,8 @@ void Recorder::noted(const std::string &text)
 void Recorder::observed(NodeId member, const MemberStatus &status, Instant asked)
 {
     const ServerView &known = server(member);
+    if (known.up && asked > known.downSince)
+        showTerm(member, status.term - (status.role == Role::Candidate ? 1 : 0));
     if (!known.up || known.paused || m_changed[member.value] >= asked
         || status.term < known.status.currentTerm.value)
         return;
@@ -364,6 +368,10 @@ void Recorder::observed(NodeId member, const MemberStatus &status, Instant asked
     }
     if (status.role == known.status.role || status.role == Role::Leader)
         return;
+    if (seeksVotes(status.role)) // its requests may not show
+        if (const auto disk = m_sources.disk(member))
+            if (const Log saved = logOf(*disk); saved.lastTerm().value < status.term)
+                showSaved(member, saved);
     Status now = known.status;
     const bool steppedDown = now.role == Role::Leader && status.role == Role::Follower
                              && now.currentTerm.value == status.term;

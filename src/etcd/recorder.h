@@ -112,6 +112,8 @@ private:
     void handled(NodeId member, const Pending &request, const WireMessage &answer);
     void stored(NodeId member, const Pending &request, Status status);
     void handledSilently(NodeId member, const Pending &message);
+    [[nodiscard]] bool bringsNewTerm(NodeId member, const WireMessage &wire) const;
+    void showTerm(NodeId member, std::uint64_t term);
     void showLog(NodeId member, Index upTo, NodeId leader, Term term);
     void showLastEntry(NodeId member, const WireMessage &request);
     void showSaved(NodeId member, const Log &saved);

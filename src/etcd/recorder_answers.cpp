@@ -38,6 +38,27 @@ void learnTerm(Status &status, std::uint64_t term)
 
 } // namespace
 
+/// A term is never guessed: the member may have ignored the message, or its connection lost it.
+bool Recorder::bringsNewTerm(NodeId member, const WireMessage &wire) const
+{
+    const bool isPromise = wire.type == WireType::PreVoteResp && !wire.reject;
+    return wire.term > server(member).status.currentTerm.value && !isPromise;
+}
+
+/// The member has reached a term, so it has handled the answers that told it of that term.
+void Recorder::showTerm(NodeId member, std::uint64_t term)
+{
+    if (server(member).paused)
+        return;
+    PendingList &pending = m_pending[member.value];
+    for (Pending &message : std::exchange(pending, {}))
+        if (isAnswered(message.wire.type)
+            || (message.wire.term > term && bringsNewTerm(member, message.wire)))
+            pending.push_back(std::move(message));
+        else
+            handledSilently(member, message);
+}
+
 bool Recorder::isAnswered(WireType type)
 {
     return type == WireType::App || type == WireType::Heartbeat || type == WireType::Vote
@@ -55,7 +76,8 @@ void Recorder::passed(std::uint32_t id)
     const ServerView &receiver = server(message->to);
     if (!receiver.up)
         dropped(id, DropReason::Crash);
-    else if (receiver.paused || isAnswered(passed.wire.type))
+    else if (receiver.paused || isAnswered(passed.wire.type)
+             || bringsNewTerm(message->to, passed.wire))
         m_pending[message->to.value].push_back(passed);
     else
         handledSilently(message->to, passed);
@@ -84,7 +106,7 @@ void Recorder::tick()
             if (member.paused
                 || age < (isVote || isOrphan ? kVotePatience + m_heartbeat * 3 : kAnswerPatience))
                 pending.push_back(message);
-            else if (isOrphan)
+            else if (isOrphan && !bringsNewTerm(member.id, message.wire))
                 handledSilently(member.id, message);
             else if (isVote)
                 receive(member.id, message.id, status, Verdict::HearsLeader);
@@ -169,8 +191,14 @@ Recorder::PendingList::iterator Recorder::answeredBy(PendingList &pending, NodeI
         return ofType(WireType::Vote);
     case WireType::PreVoteResp:
         return ofType(WireType::PreVote);
-    case WireType::HeartbeatResp:
-        return ofType(WireType::Heartbeat);
+    case WireType::HeartbeatResp: { // it names none; the answers to old ones were lost
+        const auto recent =
+            std::find_if(pending.begin(), pending.end(), [&](const Pending &request) {
+                return request.from == asker && request.wire.type == WireType::Heartbeat
+                       && m_now - request.since < m_heartbeat * 2;
+            });
+        return recent != pending.end() ? recent : ofType(WireType::Heartbeat);
+    }
     default:
         break;
     }

@@ -1,5 +1,7 @@
 #include "etcd/run_files.h"
 
+#include "trace/phrases.h"
+
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
@@ -65,9 +67,10 @@ Result<std::unique_ptr<RunFiles>> RunFiles::make(const QString &folder)
     }
     const QDir wanted(folder);
     if (wanted.exists() && !wanted.isEmpty())
-        return Error{"the folder \"" + folder.toStdString()
-                         + "\" is not empty; choose a new one for the members' data",
-                     Fault::BadInput};
+        return Error{
+            phrase("Etcd", "the folder \"%1\" is not empty; choose a new one for the members' data")
+                .arg(folder.toStdString()),
+            Fault::BadInput};
     if (!wanted.mkpath(QStringLiteral(".")))
         return cannotWrite(folder, QStringLiteral("the folder cannot be created"));
     return std::unique_ptr<RunFiles>(new RunFiles(wanted.absolutePath()));

@@ -34,6 +34,7 @@ void Tape::takeUp(const Timeline &timeline)
     m_isCut = timeline.first() > 0;
     m_keptFrom = m_isCut ? timeline.moment(timeline.first()).at : m_begin;
     m_names = timeline.names();
+    m_isPolled = timeline.isPolled();
     m_end = timeline.frontier();
     timeline.forEachMarked(m_seen, timeline.end(), kMarked,
                            [this](const Moment &moment) { take(moment); });

@@ -48,6 +48,7 @@ public:
     [[nodiscard]] const std::vector<Stretch> &terms() const { return m_terms; }
     [[nodiscard]] const std::vector<Sign> &signs() const { return m_signs; }
     [[nodiscard]] const Names &names() const { return m_names; }
+    [[nodiscard]] bool isPolled() const { return m_isPolled; }
     /// The term that the cluster had come to at an instant.
     [[nodiscard]] const Stretch *termAt(Instant at) const;
 
@@ -57,6 +58,7 @@ private:
     std::vector<Stretch> m_terms; ///< in order
     std::vector<Sign> m_signs;    ///< in order
     Names m_names;
+    bool m_isPolled = false;
     Instant m_begin;
     Instant m_end;
     Instant m_keptFrom;

@@ -1,7 +1,9 @@
 #include <QDir>
 #include <QFile>
 #include <QProcess>
+#include <QScopeGuard>
 #include <QStandardPaths>
+#include <QTcpServer>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -48,6 +50,7 @@ private Q_SLOTS:
     void asksBeforeItWatches();
     void refusesBadAddresses_data();
     void refusesBadAddresses();
+    void watchesOverTls();
     void playsAScenario();
     void tellsTheLineThatFails();
     void endsMembersWhenItIsKilled();
@@ -141,6 +144,50 @@ void TestEtcdCli::refusesBadAddresses()
         cli(QStringList{QStringLiteral("watch")} + options.split(u' ', Qt::SkipEmptyParts));
     QVERIFY2(run.err.contains(expected), qPrintable(run.err));
     QCOMPARE(run.code, 2);
+}
+
+/// A member that wants a client certificate, as those of Kubernetes do.
+void TestEtcdCli::watchesOverTls()
+{
+    if (!hasEtcd() || QStandardPaths::findExecutable(QStringLiteral("openssl")).isEmpty())
+        QSKIP("there is no etcd or no openssl in PATH");
+    QProcess process;
+    process.setWorkingDirectory(m_folder.path());
+    for (const QString &name : {QStringLiteral("member"), QStringLiteral("client")}) {
+        process.startCommand(
+            QStringLiteral("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=%1 -addext "
+                           "subjectAltName=IP:127.0.0.1 -keyout %1.key -out %1.crt")
+                .arg(name));
+        QVERIFY(process.waitForFinished() && process.exitCode() == 0);
+    }
+    QTcpServer clients;
+    QTcpServer peers;
+    QVERIFY(clients.listen(QHostAddress::LocalHost) && peers.listen(QHostAddress::LocalHost));
+    const QString address = QStringLiteral("127.0.0.1:%1").arg(clients.serverPort());
+    const QString peer = QStringLiteral("http://127.0.0.1:%1").arg(peers.serverPort());
+    clients.close();
+    peers.close();
+    process.startCommand(
+        QStringLiteral("etcd --listen-client-urls https://%1 --advertise-client-urls https://%1 "
+                       "--listen-peer-urls %2 --initial-advertise-peer-urls %2 --initial-cluster "
+                       "default=%2 --cert-file member.crt --key-file member.key "
+                       "--client-cert-auth --trusted-ca-file client.crt")
+            .arg(address, peer));
+    const auto ending = qScopeGuard([&] {
+        process.kill();
+        process.waitForFinished();
+    });
+    const auto watch = [&](const QString &options) {
+        const Outcome run = cli(
+            QProcess::splitCommand(QStringLiteral("watch --yes --once --endpoints %1 ").arg(address)
+                                   + options.arg(u'"' + m_folder.path() + u'"')));
+        return run.out + run.err;
+    };
+    const QString own = QStringLiteral(" --cert %1/client.crt --key %1/client.key");
+    const QString trusted = QStringLiteral("--cacert %1/member.crt");
+    QTRY_VERIFY_WITH_TIMEOUT(watch(trusted + own).contains(u"Leader  term 2"), 20'000);
+    QVERIFY(watch(trusted).contains(u"may need a client certificate"));
+    QVERIFY(watch(QStringLiteral("--cacert %1/client.crt") + own).contains(u"no status"));
 }
 
 /// The scenario of the manual, and its trace.

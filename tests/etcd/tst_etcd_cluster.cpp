@@ -4,8 +4,10 @@
 #include "trace/trace_import.h"
 #include "trace/trace_writer.h"
 
+#include <QDir>
 #include <QElapsedTimer>
 #include <QStandardPaths>
+#include <QTemporaryFile>
 #include <QTest>
 #include <QTimer>
 
@@ -46,6 +48,18 @@ public:
                              qFatal("%s ended: %s", qPrintable(name), qPrintable(lastWords));
                          });
         cluster->start();
+    }
+
+    /// A run does not repeat, so the trace of a failure is kept.
+    ~RealRun() override
+    {
+        QTemporaryFile file(QDir::temp().filePath(QStringLiteral("etcd-XXXXXX.ndjson")));
+        if (!QTest::currentTestFailed() || !m_writer || !file.open())
+            return;
+        m_writer->flush();
+        file.write(QByteArray::fromStdString(traces.back()));
+        file.setAutoRemove(false);
+        qInfo("the trace is in %s", qPrintable(file.fileName()));
     }
 
     void begin(const TraceHeader &header) override
@@ -107,9 +121,7 @@ public:
             const auto checked = checkTrace(trace);
             QVERIFY2(checked, checked ? "" : checked.error().message.c_str());
             for (const Proof &proof : checked->proofs)
-                qWarning("%s: %s\n%s", proof.violation.property.c_str(),
-                         proof.violation.text.c_str(), proof.text.c_str());
-            QVERIFY(checked->proofs.empty());
+                QFAIL((proof.violation.text + '\n' + proof.text).c_str());
             const auto imported = importTrace(trace);
             QVERIFY2(imported, imported ? "" : imported.error().message.c_str());
         }
@@ -324,9 +336,12 @@ void TestEtcdCluster::survivesFaults()
     QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isClientBusy(client), 2 * kPatience);
     QTRY_VERIFY_WITH_TIMEOUT(run.areAlike(), 2 * kPatience);
     QVERIFY(run.written.size() > 10);
-    for (const auto &[key, value] : run.written)
-        run.does(act::Submit{client, "get " + key, run.leader()->id});
-    QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isClientBusy(client), 60 * kPatience);
+    for (int round = 0; round < 3; ++round) { // an election leaves a read without its answer
+        for (const auto &[key, value] : run.written)
+            if (!run.read.contains(key))
+                run.does(act::Submit{client, "get " + key, {}});
+        QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isClientBusy(client), 60 * kPatience);
+    }
     QCOMPARE(run.read == run.written, true);
     qInfo("%zu of %d writes were acknowledged, and read back; %u messages", run.written.size(),
           keys, run.cluster->sentCount());

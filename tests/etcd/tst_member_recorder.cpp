@@ -117,6 +117,20 @@ private Q_SLOTS:
         members.send(WireType::AppResp, 1, 2, 3, {2, 0});
         members.expect({1, 3});
     }
+    /// A member that hears its leader ignores requests for votes.
+    static void termOfAnUnansweredRequestIsNotAdopted()
+    {
+        MadeUpMembers members;
+        members.replaceUnseen();
+        members.send(WireType::Vote, 3, 1, 4, {1, 1});
+        members.recorder.crashed(Names::serverId(2), {4, 3, 1, members.disks[2].entries});
+        members.now = members.now + Duration::seconds(60);
+        members.recorder.tick();
+        QCOMPARE(members.recorder.state().servers()[0].status.currentTerm.value, 2U);
+        members.send(WireType::App, 2, 1, 3, {1, 1}, {3, 3});
+        members.send(WireType::AppResp, 1, 2, 3, {3, 0});
+        members.expect({1, 3, 3});
+    }
     static void unansweredEntriesThatDoNotFitAreNotStored()
     {
         MadeUpMembers members;

@@ -274,11 +274,11 @@ QString TapeView::wordsAt(QPointF point) const
         const QString who = QString::fromStdString(m_tape.names().of(sign->who));
         const auto tell = [&](Mark mark, const QString &sentence) {
             if (sign->marks.contains(mark))
-                words << sentence.arg(who);
+                words << QString(sentence).replace(QLatin1String("%1"), who);
         };
         tell(Mark::Violation, tr("a safety property is violated"));
-        tell(Mark::Crash, tr("%1 crashed"));
-        tell(Mark::Restart, tr("%1 restarted"));
+        tell(Mark::Crash, m_tape.isPolled() ? tr("%1 does not reply") : tr("%1 crashed"));
+        tell(Mark::Restart, m_tape.isPolled() ? tr("%1 replies again") : tr("%1 restarted"));
         tell(Mark::Pause, tr("%1 paused"));
         tell(Mark::Resume, tr("%1 resumed"));
         tell(Mark::Cut, tr("a link is cut"));
