@@ -1,8 +1,8 @@
 #include "scenario/recorded_test.h"
 
+#include "scenario/natural_order.h"
 #include "scenario/trace_file.h"
 
-#include <QCollator>
 #include <QDirIterator>
 #include <QFileInfo>
 
@@ -18,9 +18,7 @@ QStringList recordingsIn(const QString &folder)
                        QDirIterator::Subdirectories);
     while (found.hasNext())
         files.append(found.next());
-    QCollator order;
-    order.setNumericMode(true); // run 9 before run 10
-    std::sort(files.begin(), files.end(), order);
+    sortNaturally(files);
     return files;
 }
 

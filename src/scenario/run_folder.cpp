@@ -1,12 +1,12 @@
 #include "scenario/run_folder.h"
 
 #include "scenario/journal.h"
+#include "scenario/natural_order.h"
 #include "scenario/parser.h"
 #include "store/ledger_file.h"
 #include "store/member_list.h"
 #include "store/node_store.h"
 
-#include <QCollator>
 #include <QDir>
 #include <QFileInfo>
 #include <QLocale>
@@ -40,9 +40,7 @@ Members withFiles(const QString &folder)
     QStringList names;
     for (const std::string &name : NodeStore::serversIn(folder))
         names << QString::fromStdString(name);
-    QCollator natural(QLocale::c());
-    natural.setNumericMode(true);
-    std::sort(names.begin(), names.end(), natural);
+    sortNaturally(names);
     Members members;
     for (const QString &name : names)
         members.push_back({name.toStdString(), true});

@@ -1,0 +1,28 @@
+#pragma once
+
+#include <QStringList>
+
+#include <algorithm>
+
+namespace flotilla {
+
+/// Sorts names by the value of their numbers: S2 before S10. QCollator does so only in some locales and systems.
+inline void sortNaturally(QStringList &names)
+{
+    const auto padded = [](QString name) {
+        constexpr qsizetype kDigits = 20;
+        qsizetype digits = 0;
+        for (qsizetype at = name.size(); at >= 0; --at) {
+            const bool goesOn = at > 0 && name[at - 1].isDigit();
+            if (!goesOn && digits > 0 && digits < kDigits)
+                name.insert(at, QString(kDigits - digits, u'0'));
+            digits = goesOn ? digits + 1 : 0;
+        }
+        return name;
+    };
+    std::sort(names.begin(), names.end(), [&](const QString &a, const QString &b) {
+        return std::pair(padded(a), a) < std::pair(padded(b), b);
+    });
+}
+
+} // namespace flotilla
