@@ -58,6 +58,10 @@ WindowPlace::WindowPlace(Docks *docks, QMainWindow *window)
 
 bool WindowPlace::eventFilter(QObject *watched, QEvent *event)
 {
+    const bool isLaidOut =
+        event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest;
+    if (isLaidOut && watched == m_window)
+        QMetaObject::invokeMethod(this, &WindowPlace::fitScreen, Qt::QueuedConnection);
     switch (event->type()) {
     case QEvent::Move:
     case QEvent::Resize:
@@ -113,12 +117,16 @@ void WindowPlace::show()
         m_window->show();
 }
 
+void WindowPlace::fitScreen()
+{
+    const int room = m_window->screen()->availableSize().width();
+    if (m_docks->isNarrow() && m_window->width() > std::max(room, m_window->minimumWidth()))
+        m_window->resize(room, m_window->height()); // it was made for panels that have moved since
+}
+
 /// A first change of the window's size or place is the window system's.
 void WindowPlace::settle()
 {
-    const int room = m_window->screen()->availableSize().width();
-    if (m_docks->isNarrow() && m_window->width() > room)
-        m_window->resize(room, m_window->height()); // it was made for panels that have moved since
     Kept current = now();
     if (!std::exchange(m_hasSettled, true) && current.geometry != m_kept.geometry)
         m_kept = std::move(current);

@@ -43,6 +43,7 @@ private:
             panels; ///< their places without their sizes, which also change with what they show
     };
     [[nodiscard]] Kept now() const;
+    void fitScreen();
     void settle();
 
     Docks *m_docks;

@@ -17,6 +17,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[3]
 PAGE = ROOT / "build/web/page"
 DESKTOP = ROOT / "build/release/bin"
 SCREEN = (1440, 900)
+PHONE = (390, 844)
 HOME, END = "\ue011", "\ue010"  # as WebDriver names the keys
 
 # What a reader can do next in a lesson. 'seen' differs after each step.
@@ -59,6 +60,14 @@ def open_link(window: Window) -> None:
     window.wait("placeLabel", "2 of 5")
 
 
+def fit_phone(window: Window) -> None:
+    """Opens a lesson on a phone, where its button must be on the screen."""
+    window.browser.resize(*PHONE)
+    window.open("#lesson=1")
+    window.wait("nextButton", condition=f"part.x < {PHONE[0]}")
+    window.browser.resize(*SCREEN)
+
+
 def open_offline(window: Window) -> None:
     """Opens the page again when its server has ended."""
     window.open()
@@ -76,7 +85,7 @@ def try_browser(name: str) -> None:
 
         with served(PAGE) as address:
             window = Window(browser, address)
-            for step in (use, learn, open_link):
+            for step in (use, learn, open_link, fit_phone):
                 do(step)
         do(open_offline)
         count = compare_traces(window, DESKTOP / "flotilla-cli")
