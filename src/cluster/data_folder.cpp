@@ -8,6 +8,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QSysInfo>
+#include <QThread>
 #include <QUuid>
 
 namespace flotilla {
@@ -60,6 +61,15 @@ QString lockOf(const QString &folder)
 }
 
 } // namespace
+
+/// Windows cannot delete a file while the window reads it, which takes some milliseconds.
+DataFolder::~DataFolder()
+{
+    if (!m_temporary || !m_temporary->isValid())
+        return;
+    for (int tries = 0; tries < 50 && !QDir(m_temporary->path()).removeRecursively(); ++tries)
+        QThread::msleep(10);
+}
 
 bool DataFolder::isFree(const QString &path)
 {

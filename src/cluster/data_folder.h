@@ -25,6 +25,7 @@ public:
     /// "": a temporary one that goes with this object. Else one that is new or empty or, to resume,
     /// one that holds an earlier run.
     static Result<std::unique_ptr<DataFolder>> open(const QString &path, bool resume);
+    ~DataFolder();
     /// True if no run uses the folder now.
     [[nodiscard]] static bool isFree(const QString &path);
 

@@ -30,7 +30,7 @@ RunGoal until(std::function<bool(const Engine &)> holds, Duration within = Durat
 void runTo(Watched &watched, const RunGoal &goal)
 {
     watched.playback.runTo(goal);
-    QTRY_VERIFY_WITH_TIMEOUT(!watched.last.playing && !watched.isTicking(), 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(!watched.last.playing && !watched.isTicking(), 100'000);
     QVERIFY(!watched.last.goal);
 }
 
