@@ -60,9 +60,14 @@ void Raft::answerClient(NodeId client, std::uint64_t op, std::string answer)
     send(client, ClientReply{op, Outcome::Ok, std::move(answer), std::nullopt});
 }
 
+/// A removed server has no election timer that would end its belief in a leader. If it went on naming that one, it
+/// could send a client in circles for ever.
 void Raft::redirect(NodeId client, std::uint64_t op)
 {
-    send(client, ClientReply{op, Outcome::Redirect, {}, knownLeader()});
+    const bool isOutdated = m_log.members() && !mayStand(m_identity, m_log, m_status.commitIndex)
+                            && m_heardLeader
+                            && m_now - *m_heardLeader > m_options.electionTimeoutMax;
+    send(client, ClientReply{op, Outcome::Redirect, {}, isOutdated ? std::nullopt : knownLeader()});
 }
 
 /// A new leader may hold commands of sessions that it has not committed yet: they are not to be

@@ -81,6 +81,24 @@ private Q_SLOTS:
         QVERIFY(!play("cluster S1 S2 S3" + script).failure.isEmpty());
     }
 
+    /// The last leader that it heard is down, and it is the client's next server after that one.
+    void aRemovedServerSendsNoClientInCircles()
+    {
+        const auto played = play("cluster 4 preVote=on checkQuorum=on\n"
+                                 "client C1\n"
+                                 "timeout S1\n"
+                                 "run 500ms\n"
+                                 "reconfig S1 voters=S1,S3,S4 learners=S2\n"
+                                 "run 500ms\n"
+                                 "learner remove S2\n"
+                                 "run 500ms\n"
+                                 "crash S1\n"
+                                 "run 2s\n"
+                                 "submit C1 \"x\" at=S2\n"
+                                 "run until client C1 done within 10s\n");
+        QCOMPARE(played.refusal + played.failure, QString());
+    }
+
     /// Two leaders change the members from the same start, neither has committed in its term (2015).
     void losesNothingByChangesOfSingleServers()
     {
