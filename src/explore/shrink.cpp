@@ -97,7 +97,9 @@ private:
     void dropBehindTheEnd()
     {
         auto &actions = m_best.story.actions;
-        while (!actions.empty() && actions.back().at >= m_best.story.end)
+        // What is done just before the quiet stretch has all of that to take effect.
+        const Instant end = m_best.story.end + Duration{m_best.story.rests ? 1 : 0};
+        while (!actions.empty() && actions.back().at >= end)
             actions.pop_back();
     }
 

@@ -124,6 +124,20 @@ private Q_SLOTS:
         QVERIFY2(!found, found ? found->violation.text.c_str() : "");
     }
 
+    /// Servers that never save answer no command, also not one of the story's last instant.
+    void keepsWhatIsDoneJustBeforeTheRest()
+    {
+        Story story{Adversary(Plan{}).setup(), {}, Instant{} + Duration::seconds(2), true};
+        act::Set unsaved;
+        unsaved.change.persist = Persist::Explicit;
+        story.actions = {{story.end - Duration{1}, unsaved},
+                         {story.end, act::Submit{Names::clientId(0), "x", {}}}};
+        Counts counts;
+        const auto found = tell(story, counts);
+        QVERIFY(found);
+        QVERIFY(tell(shrink(*found, [](const Finding &) { return false; }).story, counts));
+    }
+
     /// A run that was found is a story that can be told again, and shrunk, and ends alike.
     void shrinksWhatItFound()
     {
