@@ -55,7 +55,8 @@ def joined(names: list[str]) -> str:
     lines = [f'#include "{name}" // NOLINT(bugprone-suspicious-include)' for name in names]
     if not os.path.relpath(names[0], ROOT).startswith("tests"):
         return "\n".join(lines) + "\n"
-    headers: dict[str, None] = {}
+    # What moc's output includes since Qt 6.5.
+    headers = dict.fromkeys(["<QtCore/qtmochelpers.h>", "<QtCore/qxptype_traits.h>"])
     for name in names:
         with open(name, encoding="utf-8") as file:
             headers |= dict.fromkeys(ANY_INCLUDE.findall(file.read()))
