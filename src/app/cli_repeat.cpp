@@ -142,6 +142,7 @@ Result<Done> Repeater::run(int runs, int jobs)
 void Repeater::printSummary() const
 {
     std::vector<std::pair<int, std::string>> byCount;
+    byCount.reserve(m_rules.size());
     for (const auto &[rule, count] : m_rules)
         byCount.emplace_back(-count, rule);
     std::sort(byCount.begin(), byCount.end());

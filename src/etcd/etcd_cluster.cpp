@@ -248,6 +248,7 @@ RaftOptions EtcdCluster::raftOptions() const
 void EtcdCluster::begin(const std::vector<DiskState> &disks)
 {
     std::vector<std::uint64_t> ids;
+    ids.reserve(m_members.size());
     for (const Member &member : m_members)
         ids.push_back(member.id);
     m_clock.set(m_beginsAt);

@@ -18,9 +18,9 @@ EtcdHistory::EtcdHistory(const EtcdCluster &cluster, int branch)
                 }),
       m_file(cluster.dataFolder() + QStringLiteral("/branch-%1.ndjson").arg(branch)),
       m_writer([this](std::string_view lines) {
-          const auto size = static_cast<qint64>(lines.size());
+          const QByteArrayView bytes(lines);
           if (m_writeError.isEmpty()
-              && (m_file.write(lines.data(), size) != size || !m_file.flush()))
+              && (m_file.write(bytes.data(), bytes.size()) != bytes.size() || !m_file.flush()))
               m_writeError = m_file.errorString();
       })
 {

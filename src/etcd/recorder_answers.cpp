@@ -156,19 +156,14 @@ void Recorder::showHandled(NodeId member, NodeId asker, const WireMessage &answe
         return;
     const auto found = answeredBy(pending, asker, answer);
     if (found != pending.end()) {
-        const Pending request = *found;
-        PendingList before;
-        std::copy_if(pending.begin(), found, std::back_inserter(before), [&](const Pending &other) {
-            return other.from == asker && other.wire.type == request.wire.type;
-        });
-        std::erase_if(pending, [&](const Pending &other) {
-            return other.id == request.id
-                   || std::any_of(before.begin(), before.end(),
-                                  [&](const Pending &one) { return one.id == other.id; });
-        });
-        for (const Pending &earlier : before)
-            handled(member, earlier, answer);
-        handled(member, request, answer);
+        const auto isOther = [&, type = found->wire.type](const Pending &other) {
+            return other.from != asker || other.wire.type != type;
+        };
+        const auto first = std::stable_partition(pending.begin(), found + 1, isOther);
+        const PendingList requests(first, found + 1);
+        pending.erase(first, found + 1);
+        for (const Pending &request : requests)
+            handled(member, request, answer);
     }
     // Entries that it acknowledges it has, however they came.
     if (answer.type == WireType::AppResp && !answer.reject)

@@ -46,7 +46,8 @@ std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
             return value && into(place, onOff(*value));
         };
     };
-    const auto word = [this](const Value &value, auto &place, auto words, const QString &rule) {
+    const auto word = [this](const Value &value, auto &place, const auto &words,
+                             const QString &rule) {
         place = oneOf(value, words);
         if (!place)
             complain(value.column,

@@ -90,6 +90,7 @@ bool Parser::addOnce(std::vector<NodeId> &servers, NodeId server, const Value &v
 std::optional<NodeId> Parser::client(const Value &value)
 {
     std::vector<NodeId> clients;
+    clients.reserve(m_names.clients.size());
     for (std::size_t i = 0; i < m_names.clients.size(); ++i)
         clients.push_back(Names::clientId(i));
     return named(value, clients, QStringLiteral("client"));

@@ -72,8 +72,8 @@ private Q_SLOTS:
         ClusterView view = fiveServers();
         view.servers[2].up = false;
         m_desk->show(view);
-        QToolButton *restart = nullptr;
-        QTRY_VERIFY((restart = button("restartButton")) && restart->isVisible());
+        QTRY_VERIFY(button("restartButton") && button("restartButton")->isVisible());
+        QToolButton *restart = button("restartButton");
         restart->click();
         const auto *action = std::get_if<act::Restart>(&actions.back());
         QVERIFY(action);

@@ -156,8 +156,9 @@ private Q_SLOTS:
         box->button(QMessageBox::Cancel)->click();
         QVERIFY(m_window->isVisible());
         m_window->close();
-        QTRY_VERIFY((box = m_window->findChild<QMessageBox *>()) && box->isVisible());
-        box->button(QMessageBox::Discard)->click();
+        const auto asked = [this] { return m_window->findChild<QMessageBox *>(); };
+        QTRY_VERIFY(asked() && asked()->isVisible());
+        asked()->button(QMessageBox::Discard)->click();
         QVERIFY(!m_window->isVisible());
     }
 

@@ -60,6 +60,7 @@ std::vector<QPointF> CutTool::servers() const
 {
     std::vector<QPointF> centres;
     const std::size_t count = m_canvas->view() ? m_canvas->view()->servers.size() : 0;
+    centres.reserve(count);
     for (std::size_t i = 0; i < count; ++i)
         centres.push_back(m_canvas->serverRect(Names::serverId(i)).center());
     return centres;
