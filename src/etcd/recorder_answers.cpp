@@ -157,7 +157,11 @@ void Recorder::showHandled(NodeId member, NodeId asker, const WireMessage &answe
     const auto found = answeredBy(pending, asker, answer);
     if (found != pending.end()) {
         const auto isOther = [&, type = found->wire.type](const Pending &other) {
-            return other.from != asker || other.wire.type != type;
+            // etcd sends one answer to AppendEntries that it handles together, so one without news may get none.
+            const Log &log = server(member).log;
+            const bool isNoNews = type == WireType::Heartbeat && other.wire.type == WireType::App
+                                  && log.termAt(lastIn(other.wire)).value == other.wire.term;
+            return other.from != asker || (other.wire.type != type && !isNoNews);
         };
         const auto first = std::stable_partition(pending.begin(), found + 1, isOther);
         const PendingList requests(first, found + 1);

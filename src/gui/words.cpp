@@ -234,8 +234,10 @@ QString inspectLink(const ClusterView &view, NodeId from, NodeId to)
         QString words = Phrases::tr("%1 to %2: ").arg(nameOf(view, a), nameOf(view, b));
         if (!view.links.isUp(a, b))
             return words + Phrases::tr("cut");
-        words += Phrases::tr("%1 to %2")
-                     .arg(stretchWords(traits.delayMin), stretchWords(traits.delayMax));
+        words += traits.delayMin == traits.delayMax
+                     ? stretchWords(traits.delayMin)
+                     : Phrases::tr("%1 to %2")
+                           .arg(stretchWords(traits.delayMin), stretchWords(traits.delayMax));
         if (traits.loss > 0)
             words += Phrases::tr(", %1 % dropped").arg(traits.loss * 100);
         return words;

@@ -131,6 +131,17 @@ private Q_SLOTS:
         members.send(WireType::AppResp, 1, 2, 3, {3, 0});
         members.expect({1, 3, 3});
     }
+    static void oneAnswerToTwoMessagesLosesNeither()
+    {
+        MadeUpMembers members;
+        members.replaceUnseen();
+        members.send(WireType::App, 2, 3, 3, {1, 1}, {3});
+        members.send(WireType::App, 2, 3, 3, {2, 3});
+        members.send(WireType::AppResp, 3, 2, 3, {2, 0});
+        members.send(WireType::Heartbeat, 2, 3, 3, {});
+        members.send(WireType::HeartbeatResp, 3, 2, 3, {});
+        QVERIFY(members.recorder.state().inFlight().empty());
+    }
     static void unansweredEntriesThatDoNotFitAreNotStored()
     {
         MadeUpMembers members;
