@@ -7,7 +7,6 @@
 #include <QDir>
 #include <QRandomGenerator>
 #include <QStandardPaths>
-#include <QUdpSocket>
 
 #include <algorithm>
 #include <chrono>
@@ -39,16 +38,17 @@ std::uint64_t memberIdOf(quint16 advertisedPort)
 
 /// Returns different free ports of 127.0.0.1. They are below those that the system hands out, because any new
 /// connection could get one of these while its member is not running.
-/// The owner holds the UDP ports of the same numbers, which keeps other Flotillas from choosing them.
+/// They are even, and the owner holds the odd ones after them, which keeps other Flotillas from choosing them.
 Result<std::vector<quint16>> freePorts(std::size_t count, QObject *owner)
 {
     std::vector<quint16> ports;
     for (int tries = 0; ports.size() < count; ++tries) {
-        const auto port = static_cast<quint16>(QRandomGenerator::global()->bounded(10'000, 32'000));
-        auto claim = std::make_unique<QUdpSocket>();
+        const auto port =
+            static_cast<quint16>(2 * QRandomGenerator::global()->bounded(5'000, 16'000));
+        auto claim = std::make_unique<QTcpServer>();
         QTcpServer trial;
         const bool isClaimed =
-            claim->bind(QHostAddress::LocalHost, port, QUdpSocket::DontShareAddress);
+            claim->listen(QHostAddress::LocalHost, static_cast<quint16>(port + 1));
         if (isClaimed && trial.listen(QHostAddress::LocalHost, port)) {
             claim.release()->setParent(owner);
             ports.push_back(port);
