@@ -71,6 +71,17 @@ private Q_SLOTS:
         QCOMPARE(m_selection->chosen(), Hit(kS4));
     }
 
+    /// Otherwise the scroll bar comes and goes at some heights, which overflows the stack with Qt 6.8.
+    void theMatrixKeepsItsSizeWhenThePanelHasToScroll()
+    {
+        const QSize before = matrix()->size();
+        for (int height = m_panel->height(); height > 200; height -= 10) {
+            m_panel->resize(m_panel->width(), height);
+            QCoreApplication::sendPostedEvents();
+            QCOMPARE(matrix()->size(), before);
+        }
+    }
+
     void aLinkChosenElsewhereIsTheCurrentCell()
     {
         m_selection->choose(LinkHit{kS2, kS5});

@@ -14,6 +14,8 @@ class LinkModel;
 
 /// All links as a table: whose row sends to whose column. It is as high as it needs to be. The cell
 /// where one stands is the chosen link; Enter cuts it, or joins it.
+/// Its height grows with its width, so a scroll area around it must always show its scroll bar. A bar that
+/// appeared would make itself unnecessary, without end.
 class LinkMatrix : public QTableView {
     Q_OBJECT
 
