@@ -172,8 +172,11 @@ void Manual::listPages()
 void Manual::showPage(const QUrl &source)
 {
     const qreal em = fontInfo().pixelSize();
+    QTextCursor editing(m_text->document());
+    editing.beginEditBlock(); // or the page is laid out again after every change
     formatBlocks(*m_text->document(), palette(), em);
     formatTables(*m_text->document(), palette(), em);
+    editing.endEditBlock();
     if (source.hasFragment()) // which had no place in the text before
         m_text->scrollToAnchor(source.fragment());
     const QSignalBlocker isOpen(m_pages);
