@@ -62,6 +62,16 @@ class TestWindowEtcd : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    /// Hundreds of warnings about the offscreen platform would hide a failure.
+    void initTestCase()
+    {
+        static const QtMessageHandler usual = qInstallMessageHandler(
+            [](QtMsgType type, const QMessageLogContext &context, const QString &text) {
+                if (!text.startsWith(u"This plugin does not support"))
+                    usual(type, context, text);
+            });
+    }
+
     void init()
     {
         QStandardPaths::setTestModeEnabled(true);
@@ -149,7 +159,8 @@ private Q_SLOTS:
         const NodeId held = Names::serverId((leader.value + 1U) % 3);
         m_window->selection().choose(LinkHit{leader, held});
         run("Hold");
-        EVENTUALLY(heldMessages() > 0);
+        // Commands are updated less often than the picture.
+        EVENTUALLY(heldMessages() > 0 && find<QAction>("Hold")->isChecked());
         run("Hold");
         EVENTUALLY(heldMessages() == 0);
 
