@@ -169,6 +169,10 @@ void Docks::resetLayout()
 {
     m_folded.clear();
     m_window->restoreState(m_arranged);
+    if (isNarrow()) {
+        m_wide.clear();
+        return setNarrow(true);
+    }
     widenReading();
     const bool crampedBeside = std::exchange(m_crampedBeside, false);
     setCramped(crampedBeside, std::exchange(m_crampedBelow, false));

@@ -95,6 +95,7 @@ WindowPlace::Kept WindowPlace::now() const
 void WindowPlace::restorePanels()
 {
     const QSettings settings;
+    m_docks->setNarrow(false);
     m_docks->setCramped(false, false);
     m_window->restoreState(settings.value(panelsKey()).toByteArray());
     m_docks->unfold(settings.value(foldedKey()).toStringList());
