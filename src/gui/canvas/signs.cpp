@@ -39,9 +39,15 @@ const MessageView *lastInFlight(const ClusterView &view, Predicate holds)
     return last;
 }
 
-QString between(const ClusterView &view, const QString &words, const MessageView &flying)
+/// words: %1 is the sender, %2 the receiver.
+Found signAt(const ClusterView &view, const MessageView *flying, const QString &words)
 {
-    return words.arg(nameOf(view, flying.message->from), nameOf(view, flying.message->to));
+    if (!flying)
+        return std::nullopt;
+    return Sign{{},
+                MessageHit{flying->id},
+                false,
+                words.arg(nameOf(view, flying->message->from), nameOf(view, flying->message->to))};
 }
 
 Found electionTimer(const ClusterView &view)
@@ -68,15 +74,9 @@ Found snapshotPart(const ClusterView &view)
     const MessageView *flying = lastInFlight(view, [](const Message &message) {
         return std::holds_alternative<InstallSnapshot>(message.body);
     });
-    if (!flying)
-        return std::nullopt;
-    return Sign{{},
-                MessageHit{flying->id},
-                false,
-                between(view,
-                        Signs::tr("InstallSnapshot: %1 no longer has the entries that %2 needs, so "
-                                  "it sends what they led to. The stack fills with each part."),
-                        *flying)};
+    return signAt(view, flying,
+                  Signs::tr("InstallSnapshot: %1 no longer has the entries that %2 needs, so "
+                            "it sends what they led to. The stack fills with each part."));
 }
 
 Found preCandidate(const ClusterView &view)
@@ -110,15 +110,9 @@ Found transfer(const ClusterView &view)
     const MessageView *flying = lastInFlight(view, [](const Message &message) {
         return std::holds_alternative<TimeoutNow>(message.body);
     });
-    if (!flying)
-        return std::nullopt;
-    return Sign{{},
-                MessageHit{flying->id},
-                false,
-                between(view,
-                        Signs::tr("TimeoutNow: %1 hands the leadership over, and %2 starts an "
-                                  "election at once."),
-                        *flying)};
+    return signAt(view, flying,
+                  Signs::tr("TimeoutNow: %1 hands the leadership over, and %2 starts an "
+                            "election at once."));
 }
 
 Found voteRequest(const ClusterView &view)
@@ -126,14 +120,8 @@ Found voteRequest(const ClusterView &view)
     const MessageView *flying = lastInFlight(view, [](const Message &message) {
         return std::holds_alternative<RequestVote>(message.body) && !isPreVote(message);
     });
-    if (!flying)
-        return std::nullopt;
-    return Sign{
-        {},
-        MessageHit{flying->id},
-        false,
-        between(view, Signs::tr("RequestVote, in the colour of its term: %1 asks %2 for its vote."),
-                *flying)};
+    return signAt(view, flying,
+                  Signs::tr("RequestVote, in the colour of its term: %1 asks %2 for its vote."));
 }
 
 Found vote(const ClusterView &view)
@@ -142,13 +130,8 @@ Found vote(const ClusterView &view)
         const auto *reply = std::get_if<RequestVoteReply>(&message.body);
         return reply && reply->voteGranted && !reply->preVote;
     });
-    if (!flying)
-        return std::nullopt;
-    return Sign{{},
-                MessageHit{flying->id},
-                false,
-                between(view, Signs::tr("Hollow signs are replies. ✓ means yes: %1 votes for %2."),
-                        *flying)};
+    return signAt(view, flying,
+                  Signs::tr("Hollow signs are replies. ✓ means yes: %1 votes for %2."));
 }
 
 Found crown(const ClusterView &view)
@@ -169,15 +152,9 @@ Found newEntry(const ClusterView &view)
         const auto *append = std::get_if<AppendEntries>(&message.body);
         return append && !append->entries.empty();
     });
-    if (!flying)
-        return std::nullopt;
-    return Sign{{},
-                MessageHit{flying->id},
-                false,
-                between(view,
-                        Signs::tr("AppendEntries: %1 sends %2 a new entry for its log. The number "
-                                  "counts the entries."),
-                        *flying)};
+    return signAt(view, flying,
+                  Signs::tr("AppendEntries: %1 sends %2 a new entry for its log. The number "
+                            "counts the entries."));
 }
 
 Found committedEntry(const ClusterView &view)
@@ -198,15 +175,9 @@ Found heartbeat(const ClusterView &view)
         const auto *append = std::get_if<AppendEntries>(&message.body);
         return append && append->entries.empty();
     });
-    if (!flying)
-        return std::nullopt;
-    return Sign{{},
-                MessageHit{flying->id},
-                false,
-                between(view,
-                        Signs::tr("A heartbeat: an AppendEntries without entries. It restarts the "
-                                  "election timer of %2, so %1 stays the leader."),
-                        *flying)};
+    return signAt(view, flying,
+                  Signs::tr("A heartbeat: an AppendEntries without entries. It restarts the "
+                            "election timer of %2, so %1 stays the leader."));
 }
 
 Found yourTurn(const ClusterView &view)
@@ -239,12 +210,7 @@ Found command(const ClusterView &view)
     const MessageView *flying = lastInFlight(view, [](const Message &message) {
         return std::holds_alternative<ClientRequest>(message.body);
     });
-    if (!flying)
-        return std::nullopt;
-    return Sign{{},
-                MessageHit{flying->id},
-                false,
-                between(view, Signs::tr("A client's command, on its way from %1 to %2."), *flying)};
+    return signAt(view, flying, Signs::tr("A client's command, on its way from %1 to %2."));
 }
 
 Found undeliverable(const ClusterView &view)

@@ -13,21 +13,11 @@ namespace flotilla {
 
 namespace {
 
+constexpr std::size_t kMostEntries = 64; ///< of one message that are told one by one
+
 struct TrafficPhrases {
     Q_DECLARE_TR_FUNCTIONS(flotilla::Phrases)
 };
-
-constexpr std::size_t kMostEntries = 64; ///< of one message that are told one by one
-
-Names namesAt(const ClusterView &view)
-{
-    Names names;
-    for (const ServerView &server : view.servers)
-        names.servers.push_back(server.name);
-    for (const ClientView &client : view.clients)
-        names.clients.push_back(client.name);
-    return names;
-}
 
 void tellWay(InspectionMaker &maker, const ClusterView &view, const MessageView &message)
 {
@@ -176,7 +166,7 @@ void tellDirection(InspectionMaker &maker, const ClusterView &view, NodeId from,
 Inspection inspectionOf(const ClusterView &view, const MessageView &message)
 {
     const Message &said = *message.message;
-    const Names names = namesAt(view);
+    const Names names = namesNow(view);
     InspectionMaker maker(
         TrafficPhrases::tr("#%1 %2").arg(message.id).arg(QLatin1StringView(typeName(said))),
         TrafficPhrases::tr("%1 to %2: %3")

@@ -11,16 +11,6 @@ namespace flotilla {
 
 namespace {
 
-Names namesOf(const ClusterView &view)
-{
-    Names names;
-    for (const ServerView &server : view.servers)
-        names.servers.push_back(server.name);
-    for (const ClientView &client : view.clients)
-        names.clients.push_back(client.name);
-    return names;
-}
-
 double partOf(Duration part, Duration whole)
 {
     return whole.micros > 0 ? static_cast<double>(part.micros) / static_cast<double>(whole.micros)
@@ -62,7 +52,7 @@ void RunUntil::begin(const QString &condition)
     if (!m_seen.view)
         return;
     m_search.cancel();
-    const auto aim = aimOf(condition, namesOf(*m_seen.view));
+    const auto aim = aimOf(condition, namesNow(*m_seen.view));
     if (!aim) {
         m_bar->showProblem(QString::fromStdString(aim.error().message));
         return;
