@@ -122,8 +122,9 @@ function(flotilla_layer name)
         list(SORT hot)
         add_library(flotilla_hot OBJECT ${hot})
         target_link_libraries(flotilla_hot PRIVATE flotilla_settings)
-        target_compile_options(flotilla_hot PRIVATE "$<${gcc_release}:-O2;--param=inline-unit-growth=200>"
-            "$<${gcc_release}:--param=early-inlining-insns=14;-fno-schedule-insns2>")
+        target_compile_options(flotilla_hot PRIVATE
+            "$<${gcc_release}:-O2;-fno-schedule-insns2;-fno-align-jumps;-fno-align-loops;-fno-plt>")
+        target_compile_definitions(flotilla_hot PRIVATE $<${gcc_release}:FLOTILLA_HOT_UNIT>)
         flotilla_join_sources(flotilla_hot)
         list(PREPEND sources $<TARGET_OBJECTS:flotilla_hot>)
     endif()

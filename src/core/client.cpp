@@ -6,6 +6,12 @@
 
 namespace flotilla {
 
+namespace {
+
+constexpr Status kNoStatus;
+
+} // namespace
+
 Client::Client(NodeId self, std::string name, std::vector<NodeId> servers, NodeId first,
                std::uint64_t firstOp)
     : m_self(self), m_name(std::move(name)), m_servers(std::move(servers)), m_nextOp(firstOp)
@@ -13,7 +19,7 @@ Client::Client(NodeId self, std::string name, std::vector<NodeId> servers, NodeI
     m_status.server = first;
 }
 
-void Client::step(ClientInput input, Instant now, Effects &effects)
+FLOTILLA_FLAT void Client::step(ClientInput input, Instant now, Effects &effects)
 {
     m_now = now;
     m_effects = &effects;
@@ -27,14 +33,14 @@ void Client::addServer(NodeId server)
     m_servers.push_back(server);
 }
 
-void Client::take(const Submit &submit)
+FLOTILLA_APART void Client::take(const Submit &submit)
 {
     m_waiting.push_back({submit.text, submit.at});
     if (!m_open)
         openNext();
 }
 
-void Client::take(const Asked &asked)
+FLOTILLA_APART void Client::take(const Asked &asked)
 {
     m_status.server = asked.server;
     m_isSpokenFor = true;
@@ -43,7 +49,7 @@ void Client::take(const Asked &asked)
 }
 
 /// No answer in time, or the end of a pause: the next server is asked.
-void Client::take(const TimerDue &)
+FLOTILLA_RARE void Client::take(const TimerDue &)
 {
     m_timerDue = Instant::never();
     if (!m_open)
@@ -57,11 +63,11 @@ void Client::take(const TimerDue &)
 
 void Client::take(const Received &received)
 {
-    m_effects->notes.emplace_back(NoteReceived{received.message, Verdict::Plain}, Status{});
+    m_effects->notes.emplace_back(NoteReceived{received.message, Verdict::Plain}, kNoStatus);
     const auto *reply = std::get_if<ClientReply>(&received.message->body);
     if (!reply || !m_open || reply->op != m_open->op)
         return; // an answer to a command that has been answered
-    if (reply->outcome == Outcome::Redirect) {
+    if (reply->outcome == Outcome::Redirect) [[unlikely]] {
         if (received.message->from != m_status.server || m_pausing)
             return; // from a server that it no longer asks
         m_status.redirectedFrom = received.message->from;
@@ -77,7 +83,7 @@ void Client::take(const Received &received)
         }
         return;
     }
-    m_effects->notes.emplace_back(NoteReturned{m_open, reply->outcome, reply->value}, Status{});
+    m_effects->notes.emplace_back(NoteReturned{m_open, reply->outcome, reply->value}, kNoStatus);
     m_status.lastIndex = committedAt(*m_open, reply->value);
     m_open.reset();
     m_pausing = false;
@@ -107,7 +113,7 @@ void Client::open(CommandPtr command)
     m_status.op = m_open->op;
     m_status.open = true;
     m_status.redirectedFrom.reset();
-    m_effects->notes.emplace_back(NoteInvoked{m_open}, Status{});
+    m_effects->notes.emplace_back(NoteInvoked{m_open}, kNoStatus);
 }
 
 void Client::ask()
@@ -115,8 +121,7 @@ void Client::ask()
     m_pausing = false;
     m_timerSet = m_now;
     m_timerDue = m_now + kClientPatience;
-    m_effects->sends.push_back(std::make_shared<const Message>(
-        Message{m_self, m_status.server, Term{}, ClientRequest{m_open}}));
+    m_effects->sends.push_back(makeMessage(m_self, m_status.server, Term{}, ClientRequest{m_open}));
 }
 
 void Client::tryNextServer()

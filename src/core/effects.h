@@ -81,6 +81,10 @@ struct Effects {
     bool save = false;
     std::vector<MessagePtr> sends;
     std::vector<Note> notes;
+
+    /// Set by a host that writes no trace: servers then only count the messages and entries that they handle.
+    bool isBrief = false;
+    std::uint32_t skippedNotes = 0;
 };
 
 } // namespace flotilla

@@ -199,8 +199,8 @@ void Raft::resetElectionTimer()
         m_timerDue = Instant::never();
         return;
     }
-    const std::uint64_t draw = hashOf(m_identity.seed, Draw::ElectionTimeout, m_identity.self.value,
-                                      m_status.currentTerm.value, m_now.micros);
+    const std::uint64_t draw = combine(combine(m_timeoutSeed, m_status.currentTerm.value),
+                                       static_cast<std::uint64_t>(m_now.micros));
     const Duration most =
         holds(Rule::RandomTimeouts) ? m_options.electionTimeoutMax : m_options.electionTimeoutMin;
     m_timerDue = m_now + Duration{scaled(draw, m_options.electionTimeoutMin.micros, most.micros)};

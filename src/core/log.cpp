@@ -9,7 +9,8 @@
 namespace flotilla {
 
 Log::Log(Index before, Term term, std::uint64_t hash)
-    : m_size(before.value), m_before(before.value), m_beforeTerm(term), m_beforeHash(hash)
+    : m_size(before.value), m_before(before.value), m_beforeTerm(term), m_beforeHash(hash),
+      m_hash(hash)
 {
     if (m_size % kChunk != 0)
         m_chunks.push_back(std::make_shared<Chunk>(m_size % kChunk));
@@ -71,6 +72,7 @@ Log Log::prefix(Index last) const
     log.m_before = m_before;
     log.m_beforeTerm = m_beforeTerm;
     log.m_beforeHash = m_beforeHash;
+    log.m_hash = hashAt(last);
     log.m_chunks.assign(m_chunks.begin(),
                         m_chunks.begin() + static_cast<std::ptrdiff_t>(chunksUpTo(last.value)));
     log.m_snapshot = m_snapshot;
@@ -79,34 +81,30 @@ Log Log::prefix(Index last) const
     return log;
 }
 
-/// The last chunk, for this log alone and with no more than this log has.
-Log::Chunk &Log::ownLastChunk()
+/// Makes a last chunk with room for an entry, for this log alone and with no more than this log has.
+void Log::makeRoom()
 {
-    std::shared_ptr<Chunk> &last = m_chunks.back();
-    const std::uint32_t used = (m_size - 1) % kChunk + 1;
-    if (last.use_count() > 1) {
-        auto own = std::make_shared<Chunk>();
-        own->reserve(kChunk);
-        own->assign(last->begin(), last->begin() + used);
-        last = std::move(own);
-    } else if (last->size() > used) {
-        last->resize(used);
+    const std::uint32_t used = m_size % kChunk;
+    if (used > 0 && m_chunks.back().use_count() == 1)
+        return m_chunks.back()->resize(used);
+    auto own = std::make_shared<Chunk>();
+    own->reserve(kChunk);
+    if (used > 0) {
+        own->assign(m_chunks.back()->begin(), m_chunks.back()->begin() + used);
+        m_chunks.pop_back();
     }
-    return *last;
+    m_chunks.push_back(std::move(own));
 }
 
-void Log::append(Entry entry)
+FLOTILLA_FLAT void Log::append(Entry entry)
 {
-    const std::uint64_t prefixHash = combine(hash(), entry.hash());
+    m_hash = combine(m_hash, entry.hash());
     if (const auto configuration = entry.configuration()) [[unlikely]]
         m_members.push_back({lastIndex().next(), *configuration});
-    if (m_size % kChunk == 0) {
-        m_chunks.push_back(std::make_shared<Chunk>());
-        m_chunks.back()->reserve(kChunk);
-        m_chunks.back()->push_back({std::move(entry), prefixHash});
-    } else {
-        ownLastChunk().push_back({std::move(entry), prefixHash});
-    }
+    const std::uint32_t used = m_size % kChunk;
+    if (used == 0 || m_chunks.back().use_count() > 1 || m_chunks.back()->size() > used)
+        makeRoom();
+    m_chunks.back()->push_back({std::move(entry), m_hash});
     ++m_size;
 }
 
@@ -149,6 +147,7 @@ void Log::truncateFrom(Index from)
     if (!has(from))
         return;
     m_size = from.value - 1;
+    m_hash = hashAt(lastIndex());
     m_chunks.resize(chunksUpTo(m_size));
     while (!m_members.empty() && m_members.back().index >= from)
         m_members.pop_back();
@@ -157,7 +156,8 @@ void Log::truncateFrom(Index from)
 void Log::replaceFrom(Index from, const std::vector<Entry> &entries)
 {
     FLOTILLA_INVARIANT(from.value <= m_size + 1, "a log has no holes (§5.3)");
-    truncateFrom(from);
+    if (from <= lastIndex())
+        truncateFrom(from);
     for (const Entry &entry : entries)
         append(entry);
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/entry.h"
+#include "core/hints.h"
 #include "core/snapshot.h"
 
 #include <memory>
@@ -46,7 +47,7 @@ public:
     {
         return has(at) ? slot(at).prefixHash : at.value == m_before ? m_beforeHash : 0;
     }
-    [[nodiscard]] std::uint64_t hash() const { return hashAt(lastIndex()); }
+    [[nodiscard]] std::uint64_t hash() const { return m_hash; }
 
     /// False if the entries up to an index are surely not those of this hash. What a snapshot replaced can't be
     /// told any more.
@@ -61,16 +62,16 @@ public:
         Configuration configuration;
     };
     /// The latest configuration up to an index; nothing: that which the run began with.
-    [[nodiscard]] std::optional<Members> membersAt(Index last) const;
+    [[nodiscard]] FLOTILLA_RARE std::optional<Members> membersAt(Index last) const;
     [[nodiscard]] std::optional<Members> members() const
     {
         return m_members.empty() && !m_snapshot ? std::nullopt : membersAt(lastIndex());
     }
 
     /// The first index of the run of equal terms that the entry at an index stands in.
-    [[nodiscard]] Index firstIndexOfTermAt(Index at) const;
+    [[nodiscard]] FLOTILLA_RARE Index firstIndexOfTermAt(Index at) const;
     /// The last index with that term, or 0.
-    [[nodiscard]] Index lastIndexOfTerm(Term term) const;
+    [[nodiscard]] FLOTILLA_RARE Index lastIndexOfTerm(Term term) const;
     /// At most count entries from an index on.
     [[nodiscard]] std::vector<Entry> slice(Index from, std::size_t count) const;
 
@@ -81,12 +82,12 @@ public:
     /// Forgets all before an entry that it has, or the next one.
     void beginAt(Index first);
     /// The same, with a snapshot in the place of what is forgotten.
-    void compact(SnapshotPtr snapshot, Index first);
+    FLOTILLA_RARE void compact(SnapshotPtr snapshot, Index first);
     /// "If existing log entry has same index and term as snapshot's last included entry, retain log entries
     /// following it"; else "discard the entire log" (Figure 13).
-    void install(SnapshotPtr snapshot);
+    FLOTILLA_RARE void install(SnapshotPtr snapshot);
     /// "Delete the existing entry and all that follow it" (§5.3); nothing where there is none.
-    void truncateFrom(Index from);
+    FLOTILLA_RARE void truncateFrom(Index from);
     /// Replaces all from an index on, which is at most one past the end.
     void replaceFrom(Index from, const std::vector<Entry> &entries);
 
@@ -115,7 +116,7 @@ private:
     {
         return (last + kChunk - 1) / kChunk - m_before / kChunk;
     }
-    Chunk &ownLastChunk();
+    FLOTILLA_RARE void makeRoom();
 
     /// The last one may hold more than this log has: what was cut off, or what another one goes on
     /// with. The first one may begin with forgotten entries.
@@ -124,6 +125,7 @@ private:
     std::uint32_t m_before = 0; ///< of these, how many are forgotten
     Term m_beforeTerm;          ///< of the last one of them
     std::uint64_t m_beforeHash = 0;
+    std::uint64_t m_hash = 0; ///< hashAt(lastIndex())
     SnapshotPtr m_snapshot;
     std::vector<Members> m_members; ///< of its entries, in order
 };

@@ -140,14 +140,15 @@ using MessagePtr = std::shared_ptr<const Message>;
 
 /// Makes a message in its place, which is quicker than moving a variant there.
 template <typename Body>
-[[nodiscard]] MessagePtr makeMessage(NodeId from, NodeId to, Term term, Body body)
+[[nodiscard]] MessagePtr makeMessage(NodeId from, NodeId to, Term term, Body &&body)
 {
-    auto message = std::make_shared<Message>();
-    message->from = from;
-    message->to = to;
-    message->term = term;
-    message->body.emplace<Body>(std::move(body));
-    return message;
+    struct Made : Message {
+        Made(NodeId sender, NodeId receiver, Term its, Body &&what)
+            : Message{sender, receiver, its, std::forward<Body>(what)}
+        {
+        }
+    };
+    return std::make_shared<Made>(from, to, term, std::forward<Body>(body));
 }
 
 /// Returns the name of its type in traces and scenarios: "RequestVote", "AppendEntriesReply" …

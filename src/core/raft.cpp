@@ -51,7 +51,9 @@ const char *readByName(ReadBy how)
 
 Raft::Raft(const Identity &identity, const RaftOptions &options, PersistentState state, Instant now,
            const Preset &preset)
-    : m_identity(identity), m_options(options), m_log(std::move(state.log)), m_now(now)
+    : m_identity(identity),
+      m_timeoutSeed(hashOf(identity.seed, Draw::ElectionTimeout, identity.self.value)),
+      m_options(options), m_log(std::move(state.log)), m_now(now)
 {
     m_status.currentTerm = state.currentTerm;
     m_status.votedFor = state.votedFor;
@@ -77,7 +79,7 @@ Raft::Raft(const Identity &identity, const RaftOptions &options, PersistentState
     m_timerDue = now + m_options.heartbeat;
 }
 
-void Raft::step(RaftInput input, Instant now, Effects &effects)
+FLOTILLA_FLAT void Raft::step(RaftInput input, Instant now, Effects &effects)
 {
     m_now = now;
     m_effects = &effects;
@@ -133,7 +135,7 @@ void Raft::take(Received &received)
         observeTerm(message.term);
     const Verdict verdict =
         std::visit([&](const auto &body) { return handle(message, body); }, message.body);
-    note(NoteReceived{std::move(received.message), verdict}); // message lives on in the note
+    noteInTrace(NoteReceived{std::move(received.message), verdict});
     if (m_toPropose)
         appendAsLeader(std::exchange(m_toPropose, nullptr));
     if (std::exchange(m_isToldToStand, false))
@@ -223,30 +225,29 @@ bool Raft::isOfThisTerm(const Message &answer) const
 
 std::optional<NodeId> Raft::knownLeader() const
 {
-    return std::visit(Overload{
-                          [](const Follower &follower) { return follower.leader; },
-                          [](const PreCandidate &) { return std::optional<NodeId>(); },
-                          [](const Candidate &) { return std::optional<NodeId>(); },
-                          [this](const Leader &) { return std::optional(m_identity.self); },
-                      },
-                      m_role);
+    if (const auto *follower = std::get_if<Follower>(&m_role))
+        return follower->leader;
+    return std::holds_alternative<Leader>(m_role) ? std::optional(m_identity.self) : std::nullopt;
 }
 
 std::optional<LogChange> Raft::takeLogChange()
 {
+    LogChange change;
+    return takeLogChange(change) ? std::optional(std::move(change)) : std::nullopt;
+}
+
+bool Raft::takeLogChange(LogChange &change)
+{
     if (!m_compaction && !m_changedFrom)
-        return std::nullopt;
-    std::optional<LogChange> change = std::exchange(m_compaction, std::nullopt);
-    const auto from = std::exchange(m_changedFrom, std::nullopt);
-    if (!change)
-        change.emplace();
-    change->from = from.value_or(m_log.lastIndex().next());
-    std::vector<Entry> entries = m_log.slice(std::max(change->from, m_log.firstIndex()), SIZE_MAX);
-    if (change->entries.empty())
-        change->entries = std::move(entries);
-    else
-        change->entries.insert(change->entries.end(), entries.begin(), entries.end());
-    return change;
+        return false;
+    change.entries.clear();
+    if (m_compaction || change.snapshot) [[unlikely]]
+        change = std::exchange(m_compaction, std::nullopt).value_or(LogChange{});
+    change.from = m_changedFrom.value_or(m_log.lastIndex().next());
+    m_changedFrom.reset();
+    for (Index at = std::max(change.from, m_log.firstIndex()); m_log.has(at); at = at.next())
+        change.entries.push_back(m_log.at(at));
+    return true;
 }
 
 std::uint64_t Raft::stateHash() const
@@ -284,7 +285,8 @@ void Raft::changed(std::optional<Index> from)
     if (!from)
         return;
     m_status.mirror(m_log);
-    adoptMembers();
+    if (m_membersIndex != Index{} || m_log.members())
+        adoptMembers();
     if (!m_unsavedFrom || *from < *m_unsavedFrom)
         m_unsavedFrom = from;
     if (!m_changedFrom || *from < *m_changedFrom)

@@ -98,7 +98,7 @@ public:
     [[nodiscard]] const Status &status() const { return m_status; }
     [[nodiscard]] const Log &log() const { return m_log; }
     [[nodiscard]] const RaftOptions &options() const { return m_options; }
-    [[nodiscard]] PersistentState persistent() const;
+    [[nodiscard]] FLOTILLA_RARE PersistentState persistent() const;
     /// The leader that this server would name to a client.
     [[nodiscard]] std::optional<NodeId> knownLeader() const;
     /// Of the state that later steps depend on; of what a leader keeps by the piece, of how much
@@ -109,6 +109,8 @@ public:
     [[nodiscard]] std::optional<Index> unsavedFrom() const { return m_unsavedFrom; }
     /// What changed of the log since this was last asked, if anything did.
     [[nodiscard]] std::optional<LogChange> takeLogChange();
+    /// The same into a change whose memory is used again. Returns false, and leaves it alone, if nothing changed.
+    bool takeLogChange(LogChange &change);
 
 private:
     struct Follower {
@@ -142,7 +144,7 @@ private:
         /// Peers whose last AppendEntries could not carry all that there was.
         NodeSet behindLimit;
         /// Uncommitted commands of client sessions: where they stand.
-        std::map<std::string, std::pair<std::uint64_t, Index>> open;
+        std::map<std::string, std::pair<std::uint64_t, Index>, NameOrder> open;
         /// Who waits for the entry at an index.
         std::multimap<Index, NodeId> waiting;
         /// Followers answered before they saved (rule.saveFirst=off), so a crash may have cost them
@@ -173,30 +175,30 @@ private:
     using RoleState = std::variant<Follower, PreCandidate, Candidate, Leader>;
 
     // election.cpp
-    void electionTimeout();
+    FLOTILLA_RARE void electionTimeout();
     void askFirst();
-    void startElection(bool transfer);
+    FLOTILLA_RARE void startElection(bool transfer);
     void requestVotes(Term term, const RequestVote &request);
     [[nodiscard]] Verdict judge(const Message &message, const RequestVote &request) const;
     void takeVote(NodeId voter);
-    Verdict handle(const Message &message, const RequestVote &request);
-    Verdict handle(const Message &message, const RequestVoteReply &reply);
+    FLOTILLA_RARE Verdict handle(const Message &message, const RequestVote &request);
+    FLOTILLA_RARE Verdict handle(const Message &message, const RequestVoteReply &reply);
     [[nodiscard]] bool isUpToDate(Index lastLogIndex, Term lastLogTerm) const;
     void observeTerm(Term term);
-    void becomeFollower(std::optional<NodeId> leader);
+    FLOTILLA_RARE void becomeFollower(std::optional<NodeId> leader);
     void standOnMajority();
     void becomeLeaderOnMajority();
-    void beginToLead();
+    FLOTILLA_RARE void beginToLead();
     void resetElectionTimer();
 
     // snapshots.cpp
-    Verdict handle(const Message &message, const InstallSnapshot &chunk);
-    Verdict handle(const Message &message, const InstallSnapshotReply &reply);
+    FLOTILLA_RARE Verdict handle(const Message &message, const InstallSnapshot &chunk);
+    FLOTILLA_RARE Verdict handle(const Message &message, const InstallSnapshotReply &reply);
     [[nodiscard]] bool needsSnapshot(NodeId peer) const;
-    void sendSnapshot(NodeId peer);
+    FLOTILLA_RARE void sendSnapshot(NodeId peer);
     void install(SnapshotPtr snapshot);
     void compactWhenDue();
-    void compact();
+    FLOTILLA_RARE void compact();
 
     // replication.cpp
     void hearLeader(NodeId leader);
@@ -208,61 +210,61 @@ private:
     void replicateNewEntries();
     void replicateTo(NodeId peer);
     [[nodiscard]] std::vector<Entry> entriesFor(Index next) const;
-    void sendHeartbeats();
+    FLOTILLA_APART void sendHeartbeats();
     void advanceCommitIndex();
     void applyCommitted();
     /// With pipeline: another AppendEntries with entries may go out before the earlier ones are answered.
     [[nodiscard]] bool mayGoOn(NodeId peer) const;
-    void probe(NodeId peer);
+    FLOTILLA_RARE void probe(NodeId peer);
 
     // members.cpp
-    void take(const ChangeMembers &change);
-    void adoptMembers();
+    FLOTILLA_RARE void take(const ChangeMembers &change);
+    FLOTILLA_RARE void adoptMembers();
     void followMembers();
     void continueChange();
-    void appendMembers(const Configuration &members);
+    FLOTILLA_RARE void appendMembers(const Configuration &members);
     void stepDownIfRemoved();
 
     // quorum.cpp
     /// The sets of voters of each of which a majority has to agree. The second one may be empty.
     [[nodiscard]] std::array<NodeSet, 2> quorums() const;
     [[nodiscard]] std::size_t majorityOf(NodeSet voters) const;
-    [[nodiscard]] bool hasMajorityOfVotes() const;
-    void beginRound();
-    void heardFrom(NodeId peer, std::uint64_t round);
-    void confirmRounds();
-    [[nodiscard]] Instant quorumUntil() const;
-    void stepDownWithoutQuorum();
+    [[nodiscard]] FLOTILLA_RARE bool hasMajorityOfVotes() const;
+    FLOTILLA_APART void beginRound();
+    FLOTILLA_APART void heardFrom(NodeId peer, std::uint64_t round);
+    FLOTILLA_RARE void confirmRounds();
+    [[nodiscard]] FLOTILLA_RARE Instant quorumUntil() const;
+    FLOTILLA_RARE void stepDownWithoutQuorum();
     [[nodiscard]] bool isWithinLease(std::optional<Instant> since) const;
-    [[nodiscard]] bool ignores(const RequestVote &request) const;
+    [[nodiscard]] FLOTILLA_RARE bool ignores(const RequestVote &request) const;
 
     // transfer.cpp
-    Verdict handle(const Message &message, const TimeoutNow &);
-    void continueTransfer();
+    FLOTILLA_RARE Verdict handle(const Message &message, const TimeoutNow &);
+    FLOTILLA_RARE void continueTransfer();
     [[nodiscard]] bool isHandingOver() const;
 
     // reads.cpp
-    void takeRead(NodeId client, std::uint64_t op, std::string key);
-    void answerReads();
+    FLOTILLA_RARE void takeRead(NodeId client, std::uint64_t op, std::string key);
+    FLOTILLA_RARE void answerReads();
     [[nodiscard]] bool holdsLease() const;
 
     // sessions.cpp
     Verdict handle(const Message &message, const ClientRequest &request);
     Verdict handle(const Message &message, const ClientReply &reply);
-    void answerClient(NodeId client, std::uint64_t op, std::string answer);
-    void redirect(NodeId client, std::uint64_t op);
+    FLOTILLA_FLAT void answerClient(NodeId client, std::uint64_t op, std::string answer);
+    FLOTILLA_RARE void redirect(NodeId client, std::uint64_t op);
     void indexOpenSessions();
 
     // raft.cpp
     void take(const TimerDue &);
     void take(Received &received);
-    void take(const Propose &propose);
-    void take(const StandNow &stand);
-    void take(const HeartbeatNow &);
-    void take(const SetElectionTimer &timer);
-    void take(const Configure &configure);
+    FLOTILLA_RARE void take(const Propose &propose);
+    FLOTILLA_RARE void take(const StandNow &stand);
+    FLOTILLA_RARE void take(const HeartbeatNow &);
+    FLOTILLA_RARE void take(const SetElectionTimer &timer);
+    FLOTILLA_RARE void take(const Configure &configure);
     void take(const Saved &saved);
-    void take(const TransferTo &transfer);
+    FLOTILLA_RARE void take(const TransferTo &transfer);
     void take(const CompactNow &) { compact(); }
 
     [[nodiscard]] bool isVoter() const { return m_members.allVoters().contains(m_identity.self); }
@@ -277,20 +279,37 @@ private:
     [[nodiscard]] bool isSaved() const { return !m_unsaved || answersUnsaved(); }
     /// Persistent state changed; the log too where an index is given.
     void changed(std::optional<Index> from = std::nullopt);
-    void send(NodeId to, auto body) { send(to, m_status.currentTerm, std::move(body)); }
-    void send(NodeId to, Term term, auto body)
+    void send(NodeId to, auto &&body)
     {
-        m_effects->sends.push_back(makeMessage(m_identity.self, to, term, std::move(body)));
+        send(to, m_status.currentTerm, std::forward<decltype(body)>(body));
+    }
+    void send(NodeId to, Term term, auto &&body)
+    {
+        m_effects->sends.push_back(
+            makeMessage(m_identity.self, to, term, std::forward<decltype(body)>(body)));
     }
     /// For what promises persistent state: waits until that is saved.
-    void sendWhenSaved(NodeId to, auto body)
+    void sendWhenSaved(NodeId to, auto &&body)
     {
         (isSaved() ? m_effects->sends : m_waitingForSave)
-            .push_back(makeMessage(m_identity.self, to, m_status.currentTerm, std::move(body)));
+            .push_back(makeMessage(m_identity.self, to, m_status.currentTerm,
+                                   std::forward<decltype(body)>(body)));
     }
-    void note(auto body) { m_effects->notes.emplace_back(std::move(body), m_status); }
+    FLOTILLA_FLAT void note(auto &&body)
+    {
+        m_effects->notes.emplace_back(std::forward<decltype(body)>(body), m_status);
+    }
+    /// For what only a trace needs.
+    void noteInTrace(auto &&body)
+    {
+        if (m_effects->isBrief)
+            ++m_effects->skippedNotes;
+        else
+            note(std::forward<decltype(body)>(body));
+    }
 
     Identity m_identity;
+    std::uint64_t m_timeoutSeed; ///< what all its draws of an election timeout have in common
     RaftOptions m_options;
     Log m_log;
     RoleState m_role = Follower{};

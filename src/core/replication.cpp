@@ -8,7 +8,10 @@ namespace flotilla {
 /// "If AppendEntries RPC received from new leader: convert to follower" (Figure 2, Candidates).
 void Raft::hearLeader(NodeId leader)
 {
-    becomeFollower(leader);
+    if (auto *follower = std::get_if<Follower>(&m_role))
+        follower->leader = leader;
+    else
+        becomeFollower(leader);
     m_heardLeader = m_now;
     if (holds(Rule::HeartbeatReset))
         resetElectionTimer();
@@ -18,7 +21,7 @@ void Raft::hearLeader(NodeId leader)
 Verdict Raft::handle(const Message &message, const AppendEntries &request)
 {
     // "1. Reply false if term < currentTerm (§5.1)."
-    if (message.term < m_status.currentTerm) {
+    if (message.term < m_status.currentTerm) [[unlikely]] {
         send(message.from, AppendEntriesReply{false, {}, std::nullopt, request.round});
         return Verdict::StaleTerm;
     }
@@ -29,14 +32,14 @@ Verdict Raft::handle(const Message &message, const AppendEntries &request)
     // "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches
     // prevLogTerm." The reply tells "the term of the conflicting entry and the first index it
     // stores for that term".
-    if (request.prevLogIndex > m_log.lastIndex()) {
+    if (request.prevLogIndex > m_log.lastIndex()) [[unlikely]] {
         send(message.from,
              AppendEntriesReply{false, {}, Conflict{m_log.lastIndex().next(), {}}, request.round});
         return Verdict::NoSuchEntry;
     }
     if (const Term own = m_log.termAt(request.prevLogIndex);
         own != request.prevLogTerm && !m_log.isForgotten(request.prevLogIndex)
-        && holds(Rule::PrevLogTerm)) {
+        && holds(Rule::PrevLogTerm)) [[unlikely]] {
         const Index first = m_log.firstIndexOfTermAt(request.prevLogIndex);
         send(message.from, AppendEntriesReply{false, {}, Conflict{first, own}, request.round});
         return Verdict::TermMismatch;
@@ -99,7 +102,7 @@ Verdict Raft::handle(const Message &message, const AppendEntriesReply &reply)
     if (m_options.countsRounds())
         heardFrom(peer, reply.round);
 
-    if (reply.success) {
+    if (reply.success) [[likely]] {
         isStored(peer, reply.matchIndex);
         return Verdict::Plain;
     }
@@ -141,7 +144,7 @@ void Raft::appendAsLeader(CommandPtr command)
     const Index at = m_log.lastIndex().next();
     m_log.append({m_status.currentTerm, std::move(command)});
     changed(at);
-    note(NoteProposed{at});
+    noteInTrace(NoteProposed{at});
 }
 
 /// Sends what each peer has not been sent yet; what did not fit waits for the answer to what did.
@@ -151,7 +154,7 @@ void Raft::replicateNewEntries()
     if (!leader)
         return;
     m_status.peers.forEach([&](NodeId peer) {
-        if (needsSnapshot(peer)) {
+        if (needsSnapshot(peer)) [[unlikely]] {
             if (const auto sending = leader->snapshots.find(peer);
                 sending == leader->snapshots.end() || !sending->second.isSent)
                 sendSnapshot(peer);
@@ -159,7 +162,7 @@ void Raft::replicateNewEntries()
         }
         const Index sent = leader->sentIndex[peer.value];
         const Index &next = m_status.nextIndex[peer.value];
-        if (m_options.pipeline) {
+        if (m_options.pipeline) [[unlikely]] {
             while (m_log.has(next) && mayGoOn(peer))
                 replicateTo(peer);
             return;
@@ -172,7 +175,7 @@ void Raft::replicateNewEntries()
 
 /// "If last log index >= nextIndex for a follower: send AppendEntries RPC with log entries starting
 /// at nextIndex" (Figure 2, Leaders); without any it is a heartbeat.
-void Raft::replicateTo(NodeId peer)
+FLOTILLA_FLAT void Raft::replicateTo(NodeId peer)
 {
     if (needsSnapshot(peer))
         return sendSnapshot(peer);
@@ -247,8 +250,17 @@ void Raft::advanceCommitIndex()
 {
     if (!std::holds_alternative<Leader>(m_role) || m_status.commitIndex >= m_log.lastIndex())
         return;
-    const Index stored =
-        onMajority(m_status.matchIndex, isSaved() ? m_log.lastIndex() : m_savedIndex);
+    const Index own = isSaved() ? m_log.lastIndex() : m_savedIndex;
+    // Mostly no majority is past commitIndex, and counting is quicker than sorting.
+    const NodeSet voters = quorums().front();
+    std::size_t past = 0;
+    voters.forEach([&](NodeId id) {
+        past +=
+            (id == m_identity.self ? own : m_status.matchIndex[id.value]) > m_status.commitIndex;
+    });
+    if (!voters.empty() && past < majorityOf(voters))
+        return;
+    const Index stored = onMajority(m_status.matchIndex, own);
     if (stored <= m_status.commitIndex
         || (m_log.termAt(stored) != m_status.currentTerm && holds(Rule::CurrentTermCommit)))
         return;
@@ -264,7 +276,7 @@ void Raft::applyCommitted()
         m_status.lastApplied = m_status.lastApplied.next();
         const Index at = m_status.lastApplied;
         const Entry &entry = m_log.at(at);
-        note(NoteApplied{at});
+        noteInTrace(NoteApplied{at});
         if (!entry.fromClient())
             continue;
         const std::string answer = m_machine.apply(at, entry);

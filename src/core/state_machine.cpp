@@ -9,8 +9,10 @@ std::string StateMachine::apply(Index at, const Entry &entry)
     const auto call = callIn(entry.command->text);
     std::string answer = call ? values.apply(*call) : std::to_string(at.value);
     Session &session = sessions[entry.command->client];
-    if (entry.command->op > session.op)
-        session = {entry.command->op, answer};
+    if (entry.command->op > session.op) {
+        session.op = entry.command->op;
+        session.answer = answer;
+    }
     return answer;
 }
 

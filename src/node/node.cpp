@@ -263,7 +263,7 @@ Result<Done> Node::save(const Turns &turns)
         if (!facts || !facts->save)
             continue;
         if (!order)
-            order.emplace();
+            order.emplace(std::nullopt);
         const auto from = facts->save->logFrom;
         if (from && (!order->logFrom || *from < *order->logFrom))
             order->logFrom = from;

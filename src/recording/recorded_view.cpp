@@ -62,8 +62,9 @@ void RecordedView::take(const RecordedStep &step, const RecordedServer &now)
     if (now.role == Role::Leader) {
         server.leader = server.id;
         for (std::size_t peer = 0; peer < m_servers.size(); ++peer) {
-            if (peer != step.server)
-                status.peers.insert(recordedId(peer));
+            if (peer == step.server)
+                continue;
+            status.peers.insert(recordedId(peer));
             status.nextIndex[peer] = recordedIndex(now.next[peer]);
             status.matchIndex[peer] = recordedIndex(now.match[peer]);
         }

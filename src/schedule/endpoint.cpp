@@ -30,7 +30,7 @@ std::variant<Raft, Client> coreOf(const EndpointStart &start)
 ServerFacts &freshFacts(Turn &turn)
 {
     auto *facts = std::get_if<ServerFacts>(&turn.facts);
-    if (!facts)
+    if (!facts) [[unlikely]]
         return turn.facts.emplace<ServerFacts>();
     facts->save.reset();
     return *facts;
@@ -51,6 +51,7 @@ Instant Endpoint::nextTimer() const
 
 void Endpoint::take(Order &order, Turns &turns)
 {
+    m_effects.isBrief = order.isBrief;
     std::visit(Overload{
                    [&](TakeTimer &timer) { takeTimer(timer.key, order.now, turns); },
                    [&](TakeFrame &frame) { takeFrame(frame.frame, order.now, turns); },
@@ -84,7 +85,7 @@ void Endpoint::takeTimer(const EventKey &key, Instant at, Turns &turns)
     step(TimerDue{}, key, at, turns);
 }
 
-void Endpoint::takeFrame(FrameOrder &frame, Instant at, Turns &turns)
+FLOTILLA_FLAT void Endpoint::takeFrame(FrameOrder &frame, Instant at, Turns &turns)
 {
     step(Received{std::move(frame.message)}, frame.key, at, turns);
 }
@@ -124,18 +125,18 @@ void Endpoint::step(Input input, const EventKey &key, Instant at, Turns &turns)
             ServerFacts &facts = freshFacts(turn);
             if constexpr (std::is_same_v<Input,
                                          Saved>) // told to: what stands now, not what follows
-                facts.save = SaveOrder{raft->unsavedFrom(), raft->persistent()};
+                facts.save.emplace(raft->unsavedFrom()).state = raft->persistent();
             raft->step(std::move(input), local(at), effects);
             while (effects.save && raft->options().persist == Persist::Implicit) {
                 const std::optional<Index> from = raft->unsavedFrom();
                 if (!facts.save)
-                    facts.save = SaveOrder{};
+                    facts.save.emplace(from);
                 facts.save->state.reset();
                 if (from && (!facts.save->logFrom || *from < *facts.save->logFrom))
                     facts.save->logFrom = from;
                 raft->step(Saved{}, local(at), effects);
             }
-            if (facts.save && !facts.save->state && raft->options().diskMayDiffer())
+            if (facts.save && !facts.save->state && raft->options().diskMayDiffer()) [[unlikely]]
                 facts.save->state = raft->persistent();
         }
     } else if constexpr (std::is_constructible_v<ClientInput, Input>) {
@@ -144,11 +145,11 @@ void Endpoint::step(Input input, const EventKey &key, Instant at, Turns &turns)
     finish(turn, effects);
 }
 
-void Endpoint::finish(Turn &turn, Effects &effects)
+FLOTILLA_FLAT void Endpoint::finish(Turn &turn, Effects &effects)
 {
-    turn.notes.swap(effects.notes);
-    effects.notes.clear();
-    turn.sends.reserve(effects.sends.size());
+    if (!effects.notes.empty())
+        turn.notes.swap(effects.notes); // the turn has none yet
+    turn.skippedNotes = std::exchange(effects.skippedNotes, 0);
     for (MessagePtr &message : effects.sends) {
         const NodeId to = message->to;
         turn.sends.push_back({to, ++m_counters[to.value], std::move(message)});
@@ -161,13 +162,11 @@ void Endpoint::finish(Turn &turn, Effects &effects)
                        auto &facts = std::get<ServerFacts>(turn.facts);
                        facts.status = raft.status();
                        facts.leader = raft.knownLeader();
-                       facts.logChange = raft.takeLogChange();
+                       facts.hasLogChanged = raft.takeLogChange(facts.logChange);
                        turn.timer = {global(raft.timerSet()), global(raft.nextTimer())};
                        facts.changesMembers = raft.changesMembers();
-                       const auto lease = raft.leaseSince();
-                       const Duration length = raft.options().electionTimeoutMin;
                        facts.lease =
-                           lease ? TimerView{global(*lease), global(*lease + length)} : TimerView();
+                           raft.options().read == ReadBy::Lease ? leaseOf(raft) : TimerView();
                        turn.stateHash = raft.stateHash();
                    },
                    [&](Client &client) {
@@ -177,6 +176,13 @@ void Endpoint::finish(Turn &turn, Effects &effects)
                    },
                },
                m_core);
+}
+
+TimerView Endpoint::leaseOf(const Raft &raft) const
+{
+    const auto since = raft.leaseSince();
+    const Duration length = raft.options().electionTimeoutMin;
+    return since ? TimerView{global(*since), global(*since + length)} : TimerView();
 }
 
 Turn Endpoint::report(Instant at)

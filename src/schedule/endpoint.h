@@ -82,6 +82,7 @@ struct Order {
     Instant now; ///< nothing is handled at an earlier instant
     Work work;
     std::vector<EventKey> discards;
+    bool isBrief = false; ///< as of Effects
 };
 
 /// A server's or a client's core, its clock and its counters: how an endpoint takes its turns, the
@@ -104,7 +105,7 @@ private:
 
     void takeTimer(const EventKey &key, Instant at, Turns &turns);
     void takeFrame(FrameOrder &frame, Instant at, Turns &turns);
-    void takeInput(EndpointInput &input, Instant at, Turns &turns);
+    FLOTILLA_RARE void takeInput(EndpointInput &input, Instant at, Turns &turns);
     void takeWindow(TakeWindow &window, Instant now, Turns &turns);
     /// Steps the core and answers what it asks for, until nothing is left to do.
     template <typename Input>
@@ -114,6 +115,7 @@ private:
     [[nodiscard]] Instant local(Instant at) const { return at + m_clockOffset; }
     [[nodiscard]] Instant global(Instant at) const { return at - m_clockOffset; }
     [[nodiscard]] Instant nextTimer() const;
+    [[nodiscard]] FLOTILLA_RARE TimerView leaseOf(const Raft &raft) const;
 
     NodeId m_id;
     Core m_core;

@@ -24,6 +24,12 @@ std::uint64_t momentAt(const Timeline &timeline, Instant now, std::uint64_t seq)
     return moment;
 }
 
+FLOTILLA_APART void sortByKey(Turns &turns)
+{
+    std::stable_sort(turns.begin(), turns.end(),
+                     [](const Turn &a, const Turn &b) { return a.key < b.key; });
+}
+
 } // namespace
 
 Engine::Engine(RunSetup setup) : m_run(std::move(setup)) {}
@@ -191,7 +197,8 @@ void Engine::moveTo(Instant at)
 {
     if (at <= m_run.now)
         return;
-    tellAction();
+    if (!m_isTold)
+        tellAction();
     m_run.now = at;
     m_run.turnsHere = 0;
 }
@@ -223,23 +230,26 @@ Result<Done> Engine::run(Instant until)
 }
 
 /// What is lost on arrival is no turn: it goes with the turn that follows it.
-Result<bool> Engine::step(Instant before)
+FLOTILLA_FLAT Result<bool> Engine::step(Instant before)
 {
     if (auto ready = getReady(); !ready)
         return ready.error();
     m_frames.clear();
     const auto due = takeLost(before);
-    if (!due) {
+    if (!due) [[unlikely]] {
         for (const Schedule::Due &lost : m_frames)
             m_run.schedule.putBack(lost);
         return false;
     }
-    m_orders.resize(1); // the order of the step before is used again
+    if (m_orders.size() != 1) [[unlikely]]
+        m_orders.resize(1); // the order of the step before is used again
     Order &next = m_orders.front();
     next.endpoint = due->key.endpoint;
     next.now = std::max(m_run.now, due->key.instant);
+    next.isBrief = m_sinks.empty();
     next.discards.clear();
-    next.discards.swap(m_discards[next.endpoint.value]);
+    if (!m_discards[next.endpoint.value].empty()) [[unlikely]]
+        next.discards.swap(m_discards[next.endpoint.value]);
     if (due->key.kind == EventKind::Timer) {
         next.work = TakeTimer{due->key};
     } else {
@@ -299,9 +309,9 @@ std::optional<Schedule::Due> Engine::takeLost(Instant before)
 /// down when it was sent, even if it has been restarted since.
 std::optional<DropReason> Engine::lossOnArrival(const Flight &flight) const
 {
-    if (flight.doomed)
+    if (flight.doomed) [[unlikely]]
         return DropReason::Crash;
-    if (!m_run.links.isUp(flight.message->from, flight.message->to))
+    if (!m_run.links.isUp(flight.message->from, flight.message->to)) [[unlikely]]
         return DropReason::Partition;
     return std::nullopt;
 }
@@ -317,16 +327,17 @@ void Engine::order(NodeId endpoint, Work &&work)
     Order &order = m_orders.emplace_back();
     order.endpoint = endpoint;
     order.now = m_run.now;
+    order.isBrief = m_sinks.empty();
     order.work = std::move(work);
     order.discards = std::exchange(m_discards[endpoint.value], {});
 }
 
-Result<Done> Engine::carryOut(bool scheduled)
+FLOTILLA_FLAT Result<Done> Engine::carryOut(bool scheduled)
 {
     m_round.turns.clear();
     m_round.failures.clear();
     if (!m_orders.empty())
-        if (auto taken = takeTurns(m_orders, m_round); !taken) {
+        if (auto taken = takeTurns(m_orders, m_round); !taken) [[unlikely]] {
             m_broken = taken.error();
             return taken;
         }
@@ -335,11 +346,10 @@ Result<Done> Engine::carryOut(bool scheduled)
         crashOnFailedSave(failure);
     Turns &turns = m_round.turns;
     if (turns.size() > 1)
-        std::stable_sort(turns.begin(), turns.end(),
-                         [](const Turn &a, const Turn &b) { return a.key < b.key; });
+        sortByKey(turns);
 
     auto frame = frames.begin();
-    for (const Turn &turn : turns) {
+    for (Turn &turn : turns) {
         for (; frame != frames.end() && frame->key < turn.key; ++frame)
             loseOnArrival(*frame);
         std::uint32_t messageId = 0;
@@ -390,7 +400,7 @@ Result<Done> Engine::getReady()
 
 Result<Done> Engine::flushLedger()
 {
-    if (m_newRows.empty())
+    if (m_newRows.empty()) [[likely]]
         return Done{};
     if (auto written = writeLedger(m_newRows); !written)
         return written; // the rows wait, and time with them

@@ -8,9 +8,10 @@
 
 namespace flotilla {
 
-void Engine::record(const Turn &turn, std::uint32_t messageId, bool scheduled)
+void Engine::record(Turn &turn, std::uint32_t messageId, bool scheduled)
 {
-    tellAction();
+    if (!m_isTold)
+        tellAction();
     if (scheduled) {
         moveTo(turn.at);
         ++m_run.turnsHere;
@@ -26,8 +27,8 @@ void Engine::record(const Turn &turn, std::uint32_t messageId, bool scheduled)
                    [&](const ServerFacts &facts) {
                        recordFacts(turn, facts);
                        status = &facts.status;
-                       if (facts.logChange)
-                           changedFrom = facts.logChange->from;
+                       if (facts.hasLogChanged)
+                           changedFrom = facts.logChange.from;
                    },
                    [&](const ClientFacts &facts) {
                        ClientView &client = m_run.clients[self.value - NodeId::kFirstClient];
@@ -41,24 +42,30 @@ void Engine::record(const Turn &turn, std::uint32_t messageId, bool scheduled)
     if (m_recorder)
         keepTurn(turn, messageId, scheduled);
 
-    for (const Note &note : turn.notes)
-        recordNote(turn, note, messageId);
+    if (m_sinks.empty())
+        m_run.seq += turn.notes.size() + turn.skippedNotes;
+    else
+        for (const Note &note : turn.notes)
+            recordNote(turn, note, messageId);
     // A new leader fills in what it knows to be committed and the ledger lacks; a leader's commit
     // adds what is new. A trace has these lines after all notes and before all sends.
-    if (status && status->role == Role::Leader && status->commitIndex > m_run.ledger.completeUpTo())
-        offerToLedger(self, *status, m_run.ledger.completeUpTo().next(), status->commitIndex);
+    const Index complete = m_run.ledger.completeUpTo();
+    const bool fillsIn = status && status->commitIndex > complete && status->role == Role::Leader;
+    if (fillsIn)
+        offerToLedger(self, *status, complete.next(), status->commitIndex);
     for (const Note &note : turn.notes)
-        if (const auto *committed = std::get_if<NoteCommitted>(&note.body))
+        if (const auto *committed = std::get_if<NoteCommitted>(&note.body);
+            committed && !(fillsIn && committed->from >= complete))
             offerToLedger(self, *status, committed->from.next(), note.status.commitIndex);
-    for (const Sending &sending : turn.sends)
+    for (Sending &sending : turn.sends)
         dispatch(self, sending, status);
-    if (status)
+    if (m_run.setup.invariants && status)
         watchSafety(self, changedFrom);
-    else
+    else if (m_run.setup.invariants)
         watchCalls(turn);
     if (const auto *facts = std::get_if<ServerFacts>(&turn.facts);
-        facts && facts->logChange && facts->logChange->snapshot)
-        recordSnapshot(self, *facts->logChange);
+        facts && facts->hasLogChanged && facts->logChange.snapshot)
+        recordSnapshot(self, facts->logChange);
     if (!scheduled)
         return;
     if (m_recorder)
@@ -75,7 +82,7 @@ void Engine::keepTurn(const Turn &turn, std::uint32_t messageId, bool scheduled)
         m_recorder->handled(messageId);
     if (const auto *server = std::get_if<ServerFacts>(&turn.facts)) {
         if (scheduled)
-            m_recorder->turn(m_run.servers[self.value], server->logChange.has_value(), messageId,
+            m_recorder->turn(m_run.servers[self.value], server->hasLogChanged, messageId,
                              m_run.now);
         return;
     }
@@ -105,13 +112,14 @@ void Engine::recordFacts(const Turn &turn, const ServerFacts &facts)
     server.timer = turn.timer;
     server.lease = facts.lease;
     server.changesMembers = facts.changesMembers;
-    if (facts.logChange) {
-        if (facts.logChange->isInstalled)
-            server.log.install(facts.logChange->snapshot);
-        server.log.replaceFrom(facts.logChange->from, facts.logChange->entries);
+    if (facts.hasLogChanged) {
+        if (facts.logChange.isInstalled)
+            server.log.install(facts.logChange.snapshot);
+        server.log.replaceFrom(facts.logChange.from, facts.logChange.entries);
     }
-    noteMembers(server);
-    if (facts.save && m_run.options[id.value].diskMayDiffer())
+    if (m_run.isReconfigured || server.log.members())
+        noteMembers(server);
+    if (facts.save && m_run.options[id.value].diskMayDiffer()) [[unlikely]]
         m_run.onDisk[id.value] =
             facts.save->state
                 ? *facts.save->state
@@ -130,12 +138,8 @@ void Engine::recordSnapshot(NodeId id, const LogChange &change)
         server.log.compact(change.snapshot, change.first);
 }
 
-void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messageId)
+FLOTILLA_APART void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messageId)
 {
-    if (m_sinks.empty()) {
-        ++m_run.seq;
-        return;
-    }
     const NodeId self = turn.key.endpoint;
     const Status *status = self.isServer() ? &note.status : nullptr;
     const auto entryAt = [&](Index index) { return m_run.servers[self.value].log.at(index); };
@@ -176,14 +180,17 @@ void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messag
                     note.body));
 }
 
-void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Index to)
+FLOTILLA_APART void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Index to)
 {
     const Log &log = m_run.servers[leader.value].log;
     for (Index at = from; at <= std::min(to, log.lastIndex()); at = at.next()) {
         LedgerRow row{at, log.at(at), m_run.names.of(leader), status.currentTerm, m_run.now};
         const auto answer = m_run.ledger.offer(row);
         if (std::holds_alternative<LedgerModel::Written>(answer)) {
-            tell(leader, &status, what::Ledger{at, row.entry});
+            if (m_sinks.empty())
+                ++m_run.seq;
+            else
+                tell(leader, &status, what::Ledger{at, row.entry});
             if (m_recorder)
                 m_recorder->wrote(row, leader, log);
             m_newRows.push_back(std::move(row));
@@ -196,13 +203,13 @@ void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Inde
 }
 
 /// A message leaves: the virtual network decides what becomes of it.
-void Engine::dispatch(NodeId from, const Sending &sending, const Status *status)
+void Engine::dispatch(NodeId from, Sending &sending, const Status *status)
 {
     m_run.counters[from.value][sending.to.value] = sending.sequence;
     ++m_run.sent;
-    Flight flight;
+    Flight &flight = m_run.schedule.newFlight();
     flight.id = ++m_run.lastId;
-    flight.message = sending.message;
+    flight.message = std::move(sending.message);
     flight.sequence = sending.sequence;
     flight.sent = m_run.now;
     flight.doomed = sending.to.isServer() && !m_run.servers[sending.to.value].up;
@@ -226,11 +233,15 @@ void Engine::dispatch(NodeId from, const Sending &sending, const Status *status)
     const bool twice =
         automatic && !lost && m_run.schedule.drawsDuplicate(traits, message, flight.sequence);
     keepSending(flight, lost.has_value());
-    const Schedule::Handle handle = m_run.schedule.add(std::move(flight));
+    const Schedule::Handle handle = m_run.schedule.addNew();
     if (lost)
         lose(handle, *lost);
-    if (!twice)
-        return;
+    if (twice)
+        duplicate(handle, traits);
+}
+
+void Engine::duplicate(Schedule::Handle handle, const LinkTraits &traits)
+{
     ++m_run.duplicated;
     Flight copy = m_run.schedule.flight(handle);
     tell({}, nullptr, what::Dup{copy.id, copy.message, m_run.lastId + 1});
@@ -267,7 +278,7 @@ void Engine::lose(Schedule::Handle handle, DropReason reason)
     m_run.schedule.remove(handle);
 }
 
-void Engine::watchSafety(NodeId server, std::optional<Index> changedFrom)
+FLOTILLA_APART void Engine::watchSafety(NodeId server, std::optional<Index> changedFrom)
 {
     if (!m_run.setup.invariants)
         return;
@@ -276,10 +287,8 @@ void Engine::watchSafety(NodeId server, std::optional<Index> changedFrom)
             violated(std::move(violation));
 }
 
-void Engine::watchCalls(const Turn &turn)
+FLOTILLA_APART void Engine::watchCalls(const Turn &turn)
 {
-    if (!m_run.setup.invariants)
-        return;
     const NodeId client = turn.key.endpoint;
     for (const Note &note : turn.notes) {
         if (const auto *invoked = std::get_if<NoteInvoked>(&note.body))
@@ -309,9 +318,10 @@ void Engine::violated(Violation violation)
     m_run.violations.push_back(std::move(violation));
 }
 
-void Engine::tell(NodeId node, const Status *status, EventBody body)
+FLOTILLA_APART void Engine::tell(NodeId node, const Status *status, EventBody body)
 {
-    tellAction();
+    if (!m_isTold)
+        tellAction();
     ++m_run.seq;
     if (m_sinks.empty())
         return;

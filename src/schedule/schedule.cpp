@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <functional>
+#include <memory>
+#include <span>
 
 namespace flotilla {
 
@@ -13,11 +15,23 @@ namespace {
 constexpr std::int64_t kReorderStretch = 3;
 constexpr std::int64_t kLongReorderStretch = 30;
 
-std::uint64_t draw(std::uint64_t seed, Draw what, NodeId from, NodeId to, LinkSequence sequence,
-                   std::uint32_t copy = 0)
+std::uint64_t drawFor(std::uint64_t seedOfKind, NodeId from, NodeId to, LinkSequence sequence,
+                      std::uint32_t copy)
 {
-    return hashOf(seed, what, std::uint64_t{from.value} << 8 | to.value,
-                  std::uint64_t{sequence} << 32 | copy);
+    return combine(combine(seedOfKind, std::uint64_t{from.value} << 8 | to.value),
+                   std::uint64_t{sequence} << 32 | copy);
+}
+
+FLOTILLA_APART std::uint64_t draw(std::uint64_t seed, Draw what, NodeId from, NodeId to,
+                                  LinkSequence sequence, std::uint32_t copy = 0)
+{
+    return drawFor(hashOf(seed, what), from, to, sequence, copy);
+}
+
+Duration latencyOf(std::uint64_t drawn, const LinkTraits &traits)
+{
+    return {
+        std::max<std::int64_t>(scaled(drawn, traits.delayMin.micros, traits.delayMax.micros), 1)};
 }
 
 } // namespace
@@ -25,14 +39,18 @@ std::uint64_t draw(std::uint64_t seed, Draw what, NodeId from, NodeId to, LinkSe
 Duration drawLatency(std::uint64_t seed, const LinkTraits &traits, NodeId from, NodeId to,
                      LinkSequence sequence, std::uint32_t copy)
 {
-    const std::int64_t micros = scaled(draw(seed, Draw::Latency, from, to, sequence, copy),
-                                       traits.delayMin.micros, traits.delayMax.micros);
-    return {std::max<std::int64_t>(micros, 1)};
+    return latencyOf(draw(seed, Draw::Latency, from, to, sequence, copy), traits);
+}
+
+Schedule::Schedule(std::uint64_t seed) : m_seed(seed), m_latencySeed(hashOf(seed, Draw::Latency))
+{
+    m_timers.fill(Instant::never());
 }
 
 void Schedule::setTimer(NodeId endpoint, Instant due)
 {
-    if (!std::exchange(m_timers[endpoint.value], due).isNever())
+    m_noTimerBefore = std::min(m_noTimerBefore, due);
+    if (!std::exchange(m_timers[endpoint.value], due).isNever()) [[likely]]
         return; // it is listed already
     const auto place = std::lower_bound(m_endpoints.begin(), m_endpoints.end(), endpoint);
     if (place == m_endpoints.end() || *place != endpoint)
@@ -44,6 +62,7 @@ void Schedule::setPaused(NodeId endpoint, bool paused)
     m_paused[endpoint.value] = paused;
     if (paused)
         return;
+    m_noTimerBefore = std::min(m_noTimerBefore, timer(endpoint));
     for (const Item &item : std::exchange(m_parked[endpoint.value], {})) {
         m_heap.push_back(item);
         std::push_heap(m_heap.begin(), m_heap.end(), std::greater<>());
@@ -66,9 +85,10 @@ void Schedule::drawArrival(Flight &flight, const LinkTraits &traits, Instant now
     const auto hash = [&](Draw what) {
         return draw(m_seed, what, m.from, m.to, flight.sequence, flight.copy);
     };
-    Instant due = now + drawLatency(m_seed, traits, m.from, m.to, flight.sequence, flight.copy);
+    Instant due =
+        now + latencyOf(drawFor(m_latencySeed, m.from, m.to, flight.sequence, flight.copy), traits);
     flight.reordered = traits.reorder > 0 && happens(hash(Draw::Reordering), traits.reorder);
-    if (flight.reordered) {
+    if (flight.reordered) [[unlikely]] {
         const auto stretch = traits.longReorder ? kLongReorderStretch : kReorderStretch;
         due =
             due + Duration{scaled(hash(Draw::ReorderLatency), 0, traits.delayMax.micros * stretch)};
@@ -93,20 +113,28 @@ std::uint64_t Schedule::bytesName(const Flight &flight)
 
 Schedule::Handle Schedule::add(Flight flight)
 {
-    std::uint32_t place = 0;
-    if (m_free.empty()) {
-        place = static_cast<std::uint32_t>(m_slots.size());
+    newFlight() = std::move(flight);
+    return addNew();
+}
+
+Flight &Schedule::newFlight()
+{
+    if (m_free.empty()) [[unlikely]] {
+        m_free.push_back(static_cast<std::uint32_t>(m_slots.size()));
         m_slots.emplace_back();
-    } else {
-        place = m_free.back();
-        m_free.pop_back();
     }
+    return m_slots[m_free.back()].flight;
+}
+
+Schedule::Handle Schedule::addNew()
+{
+    const std::uint32_t place = m_free.back();
+    m_free.pop_back();
     Slot &slot = m_slots[place];
-    slot.flight = std::move(flight);
     slot.used = true;
     ++m_count;
     const Handle handle{place, slot.generation};
-    if (slot.flight.copy > 0) {
+    if (slot.flight.copy > 0) [[unlikely]] {
         auto [copies, isNew] = m_copies.try_emplace(bytesName(slot.flight));
         copies->second.alive += isNew ? 2 : 1;
         copies->second.last = std::max(copies->second.last, slot.flight.copy);
@@ -124,9 +152,19 @@ void Schedule::push(Handle handle)
     std::push_heap(m_heap.begin(), m_heap.end(), std::greater<>());
 }
 
-void Schedule::pop()
+/// As std::pop_heap, but the earlier child is chosen without a branch, which would be guessed wrong half the time.
+FLOTILLA_FLAT void Schedule::pop()
 {
-    std::pop_heap(m_heap.begin(), m_heap.end(), std::greater<>());
+    const std::span items(m_heap);
+    const std::size_t last = items.size() - 1;
+    std::size_t hole = 0;
+    for (std::size_t child = 1; child < last; child = 2 * hole + 1) {
+        child += items[child] > items[child + 1];
+        if (!(items[last] > items[child]))
+            break;
+        items[std::exchange(hole, child)] = items[child];
+    }
+    items[hole] = items[last];
     m_heap.pop_back();
 }
 
@@ -135,7 +173,8 @@ void Schedule::remove(Handle handle)
     Slot &slot = m_slots[handle.slot];
     if (!slot.flight.released)
         releaseName(handle);
-    slot.flight.message.reset();
+    std::destroy_at(&slot.flight); // in place, which is quicker than assigning an empty one
+    std::construct_at(&slot.flight);
     slot.used = false;
     ++slot.generation;
     m_free.push_back(handle.slot);
@@ -195,7 +234,7 @@ bool Schedule::releaseName(Handle handle)
 {
     Flight &flight = m_slots[handle.slot].flight;
     flight.released = true;
-    if (m_copies.empty())
+    if (m_copies.empty()) [[likely]]
         return true;
     const auto copies = m_copies.find(bytesName(flight));
     if (copies == m_copies.end())
@@ -216,9 +255,9 @@ void Schedule::tidyTop()
 {
     while (!m_heap.empty()) {
         const Item &top = m_heap.front();
-        if (!isCurrent(top)) {
+        if (!isCurrent(top)) [[unlikely]] {
             pop();
-        } else if (isPaused(top.key.endpoint)) {
+        } else if (isPaused(top.key.endpoint)) [[unlikely]] {
             m_parked[top.key.endpoint.value].push_back(top);
             pop();
         } else {
@@ -246,7 +285,11 @@ std::optional<Schedule::Due> Schedule::nextTimer(Instant upTo) const
 std::optional<Schedule::Due> Schedule::next(Instant before)
 {
     tidyTop();
+    if (!m_heap.empty() && m_heap.front().key.instant < std::min(before, m_noTimerBefore))
+        [[likely]]
+        return Due{m_heap.front().key, m_heap.front().handle};
     std::optional<Due> best = nextTimer(before - Duration{1});
+    m_noTimerBefore = best ? best->key.instant : before;
     if (!m_heap.empty() && m_heap.front().key.instant < before
         && (!best || m_heap.front().key < best->key))
         best = Due{m_heap.front().key, m_heap.front().handle};

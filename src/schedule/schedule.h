@@ -33,7 +33,7 @@ struct Flight {
 /// their keys.
 class Schedule {
 public:
-    explicit Schedule(std::uint64_t seed) : m_seed(seed) { m_timers.fill(Instant::never()); }
+    explicit Schedule(std::uint64_t seed);
 
     /// Names a message in flight for as long as it is one.
     struct Handle {
@@ -57,6 +57,9 @@ public:
 
     // Messages in flight.
     Handle add(Flight flight);
+    /// The same in two steps, which spares a copy: returns an empty flight to be filled in. addNew() must follow.
+    [[nodiscard]] Flight &newFlight();
+    Handle addNew();
     void remove(Handle handle);
     void setDue(Handle handle, std::optional<Instant> due);
     [[nodiscard]] bool has(Handle handle) const;
@@ -99,8 +102,9 @@ private:
         bool operator>(const Item &other) const
         {
             // Most differ in their instant, which is looked at in less time than the whole key.
-            return key.instant != other.key.instant ? key.instant > other.key.instant
-                                                    : key > other.key;
+            if (key.instant != other.key.instant) [[likely]]
+                return key.instant.micros > other.key.instant.micros;
+            return key > other.key;
         }
     };
 
@@ -117,7 +121,9 @@ private:
     void tidyTop();
 
     std::uint64_t m_seed;
+    std::uint64_t m_latencySeed; ///< what all draws of a latency have in common
     std::array<Instant, kEndpoints> m_timers;
+    Instant m_noTimerBefore;         ///< while messages arrive before it, the timers need no look
     std::vector<NodeId> m_endpoints; ///< those that ever had a timer, in order
     std::array<bool, kEndpoints> m_paused{};
     std::array<Instant, kEndpoints * kEndpoints> m_lastArrival{};

@@ -39,6 +39,8 @@ struct Sending {
 /// What has to be on the disk before a turn's messages leave: the term, the vote, and the log from
 /// an index on (where it changed).
 struct SaveOrder {
+    explicit SaveOrder(std::optional<Index> from) : logFrom(from) {}
+
     std::optional<Index> logFrom;
     /// The state to be saved; none: the server's as it is after the turn.
     std::optional<PersistentState> state;
@@ -47,7 +49,8 @@ struct SaveOrder {
 struct ServerFacts {
     Status status;
     std::optional<NodeId> leader;
-    std::optional<LogChange> logChange;
+    bool hasLogChanged = false;
+    LogChange logChange; ///< if it has
     std::optional<SaveOrder> save;
     TimerView lease; ///< as of ServerView
     bool changesMembers = false;
@@ -63,6 +66,7 @@ struct Turn {
     EventKey key;
     Instant at; ///< when it was handled: key.instant, or later where the endpoint was paused
     std::vector<Note> notes;
+    std::uint32_t skippedNotes = 0; ///< of a brief order
     std::vector<Sending> sends;
     TimerView timer;
     std::uint64_t stateHash = 0;
@@ -75,7 +79,7 @@ public:
     /// A turn to be filled in, with no notes and no sends.
     Turn &add()
     {
-        if (m_count == m_all.size())
+        if (m_count == m_all.size()) [[unlikely]]
             m_all.emplace_back();
         Turn &turn = m_all[m_count++];
         turn.notes.clear();

@@ -49,6 +49,11 @@ std::uint32_t LogHistory::lineOf(const Log &log, std::uint32_t tryFirst)
         extend(m_lines[tryFirst], log);
         return tryFirst;
     }
+    return otherLineOf(log, tryFirst);
+}
+
+std::uint32_t LogHistory::otherLineOf(const Log &log, std::uint32_t tryFirst)
+{
     // The youngest first: old ones are seldom gone back to.
     for (std::size_t line = m_lines.size(); line-- > 0;)
         if (begins(m_lines[line].log, log))

@@ -45,6 +45,7 @@ private:
     };
     [[nodiscard]] static bool begins(const Log &line, const Log &log);
     [[nodiscard]] static bool goesOn(const Log &line, const Log &log);
+    FLOTILLA_RARE std::uint32_t otherLineOf(const Log &log, std::uint32_t tryFirst);
     void extend(Line &line, const Log &log);
 
     std::vector<Line> m_lines;

@@ -1,9 +1,5 @@
 #include "trace/timeline_codec.h"
 
-#include <cstring>
-#include <type_traits>
-#include <utility>
-
 namespace flotilla::timeline {
 
 namespace {
@@ -65,34 +61,14 @@ NodeSet setOf(std::uint64_t bits)
     return set;
 }
 
-using PerPeer = std::array<Index, kMaxServers>;
-bool same(const PerPeer &a, const PerPeer &b)
+bool hasPeerChanged(const Status &before, const Status &now)
 {
-    // No branches, and two at a time: it is asked at every turn.
-    static_assert(std::has_unique_object_representations_v<Index> && kMaxServers % 2 == 1);
-    std::uint64_t differ = a.back().value ^ b.back().value;
-    for (std::size_t i = 0; i + 1 < kMaxServers; i += 2) {
-        std::uint64_t x = 0;
-        std::uint64_t y = 0;
-        std::memcpy(&x, &a[i], sizeof x);
-        std::memcpy(&y, &b[i], sizeof y);
-        differ |= x ^ y;
-    }
-    return differ == 0;
-}
-
-/// Brings one peer up to date, and says whether that and the simple rule were all.
-bool onlyFollows(Status &before, const Status &now, NodeId peer)
-{
-    if (!peer.isServer() || now.nextIndex[peer.value] != now.matchIndex[peer.value].next())
-        return false;
-    const Index next = std::exchange(before.nextIndex[peer.value], now.nextIndex[peer.value]);
-    const Index match = std::exchange(before.matchIndex[peer.value], now.matchIndex[peer.value]);
-    if (same(before.nextIndex, now.nextIndex) && same(before.matchIndex, now.matchIndex))
-        return true;
-    before.nextIndex[peer.value] = next;
-    before.matchIndex[peer.value] = match;
-    return false;
+    std::uint32_t differ = 0;
+    now.peers.forEach([&](NodeId peer) {
+        differ |= (before.nextIndex[peer.value].value ^ now.nextIndex[peer.value].value)
+                  | (before.matchIndex[peer.value].value ^ now.matchIndex[peer.value].value);
+    });
+    return differ != 0;
 }
 
 void writeProgress(ByteWriter &out, const Status &before, const Status &now)
@@ -121,11 +97,13 @@ void readProgress(ByteReader &in, Status &status)
 
 /// What seldom changes, as the bits of seldom say.
 template <typename Server>
-void writeSeldom(ByteWriter &out, std::uint32_t seldom, ServerState &before, const Server &now,
-                 std::uint32_t line, Instant at)
+FLOTILLA_RARE void writeSeldom(ByteWriter &out, std::uint32_t seldom, ServerState &before,
+                               const Server &now, std::uint32_t line, Instant at)
 {
     Status &old = before.status;
     const Status &status = now.status;
+    if (old.nextIndex != status.nextIndex || old.matchIndex != status.matchIndex)
+        seldom |= kProgress; // also of servers that are peers no more
     out.number(seldom);
     if (seldom & kTerm)
         out.signedNumber(
@@ -409,31 +387,33 @@ bool writeServer(ByteWriter &out, ServerState &before, const Server &now, std::u
         before.line = line;
         old.lastLogIndex = status.lastLogIndex;
     }
-    if (!same(status.nextIndex, old.nextIndex) || !same(status.matchIndex, old.matchIndex)) {
-        if (onlyFollows(old, status, peer)) {
+    if (status.peers.contains(peer) && (seldom & kLog) == 0) {
+        const Index match = status.matchIndex[peer.value];
+        if (match != old.matchIndex[peer.value] && status.nextIndex[peer.value] == match.next()) {
             common |= kPeerFollows;
-            out.difference(status.lastLogIndex.value, status.matchIndex[peer.value].value);
-        } else {
-            seldom |= kProgress;
+            out.difference(status.lastLogIndex.value, match.value);
+            old.matchIndex[peer.value] = match;
+            old.nextIndex[peer.value] = match.next();
         }
     }
-    seldom |= (status.currentTerm != old.currentTerm ? kTerm : 0)
-              | (status.role != old.role ? kRole : 0)
-              | (status.votedFor != old.votedFor ? kVote : 0)
-              | (now.leader != before.leader ? kLeader : 0)
-              | (status.votesGranted != old.votesGranted ? kVotes : 0)
-              | (status.peers != old.peers ? kPeers : 0)
-              | (now.up != before.up || now.paused != before.paused
-                         || now.changesMembers != before.changesMembers
-                     ? kUpPaused
-                     : 0)
-              | (now.downSince != before.downSince ? kDownSince : 0)
-              | (now.clockOffset != before.clockOffset ? kClock : 0)
-              | (status.firstLogIndex != old.firstLogIndex
-                         || status.snapshotIndex != old.snapshotIndex
-                     ? kSnapshot
-                     : 0)
-              | (now.lease != before.lease ? kLease : 0);
+    const auto mark = [&](std::uint32_t bit, bool hasChanged) {
+        if (hasChanged) [[unlikely]]
+            seldom |= bit;
+    };
+    mark(kProgress, hasPeerChanged(old, status));
+    mark(kTerm, status.currentTerm != old.currentTerm);
+    mark(kRole, status.role != old.role);
+    mark(kVote, status.votedFor != old.votedFor);
+    mark(kLeader, now.leader != before.leader);
+    mark(kVotes, status.votesGranted != old.votesGranted);
+    mark(kPeers, status.peers != old.peers);
+    mark(kUpPaused, now.up != before.up || now.paused != before.paused
+                        || now.changesMembers != before.changesMembers);
+    mark(kDownSince, now.downSince != before.downSince);
+    mark(kClock, now.clockOffset != before.clockOffset);
+    mark(kSnapshot,
+         status.firstLogIndex != old.firstLogIndex || status.snapshotIndex != old.snapshotIndex);
+    mark(kLease, now.lease != before.lease);
     if (seldom != 0) {
         common |= kSeldom;
         writeSeldom(out, seldom, before, now, line, at);

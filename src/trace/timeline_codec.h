@@ -29,8 +29,8 @@ public:
     /// Room for so many more bytes; every write needs it.
     void need(std::size_t count)
     {
-        if (m_bytes.size() - m_at < count) [[unlikely]]
-            m_bytes.resize((m_bytes.size() + count) * 2);
+        if (m_bytes.size() - m_at < count)
+            grow(count);
     }
     void byte(std::uint8_t value) { m_bytes[m_at++] = value; }
     void bytes(const std::vector<std::uint8_t> &values)
@@ -71,6 +71,8 @@ public:
     [[nodiscard]] std::size_t room() const { return m_bytes.size(); }
 
 private:
+    FLOTILLA_RARE void grow(std::size_t count) { m_bytes.resize((m_bytes.size() + count) * 2); }
+
     std::vector<std::uint8_t> m_bytes;
     std::size_t m_at = 0;
 };

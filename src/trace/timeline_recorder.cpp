@@ -354,7 +354,7 @@ timeline::Flight TimelineRecorder::describe(const SentFacts &sent)
     flight.sent = sent.sent;
     flight.arrives = sent.arrives.value_or(Instant::never());
     flight.doomed = sent.doomed;
-    if (describeBody(message, flight))
+    if (describeBody(message, flight)) [[likely]]
         return flight;
     flight.kind = MessageKind::Odd;
     flight.a = static_cast<std::uint32_t>(m_oddMessages.size());

@@ -92,8 +92,8 @@ private:
     void beginMoment(Kind kind, Instant now);
     void endMoment(std::uint64_t seq, NodeId who);
     void beginTurn(NodeId who, std::uint32_t messageId, Instant now);
-    void openChunk();
-    void closeChunk();
+    FLOTILLA_RARE void openChunk();
+    FLOTILLA_RARE void closeChunk();
     [[nodiscard]] std::shared_ptr<const TimelineChunk> chunkSoFar() const;
     void place(NodeId server, const Log &log);
     void remove(std::uint32_t messageId);

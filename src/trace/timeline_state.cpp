@@ -28,8 +28,10 @@ Flight *Flights::find(std::uint32_t id)
 
 void Flights::settle()
 {
-    m_old.insert(m_old.end(), m_recent.begin(), m_recent.end());
     std::erase_if(m_old, [](const Flight &flight) { return flight.id == 0; });
+    for (const Flight &flight : m_recent)
+        if (flight.id != 0)
+            m_old.push_back(flight);
     m_ids.clear();
     for (const Flight &flight : m_old)
         m_ids.push_back(flight.id);

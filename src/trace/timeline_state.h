@@ -71,7 +71,7 @@ public:
     [[nodiscard]] Flight *find(std::uint32_t id);
     static void remove(Flight &flight) { flight.id = 0; }
     /// Forgets the ones that are gone.
-    void settle();
+    FLOTILLA_RARE void settle();
 
     template <typename Visit>
     void forEach(Visit &&visit) const

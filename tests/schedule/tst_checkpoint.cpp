@@ -81,6 +81,18 @@ class TestCheckpoint : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    /// A replay writes no trace, and the trace of a branch goes on from its count.
+    void aRunWithoutATraceCountsTheSameEvents()
+    {
+        for (std::uint64_t seed = 1; seed <= kRuns; ++seed) {
+            Recorded traced(seed);
+            PureEngine silent(setupOf(3 + seed % 3, seed));
+            play(silent, seed, kActs, [](const auto &result) { mustWork(result); });
+            QCOMPARE(silent.runHash(), traced.engine.runHash());
+            QCOMPARE(silent.checkpoint().state.seq, std::uint64_t{traced.lines.count()});
+        }
+    }
+
     void reachesAnyPlace()
     {
         for (std::uint64_t seed = 1; seed <= kRuns; ++seed) {

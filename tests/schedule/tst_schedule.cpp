@@ -69,6 +69,36 @@ class TestSchedule : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    /// preview() sorts everything; next() keeps a heap and seldom looks at the timers.
+    void theNextEventIsTheFirstOfAllWhateverHappenedBefore()
+    {
+        Schedule schedule(kSeed);
+        std::mt19937 random(kSeed);
+        for (LinkSequence i = 1; i < 20'000; ++i) {
+            const NodeId who = Names::serverId(random() % 3);
+            const Instant when{static_cast<std::int64_t>(i + random() % 200) / 8};
+            const auto what = random() % 8;
+            if (what == 0)
+                schedule.setTimer(who, when);
+            else if (what == 1)
+                schedule.setPaused(who, !schedule.isPaused(who));
+            else if (what < 4)
+                schedule.add(frame(S1, who, i, when));
+            const auto first = schedule.preview(1);
+            const auto next = schedule.next(when);
+            QCOMPARE(next.has_value(), !first.empty() && first.front().key.instant < when);
+            QVERIFY(!next || next->key == first.front().key);
+            if (!next || what < 4)
+                continue;
+            if (next->key.kind == EventKind::Timer) {
+                schedule.setTimer(next->key.endpoint, Instant::never());
+            } else {
+                schedule.takeOff(*next);
+                schedule.remove(next->handle);
+            }
+        }
+    }
+
     void keysDecideInTheirOrder()
     {
         const QStringList wanted{
