@@ -10,8 +10,8 @@ namespace flotilla::bench {
 
 namespace {
 
-constexpr std::uint64_t kEvents = 1'000'000;
-constexpr Duration kStretch = Duration::seconds(1);
+constexpr std::uint64_t kBranchEvents = 1'000'000;
+constexpr Duration kBranchStretch = Duration::seconds(1);
 constexpr int kJumps = 100;
 constexpr int kRestores = 9;
 
@@ -20,11 +20,11 @@ Result<Checkpoints> checkpointsOf(PureEngine &engine)
 {
     Checkpoints checkpoints;
     auto done = engine.start();
-    while (done && engine.turns() < kEvents) {
+    while (done && engine.turns() < kBranchEvents) {
         if (checkpoints.isDue(engine.turns()))
             checkpoints.add(std::make_shared<const EngineCheckpoint>(engine.checkpoint()));
-        fillLines(engine, kStretch);
-        done = engine.run(engine.now() + kStretch);
+        fillLines(engine, kBranchStretch);
+        done = engine.run(engine.now() + kBranchStretch);
     }
     if (!done)
         return done.error();

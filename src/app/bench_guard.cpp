@@ -7,7 +7,7 @@ namespace {
 
 /// What a run takes, from its first handshake on. Both kinds do the same work, so that the CPU tells the
 /// difference better than a clock that other programs hold up.
-Result<double> millisOf(Checksums checksums, Grant grant)
+Result<double> millisOfRun(Checksums checksums, Grant grant)
 {
     const double before = cpuMillis();
     ClusterOptions options;
@@ -29,8 +29,8 @@ Result<Done> measureGuard(Figures &figures)
                                       {Grant::Window, QStringLiteral("windowed")}}) {
         std::vector<double> ratios;
         for (int i = 0; i < 2 * kRounds; ++i) {
-            const auto one = millisOf(i % 2 == 0 ? Checksums::Made : Checksums::Left, grant);
-            const auto other = millisOf(i % 2 == 0 ? Checksums::Left : Checksums::Made, grant);
+            const auto one = millisOfRun(i % 2 == 0 ? Checksums::Made : Checksums::Left, grant);
+            const auto other = millisOfRun(i % 2 == 0 ? Checksums::Left : Checksums::Made, grant);
             if (!one || !other)
                 return one ? other.error() : one.error();
             ratios.push_back(i % 2 == 0 ? *other / *one : *one / *other);

@@ -21,7 +21,7 @@ using explore::Profile;
 
 constexpr qint64 kTellMillis = 5'000;
 
-struct Choices {
+struct ExploreChoices {
     QCommandLineOption seeds{
         QStringLiteral("seeds"),
         QStringLiteral("Range of seeds. Each seed is tried with each profile."),
@@ -58,14 +58,14 @@ struct Choices {
     }
 };
 
-struct Wanted {
+struct WantedSearch {
     explore::Search search;
     std::optional<double> hours;
     QString out;
     bool quiet = false;
 };
 
-CliVerb verb(const Choices &choices)
+CliVerb exploreVerb(const ExploreChoices &choices)
 {
     return {QStringLiteral("explore"), choices.all(),
             QStringLiteral("Searches for a run that violates a safety property. It tries thousands "
@@ -96,10 +96,10 @@ std::optional<QString> readRule(const QString &text, RuleSet &broken)
     return std::nullopt;
 }
 
-Result<Wanted> read(const QStringList &arguments)
+Result<WantedSearch> readSearch(const QStringList &arguments)
 {
-    const Choices choices;
-    CliVerb explore = verb(choices);
+    const ExploreChoices choices;
+    CliVerb explore = exploreVerb(choices);
     if (auto read = explore.read(arguments); !read)
         return read.error();
     if (const QStringList more = explore.files(); !more.isEmpty())
@@ -107,7 +107,7 @@ Result<Wanted> read(const QStringList &arguments)
             QStringLiteral("unexpected argument \"%1\": explore takes options only")
                 .arg(more.front()));
 
-    Wanted wanted;
+    WantedSearch wanted;
     const QString seeds = explore.value(choices.seeds);
     bool first = false;
     bool last = true;
@@ -193,7 +193,7 @@ int cannotWrite(const QString &name, const QString &why)
          Fault::Environment});
 }
 
-int tellFinding(const Wanted &wanted, const explore::SearchResult &result)
+int tellFinding(const WantedSearch &wanted, const explore::SearchResult &result)
 {
     QTextStream out(stdout);
     const explore::Plan &plan = result.plan;
@@ -231,10 +231,10 @@ int tellFinding(const Wanted &wanted, const explore::SearchResult &result)
 int runExplore(const QStringList &arguments)
 {
     if (asksForHelp(arguments)) {
-        QTextStream(stdout) << verb({}).help({QStringLiteral("explore [options]")});
+        QTextStream(stdout) << exploreVerb({}).help({QStringLiteral("explore [options]")});
         return 0;
     }
-    const auto wanted = read(arguments);
+    const auto wanted = readSearch(arguments);
     if (!wanted)
         return fail(wanted.error());
     // Found out now rather than after hours.

@@ -19,7 +19,7 @@ namespace flotilla {
 
 namespace {
 
-struct Choices {
+struct RenderChoices {
     QCommandLineOption at{
         QStringLiteral("at"),
         QStringLiteral(
@@ -64,7 +64,7 @@ struct Choices {
     }
 };
 
-CliVerb verb(const Choices &choices)
+CliVerb renderVerb(const RenderChoices &choices)
 {
     CliVerb render(
         QStringLiteral("render"), choices.all(),
@@ -79,7 +79,7 @@ CliVerb verb(const Choices &choices)
 
 Error usage(const QString &text)
 {
-    return verb({}).wrong(text);
+    return renderVerb({}).wrong(text);
 }
 
 struct RenderOptions {
@@ -135,7 +135,7 @@ Result<Theme> themeNamed(const QString &name)
             .arg(name));
 }
 
-std::optional<Error> readLook(const CliVerb &render, const Choices &choices, Film &film)
+std::optional<Error> readLook(const CliVerb &render, const RenderChoices &choices, Film &film)
 {
     static const QRegularExpression form(QStringLiteral("^(\\d{1,5})x(\\d{1,5})$"));
     const auto match = form.match(render.value(choices.size));
@@ -163,7 +163,7 @@ std::optional<Error> readLook(const CliVerb &render, const Choices &choices, Fil
     return std::nullopt;
 }
 
-std::optional<Error> readInstants(const CliVerb &render, const Choices &choices,
+std::optional<Error> readInstants(const CliVerb &render, const RenderChoices &choices,
                                   RenderOptions &options)
 {
     const std::pair<const QCommandLineOption &, std::optional<Instant> &> all[] = {
@@ -188,8 +188,8 @@ std::optional<Error> readInstants(const CliVerb &render, const Choices &choices,
 
 Result<RenderOptions> readOptions(const QStringList &arguments)
 {
-    const Choices choices;
-    CliVerb render = verb(choices);
+    const RenderChoices choices;
+    CliVerb render = renderVerb(choices);
     if (auto read = render.read(arguments); !read)
         return read.error();
     RenderOptions options;
@@ -290,7 +290,7 @@ Result<Done> draw(const RenderOptions &options, Timeline timeline)
 int runRender(const QStringList &arguments)
 {
     if (asksForHelp(arguments)) {
-        QTextStream(stdout) << verb({}).help(
+        QTextStream(stdout) << renderVerb({}).help(
             {QStringLiteral("render FILE --at T --out X.svg|.png|.pdf"),
              QStringLiteral("render FILE --from A --to B --out X.gif")});
         return 0;

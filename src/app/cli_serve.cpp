@@ -41,7 +41,7 @@ constexpr double kMostWallMicros = 100'000;
 constexpr double kMostSpeed = 1000;
 constexpr qint64 kMillisBetweenWrites = 1000;
 
-struct Choices {
+struct ServeChoices {
     QCommandLineOption nodes{
         QStringLiteral("nodes"),
         QStringLiteral(
@@ -78,7 +78,7 @@ struct Choices {
     }
 };
 
-struct Wanted {
+struct WantedService {
     int nodes = 3;
     bool hasNodes = false; ///< or they are the default
     quint16 port = 0;
@@ -88,7 +88,7 @@ struct Wanted {
     QString traceFile;
 };
 
-CliVerb verb(const Choices &choices)
+CliVerb serveVerb(const ServeChoices &choices)
 {
     return {QStringLiteral("serve"), choices.all(),
             QStringLiteral("Runs a cluster in real time, with a port for external clients at each "
@@ -100,17 +100,17 @@ CliVerb verb(const Choices &choices)
                            "4 disk or network error.")};
 }
 
-Result<Wanted> read(const QStringList &arguments)
+Result<WantedService> readService(const QStringList &arguments)
 {
-    const Choices choices;
-    CliVerb serve = verb(choices);
+    const ServeChoices choices;
+    CliVerb serve = serveVerb(choices);
     if (auto read = serve.read(arguments); !read)
         return read.error();
     if (const QStringList more = serve.files(); !more.isEmpty())
         return serve.wrong(QStringLiteral("unexpected argument \"%1\": serve takes options only")
                                .arg(more.front()));
 
-    Wanted wanted;
+    WantedService wanted;
     bool ok = false;
     wanted.nodes = serve.value(choices.nodes).toInt(&ok);
     if (!ok || wanted.nodes < 1 || wanted.nodes > static_cast<int>(kMaxServers))
@@ -233,7 +233,7 @@ void tell(const std::string &line)
 /// While the cluster is at work its thread goes on looking after events; what they bring waits here.
 class Serving {
 public:
-    explicit Serving(Wanted wanted)
+    explicit Serving(WantedService wanted)
         : m_wanted(std::move(wanted)),
           m_drive([this](RunSetup setup, bool) { return make(std::move(setup)); }),
           m_input([this](const QByteArray &line) { m_lines.push_back(line); })
@@ -377,7 +377,7 @@ private:
         m_actsWritten = acts;
     }
 
-    Wanted m_wanted;
+    WantedService m_wanted;
     std::unique_ptr<TraceFile> m_trace;
     std::unique_ptr<ClientPorts> m_ports;
     Drive m_drive;
@@ -403,12 +403,12 @@ private:
 int runServe(const QStringList &arguments)
 {
     if (asksForHelp(arguments)) {
-        QTextStream(stdout) << verb({}).help({QStringLiteral("serve [options]")});
+        QTextStream(stdout) << serveVerb({}).help({QStringLiteral("serve [options]")});
         return 0;
     }
     std::signal(SIGINT, [](int) { interrupted = true; });
     std::signal(SIGTERM, [](int) { interrupted = true; });
-    const auto wanted = read(arguments);
+    const auto wanted = readService(arguments);
     const auto code = wanted ? Serving(*wanted).run() : Result<int>(wanted.error());
     return code ? *code : fail(code.error());
 }
