@@ -40,8 +40,8 @@ struct ExploreChoices {
     QCommandLineOption features{
         QStringLiteral("features"),
         QStringLiteral(
-            "Also try pre-votes, check-quorum, pipelining, leadership transfers and fast "
-            "reads, different for each seed.")};
+            "Also try snapshots, membership changes, pre-votes, check-quorum, pipelining, "
+            "leadership transfers and fast reads, different for each seed.")};
     QCommandLineOption hours{
         QStringLiteral("hours"),
         QStringLiteral("Continue with further seeds for this number of hours."),

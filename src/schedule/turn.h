@@ -33,7 +33,7 @@ struct EventKey {
 struct Sending {
     NodeId to;
     LinkSequence sequence = 0;
-    MessagePtr message;
+    MessagePtr message; ///< null once the engine has recorded the turn
 };
 
 /// What has to be on the disk before a turn's messages leave: the term, the vote, and the log from
