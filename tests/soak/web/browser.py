@@ -138,10 +138,11 @@ class Browser:
         try:
             return self.run(f"until(() => {condition})")
         except websocket.WebSocketTimeoutException:
-            self.picture(pathlib.Path(f"{self.name}-failed.png"))
+            file = pathlib.Path(__file__).resolve().parents[3] / f"build/web/{self.name}-failed.png"
+            self.picture(file)
             last = "\n".join(self.log[-10:])
             raise TimeoutError(
-                f"{self.name}: no {what} in {PATIENCE:.0f} s; see {self.name}-failed.png\n{last}"
+                f"{self.name}: no {what} in {PATIENCE:.0f} s; see {file}\n{last}"
             ) from None
 
     def click(self, x: float, y: float, pointer: str = "mouse") -> None:
