@@ -31,6 +31,8 @@ def main(folder: pathlib.Path, name: str = "chromium") -> None:
                     for view, link in LINKS.items():
                         window.open(link)
                         window.wait("beginButton" if view == "start" else "nextButton")
+                        window.wait("clockLabel", condition=f"part.x < {size[0]}")  # it has fitted itself
+                        browser.run("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
                         browser.picture(folder / f"{visitor}-{screen}-{view}.png")
 
 
