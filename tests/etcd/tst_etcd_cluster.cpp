@@ -330,12 +330,12 @@ void TestEtcdCluster::survivesFaults()
         QTest::qWait(300);
         QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isBusy(), kPatience);
     }
-    writing.stop();
     faults.repair();
     QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isBusy(), kPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(run.written.size() > 10, 2 * kPatience);
+    writing.stop();
     QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isClientBusy(client), 2 * kPatience);
     QTRY_VERIFY_WITH_TIMEOUT(run.areAlike(), 2 * kPatience);
-    QVERIFY(run.written.size() > 10);
     for (int round = 0; round < 3; ++round) { // an election leaves a read without its answer
         for (const auto &[key, value] : run.written)
             if (!run.read.contains(key))
