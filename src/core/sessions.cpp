@@ -1,5 +1,7 @@
 #include "core/raft.h"
 
+#include "core/members.h"
+
 namespace flotilla {
 
 /// "If the client's first choice is not the leader, that server will reject the client's request
