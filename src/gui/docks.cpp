@@ -284,6 +284,8 @@ void Docks::setNarrow(bool isNarrow)
     if (isNarrow == this->isNarrow())
         return;
     setCramped(false, false);
+    for (const Docked &docked : std::as_const(m_docked))
+        docked.panel->setMinimumWidth(isNarrow ? kPhoneWidth : 0);
     if (!isNarrow) {
         m_window->restoreState(std::exchange(m_wide, {}));
         widenReading(); // they had been squeezed by then

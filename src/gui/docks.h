@@ -25,6 +25,9 @@ class Docks : public QObject {
     Q_OBJECT
 
 public:
+    /// Pixels. In a narrow window, this is the minimum width of each panel, whatever its font needs.
+    static constexpr int kPhoneWidth = 360;
+
     Docks(QMainWindow *window, Selection *selection, Commands *commands);
 
     void setTheme(const Theme &theme);

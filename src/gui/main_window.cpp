@@ -34,6 +34,8 @@
 #include <QAbstractButton>
 #include <QCloseEvent>
 #include <QDragEnterEvent>
+#include <QLayout>
+#include <QResizeEvent>
 #include <QScreen>
 #include <QSettings>
 #include <QTimer>
@@ -52,6 +54,8 @@ constexpr qreal kSmallHeight = 60;
 constexpr qreal kLowHeight = 34;
 /// Pixels; below, as on a phone, panels stand below the cluster.
 constexpr int kNarrowWidth = 600;
+/// Pixels; a window that shrinks to its minimum width below this counts as narrow too.
+constexpr int kWidestStop = 880;
 /// While time runs, what is read, not watched, is told no faster than this: nobody could follow.
 constexpr qint64 kReadMillis = 50;
 
@@ -179,6 +183,13 @@ void MainWindow::resizeEvent(QResizeEvent *event)
 {
     QMainWindow::resizeEvent(event);
     fitDocks();
+    // With a wide font, the cluster and a panel beside it stop the window before it reaches kNarrowWidth.
+    const bool isStopped =
+        width() < event->oldSize().width() && width() <= layout()->totalMinimumSize().width();
+    if (isStopped && width() < kWidestStop && !m_docks->isNarrow()) {
+        m_docks->setNarrow(true);
+        fitDocks();
+    }
 }
 
 /// The servers keep their size, and whoever wants to read opens a dock again.
@@ -191,6 +202,8 @@ void MainWindow::fitDocks()
     const bool isNarrow = screen()->availableSize().width() < kNarrowWidth
                           || width() < (m_docks->isNarrow() ? em * wide : kNarrowWidth);
     m_docks->setNarrow(isNarrow);
+    for (QWidget *bar : std::initializer_list<QWidget *>{m_ui->tapeBar, m_ui->statusBar})
+        bar->setMinimumWidth(isNarrow ? Docks::kPhoneWidth : 0);
     if (!isNarrow)
         m_docks->setCramped(width() < em * wide, height() < em * kSmallHeight);
     m_ui->statusBar->setVisible(height() >= em * kLowHeight

@@ -2,7 +2,9 @@
 #include "gui/conductor.h"
 #include "gui/main_window.h"
 #include "gui/panels/lesson_panel.h"
+#include "gui/time/transport_bar.h"
 
+#include <QApplication>
 #include <QDockWidget>
 #include <QListWidget>
 #include <QMenu>
@@ -27,11 +29,13 @@ private Q_SLOTS:
         QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
         QCoreApplication::setApplicationName(QStringLiteral("tst_touch"));
         m_finger = QTest::createTouchDevice();
+        m_systemFont = QApplication::font();
     }
 
     void init()
     {
         QSettings().clear();
+        QApplication::setFont(m_systemFont);
         open(QSize(1024, 768));
     }
 
@@ -104,9 +108,11 @@ private Q_SLOTS:
         QTRY_VERIFY(list.verticalScrollBar()->value() > 0);
     }
 
+    void aPhoneShowsALesson_data() { addFonts(); }
     /// The text, the picture and the buttons are there at once.
     void aPhoneShowsALesson()
     {
+        openWithFont();
         resizeTo(QSize(390, 844));
         QVERIFY(m_window->opener().openLink(QStringLiteral("#lesson=3")));
         auto *panel = m_window->findChild<LessonPanel *>();
@@ -126,6 +132,38 @@ private Q_SLOTS:
         QVERIFY(panel->isVisible()); // a lesson that points at the logs keeps its text in front
     }
 
+    void aWindowWithALessonShrinksToAPhone_data() { addFonts(); }
+    void aWindowWithALessonShrinksToAPhone()
+    {
+        openWithFont();
+        QVERIFY(m_window->opener().openLink(QStringLiteral("#lesson=3")));
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<LessonPanel *>()->isVisible(), 20'000);
+        resizeTo(QSize(390, 844));
+        for (const char *name : {"playButton", "stepButton", "clockLabel", "nextButton"}) {
+            const auto *part = m_window->findChild<QWidget *>(QLatin1StringView(name));
+            QTRY_COMPARE(part->visibleRegion().boundingRect(), part->rect());
+        }
+        for (QDockWidget *dock : m_window->findChildren<QDockWidget *>())
+            dock->show();
+        QCoreApplication::sendPostedEvents();
+        QVERIFY(m_window->minimumSizeHint().width() <= 390);
+    }
+
+    /// The minimum width must not include the parts that were visible when the clock changed.
+    void theToolbarFitsAfterTheClockHasGrown()
+    {
+        auto *bar = m_window->findChild<TransportBar *>();
+        const auto *edit = bar->findChild<QWidget *>(QStringLiteral("submitEdit"));
+        QTRY_VERIFY(edit->isVisible());
+        Snapshot snapshot;
+        auto view = std::make_shared<ClusterView>(*canvas()->view());
+        view->now = Instant{} + Duration::seconds(1234);
+        snapshot.view = view;
+        bar->showClock(snapshot);
+        QCoreApplication::sendPostedEvents();
+        QVERIFY(bar->minimumWidth() <= 390);
+    }
+
     /// Panels come back to their places when there is room again.
     void aWindowThatGrowsHasItsPanelsAsBefore()
     {
@@ -140,6 +178,21 @@ private Q_SLOTS:
 
 private:
     QTest::QTouchEventWidgetSequence touch() { return QTest::touchEvent(m_window.get(), m_finger); }
+    static void addFonts()
+    {
+        QTest::addColumn<int>("stretch");
+        for (const int percent : {100, 125, 150, 200})
+            QTest::addRow("%d%% as wide", percent) << percent;
+    }
+    /// Opens the window with all its fonts stretched, the clock's monospace font included.
+    void openWithFont()
+    {
+        QFETCH(int, stretch);
+        QFont font = m_systemFont;
+        font.setStretch(stretch);
+        QApplication::setFont(font);
+        open(QSize(1024, 768));
+    }
     void open(QSize size)
     {
         cleanup();
@@ -168,6 +221,7 @@ private:
     QPoint on(NodeId server) { return canvas()->serverRect(server).center().toPoint(); }
 
     QTemporaryDir m_folder;
+    QFont m_systemFont;
     QPointingDevice *m_finger = nullptr;
     std::unique_ptr<MainWindow> m_window;
     std::unique_ptr<Conductor> m_conductor;

@@ -78,13 +78,15 @@ void TransportBar::fitButtons(const QStringList &playWords)
     QAction *action = m_ui->playButton->defaultAction();
     const QString now = action->text();
     m_ui->playButton->ensurePolished();
+    m_ui->playButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     int widest = 0;
     for (const QString &word : playWords) {
         action->setText(word);
         widest = std::max(widest, m_ui->playButton->sizeHint().width());
     }
     action->setText(now);
-    m_ui->playButton->setMinimumWidth(widest);
+    m_playWidth = widest;
+    showPlayWord(true);
     arrangeSoon();
 }
 
@@ -98,9 +100,10 @@ void TransportBar::showClock(const Snapshot &snapshot)
     const QFontMetrics metrics = clock->fontMetrics();
     const int widest = std::max(metrics.horizontalAdvance(text),
                                 metrics.horizontalAdvance(clockText(kLatestUsual)));
-    const QSize wanted(widest + metrics.averageCharWidth(), metrics.height());
+    const QSize wanted(widest + metrics.horizontalAdvance(u'0'), metrics.height());
     // A fixed size: otherwise each new text would lay out the whole window again.
-    if (wanted.width() > clock->minimumWidth() || wanted.height() != clock->minimumHeight()) {
+    if (wanted.width() > m_clockWidth || wanted.height() != clock->minimumHeight()) {
+        m_clockWidth = wanted.width();
         clock->setFixedSize(wanted);
         arrangeSoon();
     }
@@ -170,7 +173,32 @@ void TransportBar::arrangeSoon()
     QMetaObject::invokeMethod(this, &TransportBar::arrange, Qt::QueuedConnection);
 }
 
-/// Shows the parts that there is room for, and sets how narrow the bar can get.
+/// Returns the width that the visible parts need, in pixels.
+int TransportBar::neededWidth()
+{
+    // A nested layout keeps its cached size when one of its widgets is hidden.
+    for (QLayout *nested : layout()->findChildren<QLayout *>())
+        nested->invalidate();
+    layout()->invalidate();
+    return layout()->totalMinimumSize().width();
+}
+
+void TransportBar::showPlayWord(bool isShown)
+{
+    m_ui->playButton->setToolButtonStyle(isShown ? Qt::ToolButtonTextBesideIcon
+                                                 : Qt::ToolButtonIconOnly);
+    m_ui->playButton->setMinimumWidth(isShown ? m_playWidth : 0);
+}
+
+/// Limits the clock to this many pixels. Its last digits are elided if they don't fit.
+void TransportBar::limitClock(int width)
+{
+    if (m_clockWidth > 0)
+        m_ui->clockLabel->setFixedWidth(std::min(m_clockWidth, width));
+}
+
+/// Shows the parts that there is room for, and sets how narrow the bar can get. That width depends on
+/// the size of the type, but hardly on the font.
 void TransportBar::arrange()
 {
     // Each change lays out the toolbar again, and a toolbar that is too narrow resizes the bar with it.
@@ -182,15 +210,24 @@ void TransportBar::arrange()
     m_ui->stepButton->setToolButtonStyle(Qt::ToolButtonIconOnly);
     for (QWidget *part : givingWay())
         part->hide();
-    setMinimumWidth(layout()->totalMinimumSize().width());
+    const int shortestClock = em * 8;
+    showPlayWord(false);
+    limitClock(shortestClock);
+    setMinimumWidth(neededWidth());
+    showPlayWord(true);
+    limitClock(m_clockWidth);
     m_ui->stepButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     for (QWidget *part : givingWay())
         part->show();
     for (QWidget *part : givingWay()) {
-        if (layout()->totalMinimumSize().width() <= width())
+        if (neededWidth() <= width())
             break;
         part->hide();
         m_ui->stepButton->setToolButtonStyle(Qt::ToolButtonIconOnly); // with the first of them
+    }
+    if (neededWidth() > width()) {
+        showPlayWord(false);
+        limitClock(std::max(shortestClock, m_clockWidth + width() - neededWidth()));
     }
     m_isArranging = false;
 }

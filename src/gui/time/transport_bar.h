@@ -54,6 +54,9 @@ protected:
 
 private:
     [[nodiscard]] std::array<QWidget *, 9> givingWay() const;
+    [[nodiscard]] int neededWidth();
+    void showPlayWord(bool isShown);
+    void limitClock(int width);
     void arrange();
     void arrangeSoon();
     /// For a command, if there is no room for its field.
@@ -67,6 +70,8 @@ private:
     QStringList m_chooserWords; ///< what the chooser offers now
     bool m_asked = false;       ///< something was submitted in this run
     bool m_isArranging = false;
+    int m_playWidth = 0;  ///< pixels that the play button needs with its longest word
+    int m_clockWidth = 0; ///< pixels that the whole clock needs; 0 before the first snapshot
 };
 
 } // namespace flotilla
