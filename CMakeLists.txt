@@ -7,8 +7,11 @@ option(FLOTILLA_WARNINGS "The compiler warns; without, it is a little quicker" O
 option(FLOTILLA_WERROR "Warnings are errors" ON)
 option(FLOTILLA_LARGE_UNITS
     "Many source files are compiled as one: all are built in a fraction of the time, a change takes longer" OFF)
-set(FLOTILLA_HOMEPAGE "https://flotilla.example" CACHE STRING
-    "Where the packages say Flotilla lives; links to runs lead there")
+set(FLOTILLA_HOMEPAGE "" CACHE STRING
+    "Address of a published page of Flotilla, for the packages and for copied links; empty: there is none")
+if(FLOTILLA_HOMEPAGE STREQUAL "https://flotilla.example") # older build folders have this placeholder in their cache
+    set_property(CACHE FLOTILLA_HOMEPAGE PROPERTY VALUE "")
+endif()
 set(FLOTILLA_SANITIZE "" CACHE STRING "Sanitizers for every target: \"address,undefined\" or \"thread\"")
 
 set(CMAKE_CXX_STANDARD 20)

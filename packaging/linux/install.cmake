@@ -3,7 +3,12 @@
 set(here "${CMAKE_CURRENT_LIST_DIR}")
 set(made "${CMAKE_BINARY_DIR}/packaging")
 
-configure_file("${here}/flotilla.metainfo.xml.in" "${made}/${FLOTILLA_APP_ID}.metainfo.xml" @ONLY)
+file(READ "${here}/flotilla.metainfo.xml.in" metainfo)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${here}/flotilla.metainfo.xml.in")
+if(NOT FLOTILLA_HOMEPAGE) # the screenshots are on that page too
+    string(REGEX REPLACE "  <url type=\"homepage\">.*</screenshots>\n" "" metainfo "${metainfo}")
+endif()
+file(CONFIGURE OUTPUT "${made}/${FLOTILLA_APP_ID}.metainfo.xml" CONTENT "${metainfo}" @ONLY)
 install(FILES "${made}/${FLOTILLA_APP_ID}.metainfo.xml" DESTINATION "${CMAKE_INSTALL_DATADIR}/metainfo")
 install(FILES "${here}/flotilla.desktop" DESTINATION "${CMAKE_INSTALL_DATADIR}/applications")
 install(FILES "${here}/flotilla-mime.xml" DESTINATION "${CMAKE_INSTALL_DATADIR}/mime/packages"

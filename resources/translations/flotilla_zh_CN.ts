@@ -4957,8 +4957,8 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>复制链接(&amp;L)</translation>
     </message>
     <message>
-        <source>Copy a link that opens this run at this time, in a browser or in Flotilla</source>
-        <translation>复制一个链接：在浏览器或 Flotilla 中打开此运行的这一时刻</translation>
+        <source>Copy a link that opens this run in Flotilla, at this time</source>
+        <translation>复制一个链接：在 Flotilla 中打开此运行的这一时刻</translation>
     </message>
     <message>
         <source>Transfer leadership</source>
@@ -6652,6 +6652,14 @@ Double-click: continue this branch</source>
     <message>
         <source>The link to this run is copied. It has %1 characters.</source>
         <translation>已复制指向此运行的链接，共 %1 个字符。</translation>
+    </message>
+    <message>
+        <source>It opens in the desktop program: paste it into the window.</source>
+        <translation>该链接在桌面程序中打开：将它粘贴到窗口中即可。</translation>
+    </message>
+    <message>
+        <source>It opens in a browser or in the desktop program.</source>
+        <translation>该链接可在浏览器或桌面程序中打开。</translation>
     </message>
     <message>
         <source>Open link</source>

@@ -16,6 +16,7 @@
 #include <QIcon>
 #include <QSettings>
 #include <QStandardPaths>
+#include <QUrl>
 
 #include <algorithm>
 #include <chrono>
@@ -40,6 +41,21 @@ struct Arguments {
 {
     say(stderr, "flotilla: " + why.toStdString() + " (see flotilla --help)");
     std::exit(2);
+}
+
+/// Returns the address of the web page that this build's links lead to, or "" if none is configured.
+QString configuredPage()
+{
+    const QString address = QStringLiteral(FLOTILLA_HOMEPAGE);
+    return address.isEmpty() || address.endsWith(u'/') ? address : address + u'/';
+}
+
+/// Returns the path of a file:// address, and any other argument unchanged. Desktops may pass files as addresses to a
+/// program that opens links.
+QString pathOrLink(const QString &argument)
+{
+    return argument.startsWith(u"file://") && !isLink(argument) ? QUrl(argument).toLocalFile()
+                                                                : argument;
 }
 
 Arguments readArguments(const QApplication &app)
@@ -68,8 +84,7 @@ Arguments readArguments(const QApplication &app)
         QCoreApplication::translate("main",
                                     "Continue the last run or lesson where it was left."));
     // A web page starts the program with these:
-    QCommandLineOption page(QStringLiteral("page"), {}, QStringLiteral("URL"),
-                            QStringLiteral(FLOTILLA_HOMEPAGE "/"));
+    QCommandLineOption page(QStringLiteral("page"), {}, QStringLiteral("URL"), configuredPage());
     page.setFlags(QCommandLineOption::HiddenFromHelp);
     QCommandLineOption font(QStringLiteral("font"), {}, QStringLiteral("FILE"));
     font.setFlags(QCommandLineOption::HiddenFromHelp);
@@ -94,7 +109,7 @@ Arguments readArguments(const QApplication &app)
             QCoreApplication::translate("main", "unexpected argument \"%1\": give one file only")
                 .arg(parser.positionalArguments().at(1)));
     Arguments arguments;
-    arguments.begin.file = parser.positionalArguments().value(0);
+    arguments.begin.file = pathOrLink(parser.positionalArguments().value(0));
     arguments.begin.dataFolder = parser.value(data);
     if (arguments.begin.dataFolder.startsWith(u'-'))
         endOnBadUsage(QCoreApplication::translate(

@@ -42,7 +42,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
     {COMMAND(SaveRun), Menu::File, 2, "Ctrl+S", false, SAYS("&Save run…"),
      SAYS("Save your actions as a scenario that can be played again, or all events as a trace")},
     {COMMAND(CopyLink), Menu::File, 2, "Ctrl+Shift+L", false, SAYS("Copy &link"),
-     SAYS("Copy a link that opens this run at this time, in a browser or in Flotilla")},
+     SAYS("Copy a link that opens this run in Flotilla, at this time")},
     {COMMAND(ExportPicture), Menu::File, 3, "Ctrl+E", false, SAYS("&Export picture…"),
      SAYS("Save the picture of the cluster as PNG, SVG or PDF")},
     {COMMAND(CopyPicture), Menu::File, 3, "Ctrl+Shift+C", false, SAYS("&Copy picture"),

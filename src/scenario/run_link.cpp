@@ -11,6 +11,8 @@ namespace flotilla {
 
 namespace {
 
+/// The packages register its scheme with the desktop.
+const QString kDesktopAddress = QStringLiteral("flotilla://open/");
 const QString kLesson = QStringLiteral("lesson");
 const QString kPage = QStringLiteral("page");
 const QString kScenario = QStringLiteral("scenario");
@@ -111,15 +113,17 @@ Result<QString> scenarioIn(const QString &packed)
 
 bool isLink(const QString &text)
 {
-    static const QRegularExpression link(QStringLiteral("^https?://|#(lesson|scenario|run)="),
-                                         QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression link(
+        QStringLiteral("^(https?|flotilla)://|#(lesson|scenario|run)="),
+        QRegularExpression::CaseInsensitiveOption);
     return link.match(text.trimmed()).hasMatch();
 }
 
 Result<QString> linkTo(const LinkTarget &target, const QString &page)
 {
     const QUrlQuery query = std::visit([](const auto &what) { return queryFor(what); }, target);
-    const QString link = page.section(u'#', 0, 0) + u'#' + query.toString(QUrl::FullyEncoded);
+    const QString address = page.isEmpty() ? kDesktopAddress : page.section(u'#', 0, 0);
+    const QString link = address + u'#' + query.toString(QUrl::FullyEncoded);
     if (link.size() > kMostLinkLength)
         return Error{
             QStringLiteral("this run is too long for a link: it would have %1 characters, and "

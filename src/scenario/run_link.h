@@ -33,10 +33,10 @@ using LinkTarget = std::variant<LinkedLesson, LinkedScenario, LinkedRun>;
 /// Longer links are cut by some programs that pass them on.
 inline constexpr qsizetype kMostLinkLength = 8000;
 
-/// Returns true if a text is a web address, or ends like a link to Flotilla.
+/// Returns true if a text is a web address or a flotilla:// address, or ends like a link to Flotilla.
 [[nodiscard]] bool isLink(const QString &text);
-/// Returns a link that opens the target. page: address of the web page that has the program. Refused if the link
-/// would be longer than kMostLinkLength.
+/// Returns a link that opens the target. page: address of the web page that has the program; if it is empty,
+/// the link is a flotilla:// link for the desktop program. Refused if the link would be longer than kMostLinkLength.
 [[nodiscard]] Result<QString> linkTo(const LinkTarget &target, const QString &page);
 /// Returns what a link opens, whatever page it names.
 [[nodiscard]] Result<LinkTarget> targetOf(const QString &link);

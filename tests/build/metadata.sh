@@ -3,4 +3,8 @@
 set -euo pipefail
 
 desktop-file-validate "$1/packaging/linux/flotilla.desktop"
-appstreamcli validate --no-net "$2"
+# Newer versions of AppStream warn about a missing homepage. A build has one only with FLOTILLA_HOMEPAGE.
+if ! report=$(appstreamcli validate --no-net "$2"); then
+    echo "$report"
+    [ "$(grep -E '^[EW]: ' <<<"$report" | awk '{ print $NF }')" = url-homepage-missing ]
+fi

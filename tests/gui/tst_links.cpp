@@ -4,8 +4,10 @@
 #include "gui/main_window.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
+#include "released/released.h"
 
 #include <QClipboard>
+#include <QFileOpenEvent>
 #include <QInputDialog>
 #include <QSettings>
 #include <QSignalSpy>
@@ -32,6 +34,7 @@ private Q_SLOTS:
         QSettings().clear();
         QSettings().setValue(QStringLiteral("follow"), false);
         m_folder = std::make_unique<QTemporaryDir>();
+        m_page = QStringLiteral("https://flotilla.example/");
         open({});
     }
 
@@ -74,6 +77,58 @@ private Q_SLOTS:
         QTRY_COMPARE(copied(), QStringLiteral("https://flotilla.example/#lesson=3&page=2"));
     }
 
+    /// Without a configured address there is no web page that a link could lead to.
+    void copiesALinkForTheDesktopProgramWithoutAnAddress()
+    {
+        m_page.clear();
+        open(QStringLiteral("#lesson=3&page=2"));
+        QTRY_COMPARE(copied(), QStringLiteral("flotilla://open/#lesson=3&page=2"));
+        QVERIFY2(bar()->text().contains(u"desktop program") && !bar()->text().contains(u"browser"),
+                 qPrintable(bar()->text()));
+
+        open({});
+        lead();
+        const Instant end = view()->now;
+        const QString link = copied();
+        QVERIFY2(link.startsWith(u"flotilla://open/#run="), qPrintable(link));
+        open(link); // as an argument
+        QTRY_COMPARE_WITH_TIMEOUT(view()->now, end, 20'000);
+
+        open(QStringLiteral("#scenario=partition"));
+        action("OpenLink")->trigger();
+        m_window->findChild<QInputDialog *>()->accept();
+        QTRY_COMPARE_WITH_TIMEOUT(view()->now, end, 20'000);
+    }
+
+    /// macOS passes a clicked link to the running program in this way.
+    void opensALinkThatTheSystemSends()
+    {
+        QFileOpenEvent event(QUrl(QStringLiteral("flotilla://open/#scenario=partition&at=0.5")));
+        QCoreApplication::sendEvent(QCoreApplication::instance(), &event);
+        QTRY_COMPARE_WITH_TIMEOUT(view()->now, Instant{500'000}, 20'000);
+    }
+
+    /// The links show lesson 3 at page 2, and the scenario "partition" at 0.9 s and at 0.871255 s.
+    void opensTheLinksOfAReleasedVersion()
+    {
+        const QStringList links =
+            QString::fromUtf8(
+                test::bytesOf(test::releasedRoot() + QStringLiteral("/ec0b1de/links.txt")))
+                .simplified()
+                .split(u' ');
+        QCOMPARE(links.size(), 3);
+        m_page.clear();
+        open(links[0]);
+        QTRY_COMPARE(copied(), QStringLiteral("flotilla://open/#lesson=3&page=2"));
+        for (const auto &[link, at] : {std::pair(links[1], 900'000), {links[2], 871'255}}) {
+            open(link);
+            QTRY_COMPARE_WITH_TIMEOUT(view()->now, Instant{at}, 20'000);
+            QVERIFY(view()->leader());
+            QCOMPARE(view()->leader()->name, std::string("S4"));
+            QCOMPARE(m_window->cursor().isPast(), link == links[2]);
+        }
+    }
+
     void opensABuiltInScenarioByName()
     {
         open(QStringLiteral("#scenario=partition&at=0.5"));
@@ -113,7 +168,7 @@ private:
         begin.file = link;
         begin.simulated = true;
         begin.continues = continues;
-        begin.page = QStringLiteral("https://flotilla.example/");
+        begin.page = m_page;
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), begin);
         m_conductor = std::make_unique<Conductor>();
         m_conductor->serve(*m_window);
@@ -145,6 +200,7 @@ private:
         return m_window->findChild<ClusterCanvas *>(QStringLiteral("canvas"))->view();
     }
 
+    QString m_page;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
     std::unique_ptr<Conductor> m_conductor;

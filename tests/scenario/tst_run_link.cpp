@@ -74,6 +74,13 @@ private Q_SLOTS:
         }
     }
 
+    void leadsToTheDesktopProgramWithoutAPage()
+    {
+        QCOMPARE(*linkTo(LinkedLesson{3, 2}, {}),
+                 QStringLiteral("flotilla://open/#lesson=3&page=2"));
+        QVERIFY(isLink(QStringLiteral("flotilla://open/"))); // cut, and still not a file name
+    }
+
     void canBeWrittenByHand()
     {
         QVERIFY(*targetOf(QStringLiteral("#lesson=3")) == LinkTarget(LinkedLesson{3, 1}));

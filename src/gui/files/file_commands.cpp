@@ -128,7 +128,9 @@ bool FileCommands::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() != QEvent::FileOpen)
         return QObject::eventFilter(watched, event);
-    open(static_cast<QFileOpenEvent *>(event)->file());
+    const auto *request = static_cast<QFileOpenEvent *>(event);
+    open(request->file().isEmpty() ? QString::fromLatin1(request->url().toEncoded())
+                                   : request->file());
     return true;
 }
 

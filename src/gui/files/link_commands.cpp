@@ -72,10 +72,13 @@ void LinkCommands::copy(const LinkTarget &target)
     if (!link)
         return Q_EMIT told(MessageBar::Tone::Problem, QString::fromStdString(link.error().message));
     QGuiApplication::clipboard()->setText(*link);
-    Q_EMIT told(
-        MessageBar::Tone::Note,
+    const QString copied =
         m_lesson ? tr("The link to this page of the lesson is copied.")
-                 : tr("The link to this run is copied. It has %1 characters.").arg(link->size()));
+                 : tr("The link to this run is copied. It has %1 characters.").arg(link->size());
+    const QString use = m_page.isEmpty()
+                            ? tr("It opens in the desktop program: paste it into the window.")
+                            : tr("It opens in a browser or in the desktop program.");
+    Q_EMIT told(MessageBar::Tone::Note, copied + u'\n' + use);
 }
 
 void LinkCommands::askForLink()

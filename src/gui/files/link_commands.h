@@ -21,7 +21,7 @@ class LinkCommands : public QObject {
     Q_OBJECT
 
 public:
-    /// page: address of the web page that links lead to.
+    /// page: address of the web page that links lead to; if it is empty, they lead to the desktop program.
     LinkCommands(Commands *commands, RunOpener *opener, QString page, QWidget *window);
 
     /// snapshot: as it is shown, which may be a time of the history.
