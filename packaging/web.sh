@@ -2,7 +2,7 @@
 # Builds Flotilla for browsers: a folder, build/web/page, that any web server can serve. For Debian 13, Ubuntu 25.04, and
 # later ones. The first call also builds Qt for WebAssembly, which takes about 25 minutes of CPU time; QT_WASM=FOLDER
 # uses one that is there (with threads, and the module Svg). REPOSITORY=URL is the address of the sources that the page
-# links to.
+# links to; without it, the page has no such links.
 # Usage: packaging/web.sh
 set -euo pipefail
 
@@ -10,7 +10,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 build=$root/build/web
 qt=${QT_WASM:-$build/qt}
 page=$build/page
-repository=${REPOSITORY:-https://flotilla.example}
+repository=${REPOSITORY-}
 font=/usr/share/fonts/truetype/droid/DroidSansFallbackFull.ttf
 export EMSDK=${EMSDK:-/usr/share/emscripten} # Qt looks for Emscripten there
 
@@ -36,6 +36,9 @@ cmake --build "$build/program" --target flotilla
 fill_in() { # file name=text ..
     local text pair
     text=$(<"$root/packaging/web/$1")
+    if [ -z "$repository" ]; then
+        text=$(sed -E 's|<a href="@REPOSITORY@">([^<]*)</a>|\1|g; s|@REPOSITORY@|from the publisher of this page|' <<<"$text")
+    fi
     for pair in "${@:2}"; do
         text=${text//@${pair%%=*}@/"${pair#*=}"}
     done
