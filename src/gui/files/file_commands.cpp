@@ -15,6 +15,7 @@
 #include "scenario/run_link.h"
 #include "scenario/trace_file.h"
 
+#include <QAbstractButton>
 #include <QApplication>
 #include <QClipboard>
 #include <QDir>
