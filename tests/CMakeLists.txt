@@ -231,6 +231,10 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
         set_tests_properties(build/${system} PROPERTIES LABELS build TIMEOUT 300 SKIP_RETURN_CODE 77)
     endforeach()
 
+    add_test(NAME build/alone COMMAND "${SYSTEM_PYTHON}"
+        "${CMAKE_CURRENT_SOURCE_DIR}/build/alone.py" "${CMAKE_BINARY_DIR}")
+    set_tests_properties(build/alone PROPERTIES LABELS build TIMEOUT 2400 SKIP_RETURN_CODE 77)
+
     add_test(NAME build/added_files COMMAND "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/build/added_files.py" "${CMAKE_BINARY_DIR}")
     set_tests_properties(build/added_files PROPERTIES LABELS build TIMEOUT 2400 SKIP_RETURN_CODE 77)

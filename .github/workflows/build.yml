@@ -24,6 +24,14 @@ jobs:
       - uses: actions/upload-artifact@v7
         with: { name: linux, path: "build/release/packages/*lotilla*" }
 
+  dev: # compiles and links each file separately; tests/run.sh uses large units
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v6
+      - run: packaging/deps.sh tests
+      - run: cmake --preset dev -DBUILD_TESTING=ON
+      - run: cmake --build build/dev
+
   macos:
     runs-on: macos-15
     steps:

@@ -19,14 +19,16 @@ class Source(NamedTuple):
     precompiled: str | None  # the header that the compiler reads first
 
 
-def sources_of(build: str) -> list[Source]:
+def sources_of(build: str, with_moc: bool = False) -> list[Source]:
     """Returns the files of src/ and tests/ that are compiled in this folder. Files that are joined into a larger
-    unit get the flags of that unit. Compiler, output and precompiled header are left out of the flags."""
+    unit get the flags of that unit. Compiler, output and precompiled header are left out of the flags.
+    with_moc adds the generated files that include the output of moc."""
     with open(os.path.join(build, "compile_commands.json"), encoding="utf-8") as file:
         entries = json.load(file)
     sources: dict[str, Source] = {}
     for entry in entries:
-        for name in _files_of(entry, build):
+        is_moc = entry["file"].endswith("_moc.cpp")
+        for name in [entry["file"]] if with_moc and is_moc else _files_of(entry, build):
             sources.setdefault(name, Source(name, entry["directory"], *_flags_of(entry)))
     return list(sources.values())
 
