@@ -63,6 +63,7 @@ ccache ccache
 - qt6-qtsvg-devel
 - qt6-qttools-devel
 - dejavu-sans-fonts
+- dejavu-sans-mono-fonts
 LIST
     if [ -n "${WAYLAND_DISPLAY-}" ] && [ -z "${DISPLAY-}" ]; then
         echo "- qt6-qtwayland"

@@ -278,3 +278,8 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND DESKTOP_FILE_VALIDATE AND APPSTREAMCLI
         "${CMAKE_SOURCE_DIR}" "${CMAKE_BINARY_DIR}/packaging/${FLOTILLA_APP_ID}.metainfo.xml")
     set_tests_properties(build/metadata PROPERTIES LABELS build TIMEOUT 120)
 endif()
+
+# All tests see the same fonts, whatever else the machine has.
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+    include(build/fonts.cmake)
+endif()
