@@ -149,7 +149,7 @@ flotilla_layer(trace WITH explore USES core PRECOMPILE <trace/timeline.h>)
 flotilla_layer(recording WITH explore USES trace)
 flotilla_layer(schedule WITH explore USES trace PRECOMPILE <schedule/engine.h>)
 # Hot is what each event passes through.
-set(hot_core "client|election|entry|log|members|quorum|raft|reads|replication|sessions|snapshots|state_machine")
+set(hot_core "client|election|entry|log|members|quorum|raft|reads|removal|replication|sessions|snapshots|state_machine")
 set(hot_schedule "endpoint|engine|engine_record|ledger_model|pure_engine|schedule")
 set(hot_trace "log_history|timeline|timeline_codec|timeline_recorder|timeline_state")
 flotilla_layer(explore USES schedule HOT "/(core/(${hot_core})|schedule/(${hot_schedule})|trace/(${hot_trace}))\\.cpp$")

@@ -152,6 +152,33 @@
     </message>
 </context>
 <context>
+    <name>CorrectionWatch</name>
+    <message>
+        <source>a server does not vote until the lease that it has granted is over</source>
+        <translation>服务器在它授予的租约到期之前不投票</translation>
+    </message>
+    <message>
+        <source>a follower catches up after pipelining was turned off and on</source>
+        <translation>流水线关闭又开启后，跟随者能够追上</translation>
+    </message>
+    <message>
+        <source>a change of members is given up if a new server does not answer</source>
+        <translation>新服务器不应答时，成员变更会被放弃</translation>
+    </message>
+    <message>
+        <source>a change of several voters always goes through joint consensus</source>
+        <translation>变更多个投票成员总是经过联合共识</translation>
+    </message>
+    <message>
+        <source>the refusal of an earlier term&apos;s heartbeat does not confirm a leader</source>
+        <translation>对较早任期心跳的拒绝不能确认领导者</translation>
+    </message>
+    <message>
+        <source>a leader uses a lease only as far as its followers have granted it</source>
+        <translation>领导者只在跟随者授予的范围内使用租约</translation>
+    </message>
+</context>
+<context>
     <name>Engine</name>
     <message>
         <source>%1 %2: %2 is down; restart it first</source>
@@ -264,6 +291,18 @@
     <message>
         <source>learner %1: it is not a learner; add it with &quot;learner add %1&quot;</source>
         <translation>learner %1：它不是学习者；请用“learner add %1”添加</translation>
+    </message>
+    <message>
+        <source>another change of members is under way at %1, which waits for %2; let time run, or take it back with &quot;reconfig %1 voters=%3&quot;</source>
+        <translation>%1 上正在进行另一次成员变更，它在等待 %2；请让时间继续，或用“reconfig %1 voters=%3”撤回它</translation>
+    </message>
+    <message>
+        <source>inject: the name of the client has %1 bytes; write at most %2</source>
+        <translation>inject：客户端的名称有 %1 字节；最多写 %2 字节</translation>
+    </message>
+    <message>
+        <source>inject: op=%1 needs a client; add for example client=%2</source>
+        <translation>inject：op=%1 需要客户端；请添加，例如 client=%2</translation>
     </message>
 </context>
 <context>
@@ -2243,6 +2282,17 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     </message>
 </context>
 <context>
+    <name>Replayer</name>
+    <message>
+        <source>a recorded event does not happen</source>
+        <translation>记录中的一个事件没有发生</translation>
+    </message>
+    <message>
+        <source>an action is refused and left out (%1)</source>
+        <translation>一个操作被拒绝并略过（%1）</translation>
+    </message>
+</context>
+<context>
     <name>RuleWords</name>
     <message>
         <source>The vote is saved</source>
@@ -3403,6 +3453,18 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <source>The link from %1 to %2 became slower than the election timeout</source>
         <translation>从 %1 到 %2 的链路延迟超过了选举超时</translation>
     </message>
+    <message>
+        <source>%1 ignored the reply from %2, which is no member any more</source>
+        <translation>%1 忽略了 %2 的回复：后者已不再是成员</translation>
+    </message>
+    <message>
+        <source>%1 ignored the term of %2 and told it that it has lost its vote: the configuration without that vote is committed</source>
+        <translation>%1 忽略了 %2 的任期，并告知它已失去投票权：取消其投票权的配置已提交</translation>
+    </message>
+    <message>
+        <source>%1 learned from %2 that it has lost its vote</source>
+        <translation>%1 从 %2 得知自己已失去投票权</translation>
+    </message>
 </context>
 <context>
     <name>WhyNot</name>
@@ -4040,6 +4102,18 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>appends new members as entry %1: %2</source>
         <translation>把新成员追加为条目 %1：%2</translation>
+    </message>
+    <message>
+        <source>gives up the change of members: %1 has not answered in time, and stays a learner</source>
+        <translation>放弃成员变更：%1 没有及时应答，仍是学习者</translation>
+    </message>
+    <message>
+        <source>ignores the term of %1, which has lost its vote</source>
+        <translation>忽略 %1 的任期：它已失去投票权</translation>
+    </message>
+    <message>
+        <source>learns from %1 that it has lost its vote, and starts no more elections</source>
+        <translation>从 %1 得知自己已失去投票权，不再发起选举</translation>
     </message>
 </context>
 <context>
@@ -8058,6 +8132,22 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>External clients cannot connect to a simulated cluster, because its servers have no sockets.</source>
         <translation>外部客户端无法连接模拟的集群，因为它的服务器没有套接字。</translation>
+    </message>
+    <message>
+        <source>From %1 s on, the run may differ from its record: %2.</source>
+        <translation>从 %1 s 起，运行可能与记录不同：%2。</translation>
+    </message>
+    <message>
+        <source>An earlier version recorded this run. From %1 s on it may take another course, because of a correction: %2.</source>
+        <translation>这次运行由较早的版本记录。由于一项修正，从 %1 s 起它的过程可能不同：%2。</translation>
+    </message>
+    <message>
+        <source>%1 The old files, with the entries that were committed, are kept in %2.</source>
+        <translation>%1 旧文件连同已提交的条目保存在 %2。</translation>
+    </message>
+    <message>
+        <source>%1 The old files stay as they are, and the run is not stored: %2.</source>
+        <translation>%1 旧文件保持不变，这次运行不会保存：%2。</translation>
     </message>
 </context>
 <context>

@@ -120,6 +120,7 @@ Result<CliOptions> readCliOptions(const QString &name, const QStringList &argume
     options.cluster.durability = *os ? Durability::Os : Durability::Full;
     options.cluster.dataFolder = *folder;
     options.cluster.resume = verb.isSet(choices.resume);
+    options.cluster.timeline = false; // nobody goes back in it
     options.traceFile = *trace;
     options.quiet = verb.isSet(choices.quiet);
     if (options.cluster.resume && folder->isEmpty())

@@ -9,6 +9,7 @@
 #include "scenario/drive.h"
 #include "scenario/journal.h"
 #include "scenario/run_folder.h"
+#include "store/member_list.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -142,6 +143,8 @@ Result<WantedService> readService(const QStringList &arguments)
     if (wanted.cluster.resume && folder->isEmpty())
         return serve.wrong(
             QStringLiteral("--resume needs --data DIR, the folder of the run to continue"));
+    wanted.cluster.guessesServers = wanted.cluster.resume && !MemberList::read(*folder)
+                                    && (wanted.hasNodes || !journalListsServers(*folder, *folder));
     wanted.cluster.timeline = false; // nobody goes back in it
     wanted.cluster.oracle = false;
     wanted.traceFile = *trace;

@@ -239,6 +239,7 @@ NodeHost &Cluster::hostOf(NodeId id)
         if (folder() && id.isServer()) {
             options.storeFile = folder()->nodeFile(names(), id);
             options.cluster = folder()->cluster();
+            options.firstVoters = setup().voters;
         }
         host = std::make_unique<NodeHost>(std::move(options), &m_mailbox,
                                           [this](const ReportPtr &report) { take(report); });
@@ -318,6 +319,9 @@ Result<Done> Cluster::bringUp(const EndpointStart &start)
 {
     if (m_broken)
         return *m_broken;
+    for (const auto &host : m_hosts) // a vote for a new server is saved by its name
+        if (host && start.first)
+            host->post([names = names()](Node &node) { node.setNames(names); });
     hostOf(start.id).post([start, names = names()](Node &node) { node.bringUp(start, names); });
     auto up = awaitUp({start.id});
     if (m_keptDown && start.first)
@@ -494,6 +498,7 @@ void Cluster::acted(const Action &action)
     if (!m_oracle)
         return;
     (void)m_oracle->act(action); // what it says is in the hash
+    m_oracle->letGoOfPast();
     compareWithOracle(nullptr);
 }
 
@@ -518,7 +523,7 @@ void Cluster::timeMoved(Instant until)
 /// with.
 void Cluster::keepCheckpoint()
 {
-    if (m_oracle && checkpoints().isDue(turns()))
+    if (m_oracle && m_options.timeline && checkpoints().isDue(turns()))
         addCheckpoint({state(), m_oracle->endpoints()});
 }
 

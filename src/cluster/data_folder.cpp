@@ -163,9 +163,9 @@ QString DataFolder::ledgerFile() const
     return m_path + u'/' + LedgerFile::fileName();
 }
 
-Result<RunSetup> DataFolder::resumed(RunSetup setup, Durability durability)
+Result<RunSetup> DataFolder::resumed(RunSetup setup, Durability durability, bool isGuess)
 {
-    auto run = readStoredRun(m_path, std::move(setup), durability);
+    auto run = readStoredRun(m_path, std::move(setup), durability, isGuess);
     if (!run)
         return run.error();
     m_cluster = run->cluster;
@@ -187,10 +187,7 @@ void DataFolder::keepMembers(const Names &names, const NodeSet &voters) const
 {
     if (m_temporary)
         return; // it can't be resumed
-    MemberList list{m_cluster, {}};
-    for (const NodeId id : names.serverIds())
-        list.servers.push_back({names.of(id), voters.contains(id)});
-    list.write(m_path);
+    MemberList::of(m_cluster, names, voters).write(m_path);
 }
 
 Result<QString> DataFolder::putAside(const QString &file)

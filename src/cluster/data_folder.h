@@ -37,7 +37,7 @@ public:
 
     /// Returns the setup with every server's state and the ledger's rows as the files have them. Refuses
     /// what readStoredRun() refuses.
-    [[nodiscard]] Result<RunSetup> resumed(RunSetup setup, Durability durability);
+    [[nodiscard]] Result<RunSetup> resumed(RunSetup setup, Durability durability, bool isGuess);
     /// Returns the servers that begin down, since their files can't be used.
     [[nodiscard]] const std::vector<StoredRun::Lost> &lost() const { return m_lost; }
     /// Returns what else was found when the run was resumed, in sentences.

@@ -17,6 +17,16 @@ void KeptJournal::open(const QString &folder)
     m_isMissed = false;
 }
 
+Result<QString> KeptJournal::keepCopy(const QString &files)
+{
+    if (!isOpen())
+        return m_folder;
+    auto copy = m_journal->keepCopy(m_folder, files);
+    if (!copy)
+        m_folder.clear();
+    return copy;
+}
+
 void KeptJournal::begin(const RunSetup &begun, const Engine &run, const Branches &branches)
 {
     if (isOpen())

@@ -19,6 +19,9 @@ public:
     void keep(std::unique_ptr<RunJournal> journal) { m_journal = std::move(journal); }
     /// Another run follows. folder: where it is written down; "": nowhere.
     void open(const QString &folder);
+    /// Copies what is stored of the run before begin() replaces it, and returns the copy's folder. If that fails,
+    /// nothing is written.
+    [[nodiscard]] Result<QString> keepCopy(const QString &files);
     /// Writes all of the live run so far, in place of what was there.
     void begin(const RunSetup &begun, const Engine &run, const Branches &branches);
     /// Adds what is new.

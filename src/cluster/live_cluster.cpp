@@ -18,7 +18,7 @@ Result<std::unique_ptr<DataFolder>> LiveCluster::openFolder(const ClusterOptions
     auto folder = DataFolder::open(options.dataFolder, options.resume);
     if (!folder || !options.resume)
         return folder;
-    auto resumed = (*folder)->resumed(std::move(setup), options.durability);
+    auto resumed = (*folder)->resumed(std::move(setup), options.durability, options.guessesServers);
     if (!resumed)
         return resumed.error();
     setup = *std::move(resumed);

@@ -30,6 +30,8 @@ inline constexpr bool kHasRealServers = true;
 struct ClusterOptions {
     QString dataFolder;  ///< new or empty; "": a temporary one that goes with the cluster
     bool resume = false; ///< the folder holds an earlier run's files, to go on from
+    /// With resume: the setup's servers are a guess from the names of files, if the folder does not list them.
+    bool guessesServers = false;
     bool simulated =
         !kHasRealServers; ///< a SimulatedCluster; the options below are for real servers
     Durability durability = Durability::Full;

@@ -2,7 +2,6 @@
 
 #include "cluster/cluster.h"
 #include "cluster/simulated_cluster.h"
-#include "schedule/pure_engine.h"
 
 #include <algorithm>
 #include <iterator>
@@ -33,33 +32,6 @@ Result<std::unique_ptr<LiveCluster>> branchOf(const RunState &from, const Cluste
 }
 
 } // namespace
-
-Result<RunState> relive(const RunSetup &begun, const Recording &actions, const RunPlace &place)
-{
-    constexpr std::int64_t kParts = 1000; // after each there may be a checkpoint
-    PureEngine engine(begun);
-    Feed feed;
-    engine.addSink(&feed);
-    engine.keepTimeline();
-    RunState state;
-    const auto keepCheckpoint = [&](double) {
-        if (state.past.checkpoints.isDue(engine.turns()))
-            state.past.checkpoints.add(
-                std::make_shared<const EngineCheckpoint>(engine.checkpoint()));
-        return true;
-    };
-    if (auto started = engine.start(); !started)
-        return started.error();
-    keepCheckpoint(0);
-    if (auto lived = replayInParts(engine, actions, place, kParts, keepCheckpoint); !lived)
-        return lived.error();
-    state.past.timeline = engine.timeline();
-    state.checkpoint = std::make_shared<const EngineCheckpoint>(engine.checkpoint());
-    state.feed = feed.takeLines();
-    for (std::size_t i = 0; i < place.actions; ++i)
-        state.userActs.push_back({i, nullptr});
-    return state;
-}
 
 Result<std::unique_ptr<LiveRun>> LiveRun::make(RunSetup setup, const ClusterOptions &options,
                                                const DriverFactory &driver)

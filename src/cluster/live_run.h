@@ -34,10 +34,6 @@ struct RunState {
     std::vector<UserAct> userActs;
 };
 
-/// How a run stood at one of its places, by living it again in one thread, as fast as it can.
-[[nodiscard]] Result<RunState> relive(const RunSetup &begun, const Recording &actions,
-                                      const RunPlace &place);
-
 /// A cluster with what drives it and what listens to it.
 struct LiveRun {
     /// Makes a run and starts it.

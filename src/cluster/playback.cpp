@@ -107,6 +107,7 @@ void Playback::begin(const RunRequest &request)
                                                  : request.setup;
     m_branches.journal.open(request.journalFolder.isEmpty() ? request.options.dataFolder
                                                             : request.journalFolder);
+    const QString deviation = handleDeviation(request);
     adopt(*std::move(run));
     playTo(request.playedTo);
     // Of a lesson, what is to be read first is there from the beginning.
@@ -114,6 +115,8 @@ void Playback::begin(const RunRequest &request)
     if (telling && telling->pageCount > 0 && telling->pages.empty())
         handle(m_run->driver->advance(Instant::never(), kAllTurns));
     Q_EMIT opened(snapshot());
+    if (!deviation.isEmpty())
+        Q_EMIT refused(deviation);
 }
 
 /// A page that waits for its reader is turned, one that waits for an action is not.

@@ -102,6 +102,7 @@ private:
                      Instant playedTo = {});
     /// A script's end there, a violation too, is no news: the user is about to look at it.
     void playTo(Instant until);
+    [[nodiscard]] QString handleDeviation(const RunRequest &request);
     void refuse(const Error &error);
     /// An act could not be done.
     void refuse(const Action &action, const Error &error);

@@ -1,5 +1,7 @@
 #include "cluster/playback.h"
 
+#include <QDir>
+
 #include <utility>
 
 namespace flotilla {
@@ -127,6 +129,27 @@ void Playback::nameBranch(int id, const QString &name)
         m_branches.journal.tell(*m_branches.tree.facts());
         offerSnapshot();
     });
+}
+
+/// Keeps the files of a stored run that may take another course than its record. Returns what the user has to
+/// know; "" if the run is as it was recorded.
+QString Playback::handleDeviation(const RunRequest &request)
+{
+    const auto &deviation = m_branches.deviation();
+    if (!deviation)
+        return {};
+    const QString seconds = QString::number(static_cast<double>(deviation->at.micros) / 1e6, 'f', 3);
+    if (request.filesOfEarlierRaft.isEmpty())
+        return tr("From %1 s on, the run may differ from its record: %2.").arg(seconds, deviation->why);
+    const QString differs =
+        tr("An earlier version recorded this run. From %1 s on it may take another course, because "
+           "of a correction: %2.")
+            .arg(seconds, deviation->why);
+    const auto copy = m_branches.journal.keepCopy(request.filesOfEarlierRaft);
+    return copy ? tr("%1 The old files, with the entries that were committed, are kept in %2.")
+                      .arg(differs, QDir::toNativeSeparators(*copy))
+                : tr("%1 The old files stay as they are, and the run is not stored: %2.")
+                      .arg(differs, QString::fromStdString(copy.error().message));
 }
 
 } // namespace flotilla

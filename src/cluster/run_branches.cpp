@@ -34,8 +34,24 @@ Result<Done> tryOut(const Action &act, const EngineCheckpoint &place)
 
 } // namespace
 
+Result<RunState> RunBranches::relive(const RunRequest &request, const Recording &actions,
+                                     const RunPlace &end)
+{
+    auto played = replay(request.setup, actions, end);
+    if (!played)
+        return played.error();
+    // A correction is the cause of an omission that follows it.
+    const auto &[state, omission, correction] = *played;
+    const bool isCorrected = !request.filesOfEarlierRaft.isEmpty() && correction
+                             && (!omission || correction->at <= omission->at);
+    if (!m_deviation)
+        m_deviation = isCorrected ? correction : omission;
+    return std::move(played->state);
+}
+
 RunBranches::NextRun RunBranches::open(const RunRequest &request)
 {
+    m_deviation.reset();
     m_memory.reset();
     m_epoch = request.options.epoch;
     m_folder = request.options.dataFolder;
@@ -43,7 +59,7 @@ RunBranches::NextRun RunBranches::open(const RunRequest &request)
         return goOn(request.left->state, request.options);
     if (request.goesOnFrom == RunPlace{})
         return LiveRun::make(request.setup, request.options, request.driver);
-    const auto state = relive(request.setup, request.lived, request.goesOnFrom);
+    const auto state = relive(request, request.lived, request.goesOnFrom);
     return state ? goOn(*state, request.options) : state.error();
 }
 
@@ -54,7 +70,7 @@ Result<Done> RunBranches::restore(const RunRequest &request)
         return Done{};
     std::map<int, RunState> left;
     for (const auto &[id, branch] : request.branches.left) {
-        auto state = relive(request.setup, branch.actions, branch.end);
+        auto state = relive(request, branch.actions, branch.end);
         if (!state)
             return state.error();
         left.emplace(id, *std::move(state));

@@ -2,6 +2,7 @@
 
 #include "cluster/branch_tree.h"
 #include "cluster/kept_journal.h"
+#include "cluster/replay.h"
 #include "cluster/run_request.h"
 
 #include <QTemporaryDir>
@@ -27,6 +28,8 @@ public:
     [[nodiscard]] NextRun open(const RunRequest &request);
     /// Takes over the branches of an earlier life of the run. If they can't be read, the run has one.
     Result<Done> restore(const RunRequest &request);
+    /// Returns where the opened run, or else one of its branches, first may differ from its record.
+    [[nodiscard]] const std::optional<Deviation> &deviation() const { return m_deviation; }
     void forget();
 
     /// Makes and starts the run of a new branch, which goes on from a place of the current one.
@@ -43,11 +46,14 @@ public:
     KeptJournal journal;
 
 private:
+    [[nodiscard]] Result<RunState> relive(const RunRequest &request, const Recording &actions,
+                                          const RunPlace &end);
     [[nodiscard]] NextRun goOn(const RunState &state, ClusterOptions options);
 
     QString m_folder;                        ///< of the first of them; "": a temporary one each
     std::uint32_t m_epoch = 1;               ///< of the last one that began
     std::unique_ptr<QTemporaryDir> m_memory; ///< where the files go since those on the disk failed
+    std::optional<Deviation> m_deviation;
 };
 
 } // namespace flotilla

@@ -22,6 +22,8 @@ public:
     virtual Result<Done> leave(int branch) = 0;
     /// Which branches there are; what was kept of others goes.
     virtual void tell(const Branches &branches) = 0;
+    /// Copies the records in a run's folder, and the servers' files in another, to a new folder. Returns its path.
+    [[nodiscard]] virtual Result<QString> keepCopy(const QString &folder, const QString &files) const = 0;
 };
 
 } // namespace flotilla

@@ -48,6 +48,8 @@ struct RunRequest {
     PastBranches branches = {}; ///< without any left: it had gone one way
     LeftRunPtr left = {};       ///< it goes on as it was left; null: it begins, or was lived before
     QString journalFolder = {}; ///< "": where the run keeps its files
+    /// The folder of the servers' files, if the run was recorded before the latest corrections of Raft; else "".
+    QString filesOfEarlierRaft = {};
     /// To be looked at in place of a run; null: there is to be a run.
     std::shared_ptr<const ImportedTrace> trace = {};
     QString traceFile = {};

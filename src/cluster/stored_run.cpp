@@ -1,5 +1,6 @@
 #include "cluster/stored_run.h"
 
+#include "core/members.h"
 #include "store/ledger_file.h"
 #include "store/member_list.h"
 #include "store/node_store.h"
@@ -28,10 +29,41 @@ bool holds(const std::vector<std::string> &names, const std::string &name)
     return std::find(names.begin(), names.end(), name) != names.end();
 }
 
+using Stores = std::vector<Result<std::unique_ptr<NodeStore>>>;
+
+/// Returns the cluster that is named most often; of those that are named equally often, the first.
+QString mostFrequent(const QStringList &clusters)
+{
+    const auto most = std::max_element(
+        clusters.cbegin(), clusters.cend(),
+        [&](const QString &a, const QString &b) { return clusters.count(a) < clusters.count(b); });
+    return most == clusters.cend() ? QString() : *most;
+}
+
+/// A list only grows, so the longest one of a cluster is the latest.
+std::optional<MemberList> longestList(std::optional<MemberList> list, const Stores &stores,
+                                      const QString &cluster)
+{
+    if (list && list->cluster != cluster)
+        list.reset(); // another run's
+    for (const auto &store : stores)
+        if (auto copy = store ? (*store)->members() : std::nullopt;
+            copy && copy->cluster == cluster
+            && (!list || copy->servers.size() > list->servers.size()))
+            list = std::move(copy);
+    return list;
+}
+
+bool isNewer(const Log &log, const Log &than)
+{
+    return std::pair(log.lastTerm(), log.lastIndex())
+           > std::pair(than.lastTerm(), than.lastIndex());
+}
+
 class FolderReader {
 public:
-    FolderReader(const QString &folder, RunSetup setup, Durability durability)
-        : m_folder(folder), m_durability(durability), m_names(setup.names()),
+    FolderReader(const QString &folder, RunSetup setup, Durability durability, bool isGuess)
+        : m_folder(folder), m_durability(durability), m_isGuess(isGuess), m_names(setup.names()),
           m_members(MemberList::read(folder)),
           m_ledger(LedgerFile::open(ledgerFile(), durability, {}, IfMissing::Refuse))
     {
@@ -43,10 +75,10 @@ public:
     Result<StoredRun> read()
     {
         m_run.cluster = findCluster();
-        if (m_members && m_members->cluster != m_run.cluster)
-            m_members.reset(); // another run's
+        m_members = longestList(std::move(m_members), m_stores, m_run.cluster);
         if (auto done = checkServers(); !done)
             return done.error();
+        const NodeSet named = m_run.setup.voters;
         readVotes();
         for (ServerSetup &server : m_run.setup.servers)
             if (auto done = readServer(server); !done)
@@ -57,6 +89,8 @@ public:
             return done.error();
         if (auto done = checkMajority(); !done)
             return done.error();
+        noteVoters(named);
+        addMissingVotes();
         setTermsOfLost();
         return std::move(m_run);
     }
@@ -86,11 +120,7 @@ private:
         for (const auto &store : m_stores)
             if (store)
                 clusters << (*store)->owner().cluster;
-        const auto most = std::max_element(clusters.cbegin(), clusters.cend(),
-                                           [&](const QString &a, const QString &b) {
-                                               return clusters.count(a) < clusters.count(b);
-                                           });
-        return most == clusters.cend() ? QString() : *most;
+        return mostFrequent(clusters);
     }
 
     /// Folders of earlier versions have no list: there every server with a file takes part, and one
@@ -124,18 +154,83 @@ private:
     {
         if (!m_members)
             return;
-        NodeSet voters;
-        std::vector<std::string> names;
+        m_run.setup.voters = {};
         for (const MemberList::Member &member : m_members->servers)
-            if (member.votes) {
-                voters.insert(*m_names.find(member.name));
-                names.push_back(member.name);
-            }
-        if (voters == m_run.setup.voters)
-            return;
-        m_run.setup.voters = voters;
-        m_run.notes
-            << QStringLiteral("the run continues with its own voters: %1").arg(joined(names));
+            if (member.votes)
+                m_run.setup.voters.insert(*m_names.find(member.name));
+    }
+
+    [[nodiscard]] QString namesOf(NodeSet servers) const
+    {
+        std::vector<std::string> names;
+        servers.forEach([&](NodeId id) { names.push_back(m_names.of(id)); });
+        return joined(names);
+    }
+    /// Returns the configuration that a server acts on.
+    [[nodiscard]] Configuration membersOf(const ServerSetup &server) const
+    {
+        const auto members = server.state.log.members();
+        return members ? members->configuration : Configuration{m_run.setup.voters};
+    }
+    [[nodiscard]] const ServerSetup &withNewestLog() const
+    {
+        return *std::max_element(m_run.setup.servers.begin(), m_run.setup.servers.end(),
+                                 [](const ServerSetup &a, const ServerSetup &b) {
+                                     return isNewer(b.state.log, a.state.log);
+                                 });
+    }
+    /// Returns all servers that a configuration in one of the logs names.
+    [[nodiscard]] NodeSet namedInLogs() const
+    {
+        NodeSet named;
+        for (const ServerSetup &server : m_run.setup.servers) {
+            const Log &log = server.state.log;
+            if (log.snapshot())
+                named = named | log.snapshot()->configuration.members();
+            for (Index at = log.firstIndex(); log.has(at); at = at.next())
+                named = named | log.at(at).configuration().value_or(Configuration()).members();
+        }
+        return named;
+    }
+
+    /// Says who votes if that is unexpected or uncertain. named: the voters that the setup had.
+    void noteVoters(NodeSet named)
+    {
+        const NodeSet voters = membersOf(withNewestLog()).allVoters();
+        if (!m_members && (m_isGuess || !namedInLogs().empty()))
+            m_run.notes << QStringLiteral("%1 is missing or damaged, so it is not certain which "
+                                          "servers vote; the run continues with the voters %2")
+                               .arg(MemberList::fileName(), namesOf(voters));
+        else if (named != voters && named != m_run.setup.voters)
+            m_run.notes
+                << QStringLiteral("the run continues with its own voters: %1").arg(namesOf(voters));
+    }
+
+    /// Files without a list of servers are of a version that did not save a vote for a server that was created
+    /// later. If such a server may have been a candidate in a file's term, the vote of that term counts as given.
+    void addMissingVotes()
+    {
+        std::vector<ServerSetup> &servers = m_run.setup.servers;
+        const NodeSet created = namedInLogs() - m_run.setup.voters;
+        for (const NodeId id : m_names.serverIds()) {
+            PersistentState &state = servers[id.value].state;
+            if (state.votedFor || state.currentTerm == Term{} || (*m_stores[id.value])->members())
+                continue;
+            created.forEach([&](NodeId other) {
+                const PersistentState &its = servers[other.value].state;
+                const bool stood = its.currentTerm == state.currentTerm && its.votedFor == other;
+                const bool isUnknown =
+                    servers[other.value].isLost || its.currentTerm > state.currentTerm;
+                if (other > id && (stood || (isUnknown && !state.votedFor)))
+                    state.votedFor = other;
+            });
+            if (state.votedFor)
+                m_run.notes << QStringLiteral("an earlier version may not have saved a vote of %1 "
+                                              "in term %2, so it counts as given to %3")
+                                   .arg(QString::fromStdString(m_names.of(id)))
+                                   .arg(state.currentTerm.value)
+                                   .arg(QString::fromStdString(m_names.of(*state.votedFor)));
+        }
     }
 
     [[nodiscard]] Result<Done> readServer(ServerSetup &server)
@@ -175,11 +270,20 @@ private:
     /// A log names members by their place in the list of servers.
     [[nodiscard]] Result<Done> checkOrder() const
     {
-        const auto &servers = m_run.setup.servers;
-        const bool areChanged = std::any_of(servers.begin(), servers.end(), [](const auto &server) {
-            return server.state.log.members().has_value();
-        });
-        if (!m_members || !areChanged)
+        const NodeSet named = namedInLogs();
+        if (named.empty())
+            return Done{};
+        const bool namesOthers = named.bits() >> m_names.servers.size() != 0;
+        if (namesOthers || (!m_members && m_isGuess))
+            return Error{
+                QStringLiteral("the folder %1 cannot be resumed: its members were changed, and %2, "
+                               "which lists its servers, is missing or damaged. Restore that file, "
+                               "or use flotilla-cli run --resume with a scenario that names all "
+                               "servers in the order in which they were added")
+                    .arg(QDir::toNativeSeparators(m_folder), MemberList::fileName())
+                    .toStdString(),
+                Fault::BadInput};
+        if (!m_members)
             return Done{};
         std::vector<std::string> first;
         for (const MemberList::Member &member : m_members->servers)
@@ -209,25 +313,46 @@ private:
         return Done{};
     }
 
+    /// Returns the voters of a server's configuration of which too few would vote for it; none if it can win.
+    [[nodiscard]] NodeSet withoutMajority(const ServerSetup &candidate) const
+    {
+        NodeSet votes;
+        for (const NodeId id : m_names.serverIds())
+            if (const ServerSetup &server = m_run.setup.servers[id.value];
+                !server.isLost && !isNewer(server.state.log, candidate.state.log))
+                votes.insert(id);
+        const Configuration members = membersOf(candidate);
+        for (const NodeSet voters : {members.voters, members.next})
+            if (!voters.empty() && 2 * (votes & voters).size() <= voters.size())
+                return voters;
+        return {};
+    }
+
+    /// Some server has to be able to win an election, by the members in its own log.
     [[nodiscard]] Result<Done> checkMajority() const
     {
+        for (const NodeId id : m_names.serverIds())
+            if (const ServerSetup &server = m_run.setup.servers[id.value];
+                !server.isLost && isCandidateBy({id, m_run.setup.voters}, server.state.log, {})
+                && withoutMajority(server).empty())
+                return Done{};
+        const NodeSet voters = withoutMajority(withNewestLog());
         std::vector<std::string> lost;
         QStringList files;
         std::string why; // of the first one
         for (const StoredRun::Lost &each : m_run.lost)
-            if (m_run.setup.voters.contains(each.server)) {
+            if (voters.contains(each.server)) {
                 lost.push_back(m_names.of(each.server));
                 files << QFileInfo(fileOf(each.server)).fileName();
                 why = why.empty() ? each.why.message : why;
             }
-        const std::size_t voters = m_run.setup.voters.size();
-        if (2 * lost.size() < voters)
+        if (lost.empty())
             return Done{};
         return Error{why
                          + QStringLiteral(". But the files of %1 of %2 voters are lost (%3), so no "
                                           "leader can be elected; restore a good copy of %4. %5")
                                .arg(lost.size())
-                               .arg(voters)
+                               .arg(voters.size())
                                .arg(joined(lost), files.join(QStringLiteral(" or ")), whatIsKnown())
                                .toStdString(),
                      Fault::Environment};
@@ -271,18 +396,40 @@ private:
 
     const QString m_folder;
     const Durability m_durability;
+    const bool m_isGuess;
     const Names m_names;
     std::optional<MemberList> m_members;
     Result<std::unique_ptr<LedgerFile>> m_ledger;
-    std::vector<Result<std::unique_ptr<NodeStore>>> m_stores; ///< by server
+    Stores m_stores; ///< by server
     StoredRun m_run;
 };
 
 } // namespace
 
-Result<StoredRun> readStoredRun(const QString &folder, RunSetup setup, Durability durability)
+Result<StoredRun> readStoredRun(const QString &folder, RunSetup setup, Durability durability,
+                                bool isGuess)
 {
-    return FolderReader(folder, std::move(setup), durability).read();
+    return FolderReader(folder, std::move(setup), durability, isGuess).read();
+}
+
+std::optional<MemberList> storedMembers(const QString &folder)
+{
+    if (auto list = MemberList::read(folder))
+        return list;
+    Names names;
+    names.servers = NodeStore::serversIn(folder);
+    if (names.servers.size() > kMaxServers)
+        return std::nullopt;
+    Stores stores;
+    QStringList clusters;
+    for (const NodeId id : names.serverIds()) {
+        stores.push_back(NodeStore::open(NodeStore::fileIn(folder, names, id),
+                                         {{}, QString::fromStdString(names.of(id))},
+                                         Durability::Full, IfMissing::Refuse));
+        if (stores.back())
+            clusters << (*stores.back())->owner().cluster;
+    }
+    return longestList(std::nullopt, stores, mostFrequent(clusters));
 }
 
 } // namespace flotilla

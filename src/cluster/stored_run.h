@@ -5,6 +5,7 @@
 #include "core/result.h"
 #include "schedule/setup.h"
 #include "store/durability.h"
+#include "store/member_list.h"
 
 #include <QString>
 #include <QStringList>
@@ -33,8 +34,12 @@ struct StoredRun {
 /// run knows, not what the setup says.
 ///
 /// Refused: other servers than the run's, presets, a majority whose files are lost, and a good file that
-/// can't be written now (Database::isObstructed).
+/// can't be written now (Database::isObstructed). isGuess: the setup's servers are a guess; that is refused
+/// if the logs name members and no file lists the servers.
 [[nodiscard]] Result<StoredRun> readStoredRun(const QString &folder, RunSetup setup,
-                                              Durability durability);
+                                              Durability durability, bool isGuess = false);
+
+/// Returns the servers of the run in a folder, from servers.txt or else from the copies in their files.
+[[nodiscard]] std::optional<MemberList> storedMembers(const QString &folder);
 
 } // namespace flotilla

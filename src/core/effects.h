@@ -27,6 +27,7 @@ enum class Verdict {
     HandingOver,   ///< a client's command at a leader that is about to lead no more
     HearsLeader,   ///< a request for a vote, passed over: a leader was heard just now
     Installed,     ///< a leader's snapshot took the place of the log, or of its beginning
+    Removed,       ///< its sender is no member any more, so its term is ignored
 };
 
 // What a server's core, or a client, reports of itself; a trace has a line for most of them. Each
@@ -39,6 +40,9 @@ struct NoteTimeout {};
 struct NotePreTimeout {};
 struct NoteSteppedDown {
     bool isRemoved = false; ///< it is no voter any more; else no majority has answered in time
+};
+struct NoteChangeGivenUp { ///< a leader ends a change of members
+    NodeId silent;         ///< the new voter that has not answered
 };
 struct NoteCompacted {};   ///< a snapshot was taken; the status says up to where
 struct NoteBecameLeader {};
@@ -63,7 +67,7 @@ struct NoteReturned {
 
 using NoteBody = std::variant<NoteReceived, NoteTimeout, NoteBecameLeader, NoteProposed,
                               NoteCommitted, NoteApplied, NotePersisted, NoteInvoked, NoteReturned,
-                              NotePreTimeout, NoteSteppedDown, NoteCompacted>;
+                              NotePreTimeout, NoteSteppedDown, NoteCompacted, NoteChangeGivenUp>;
 
 struct Note {
     template <typename Body>

@@ -1,11 +1,11 @@
 #include "core/hash.h"
-#include "core/members.h"
+#include "core/raft.h"
 
 namespace flotilla {
 
 void Raft::electionTimeout()
 {
-    if (!mayStand(m_identity, m_log, m_status.commitIndex))
+    if (!mayStand())
         resetElectionTimer(); // to never
     else if (m_options.preVote)
         askFirst();
@@ -105,14 +105,17 @@ Verdict Raft::handle(const Message &message, const RequestVote &request)
 
 Verdict Raft::handle(const Message &message, const RequestVoteReply &reply)
 {
+    const bool repeatsTerm = reply.voteGranted || reply.removed;
     const bool asked =
         reply.preVote ? std::holds_alternative<PreCandidate>(m_role)
-                            && (!reply.voteGranted || message.term == m_status.currentTerm.next())
+                            && (!repeatsTerm || message.term == m_status.currentTerm.next())
                       : std::holds_alternative<Candidate>(m_role) && isOfThisTerm(message);
     if (!asked || !m_members.allVoters().contains(message.from))
         return Verdict::NotExpected;
     if (reply.voteGranted)
         takeVote(message.from);
+    else if (reply.removed)
+        takeRemoval();
     return Verdict::Plain;
 }
 
@@ -191,11 +194,11 @@ void Raft::beginToLead()
 }
 
 /// "Election timeouts are chosen randomly from a fixed interval" (§5.2): a fresh draw for every
-/// wait.
+/// wait. An election is a vote for itself, so it also waits for the end of a lease that it has granted.
 void Raft::resetElectionTimer()
 {
     m_timerSet = m_now;
-    if (!mayStand(m_identity, m_log, m_status.commitIndex)) {
+    if (!mayStand()) {
         m_timerDue = Instant::never();
         return;
     }
@@ -203,7 +206,8 @@ void Raft::resetElectionTimer()
                                        static_cast<std::uint64_t>(m_now.micros));
     const Duration most =
         holds(Rule::RandomTimeouts) ? m_options.electionTimeoutMax : m_options.electionTimeoutMin;
-    m_timerDue = m_now + Duration{scaled(draw, m_options.electionTimeoutMin.micros, most.micros)};
+    const Instant from = std::max(m_now, m_noVoteBefore - m_options.electionTimeoutMin);
+    m_timerDue = from + Duration{scaled(draw, m_options.electionTimeoutMin.micros, most.micros)};
 }
 
 } // namespace flotilla

@@ -92,6 +92,17 @@ std::optional<std::vector<std::string>> wordsIn(std::string_view text)
     }
 }
 
+/// Returns a call's value. It is a part of the command if that ends with it, in quotes or not.
+SharedText valueOf(const Call &call, const CommandPtr &command)
+{
+    std::string_view text = command ? command->text : std::string_view();
+    if (text.ends_with('"'))
+        text.remove_suffix(1);
+    return text.ends_with(call.value)
+               ? SharedText(command, text.substr(text.size() - call.value.size()))
+               : SharedText(call.value);
+}
+
 } // namespace
 
 const char *callName(Call::Kind kind)
@@ -145,12 +156,38 @@ std::optional<Call> callIn(std::string_view text)
     return call;
 }
 
-std::string KeyValueStore::get(const std::string &key) const
+std::string applyCall(const Call &call, const CommandPtr &command, SharedText &value)
 {
-    if (!m_values)
-        return {};
-    const auto found = m_values->find(key);
-    return found == m_values->end() ? std::string() : found->second;
+    switch (call.kind) {
+    case Call::Kind::Get:
+        return std::string(value.view());
+    case Call::Kind::Put:
+        value = valueOf(call, command);
+        return "ok";
+    case Call::Kind::Append:
+        if (value.view().size() + call.value.size() > kMaxCommandBytes)
+            return "no";
+        value = SharedText(std::string(value.view()) + call.value);
+        return "ok";
+    case Call::Kind::Cas:
+        if (value.view() != call.old)
+            return "no";
+        value = SharedText(call.value);
+        return "ok";
+    }
+    return {};
+}
+
+SharedText KeyValueStore::value(const std::string &key) const
+{
+    const auto found = all().find(key);
+    return found == all().end() ? SharedText() : found->second;
+}
+
+const KeyValueStore::Values &KeyValueStore::all() const
+{
+    static const Values none;
+    return m_values ? *m_values : none;
 }
 
 KeyValueStore::Values &KeyValueStore::own()
@@ -162,28 +199,13 @@ KeyValueStore::Values &KeyValueStore::own()
     return *m_values;
 }
 
-std::string KeyValueStore::apply(const Call &call)
+std::string KeyValueStore::apply(const Call &call, const CommandPtr &command)
 {
-    switch (call.kind) {
-    case Call::Kind::Get:
-        return get(call.key);
-    case Call::Kind::Put:
-        own()[call.key] = call.value;
-        return "ok";
-    case Call::Kind::Append: {
-        std::string &value = own()[call.key];
-        if (value.size() + call.value.size() > kMaxCommandBytes)
-            return "no";
-        value += call.value;
-        return "ok";
-    }
-    case Call::Kind::Cas:
-        if (get(call.key) != call.old)
-            return "no";
-        own()[call.key] = call.value;
-        return "ok";
-    }
-    return {};
+    SharedText changed = value(call.key);
+    std::string answer = applyCall(call, command, changed);
+    if (call.kind != Call::Kind::Get && answer == "ok")
+        own()[call.key] = std::move(changed);
+    return answer;
 }
 
 } // namespace flotilla

@@ -1,5 +1,8 @@
 #pragma once
 
+#include "core/entry.h"
+#include "core/shared_text.h"
+
 #include <map>
 #include <memory>
 #include <optional>
@@ -28,27 +31,27 @@ struct Call {
 /// What a command's text says; nothing where it is not just as callText() writes it: a plain command.
 [[nodiscard]] std::optional<Call> callIn(std::string_view text);
 
-/// The key-value state machine: what is not there reads as "". Copies share what they hold until one
-/// of them is changed.
+/// Applies a call to the value of its key. Returns the value for get, otherwise "ok". Returns "no" for a cas
+/// that finds another value, and for an append whose result would be too long for a reply.
+/// command: the call as text, if there is one; the new value then shares its bytes.
+std::string applyCall(const Call &call, const CommandPtr &command, SharedText &value);
+
+/// The key-value state machine: what is not there reads as "". Copies share their values.
 class KeyValueStore {
 public:
-    /// The answer: the value to get, "ok" to all others; "no" to a cas that finds another value, and to an
-    /// append that would make one longer than a command may be: no answer could carry it.
-    std::string apply(const Call &call);
-    [[nodiscard]] std::string get(const std::string &key) const;
-    [[nodiscard]] std::size_t size() const { return m_values ? m_values->size() : 0; }
-    /// Calls visit(key, value) for each, by key.
-    template <typename Visit>
-    void forEach(Visit &&visit) const
+    using Values = std::map<std::string, SharedText>;
+
+    /// Returns the answer, as applyCall() does.
+    std::string apply(const Call &call, const CommandPtr &command = {});
+    [[nodiscard]] std::string get(const std::string &key) const
     {
-        if (m_values)
-            for (const auto &[key, value] : *m_values)
-                visit(key, value);
+        return std::string(value(key).view());
     }
+    [[nodiscard]] SharedText value(const std::string &key) const;
+    /// Returns all keys with their values. They stay at their addresses as long as this store is not changed.
+    [[nodiscard]] const Values &all() const;
 
 private:
-    using Values = std::map<std::string, std::string>;
-
     /// Of this store alone.
     Values &own();
 

@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-bool mayStand(const Identity &identity, const Log &log, Index commitIndex)
+bool isCandidateBy(const Identity &identity, const Log &log, Index commitIndex)
 {
     const auto isVoterBy = [&](const std::optional<Log::Members> &members) {
         return (members ? members->configuration.allVoters() : identity.voters)
@@ -16,6 +16,11 @@ bool mayStand(const Identity &identity, const Log &log, Index commitIndex)
                && isVoterBy(log.membersAt(latest->index.previous())));
 }
 
+bool Raft::mayStand() const
+{
+    return !m_isRemoved && isCandidateBy(m_identity, m_log, m_status.commitIndex);
+}
+
 void Raft::adoptMembers()
 {
     const auto latest = m_log.members();
@@ -24,17 +29,20 @@ void Raft::adoptMembers()
     if (members == m_members)
         return;
     m_members = members;
-    if (std::holds_alternative<Leader>(m_role))
+    if (auto *leader = std::get_if<Leader>(&m_role)) {
+        leader->departing =
+            m_options.quietWhenRemoved ? m_status.peers - m_members.members() : NodeSet();
         followMembers();
-    else if (m_timerDue.isNever() == mayStand(m_identity, m_log, m_status.commitIndex))
+    } else if (m_timerDue.isNever() == mayStand()) {
         resetElectionTimer();
+    }
 }
 
-/// A leader's peers are the other members.
+/// A leader's peers are the other members, and removed servers that have yet to learn of their removal.
 void Raft::followMembers()
 {
     auto &leader = std::get<Leader>(m_role);
-    NodeSet peers = m_members.members();
+    NodeSet peers = m_members.members() | leader.departing;
     peers.erase(m_identity.self);
     (m_status.peers - peers).forEach([&](NodeId gone) {
         m_status.nextIndex[gone.value] = m_status.matchIndex[gone.value] = {};
@@ -43,6 +51,7 @@ void Raft::followMembers()
         leader.snapshots.erase(gone);
         leader.behindLimit.erase(gone);
         leader.probed.erase(gone);
+        leader.catchingUp.erase(gone);
     });
     // "Reinitialized after election: nextIndex to leader last log index + 1, matchIndex to 0."
     (peers - m_status.peers).forEach([&](NodeId peer) {
@@ -61,15 +70,25 @@ bool Raft::changesMembers() const
            && (leader->wanted || m_members.isJoint() || m_membersIndex > m_status.commitIndex);
 }
 
+NodeSet Raft::joining() const
+{
+    const auto *leader = std::get_if<Leader>(&m_role);
+    return leader && leader->wanted ? leader->wanted->voters - m_members.voters : NodeSet();
+}
+
+/// A change to the present voters takes back one that still waits for its new voters.
 void Raft::take(const ChangeMembers &change)
 {
     auto *leader = std::get_if<Leader>(&m_role);
     // "A leader must have committed an entry of its term" before it changes members: the fault found in 2015.
     const bool hasCommitted = m_log.termAt(m_status.commitIndex) == m_status.currentTerm;
-    if (!leader || changesMembers() || isHandingOver() || change.voters.empty()
-        || (!hasCommitted && holds(Rule::CommitFirst)))
+    const bool mayBegin = !changesMembers() && !isHandingOver() && !change.voters.empty()
+                          && (hasCommitted || !holds(Rule::CommitFirst));
+    const bool takesBack = !joining().empty() && change.voters == m_members.voters;
+    if (!leader || !(mayBegin || takesBack))
         return;
     leader->wanted = Configuration{change.voters, {}, change.learners - change.voters};
+    leader->wantedSince = m_now;
     continueChange();
 }
 
@@ -94,7 +113,7 @@ void Raft::continueChange()
     if (!leader->wanted)
         return;
     const Configuration wanted = *leader->wanted;
-    const NodeSet joining = wanted.voters - m_members.voters;
+    const NodeSet joining = this->joining();
     const NodeSet unknown = joining - m_members.learners;
     // "New servers join the cluster as non-voting members … Once the new servers have caught up with the rest
     // of the cluster, the reconfiguration can proceed" (§6).
@@ -102,17 +121,35 @@ void Raft::continueChange()
         return appendMembers({m_members.voters,
                               {},
                               (m_members.learners | joining | wanted.learners) - m_members.voters});
-    bool haveCaughtUp = true;
+    NodeSet behind;
     joining.forEach([&](NodeId id) {
-        haveCaughtUp = haveCaughtUp && m_status.matchIndex[id.value] >= m_status.commitIndex;
+        if (m_status.matchIndex[id.value] < m_status.commitIndex)
+            behind.insert(id);
     });
-    if (!haveCaughtUp)
-        return;
+    if (!behind.empty())
+        return giveUpOnSilence(behind);
     leader->wanted.reset();
-    if (wanted.voters == m_members.voters || m_options.membership == Membership::Single)
+    // One entry is safe only if one voter differs (dissertation, 4.1), whatever the option is by now.
+    const std::size_t differing = (joining | (m_members.voters - wanted.voters)).size();
+    if (differing <= (m_options.membership == Membership::Single ? 1U : 0U))
         appendMembers(wanted);
     else
         appendMembers({m_members.voters, wanted.voters, wanted.learners});
+}
+
+/// A new server that is unavailable would block all other changes (dissertation, 4.2.1). It stays a learner.
+void Raft::giveUpOnSilence(NodeSet awaited)
+{
+    auto &leader = std::get<Leader>(m_role);
+    if (m_options.joinTimeout == Duration{})
+        return;
+    awaited.forEach([&](NodeId id) {
+        const Instant since = std::max(leader.wantedSince, leader.heard[id.value]);
+        if (!leader.wanted || m_now - since < m_options.joinTimeout)
+            return;
+        leader.wanted.reset();
+        note(NoteChangeGivenUp{id});
+    });
 }
 
 /// "The leader steps down (returns to follower state) once it has committed the C-new log entry" (§6).

@@ -31,6 +31,7 @@ struct RequestVoteReply {
 
     bool voteGranted = false;
     bool preVote = false;
+    bool removed = false; ///< the candidate has no vote in the committed configuration
     bool operator==(const RequestVoteReply &) const = default;
 };
 
@@ -44,6 +45,8 @@ struct AppendEntries {
     Index leaderCommit;
     /// Counts the leader's rounds of heartbeats, and comes back with the answer; 0 where nobody needs it.
     std::uint64_t round = 0;
+    /// With read=lease: the follower is asked not to vote for so many microseconds (dissertation, 6.4.1).
+    std::uint64_t lease = 0;
     bool operator==(const AppendEntries &) const = default;
 };
 
@@ -62,6 +65,7 @@ struct AppendEntriesReply {
     Index matchIndex; ///< prevLogIndex + number of entries on success, else 0
     std::optional<Conflict> conflict;
     std::uint64_t round = 0; ///< of the AppendEntries that it answers
+    std::uint64_t leaseShortBy = 0; ///< microseconds of the lease that the follower does not grant
     bool operator==(const AppendEntriesReply &) const = default;
 };
 
@@ -109,6 +113,7 @@ struct InstallSnapshot {
     std::uint64_t size = 0;   ///< of all chunks
     std::string data;
     std::uint64_t round = 0; ///< as of AppendEntries
+    std::uint64_t lease = 0; ///< as of AppendEntries
     bool operator==(const InstallSnapshot &) const = default;
 };
 
@@ -119,6 +124,7 @@ struct InstallSnapshotReply {
     std::uint64_t offset = 0; ///< of the chunk that it answers
     Index matchIndex;         ///< lastIncludedIndex once all chunks are there, else 0
     std::uint64_t round = 0;
+    std::uint64_t leaseShortBy = 0; ///< as of AppendEntriesReply
     bool operator==(const InstallSnapshotReply &) const = default;
 };
 
@@ -191,19 +197,21 @@ void forEachField(Is<RequestVote> auto &message, auto &&visit)
 
 void forEachField(Is<RequestVoteReply> auto &message, auto &&visit)
 {
-    auto &[voteGranted, preVote] = message;
+    auto &[voteGranted, preVote, removed] = message;
     visit("voteGranted", voteGranted);
     visit("preVote", preVote);
+    visit("removed", removed, bool{removed});
 }
 
 void forEachField(Is<AppendEntries> auto &message, auto &&visit)
 {
-    auto &[prevLogIndex, prevLogTerm, entries, leaderCommit, round] = message;
+    auto &[prevLogIndex, prevLogTerm, entries, leaderCommit, round, lease] = message;
     visit("prevLogIndex", prevLogIndex);
     visit("prevLogTerm", prevLogTerm);
     visit("entries", entries);
     visit("leaderCommit", leaderCommit);
     visit("round", round, round != 0);
+    visit("lease", lease, false);
 }
 
 void forEachField(Is<Conflict> auto &conflict, auto &&visit)
@@ -215,11 +223,12 @@ void forEachField(Is<Conflict> auto &conflict, auto &&visit)
 
 void forEachField(Is<AppendEntriesReply> auto &message, auto &&visit)
 {
-    auto &[success, matchIndex, conflict, round] = message;
+    auto &[success, matchIndex, conflict, round, leaseShortBy] = message;
     visit("success", success);
     visit("matchIndex", matchIndex);
     visit("conflict", conflict); // by the names of its own fields
     visit("round", round, round != 0);
+    visit("leaseShortBy", leaseShortBy, leaseShortBy != 0);
 }
 
 void forEachField(Is<Command> auto &command, auto &&visit)
@@ -249,7 +258,7 @@ void forEachField(Is<TimeoutNow> auto &, auto &&) {}
 
 void forEachField(Is<InstallSnapshot> auto &message, auto &&visit)
 {
-    auto &[lastIncludedIndex, lastIncludedTerm, offset, done, size, data, round] = message;
+    auto &[lastIncludedIndex, lastIncludedTerm, offset, done, size, data, round, lease] = message;
     visit("lastIncludedIndex", lastIncludedIndex);
     visit("lastIncludedTerm", lastIncludedTerm);
     visit("offset", offset);
@@ -257,15 +266,17 @@ void forEachField(Is<InstallSnapshot> auto &message, auto &&visit)
     visit("size", size, false);
     visit("data", data, false);
     visit("round", round, round != 0);
+    visit("lease", lease, false);
 }
 
 void forEachField(Is<InstallSnapshotReply> auto &message, auto &&visit)
 {
-    auto &[success, offset, matchIndex, round] = message;
+    auto &[success, offset, matchIndex, round, leaseShortBy] = message;
     visit("success", success);
     visit("offset", offset);
     visit("matchIndex", matchIndex);
     visit("round", round, round != 0);
+    visit("leaseShortBy", leaseShortBy, leaseShortBy != 0);
 }
 
 } // namespace flotilla

@@ -44,6 +44,12 @@ struct RaftOptions {
     std::optional<std::uint32_t> keepEntries = {}; ///< that a snapshot includes, for slow followers
     std::uint32_t chunk = 16384; ///< most bytes of a snapshot in one message
     Membership membership = Membership::Joint;
+    /// A change of members is given up if a new voter does not answer for this time; 0: never.
+    Duration joinTimeout = Duration::seconds(30);
+    /// A leader replaces an outdated snapshot that it sends, and keeps the entries that follow on it.
+    bool snapshotCatchUp = false;
+    /// A removed server learns of its removal and starts no more elections.
+    bool quietWhenRemoved = false;
     RuleSet broken = {}; ///< the rules that are off
 
     /// Half of compactAfter unless keepEntries says it.
@@ -70,6 +76,13 @@ struct RaftOptions {
 
 /// Most bytes of commands in one AppendEntries, unless its first entry alone is longer.
 inline constexpr std::size_t kMaxAppendBytes = 512 * 1024;
+/// Most bytes of its entries with their terms and sessions, so that it fits into a frame of 1 MiB.
+inline constexpr std::size_t kMaxAppendFrameBytes = 1024 * 1024 - 128;
+/// Bytes that an entry takes in a frame besides its text and its client's name.
+inline constexpr std::size_t kEntryFrameBytes = 22;
+
+/// A leader keeps nothing for a follower that has not answered for so many election timeouts.
+inline constexpr std::int64_t kSilentTimeouts = 10;
 
 /// How long a client waits for an answer before it tries the next server.
 inline constexpr Duration kClientPatience = Duration::millis(500);

@@ -30,32 +30,60 @@ bool Raft::hasMajorityOfVotes() const
 void Raft::beginRound()
 {
     auto &leader = std::get<Leader>(m_role);
-    if (!m_options.countsRounds())
-        return;
-    leader.openRounds.emplace_back(++leader.lastRound, m_now);
-    confirmRounds(); // a server alone is a majority
+    leader.lease = m_options.read == ReadBy::Lease ? m_options.electionTimeoutMin : Duration{};
+    if (m_options.countsRounds()) {
+        leader.rounds.push_back({++leader.lastRound, m_now, leader.lease});
+        confirmRounds(); // a server alone is a majority
+    } else if (!leader.rounds.empty()) {
+        leader.rounds.back().lease = {}; // its number is sent again, without asking for a lease
+    }
 }
 
-void Raft::heardFrom(NodeId peer, std::uint64_t round)
+/// round: that the peer confirms as a follower of this term; 0 for none.
+void Raft::heardFrom(NodeId peer, std::uint64_t round, std::uint64_t leaseShortBy)
 {
     auto &leader = std::get<Leader>(m_role);
     leader.heard[peer.value] = m_now;
-    if (round <= leader.lastRound && round > leader.round[peer.value]) {
-        leader.round[peer.value] = round;
-        confirmRounds();
+    if (!m_options.countsRounds() || round > leader.lastRound || round <= leader.round[peer.value])
+        return;
+    leader.round[peer.value] = round;
+    if (const Round *answered = findRound(round)) {
+        const Duration granted =
+            answered->lease - Duration{static_cast<std::int64_t>(leaseShortBy)};
+        Instant &until = leader.leaseUntil[peer.value];
+        until = std::max(until, answered->sent + granted);
     }
+    confirmRounds();
+}
+
+/// Returns nullptr if the round is too old.
+const Raft::Round *Raft::findRound(std::uint64_t number) const
+{
+    const auto &rounds = std::get<Leader>(m_role).rounds;
+    if (rounds.empty() || number < rounds.front().number)
+        return nullptr;
+    return &rounds[static_cast<std::size_t>(number - rounds.front().number)];
 }
 
 void Raft::confirmRounds()
 {
+    constexpr std::size_t kRoundsKept = 16; // for followers that answer after the majority
     auto &leader = std::get<Leader>(m_role);
     leader.confirmedRound =
         std::max(leader.confirmedRound, onMajority(leader.round, leader.lastRound));
-    auto &open = leader.openRounds;
-    for (; !open.empty() && open.front().first <= leader.confirmedRound; open.pop_front())
-        leader.confirmedSince = open.front().second;
-    while (!open.empty() && !isWithinLease(open.front().second))
-        open.pop_front(); // whenever it is confirmed, its time is over
+    if (const Round *confirmed = findRound(leader.confirmedRound))
+        leader.confirmedSince = confirmed->sent;
+    auto &rounds = leader.rounds;
+    while (!rounds.empty()
+           && (!isWithinLease(rounds.front().sent)
+               || (rounds.front().number <= leader.confirmedRound && rounds.size() > kRoundsKept)))
+        rounds.pop_front();
+}
+
+bool Raft::isSilent(NodeId peer) const
+{
+    return m_now - std::get<Leader>(m_role).heard[peer.value]
+           > m_options.electionTimeoutMax * kSilentTimeouts;
 }
 
 /// When a majority will have been silent for too long.
@@ -81,7 +109,11 @@ bool Raft::isWithinLease(std::optional<Instant> since) const
 /// current leader, it does not update its term or grant its vote" (§6; dissertation, 4.2.3).
 bool Raft::ignores(const RequestVote &request) const
 {
-    if (request.transfer || (!request.preVote && !m_options.checkQuorum))
+    if (request.transfer)
+        return false;
+    if (m_now < m_noVoteBefore) // whatever its options are by now
+        return true;
+    if (!request.preVote && !m_options.checkQuorum)
         return false;
     const auto *leader = std::get_if<Leader>(&m_role);
     return isWithinLease(leader ? leader->confirmedSince : m_heardLeader)

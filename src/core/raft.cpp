@@ -2,7 +2,6 @@
 
 #include "core/hash.h"
 #include "core/invariant.h"
-#include "core/members.h"
 
 #include <algorithm>
 
@@ -10,13 +9,13 @@ namespace flotilla {
 
 namespace {
 
-/// A question before an election, and the answer yes: there may never be such a term.
+/// A question before an election, and the answers that repeat its term: there may never be such a term.
 bool namesFutureTerm(const Message &message)
 {
     if (const auto *request = std::get_if<RequestVote>(&message.body))
         return request->preVote;
     const auto *reply = std::get_if<RequestVoteReply>(&message.body);
-    return reply && reply->preVote && reply->voteGranted;
+    return reply && reply->preVote && (reply->voteGranted || reply->removed);
 }
 
 } // namespace
@@ -53,7 +52,8 @@ Raft::Raft(const Identity &identity, const RaftOptions &options, PersistentState
            const Preset &preset)
     : m_identity(identity),
       m_timeoutSeed(hashOf(identity.seed, Draw::ElectionTimeout, identity.self.value)),
-      m_options(options), m_log(std::move(state.log)), m_now(now)
+      m_options(options), m_log(std::move(state.log)), m_noVoteBefore(preset.noVoteBefore),
+      m_now(now)
 {
     m_status.currentTerm = state.currentTerm;
     m_status.votedFor = state.votedFor;
@@ -103,8 +103,12 @@ FLOTILLA_FLAT void Raft::step(RaftInput input, Instant now, Effects &effects)
             answerReads();
         if (leader->transfer)
             continueTransfer();
+        if (!leader->departing.empty())
+            dismissDeparting();
     }
     stepDownIfRemoved();
+    if (m_options.quietWhenRemoved)
+        keepOwnRemoval();
 
     // Who answers unsaved, saves when its own timer fires.
     const bool ownTimer = std::holds_alternative<TimerDue>(input)
@@ -127,6 +131,10 @@ void Raft::take(const TimerDue &)
 void Raft::take(Received &received)
 {
     const Message &message = *received.message;
+    if (m_options.quietWhenRemoved && turnAwayRemoved(message)) {
+        note(NoteReceived{std::move(received.message), Verdict::Removed});
+        return;
+    }
     if (const auto *vote = std::get_if<RequestVote>(&message.body); vote && ignores(*vote)) {
         note(NoteReceived{std::move(received.message), Verdict::HearsLeader});
         return;
@@ -153,8 +161,7 @@ void Raft::take(const StandNow &stand)
 {
     if (std::holds_alternative<Leader>(m_role))
         return;
-    if (stand.atOnce && mayStand(m_identity, m_log, m_status.commitIndex)
-        && (m_options.preVote || m_options.checkQuorum))
+    if (stand.atOnce && mayStand() && (m_options.preVote || m_options.checkQuorum))
         startElection(true);
     else
         electionTimeout();
@@ -168,8 +175,7 @@ void Raft::take(const HeartbeatNow &)
 
 void Raft::take(const SetElectionTimer &timer)
 {
-    if (std::holds_alternative<Leader>(m_role)
-        || !mayStand(m_identity, m_log, m_status.commitIndex))
+    if (std::holds_alternative<Leader>(m_role) || !mayStand())
         return;
     m_timerSet = m_now;
     m_timerDue = timer.due;
@@ -179,8 +185,9 @@ void Raft::take(const Configure &configure)
 {
     const RaftOptions before = m_options;
     m_options = configure.options;
-    if (auto *leader = std::get_if<Leader>(&m_role); leader && !before.countsRounds())
-        leader->heard.fill(m_now); // nobody has counted until now
+    if (auto *leader = std::get_if<Leader>(&m_role);
+        leader && !before.countsRounds() && m_options.countsRounds())
+        leader->heard.fill(m_now); // check-quorum counts from now
     if (m_options.broken != before.broken)
         changed(); // what has to be on the disk may be another
     const bool leads = std::holds_alternative<Leader>(m_role);

@@ -72,13 +72,20 @@ struct Preset {
     Index commitIndex;
     bool leader = false;
     bool restarts = false; ///< it may have heard from a leader before it went down
+    Instant noVoteBefore = {}; ///< Raft::noVoteBefore() when it went down
+};
+
+/// The time in which a leader answers reads without a round of heartbeats, by its own clock.
+struct Lease {
+    Instant since;
+    Instant until;
 };
 
 /// One Raft server, without any I/O: step(input, now) -> effects. All instants are its own clock's.
 ///
 /// The rules of Figure 2 stand one function each: election.cpp (§5.2, §5.4.1), replication.cpp
 /// (§5.3, §5.4.2), sessions.cpp (§8). What the dissertation adds: quorum.cpp (6.2), transfer.cpp
-/// (3.10), reads.cpp (6.4), members.cpp (§6; 4.1).
+/// (3.10), reads.cpp (6.4), members.cpp (§6; 4.1), removal.cpp (4.2.3).
 class Raft {
 public:
     Raft(const Identity &identity, const RaftOptions &options, PersistentState state, Instant now,
@@ -93,8 +100,14 @@ public:
     [[nodiscard]] Instant timerSet() const { return m_timerSet; }
     /// It leads, and a change of members is under way.
     [[nodiscard]] bool changesMembers() const;
-    /// Since when it may answer reads by lease, for the minimum election timeout; nothing if it may not.
-    [[nodiscard]] std::optional<Instant> leaseSince() const;
+    /// Returns the new voters of a leader's change that can still be taken back.
+    [[nodiscard]] NodeSet joining() const;
+    /// Returns until when a leader takes no commands, since it hands its leadership over.
+    [[nodiscard]] Instant handsOverUntil() const;
+    /// Returns a leader's lease; nothing if it has none now.
+    [[nodiscard]] std::optional<Lease> lease() const;
+    /// Returns the end of the leases that it has granted. The host keeps it over a crash, as it does the options.
+    [[nodiscard]] Instant noVoteBefore() const { return m_noVoteBefore; }
     [[nodiscard]] const Status &status() const { return m_status; }
     [[nodiscard]] const Log &log() const { return m_log; }
     [[nodiscard]] const RaftOptions &options() const { return m_options; }
@@ -138,6 +151,12 @@ private:
         std::uint64_t next = 0;   ///< of the one after it
         bool isSent = false;      ///< the first one is under way
     };
+    /// A round of heartbeats.
+    struct Round {
+        std::uint64_t number = 0;
+        Instant sent;
+        Duration lease; ///< that its messages ask for
+    };
     struct Leader {
         /// Up to where entries were sent to each peer since its last refusal.
         std::array<Index, kMaxServers> sentIndex{};
@@ -156,7 +175,9 @@ private:
         std::uint64_t lastRound = 0;
         std::uint64_t confirmedRound = 0; ///< the last that a majority answered
         Instant confirmedSince;           ///< when that one was sent, or when it came to lead
-        std::deque<std::pair<std::uint64_t, Instant>> openRounds; ///< when each was sent
+        std::deque<Round> rounds;         ///< the latest ones, without gaps
+        Duration lease;                   ///< that its messages ask for
+        std::array<Instant, kMaxServers> leaseUntil{}; ///< by peer, as far as it has granted one
 
         /// With pipeline: where each AppendEntries ends that is not answered yet, by peer.
         std::array<std::vector<Index>, kMaxServers> inFlight{};
@@ -164,12 +185,15 @@ private:
         std::array<std::uint64_t, kMaxServers> probedFrom{}; ///< refusals of earlier rounds are old
 
         std::map<NodeId, Sending> snapshots = {}; ///< by peer
+        NodeSet catchingUp = {}; ///< peers that have answered a snapshot and still lack entries
+        NodeSet departing = {};  ///< peers that are removed and don't know it yet
 
         std::vector<Read> reads = {};
         std::uint64_t roundForReads = 0;
         std::optional<Transfer> transfer = {};
         /// The members that are wanted, until they are in the log.
         std::optional<Configuration> wanted = {};
+        Instant wantedSince;
         bool gaveLeaseUp = false; ///< another may lead before the lease runs out
     };
     using RoleState = std::variant<Follower, PreCandidate, Candidate, Leader>;
@@ -199,6 +223,7 @@ private:
     void install(SnapshotPtr snapshot);
     void compactWhenDue();
     FLOTILLA_RARE void compact();
+    [[nodiscard]] Index firstNeededByFollowers(Index most) const;
 
     // replication.cpp
     void hearLeader(NodeId leader);
@@ -223,7 +248,15 @@ private:
     void followMembers();
     void continueChange();
     FLOTILLA_RARE void appendMembers(const Configuration &members);
+    void giveUpOnSilence(NodeSet awaited);
     void stepDownIfRemoved();
+    [[nodiscard]] bool mayStand() const;
+
+    // removal.cpp
+    [[nodiscard]] bool turnAwayRemoved(const Message &message);
+    void takeRemoval();
+    void dismissDeparting();
+    void keepOwnRemoval();
 
     // quorum.cpp
     /// The sets of voters of each of which a majority has to agree. The second one may be empty.
@@ -231,7 +264,9 @@ private:
     [[nodiscard]] std::size_t majorityOf(NodeSet voters) const;
     [[nodiscard]] FLOTILLA_RARE bool hasMajorityOfVotes() const;
     FLOTILLA_APART void beginRound();
-    FLOTILLA_APART void heardFrom(NodeId peer, std::uint64_t round);
+    FLOTILLA_APART void heardFrom(NodeId peer, std::uint64_t round, std::uint64_t leaseShortBy);
+    [[nodiscard]] const Round *findRound(std::uint64_t number) const;
+    [[nodiscard]] bool isSilent(NodeId peer) const;
     FLOTILLA_RARE void confirmRounds();
     [[nodiscard]] FLOTILLA_RARE Instant quorumUntil() const;
     FLOTILLA_RARE void stepDownWithoutQuorum();
@@ -246,7 +281,7 @@ private:
     // reads.cpp
     FLOTILLA_RARE void takeRead(NodeId client, std::uint64_t op, std::string key);
     FLOTILLA_RARE void answerReads();
-    [[nodiscard]] bool holdsLease() const;
+    [[nodiscard]] std::uint64_t grantLease(std::uint64_t askedMicros);
 
     // sessions.cpp
     Verdict handle(const Message &message, const ClientRequest &request);
@@ -335,6 +370,8 @@ private:
     std::size_t m_repeatedVotes = 0;      ///< that count again (rule.countOnce=off)
     std::optional<Instant> m_heardLeader; ///< when it last did
     std::optional<Instant> m_restarted;
+    Instant m_noVoteBefore;
+    bool m_isRemoved = false;     ///< a member has said so, and no leader was heard since
     bool m_isToldToStand = false; ///< during a step only
 
     CommandPtr m_toPropose; ///< during a step only: what a client's request asks to append

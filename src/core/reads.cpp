@@ -9,19 +9,29 @@ void Raft::takeRead(NodeId client, std::uint64_t op, std::string key)
     leader.reads.push_back({client, op, std::move(key), leader.lastRound + 1, std::nullopt});
 }
 
-/// For the minimum election timeout after a majority has heard from it, nobody else is elected
-/// (dissertation, 6.4.1). It counts by its own clock, from when it sent the round that they answered.
-bool Raft::holdsLease() const
+/// A follower grants a lease for as long as its own options make it ignore candidates. Returns how many of
+/// the microseconds it does not grant.
+std::uint64_t Raft::grantLease(std::uint64_t askedMicros)
 {
-    const auto &leader = std::get<Leader>(m_role);
-    return m_options.read == ReadBy::Lease && !leader.gaveLeaseUp && leader.confirmedRound > 0
-           && isWithinLease(leader.confirmedSince);
+    const Duration most = m_options.checkQuorum ? m_options.electionTimeoutMin : Duration{};
+    const std::uint64_t granted = std::min(askedMicros, static_cast<std::uint64_t>(most.micros));
+    if (granted > 0)
+        m_noVoteBefore =
+            std::max(m_noVoteBefore, m_now + Duration{static_cast<std::int64_t>(granted)});
+    return askedMicros - granted;
 }
 
-std::optional<Instant> Raft::leaseSince() const
+/// Nobody else is elected while a majority of the current voters does not vote (dissertation, 6.4.1). The
+/// leader counts by its own clock, from when it sent the round that each of them answered.
+std::optional<Lease> Raft::lease() const
 {
     const auto *leader = std::get_if<Leader>(&m_role);
-    return leader && holdsLease() ? std::optional(leader->confirmedSince) : std::nullopt;
+    if (!leader || m_options.read != ReadBy::Lease || leader->gaveLeaseUp
+        || leader->confirmedRound == 0)
+        return std::nullopt;
+    const Instant until = std::min(onMajority(leader->leaseUntil, Instant::never()),
+                                   leader->confirmedSince + m_options.electionTimeoutMin);
+    return m_now < until ? std::optional(Lease{leader->confirmedSince, until}) : std::nullopt;
 }
 
 /// The leader "saves its current commit index in a local variable readIndex", "issues a new round of
@@ -34,7 +44,7 @@ void Raft::answerReads()
     if (!leader || leader->reads.empty()
         || m_log.termAt(m_status.commitIndex) != m_status.currentTerm)
         return;
-    const bool needsNoRound = holdsLease() || !holds(Rule::ConfirmRead);
+    const bool needsNoRound = lease() || !holds(Rule::ConfirmRead);
     std::erase_if(leader->reads, [&](Read &read) {
         if (!read.index)
             read.index = m_status.commitIndex;
@@ -46,6 +56,9 @@ void Raft::answerReads()
     });
     // One round serves all who wait for it.
     if (leader->reads.empty() || leader->roundForReads > leader->confirmedRound)
+        return;
+    // With read=log no round begins any more: the clients ask again, and are answered through the log.
+    if (!m_options.countsRounds() && leader->confirmedRound == leader->lastRound)
         return;
     sendHeartbeats();
     leader->roundForReads = leader->lastRound;

@@ -13,6 +13,7 @@ void Raft::hearLeader(NodeId leader)
     else
         becomeFollower(leader);
     m_heardLeader = m_now;
+    m_isRemoved = false;
     if (holds(Rule::HeartbeatReset))
         resetElectionTimer();
 }
@@ -28,20 +29,22 @@ Verdict Raft::handle(const Message &message, const AppendEntries &request)
     if (std::holds_alternative<Leader>(m_role))
         return Verdict::Contradiction; // two leaders of one term: no Raft server sends this
     hearLeader(message.from);
+    const std::uint64_t leaseShortBy = grantLease(request.lease);
+    const auto refuse = [&](Conflict conflict) {
+        send(message.from, AppendEntriesReply{false, {}, conflict, request.round, leaseShortBy});
+    };
 
     // "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches
     // prevLogTerm." The reply tells "the term of the conflicting entry and the first index it
     // stores for that term".
     if (request.prevLogIndex > m_log.lastIndex()) [[unlikely]] {
-        send(message.from,
-             AppendEntriesReply{false, {}, Conflict{m_log.lastIndex().next(), {}}, request.round});
+        refuse({m_log.lastIndex().next(), {}});
         return Verdict::NoSuchEntry;
     }
     if (const Term own = m_log.termAt(request.prevLogIndex);
         own != request.prevLogTerm && !m_log.isForgotten(request.prevLogIndex)
         && holds(Rule::PrevLogTerm)) [[unlikely]] {
-        const Index first = m_log.firstIndexOfTermAt(request.prevLogIndex);
-        send(message.from, AppendEntriesReply{false, {}, Conflict{first, own}, request.round});
+        refuse({m_log.firstIndexOfTermAt(request.prevLogIndex), own});
         return Verdict::TermMismatch;
     }
 
@@ -54,7 +57,8 @@ Verdict Raft::handle(const Message &message, const AppendEntries &request)
     const Index most = holds(Rule::LastNewEntry) ? lastNew : m_log.lastIndex();
     m_status.commitIndex = std::max(m_status.commitIndex, std::min(request.leaderCommit, most));
     const Index checked = holds(Rule::AckChecked) ? lastNew : m_log.lastIndex();
-    sendWhenSaved(message.from, AppendEntriesReply{true, checked, std::nullopt, request.round});
+    sendWhenSaved(message.from,
+                  AppendEntriesReply{true, checked, std::nullopt, request.round, leaseShortBy});
     return verdict;
 }
 
@@ -99,8 +103,8 @@ Verdict Raft::handle(const Message &message, const AppendEntriesReply &reply)
     Index &nextIndex = m_status.nextIndex[peer.value];
     const Index matchIndex = m_status.matchIndex[peer.value];
     leader->doubtsAcknowledgements |= answersUnsaved();
-    if (m_options.countsRounds())
-        heardFrom(peer, reply.round);
+    // A refusal without a conflict answers a message of an earlier term, and repeats that term's round.
+    heardFrom(peer, reply.success || reply.conflict ? reply.round : 0, reply.leaseShortBy);
 
     if (reply.success) [[likely]] {
         isStored(peer, reply.matchIndex);
@@ -121,6 +125,7 @@ Verdict Raft::handle(const Message &message, const AppendEntriesReply &reply)
         return Verdict::NotExpected;
     nextIndex = back;
     leader->sentIndex[peer.value] = back.previous();
+    leader->inFlight[peer.value].clear(); // what was sent behind the refused entries is refused too
     if (m_options.pipeline)
         probe(peer);
     return Verdict::Plain;
@@ -135,6 +140,8 @@ void Raft::isStored(NodeId peer, Index upTo)
     raise(m_status.nextIndex[peer.value], upTo.next());
     raise(leader.sentIndex[peer.value], upTo);
     leader.probed.erase(peer);
+    if (upTo >= m_log.lastIndex())
+        leader.catchingUp.erase(peer);
     std::erase_if(leader.inFlight[peer.value], [&](Index last) { return last <= upTo; });
 }
 
@@ -195,7 +202,7 @@ FLOTILLA_FLAT void Raft::replicateTo(NodeId peer)
         leader.inFlight[peer.value].push_back(last);
     }
     send(peer, AppendEntries{prev, m_log.termAt(prev), std::move(entries), m_status.commitIndex,
-                             leader.lastRound});
+                             leader.lastRound, static_cast<std::uint64_t>(leader.lease.micros)});
 }
 
 /// With pipeline, entries follow each other without waiting for answers (dissertation, 10.2.1), as soon as
@@ -207,12 +214,11 @@ bool Raft::mayGoOn(NodeId peer) const
     return !m_options.pipeline || leader.inFlight[peer.value].size() < most;
 }
 
-/// What was sent behind the refused entries is refused too: all of it counts as lost.
+/// After a refusal, one AppendEntries at a time finds out where the follower's log fits.
 void Raft::probe(NodeId peer)
 {
     auto &leader = std::get<Leader>(m_role);
     leader.probed.insert(peer);
-    leader.inFlight[peer.value].clear();
     beginRound();
     leader.probedFrom[peer.value] = leader.lastRound;
 }
@@ -223,9 +229,12 @@ std::vector<Entry> Raft::entriesFor(Index next) const
 {
     std::vector<Entry> entries = m_log.slice(next, m_options.maxEntries);
     std::size_t bytes = 0;
+    std::size_t framing = 0;
     const auto end = std::find_if(entries.begin(), entries.end(), [&](const Entry &entry) {
         bytes += entry.value().size();
+        framing += kEntryFrameBytes + (entry.command ? entry.command->client.size() : 0);
         return (bytes > kMaxAppendBytes && &entry != &entries.front())
+               || bytes + framing > kMaxAppendFrameBytes
                || (m_options.splitTerms && entry.term != entries.front().term);
     });
     entries.erase(end, entries.end());

@@ -1,7 +1,5 @@
 #include "core/raft.h"
 
-#include "core/members.h"
-
 namespace flotilla {
 
 /// "If the client's first choice is not the leader, that server will reject the client's request
@@ -66,8 +64,7 @@ void Raft::answerClient(NodeId client, std::uint64_t op, std::string answer)
 /// could send a client in circles for ever.
 void Raft::redirect(NodeId client, std::uint64_t op)
 {
-    const bool isOutdated = m_log.members() && !mayStand(m_identity, m_log, m_status.commitIndex)
-                            && m_heardLeader
+    const bool isOutdated = (m_log.members() || m_isRemoved) && !mayStand() && m_heardLeader
                             && m_now - *m_heardLeader > m_options.electionTimeoutMax;
     send(client, ClientReply{op, Outcome::Redirect, {}, isOutdated ? std::nullopt : knownLeader()});
 }

@@ -1,7 +1,9 @@
 #include "core/snapshot.h"
 
-#include "core/state_machine.h"
+#include "core/hash.h"
 
+#include <algorithm>
+#include <functional>
 #include <optional>
 #include <string_view>
 
@@ -9,11 +11,11 @@ namespace flotilla {
 
 namespace {
 
-constexpr int kNumberBytes = 8;
+constexpr std::size_t kNumberBytes = 8;
 
 void putField(std::string &out, std::uint64_t number)
 {
-    for (int i = 0; i < kNumberBytes; ++i)
+    for (std::size_t i = 0; i < kNumberBytes; ++i)
         out += static_cast<char>(number >> (8 * i) & 0xffU);
 }
 
@@ -69,8 +71,6 @@ private:
 std::optional<StateMachine> read(std::string_view data, LogSnapshot &facts)
 {
     StateMachine state;
-    if (data.empty())
-        return state;
     SnapshotReader reader(data);
     facts.logHash = reader.number();
     facts.configuration = {reader.servers(), reader.servers(), reader.servers()};
@@ -88,40 +88,73 @@ std::optional<StateMachine> read(std::string_view data, LogSnapshot &facts)
 
 } // namespace
 
+SnapshotData::SnapshotData(std::uint64_t logHash, const Configuration &configuration,
+                           StateMachine state)
+    : m_state(std::move(state))
+{
+    putField(m_head, logHash);
+    for (const NodeSet set : {configuration.voters, configuration.next, configuration.learners})
+        putField(m_head, std::uint64_t{set.bits()});
+    putField(m_head, m_state.sessions.size());
+    for (const auto &[client, session] : m_state.sessions) {
+        putField(m_head, client);
+        putField(m_head, session.op);
+        putField(m_head, session.answer);
+    }
+    putField(m_head, m_state.values.all().size());
+    m_size = m_head.size();
+    m_pairs.reserve(m_state.values.all().size());
+    for (const auto &pair : m_state.values.all()) {
+        m_size += 2 * kNumberBytes + pair.first.size() + pair.second.view().size();
+        m_pairs.push_back({m_size, &pair});
+    }
+}
+
+std::string SnapshotData::substr(std::size_t offset, std::size_t count) const
+{
+    offset = std::min(offset, m_size);
+    count = std::min(count, m_size - offset);
+    std::string bytes;
+    bytes.reserve(count);
+    const auto addPart = [&](std::string_view part, std::size_t end) {
+        const std::size_t begin = end - part.size();
+        bytes += part.substr(offset + bytes.size() - begin, count - bytes.size());
+    };
+    if (offset < m_head.size())
+        addPart(m_head, m_head.size());
+    auto pair = std::partition_point(m_pairs.begin(), m_pairs.end(),
+                                     [&](const Pair &each) { return each.end <= offset; });
+    for (std::string part; bytes.size() < count; ++pair) {
+        part.clear();
+        putField(part, pair->keyAndValue->first);
+        putField(part, pair->keyAndValue->second.view());
+        addPart(part, pair->end);
+    }
+    return bytes;
+}
+
+std::size_t SnapshotData::digest() const
+{
+    const std::hash<std::string_view> hash;
+    std::uint64_t all = hash(m_head);
+    for (const auto &[key, value] : m_state.values.all())
+        all = hashOf(all, hash(key), hash(value.view()));
+    return static_cast<std::size_t>(all);
+}
+
 SnapshotPtr makeSnapshot(LogSnapshot facts, const StateMachine &state)
 {
-    std::string &data = facts.data;
-    data.clear();
-    putField(data, facts.logHash);
-    for (const NodeSet set :
-         {facts.configuration.voters, facts.configuration.next, facts.configuration.learners})
-        putField(data, std::uint64_t{set.bits()});
-    putField(data, state.sessions.size());
-    for (const auto &[client, session] : state.sessions) {
-        putField(data, client);
-        putField(data, session.op);
-        putField(data, session.answer);
-    }
-    putField(data, state.values.size());
-    state.values.forEach([&](const std::string &key, const std::string &value) {
-        putField(data, key);
-        putField(data, value);
-    });
+    facts.data = SnapshotData(facts.logHash, facts.configuration, state);
     return std::make_shared<const LogSnapshot>(std::move(facts));
 }
 
-SnapshotPtr readSnapshot(Index lastIncludedIndex, Term lastIncludedTerm, std::string data)
+SnapshotPtr readSnapshot(Index lastIncludedIndex, Term lastIncludedTerm, std::string_view data)
 {
-    LogSnapshot facts{lastIncludedIndex, lastIncludedTerm, 0, {}, std::move(data)};
-    if (!read(facts.data, facts))
-        return nullptr;
-    return std::make_shared<const LogSnapshot>(std::move(facts));
-}
-
-StateMachine stateIn(const LogSnapshot &snapshot)
-{
-    LogSnapshot facts;
-    return read(snapshot.data, facts).value_or(StateMachine());
+    LogSnapshot facts{lastIncludedIndex, lastIncludedTerm, 0, {}, {}};
+    if (data.empty())
+        return std::make_shared<const LogSnapshot>(std::move(facts));
+    const auto state = read(data, facts);
+    return state ? makeSnapshot(std::move(facts), *state) : nullptr;
 }
 
 } // namespace flotilla

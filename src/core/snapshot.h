@@ -1,14 +1,43 @@
 #pragma once
 
 #include "core/configuration.h"
+#include "core/state_machine.h"
 #include "core/types.h"
 
 #include <memory>
 #include <string>
+#include <string_view>
+#include <vector>
 
 namespace flotilla {
 
-struct StateMachine;
+/// A snapshot as bytes, the same from every server: what is sent and stored. The bytes are made on request,
+/// from a state that shares its values with the server. So a snapshot takes little memory of its own.
+class SnapshotData {
+public:
+    /// No bytes, and an empty state.
+    SnapshotData() = default;
+    SnapshotData(std::uint64_t logHash, const Configuration &configuration, StateMachine state);
+
+    [[nodiscard]] std::size_t size() const { return m_size; }
+    [[nodiscard]] bool empty() const { return m_size == 0; }
+    /// Returns at most count bytes, from an offset on.
+    [[nodiscard]] std::string substr(std::size_t offset, std::size_t count = SIZE_MAX) const;
+    /// Returns a hash of all bytes, to compare snapshots within one program.
+    [[nodiscard]] std::size_t digest() const;
+    [[nodiscard]] const StateMachine &state() const { return m_state; }
+
+private:
+    struct Pair {
+        std::size_t end = 0; ///< offset of the byte after it
+        const KeyValueStore::Values::value_type *keyAndValue = nullptr; ///< in m_state
+    };
+
+    StateMachine m_state;
+    std::string m_head; ///< the bytes before the first key
+    std::vector<Pair> m_pairs;
+    std::size_t m_size = 0;
+};
 
 /// What takes the place of a log's beginning (§7): the state that its entries led to. It never changes.
 struct LogSnapshot {
@@ -18,8 +47,7 @@ struct LogSnapshot {
     /// "The latest configuration in the log as of last included index"; no voters: that which the run began
     /// with.
     Configuration configuration;
-    /// All of it as bytes, the same from every server: what is sent and stored.
-    std::string data;
+    SnapshotData data;
 };
 using SnapshotPtr = std::shared_ptr<const LogSnapshot>;
 
@@ -28,7 +56,10 @@ using SnapshotPtr = std::shared_ptr<const LogSnapshot>;
 /// Returns the snapshot whose data this is, or nullptr if it is none's. No data at all stands for a state
 /// with nothing in it.
 [[nodiscard]] SnapshotPtr readSnapshot(Index lastIncludedIndex, Term lastIncludedTerm,
-                                       std::string data);
-[[nodiscard]] StateMachine stateIn(const LogSnapshot &snapshot);
+                                       std::string_view data);
+[[nodiscard]] inline const StateMachine &stateIn(const LogSnapshot &snapshot)
+{
+    return snapshot.data.state();
+}
 
 } // namespace flotilla

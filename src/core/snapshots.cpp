@@ -37,7 +37,8 @@ void Raft::compact()
     // What changed in this turn has to be told though it is gone.
     const std::uint32_t kept = holds(Rule::SnapshotApplied) ? m_options.keptEntries() : 0;
     const Index before = m_log.firstIndex();
-    const Index first = std::max(before, Index{last.value - std::min(last.value, kept)}.next());
+    const Index first = std::max(
+        before, firstNeededByFollowers(Index{last.value - std::min(last.value, kept)}.next()));
     if (!m_compaction)
         m_compaction.emplace();
     if (m_changedFrom)
@@ -49,6 +50,24 @@ void Raft::compact()
     changed();
     m_status.mirror(m_log);
     note(NoteCompacted{});
+}
+
+/// Returns the first entry that a follower needs to catch up after a snapshot, if that is before `most`. Without
+/// these entries it would need the next snapshot, and under load the one after that.
+Index Raft::firstNeededByFollowers(Index most) const
+{
+    const auto *leader = std::get_if<Leader>(&m_role);
+    if (!leader || !m_options.snapshotCatchUp)
+        return most;
+    leader->catchingUp.forEach([&](NodeId peer) {
+        const auto sending = leader->snapshots.find(peer);
+        const Index has = needsSnapshot(peer) && sending != leader->snapshots.end()
+                              ? sending->second.snapshot->lastIncludedIndex
+                              : m_status.matchIndex[peer.value];
+        if (!isSilent(peer) && !m_log.isForgotten(has))
+            most = std::min(most, has.next());
+    });
+    return most;
 }
 
 /// "The leader must occasionally send snapshots to followers that lag behind": when it has "already
@@ -63,23 +82,27 @@ void Raft::sendSnapshot(NodeId peer)
 {
     auto &leader = std::get<Leader>(m_role);
     Sending &sending = leader.snapshots[peer];
-    if (!sending.snapshot)
-        sending.snapshot = m_log.snapshot();
+    // A snapshot is outdated if the entries that follow on it are gone.
+    if (!sending.snapshot
+        || (m_options.snapshotCatchUp && m_log.isForgotten(sending.snapshot->lastIncludedIndex)))
+        sending = {m_log.snapshot()};
     const LogSnapshot &snapshot = *sending.snapshot;
     std::string data = snapshot.data.substr(sending.offset, m_options.chunk);
     sending.isSent = true;
     sending.next = sending.offset + data.size();
     send(peer, InstallSnapshot{snapshot.lastIncludedIndex, snapshot.lastIncludedTerm,
                                sending.offset, sending.next == snapshot.data.size(),
-                               snapshot.data.size(), std::move(data), leader.lastRound});
+                               snapshot.data.size(), std::move(data), leader.lastRound,
+                               static_cast<std::uint64_t>(leader.lease.micros)});
 }
 
 /// The receiver's rules of InstallSnapshot (Figure 13).
 Verdict Raft::handle(const Message &message, const InstallSnapshot &chunk)
 {
+    std::uint64_t leaseShortBy = 0;
     const auto answer = [&](bool success, Index matchIndex = {}) {
-        sendWhenSaved(message.from,
-                      InstallSnapshotReply{success, chunk.offset, matchIndex, chunk.round});
+        sendWhenSaved(message.from, InstallSnapshotReply{success, chunk.offset, matchIndex,
+                                                         chunk.round, leaseShortBy});
     };
     // "1. Reply immediately if term < currentTerm."
     if (message.term < m_status.currentTerm) {
@@ -89,6 +112,7 @@ Verdict Raft::handle(const Message &message, const InstallSnapshot &chunk)
     if (std::holds_alternative<Leader>(m_role))
         return Verdict::Contradiction;
     hearLeader(message.from);
+    leaseShortBy = grantLease(chunk.lease);
     if (chunk.lastIncludedIndex <= m_status.commitIndex) { // it has all of that
         m_received = {};
         answer(true, chunk.done ? chunk.lastIncludedIndex : Index{});
@@ -145,8 +169,9 @@ Verdict Raft::handle(const Message &message, const InstallSnapshotReply &reply)
     if (!leader || !isOfThisTerm(message) || !m_status.peers.contains(peer)
         || reply.matchIndex > m_log.lastIndex())
         return Verdict::NotExpected;
-    if (m_options.countsRounds())
-        heardFrom(peer, reply.round);
+    // A refusal may answer a message of an earlier term, and repeat that term's round.
+    heardFrom(peer, reply.success ? reply.round : 0, reply.leaseShortBy);
+    leader->catchingUp.insert(peer);
     const auto sending = leader->snapshots.find(peer);
     if (sending == leader->snapshots.end() || sending->second.offset != reply.offset)
         return Verdict::NotExpected; // an earlier chunk, answered twice

@@ -1,4 +1,4 @@
-#include "core/members.h"
+#include "core/raft.h"
 
 namespace flotilla {
 
@@ -15,10 +15,15 @@ void Raft::take(const TransferTo &transfer)
         replicateTo(transfer.server);
 }
 
-bool Raft::isHandingOver() const
+Instant Raft::handsOverUntil() const
 {
     const auto *leader = std::get_if<Leader>(&m_role);
-    return leader && leader->transfer && m_now < leader->transfer->until;
+    return leader && leader->transfer ? leader->transfer->until : Instant{};
+}
+
+bool Raft::isHandingOver() const
+{
+    return m_now < handsOverUntil();
 }
 
 /// "The prior leader sends a TimeoutNow request to the target server", once that has all entries.
@@ -40,8 +45,7 @@ Verdict Raft::handle(const Message &message, const TimeoutNow &)
 {
     if (message.term < m_status.currentTerm)
         return Verdict::StaleTerm;
-    if (std::holds_alternative<Leader>(m_role)
-        || !mayStand(m_identity, m_log, m_status.commitIndex))
+    if (std::holds_alternative<Leader>(m_role) || !mayStand())
         return Verdict::NotExpected;
     m_isToldToStand = true; // after the message is noted
     return Verdict::Plain;

@@ -17,6 +17,8 @@ inline constexpr std::size_t kMaxServers = 15;
 inline constexpr std::size_t kMaxClients = 32;
 /// Most bytes in one command.
 inline constexpr std::size_t kMaxCommandBytes = 64 * 1024;
+/// Most bytes in the name of a command's client.
+inline constexpr std::size_t kMaxClientNameBytes = 255;
 
 /// The paper's logical clock (§5.1); 0 stands before the first election.
 struct Term {

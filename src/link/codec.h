@@ -10,9 +10,6 @@
 
 namespace flotilla {
 
-/// Most bytes in a client's name on the wire.
-inline constexpr std::size_t kMaxClientNameBytes = 255;
-
 // A frame as bytes: the fields in the order of the structs, little endian; texts stand behind their
 // length. What belongs to the way over TCP (length, place, checksums) is in frame_stream.h.
 

@@ -83,6 +83,9 @@ Result<PersistentState> Node::openStore(const PersistentState &disk, bool first,
         auto written = m_store->begin();
         const auto vote = disk.votedFor;
         if (written)
+            written = m_store->saveMembers(
+                MemberList::of(m_options.cluster, names, m_options.firstVoters));
+        if (written)
             written =
                 m_store->save(disk.currentTerm, vote ? names.of(*vote) : "", disk.log.firstIndex(), disk.log);
         if (written)

@@ -35,6 +35,7 @@ struct NodeOptions {
     /// All endpoints of a run have the same; who has another one talks to none of them.
     Guard guard{RunKey::make()};
     QString cluster = {}; ///< whose the file is
+    NodeSet firstVoters = {}; ///< as the run began
 };
 
 /// Where a server listens.
@@ -57,6 +58,8 @@ public:
     void bringUp(const EndpointStart &start, const Names &names);
     /// The same as it once stood, in the middle of a run; disk: what a server's file is to hold.
     void bringBack(Endpoint endpoint, const PersistentState &disk, const Names &names);
+    /// Sets the names of all endpoints, after one was added.
+    void setNames(const Names &names) { m_names = names; }
     /// Connects to a server that listens.
     void dial(const Door &door);
     /// Sends what it had sent before it was brought back, and what is still under way.

@@ -222,7 +222,8 @@ std::string Drive::query(std::optional<NodeId> wanted) const
             appendEntry(out, server.log.at(at), names);
         }
         out += "],\"applied\":[";
-        for (Index at = begin; server.up && at <= server.status.lastApplied; at = at.next()) {
+        for (Index at = begin; server.up && at <= server.status.lastApplied && server.log.has(at);
+             at = at.next()) {
             out += at > begin ? ",{\"index\":" : "{\"index\":";
             appendNumber(out, at.value);
             out += ",\"value\":";

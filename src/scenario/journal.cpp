@@ -2,12 +2,12 @@
 
 #include "core/hash.h"
 #include "scenario/parser.h"
+#include "store/member_list.h"
 
 #include <QDir>
 #include <QSaveFile>
 
 #include <algorithm>
-#include <limits>
 #include <tuple>
 #include <utility>
 
@@ -16,6 +16,8 @@ namespace flotilla {
 namespace {
 
 constexpr QByteArrayView kSealWord = "# seal ";
+/// A correction that changes the course of runs raises the number, and adds its signs to CorrectionWatch.
+constexpr std::string_view kRevisionLine = "# Raft revision 2\n";
 constexpr QFile::Permissions kOwnersAlone = QFile::ReadOwner | QFile::WriteOwner;
 
 std::uint64_t sealOf(std::uint64_t before, std::string_view lines, Instant now)
@@ -100,23 +102,34 @@ bool isAnother(const QString &folder, const Engine &run)
     return !end || *end > run.now() || !readSealed(QDir(folder).filePath(Journal::fileName()));
 }
 
-/// What an earlier run has left here goes to `earlier-1`, under the same names, or to the next free number.
-void keepEarlier(const QString &folder)
+/// Returns the names of the files in which a run and its branches are recorded.
+QStringList recordsIn(const QDir &folder)
+{
+    return folder.entryList({Journal::fileName(), WrittenMark(Journal::fileName()).fileName(),
+                             QStringLiteral("branches.ini"), QStringLiteral("left-*.flotilla")},
+                            QDir::Files);
+}
+
+/// Makes the folder `earlier-1`, or the one with the next free number.
+QDir newEarlierFolder(const QDir &folder)
 {
     constexpr int kMostKept = 10'000;
-    const QDir from(folder);
-    const QStringList files =
-        from.entryList({Journal::fileName(), WrittenMark(Journal::fileName()).fileName(),
-                        QStringLiteral("branches.ini"), QStringLiteral("left-*.flotilla")},
-                       QDir::Files);
-    if (files.isEmpty())
-        return;
     const auto name = [](int number) { return QStringLiteral("earlier-%1").arg(number); };
     int number = 1;
-    while (!from.mkdir(name(number)) && number < kMostKept)
+    while (!folder.mkdir(name(number)) && number < kMostKept)
         ++number;
+    return {folder.filePath(name(number))};
+}
+
+/// What an earlier run has left here goes to a folder of its own, under the same names.
+void keepEarlier(const QDir &from)
+{
+    const QStringList files = recordsIn(from);
+    if (files.isEmpty())
+        return;
+    const QDir to = newEarlierFolder(from);
     for (const QString &file : files)
-        QFile::rename(from.filePath(file), from.filePath(name(number) + u'/' + file));
+        QFile::rename(from.filePath(file), to.filePath(file));
 }
 
 } // namespace
@@ -137,7 +150,8 @@ Result<Done> Journal::begin(const QString &folder, const RunSetup &begun, const 
     m_lines = {};
     m_actions = 0;
     m_seal = 0;
-    const std::string text = sealed(beginningOf(begun) + linesSince(run), run.now());
+    const std::string text =
+        sealed(beginningOf(begun) + std::string(kRevisionLine) + linesSince(run), run.now());
     m_mark.emplace(name);
     m_mark->write(0); // a kill between the two files leaves a journal without a mark
     // The one before stays until this one is whole.
@@ -152,6 +166,25 @@ Result<Done> Journal::begin(const QString &folder, const RunSetup &begun, const 
         return failed(m_file.errorString());
     m_size = size;
     return Done{};
+}
+
+Result<QString> Journal::keepCopy(const QString &folder, const QString &files) const
+{
+    QFileInfoList all = QDir(files).entryInfoList(
+        {QStringLiteral("*.db"), QStringLiteral("*.db-mark"), QStringLiteral("*.db-wal"),
+         QStringLiteral("*.db-journal"), MemberList::fileName()},
+        QDir::Files);
+    for (const QString &record : recordsIn(folder))
+        all << QFileInfo(QDir(folder), record);
+    const QDir to = newEarlierFolder(folder);
+    for (const QFileInfo &each : std::as_const(all))
+        if (QFile file(each.filePath()); !file.copy(to.filePath(each.fileName())))
+            return Error{QStringLiteral("%1 cannot be copied to %2 (%3)")
+                             .arg(each.fileName(), QDir::toNativeSeparators(to.path()),
+                                  file.errorString())
+                             .toStdString(),
+                         Fault::Environment};
+    return to.path();
 }
 
 Result<Done> Journal::goOn(const Engine &run)
@@ -208,16 +241,14 @@ Result<JournalledRun> readJournalFile(const QString &fileName)
     const auto sealed = readSealed(fileName);
     if (!sealed)
         return sealed.error();
-    // It is Flotilla's own, of whatever length.
-    auto script =
-        parseScript(fileName, sealed->lines,
-                    {std::numeric_limits<qsizetype>::max(), std::numeric_limits<int>::max()});
+    auto script = parseScript(fileName, sealed->lines, kRecordLimits);
     if (!script)
         return script.error();
     auto run = recordOf(*script);
     if (!run)
         return run.error();
-    return JournalledRun{*std::move(run), sealed->endIsMissing};
+    return JournalledRun{*std::move(run), sealed->endIsMissing,
+                         !sealed->lines.contains(QByteArrayView(kRevisionLine))};
 }
 
 Result<JournalledRun> readJournal(const QString &folder)

@@ -26,6 +26,7 @@ public:
     Result<Done> goOn(const Engine &run) override;
     Result<Done> leave(int branch) override;
     void tell(const Branches &branches) override;
+    [[nodiscard]] Result<QString> keepCopy(const QString &folder, const QString &files) const override;
 
 private:
     [[nodiscard]] std::string linesSince(const Engine &run);
@@ -47,6 +48,7 @@ private:
 struct JournalledRun {
     RunRecord run;
     bool endIsMissing = false; ///< its last piece was not written whole, and is left out
+    bool isOfEarlierRaft = false; ///< it was written before the latest corrections of Raft
 };
 [[nodiscard]] Result<JournalledRun> readJournal(const QString &folder);
 [[nodiscard]] Result<JournalledRun> readJournalFile(const QString &fileName);

@@ -11,8 +11,10 @@
 #include <QStringList>
 
 #include <functional>
+#include <limits>
 #include <list>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 namespace flotilla {
@@ -40,6 +42,8 @@ public:
 
     /// Returns the syntax and purpose of every command.
     [[nodiscard]] static QString help();
+    /// Returns the names of the options of `set`, the rules included.
+    [[nodiscard]] static QStringList optionNames();
 
     /// One line: its statement, or nothing for a blank one. number: from 1.
     Result<std::optional<Statement>> read(const QString &text, int number);
@@ -114,7 +118,7 @@ private:
     std::optional<double> share(const Value &value);
     std::optional<bool> onOff(const Value &value);
     std::optional<QString> text(const Value &value);
-    std::optional<std::string> command(const Value &value);
+    std::optional<std::string> command(const Value &value, std::size_t most = kMaxCommandBytes);
 
     // parser_names.cpp
     /// The names that stand before the first option.
@@ -150,7 +154,8 @@ private:
     Reading readCreate();
     Reading readClient();
     bool readPresetLog(const Word &word, std::vector<Term> &log);
-    bool readValues(const Word &word, std::vector<std::string> &values);
+    bool readValues(const Word &word, std::vector<std::string> &values,
+                    std::size_t mostBytes = kMaxCommandBytes);
     /// Whose command an entry is, and its number, as Command has them; without a client: a configuration's.
     using Sessions = std::vector<std::pair<std::string, std::uint64_t>>;
     bool readSessions(const Word &word, Sessions &sessions);
@@ -286,6 +291,13 @@ struct ScenarioLimits {
     qsizetype bytes = kMaxScenarioBytes;
     int lines = kMaxScenarioLines;
 };
+
+/// Of a recorded run, which is as long as the run and holds all of its first state.
+inline constexpr ScenarioLimits kRecordLimits{std::numeric_limits<qsizetype>::max(),
+                                              std::numeric_limits<int>::max()};
+/// The first line of a recorded run.
+inline constexpr std::string_view kRecordHeading =
+    "# A recorded run: playing it gives the same trace, byte for byte.";
 
 /// Reads a whole file, and refuses it whole at the first thing that is wrong.
 [[nodiscard]] Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,

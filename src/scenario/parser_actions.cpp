@@ -563,7 +563,9 @@ Parser::Reading Parser::readSettle()
                             settle.rounds = static_cast<std::uint32_t>(n.value_or(0));
                             return n.has_value();
                         }};
-    if (!readOptions(QStringLiteral("settle"), {rounds}))
+    const Option mayFail{QStringLiteral("mayFail"),
+                         [&](const Word &) { return settle.mayFail = true; }, true};
+    if (!readOptions(QStringLiteral("settle"), {rounds, mayFail}))
         return std::nullopt;
     return line::Do{settle, std::nullopt};
 }

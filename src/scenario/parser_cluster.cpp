@@ -121,6 +121,13 @@ std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
                             Words{{"joint", Membership::Joint}, {"single", Membership::Single}},
                             QStringLiteral("joint or single"));
          }},
+        {QStringLiteral("joinTimeout"),
+         [=, this, &change](const Word &option) {
+             const Value *value = single(option);
+             return value && into(change.joinTimeout, duration(*value));
+         }},
+        {QStringLiteral("quietWhenRemoved"), onOffInto(change.quietWhenRemoved)},
+        {QStringLiteral("snapshotCatchUp"), onOffInto(change.snapshotCatchUp)},
         {QStringLiteral("compactAfter"), countInto(change.compactAfter, 0)},
         {QStringLiteral("keepEntries"), countInto(change.keepEntries, 0)},
         {QStringLiteral("chunk"), countInto(change.chunk, 1, kMaxCommandBytes)},
@@ -145,6 +152,16 @@ std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
                                return on.has_value();
                            }});
     return options;
+}
+
+QStringList Parser::optionNames()
+{
+    OptionsChange change;
+    Parser parser{QString()};
+    QStringList names;
+    for (const Option &option : parser.raftOptions(change))
+        names << option.name;
+    return names;
 }
 
 Parser::Option Parser::seedOption(std::optional<std::uint64_t> &seed)

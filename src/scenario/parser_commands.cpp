@@ -77,7 +77,7 @@ const std::vector<Parser::Verb> &Parser::verbs()
          "expect [not] CHECK"},
         {"mark", &Parser::readMark, When::Run, "count messages from here", "mark NAME"},
         {"settle", &Parser::readSettle, When::Run, "bring the cluster to rest",
-         "settle [rounds=40]"},
+         "settle [rounds=40] [mayFail]"},
         {"transfer", &Parser::readTransfer, When::Run, "hand the leadership over",
          "transfer LEADER SERVER"},
         {"compact", &Parser::readCompact, When::Run, "take a snapshot", "compact SERVER"},

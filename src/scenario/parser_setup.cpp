@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <set>
 
 namespace flotilla {
 
@@ -16,10 +17,10 @@ bool Parser::needsSetUp(const QString &verb, int column)
     return false;
 }
 
-bool Parser::readValues(const Word &word, std::vector<std::string> &values)
+bool Parser::readValues(const Word &word, std::vector<std::string> &values, std::size_t mostBytes)
 {
     for (const Value &value : word.values) {
-        const auto one = command(value);
+        const auto one = command(value, mostBytes);
         if (!one)
             return false;
         values.push_back(*one);
@@ -248,7 +249,7 @@ Parser::Reading Parser::readLedger()
     options.push_back({QStringLiteral("from"), [&](const Word &option) {
                            const Value *value = single(option);
                            const auto at =
-                               value ? number(*value, 1, std::uint64_t{1} << 30) : std::nullopt;
+                               value ? number(*value, 1, (std::uint64_t{1} << 31) - 1) : std::nullopt;
                            from = at.value_or(1);
                            return at.has_value();
                        }});
@@ -283,18 +284,12 @@ Parser::Reading Parser::readLedger()
 RunSetup Parser::setup() const
 {
     RunSetup setup = m_setup;
-    std::vector<bool> has;
-    const auto add = [&](Index at) {
-        has.resize(std::max<std::size_t>(has.size(), at.value + std::size_t{1}), false);
-        const bool fresh = !has[at.value];
-        has[at.value] = true;
-        return fresh;
-    };
+    std::set<Index> has;
     for (const LedgerRow &row : m_setup.ledger)
-        add(row.index);
+        has.insert(row.index);
     for (const ServerSetup &server : m_setup.servers)
         for (Index at = server.state.log.firstIndex(); at <= server.preset.commitIndex; at = at.next())
-            if (add(at)) {
+            if (has.insert(at).second) {
                 const Entry &entry = server.state.log.at(at);
                 setup.ledger.push_back({at, entry, {}, entry.term, {}});
             }

@@ -52,6 +52,12 @@ bool Parser::readSessions(const Word &word, Sessions &sessions)
                                        .arg(value.text));
             return false;
         }
+        if (static_cast<std::size_t>(value.text.left(dot).toUtf8().size()) > kMaxClientNameBytes) {
+            complain(value.column,
+                     QStringLiteral("the name of this client is too long: write at most %1 bytes")
+                         .arg(kMaxClientNameBytes));
+            return false;
+        }
         const auto op =
             number({value.text.mid(dot + 1), false, value.column}, 1, std::uint64_t{1} << 52);
         if (!op)
@@ -80,7 +86,8 @@ std::vector<Parser::Option> Parser::snapshotOptions(SnapshotWords &words)
         {QStringLiteral("holds"),
          [this, &words](const Word &option) {
              words.column = option.column;
-             return readValues(option, words.holds);
+             // A key and a value can each be as long as a command, and twice that in quotes.
+             return readValues(option, words.holds, 5 * kMaxCommandBytes);
          }},
         {QStringLiteral("answered"),
          [this, &words](const Word &option) {
@@ -123,7 +130,7 @@ std::optional<SnapshotPtr> Parser::snapshotOf(const SnapshotWords &words)
     StateMachine state;
     for (const std::string &text : words.holds) {
         const auto call = callIn(text);
-        if (!call)
+        if (!call || call->value.size() > kMaxCommandBytes)
             return complain(words.column,
                             QStringLiteral("\"%1\" is not a command such as \"put x 1\": write one")
                                 .arg(QString::fromStdString(text)));
@@ -132,6 +139,10 @@ std::optional<SnapshotPtr> Parser::snapshotOf(const SnapshotWords &words)
     for (std::size_t i = 0; i < words.answered.size(); ++i)
         state.sessions[words.answered[i].first] = {words.answered[i].second, words.answers[i]};
     const auto [term, index] = *words.last;
+    // This is the record of a snapshot that `inject` made up without bytes.
+    if (words.logHash == 0U && state.values.all().empty() && state.sessions.empty()
+        && words.members.voters.empty())
+        return readSnapshot(index, term, {});
     return makeSnapshot(
         {index, term, words.logHash.value_or(hashOf(term.value, index.value)), words.members, {}},
         state);

@@ -245,16 +245,16 @@ std::optional<QString> Parser::text(const Value &value)
         QStringLiteral("%1 must be a text: put it in \"double quotes\"").arg(told(value.text)));
 }
 
-std::optional<std::string> Parser::command(const Value &value)
+std::optional<std::string> Parser::command(const Value &value, std::size_t most)
 {
     const auto result = text(value);
     if (!result)
         return std::nullopt;
     std::string bytes = result->toStdString();
-    if (bytes.size() > kMaxCommandBytes)
-        return complain(value.column, QStringLiteral("this text has %1 bytes: write at most %2")
-                                          .arg(bytes.size())
-                                          .arg(kMaxCommandBytes));
+    if (bytes.size() > most)
+        return complain(
+            value.column,
+            QStringLiteral("this text has %1 bytes: write at most %2").arg(bytes.size()).arg(most));
     return bytes;
 }
 

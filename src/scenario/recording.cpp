@@ -1,5 +1,6 @@
 #include "scenario/recording.h"
 
+#include "scenario/parser.h"
 #include "scenario/script.h"
 #include "schedule/action.h"
 
@@ -45,7 +46,10 @@ std::string extensionsText(const RaftOptions &options)
            + " compactAfter=" + std::to_string(options.compactAfter)
            + (options.keepEntries ? " keepEntries=" + std::to_string(*options.keepEntries) : "")
            + " chunk=" + std::to_string(options.chunk)
-           + " membership=" + membershipName(options.membership);
+           + " membership=" + membershipName(options.membership)
+           + " joinTimeout=" + durationText(options.joinTimeout)
+           + " snapshotCatchUp=" + onOff(options.snapshotCatchUp)
+           + " quietWhenRemoved=" + onOff(options.quietWhenRemoved);
 }
 
 bool usesExtensions(const RunSetup &setup)
@@ -144,14 +148,13 @@ private:
 std::string snapshotText(const LogSnapshot &snapshot, const Names &names)
 {
     const auto comma = [](const std::string &list) { return list.empty() ? "" : ","; };
-    const StateMachine state = stateIn(snapshot);
+    const StateMachine &state = stateIn(snapshot);
     std::string text = " snapshot=" + std::to_string(snapshot.lastIncludedTerm.value) + "."
                        + std::to_string(snapshot.lastIncludedIndex.value)
                        + " logHash=" + std::to_string(snapshot.logHash);
     std::string holds;
-    state.values.forEach([&](const std::string &key, const std::string &value) {
-        holds += comma(holds) + quoted(callText({Call::Kind::Put, key, value, {}}));
-    });
+    for (const auto &[key, value] : state.values.all())
+        holds += comma(holds) + quoted(callText({Call::Kind::Put, key, std::string(value.view()), {}}));
     std::string answered;
     std::string answers;
     for (const auto &[client, session] : state.sessions) {
@@ -189,16 +192,22 @@ std::string presetLine(const ServerSetup &server, const Names &names)
     return line + (preset.leader ? " state=Leader\n" : "\n");
 }
 
+/// True if a row follows from the first preset that has its entry as committed.
+bool isPreset(const LedgerRow &row, const RunSetup &setup)
+{
+    for (const ServerSetup &server : setup.servers)
+        if (row.index <= server.preset.commitIndex && server.state.log.has(row.index))
+            return server.state.log.at(row.index) == row.entry && row.leaderTerm == row.entry.term;
+    return false;
+}
+
 /// The rows that no preset says: those that an earlier run has left, in stretches without a gap.
 std::string ledgerLines(const RunSetup &setup)
 {
     const Names names = setup.names();
-    Index said;
-    for (const ServerSetup &server : setup.servers)
-        said = std::max(said, server.preset.commitIndex);
     std::string lines;
     for (std::size_t i = 0; i < setup.ledger.size();) {
-        if (setup.ledger[i].index <= said) {
+        if (isPreset(setup.ledger[i], setup)) {
             ++i;
             continue;
         }
@@ -214,6 +223,13 @@ std::string ledgerLines(const RunSetup &setup)
                  + " leaderTerms=" + terms + "\n";
     }
     return lines;
+}
+
+/// Only `advance` for all servers moves the time of the run.
+Duration timeTakenBy(const Action &action)
+{
+    const auto *advance = std::get_if<act::Advance>(&action);
+    return advance && advance->servers.empty() ? advance->by : Duration{};
 }
 
 } // namespace
@@ -240,7 +256,11 @@ std::string RecordedLines::done(const RecordedAction &recorded, const Names &nam
 {
     const std::string before = passed(recorded.at, recorded.turnsFirst);
     m_turnsTold = 0;
-    return before + actionText(recorded.action, names) + "\n";
+    // An `at` line for this time would handle the events that a resumed server has missed too early.
+    m_at = m_at + timeTakenBy(recorded.action);
+    const auto *settle = std::get_if<act::Settle>(&recorded.action);
+    return before + actionText(recorded.action, names)
+           + (settle && settle->mayFail ? " mayFail\n" : "\n");
 }
 
 std::string RecordedLines::passed(Instant at, std::uint64_t turnsFirst)
@@ -260,7 +280,7 @@ std::string RecordedLines::passed(Instant at, std::uint64_t turnsFirst)
 std::string beginningOf(const RunSetup &setup)
 {
     const Names names = setup.names();
-    std::string text = "# A recorded run: playing it gives the same trace, byte for byte.\n";
+    std::string text = std::string(kRecordHeading) + "\n";
     text += serverLines(setup);
     for (const ServerSetup &server : setup.servers)
         text += presetLine(server, names);
@@ -302,6 +322,7 @@ Result<RunRecord> recordOf(const Script &recording)
         } else if (const auto *act = std::get_if<line::Do>(&statement.what); act && !act->leader) {
             run.actions.push({end.at, end.turnsFirst, act->action});
             end.turnsFirst = 0;
+            end.at = end.at + timeTakenBy(act->action);
         } else if (!std::holds_alternative<line::Bookmark>(statement.what)
                    && !std::holds_alternative<line::SetUp>(statement.what)) {
             return Error{QStringLiteral("%1:%2: this is not a line of a recorded run: %3")

@@ -1,5 +1,6 @@
 #include "scenario/run_folder.h"
 
+#include "cluster/stored_run.h"
 #include "scenario/journal.h"
 #include "scenario/natural_order.h"
 #include "scenario/parser.h"
@@ -131,7 +132,7 @@ RunSetup setupOf(const QStringList &servers, const QStringList &clients, std::ui
 std::optional<RunSetup> storedSetup(const QString &root, const QString &files,
                                     const QByteArray &lines)
 {
-    const auto list = MemberList::read(files);
+    const auto list = storedMembers(files);
     const Members present = withFiles(files);
     const Members known = list ? list->servers : present;
     auto setup = parsed(root, lines);
@@ -150,6 +151,15 @@ std::optional<RunSetup> storedSetup(const QString &root, const QString &files,
     if (members.size() > kMaxServers)
         return std::nullopt;
     return withMembers(setup ? *setup : setupOf({}, {QStringLiteral("C1")}, 1), members);
+}
+
+bool journalListsServers(const QString &root, const QString &files)
+{
+    const auto setup = journalled(root);
+    const Members listed = setup ? membersOf(*setup) : Members();
+    const Members present = withFiles(files);
+    return std::all_of(present.begin(), present.end(),
+                       [&](const MemberList::Member &member) { return has(listed, member.name); });
 }
 
 QString liveFolder(const QString &root, const QString &told)

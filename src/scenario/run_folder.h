@@ -23,6 +23,9 @@ namespace flotilla {
 [[nodiscard]] std::optional<RunSetup> storedSetup(const QString &root, const QString &files,
                                                   const QByteArray &lines = {});
 
+/// True if the journal in root names all servers that have files, so that storedSetup() does not guess their order.
+[[nodiscard]] bool journalListsServers(const QString &root, const QString &files);
+
 /// Returns the folder whose files go on, in a run's folder: the newest branch's that has come up, or the
 /// run's own. told: the one that was written down last, relative to the root; "" for none.
 [[nodiscard]] QString liveFolder(const QString &root, const QString &told = {});

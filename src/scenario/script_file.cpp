@@ -107,7 +107,10 @@ Result<Script> loadScript(const QString &fileName)
                 .arg(fileName, file.errorString())
                 .toStdString(),
             Fault::BadInput};
-    const QByteArray bytes = file.read(kMaxScenarioBytes + 1);
+    QByteArray bytes = file.read(kMaxScenarioBytes + 1);
+    const bool isRecord = bytes.startsWith(QByteArrayView(kRecordHeading));
+    if (isRecord)
+        bytes += file.readAll();
     if (file.error() != QFileDevice::NoError)
         return Error{
             QStringLiteral(
@@ -115,7 +118,7 @@ Result<Script> loadScript(const QString &fileName)
                 .arg(fileName, file.errorString())
                 .toStdString(),
             Fault::BadInput};
-    auto script = parseScript(fileName, bytes);
+    auto script = parseScript(fileName, bytes, isRecord ? kRecordLimits : ScenarioLimits());
     if (!script)
         if (const QString why = whyNotScenario(
                 fileName, kindOf(bytes.first(std::min(bytes.size(), qsizetype{kSniffedBytes}))));

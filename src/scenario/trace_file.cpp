@@ -65,7 +65,7 @@ public:
             const bool isOver = m_read == m_size;
             // Behind a CR at the end of a piece there may be the LF that belongs to it.
             const bool isWhole = cut.hasEnd && (cut.length < rest.size() || rest.back() == '\n');
-            if (isWhole || (isOver && !rest.empty()) || rest.size() > TraceReader::kMostLineBytes) {
+            if (isWhole || (isOver && !rest.empty()) || rest.size() > TraceReader::mostBytesOf(rest)) {
                 m_at += static_cast<qsizetype>(cut.length);
                 return std::optional(cut.line);
             }
@@ -84,7 +84,9 @@ public:
 private:
     Result<Done> readOn()
     {
-        const QByteArray bytes = m_source->read(std::min(kBytesAtOnce, m_size - m_read));
+        // A long line is searched for its end after each piece, so the pieces grow with it.
+        const qint64 piece = std::max<qint64>(kBytesAtOnce, (m_text.size() - m_at) / 4);
+        const QByteArray bytes = m_source->read(std::min(piece, m_size - m_read));
         if (m_file.error() != QFileDevice::NoError)
             return cannotRead();
         if (bytes.isEmpty())

@@ -98,6 +98,9 @@ void OptionsChange::applyTo(RaftOptions &options) const
     assign(options.compactAfter, compactAfter);
     assign(options.chunk, chunk);
     assign(options.membership, membership);
+    assign(options.joinTimeout, joinTimeout);
+    assign(options.snapshotCatchUp, snapshotCatchUp);
+    assign(options.quietWhenRemoved, quietWhenRemoved);
     if (keepEntries)
         options.keepEntries = keepEntries;
     rulesOff.forEach([&](Rule rule) { options.broken.insert(rule); });

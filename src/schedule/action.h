@@ -31,6 +31,9 @@ struct OptionsChange {
     std::optional<std::uint32_t> keepEntries;
     std::optional<std::uint32_t> chunk;
     std::optional<Membership> membership;
+    std::optional<Duration> joinTimeout;
+    std::optional<bool> snapshotCatchUp;
+    std::optional<bool> quietWhenRemoved;
     std::optional<bool> invariants;
     RuleSet rulesOff = {};
     RuleSet rulesOn = {};
@@ -188,6 +191,7 @@ struct Compact { ///< it takes a snapshot of what it has applied
 };
 struct Settle {
     std::uint32_t rounds = 40;
+    bool mayFail = false; ///< the run goes on if it does not come to rest; a trace doesn't show this
 };
 
 } // namespace act

@@ -215,6 +215,9 @@ std::string textOf(const act::Set &set, const Names &names)
     line.given("read", change.read, readByName).given("compactAfter", change.compactAfter, number);
     line.given("keepEntries", change.keepEntries, number).given("chunk", change.chunk, number);
     line.given("membership", change.membership, membershipName);
+    line.given("joinTimeout", change.joinTimeout, durationText);
+    line.given("snapshotCatchUp", change.snapshotCatchUp, switchText);
+    line.given("quietWhenRemoved", change.quietWhenRemoved, switchText);
     line.given("invariants", change.invariants, switchText);
     for (const auto &[rules, value] : {std::pair(change.rulesOff, "off"), {change.rulesOn, "on"}})
         rules.forEach([&line, to = value](Rule rule) { // clang captures no binding before 16

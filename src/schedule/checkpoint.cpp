@@ -50,7 +50,8 @@ namespace {
 
 Result<Done> runTo(Engine &engine, Instant at, std::uint64_t turnsFirst)
 {
-    if (auto done = engine.run(at); !done)
+    // The events that a resumed server has missed are due earlier, and count as those of this time.
+    if (auto done = engine.now() < at ? engine.run(at) : Done{}; !done)
         return done;
     while (engine.turnsAtThisInstant() < turnsFirst) {
         const auto stepped = engine.step(at + Duration{1});

@@ -165,6 +165,7 @@ FLOTILLA_FLAT void Endpoint::finish(Turn &turn, Effects &effects)
                        facts.hasLogChanged = raft.takeLogChange(facts.logChange);
                        turn.timer = {global(raft.timerSet()), global(raft.nextTimer())};
                        facts.changesMembers = raft.changesMembers();
+                       facts.plans = {raft.joining(), raft.handsOverUntil(), raft.noVoteBefore()};
                        facts.lease =
                            raft.options().read == ReadBy::Lease ? leaseOf(raft) : TimerView();
                        turn.stateHash = raft.stateHash();
@@ -180,9 +181,8 @@ FLOTILLA_FLAT void Endpoint::finish(Turn &turn, Effects &effects)
 
 TimerView Endpoint::leaseOf(const Raft &raft) const
 {
-    const auto since = raft.leaseSince();
-    const Duration length = raft.options().electionTimeoutMin;
-    return since ? TimerView{global(*since), global(*since + length)} : TimerView();
+    const auto lease = raft.lease();
+    return lease ? TimerView{global(lease->since), global(lease->until)} : TimerView();
 }
 
 Turn Endpoint::report(Instant at)

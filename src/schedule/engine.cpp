@@ -24,10 +24,13 @@ std::uint64_t momentAt(const Timeline &timeline, Instant now, std::uint64_t seq)
     return moment;
 }
 
+/// An endpoint's turns of one instant stay in their order: a timer that a message has made due has
+/// the smaller key, but follows that message.
 FLOTILLA_APART void sortByKey(Turns &turns)
 {
-    std::stable_sort(turns.begin(), turns.end(),
-                     [](const Turn &a, const Turn &b) { return a.key < b.key; });
+    std::stable_sort(turns.begin(), turns.end(), [](const Turn &a, const Turn &b) {
+        return std::pair(a.key.instant, a.key.endpoint) < std::pair(b.key.instant, b.key.endpoint);
+    });
 }
 
 } // namespace
@@ -120,8 +123,9 @@ TraceHeader Engine::header() const
     return header;
 }
 
-EndpointStart Engine::serverStart(NodeId id, const Preset &preset, bool first) const
+EndpointStart Engine::serverStart(NodeId id, Preset preset, bool first) const
 {
+    preset.noVoteBefore = m_run.plans[id.value].noVoteBefore;
     return {id,
             m_run.now,
             m_run.servers[id.value].clockOffset,
@@ -150,7 +154,7 @@ std::uint64_t Engine::firstOpOf(const std::string &client) const
     std::uint64_t last = 0;
     for (const ServerSetup &server : m_run.setup.servers) {
         if (const SnapshotPtr &snapshot = server.state.log.snapshot()) {
-            const StateMachine state = stateIn(*snapshot);
+            const StateMachine &state = stateIn(*snapshot);
             if (const auto session = state.sessions.find(client); session != state.sessions.end())
                 last = std::max(last, session->second.op);
         }

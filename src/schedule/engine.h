@@ -130,7 +130,7 @@ protected:
     /// All of the run but its endpoints; between two calls only.
     [[nodiscard]] const EngineState &state() const { return m_run; }
     [[nodiscard]] bool isRestored() const { return m_isRestored; }
-    [[nodiscard]] EndpointStart serverStart(NodeId id, const Preset &preset, bool first) const;
+    [[nodiscard]] EndpointStart serverStart(NodeId id, Preset preset, bool first) const;
     /// What a server's disk holds.
     [[nodiscard]] PersistentState diskOf(NodeId server) const;
     /// The messages under way whose bytes a receiver holds or awaits, each once, in the order in which
@@ -255,12 +255,15 @@ private:
     Result<ActionResult> apply(const act::Learner &learner);
     [[nodiscard]] std::optional<Error> whyNotChanged(const act::Reconfig &reconfig) const;
     [[nodiscard]] std::optional<Error> whyNotChanged(const act::Learner &learner) const;
+    [[nodiscard]] Error changeUnderWay(const ServerView &leader) const;
     [[nodiscard]] std::optional<Error> whyNotChanged(const ServerView &leader, NodeSet voters,
                                                      NodeSet learners) const;
     Result<ActionResult> changeMembers(NodeId leader, NodeSet voters, NodeSet learners);
     FLOTILLA_RARE void noteMembers(const ServerView &changed);
     /// The way back from an action that can't be done now; it leaves no trace.
     [[nodiscard]] std::optional<Error> whyNot(const Action &action) const;
+    [[nodiscard]] std::optional<Error> whyNotProposed(NodeId server) const;
+    [[nodiscard]] std::optional<Error> whyNotInjected(const Message &message) const;
     [[nodiscard]] std::optional<Error> whyNotRebuilt(NodeId server) const;
     /// Tells and records the action at hand, once: with the first that comes of it.
     FLOTILLA_RARE void tellAction();
@@ -276,6 +279,7 @@ private:
     void setLinks(NodeId server, bool up);
     void afterCrash(NodeId server);
     Result<Done> settleRound();
+    void recordAsUnsettled();
     [[nodiscard]] bool isSettled() const;
 
     EngineState m_run;

@@ -81,6 +81,23 @@ std::optional<Error> Engine::mustBeAwake(NodeId server, const char *verb) const
                      .arg(std::string(verb), m_run.names.of(server))};
 }
 
+std::optional<Error> Engine::whyNotProposed(NodeId id) const
+{
+    if (auto error = mustBeAwake(id, "propose"))
+        return error;
+    const ServerView &server = m_run.servers[id.value];
+    if (server.status.role != Role::Leader)
+        return Error{phrase("Engine", "propose %1: it is not the leader (%2 in term %3); "
+                                      "propose to the leader, or use submit")
+                         .arg(server.name, std::string(roleName(server.status.role)),
+                              std::to_string(server.status.currentTerm.value))};
+    if (m_run.now + server.clockOffset < m_run.plans[id.value].handsOverUntil)
+        return Error{phrase("Engine", "propose %1: it is handing its leadership over and takes no "
+                                      "new commands; wait for the next leader")
+                         .arg(server.name)};
+    return std::nullopt;
+}
+
 std::optional<Error> Engine::whyNot(const Action &action) const
 {
     using Why = std::optional<Error>;
@@ -122,9 +139,7 @@ std::optional<Error> Engine::whyNot(const Action &action) const
             },
             [&](const act::Timeout &a) -> Why { return mustBeAwake(a.server, "timeout"); },
             [&](const act::Heartbeat &a) -> Why { return mustBeAwake(a.server, "heartbeat"); },
-            [&](const act::Inject &a) -> Why {
-                return a.message.to.isServer() ? mustBeAwake(a.message.to, "inject") : std::nullopt;
-            },
+            [&](const act::Inject &a) -> Why { return whyNotInjected(a.message); },
             [&](const act::Crash &a) -> Why { return mustBeUp(a.server, "crash"); },
             [&](const act::Restart &a) -> Why {
                 for (const NodeId id : a.servers)
@@ -144,16 +159,8 @@ std::optional<Error> Engine::whyNot(const Action &action) const
             [&](const act::Resume &a) -> Why { return mustBeUp(a.server, "resume"); },
             [&](const act::Persist &a) -> Why { return mustBeAwake(a.server, "persist"); },
             [&](const act::Propose &a) -> Why {
-                if (auto error = mustBeAwake(a.server, "propose"))
+                if (auto error = whyNotProposed(a.server))
                     return error;
-                if (m_run.servers[a.server.value].status.role != Role::Leader)
-                    return Error{
-                        phrase("Engine", "propose %1: it is not the leader (%2 in term %3); "
-                                         "propose to the leader, or use submit")
-                            .arg(m_run.names.of(a.server),
-                                 std::string(roleName(m_run.servers[a.server.value].status.role)),
-                                 std::to_string(
-                                     m_run.servers[a.server.value].status.currentTerm.value))};
                 return tooLong(a.text);
             },
             [&](const act::Transfer &a) -> Why {
@@ -385,6 +392,7 @@ void Engine::afterCrash(NodeId id)
     server.leader.reset();
     server.timer = server.lease = {};
     server.changesMembers = false;
+    m_run.plans[id.value] = {{}, {}, m_run.plans[id.value].noVoteBefore};
     server.status = {};
     server.status.currentTerm = disk.currentTerm;
     server.status.votedFor = disk.votedFor;
@@ -475,10 +483,6 @@ Result<ActionResult> Engine::apply(const act::Propose &propose)
     const Term term = m_run.servers[propose.server.value].status.currentTerm;
     if (auto done = input(propose.server, Propose{makeCommand(propose.text)}); !done)
         return done.error();
-    if (m_run.servers[propose.server.value].log.lastIndex() < at)
-        return Error{phrase("Engine", "propose %1: it is handing its leadership over and takes no "
-                                      "new commands; wait for the next leader")
-                         .arg(m_run.names.of(propose.server))};
     return ActionResult{at, term};
 }
 

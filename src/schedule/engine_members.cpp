@@ -35,13 +35,29 @@ void Engine::noteMembers(const ServerView &changed)
         m_run.members = readMembers(m_run.servers, m_run.setup.voters);
 }
 
+Error Engine::changeUnderWay(const ServerView &leader) const
+{
+    const NodeSet joining = m_run.plans[leader.id.value].joining;
+    if (joining.empty())
+        return Error{phrase("Engine", "another change of members is under way at %1; let time run "
+                                      "until it is done")
+                         .arg(leader.name)};
+    const auto list = [this](NodeSet servers) {
+        std::string text;
+        servers.forEach([&](NodeId id) { text += (text.empty() ? "" : ",") + m_run.names.of(id); });
+        return text;
+    };
+    return Error{phrase("Engine",
+                        "another change of members is under way at %1, which waits for "
+                        "%2; let time run, or take it back with \"reconfig %1 voters=%3\"")
+                     .arg(leader.name, list(joining), list(leader.members.voters))};
+}
+
 std::optional<Error> Engine::whyNotChanged(const ServerView &leader, NodeSet voters,
                                            NodeSet learners) const
 {
     if (leader.changesMembers)
-        return Error{phrase("Engine", "another change of members is under way at %1; let time run "
-                                      "until it is done")
-                         .arg(leader.name)};
+        return changeUnderWay(leader);
     if (voters == leader.members.voters && learners == leader.members.learners)
         return Error{phrase("Engine", "these are the members already; name others").arg()};
     const RaftOptions &options = m_run.options[leader.id.value];
@@ -68,6 +84,8 @@ std::optional<Error> Engine::whyNotChanged(const act::Reconfig &reconfig) const
                                       "\"reconfig leader\"")
                          .arg(leader.name)};
     const NodeSet voters = setOf(reconfig.voters);
+    if (!m_run.plans[leader.id.value].joining.empty() && voters == leader.members.voters)
+        return std::nullopt; // it takes the waiting change back
     return whyNotChanged(leader, voters,
                          (reconfig.learners ? setOf(*reconfig.learners) : leader.members.learners)
                              - voters);
@@ -83,6 +101,9 @@ std::optional<Error> Engine::whyNotChanged(const act::Learner &learner) const
                          .arg(who)};
     if (auto error = mustBeAwake(leader->id, "learner"))
         return error;
+    if (learner.how == act::Learner::How::Remove
+        && m_run.plans[leader->id.value].joining.contains(learner.server))
+        return std::nullopt; // it takes the waiting change back
     const bool isAdded = learner.how == act::Learner::How::Add;
     const Configuration &members = leader->members;
     if (members.voters.contains(learner.server))

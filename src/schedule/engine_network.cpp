@@ -1,4 +1,5 @@
 #include "schedule/engine.h"
+#include "trace/phrases.h"
 #include "trace/timeline_recorder.h"
 
 #include <algorithm>
@@ -197,6 +198,25 @@ Result<ActionResult> Engine::apply(const act::Delay &delay)
         if (const auto due = m_run.schedule.flight(handle).due)
             m_run.schedule.setDue(handle, *due + delay.by);
     return ActionResult{};
+}
+
+/// A made-up message may be wrong in any way, but it has to fit into a frame and name servers of this run.
+std::optional<Error> Engine::whyNotInjected(const Message &message) const
+{
+    if (message.to.isServer())
+        if (auto error = mustBeAwake(message.to, "inject"))
+            return error;
+    const auto *request = std::get_if<ClientRequest>(&message.body);
+    if (!request || !request->command)
+        return std::nullopt;
+    if (request->command->client.size() > kMaxClientNameBytes)
+        return Error{phrase("Engine", "inject: the name of the client has %1 bytes; write at most %2")
+                         .arg(std::to_string(request->command->client.size()),
+                              std::to_string(kMaxClientNameBytes))};
+    if (Entry{{}, request->command}.configuration())
+        return Error{phrase("Engine", "inject: op=%1 needs a client; add for example client=%2")
+                         .arg(std::to_string(request->command->op), m_run.names.of(message.from))};
+    return std::nullopt;
 }
 
 Result<ActionResult> Engine::apply(const act::Inject &inject)

@@ -49,8 +49,10 @@ void Engine::record(Turn &turn, std::uint32_t messageId, bool scheduled)
             recordNote(turn, note, messageId);
     // A new leader fills in what it knows to be committed and the ledger lacks; a leader's commit
     // adds what is new. A trace has these lines after all notes and before all sends.
-    const Index complete = m_run.ledger.completeUpTo();
-    const bool fillsIn = status && status->commitIndex > complete && status->role == Role::Leader;
+    const bool leads = status && status->role == Role::Leader;
+    const Index complete =
+        leads ? m_run.ledger.completeUpTo(m_run.servers[self.value].log.firstIndex()) : Index{};
+    const bool fillsIn = leads && status->commitIndex > complete;
     if (fillsIn)
         offerToLedger(self, *status, complete.next(), status->commitIndex);
     for (const Note &note : turn.notes)
@@ -112,6 +114,7 @@ void Engine::recordFacts(const Turn &turn, const ServerFacts &facts)
     server.timer = turn.timer;
     server.lease = facts.lease;
     server.changesMembers = facts.changesMembers;
+    m_run.plans[id.value] = facts.plans;
     if (facts.hasLogChanged) {
         if (facts.logChange.isInstalled)
             server.log.install(facts.logChange.snapshot);
@@ -165,6 +168,9 @@ FLOTILLA_APART void Engine::recordNote(const Turn &turn, const Note &note, std::
                         [](const NoteSteppedDown &down) -> EventBody {
                             return what::StepDown{down.isRemoved};
                         },
+                        [](const NoteChangeGivenUp &givenUp) -> EventBody {
+                            return what::GiveUpChange{givenUp.silent};
+                        },
                         [&](const NoteCompacted &) -> EventBody {
                             const Index last = note.status.snapshotIndex;
                             return what::Compact{last, m_run.servers[self.value].log.termAt(last),
@@ -183,7 +189,7 @@ FLOTILLA_APART void Engine::recordNote(const Turn &turn, const Note &note, std::
 FLOTILLA_APART void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Index to)
 {
     const Log &log = m_run.servers[leader.value].log;
-    for (Index at = from; at <= std::min(to, log.lastIndex()); at = at.next()) {
+    for (Index at = std::max(from, log.firstIndex()); at <= to && log.has(at); at = at.next()) {
         LedgerRow row{at, log.at(at), m_run.names.of(leader), status.currentTerm, m_run.now};
         const auto answer = m_run.ledger.offer(row);
         if (std::holds_alternative<LedgerModel::Written>(answer)) {
@@ -292,7 +298,7 @@ FLOTILLA_APART void Engine::watchCalls(const Turn &turn)
     const NodeId client = turn.key.endpoint;
     for (const Note &note : turn.notes) {
         if (const auto *invoked = std::get_if<NoteInvoked>(&note.body))
-            m_run.linearizability.called(client, *invoked->command, m_run.now);
+            m_run.linearizability.called(client, invoked->command, m_run.now);
         const auto *returned = std::get_if<NoteReturned>(&note.body);
         if (!returned)
             continue;

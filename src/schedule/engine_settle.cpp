@@ -63,6 +63,18 @@ Result<Done> Engine::settleRound()
     return done;
 }
 
+/// A settle that fails has had its effects. It is recorded so that a replay has them too, and goes on.
+void Engine::recordAsUnsettled()
+{
+    tellAction();
+    std::size_t place = m_run.recording.size() - 1;
+    while (!std::holds_alternative<act::Settle>(m_run.recording[place].action))
+        --place; // a server that could not save has crashed since
+    RecordedAction recorded = m_run.recording[place];
+    std::get<act::Settle>(recorded.action).mayFail = true;
+    m_run.recording.replace(place, std::move(recorded));
+}
+
 Result<ActionResult> Engine::apply(const act::Settle &settle)
 {
     if (auto healed = apply(act::Heal{}); !healed)
@@ -85,8 +97,9 @@ Result<ActionResult> Engine::apply(const act::Settle &settle)
                 return done.error();
         }
     }
-    if (isSettled())
+    if (isSettled() || settle.mayFail)
         return ActionResult{};
+    recordAsUnsettled();
     return Error{
         "settle: after " + std::to_string(settle.rounds)
         + " rounds the servers that are up are not in sync; a majority of the voters must be "

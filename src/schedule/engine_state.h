@@ -73,6 +73,7 @@ struct EngineState {
     std::array<CommandPtr, kMaxClients> openCommands; ///< of the clients; null: none
     std::bitset<kMaxClients> isOutside;               ///< those that stand for other programs
     std::vector<RaftOptions> options;
+    std::array<ServerPlans, kMaxServers> plans{}; ///< as reported last, also by servers that are down
     /// What stands on a server's disk where that may be other than what it holds, and of one that is
     /// down.
     std::vector<PersistentState> onDisk;

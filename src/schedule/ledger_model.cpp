@@ -1,6 +1,7 @@
 #include "schedule/ledger_model.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace flotilla {
 
@@ -10,9 +11,32 @@ LedgerModel::LedgerModel(const std::vector<LedgerRow> &rows, Index begin) : m_be
         offer(row);
 }
 
+LedgerModel::Ranges::const_iterator LedgerModel::rangeOf(Index at) const
+{
+    const auto after = m_ranges.upper_bound(at);
+    if (after == m_ranges.begin())
+        return m_ranges.end();
+    const auto range = std::prev(after);
+    return at < range->first.plus(range->second.size()) ? range : m_ranges.end();
+}
+
 bool LedgerModel::has(Index at) const
 {
-    return at >= m_begin && at > m_gone && (at <= completeUpTo() || m_beyond.count(at) > 0);
+    return at > m_gone && rangeOf(at) != m_ranges.end();
+}
+
+const LedgerRow &LedgerModel::at(Index at) const
+{
+    const auto range = rangeOf(at);
+    return range->second[at.value - range->first.value];
+}
+
+Index LedgerModel::completeUpTo(Index first) const
+{
+    Index missing = std::max(first, m_begin);
+    for (auto range = rangeOf(missing); range != m_ranges.end(); range = rangeOf(missing))
+        missing = range->first.plus(range->second.size());
+    return missing.previous();
 }
 
 LedgerModel::Answer LedgerModel::offer(LedgerRow row)
@@ -35,32 +59,26 @@ LedgerModel::Answer LedgerModel::offer(LedgerRow row)
                        + ", though a leader of term " + std::to_string(m_highestLeaderTerm.value)
                        + " has committed before it"};
     m_highestLeaderTerm = row.leaderTerm;
-    if (index != completeUpTo().next()) {
-        m_beyond.emplace(index, std::move(row));
-        return Written{};
-    }
-    m_rows.push(std::move(row));
-    for (auto next = m_beyond.begin();
-         next != m_beyond.end() && next->first == completeUpTo().next();
-         next = m_beyond.erase(next))
-        m_rows.push(std::move(next->second));
+    const auto before = rangeOf(index.previous());
+    m_ranges[before == m_ranges.end() ? index : before->first].push(std::move(row));
+    ++m_size;
     return Written{};
 }
 
 void LedgerModel::letGoUpTo(Index last)
 {
-    m_gone = std::max(m_gone, std::min(last, completeUpTo()));
-    m_rows.letGoBefore(m_gone.next().value - m_begin.value);
+    m_gone = std::max(m_gone, last);
+    for (auto &[first, rows] : m_ranges)
+        if (first <= m_gone)
+            rows.letGoBefore(m_gone.next().value - first.value);
 }
 
 std::vector<LedgerRow> LedgerModel::rows() const
 {
     std::vector<LedgerRow> rows;
-    rows.reserve(size());
-    for (Index at = std::max(m_begin, m_gone.next()); at <= completeUpTo(); at = at.next())
-        rows.push_back(m_rows[at.value - m_begin.value]);
-    for (const auto &[index, row] : m_beyond)
-        rows.push_back(row);
+    for (const auto &[first, range] : m_ranges)
+        for (Index at = std::max(first, m_gone.next()); at < first.plus(range.size()); at = at.next())
+            rows.push_back(range[at.value - first.value]);
     const auto isBefore = [](const LedgerRow &a, const LedgerRow &b) {
         return a.leaderTerm < b.leaderTerm;
     };

@@ -29,23 +29,26 @@ public:
 
     [[nodiscard]] bool has(Index at) const;
     /// The row at an index that has one.
-    [[nodiscard]] const LedgerRow &at(Index at) const
-    {
-        return at <= completeUpTo() ? m_rows[at.value - m_begin.value] : m_beyond.at(at);
-    }
-    /// The highest index up to which no row is missing.
-    [[nodiscard]] Index completeUpTo() const { return m_begin.previous().plus(m_rows.size()); }
+    [[nodiscard]] const LedgerRow &at(Index at) const;
+    /// Returns the highest index up to which no row is missing. Rows before `first` don't count: a leader
+    /// whose log begins there cannot write them.
+    [[nodiscard]] Index completeUpTo(Index first = {1}) const;
     /// Forgets rows up to there, which are in the file; nobody will ask for them.
     void letGoUpTo(Index last);
-    [[nodiscard]] std::size_t size() const { return m_rows.size() + m_beyond.size(); }
+    [[nodiscard]] std::size_t size() const { return m_size; }
     /// All, in an order in which they can be written.
     [[nodiscard]] std::vector<LedgerRow> rows() const;
 
 private:
+    /// Consecutive rows, by the index of the first one. Mostly there is one such range.
+    using Ranges = std::map<Index, Series<LedgerRow>>;
+    /// Returns the range that has an index; end() if there is none.
+    [[nodiscard]] Ranges::const_iterator rangeOf(Index at) const;
+
     Index m_begin;
     Index m_gone; ///< rows up to there are let go
-    Series<LedgerRow> m_rows;            ///< from there on, as far as none is missing
-    std::map<Index, LedgerRow> m_beyond; ///< after the first that is
+    Ranges m_ranges;
+    std::size_t m_size = 0;
     Term m_highestLeaderTerm;
 };
 

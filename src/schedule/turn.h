@@ -46,6 +46,13 @@ struct SaveOrder {
     std::optional<PersistentState> state;
 };
 
+/// What the engine has to know of a server besides what is shown of it.
+struct ServerPlans {
+    NodeSet joining;        ///< Raft::joining()
+    Instant handsOverUntil; ///< Raft::handsOverUntil(), by its own clock
+    Instant noVoteBefore;   ///< Raft::noVoteBefore(), by its own clock
+};
+
 struct ServerFacts {
     Status status;
     std::optional<NodeId> leader;
@@ -54,6 +61,7 @@ struct ServerFacts {
     std::optional<SaveOrder> save;
     TimerView lease; ///< as of ServerView
     bool changesMembers = false;
+    ServerPlans plans;
 };
 
 struct ClientFacts {

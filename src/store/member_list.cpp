@@ -34,12 +34,24 @@ std::optional<MemberList> MemberList::read(const QString &folder)
     QFile file(QDir(folder).filePath(fileName()));
     if (file.size() > kMostBytes || !file.open(QIODevice::ReadOnly))
         return std::nullopt;
-    const std::string bytes = file.readAll().toStdString();
+    return parse(file.readAll().toStdString());
+}
+
+MemberList MemberList::of(const QString &cluster, const Names &names, NodeSet voters)
+{
+    MemberList list{cluster, {}};
+    for (const NodeId id : names.serverIds())
+        list.servers.push_back({names.of(id), voters.contains(id)});
+    return list;
+}
+
+std::optional<MemberList> MemberList::parse(std::string_view bytes)
+{
     const std::size_t end = bytes.rfind(kChecksum);
     if (end == std::string::npos || bytes.substr(end) != checksumLine(bytes.substr(0, end)))
         return std::nullopt;
     MemberList list;
-    std::string_view rest = std::string_view(bytes).substr(0, end);
+    std::string_view rest = bytes.substr(0, end);
     while (!rest.empty()) {
         const std::string_view line = rest.substr(0, rest.find('\n'));
         rest.remove_prefix(std::min(line.size() + 1, rest.size()));
@@ -53,13 +65,18 @@ std::optional<MemberList> MemberList::read(const QString &folder)
     return list;
 }
 
-void MemberList::write(const QString &folder) const
+std::string MemberList::text() const
 {
     std::string lines = "# The servers of this run. Flotilla reads this file to resume the run.\n";
     ((lines += kCluster) += cluster.toStdString()) += '\n';
     for (const Member &server : servers)
         ((lines += server.votes ? kVoter : kServer) += server.name) += '\n';
-    lines += checksumLine(lines);
+    return lines + checksumLine(lines);
+}
+
+void MemberList::write(const QString &folder) const
+{
+    const std::string lines = text();
     QSaveFile file(QDir(folder).filePath(fileName()));
     if (file.open(QIODevice::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
         && file.write(lines.data(), static_cast<qint64>(lines.size())) >= 0)

@@ -2,16 +2,19 @@
 
 #include <utility>
 
+#include "trace/names.h"
+
 #include <QString>
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace flotilla {
 
-/// The servers of a run, in a small file beside theirs. The files that exist don't tell who takes part,
-/// since one of them may be lost.
+/// The servers of a run in the order in which logs refer to them, and which of them voted at its beginning.
+/// The list is in a small file beside theirs, since one of these may be lost. Each of them has a copy.
 struct MemberList {
     struct Member {
         std::string name;
@@ -22,11 +25,17 @@ struct MemberList {
     QString cluster; ///< as in FileOwner
     std::vector<Member> servers;
 
+    [[nodiscard]] static MemberList of(const QString &cluster, const Names &names, NodeSet voters);
+    /// Returns the list that text() has written; empty if the text is another.
+    [[nodiscard]] static std::optional<MemberList> parse(std::string_view text);
+    /// Returns the list as lines with a checksum.
+    [[nodiscard]] std::string text() const;
+
     /// "servers.txt".
     [[nodiscard]] static QString fileName();
     /// Returns the list in a folder. Empty if there is none, or if it is not what was written.
     [[nodiscard]] static std::optional<MemberList> read(const QString &folder);
-    /// Replaces the folder's list. If that fails, the run can be resumed as long as no other file is lost.
+    /// Replaces the folder's list. If that fails, the copies remain.
     void write(const QString &folder) const;
 };
 

@@ -48,12 +48,13 @@ std::uint64_t sealOfEntry(std::uint64_t before, std::uint64_t written, Index at,
     return hashOf(before, written, at.value, entry.hash());
 }
 
-std::uint64_t sealOfSnapshot(std::uint64_t file, const LogSnapshot &snapshot, const Log &log,
+std::uint64_t sealOfSnapshot(std::uint64_t file, const Log &log, std::string_view data,
                              std::uint64_t sealBefore)
 {
+    const LogSnapshot &snapshot = *log.snapshot();
     const Index before = log.firstIndex().previous();
     return hashOf(file, snapshot.lastIncludedIndex.value, snapshot.lastIncludedTerm.value,
-                  hashOf(snapshot.data), before.value, log.termAt(before).value, log.hashAt(before),
+                  hashOf(data), before.value, log.termAt(before).value, log.hashAt(before),
                   sealBefore);
 }
 
@@ -221,17 +222,38 @@ Result<NodeStore::Sealed> NodeStore::loadSnapshot(Log &log) const
         return done.error();
     if (!query.next())
         return m_file;
-    const SnapshotPtr snapshot =
-        readSnapshot({query.value(0).toUInt()}, {numberAt(query, 1)}, bytesAt(query, 2));
+    const QByteArray bytes = query.value(2).toByteArray();
+    const std::string_view data(bytes.constData(), static_cast<std::size_t>(bytes.size()));
+    const SnapshotPtr snapshot = readSnapshot({query.value(0).toUInt()}, {numberAt(query, 1)}, data);
     const Sealed before{{query.value(3).toUInt()}, numberAt(query, 6)};
     log = Log(before.index, {numberAt(query, 4)}, numberAt(query, 5));
-    if (!snapshot || numberAt(query, 7) != sealOfSnapshot(m_file.seal, *snapshot, log, before.seal))
+    log.compact(snapshot, log.firstIndex());
+    if (!snapshot || numberAt(query, 7) != sealOfSnapshot(m_file.seal, log, data, before.seal))
         return m_database->damaged(
             QStringLiteral("the snapshot was changed after it was saved"));
-    log.compact(snapshot, log.firstIndex());
     if (auto done = m_database->finish(query); !done)
         return done.error();
     return before;
+}
+
+std::optional<MemberList> NodeStore::members() const
+{
+    const auto text = m_database->value(QStringLiteral("SELECT list FROM servers"));
+    return text ? MemberList::parse(text->toByteArray().toStdString()) : std::nullopt;
+}
+
+/// Earlier versions pass the table over, so the file keeps its version.
+Result<Done> NodeStore::saveMembers(const MemberList &list)
+{
+    if (auto done = m_database->run(
+            QStringLiteral("CREATE TABLE IF NOT EXISTS servers(id INTEGER PRIMARY KEY "
+                           "CHECK(id = 1), list TEXT NOT NULL)"));
+        !done)
+        return done;
+    QSqlQuery insert =
+        m_database->prepared(QStringLiteral("INSERT OR REPLACE INTO servers VALUES(1, ?)"));
+    insert.bindValue(0, QString::fromStdString(list.text()));
+    return m_database->run(insert);
 }
 
 Result<Done> NodeStore::begin()
@@ -328,14 +350,15 @@ Result<std::optional<Index>> NodeStore::saveSnapshot(const Log &log, std::option
             QStringLiteral("INSERT INTO snapshot VALUES(1, ?, ?, ?, ?, ?, ?, ?, ?)"));
         const auto number = [](std::uint64_t value) { return static_cast<qint64>(value); };
         const std::uint64_t sealBefore = m_beginning.before.seal;
+        const std::string data = snapshot->data.substr(0);
         insert.bindValue(0, snapshot->lastIncludedIndex.value);
         insert.bindValue(1, number(snapshot->lastIncludedTerm.value));
-        insert.bindValue(2, bytesOnly(snapshot->data));
+        insert.bindValue(2, bytesOnly(data));
         insert.bindValue(3, before.value);
         insert.bindValue(4, number(log.termAt(before).value));
         insert.bindValue(5, number(log.hashAt(before)));
         insert.bindValue(6, number(sealBefore));
-        insert.bindValue(7, number(sealOfSnapshot(m_file.seal, *snapshot, log, sealBefore)));
+        insert.bindValue(7, number(sealOfSnapshot(m_file.seal, log, data, sealBefore)));
         if (auto done = m_database->run(insert); !done)
             return done.error();
     }

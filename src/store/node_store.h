@@ -4,6 +4,7 @@
 
 #include "core/status.h"
 #include "store/database.h"
+#include "store/member_list.h"
 #include "trace/names.h"
 
 #include <functional>
@@ -40,7 +41,12 @@ public:
     [[nodiscard]] Result<PersistentState>
     load(const std::function<std::optional<NodeId>(std::string_view)> &idOf) const;
 
+    /// Returns the file's copy of the run's servers; empty if it has none, as files of earlier versions.
+    [[nodiscard]] std::optional<MemberList> members() const;
+
     [[nodiscard]] Result<Done> begin();
+    /// Between begin() and commit(): replaces that copy.
+    [[nodiscard]] Result<Done> saveMembers(const MemberList &list);
     /// Between begin() and commit(): the term, the vote ("": none), the log's snapshot if it is another one,
     /// and where logFrom is given, the log from there to its end in place of what was stored from there on.
     [[nodiscard]] Result<Done> save(Term currentTerm, const std::string &votedFor,

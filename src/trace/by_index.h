@@ -2,47 +2,77 @@
 
 #include "core/types.h"
 
+#include <algorithm>
 #include <cstddef>
-#include <utility>
+#include <iterator>
 #include <vector>
 
 namespace flotilla {
 
-/// A value for each index of the log, from 1 on. Those that nobody asks for any more can be let go, so that a
-/// run without end takes no memory without end.
+/// A value for some indexes of the log. Its memory follows the number of values, however high their
+/// indexes are. Old values can be let go, so that a run without end takes no memory without end.
 template <typename T>
 class ByIndex {
 public:
-    [[nodiscard]] Index last() const { return Index{m_gone}.plus(m_values.size()); }
-    [[nodiscard]] bool has(Index at) const { return at.value > m_gone && at <= last(); }
-    /// The value at an index that it has.
-    [[nodiscard]] T &operator[](Index at) { return m_values[at.value - m_gone - 1]; }
-    /// A default value where it has none.
+    /// True if the value at an index was let go.
+    [[nodiscard]] bool isGone(Index at) const { return at <= m_gone; }
+    /// Returns the value at an index; a default value if there is none.
     [[nodiscard]] T value(Index at) const
     {
-        return has(at) ? m_values[at.value - m_gone - 1] : T{};
+        const std::size_t count = rangesUpTo(at);
+        if (count == 0)
+            return T{};
+        const Range &range = m_ranges[count - 1];
+        return at < range.end() ? range.values[at.value - range.first.value] : T{};
     }
-    void push(T value) { m_values.push_back(std::move(value)); }
-    void growTo(Index last)
+    /// Returns the value at an index that is not gone. A default value is added if there is none.
+    [[nodiscard]] T &operator[](Index at)
     {
-        if (last > this->last())
-            m_values.resize(last.value - m_gone);
+        const std::size_t count = rangesUpTo(at);
+        auto range = m_ranges.begin() + static_cast<std::ptrdiff_t>(count);
+        if (count == 0 || at > std::prev(range)->end())
+            range = m_ranges.insert(range, Range{at, {}});
+        else
+            --range;
+        if (at == range->end())
+            range->values.emplace_back();
+        return range->values[at.value - range->first.value];
     }
-    /// Lets go of most values up to an index that it has.
+    /// Lets go of most values up to an index.
     void letGoUpTo(Index last)
     {
         constexpr std::uint32_t kFewest = 4096; // for a few it is not worth it
-        if (last.value < m_gone + kFewest || !has(last))
+        if (last < m_gone.plus(kFewest))
             return;
-        m_values.erase(m_values.begin(),
-                       m_values.begin() + static_cast<std::ptrdiff_t>(last.value - m_gone));
-        m_values.shrink_to_fit();
-        m_gone = last.value;
+        m_gone = last;
+        std::erase_if(m_ranges, [&](const Range &range) { return range.end() <= last.next(); });
+        if (m_ranges.empty() || m_ranges.front().first > last)
+            return;
+        Range &range = m_ranges.front();
+        const auto gone = static_cast<std::ptrdiff_t>(last.next().value - range.first.value);
+        range = {last.next(), {range.values.begin() + gone, range.values.end()}};
     }
 
 private:
-    std::uint32_t m_gone = 0;
-    std::vector<T> m_values;
+    /// Values of consecutive indexes.
+    struct Range {
+        Index first;
+        std::vector<T> values;
+
+        [[nodiscard]] Index end() const { return first.plus(values.size()); }
+    };
+
+    /// Returns how many ranges begin at or before an index. Nearly always these are all.
+    [[nodiscard]] std::size_t rangesUpTo(Index at) const
+    {
+        std::size_t count = m_ranges.size();
+        while (count > 0 && m_ranges[count - 1].first > at)
+            --count;
+        return count;
+    }
+
+    Index m_gone;
+    std::vector<Range> m_ranges; ///< in order
 };
 
 } // namespace flotilla

@@ -101,6 +101,9 @@ struct PreTimeout {};
 struct StepDown {
     bool isRemoved = false; ///< it has no vote any more; else no majority answers
 };
+struct GiveUpChange { ///< a "note": a leader ends a change of members
+    NodeId silent;    ///< the new voter that has not answered
+};
 struct Compact { ///< "snapshot": a server compacted its log
     Index lastIncludedIndex;
     Term lastIncludedTerm;
@@ -120,7 +123,7 @@ using AnyEvent =
                  what::Commit, what::Apply, what::Persisted, what::Crash, what::Restart,
                  what::Create, what::Pause, what::Resume, what::Drop, what::Dup, what::Ledger,
                  what::Invoke, what::Return, what::Violated, what::Inject, what::Act, what::Remark,
-                 what::PreTimeout, what::StepDown, what::Compact>;
+                 what::PreTimeout, what::StepDown, what::Compact, what::GiveUpChange>;
 
 /// One of them. It is copied and moved in event.cpp: what a variant of so many takes to compile is
 /// not taken in every file.

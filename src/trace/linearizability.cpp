@@ -33,14 +33,15 @@ std::string millis(Instant at)
 template <typename Operations>
 bool isRead(const KeyOperation &writer, const Operations &operations)
 {
-    if (writer.call.kind == Call::Kind::Get)
+    const Call writes = writer.call();
+    if (writes.kind == Call::Kind::Get)
         return false;
     return std::any_of(operations.begin(), operations.end(), [&](const auto &each) {
-        const KeyOperation &other = each.what;
-        if (other.call.kind == Call::Kind::Append || writer.call.kind == Call::Kind::Append)
+        const Call other = each.what.call();
+        if (other.kind == Call::Kind::Append || writes.kind == Call::Kind::Append)
             return true;
-        return (other.call.kind == Call::Kind::Get && other.answer == writer.call.value)
-               || (other.call.kind == Call::Kind::Cas && other.call.old == writer.call.value);
+        return (other.kind == Call::Kind::Get && each.what.answer == writes.value)
+               || (other.kind == Call::Kind::Cas && other.old == writes.value);
     });
 }
 
@@ -65,9 +66,9 @@ Index surelyCommitted(const std::vector<ServerView> &servers)
 
 } // namespace
 
-KeyHistory::KeyHistory(const std::set<std::string> &first)
+KeyHistory::KeyHistory(const std::set<SharedText> &first)
 {
-    for (const std::string &value : first)
+    for (const SharedText &value : first)
         m_states.emplace(value, Taken{});
 }
 
@@ -75,12 +76,12 @@ std::optional<std::string> KeyHistory::value() const
 {
     if (m_states.size() != 1 || !m_states.begin()->second.empty())
         return std::nullopt;
-    return m_states.begin()->first;
+    return std::string(m_states.begin()->first.view());
 }
 
 void KeyHistory::begin(std::uint32_t operation, const KeyOperation &what)
 {
-    m_open.emplace(operation, what.call);
+    m_open.try_emplace(operation, what.call(), what.command);
 }
 
 void KeyHistory::takeBack(std::uint32_t operation)
@@ -110,13 +111,8 @@ bool KeyHistory::end(std::uint32_t operation, const std::string &answer)
         for (const auto &[open, call] : m_open) {
             if (state.second.contains(open))
                 continue;
-            KeyValueStore store;
-            store.apply({Call::Kind::Put, {}, state.first, {}});
-            Call onIt = call;
-            onIt.key.clear();
             State next = state;
-            next.second.emplace(open, store.apply(onIt));
-            next.first = store.get({});
+            next.second.emplace(open, applyCall(call.first, call.second, next.first));
             if (seen.insert(next).second)
                 toLookAt.push_back(std::move(next));
         }
@@ -133,32 +129,38 @@ bool KeyHistory::end(std::uint32_t operation, const std::string &answer)
 void Linearizability::begin(const std::vector<ServerView> &servers)
 {
     const Index committed = surelyCommitted(servers);
+    const auto knows = std::find_if(servers.begin(), servers.end(), [&](const ServerView &server) {
+        return server.status.commitIndex == committed;
+    });
     std::set<std::uint64_t> seen;
     for (const ServerView &server : servers) {
         const Log &log = server.log;
-        if (log.lastIndex() < committed || !seen.insert(log.hash()).second)
+        const bool conflicts = knows != servers.end() && !log.isForgotten(committed)
+                               && log.termAt(committed) != knows->log.termAt(committed);
+        if (log.lastIndex() < committed || conflicts || !seen.insert(log.hash()).second)
             continue; // it can't come to lead with these, or another one has the same
         KeyValueStore store;
         std::set<std::string> keys;
         if (log.snapshot())
             store = stateIn(*log.snapshot()).values;
-        store.forEach([&](const std::string &key, const std::string &) { keys.insert(key); });
+        for (const auto &[key, value] : store.all())
+            keys.insert(key);
         for (Index at = server.status.snapshotIndex.next(); log.has(at); at = at.next()) {
             const Entry &entry = log.at(at);
             const auto call = entry.fromClient() ? callIn(entry.command->text) : std::nullopt;
             if (!call)
                 continue;
             if (at > committed)
-                m_first[call->key].insert(store.get(call->key));
-            store.apply(*call);
+                m_first[call->key].insert(store.value(call->key));
+            store.apply(*call, entry.command);
             if (at > committed)
-                m_first[call->key].insert(store.get(call->key));
+                m_first[call->key].insert(store.value(call->key));
             else
                 keys.insert(call->key);
         }
         for (const std::string &key : keys)
             if (!m_first.contains(key))
-                m_first[key].insert(store.get(key));
+                m_first[key].insert(store.value(key));
     }
 }
 
@@ -170,10 +172,10 @@ Linearizability::Key &Linearizability::keyNamed(const std::string &name)
     return key->second;
 }
 
-void Linearizability::called(NodeId client, const Command &command, Instant at)
+void Linearizability::called(NodeId client, const CommandPtr &command, Instant at)
 {
     Open &open = m_open[placeOf(client)].emplace(Open{});
-    const auto call = callIn(command.text);
+    const auto call = callIn(command->text);
     if (!call) {
         open.after = m_lastAnswered;
         return;
@@ -182,7 +184,7 @@ void Linearizability::called(NodeId client, const Command &command, Instant at)
     Key &key = keyNamed(call->key);
     forget(key);
     open.operation = key.next++;
-    key.kept.push_back({open.operation, {client, *call, at, std::nullopt, std::nullopt}});
+    key.kept.push_back({open.operation, {client, command, at, std::nullopt, std::nullopt}});
     key.history.begin(open.operation, key.kept.back().what);
 }
 
@@ -276,12 +278,12 @@ Violation Linearizability::explain(const Key &key, const std::vector<std::string
     }
     Violation found{kProperty, "no order of these gives these answers: "};
     if (const auto value = key.before.value(); value && !value->empty())
-        found.text += left.front().what.call.key + " was " + commandWords(*value) + " before; ";
+        found.text += left.front().what.call().key + " was " + commandWords(*value) + " before; ";
     const char *before = "";
     for (const Kept &kept : left) {
         const KeyOperation &what = kept.what;
         const std::string words =
-            callText(what.call)
+            what.command->text
             + (what.answer ? " = " + commandWords(*what.answer) : std::string(", no answer"));
         found.text += before + clients[placeOf(what.client)] + " " + words + " ("
                       + millis(what.from) + (what.to ? " to " + millis(*what.to) : " on") + " ms)";

@@ -18,10 +18,12 @@ namespace flotilla {
 /// What one client asked of one key, and what it heard.
 struct KeyOperation {
     NodeId client;
-    Call call;
+    CommandPtr command; ///< a call; the logs share it
     Instant from;
     std::optional<Instant> to;         ///< none: no answer yet
     std::optional<std::string> answer; ///< none: there may never be one, and it may take effect
+
+    [[nodiscard]] Call call() const { return callIn(command->text).value_or(Call()); }
 };
 
 /// Whether all that clients heard of one key could be the answers of a state machine that takes each
@@ -31,7 +33,7 @@ struct KeyOperation {
 class KeyHistory {
 public:
     /// first: what the key may hold before the first operation.
-    explicit KeyHistory(const std::set<std::string> &first = {{}});
+    explicit KeyHistory(const std::set<SharedText> &first = {SharedText()});
 
     void begin(std::uint32_t operation, const KeyOperation &what);
     /// False: no order of the operations gives this answer.
@@ -49,9 +51,9 @@ public:
 private:
     /// Operations that took effect and have not answered yet, with what they will answer.
     using Taken = std::map<std::uint32_t, std::string>;
-    using State = std::pair<std::string, Taken>;
+    using State = std::pair<SharedText, Taken>;
 
-    std::map<std::uint32_t, Call> m_open;
+    std::map<std::uint32_t, std::pair<Call, CommandPtr>> m_open;
     std::set<State> m_states;
     bool m_gaveUp = false;
 };
@@ -63,7 +65,7 @@ public:
     /// What clients had asked for before the run began stands in the servers' logs: of that which may not
     /// be committed, more or less will have taken effect.
     void begin(const std::vector<ServerView> &servers);
-    void called(NodeId client, const Command &command, Instant at);
+    void called(NodeId client, const CommandPtr &command, Instant at);
     /// What no order of the operations explains, once a key.
     [[nodiscard]] std::optional<Violation> answered(NodeId client, const Command &command,
                                                     Outcome outcome, const std::string &value,
@@ -97,7 +99,7 @@ private:
 
     [[nodiscard]] Key &keyNamed(const std::string &name);
 
-    std::map<std::string, std::set<std::string>> m_first; ///< what a key may hold at the beginning
+    std::map<std::string, std::set<SharedText>> m_first; ///< what a key may hold at the beginning
     std::map<std::string, Key> m_keys;
     std::array<std::optional<Open>, kMaxClients> m_open;
     Index m_lastAnswered;

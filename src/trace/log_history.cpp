@@ -31,17 +31,45 @@ LogHistory::LogHistory(const Published &before, std::size_t bytes)
         m_lines.push_back({*line, false});
 }
 
+/// True if both are known to be the same up to an index, and the line has all of the log's entries up to there.
+bool LogHistory::agrees(const Log &line, const Log &log, Index last)
+{
+    // A line's snapshot says who the members are at its index, not before.
+    const Index snapshot = line.snapshot() ? line.snapshot()->lastIncludedIndex : Index{};
+    return line.firstIndex() <= log.firstIndex() && !log.isForgotten(last) && snapshot <= last
+           && last <= line.lastIndex() && line.hashAt(last) == log.hashAt(last)
+           && line.termAt(last) == log.termAt(last);
+}
+
 bool LogHistory::begins(const Log &line, const Log &log)
 {
-    return line.lastIndex() >= log.lastIndex() && line.hashAt(log.lastIndex()) == log.hash();
+    return agrees(line, log, log.lastIndex());
 }
 
 bool LogHistory::goesOn(const Log &line, const Log &log)
 {
-    return line.lastIndex() < log.lastIndex() && log.hashAt(line.lastIndex()) == line.hash();
+    return line.lastIndex() < log.lastIndex() && agrees(line, log, line.lastIndex());
 }
 
 std::uint32_t LogHistory::lineOf(const Log &log, std::uint32_t tryFirst)
+{
+    const std::uint32_t line = lineWithEntriesOf(log, tryFirst);
+    // With a rule off, entries may be replaced although a snapshot covers them and keeps their members.
+    const auto told = m_lines[line].log.membersAt(log.lastIndex());
+    const auto own = log.members();
+    const bool isSame = told && own ? told->configuration == own->configuration : !told && !own;
+    return isSame ? line : newLineOf(log);
+}
+
+std::uint32_t LogHistory::newLineOf(const Log &log)
+{
+    m_lines.push_back({log.prefix(log.firstIndex().previous())});
+    m_published.emplace_back();
+    extend(m_lines.back(), log);
+    return static_cast<std::uint32_t>(m_lines.size() - 1);
+}
+
+std::uint32_t LogHistory::lineWithEntriesOf(const Log &log, std::uint32_t tryFirst)
 {
     if (begins(m_lines[tryFirst].log, log))
         return tryFirst;
@@ -65,15 +93,12 @@ std::uint32_t LogHistory::otherLineOf(const Log &log, std::uint32_t tryFirst)
         }
     // Two logs are the same up to an index exactly where their hashes are: the search may halve.
     const Log &old = m_lines[tryFirst].log;
-    std::uint32_t same = std::max(old.firstIndex(), log.firstIndex()).previous().value;
-    std::uint32_t end = std::max(same, std::min(old.lastIndex(), log.lastIndex()).value);
-    const Index before = log.firstIndex().previous();
-    if (old.hashAt({same}) != log.hashAt({same})) { // nothing in common that is still known
-        m_lines.push_back({log.prefix(before)});
-        m_published.emplace_back();
-        extend(m_lines.back(), log);
-        return static_cast<std::uint32_t>(m_lines.size() - 1);
-    }
+    std::uint32_t same = log.firstIndex().previous().value;
+    std::uint32_t end = std::min(old.lastIndex(), log.lastIndex()).value;
+    if (old.snapshot())
+        same = std::max(same, old.snapshot()->lastIncludedIndex.value);
+    if (same > end || !agrees(old, log, {same})) // nothing in common that is still known
+        return newLineOf(log);
     while (same < end) {
         const std::uint32_t middle = same + (end - same + 1) / 2;
         if (old.hashAt({middle}) == log.hashAt({middle}))
@@ -82,7 +107,7 @@ std::uint32_t LogHistory::otherLineOf(const Log &log, std::uint32_t tryFirst)
             end = middle - 1;
     }
     Line branch{old.prefix({same})};
-    m_bytes += sizeof(Line) + same / Log::kChunk * sizeof(std::shared_ptr<Log>);
+    m_bytes += sizeof(Line) + branch.log.count() / Log::kChunk * sizeof(std::shared_ptr<Log>);
     if (same % Log::kChunk != 0)
         m_bytes += Log::kChunkBytes;
     extend(branch, log);

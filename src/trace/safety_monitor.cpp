@@ -58,7 +58,7 @@ std::vector<Violation> SafetyMonitor::observe(const Servers &servers, NodeId cha
         checkElectionSafety(servers, server);
         checkNewLeader(server);
     }
-    if (!known || (changedFrom && *changedFrom <= m_committed.last()))
+    if (!known || (changedFrom && *changedFrom <= m_lastCommitted))
         checkStateMachineSafety(server, before);
     if (server.up && status.commitIndex > before.commitIndex)
         checkCommit(servers, server, before);
@@ -181,7 +181,7 @@ void SafetyMonitor::checkLogMatching(const Servers &servers, const ServerView &s
 {
     const Log &log = server.log;
     const auto matches = [&](Index at) {
-        return (at <= m_prefixes.last() && !m_prefixes.has(at)) // let go
+        return m_prefixes.isGone(at)
                || prefixOf(at, log.termAt(at), log.hashAt(at)).hash == log.hashAt(at);
     };
     bool fits = !log.has(from.previous()) || matches(from.previous());
@@ -234,7 +234,7 @@ void SafetyMonitor::checkStateMachineSafety(const ServerView &server, Seen &befo
     const Index top = std::max(server.status.commitIndex, server.status.lastApplied);
     if (top.value == 0)
         return;
-    const Index shared = std::min(top, m_committed.last());
+    const Index shared = std::min(top, m_lastCommitted);
     const std::uint64_t committed = m_committed.value(shared);
     const bool differs =
         (committed != 0 && !server.log.mayHold(shared, committed))
@@ -243,11 +243,16 @@ void SafetyMonitor::checkStateMachineSafety(const ServerView &server, Seen &befo
         report("State Machine Safety",
                server.name + " takes entries up to " + figure(top)
                    + " for committed that are not the ones that were committed there");
-    for (Index at = shared.next(); !differs && at <= top; at = at.next()) {
-        m_committed.push(server.log.hashAt(at));
+    if (differs || top <= m_lastCommitted)
+        return;
+    const Index first = std::max(shared.next(), server.log.firstIndex().previous());
+    for (Index at = first; at <= top; at = at.next()) {
+        if (!m_committed.isGone(at))
+            m_committed[at] = server.log.hashAt(at);
         if (server.log.has(at))
             checkAppliedOnce(server, at);
     }
+    m_lastCommitted = top;
 }
 
 /// A snapshot replaces entries that "have been committed and applied" (§7), and is what they lead to: values,
@@ -263,7 +268,7 @@ std::vector<Violation> SafetyMonitor::hasSnapshot(const ServerView &server, cons
                    + ", and only those up to " + figure(server.status.commitIndex)
                    + " are committed");
     else if ((committed != 0 && committed != snapshot.logHash)
-             || (expected != 0 && expected != std::hash<std::string>()(snapshot.data)))
+             || (expected != 0 && expected != snapshot.data.digest()))
         report("State Machine Safety", "the snapshot of " + server.name + " up to entry "
                                            + figure(last)
                                            + " is not what the committed entries lead to");
@@ -287,10 +292,10 @@ std::size_t SafetyMonitor::expectedData(const ServerView &server, const LogSnaps
         m_machine = stateIn(snapshot);
         m_applies = last;
     }
-    LogSnapshot facts = snapshot;
+    LogSnapshot facts{last, snapshot.lastIncludedTerm, snapshot.logHash, {}, {}};
     const auto members = server.log.membersAt(last);
     facts.configuration = members ? members->configuration : Configuration{};
-    const std::size_t expected = std::hash<std::string>()(makeSnapshot(facts, m_machine)->data);
+    const std::size_t expected = makeSnapshot(facts, m_machine)->data.digest();
     m_snapshots[last] = expected;
     if (m_snapshots.size() > kMostSnapshots)
         m_snapshots.erase(m_snapshots.begin());
@@ -325,7 +330,7 @@ void SafetyMonitor::checkCommit(const Servers &servers, const ServerView &server
 void SafetyMonitor::checkCommittedIsKept(const Servers &servers, const ServerView &server,
                                          const Seen &before)
 {
-    const Index last = m_committed.last();
+    const Index last = m_lastCommitted;
     const std::uint64_t hash = m_committed.value(last);
     if (hash != 0 && before.lastLogIndex >= last && !server.log.mayHold(last, hash))
         checkMajority(servers, server, {last, hash});
@@ -397,7 +402,6 @@ void SafetyMonitor::checkNothingFalls(const ServerView &server, const Seen &befo
 /// The remembered prefix; where there is none yet, this one, from now on.
 SafetyMonitor::Prefix &SafetyMonitor::prefixOf(Index at, Term term, std::uint64_t hash)
 {
-    m_prefixes.growTo(at);
     Prefix *prefix = &m_prefixes[at];
     if (prefix->hash == 0)
         *prefix = {term, hash, 0};
@@ -414,7 +418,7 @@ SafetyMonitor::Prefix &SafetyMonitor::prefixOf(Index at, Term term, std::uint64_
 
 void SafetyMonitor::letGoUpTo(Index last)
 {
-    m_prefixes.letGoUpTo(std::min(last, m_committed.last()));
+    m_prefixes.letGoUpTo(std::min(last, m_lastCommitted));
     m_committed.letGoUpTo(last);
 }
 

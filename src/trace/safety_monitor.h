@@ -103,6 +103,7 @@ private:
     std::vector<Prefix> m_morePrefixes;          ///< of indexes that had entries of several terms
     std::set<std::tuple<Index, Term, std::uint64_t>> m_mismatches; ///< told already
     ByIndex<std::uint64_t> m_committed; ///< the log's hash up to each index; 0: unknown
+    Index m_lastCommitted;
     StateMachine m_machine;                 ///< with all entries up to m_applies
     Index m_applies;
     std::map<Index, std::size_t> m_snapshots; ///< the hash of their data, by lastIncludedIndex

@@ -104,6 +104,21 @@ public:
         m_fullIsNew = true;
     }
 
+    /// Replaces a value that it has. Copies and published parts keep the old one.
+    void replace(std::size_t place, T value)
+    {
+        const std::size_t block = place / kBlock;
+        if (block == m_full.size()) {
+            m_tail[place % kBlock] = std::move(value);
+            m_tailIsNew = true;
+            return;
+        }
+        auto own = std::make_shared<Block>(*m_full[block]);
+        (*own)[place % kBlock] = std::move(value);
+        m_full[block] = std::move(own);
+        m_fullIsNew = true;
+    }
+
     /// The oldest block that is still there goes; who has it published keeps it.
     void letGoOfBlock(std::size_t block)
     {

@@ -201,7 +201,7 @@ MessageBody Timeline::Reading::bodyOf(const timeline::Flight &flight) const
         const Log &log = line(flight.c);
         const Index prev{flight.a};
         return AppendEntries{prev, log.termAt(prev), log.slice(prev.next(), flight.b),
-                             Index{flight.d}, flight.wide};
+                             Index{flight.d}, flight.wide, flight.lease};
     }
     case MessageKind::AppendEntriesReply: {
         AppendEntriesReply reply{(flight.bits & 1) != 0, Index{flight.a}, std::nullopt, flight.c};

@@ -240,15 +240,18 @@ void writeBody(ByteWriter &out, const Flight &f, const Expected &expected)
     case MessageKind::AppendEntries: {
         const bool otherLine = f.c != expected.line;
         const bool otherCommit = f.d != expected.commitIndex;
+        const bool hasRound = f.wide != 0 || f.lease != 0;
         out.number(back(f.a));
-        out.number(std::uint64_t{f.b} << 3 | (f.wide != 0 ? 4U : 0U) | (otherLine ? 2U : 0U)
+        out.number(std::uint64_t{f.b} << 3 | (hasRound ? 4U : 0U) | (otherLine ? 2U : 0U)
                    | (otherCommit ? 1U : 0U));
         if (otherLine)
             out.number(f.c);
         if (otherCommit)
             out.difference(f.d, expected.commitIndex);
-        if (f.wide != 0)
-            out.number(f.wide);
+        if (hasRound)
+            out.number(f.wide << 1 | (f.lease != 0 ? 1U : 0U));
+        if (f.lease != 0)
+            out.number(f.lease);
         return;
     }
     case MessageKind::AppendEntriesReply:
@@ -298,7 +301,9 @@ void readBody(ByteReader &in, Flight &f, const Expected &expected)
         f.b = static_cast<std::uint32_t>(value >> 3);
         f.c = (value & 2) != 0 ? in.small() : expected.line;
         f.d = (value & 1) != 0 ? in.from(expected.commitIndex) : expected.commitIndex;
-        f.wide = (value & 4) != 0 ? in.number() : 0;
+        const std::uint64_t round = (value & 4) != 0 ? in.number() : 0;
+        f.wide = round >> 1;
+        f.lease = (round & 1) != 0 ? in.number() : 0;
         return;
     }
     case MessageKind::AppendEntriesReply: {

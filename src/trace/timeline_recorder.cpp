@@ -336,7 +336,12 @@ void TimelineRecorder::opened(NodeId client, const CommandPtr &command)
 
 void TimelineRecorder::wrote(const LedgerRow &row, NodeId leader, const Log &log)
 {
-    const std::uint32_t line = m_logs.lineOf(log, m_state.servers[leader.value].line);
+    std::uint32_t line = m_logs.lineOf(log, m_state.servers[leader.value].line);
+    if (!m_logs.line(line).has(row.index)) { // a snapshot has replaced it in the same event
+        Log alone(row.index.previous(), {}, 0);
+        alone.append(row.entry);
+        line = m_logs.lineOf(alone, line);
+    }
     m_ledger.push({row.index, line, row.leaderTerm, row.committedAt, leader});
     ++m_rows;
 }
@@ -401,6 +406,7 @@ bool TimelineRecorder::describeBody(const Message &message, timeline::Flight &fl
                 flight.c = line;
                 flight.d = append.leaderCommit.value;
                 flight.wide = append.round;
+                flight.lease = append.lease;
                 Index at = append.prevLogIndex;
                 if (!holds(at, append.prevLogTerm))
                     return false;
@@ -421,7 +427,7 @@ bool TimelineRecorder::describeBody(const Message &message, timeline::Flight &fl
                 }
                 flight.c = static_cast<std::uint32_t>(reply.round);
                 flight.bits |= reply.round != 0 ? 4 : 0;
-                return flight.c == reply.round;
+                return flight.c == reply.round && reply.leaseShortBy == 0;
             },
             [&](const ClientRequest &request) {
                 flight.kind = MessageKind::ClientRequest;

@@ -56,6 +56,7 @@ struct Flight {
     Instant sent;
     Instant arrives = Instant::never(); ///< never: it waits until told to be delivered
     std::uint64_t wide = 0;             ///< a term, or a client's number
+    std::uint64_t lease = 0;            ///< of an AppendEntries
     std::uint32_t a = 0;
     std::uint32_t b = 0;
     std::uint32_t c = 0;

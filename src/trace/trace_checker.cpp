@@ -50,10 +50,12 @@ void TraceChecker::take(const Event &event, const Names &names)
     m_before = event.node.isServer() && event.node.value < m_state.servers().size()
                    ? m_state.servers()[event.node.value].log
                    : Log();
+    if (const auto *act = std::get_if<what::Act>(&event.body))
+        m_isRebuilt = act->text.starts_with("rebuild ");
     if (m_clients == Clients::Some)
         return;
     if (const auto *invoke = std::get_if<what::Invoke>(&event.body))
-        m_calls.called(event.node, *invoke->command, event.at);
+        m_calls.called(event.node, invoke->command, event.at);
     if (const auto *answer = std::get_if<what::Return>(&event.body)) {
         ++m_operations;
         if (auto found = m_calls.answered(event.node, *answer->command, answer->outcome,
@@ -98,8 +100,10 @@ void TraceChecker::look()
         keep(m_safety->hasSnapshot(server, *server.log.snapshot()));
     if (const auto *send = std::get_if<what::Send>(&m_event.body))
         m_safety->sent(m_state.servers(), *send->message);
-    keep(m_safety->observe(m_state.servers(), id,
-                           goesDown ? std::nullopt : changedFrom(m_before, server.log)));
+    std::optional<Index> from = goesDown ? std::nullopt : changedFrom(m_before, server.log);
+    if (m_isRebuilt && std::holds_alternative<what::Restart>(m_event.body))
+        from = server.log.firstIndex(); // all of its log is the leader's now
+    keep(m_safety->observe(m_state.servers(), id, from));
 }
 
 /// One vote a term (§5.2), by what it says of itself; what it says to others the monitor watches.

@@ -26,6 +26,23 @@ bool holds(const Log &log, Index at, Term term)
     return at <= log.lastIndex() && log.termAt(at) == term;
 }
 
+/// Returns the first of the logs that ends as the status says, or else the first with such a beginning: any part
+/// of a log may have reached the disk. withSnapshot: only logs whose snapshot ends at lastApplied count.
+std::optional<Log> savedLog(std::vector<Log> logs, const Status &told, bool withSnapshot)
+{
+    std::erase_if(logs, [&](const Log &log) {
+        const Index snapshot = log.snapshot() ? log.snapshot()->lastIncludedIndex : Index{};
+        return log.isForgotten(told.lastLogIndex) || !holds(log, told.lastLogIndex, told.lastLogTerm)
+               || snapshot > told.lastLogIndex || (withSnapshot && snapshot != told.lastApplied);
+    });
+    const auto whole = std::find_if(logs.begin(), logs.end(), [&](const Log &log) {
+        return log.lastIndex() == told.lastLogIndex;
+    });
+    if (logs.empty())
+        return std::nullopt;
+    return whole != logs.end() ? *whole : logs.front().prefix(told.lastLogIndex);
+}
+
 } // namespace
 
 void TraceFold::begin(const TraceHeader &header)
@@ -43,7 +60,7 @@ void TraceFold::begin(const TraceHeader &header)
             m_snapshots[{snapshot->lastIncludedIndex, snapshot->lastIncludedTerm}] = snapshot;
         if (server.status.role == Role::Leader)
             view.leader = server.id;
-        m_onDisk.push_back({server.log});
+        m_onDisk.push_back({{server.log}, {}});
     }
     (void)readMembers(m_servers, m_voters);
     m_names.clients.clear();
@@ -154,7 +171,7 @@ TraceFold::Problem TraceFold::check(const Event &event, what::Receive &receive)
         return phrase("Trace", "message %1 differs from the message that was sent with this id")
             .arg(number(receive.id));
     receive.message = sent;
-    if (event.node.isServer() && receive.verdict != Verdict::HearsLeader)
+    if (event.node.isServer() && receive.verdict == Verdict::Plain) // not ignored
         receive.verdict = hear(event, *sent);
     return std::nullopt;
 }
@@ -221,16 +238,13 @@ TraceFold::Problem TraceFold::checkLog(const Event &event)
     const Status &told = *event.status;
     if (!m_log)
         m_log = server.log;
-    // What was not saved is gone; what is saved without being told stays.
-    if (std::holds_alternative<what::Crash>(event.body) && !endsAsTold(*m_log, told))
-        for (const Log &saved : m_onDisk[event.node.value])
-            if (endsAsTold(saved, told))
-                m_log = saved;
-    // Any part of what was not told to be saved may have reached the disk.
-    if (std::holds_alternative<what::Crash>(event.body) && !endsAsTold(*m_log, told)
-        && told.lastLogIndex < m_log->lastIndex() && !m_log->isForgotten(told.lastLogIndex))
-        if (Log part = m_log->prefix(told.lastLogIndex); endsAsTold(part, told))
-            m_log = std::move(part);
+    // What was not saved is gone. Only the restart shows which snapshot was saved, by lastApplied.
+    const bool crashes = std::holds_alternative<what::Crash>(event.body);
+    const bool hasLostSnapshot = std::holds_alternative<what::Restart>(event.body)
+                                 && told.lastApplied != server.status.snapshotIndex;
+    if (crashes || hasLostSnapshot)
+        if (auto saved = savedLog(mayBeOnDisk(event.node), told, hasLostSnapshot))
+            m_log = std::move(saved);
     if (endsAsTold(*m_log, told))
         return std::nullopt;
     if (endsAsTold(server.log, told)) {
@@ -252,7 +266,8 @@ bool TraceFold::breaksRules(const Event &event)
     const Status &told = *event.status;
     const auto *receive = std::get_if<what::Receive>(&event.body);
     const auto *append = receive ? std::get_if<AppendEntries>(&receive->message->body) : nullptr;
-    if (append && append->prevLogIndex <= server.log.lastIndex()) {
+    if (append && append->prevLogIndex <= server.log.lastIndex()
+        && !server.log.isForgotten(append->prevLogIndex)) {
         Log unchecked = server.log;
         unchecked.replaceFrom(append->prevLogIndex.next(), append->entries);
         if (endsAsTold(unchecked, told)) {
@@ -378,7 +393,7 @@ void TraceFold::commit(const Event &event)
         view.name = m_names.of(event.node);
         view.voter = false;
         view.members = {m_voters};
-        m_onDisk.push_back({Log()});
+        m_onDisk.push_back({{Log()}, {}});
     }
     m_madeUp = 0;
     std::visit(Overload{[&](const what::Send &send) {
@@ -403,7 +418,9 @@ void TraceFold::commit(const Event &event)
                         },
                         [&](const what::Act &done) {
                             applyLinks(done.text, m_names, m_links);
-                            if (done.text.starts_with("set "))
+                            if (done.text.starts_with("set ")
+                                && (done.text.find(" persist=") != std::string::npos
+                                    || done.text.find(" rule.") != std::string::npos))
                                 noteSaved();
                             if (done.text.starts_with(kRebuild))
                                 rebuild(done.text.substr(kRebuild.size()));
@@ -416,15 +433,22 @@ void TraceFold::commit(const Event &event)
         commitClient(event);
 }
 
+std::vector<Log> TraceFold::mayBeOnDisk(NodeId server) const
+{
+    const Disk &disk = m_onDisk[server.value];
+    std::vector<Log> logs{m_servers[server.value].log};
+    logs.insert(logs.end(), disk.saved.rbegin(), disk.saved.rend());
+    logs.insert(logs.end(), disk.beforeSnapshots.begin(), disk.beforeSnapshots.end());
+    return logs;
+}
+
 /// A change of options may have begun with a save; which it was, a crash will tell.
 void TraceFold::noteSaved()
 {
-    constexpr std::size_t kMostLogs = 16;
     for (const ServerView &server : m_servers)
-        if (auto &kept = m_onDisk[server.id.value]; kept.size() < kMostLogs)
-            kept.push_back(server.log);
-        else
-            kept.back() = server.log;
+        if (std::vector<Log> &saved = m_onDisk[server.id.value].saved;
+            !(saved.back() == server.log) || saved.back().snapshot() != server.log.snapshot())
+            saved.push_back(server.log);
 }
 
 /// The log that it is about to restart with is the leader's.
@@ -435,7 +459,7 @@ void TraceFold::rebuild(const std::string &name)
     if (!server || !server->isServer() || !leader)
         return;
     m_servers[server->value].log = leader->log;
-    m_onDisk[server->value] = {leader->log};
+    m_onDisk[server->value] = {{leader->log}, {}};
 }
 
 void TraceFold::commitServer(const Event &event)
@@ -462,14 +486,21 @@ void TraceFold::commitServer(const Event &event)
                         [&](const what::Resume &) { server.paused = false; }, [](const auto &) {}},
                event.body);
     server.status = now;
+    Disk &disk = m_onDisk[event.node.value];
+    if (m_log && m_log->snapshot() != server.log.snapshot()) {
+        constexpr std::size_t kMostLogs = 16;
+        disk.beforeSnapshots.push_front(server.log);
+        disk.beforeSnapshots.resize(std::min(disk.beforeSnapshots.size(), kMostLogs));
+    }
+    const bool hadMembers = server.log.members().has_value();
     if (m_log)
         server.log = *std::move(m_log);
     server.status.mirror(server.log);
-    if (server.log.members())
+    if (hadMembers || server.log.members())
         (void)readMembers(m_servers, m_voters);
     if (std::holds_alternative<what::Persisted>(event.body)
-        || std::holds_alternative<what::Crash>(event.body))
-        m_onDisk[event.node.value] = {server.log};
+        || std::holds_alternative<what::Restart>(event.body))
+        disk = {{server.log}, {}};
 }
 
 void TraceFold::commitClient(const Event &event)

@@ -4,6 +4,7 @@
 #include "trace/view.h"
 
 #include <array>
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -73,6 +74,8 @@ private:
                                 const AppendEntries &append);
     [[nodiscard]] Verdict install(const Event &event, const Message &message,
                                   const InstallSnapshot &chunk);
+    /// Returns the logs that a server's disk may hold, the most likely one first.
+    [[nodiscard]] std::vector<Log> mayBeOnDisk(NodeId server) const;
     void noteSaved();
     void rebuild(const std::string &name);
     void commitServer(const Event &event);
@@ -83,9 +86,12 @@ private:
     NodeSet m_voters;
     std::vector<ServerView> m_servers;
     std::vector<ClientView> m_clients;
-    /// By server, what may stand on its disk where it saves only when told to: its log as it was
-    /// last told to be saved, and whenever that was switched on since.
-    std::vector<std::vector<Log>> m_onDisk;
+    /// A trace does not show every save. These are earlier logs of a server that may still be on its disk.
+    struct Disk {
+        std::vector<Log> saved;          ///< at its last `persist`, and whenever it may have stopped saving since
+        std::deque<Log> beforeSnapshots; ///< before its latest snapshots
+    };
+    std::vector<Disk> m_onDisk;
     /// Those that were taken, by their last entry; without data, which a trace doesn't tell.
     std::map<std::pair<Index, Term>, SnapshotPtr> m_snapshots;
     LinkTable m_links;

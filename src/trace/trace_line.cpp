@@ -54,6 +54,13 @@ std::string shown(const JsonLine::Value &value)
     return std::string(value.raw.substr(0, length)) + "…";
 }
 
+/// True of the note that Flotilla writes when a leader gives a change of members up.
+bool givesUpChange(const JsonLine &line, std::string_view what)
+{
+    const JsonLine::Value *reason = what == "note" ? line.find(line.root(), "reason") : nullptr;
+    return reason && reason->raw == "\"joinTimeout\"";
+}
+
 } // namespace
 
 void TraceLine::fail(std::string_view field, const std::string &what)
@@ -580,7 +587,8 @@ Event TraceLine::event(Status &status)
     const std::string what = text(root, "ev");
     constexpr std::array<std::string_view, 10> kOfNobody = {
         "drop", "dup", "invoke", "return", "inject", "violation", "cmd", "link", "tick", "note"};
-    const bool ofNobody = std::find(kOfNobody.begin(), kOfNobody.end(), what) != kOfNobody.end();
+    const bool ofNobody = std::find(kOfNobody.begin(), kOfNobody.end(), what) != kOfNobody.end()
+                          && !givesUpChange(m_json, what);
     const Value *node = ofNobody ? nullptr : m_json.find(root, "node");
     if (what == "create" && node) {
         const std::string name = this->name(*node, "node");
@@ -632,9 +640,11 @@ EventBody TraceLine::body(std::string_view what, Event &event)
         if (what == "send")
             return what::Send{id, std::move(msg)};
         const Value *ignored = m_json.find(root, "ignored");
-        const bool hearsLeader = ignored && ignored->raw == "\"lease\"";
+        const std::string_view why = ignored ? ignored->raw : std::string_view();
         return what::Receive{id, std::move(msg),
-                             hearsLeader ? Verdict::HearsLeader : Verdict::Plain};
+                             why == "\"lease\""     ? Verdict::HearsLeader
+                             : why == "\"removed\"" ? Verdict::Removed
+                                                    : Verdict::Plain};
     }
     if (what == "inject") {
         std::uint32_t id = 0;
@@ -650,6 +660,10 @@ EventBody TraceLine::body(std::string_view what, Event &event)
         what == "stepDown" && reason
         && (reason->raw == "\"checkQuorum\"" || reason->raw == "\"removed\""))
         return ofServer(what::StepDown{reason->raw == "\"removed\""});
+    if (givesUpChange(m_json, what)) {
+        const Value *silent = member(root, "server", Kind::String);
+        return ofServer(what::GiveUpChange{silent ? server(*silent, "server") : NodeId{}});
+    }
     if (what == "becomeLeader")
         return ofServer(what::BecomeLeader{});
     if (what == "propose")

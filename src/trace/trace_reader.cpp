@@ -15,6 +15,13 @@ Error emptyTrace(const std::string &name)
             Fault::BadInput};
 }
 
+std::size_t TraceReader::mostBytesOf(std::string_view line)
+{
+    constexpr std::size_t kBeginning = 200;
+    const bool isHeader = line.substr(0, kBeginning).find("\"header\"") != std::string_view::npos;
+    return isHeader ? UINT32_MAX : kMostLineBytes;
+}
+
 Error TraceReader::wrong(const std::string &what) const
 {
     const std::string line = std::to_string(m_line);
@@ -30,9 +37,9 @@ Result<Done> TraceReader::take(std::string_view line)
     if (m_line > kMostLines)
         return wrong(phrase("Trace", "a trace has at most %1 lines; split it into two files")
                          .arg(std::to_string(kMostLines)));
-    if (line.size() > kMostLineBytes)
+    if (line.size() > kMostLineBytes && line.size() > mostBytesOf(line))
         return wrong(phrase("Trace", "the line has %1 bytes; at most %2 are allowed")
-                         .arg(std::to_string(line.size()), std::to_string(kMostLineBytes)));
+                         .arg(std::to_string(line.size()), std::to_string(mostBytesOf(line))));
     const auto problem = m_json.parse(line);
     m_isCutOff = problem && problem->isCutOff;
     if (problem)

@@ -30,6 +30,9 @@ public:
     static constexpr std::size_t kMostLineBytes = 64U * 1024 * 1024;
     static constexpr std::uint64_t kMostLines = 50'000'000;
 
+    /// Returns how long a line with this beginning may be. A header holds the whole state of all servers.
+    [[nodiscard]] static std::size_t mostBytesOf(std::string_view line);
+
     /// name: the file's, for what is said about its lines; "": it has none.
     explicit TraceReader(std::string name = {}) : m_name(std::move(name)) {}
 

@@ -141,7 +141,7 @@ LineWriter &LineWriter::members(const Configuration &configuration)
 
 LineWriter &LineWriter::snapshot(const LogSnapshot &snapshot)
 {
-    const StateMachine state = stateIn(snapshot);
+    const StateMachine &state = stateIn(snapshot);
     raw("{\"lastIncludedIndex\":").value(snapshot.lastIncludedIndex);
     raw(",\"lastIncludedTerm\":").value(snapshot.lastIncludedTerm);
     raw(",\"logHash\":").number(snapshot.logHash);
@@ -153,10 +153,10 @@ LineWriter &LineWriter::snapshot(const LogSnapshot &snapshot)
     });
     char before = '{';
     raw(",\"state\":");
-    state.values.forEach([&](const std::string &key, const std::string &value) {
+    for (const auto &[key, text] : state.values.all()) {
         m_out += std::exchange(before, ',');
-        this->value(key).raw(":").value(value);
-    });
+        value(key).raw(":").value(text.view());
+    }
     return raw(before == '{' ? "{}}" : "}}");
 }
 
@@ -221,6 +221,13 @@ LineWriter &LineWriter::body(const EventBody &body)
                 withMessage(receive);
                 if (receive.verdict == Verdict::HearsLeader)
                     raw(R"(,"ignored":"lease")");
+                if (receive.verdict == Verdict::Removed)
+                    raw(R"(,"ignored":"removed")");
+            },
+            [&](const what::GiveUpChange &givenUp) {
+                raw(R"(,"reason":"joinTimeout","server":)").value(givenUp.silent).raw(",\"text\":");
+                value("the change of members is given up: " + m_names.of(givenUp.silent)
+                      + " has not answered in time");
             },
             [&](const what::StepDown &stepDown) {
                 raw(stepDown.isRemoved ? R"(,"reason":"removed")" : R"(,"reason":"checkQuorum")");
@@ -292,7 +299,7 @@ const char *eventName(const Event &event)
         "timeout", "send",       "recv",     "becomeLeader", "propose",   "commit", "apply",
         "persist", "crash",      "restart",  "create",       "pause",     "resume", "drop",
         "dup",     "ledger",     "invoke",   "return",       "violation", "inject", "cmd",
-        "",        "preTimeout", "stepDown", "snapshot"};
+        "",        "preTimeout", "stepDown", "snapshot",     "note"};
     return kKinds[event.body.index()];
 }
 

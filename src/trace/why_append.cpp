@@ -123,7 +123,12 @@ void WhyTeller::handled(At at, const Passage &passage, const AppendEntriesReply 
     const Status &now = after(at, leader).status;
     const std::string &who = name(leader);
     std::size_t step = leadsTo;
-    if (message.term > was.currentTerm) {
+    if (message.term > now.currentTerm) {
+        step = add(at, leader,
+                   phrase("Why", "%1 ignored the reply from %2, which is no member any more")
+                       .arg(who, name(peer)),
+                   "§6", leadsTo, {passage.id});
+    } else if (message.term > was.currentTerm) {
         step = add(at, leader,
                    phrase("Why", "%1 received term %3 from %2, newer than its own term %4. So it "
                                  "became a follower in term %3")

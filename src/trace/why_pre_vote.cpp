@@ -36,6 +36,26 @@ bool WhyTeller::ignored(At at, const Passage &passage, std::size_t leadsTo)
     return true;
 }
 
+bool WhyTeller::turnedAway(At at, const Passage &passage, std::size_t leadsTo)
+{
+    const Message &request = *passage.message;
+    bool isRemoved = false;
+    m_past.timeline().forEachPassage(at, at + 1, [&](const Passage &answer) {
+        const auto *reply = std::get_if<RequestVoteReply>(&answer.message->body);
+        isRemoved =
+            isRemoved
+            || (reply && reply->removed && answer.sent == passage.ended
+                && answer.message->from == request.to && answer.message->to == request.from);
+    });
+    if (isRemoved)
+        add(at, request.to,
+            phrase("Why", "%1 ignored the term of %2 and told it that it has lost its vote: the "
+                          "configuration without that vote is committed")
+                .arg(name(request.to), name(request.from)),
+            "§6", leadsTo, {passage.id});
+    return isRemoved;
+}
+
 /// What a server would have done with a request for its vote.
 void WhyTeller::preVoted(At at, const Passage &passage, std::size_t leadsTo)
 {

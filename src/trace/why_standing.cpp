@@ -114,6 +114,13 @@ void WhyTeller::follows(At at, NodeId server, std::size_t leadsTo)
             leadsTo);
         return;
     }
+    if (const auto removal = received(since, server, [](const Message &message) {
+            const auto *reply = std::get_if<RequestVoteReply>(&message.body);
+            return reply && reply->removed;
+        })) {
+        handled(since, *removal, std::get<RequestVoteReply>(removal->message->body), leadsTo);
+        return;
+    }
     if (!leader) {
         inTerm(since, server, leadsTo);
         return;

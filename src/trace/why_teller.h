@@ -72,6 +72,8 @@ private:
     // why_pre_vote.cpp (§6; dissertation, 3.10 and 9.6)
     /// A request for a vote that a server passed over; false: it did not.
     bool ignored(At at, const Passage &passage, std::size_t leadsTo);
+    /// A request for a vote from a server that is removed; false: it was not taken for that.
+    bool turnedAway(At at, const Passage &passage, std::size_t leadsTo);
     void preVoted(At at, const Passage &passage, std::size_t leadsTo);
     void handled(At at, const Passage &passage, const TimeoutNow &, std::size_t leadsTo);
     void asked(At at, NodeId server, std::size_t leadsTo);

@@ -40,7 +40,7 @@ void WhyTeller::handled(At at, const Passage &passage, const RequestVote &reques
     const std::string &who = name(voter);
     const std::string &asks = name(candidate);
     std::vector<std::uint32_t> messages{passage.id};
-    if (ignored(at, passage, leadsTo))
+    if (turnedAway(at, passage, leadsTo) || ignored(at, passage, leadsTo))
         return;
     if (request.preVote) {
         preVoted(at, passage, leadsTo);
@@ -153,7 +153,10 @@ void WhyTeller::handled(At at, const Passage &passage, const RequestVoteReply &r
     const std::string &voter = name(message.from);
     std::string text;
     const char *section = "§5.2";
-    if (message.term > was.status.currentTerm && !(reply.preVote && reply.voteGranted)) {
+    if (reply.removed) {
+        section = "§6";
+        text = phrase("Why", "%1 learned from %2 that it has lost its vote").arg(who, voter);
+    } else if (message.term > was.status.currentTerm && !(reply.preVote && reply.voteGranted)) {
         section = "§5.1";
         text = phrase("Why", "%1 received term %3 from %2, newer than its own term %4. So it "
                              "became a follower in term %3")

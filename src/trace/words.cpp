@@ -2,6 +2,7 @@
 
 #include "core/key_value.h"
 #include "trace/phrases.h"
+#include "trace/view.h"
 #include "trace/violation_words.h"
 
 #include <algorithm>
@@ -37,10 +38,16 @@ std::string entriesWords(Index first, Index last)
 
 void Words::begin(const TraceHeader &header)
 {
-    m_voters = header.voters;
     m_known = {};
-    for (const TraceHeader::Server &server : header.servers)
+    std::vector<ServerView> servers;
+    for (const TraceHeader::Server &server : header.servers) {
         m_known[server.id.value].status = server.status;
+        ServerView &view = servers.emplace_back();
+        view.id = server.id;
+        view.status = server.status;
+        view.log = server.log;
+    }
+    m_voters = readMembers(servers, header.voters).allVoters();
 }
 
 std::optional<FeedLine> Words::describe(const Event &event, const Names &names)
@@ -110,6 +117,14 @@ Words::Line Words::say(const what::StepDown &stepDown)
                     : phrase("Words", "steps down: no majority has answered in time")};
 }
 
+Words::Line Words::say(const what::GiveUpChange &givenUp)
+{
+    return Said{FeedKind::Fault,
+                phrase("Words", "gives up the change of members: %1 has not answered in time, and "
+                                "stays a learner")
+                    .arg(name(givenUp.silent))};
+}
+
 /// Of what is sent only a client's command is told; the rest is told by whoever hears it.
 Words::Line Words::say(const what::Send &send)
 {
@@ -125,6 +140,9 @@ Words::Line Words::say(const what::Receive &receive)
     const bool isAnswer = std::holds_alternative<ClientReply>(receive.message->body);
     if (isAnswer != m_node.isClient())
         return std::nullopt; // made up, and passed over
+    if (receive.verdict == Verdict::Removed)
+        return Said{FeedKind::Vote, phrase("Words", "ignores the term of %1, which has lost its vote")
+                                        .arg(name(receive.message->from))};
     return std::visit([&](const auto &body) { return hear(receive, body); }, receive.message->body);
 }
 
@@ -187,6 +205,7 @@ Words::Line Words::hear(const what::Receive &receive, const RequestVote &request
     case Verdict::HandingOver:
     case Verdict::HearsLeader:
     case Verdict::Installed:
+    case Verdict::Removed:
         return std::nullopt;
     }
     return std::nullopt;
@@ -217,6 +236,11 @@ Words::Line Words::hear(const what::Receive &receive, const RequestVoteReply &re
     if (receive.verdict != Verdict::Plain)
         return std::nullopt; // the election is over
     const std::string voter = name(receive.message->from);
+    if (reply.removed)
+        return Said{FeedKind::Election,
+                    phrase("Words", "learns from %1 that it has lost its vote, and starts no more "
+                                    "elections")
+                        .arg(voter)};
     if (reply.preVote && reply.voteGranted)
         return Said{FeedKind::Vote,
                     phrase("Words", "would get the vote of %1: %2 of %3")

@@ -54,6 +54,7 @@ private:
     Line say(const what::Remark &remark);
     Line say(const what::PreTimeout &);
     Line say(const what::StepDown &stepDown);
+    Line say(const what::GiveUpChange &givenUp);
     Line say(const what::Compact &compact);
 
     Line hear(const what::Receive &receive, const RequestVote &request);

@@ -24,7 +24,7 @@ set(without_qt core trace recording schedule explore)
 # What of the core is no rule of Raft but what is said of servers, logs and messages. Only that may be
 # seen by trace/, where the safety monitor is: what proves the rules can't be built on them.
 set(core_facts client_status configuration effects entry hints invariant key_value log message options result rules
-    snapshot state_machine status types)
+    shared_text snapshot state_machine status types)
 
 set(root_may_hold CMakeLists.txt CMakePresets.json README.md ARCHITECTURE.md LICENSE CHANGELOG.md
     src ui resources tests packaging build)

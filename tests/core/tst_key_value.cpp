@@ -22,7 +22,7 @@ private Q_SLOTS:
         QCOMPARE(store.get("x"), "3");
         QCOMPARE(before.get("x"), "1"); // a copy keeps what it had
         QCOMPARE(store.apply({Call::Kind::Cas, "y", "new", ""}), "ok");
-        QCOMPARE(store.size(), std::size_t{2});
+        QCOMPARE(store.all().size(), std::size_t{2});
     }
 
     /// An answer has to fit into a frame.

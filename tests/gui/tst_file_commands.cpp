@@ -253,6 +253,8 @@ private Q_SLOTS:
         QCOMPARE(setup.servers.back().options.electionTimeoutMax, Duration::millis(400));
         QCOMPARE(setup.options.heartbeat, Duration{20'500});
         QVERIFY(setup.servers.back().options.preVote);
+        QVERIFY(setup.servers.back().options.snapshotCatchUp);
+        QVERIFY(setup.servers.back().options.quietWhenRemoved);
         QCOMPARE(setup.links.commonTraits().delayMax, Duration::millis(30));
     }
 

@@ -1,4 +1,4 @@
-#include "cluster/live_run.h"
+#include "cluster/replay.h"
 #include "core/hash.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/conductor.h"
@@ -253,7 +253,7 @@ private Q_SLOTS:
             const auto journal = readJournal(past->root);
             QVERIFY2(journal, journal ? "" : journal.error().message.c_str());
             const RunRecord &run = journal->run;
-            const auto state = relive(run.begun, run.actions, run.end);
+            const auto state = replay(run.begun, run.actions, run.end);
             QVERIFY(state);
             auto file = LedgerFile::open(past->folder + u'/' + LedgerFile::fileName(),
                                          Durability::Full, {});
@@ -263,7 +263,7 @@ private Q_SLOTS:
             QVERIFY(rows->size() >= killed.acknowledged.value);
             kept += rows->size();
             // What came after the journal's end comes again.
-            PureEngine again(*state->checkpoint);
+            PureEngine again(*state->state.checkpoint);
             QVERIFY(again.start());
             while (again.ledger().size() < rows->size())
                 QVERIFY(again.run(again.now() + Duration::millis(5)));

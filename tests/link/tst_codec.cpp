@@ -224,7 +224,7 @@ void TestCodec::refusesWhatNoSenderWrites_data()
                           << QStringLiteral("no message type with the number %1").arg(unknown);
     QTest::newRow("switch") << changed(vote, 35, 2) << QStringLiteral("a switch is 2");
     const Frame append = frameWith(AppendEntries{{1}, {1}, {{{1}, nullptr}}, {0}});
-    QTest::newRow("count") << changed(append, 47, 3) << QStringLiteral("announces 3 entries");
+    QTest::newRow("count") << changed(append, 47, 5) << QStringLiteral("announces 5 entries");
     QTest::newRow("huge count") << changed(append, 50, '\xff')
                                 << QStringLiteral("entries, for which it is");
     QTest::newRow("a request without a command")

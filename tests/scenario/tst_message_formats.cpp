@@ -116,7 +116,10 @@ private Q_SLOTS:
                 std::get_if<InstallSnapshot>(&told.body)) { // a trace leaves out what it holds
             chunk->data.clear();
             chunk->size = 0;
+            chunk->lease = 0;
         }
+        if (auto *append = std::get_if<AppendEntries>(&told.body)) // and which lease is asked for
+            append->lease = 0;
         QVERIFY(*view.inFlight.front().message == told);
 
         // A line of a scenario.

@@ -93,6 +93,7 @@ const char *sectionOf(const Verdicts::Heard &heard)
     case Verdict::HandingOver:
     case Verdict::HearsLeader:
     case Verdict::Installed:
+    case Verdict::Removed:
         break;
     }
     return "";

@@ -492,7 +492,7 @@ void TestNodeStore::keepsASnapshotInPlaceOfEntries()
                 for (const PersistentState &state : {*store->load(idOf), stored()}) {
                     QVERIFY(state.log == log);
                     QCOMPARE(state.log.firstIndex().value, first);
-                    QCOMPARE(state.log.snapshot()->data, log.snapshot()->data);
+                    QCOMPARE(state.log.snapshot()->data.substr(0), log.snapshot()->data.substr(0));
                 }
                 // It goes on from there, and is replaced by the next one.
                 Log next = compacted(9, last + 1, last + 1);

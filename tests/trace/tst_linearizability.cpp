@@ -15,7 +15,7 @@ public:
     void call(std::size_t client, const char *text)
     {
         m_open[client] = makeCommand(text, "C", ++m_op);
-        m_checker.called(id(client), *m_open[client], m_now);
+        m_checker.called(id(client), m_open[client], m_now);
         m_now = m_now + Duration::millis(1);
     }
     QString answer(std::size_t client, const char *value, Outcome outcome = Outcome::Ok)

@@ -64,7 +64,7 @@ void NewClusterDialog::advise()
 
 RaftOptions NewClusterDialog::options() const
 {
-    RaftOptions options;
+    RaftOptions options = plainSetup(1, RunOpener::kUsualSeed).options;
     options.electionTimeoutMin = m_ui->timeoutMinBox->duration();
     options.electionTimeoutMax = m_ui->timeoutMaxBox->duration();
     options.heartbeat = m_ui->heartbeatBox->duration();

@@ -57,7 +57,12 @@ RunSetup plainSetup(std::size_t servers, std::uint64_t seed, std::size_t clients
         serverNames << QStringLiteral("S%1").arg(i);
     for (std::size_t i = 1; i <= clients; ++i)
         clientNames << QStringLiteral("C%1").arg(i);
-    return setupOf(serverNames, clientNames, seed);
+    RunSetup setup = setupOf(serverNames, clientNames, seed);
+    setup.options.snapshotCatchUp = setup.options.quietWhenRemoved = true;
+    setup.options.joinTimeout = Duration::seconds(3); // the window is mostly in slow motion
+    for (ServerSetup &server : setup.servers)
+        server.options = setup.options;
+    return setup;
 }
 
 RunSetup resized(const RunSetup &setup, std::size_t servers)

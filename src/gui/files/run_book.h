@@ -11,7 +11,7 @@
 
 namespace flotilla {
 
-/// A cluster of so many servers S1, S2 … and clients C1, C2 …
+/// A cluster of so many servers S1, S2 … and clients C1, C2 …, with the options of the window's new clusters.
 [[nodiscard]] RunSetup plainSetup(std::size_t servers, std::uint64_t seed, std::size_t clients = 1);
 
 /// So many servers of a cluster, with its seed, clients, options and common network, and all else as

@@ -6,6 +6,7 @@
 #include "gui/words.h"
 #include "scenario/journal.h"
 #include "scenario/parser.h"
+#include "scenario/run_folder.h"
 #include "scenario/runner.h"
 #include "scenario/trace_file.h"
 #include "store/node_store.h"
@@ -407,6 +408,8 @@ void RunOpener::openPast(const PastRun &past)
         RunRequest run = livedAgain(std::move(journal->run));
         run.options.dataFolder = past.root;
         run.branches = readBranches(past.root);
+        if (journal->isOfEarlierRaft)
+            run.filesOfEarlierRaft = past.folder;
         request(std::move(run), past.root);
         if (journal->endIsMissing)
             m_news = {MessageBar::Tone::Note,
@@ -434,6 +437,8 @@ void RunOpener::resume(const PastRun &past)
     run.setup = past.setup;
     run.options.dataFolder = past.folder;
     run.options.resume = true;
+    run.options.guessesServers = !journalListsServers(past.root, past.folder)
+                                 && !QFileInfo::exists(iniFileOf(past.root));
     run.journalFolder = past.root;
     request(std::move(run), past.root);
 }

@@ -65,10 +65,12 @@ void LogGridView::updateGrid()
     const QSizeF content = m_grid.contentSize();
     const QRectF window = m_grid.window();
     m_fits = true;
+    // One log may begin at index 1, another at a billion.
+    static constexpr qreal kMostScrolled = 1 << 30;
     // Whole steps, so that at both ends the first row and column are whole.
     const auto fit = [](QScrollBar *bar, qreal whole, qreal part, qreal step) {
         const qreal steps = std::ceil(std::max(0.0, whole - part) / step - 1e-6);
-        bar->setRange(0, static_cast<int>(std::ceil(steps * step)));
+        bar->setRange(0, static_cast<int>(std::min(std::ceil(steps * step), kMostScrolled)));
         bar->setPageStep(static_cast<int>(part));
         bar->setSingleStep(static_cast<int>(step));
     };

@@ -70,12 +70,12 @@ QString snapshotWords(const ServerView &server)
                           .arg(QString::fromStdString(server.name))
                           .arg(snapshot->lastIncludedIndex.value)
                           .arg(snapshot->lastIncludedTerm.value)};
-    const StateMachine state = stateIn(*snapshot);
+    const StateMachine &state = stateIn(*snapshot);
     int left = kMost;
-    state.values.forEach([&](const std::string &key, const std::string &value) {
+    for (const auto &[key, value] : state.values.all())
         if (left-- > 0)
-            lines << QString::fromStdString(plainText(key) + " = " + plainText(value));
-    });
+            lines << QString::fromStdString(plainText(key) + " = "
+                                            + plainText(std::string(value.view())));
     if (left < 0)
         lines << LogPhrases::tr("and %1 more values").arg(-left);
     for (const auto &[client, session] : state.sessions)

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "schedule/engine.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+#include <optional>
+
+namespace flotilla {
+
+/// The time from which a replay may differ from the run that was recorded, and why.
+struct Deviation {
+    Instant at;
+    QString why; ///< a clause, such as "a change of members is given up"
+};
+
+/// Watches the replay of a run that was recorded before Raft revision 2. It finds the first event
+/// at which one of that revision's corrections may take effect. The changelog lists them.
+class CorrectionWatch final : public TraceSink {
+    Q_DECLARE_TR_FUNCTIONS(CorrectionWatch)
+
+public:
+    explicit CorrectionWatch(const Engine &engine) : m_engine(engine) {}
+
+    void begin(const TraceHeader &) override {}
+    void take(const Event &event, const Names &names) override;
+    /// To be called before each action.
+    void expect(const Action &action);
+
+    /// Returns nothing if the replay is the recorded run so far.
+    [[nodiscard]] const std::optional<Deviation> &deviation() const { return m_deviation; }
+
+private:
+    void takeMessage(const Event &event, const Message &message);
+    [[nodiscard]] bool usesLeases() const;
+    void found(const QString &why);
+
+    const Engine &m_engine;
+    bool m_isLeaseInDoubt = false; ///< a lease may be shorter than the leader's options say
+    bool m_hasStoppedPipeline = false;
+    std::optional<Deviation> m_deviation;
+};
+
+} // namespace flotilla
