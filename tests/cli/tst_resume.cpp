@@ -184,6 +184,96 @@ private Q_SLOTS:
                  qPrintable(got.out + got.err));
     }
 
+    /// Logs name members by their place in the list, and A and B sort before S1.
+    void knowsTheMembersWithoutTheirList()
+    {
+        const QTemporaryDir folder;
+        const QString data = folder.filePath(QStringLiteral("data"));
+        QCOMPARE(call({QStringLiteral("drive"), QStringLiteral("--data"), data},
+                      "cluster S1 S2 S3\ncreate A\ncreate B\ntimeout S1\nrun until committed 1\n"
+                      "reconfig S1 voters=S1,S2 learners=A,B\nrun 100ms\n")
+                     .code,
+                 0);
+        QVERIFY(QFile::remove(data + QStringLiteral("/servers.txt")));
+        const Outcome got = call(
+            {QStringLiteral("serve"), QStringLiteral("--data"), data, QStringLiteral("--resume")},
+            "timeout S1\nrun until leader within 5s\nexpect leader voters=S1,S2\nend\n");
+        QVERIFY2(got.code == 0 && !got.out.contains(u"false") && got.err.isEmpty(),
+                 qPrintable(got.out + got.err));
+    }
+
+    void judgesLostFilesByTheLatestMembers_data()
+    {
+        QTest::addColumn<QStringList>("lost");
+        QTest::addColumn<int>("code");
+        QTest::newRow("removed") << QStringLiteral("S1 S2").split(u' ') << 0;
+        QTest::newRow("added") << QStringLiteral("S4 S5").split(u' ') << 4;
+    }
+    void judgesLostFilesByTheLatestMembers()
+    {
+        QFETCH(const QStringList, lost);
+        QFETCH(const int, code);
+        const QTemporaryDir folder;
+        const QStringList drive{QStringLiteral("drive"), QStringLiteral("--data"), folder.path()};
+        QCOMPARE(call(drive, "cluster 3 preVote=on checkQuorum=on\ncreate S4\ncreate S5\n"
+                             "timeout S1\nrun until committed 1\nreconfig S1 voters=S3,S4,S5\n"
+                             "run 2s\n")
+                     .code,
+                 0);
+        for (const QString &server : lost)
+            QVERIFY(QFile::remove(folder.filePath(QStringLiteral("node-%1.db").arg(server))));
+        const Outcome got = call(drive + QStringList(QStringLiteral("--resume")),
+                                 "cluster 5\nrun until leader within 5s\n");
+        QCOMPARE(got.code, code);
+        QVERIFY2(code == 0 ? !got.out.contains(u"false") : got.out.contains(u"(S4, S5)"),
+                 qPrintable(got.out));
+    }
+
+    /// Both begin with the whole state: more than a scenario, or another line of a trace, may have.
+    void readsTheRecordAndTheTraceOfALargeState()
+    {
+        const QTemporaryDir folder;
+        const QString data = folder.filePath(QStringLiteral("data"));
+        const QString trace = folder.filePath(QStringLiteral("trace.ndjson"));
+        QByteArray lines = "cluster 3\nclient C1\ntimeout S1\n";
+        for (int key = 0; key < 200; ++key) // a quote takes two bytes in both files
+            for (const char *call : {"put", "append"})
+                lines += "call C1 " + QByteArray(call) + " k" + QByteArray::number(key) + " \""
+                         + QByteArray("\\\"").repeated(32'000) + "\"\nrun until client C1 done\n";
+        lines += "run 100ms\ncompact S1\ncompact S2\ncompact S3\n";
+        QCOMPARE(call({QStringLiteral("drive"), QStringLiteral("--data"), data,
+                       QStringLiteral("--durability"), QStringLiteral("os")},
+                      lines)
+                     .code,
+                 0);
+        QCOMPARE(call({QStringLiteral("serve"), QStringLiteral("--data"), data,
+                       QStringLiteral("--resume"), QStringLiteral("--trace"), trace},
+                      "run until leader within 5s\nend\n")
+                     .code,
+                 0);
+        QVERIFY(QFileInfo(trace).size() > qint64{64} * 1024 * 1024);
+        const Outcome checked = call({QStringLiteral("check"), trace});
+        QVERIFY2(checked.code == 0, qPrintable(checked.err));
+        const Outcome played =
+            call({QStringLiteral("run"), data + QStringLiteral("/run.flotilla"),
+                  QStringLiteral("--engine"), QStringLiteral("pure"), QStringLiteral("--quiet")});
+        QVERIFY2(played.code == 0, qPrintable(played.err.left(300)));
+    }
+
+    void replaysARecordWithRefusedActions()
+    {
+        const QTemporaryDir folder;
+        const Outcome served =
+            call({QStringLiteral("serve"), QStringLiteral("--data"), folder.path()},
+                 "timeout S1\nrun until committed 1\nisolate S3\ntransfer S1 S3\npropose S1 \"x\"\n"
+                 "crash S2\ncrash S3\nsettle rounds=0\nsettle rounds=1\ncrash S1\nsettle\nend\n");
+        QVERIFY2(served.out.contains(u"handing its leadership") && served.out.contains(u"settle:"),
+                 qPrintable(served.out));
+        const Outcome played = call({QStringLiteral("run"), QStringLiteral("--quiet"),
+                                     folder.filePath(QStringLiteral("run.flotilla"))});
+        QVERIFY2(played.code == 0, qPrintable(played.err));
+    }
+
     void saysWhatIsReadOnly_data()
     {
         QTest::addColumn<bool>("isFolder");

@@ -2,6 +2,7 @@
 #include "gui/conductor.h"
 #include "gui/main_window.h"
 #include "gui/time/bookmarks.h"
+#include "gui/widgets/message_bar.h"
 #include "released/released.h"
 
 #include <QDockWidget>
@@ -10,6 +11,7 @@
 #include <QStandardPaths>
 #include <QTest>
 
+#include <algorithm>
 #include <memory>
 
 using namespace flotilla;
@@ -53,6 +55,50 @@ private Q_SLOTS:
         for (const QList<QVariant> &message : told)
             QVERIFY2(message[0].value<MessageBar::Tone>() != MessageBar::Tone::Problem,
                      qPrintable(message[1].toString()));
+    }
+
+    void keepsTheFilesOfARunThatACorrectionChanges_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("why");
+        QTest::newRow("another course") << "corrected"
+                                        << "joint consensus";
+        QTest::newRow("a refused action") << "refused"
+                                          << "handing its leadership over";
+    }
+    void keepsTheFilesOfARunThatACorrectionChanges()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, why);
+        QSettings().clear();
+        m_folder = std::make_unique<ReleasedFolder>(QStringLiteral("ec0b1de"), name);
+        const auto past = RunBook::runIn(m_folder->path());
+        QVERIFY(past);
+        open();
+        m_window->opener().openPast(*past);
+        const auto *bar = m_window->findChild<MessageBar *>();
+        QTRY_VERIFY2(bar->text().contains(why), qPrintable(bar->text()));
+        QVERIFY(bar->text().contains(u"earlier-1"));
+        QTRY_COMPARE(canvas().view()->now, past->lived);
+        const Log &log = canvas().view()->servers[0].log;
+        const auto entries = log.slice(Index{1}, log.count());
+        QVERIFY(std::any_of(entries.begin(), entries.end(),
+                            [](const Entry &entry) { return entry.value() == "kept"; }));
+        const QDir released(releasedRoot() + QStringLiteral("/ec0b1de/") + name);
+        for (const QString &file : released.entryList(QDir::Files))
+            QCOMPARE(bytesOf(m_folder->path() + QStringLiteral("/earlier-1/") + file),
+                     bytesOf(released.filePath(file)));
+    }
+
+    void opensACompactedFolder()
+    {
+        QSettings().clear();
+        m_folder = std::make_unique<ReleasedFolder>(QStringLiteral("ec0b1de"),
+                                                    QStringLiteral("compacted"));
+        open();
+        m_window->opener().openPast(*RunBook::runIn(m_folder->path()));
+        QTRY_VERIFY(canvas().view()->servers[0].status.snapshotIndex > Index{});
+        QCOMPARE(canvas().view()->voters.size(), std::size_t(3));
     }
 
     /// A new run continues with what the servers had saved.

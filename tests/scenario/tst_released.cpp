@@ -1,9 +1,11 @@
-#include "cluster/live_run.h"
 #include "cluster/real_run.h"
+#include "cluster/replay.h"
+#include "recording/rule_check.h"
 #include "released/released.h"
 #include "scenario/journal.h"
 #include "scenario/play.h"
 #include "scenario/run_folder.h"
+#include "scenario/trace_file.h"
 #include "trace/trace_check.h"
 
 #include <QCryptographicHash>
@@ -64,6 +66,48 @@ private Q_SLOTS:
         QCOMPARE(wordsOfLedger(cluster.ledgerFile()), ledger + " 2:");
     }
 
+    /// B leads term 2. That version did not save the votes for it, since it was created later.
+    void aCompactedFolderKeepsItsMembersAndVotes()
+    {
+        const ReleasedFolder folder(QStringLiteral("ec0b1de"), QStringLiteral("compacted"));
+        RealRun run(*storedSetup(folder.path(), folder.path()), inFolder(folder.path(), true));
+        Cluster &cluster = *run.cluster;
+        QCOMPARE(membersText(cluster.members(), cluster.names()), std::string("S1+S2+B~A"));
+        QCOMPARE(cluster.server(S2).status.currentTerm, Term{2});
+        QCOMPARE(cluster.server(S2).status.votedFor, cluster.names().find("B"));
+        QVERIFY(cluster.timeline().at(Instant{}) == cluster.view());
+        elect(cluster, S1);
+        runFor(cluster, Duration::millis(200));
+        perform(cluster, act::Compact{S1});
+        const KeyValueStore &values = stateIn(*cluster.server(S1).log.snapshot()).values;
+        QCOMPARE(values.get("x") + values.get("y") + values.get("z"), std::string("1324"));
+    }
+
+    /// The files of that version have no copy of the list.
+    void changedMembersAreNotGuessed()
+    {
+        const ReleasedFolder folder(QStringLiteral("ec0b1de"), QStringLiteral("compacted"));
+        QVERIFY(QFile::remove(folder.path() + QStringLiteral("/servers.txt")));
+        ClusterOptions options = inFolder(folder.path(), true);
+        options.guessesServers = !journalListsServers(folder.path(), folder.path());
+        const QString why = whyNotMade(*storedSetup(folder.path(), folder.path()), options);
+        QVERIFY2(why.contains(u"servers.txt"), qPrintable(why));
+    }
+
+    void recordingsKeepTheirVerdicts()
+    {
+        const QFileInfoList files =
+            QDir(releasedRoot() + QStringLiteral("/ec0b1de/recordings")).entryInfoList(QDir::Files);
+        QCOMPARE(files.size(), 3);
+        for (const QFileInfo &file : files) {
+            const auto recording = loadRecording(file.filePath());
+            QVERIFY2(recording, recording ? "" : recording.error().message.c_str());
+            const auto broken = checkRules(*recording);
+            QVERIFY(!broken.empty() && broken.front().text.starts_with("S1 votes for"));
+            QVERIFY(loadTrace(file.filePath()));
+        }
+    }
+
     void servedRunsRepeatWithoutTheirClients_data() { versions(); }
     void servedRunsRepeatWithoutTheirClients()
     {
@@ -72,9 +116,10 @@ private Q_SLOTS:
         const auto journal = readJournal(folder.path());
         QVERIFY2(journal, journal ? "" : journal.error().message.c_str());
         QVERIFY(!journal->endIsMissing);
-        const auto state = relive(journal->run.begun, journal->run.actions, journal->run.end);
+        const auto state = replay(journal->run.begun, journal->run.actions, journal->run.end);
         QVERIFY2(state, state ? "" : state.error().message.c_str());
-        PureEngine again(*state->checkpoint);
+        QVERIFY(journal->isOfEarlierRaft && !state->correction && !state->omission);
+        PureEngine again(*state->state.checkpoint);
         QVERIFY(again.start());
         std::string ledger;
         for (const LedgerRow &row : again.ledger().rows())
