@@ -177,6 +177,8 @@ foreach(layer core trace recording schedule explore link store node cluster scen
     endforeach()
 endforeach()
 
+add_subdirectory(mixing)
+
 if(tst_window_etcd_command) # it takes real time
     set_tests_properties(gui/tst_window_etcd PROPERTIES TIMEOUT 600)
 endif()

@@ -6,7 +6,7 @@ set -euo pipefail
 # Painting is shared out by Qt's own pool of threads, and between the window and the conductor its own queue
 # carries the values: the thread sanitizer sees neither's locks.
 threaded=(link store node cluster scenario cli)
-parts=(asan tsan determinism swarm fuzz disk kill9 clients serve monkeys past close elsewhere etcd windows web)
+parts=(asan tsan determinism swarm mixing snapshot fuzz disk kill9 clients serve monkeys past close elsewhere etcd windows web)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 release=$root/build/release
@@ -102,6 +102,14 @@ for part in "$@"; do
         all_of scenario/tst_all_features || failed+=("$part")
         "$release/bin/flotilla-cli" explore --seeds 1..10000 --profile both || failed+=("$part")
         all_of scenario/tst_found_run || failed+=("$part")
+        ;;
+    mixing)
+        build_release tst_mixing
+        bash "$root/tests/soak/mixing.sh" "$release/tests/mixing/tst_mixing" || failed+=("$part")
+        ;;
+    snapshot)
+        build_release flotilla-cli
+        python3 "$root/tests/soak/snapshot.py" "$release/bin/flotilla-cli" || failed+=("$part")
         ;;
     fuzz)
         cmake -S "$root" --preset fuzz -DBUILD_TESTING=ON

@@ -1,0 +1,89 @@
+#include "mixing/timeline_faults.h"
+
+#include "explore/adversary.h"
+#include "picture/cluster_painter.h"
+#include "picture/log_grid_painter.h"
+#include "picture/spacetime_painter.h"
+#include "picture/spacetime_reader.h"
+#include "trace/why.h"
+
+#include <QImage>
+
+namespace flotilla::mixing {
+
+namespace {
+
+void draw(const Timeline &timeline, const ClusterView &view, std::int64_t part)
+{
+    static const Theme theme = Theme::light();
+    static QImage image(480, 300, QImage::Format_RGB32);
+    QPainter painter(&image);
+    const Instant from{std::max<std::int64_t>(0, view.now.micros - 60'000)};
+    if (part == 0) {
+        paintLogGrid(painter, view, theme, logGridOf(view, image.size(), theme));
+    } else if (part == 1 && from < view.now) {
+        const Spacetime diagram = SpacetimeReader().read(timeline, from, view.now);
+        paintSpacetime(painter, diagram, theme,
+                       spacetimeLayoutOf(diagram.lanes, image.size(), theme, from, view.now));
+    } else {
+        paintCluster(painter, view, view.now, theme, image.rect());
+    }
+}
+
+bool haveSameEntries(const Log &a, const Log &b)
+{
+    return a.firstIndex() == b.firstIndex() && a.lastIndex() == b.lastIndex()
+           && a.slice(a.firstIndex(), a.count()) == b.slice(b.firstIndex(), b.count());
+}
+
+} // namespace
+
+void lookAt(const Timeline &timeline, std::uint64_t seed)
+{
+    explore::Dice dice(seed + timeline.end());
+    const auto below = [&](std::size_t count) {
+        return static_cast<std::size_t>(dice.between(0, static_cast<std::int64_t>(count) - 1));
+    };
+    (void)timeline.at(std::uint64_t{0});
+    (void)timeline.ledger(timeline.end() - 1);
+    const std::uint64_t moment = below(timeline.end());
+    const ClusterView view = timeline.at(moment);
+    const ServerView &server = view.servers[below(view.servers.size())];
+    std::vector<WhySubject> subjects{why::Standing{server.id}, why::CurrentTerm{server.id},
+                                     why::Commit{server.id, server.status.commitIndex}};
+    if (!view.clients.empty())
+        subjects.emplace_back(why::Client{view.clients[below(view.clients.size())].id});
+    if (!view.inFlight.empty())
+        subjects.emplace_back(why::Letter{view.inFlight[below(view.inFlight.size())].id});
+    (void)explain(timeline, moment, subjects[below(subjects.size())]);
+    draw(timeline, view, dice.between(0, 2));
+}
+
+std::string viewsThatDiffer(const Timeline &timeline,
+                            const std::vector<std::pair<std::uint64_t, ClusterView>> &views)
+{
+    for (const auto &[moment, view] : views) {
+        ClusterView shown = timeline.at(moment);
+        shown.now = view.now;
+        const std::string when = " at " + std::to_string(view.now.micros) + "us";
+        for (const ServerView &server : view.servers)
+            if (const ServerView &other = *shown.server(server.id);
+                other != server || !haveSameEntries(other.log, server.log))
+                return "it shows another state of " + server.name + when;
+        if (shown != view)
+            return "it shows other messages, clients or links" + when;
+    }
+    return {};
+}
+
+std::string logsThatDiffer(const Timeline &timeline, const ClusterView &end)
+{
+    const ClusterView shown = timeline.at(timeline.end() - 1);
+    for (const ServerView &server : end.servers)
+        if (const ServerView &other = *shown.server(server.id);
+            other.log != server.log || other.members != server.members)
+            return "it ends with another log of " + server.name;
+    return {};
+}
+
+} // namespace flotilla::mixing

@@ -1,0 +1,307 @@
+#include "mixing/trial.h"
+
+#include "cluster/cluster.h"
+#include "cluster/replay.h"
+#include "mixing/audit.h"
+#include "mixing/generator.h"
+#include "mixing/timeline_faults.h"
+#include "scenario/recording.h"
+#include "scenario/run_folder.h"
+#include "scenario/runner.h"
+#include "store/member_list.h"
+#include "store/node_store.h"
+#include "trace/trace_check.h"
+#include "trace/trace_import.h"
+
+#include <QDir>
+#include <QTemporaryDir>
+
+#include <algorithm>
+#include <sstream>
+
+namespace flotilla::mixing {
+
+namespace {
+
+/// Returns the first line in which two texts differ; "" if there is none.
+std::string differenceOf(const std::string &text, const std::string &expected)
+{
+    const auto same = static_cast<std::size_t>(
+        std::mismatch(text.begin(), text.end(), expected.begin(), expected.end()).first
+        - text.begin());
+    if (same == text.size() && same == expected.size())
+        return {};
+    const std::size_t begin = same == 0 ? 0 : text.rfind('\n', same - 1) + 1;
+    const auto lineOf = [&](const std::string &all) {
+        return all.substr(begin, all.find('\n', begin) - begin);
+    };
+    return "got " + lineOf(text) + ", expected " + lineOf(expected);
+}
+
+/// Returns how a run begins that resumes one whose servers are all down.
+RunSetup resumedFrom(const Engine &run, const RunSetup &begun, NodeSet lost)
+{
+    RunSetup setup = run.setup();
+    setup.links = {};
+    setup.clients = begun.clients;
+    setup.ledger = run.ledger().rows();
+    std::sort(setup.ledger.begin(), setup.ledger.end(),
+              [](const LedgerRow &a, const LedgerRow &b) { return a.index < b.index; });
+    Term highest;
+    for (const ServerView &server : run.servers()) {
+        Log log = server.log;
+        if (log.snapshot())
+            log.beginAt(std::clamp(server.status.snapshotIndex.next(), log.firstIndex(),
+                                   log.lastIndex().next()));
+        setup.servers[server.id.value] = {server.name,
+                                          run.optionsOf(server.id),
+                                          {server.status.currentTerm, server.status.votedFor, log},
+                                          {}};
+        highest = lost.contains(server.id) ? highest : std::max(highest, server.status.currentTerm);
+    }
+    lost.forEach([&](NodeId id) {
+        setup.servers[id.value].state = {highest, {}, {}};
+        setup.servers[id.value].isLost = true;
+    });
+    return setup;
+}
+
+/// One generated run, and all that is done with it. Each step returns its fault, or "".
+class Run {
+public:
+    Run(Generator &generator, std::uint64_t seed) : m_generator(generator), m_seed(seed) {}
+
+    ScenarioWriter writer;
+
+    std::string generate(int moves)
+    {
+        writer.start(&m_audit);
+        if (!writer.hasStarted())
+            return "the set-up is refused: " + writer.complaint();
+        m_audit.watch(writer.engine());
+        m_generator.writeMoves(writer, moves);
+        m_lost = lostServers();
+        const std::string stall = m_generator.isSafe() ? stallAfterRepair(writer.engine()) : "";
+        m_generator.writeEnd(writer);
+        if (!writer.complaint().empty())
+            return "a line is refused: " + writer.complaint();
+        if (!m_generator.isSafe())
+            return {};
+        if (const auto &violations = writer.engine().violations(); !violations.empty())
+            return "violation: " + violations.front().property + ": " + violations.front().text;
+        return !m_audit.fault().empty() ? "audit: " + m_audit.fault()
+               : stall.empty()          ? stall
+                                        : "stall: " + stall;
+    }
+
+    /// Plays the scenario on real servers, or else in the simulation.
+    std::string playScenario(const ClusterOptions *servers)
+    {
+        const auto script = parseScript(QStringLiteral("mixed"), writer.scenario().c_str());
+        if (!script)
+            return "the scenario is refused: " + script.error().message;
+        if (servers == nullptr) {
+            PureEngine engine(script->setup);
+            return withTopic("scenario", play(*script, engine));
+        }
+        RunSetup setup = script->setup;
+        if (servers->resume) {
+            setup.ledger.clear();
+            for (ServerSetup &server : setup.servers)
+                server = {server.name, server.options, {}, {}};
+        }
+        const auto cluster = Cluster::make(std::move(setup), *servers);
+        if (!cluster)
+            return "resume: " + cluster.error().message;
+        if (const auto other =
+                differenceOf(beginningOf((*cluster)->setup()), beginningOf(script->setup));
+            !other.empty())
+            return "resume: " + other;
+        return withTopic("real servers", play(*script, **cluster));
+    }
+
+    std::string playRecord(bool withServers)
+    {
+        const auto script = parseScript(QStringLiteral("record"),
+                                        recordingOf(writer.begun(), writer.engine()).toUtf8());
+        const auto record = script ? recordOf(*script) : script.error();
+        if (!record)
+            return "the record is refused: " + record.error().message;
+        PureEngine engine(script->setup);
+        if (const std::string fault = play(*script, engine); !fault.empty())
+            return "record: " + fault;
+        const auto opened = replay(record->begun, record->actions, record->end);
+        if (!opened || opened->omission
+            || opened->state.checkpoint->state.runHash != writer.engine().runHash())
+            return "the stored run opens as another one";
+        return withServers ? branch(*record) : "";
+    }
+
+    std::string openTrace()
+    {
+        const auto verdict = checkTrace(std::string_view(writer.trace()));
+        const auto imported = importTrace(std::string_view(writer.trace()));
+        if (imported)
+            lookAt(imported->timeline, m_seed);
+        if (!m_generator.isSafe())
+            return {};
+        if (!verdict || !imported)
+            return "the trace is refused: "
+                   + (verdict ? imported.error() : verdict.error()).message;
+        if (!verdict->proofs.empty())
+            return "check: " + verdict->proofs.front().violation.text + ", line "
+                   + std::to_string(verdict->proofs.front().line);
+        return withTopic("trace", logsThatDiffer(imported->timeline, writer.engine().view()));
+    }
+
+    std::string seek()
+    {
+        const Timeline timeline = writer.engine().timeline();
+        lookAt(timeline, m_seed);
+        return withTopic("timeline", viewsThatDiffer(timeline, writer.views()));
+    }
+
+    /// Returns the servers that had no file, and those whose files nobody needs any more.
+    [[nodiscard]] NodeSet lost() const { return m_lost; }
+
+private:
+    static std::string withTopic(const char *topic, const std::string &fault)
+    {
+        return fault.empty() ? fault : topic + (": " + fault);
+    }
+
+    [[nodiscard]] NodeSet lostServers() const
+    {
+        const PureEngine &engine = writer.engine();
+        const auto isLost = engine.checkpoint().state.isLost;
+        const NodeSet members = engine.members().members();
+        const bool isSettled = std::all_of(
+            engine.servers().begin(), engine.servers().end(), [&](const ServerView &server) {
+                const auto latest = server.log.members();
+                return !members.contains(server.id)
+                       || (latest && latest->configuration == engine.members()
+                           && latest->index <= server.status.commitIndex
+                           && engine.optionsOf(server.id).persist == Persist::Implicit);
+            });
+        NodeSet lost;
+        for (const NodeId id : engine.names().serverIds())
+            if (isLost.test(id.value) || (isSettled && !members.contains(id) && m_seed % 3 == 0))
+                lost.insert(id);
+        return lost;
+    }
+
+    /// A run that is not safe goes on after its violations, as in the window.
+    std::string play(const Script &script, Engine &engine)
+    {
+        std::string trace;
+        TraceWriter traceWriter([&](std::string_view piece) { trace += piece; });
+        engine.addSink(&traceWriter);
+        auto done = engine.start();
+        if (done && m_generator.isSafe()) {
+            done = Runner(script, engine).advance(Instant::never(), kAllTurns);
+        } else {
+            Player player(engine);
+            for (auto line = script.statements.begin(); done && line != script.statements.end();
+                 ++line) {
+                std::uint64_t events = kAllTurns;
+                player.begin(*line);
+                if (const auto played = player.go(Instant::never(), events); !played)
+                    done = played.error();
+            }
+        }
+        traceWriter.flush();
+        return (done ? "" : done.error().message + "; ") + differenceOf(trace, writer.trace());
+    }
+
+    /// Continues from the middle of the run on real servers, as the window does for a branch.
+    std::string branch(const RunRecord &record)
+    {
+        const std::size_t actions = m_seed % record.actions.size();
+        const RecordedAction &next = record.actions[actions];
+        const auto before =
+            replay(record.begun, record.actions, {actions, next.at, next.turnsFirst});
+        ClusterOptions options;
+        options.durability = Durability::Os;
+        const auto cluster =
+            Cluster::branch(*before->state.checkpoint, options, before->state.past);
+        auto done = cluster ? (*cluster)->start() : cluster.error();
+        if (done)
+            done = replayTo(**cluster, record.actions, record.end);
+        if (!done)
+            return "branch: " + done.error().message;
+        return (*cluster)->runHash() == writer.engine().runHash() ? "" : "branch: another run";
+    }
+
+    Generator &m_generator;
+    std::uint64_t m_seed;
+    Audit m_audit;
+    NodeSet m_lost;
+};
+
+std::string faultOf(Run &run, int moves, const ClusterOptions *servers)
+{
+    std::string fault = run.generate(moves);
+    if (fault.empty())
+        fault = run.playScenario(servers);
+    if (fault.empty())
+        fault = run.playRecord(servers != nullptr);
+    if (fault.empty())
+        fault = run.openTrace();
+    return fault.empty() ? run.seek() : fault;
+}
+
+/// Deletes the files of lost servers, and sometimes the list of servers. Returns a fault if the
+/// folder no longer tells who takes part.
+std::string damage(const QString &folder, const RunSetup &setup, bool losesList)
+{
+    const Names names = setup.names();
+    for (const NodeId id : names.serverIds())
+        if (setup.servers[id.value].isLost) {
+            losesList = false; // the other files may be older than that server
+            for (const char *part : {"", "-mark", "-wal", "-shm"})
+                QFile::remove(NodeStore::fileIn(folder, names, id) + QLatin1StringView(part));
+        }
+    if (losesList)
+        QDir(folder).remove(MemberList::fileName());
+    const auto stored = storedSetup(folder, folder);
+    return stored && stored->names().servers == names.servers && stored->voters == setup.voters
+               ? ""
+               : "resume: the folder names other servers or voters";
+}
+
+} // namespace
+
+Trial tryMix(std::uint64_t seed, bool withServers)
+{
+    constexpr int kFirstMoves = 24;
+    constexpr int kLaterMoves = 8;
+    Generator generator(seed);
+    std::optional<QTemporaryDir> folder;
+    ClusterOptions options;
+    options.durability = Durability::Os;
+    options.dataFolder = withServers ? folder.emplace().path() : QString();
+    const ClusterOptions *servers = withServers ? &options : nullptr;
+
+    Run first(generator, seed);
+    generator.writeSetUp(first.writer);
+    Trial trial{faultOf(first, kFirstMoves, servers), first.writer.scenario(), generator.isSafe()};
+    // After a violation the logs may be such that no preset can describe them.
+    if (!trial.fault.empty() || !first.writer.engine().violations().empty())
+        return trial;
+
+    const RunSetup resumed = resumedFrom(first.writer.engine(), first.writer.begun(), first.lost());
+    if (withServers)
+        trial.fault = damage(options.dataFolder, resumed, seed % 4 < 2);
+    options.resume = true;
+    Run second(generator, seed);
+    std::istringstream lines(beginningOf(resumed));
+    for (std::string line; std::getline(lines, line);)
+        second.writer.add(line);
+    if (!trial.fault.empty() || (!trial.isSafe && !second.writer.complaint().empty()))
+        return trial;
+    trial.fault = faultOf(second, kLaterMoves, servers);
+    trial.scenario = (trial.fault.empty() ? trial.scenario : "") + second.writer.scenario();
+    return trial;
+}
+
+} // namespace flotilla::mixing
