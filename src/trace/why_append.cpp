@@ -221,7 +221,7 @@ void WhyTeller::backedUp(At at, NodeId leader, NodeId peer, Index next, std::siz
     if (after(at, leader).status.nextIndex[peer.value] > next || full())
         return;
     const At since = m_past.since(at, [&](const ClusterView &view) {
-        const Status &then = view.server(leader)->status;
+        const Status &then = serverIn(view, leader).status;
         return then.role == Role::Leader && then.currentTerm == term
                && then.nextIndex[peer.value] <= next;
     });

@@ -49,7 +49,7 @@ void WhyTeller::committedByCounting(At at, NodeId leader, Index index, std::size
         if (now.status.matchIndex[peer.value] < last)
             return;
         const At since = m_past.since(at, [&](const ClusterView &view) {
-            const Status &then = view.server(leader)->status;
+            const Status &then = serverIn(view, leader).status;
             return then.role == Role::Leader && then.currentTerm == term
                    && then.matchIndex[peer.value] >= last;
         });
@@ -163,9 +163,9 @@ void WhyTeller::originOf(At at, NodeId leader, Index index, std::size_t leadsTo)
     const ServerView &now = isThere ? after(at, leader) : before(at, leader);
     const Term term = after(at, leader).status.currentTerm;
     const At since = m_past.since(at, [&](const ClusterView &view) {
-        const ServerView *then = view.server(leader);
-        return then->status.currentTerm == term
-               && (then->log.termAt(index) == term || index < then->log.firstIndex());
+        const ServerView &then = serverIn(view, leader);
+        return then.status.currentTerm == term
+               && (then.log.termAt(index) == term || index < then.log.firstIndex());
     });
     const Entry &entry = now.log.at(index);
     const std::string command = commandWords(entry.command);

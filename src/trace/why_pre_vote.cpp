@@ -90,7 +90,7 @@ void WhyTeller::preVoted(At at, const Passage &passage, std::size_t leadsTo)
 void WhyTeller::asked(At at, NodeId server, std::size_t leadsTo)
 {
     const auto asks = [&](const ClusterView &view) {
-        return view.server(server)->status.role == Role::PreCandidate;
+        return serverIn(view, server).status.role == Role::PreCandidate;
     };
     if (full() || !asks(m_past.view(at)))
         return;

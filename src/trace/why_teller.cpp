@@ -50,11 +50,16 @@ std::optional<WhyTeller::At> WhyTeller::sentBefore(At at, const Passage &passage
     return m_past.sentIn(at - 1, passage.id);
 }
 
-const ServerView &WhyTeller::before(At at, NodeId id)
+const ServerView &WhyTeller::serverIn(const ClusterView &view, NodeId id)
 {
     static const ServerView none;
-    const ServerView *server = m_past.server(at == m_past.first() ? at : at - 1, id);
+    const ServerView *server = view.server(id);
     return server ? *server : none;
+}
+
+const ServerView &WhyTeller::before(At at, NodeId id)
+{
+    return serverIn(m_past.view(at == m_past.first() ? at : at - 1), id);
 }
 
 std::string WhyTeller::listOf(const std::vector<std::string> &names)

@@ -32,6 +32,9 @@ public:
 private:
     using At = std::uint64_t; ///< a moment's number
 
+    /// Returns a blank server if the view is of a time before that server was created.
+    [[nodiscard]] static const ServerView &serverIn(const ClusterView &view, NodeId id);
+
     // why_commit.cpp (§5.3, §5.4.2)
     void committed(At at, NodeId server, Index index, std::size_t leadsTo);
     void committedByCounting(At at, NodeId leader, Index index, std::size_t leadsTo);

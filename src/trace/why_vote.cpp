@@ -194,7 +194,7 @@ void WhyTeller::handled(At at, const Passage &passage, const RequestVoteReply &r
 void WhyTeller::votedFor(At at, NodeId voter, NodeId candidate, Term term, std::size_t leadsTo)
 {
     const At since = m_past.since(at, [&](const ClusterView &view) {
-        const Status &then = view.server(voter)->status;
+        const Status &then = serverIn(view, voter).status;
         return then.currentTerm == term && then.votedFor == candidate;
     });
     const auto request = since == m_past.first()
@@ -220,7 +220,7 @@ void WhyTeller::votedFor(At at, NodeId voter, NodeId candidate, Term term, std::
 void WhyTeller::stood(At at, NodeId candidate, Term term, std::size_t leadsTo)
 {
     const auto stands = [&](const ClusterView &view) {
-        const Status &then = view.server(candidate)->status;
+        const Status &then = serverIn(view, candidate).status;
         return then.currentTerm == term && then.votedFor == candidate;
     };
     if (full() || !stands(m_past.view(at)))
@@ -293,7 +293,7 @@ void WhyTeller::silenceOf(At at, const ServerView &waiting, std::size_t leadsTo)
     }
     if (then.paused) {
         const At since =
-            m_past.since(at, [&](const ClusterView &view) { return view.server(leader)->paused; });
+            m_past.since(at, [&](const ClusterView &view) { return serverIn(view, leader).paused; });
         add(since, leader, phrase("Why", "%1 was paused").arg(name(leader)), "", leadsTo);
         return;
     }
@@ -321,8 +321,8 @@ void WhyTeller::elected(At at, NodeId leader, std::size_t leadsTo)
 {
     const Term term = after(at, leader).status.currentTerm;
     const At since = m_past.since(at, [&](const ClusterView &view) {
-        const ServerView *then = view.server(leader);
-        return then->status.role == Role::Leader && then->status.currentTerm == term;
+        const ServerView &then = serverIn(view, leader);
+        return then.status.role == Role::Leader && then.status.currentTerm == term;
     });
     const std::string &who = name(leader);
     if (since == m_past.first()) {
@@ -352,7 +352,7 @@ void WhyTeller::elected(At at, NodeId leader, std::size_t leadsTo)
             before(since, leader).status.votesGranted.contains(voter)
                 ? m_past.since(since - 1,
                                [&](const ClusterView &view) {
-                                   return view.server(leader)->status.votesGranted.contains(voter);
+                                   return serverIn(view, leader).status.votesGranted.contains(voter);
                                })
                 : since;
         const auto reply = received(upTo, leader, [&](const Message &message) {
@@ -373,7 +373,7 @@ void WhyTeller::elected(At at, NodeId leader, std::size_t leadsTo)
 NodeSet WhyTeller::votesFor(At elected, NodeId leader)
 {
     const ClusterView &view = m_past.view(elected);
-    const Term term = view.server(leader)->status.currentTerm;
+    const Term term = serverIn(view, leader).status.currentTerm;
     const std::size_t majority = view.voters.size() / 2 + 1;
     const ServerView &was = before(elected, leader);
     NodeSet votes;
@@ -395,7 +395,7 @@ NodeSet WhyTeller::votesFor(At elected, NodeId leader)
         return votes;
     // Of what an action sent and delivered in itself only the outcome is recorded.
     view.voters.forEach([&](NodeId voter) {
-        const Status &then = view.server(voter)->status;
+        const Status &then = serverIn(view, voter).status;
         if (votes.size() < majority && then.currentTerm == term && then.votedFor == leader)
             votes.insert(voter);
     });

@@ -111,6 +111,7 @@ private Q_SLOTS:
     void goesBackInTimeOnly();
     void saysTheSameOfAnImportedTrace();
     void saysWhyEachServerStandsAsItDoes();
+    void saysWhyAServerLeadsThatWasCreatedLater();
     void saysWhyAMessageWasLost();
     void saysWhyAClientIsSentOn();
     void saysHowAReadWasAnswered_data();
@@ -253,6 +254,24 @@ void TestWhy::saysWhyEachServerStandsAsItDoes()
     QCOMPARE(first(why::Commit{S3, Index{3}}),
              "S3 received leaderCommit 3 from S2, and its log matches up to entry 3. So it set "
              "commitIndex to the smaller value, 3");
+}
+
+/// The search for its election goes back to times at which it did not exist.
+void TestWhy::saysWhyAServerLeadsThatWasCreatedLater()
+{
+    Recorded engine(clusterOf(3));
+    perform(engine, act::Timeout{S1});
+    runFor(engine, Duration::seconds(1));
+    perform(engine, act::CreateServer{"S4", std::nullopt});
+    perform(engine, act::Reconfig{S1, {S1, S2, S3, S4}, std::nullopt});
+    runFor(engine, Duration::millis(300));
+    perform(engine, act::Transfer{S1, S4});
+    for (int i = 0; i < 10; ++i) {
+        runFor(engine, Duration::millis(300));
+        const Timeline timeline = engine.timeline();
+        const std::string told = all(explain(timeline, timeline.end() - 1, why::Standing{S4}));
+        QVERIFY2(told.find("became leader of term 2") != std::string::npos, told.c_str());
+    }
 }
 
 void TestWhy::saysWhyAMessageWasLost()
