@@ -76,7 +76,7 @@ NodeSet Raft::joining() const
     return leader && leader->wanted ? leader->wanted->voters - m_members.voters : NodeSet();
 }
 
-/// A change to the present voters takes back one that still waits for its new voters.
+/// A change to the current voters takes back one that still waits for its new voters.
 void Raft::take(const ChangeMembers &change)
 {
     auto *leader = std::get_if<Leader>(&m_role);
