@@ -80,12 +80,13 @@ set(gcc_release "$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>")
 #     [WITH layer]: compiled together with this layer, which comes later
 #     [HOT regex]: of all that is compiled with it, these files are optimised fully)
 function(flotilla_layer name)
-    cmake_parse_arguments(ARG "" "FOLDER;ONLY;WITHOUT;WITH;HOT" "QT;USES;PRECOMPILE" ${ARGN})
+    cmake_parse_arguments(ARG "" "ONLY;WITHOUT;WITH;HOT" "FOLDER;QT;USES;PRECOMPILE" ${ARGN})
     if(NOT ARG_FOLDER)
         set(ARG_FOLDER ${name})
     endif()
-    file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${ARG_FOLDER}/*.cpp"
-        "${CMAKE_CURRENT_SOURCE_DIR}/${ARG_FOLDER}/*.h")
+    list(TRANSFORM ARG_FOLDER APPEND "/*.cpp" OUTPUT_VARIABLE source_globs)
+    list(TRANSFORM ARG_FOLDER APPEND "/*.h" OUTPUT_VARIABLE header_globs)
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${source_globs} ${header_globs})
     if(ARG_ONLY)
         list(FILTER sources INCLUDE REGEX "${ARG_ONLY}")
     elseif(ARG_WITHOUT)
@@ -145,33 +146,30 @@ endfunction()
 # through a precompiled header's pending templates again in every file, so <QtWidgets> costs each of
 # them 2.5 s that three headers of it don't. Small layers do without.
 flotilla_layer(core WITH explore PRECOMPILE <core/raft.h>)
-flotilla_layer(trace WITH explore USES core PRECOMPILE <trace/timeline.h>)
+flotilla_layer(trace WITH explore FOLDER text model explain check trace USES core PRECOMPILE <model/timeline.h>)
 flotilla_layer(recording WITH explore USES trace)
 flotilla_layer(schedule WITH explore USES trace PRECOMPILE <schedule/engine.h>)
 # Hot is what each event passes through.
 set(hot_core "client|election|entry|log|members|quorum|raft|reads|removal|replication|sessions|snapshots|state_machine")
 set(hot_schedule "endpoint|engine|engine_record|ledger_model|pure_engine|schedule")
 set(hot_trace "log_history|timeline|timeline_codec|timeline_recorder|timeline_state")
-flotilla_layer(explore USES schedule HOT "/(core/(${hot_core})|schedule/(${hot_schedule})|trace/(${hot_trace}))\\.cpp$")
+flotilla_layer(explore USES schedule HOT "/(core/(${hot_core})|schedule/(${hot_schedule})|model/(${hot_trace}))\\.cpp$")
 flotilla_layer(link WITH cluster QT Core Network USES core)
 flotilla_layer(store WITH cluster QT Core Sql USES trace)
 flotilla_layer(node WITH cluster QT Core USES schedule link store)
-flotilla_layer(cluster QT Core USES node PRECOMPILE <cluster/snapshot.h>)
-# The scenario's language by itself: who only reads it needs no servers.
-set(language "/(lexer|nearest|parser|script|text_input|file_kind)[^/]*$")
-flotilla_layer(language WITH scenario FOLDER scenario ONLY "${language}" QT Core USES schedule)
-flotilla_layer(scenario WITHOUT "${language}" QT Core USES cluster explore language recording
-    PRECOMPILE <scenario/runner.h>)
+flotilla_layer(scenario FOLDER input scenario QT Core USES explore recording)
+flotilla_layer(cluster FOLDER storage cluster player session builtin QT Core USES node scenario
+    PRECOMPILE <session/snapshot.h>)
 if(EMSCRIPTEN) # a browser starts no processes
-    flotilla_layer(etcd ONLY "_in_browser" QT Core USES scenario)
+    flotilla_layer(etcd ONLY "_in_browser" QT Core USES cluster)
 else()
-    flotilla_layer(etcd WITHOUT "_in_browser" QT Core Network USES scenario)
+    flotilla_layer(etcd WITHOUT "_in_browser" QT Core Network USES cluster)
 endif()
-flotilla_layer(picture QT Gui Svg USES trace PRECOMPILE <picture/theme.h> <trace/view.h> <QPainter>)
-flotilla_layer(gui QT Widgets Svg USES scenario etcd picture PRECOMPILE <gui/panel.h>)
+flotilla_layer(picture QT Gui Svg USES trace PRECOMPILE <picture/theme.h> <model/view.h> <QPainter>)
+flotilla_layer(gui QT Widgets Svg USES cluster etcd picture PRECOMPILE <gui/panel.h>)
 
 # These layers spend their time in Qt or waiting, so they are optimised only as far as it is quick to build.
-foreach(layer scenario etcd gui)
+foreach(layer etcd gui)
     target_compile_options(flotilla_${layer} PRIVATE $<${gcc_release}:-Og>)
 endforeach()
 # Inlining gives the picture most of the speed of -O2, in the build time of -O1.

@@ -130,10 +130,15 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
 endif()
 
 # tests-LAYER builds one layer's tests and no more.
-foreach(layer core trace recording schedule explore link store node cluster scenario etcd picture gui cli)
+foreach(layer core model explain check trace recording schedule explore link store node input scenario storage cluster
+    player session etcd picture gui cli)
     file(GLOB files CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${layer}/tst_*.cpp")
     set(libraries flotilla_${layer})
-    if(layer STREQUAL "cli")
+    if(layer MATCHES "^(model|explain|check)$")
+        set(libraries flotilla_trace)
+    elseif(layer MATCHES "^(input|scenario|storage|player|session)$")
+        set(libraries flotilla_cluster)
+    elseif(layer STREQUAL "cli")
         set(libraries flotilla-cli)
     endif()
     if(NOT files OR NOT TARGET ${libraries})
@@ -158,7 +163,7 @@ foreach(layer core trace recording schedule explore link store node cluster scen
     endif()
     # What is pure, and what reads stored or foreign bytes, runs under the sanitizers in every test run.
     set(sanitized ${files})
-    if(NOT layer MATCHES "^(core|trace|recording|schedule|explore)$")
+    if(NOT layer MATCHES "^(core|model|explain|check|trace|recording|schedule|explore)$")
         list(FILTER sanitized INCLUDE REGEX "/tst_[^/]*(codec|parse|reader|lexer|node_store|ledger_file)")
     endif()
     list(REMOVE_ITEM files ${sanitized} "")
@@ -167,7 +172,7 @@ foreach(layer core trace recording schedule explore link store node cluster scen
         set(linked ${libraries})
         if(kind STREQUAL "sanitized")
             list(APPEND labels sanitized)
-            string(REPLACE "flotilla_scenario" "flotilla_language" linked "${libraries}")
+            string(REPLACE "flotilla_cluster" "flotilla_scenario" linked "${libraries}")
         endif()
         while(${kind})
             list(SUBLIST ${kind} 0 ${tests_a_program} some)
@@ -192,8 +197,8 @@ endif()
 # What the window does with a run, it does with simulated servers too.
 foreach(name tst_playback tst_playback_branches tst_pace tst_follow tst_autopilot)
     if(${name}_command)
-        add_test(NAME cluster/${name}_simulated COMMAND ${${name}_command})
-        set_tests_properties(cluster/${name}_simulated PROPERTIES LABELS cluster TIMEOUT 300
+        add_test(NAME session/${name}_simulated COMMAND ${${name}_command})
+        set_tests_properties(session/${name}_simulated PROPERTIES LABELS cluster TIMEOUT 300
             ENVIRONMENT "FLOTILLA_SIMULATED=1")
     endif()
 endforeach()

@@ -56,7 +56,7 @@ for part in "$@"; do
     disk)
         build_release tst_failing_disk tst_saved_run
         all_of store/tst_failing_disk || failed+=("$part")
-        all_of scenario/tst_saved_run aTurnedBitInAJournalIsNeverSilent || failed+=("$part")
+        all_of storage/tst_saved_run aTurnedBitInAJournalIsNeverSilent || failed+=("$part")
         ;;
     kill9)
         build_release flotilla-cli tst_live_window
@@ -99,7 +99,7 @@ for part in "$@"; do
     swarm)
         build_release flotilla-cli tst_found_run tst_all_features
         "$release/bin/flotilla-cli" explore --seeds 1..10000 --features || failed+=("$part")
-        all_of scenario/tst_all_features || failed+=("$part")
+        all_of player/tst_all_features || failed+=("$part")
         "$release/bin/flotilla-cli" explore --seeds 1..10000 --profile both || failed+=("$part")
         all_of scenario/tst_found_run || failed+=("$part")
         ;;

@@ -15,7 +15,7 @@ if(TARGET flotilla_scenario)
     if(FLOTILLA_LARGE_UNITS)
         flotilla_join_sources(flotilla-cli)
     else()
-        target_precompile_headers(flotilla-cli PRIVATE ${standard_headers} <scenario/runner.h>)
+        target_precompile_headers(flotilla-cli PRIVATE ${standard_headers} <player/runner.h>)
     endif()
 endif()
 

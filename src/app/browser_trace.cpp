@@ -1,5 +1,5 @@
+#include "player/runner.h"
 #include "scenario/parser.h"
-#include "scenario/runner.h"
 #include "schedule/pure_engine.h"
 #include "trace/trace_writer.h"
 

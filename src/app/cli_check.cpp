@@ -3,7 +3,7 @@
 #include "app/cli_recordings.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
-#include "scenario/trace_file.h"
+#include "input/trace_file.h"
 
 #include <QLocale>
 #include <QTextStream>

@@ -2,9 +2,9 @@
 #include "app/cli_verb.h"
 #include "app/terminal.h"
 #include "cluster/outside_client.h"
+#include "explain/message_words.h"
 #include "link/address.h"
-#include "trace/message_words.h"
-#include "trace/plain_text.h"
+#include "text/plain_text.h"
 
 #include <QEventLoop>
 #include <QTextStream>

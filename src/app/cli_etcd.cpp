@@ -6,9 +6,9 @@
 #include "app/terminal.h"
 #include "etcd/etcd_player.h"
 #include "etcd/etcd_script.h"
+#include "input/trace_file.h"
+#include "player/runner.h"
 #include "scenario/parser.h"
-#include "scenario/runner.h"
-#include "scenario/trace_file.h"
 
 #include <QEventLoop>
 #include <QTemporaryDir>

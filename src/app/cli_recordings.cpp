@@ -2,8 +2,8 @@
 
 #include "app/cli_verb.h"
 #include "app/terminal.h"
-#include "scenario/recorded_test.h"
-#include "scenario/trace_file.h"
+#include "input/recorded_test.h"
+#include "input/trace_file.h"
 
 #include <QFileInfo>
 #include <QLocale>

@@ -2,11 +2,11 @@
 
 #include "app/cli_verb.h"
 #include "app/terminal.h"
+#include "input/trace_file.h"
 #include "picture/film.h"
 #include "picture/picture_export.h"
+#include "player/runner.h"
 #include "scenario/parser.h"
-#include "scenario/runner.h"
-#include "scenario/trace_file.h"
 #include "schedule/pure_engine.h"
 
 #include <QFileInfo>

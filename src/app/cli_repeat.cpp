@@ -2,7 +2,7 @@
 
 #include "app/cli_verb.h"
 #include "app/terminal.h"
-#include "scenario/recorded_test.h"
+#include "input/recorded_test.h"
 
 #include <QDir>
 #include <QEventLoop>

@@ -4,9 +4,9 @@
 #include "app/cli_trace_file.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
-#include "scenario/drive.h"
+#include "player/drive.h"
+#include "player/runner.h"
 #include "scenario/parser.h"
-#include "scenario/runner.h"
 #include "schedule/pure_engine.h"
 
 #include <QCoreApplication>

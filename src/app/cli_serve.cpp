@@ -6,9 +6,9 @@
 #include "app/terminal.h"
 #include "cluster/client_ports.h"
 #include "cluster/cluster.h"
-#include "scenario/drive.h"
-#include "scenario/journal.h"
-#include "scenario/run_folder.h"
+#include "player/drive.h"
+#include "storage/journal.h"
+#include "storage/run_folder.h"
 #include "store/member_list.h"
 
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "explain/words.h"
+#include "model/event.h"
 #include "scenario/script.h"
-#include "trace/event.h"
-#include "trace/words.h"
 
 namespace flotilla {
 

@@ -4,10 +4,10 @@
 #include "gui/files/run_move.h"
 #include "gui/language.h"
 #include "gui/main_window.h"
+#include "input/run_link.h"
+#include "input/text_input.h"
+#include "input/trace_file.h"
 #include "scenario/parser.h"
-#include "scenario/run_link.h"
-#include "scenario/text_input.h"
-#include "scenario/trace_file.h"
 
 #include <QApplication>
 #include <QCommandLineParser>

@@ -1,6 +1,6 @@
 #include "app/terminal.h"
 
-#include "trace/plain_text.h"
+#include "text/plain_text.h"
 
 #include <QByteArray>
 

@@ -1,9 +1,9 @@
 #include "app/window_measure.h"
 
-#include "cluster/stage.h"
 #include "etcd/stages.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
+#include "session/stage.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>

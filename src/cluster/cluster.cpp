@@ -1,9 +1,9 @@
 #include "cluster/cluster.h"
 
-#include "cluster/data_folder.h"
 #include "cluster/ledger_host.h"
 #include "cluster/node_host.h"
 #include "link/peer_link.h"
+#include "storage/data_folder.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "core/result.h"
+#include "model/ledger_row.h"
 #include "node/mailbox.h"
 #include "store/durability.h"
-#include "trace/ledger_row.h"
 
 #include <QString>
 #include <QThread>

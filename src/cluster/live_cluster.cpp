@@ -1,7 +1,7 @@
 #include "cluster/live_cluster.h"
 
-#include "cluster/data_folder.h"
 #include "schedule/pure_engine.h"
+#include "storage/data_folder.h"
 
 namespace flotilla {
 

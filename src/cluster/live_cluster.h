@@ -2,13 +2,13 @@
 
 #include <utility>
 
-#include "cluster/snapshot.h"
 #include "core/result.h"
 #include "link/guard.h"
+#include "model/timeline.h"
 #include "schedule/checkpoint.h"
 #include "schedule/engine.h"
+#include "session/snapshot.h"
 #include "store/durability.h"
-#include "trace/timeline.h"
 
 #include <QObject>
 #include <QString>

@@ -5,7 +5,7 @@
 #include "core/client.h"
 #include "link/awake_timeout.h"
 #include "link/peer_link.h"
-#include "trace/names.h"
+#include "model/names.h"
 
 #include <QElapsedTimer>
 #include <QObject>

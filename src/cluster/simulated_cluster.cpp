@@ -1,6 +1,6 @@
 #include "cluster/simulated_cluster.h"
 
-#include "cluster/data_folder.h"
+#include "storage/data_folder.h"
 
 namespace flotilla {
 

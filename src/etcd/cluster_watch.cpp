@@ -1,6 +1,6 @@
 #include "etcd/cluster_watch.h"
 
-#include "trace/phrases.h"
+#include "text/phrases.h"
 
 #include <QFile>
 #include <QSslCertificate>

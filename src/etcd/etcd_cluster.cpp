@@ -1,7 +1,7 @@
 #include "etcd/etcd_cluster.h"
 
+#include "text/phrases.h"
 #include "trace/cmd_links.h"
-#include "trace/phrases.h"
 
 #include <QCryptographicHash>
 #include <QDir>

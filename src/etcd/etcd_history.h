@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "cluster/feed.h"
-#include "cluster/milestones.h"
+#include "builtin/feed.h"
+#include "builtin/milestones.h"
 #include "etcd/etcd_cluster.h"
 #include "trace/timeline_sink.h"
 #include "trace/trace_checker.h"

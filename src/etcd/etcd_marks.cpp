@@ -1,6 +1,6 @@
 #include "etcd/etcd_cluster.h"
 
-#include "trace/phrases.h"
+#include "text/phrases.h"
 
 namespace flotilla {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "etcd/etcd_cluster.h"
-#include "scenario/check.h"
+#include "player/check.h"
 #include "scenario/script.h"
 
 #include <deque>

@@ -2,11 +2,11 @@
 
 #include <utility>
 
-#include "cluster/stage.h"
 #include "etcd/etcd_history.h"
 #include "etcd/etcd_player.h"
 #include "etcd/etcd_terminal.h"
-#include "scenario/lesson.h"
+#include "player/lesson.h"
+#include "session/stage.h"
 
 namespace flotilla {
 

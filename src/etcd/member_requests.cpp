@@ -1,6 +1,6 @@
 #include "etcd/member_requests.h"
 
-#include "trace/phrases.h"
+#include "text/phrases.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -1,7 +1,7 @@
 #include "etcd/recorder.h"
 
 #include "etcd/request_words.h"
-#include "trace/json.h"
+#include "text/json.h"
 #include "trace/trace_writer.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 #include "etcd/disk_state.h"
 #include "etcd/member_status.h"
 #include "etcd/wire_message.h"
-#include "trace/event.h"
+#include "model/event.h"
 #include "trace/trace_fold.h"
 
 #include <QScopedValueRollback>

@@ -1,6 +1,6 @@
 #include "etcd/run_files.h"
 
-#include "trace/phrases.h"
+#include "text/phrases.h"
 
 #include <QDir>
 #include <QDirIterator>

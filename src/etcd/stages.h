@@ -1,8 +1,8 @@
 #pragma once
 
-#include "cluster/run_request.h"
 #include "etcd/etcd_options.h"
 #include "scenario/script.h"
+#include "session/run_request.h"
 
 namespace flotilla {
 

@@ -4,8 +4,8 @@
 
 #include "etcd/member_clock.h"
 #include "etcd/parcel.h"
-#include "trace/event.h"
-#include "trace/link_table.h"
+#include "model/event.h"
+#include "model/link_table.h"
 
 #include <QObject>
 #include <QTimer>

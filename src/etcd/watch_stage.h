@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "cluster/stage.h"
 #include "etcd/cluster_watch.h"
-#include "trace/timeline_recorder.h"
+#include "model/timeline_recorder.h"
+#include "session/stage.h"
 
 #include <QElapsedTimer>
 

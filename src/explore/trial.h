@@ -1,10 +1,10 @@
 #pragma once
 
+#include "model/event.h"
+#include "model/view.h"
 #include "schedule/action.h"
 #include "schedule/checkpoint.h"
 #include "schedule/setup.h"
-#include "trace/event.h"
-#include "trace/view.h"
 
 #include <atomic>
 #include <cstdint>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "gui/commands.h"
 #include "gui/selection.h"
 #include "schedule/action.h"
+#include "session/snapshot.h"
 
 #include <QObject>
 

@@ -1,9 +1,9 @@
 #include "gui/conductor.h"
 
-#include "cluster/playback.h"
+#include "builtin/playback.h"
 #include "gui/finder/run_finder.h"
 #include "gui/main_window.h"
-#include "scenario/journal.h"
+#include "storage/journal.h"
 
 #include <QTimer>
 

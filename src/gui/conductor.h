@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/run_request.h"
 #include "scenario/recording.h"
+#include "session/run_request.h"
 
 #include <QObject>
 #include <QPointer>

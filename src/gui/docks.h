@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "gui/panel.h"
+#include "session/snapshot.h"
 
 #include <QList>
 #include <QObject>

@@ -1,8 +1,8 @@
 #include "gui/etcd_commands.h"
 
-#include "cluster/stage.h"
 #include "gui/dialogs/etcd_dialogs.h"
 #include "gui/files/run_opener.h"
+#include "session/stage.h"
 
 #include <algorithm>
 

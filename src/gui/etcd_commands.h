@@ -2,10 +2,10 @@
 
 #include <utility>
 
-#include "cluster/run_request.h"
-#include "cluster/snapshot.h"
 #include "gui/commands.h"
 #include "gui/selection.h"
+#include "session/run_request.h"
+#include "session/snapshot.h"
 
 namespace flotilla {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/pace.h"
+#include "player/pace.h"
 
 #include <QObject>
 

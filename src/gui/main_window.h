@@ -1,12 +1,12 @@
 #pragma once
 
-#include "cluster/run_request.h"
 #include "gui/appearance.h"
 #include "gui/commands.h"
 #include "gui/files/run_opener.h"
 #include "gui/selection.h"
 #include "picture/picture_export.h"
 #include "schedule/branch_point.h"
+#include "session/run_request.h"
 
 #include <QElapsedTimer>
 #include <QMainWindow>

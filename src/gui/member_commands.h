@@ -1,8 +1,8 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "gui/commands.h"
 #include "gui/selection.h"
+#include "session/snapshot.h"
 
 #include <QObject>
 

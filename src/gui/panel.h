@@ -1,10 +1,10 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "gui/commands.h"
 #include "gui/selection.h"
 #include "picture/theme.h"
 #include "schedule/action.h"
+#include "session/snapshot.h"
 
 #include <QWidget>
 

@@ -1,9 +1,9 @@
 #include "gui/status_line.h"
 
+#include "explain/violation_words.h"
 #include "gui/appearance.h"
 #include "gui/widgets/plain_tip.h"
 #include "gui/words.h"
-#include "trace/violation_words.h"
 
 #include <QDir>
 #include <QFormLayout>

@@ -1,7 +1,7 @@
 #include "gui/words.h"
 
 #include "core/key_value.h"
-#include "trace/plain_text.h"
+#include "text/plain_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

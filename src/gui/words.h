@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/branches.h"
-#include "trace/view.h"
+#include "model/view.h"
+#include "storage/branches.h"
 
 #include <QString>
 

@@ -4,11 +4,11 @@
 
 #include "link/listener.h"
 #include "link/peer_link.h"
+#include "model/names.h"
 #include "node/inbox.h"
 #include "node/report.h"
 #include "schedule/endpoint.h"
 #include "store/node_store.h"
-#include "trace/names.h"
 
 #include <QObject>
 #include <QString>

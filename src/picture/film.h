@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/result.h"
+#include "model/timeline.h"
 #include "picture/layout.h"
 #include "picture/theme.h"
-#include "trace/timeline.h"
 
 #include <QImage>
 #include <QSize>

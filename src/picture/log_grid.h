@@ -1,7 +1,7 @@
 #pragma once
 
+#include "model/view.h"
 #include "picture/theme.h"
-#include "trace/view.h"
 
 #include <QPointF>
 #include <QRectF>

@@ -3,7 +3,7 @@
 #include "picture/marks.h"
 #include "picture/painters.h"
 #include "picture/text.h"
-#include "trace/plain_text.h"
+#include "text/plain_text.h"
 
 #include <algorithm>
 

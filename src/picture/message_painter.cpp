@@ -1,6 +1,6 @@
 #include "picture/marks.h"
 #include "picture/painters.h"
-#include "trace/plain_text.h"
+#include "text/plain_text.h"
 
 #include <algorithm>
 #include <array>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/result.h"
+#include "model/view.h"
 #include "picture/layout.h"
 #include "picture/theme.h"
-#include "trace/view.h"
 
 #include <QImage>
 #include <QString>

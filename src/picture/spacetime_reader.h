@@ -1,7 +1,7 @@
 #pragma once
 
+#include "model/timeline.h"
 #include "picture/spacetime.h"
-#include "trace/timeline.h"
 
 #include <map>
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "model/timeline.h"
 #include "picture/theme.h"
-#include "trace/timeline.h"
 
 #include <QRectF>
 #include <QString>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "model/view.h"
 #include "recording/recorded_cluster.h"
-#include "trace/view.h"
 
 #include <vector>
 

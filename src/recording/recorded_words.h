@@ -1,8 +1,8 @@
 #pragma once
 
+#include "explain/words.h"
+#include "model/feed_line.h"
 #include "recording/recording.h"
-#include "trace/feed_line.h"
-#include "trace/words.h"
 
 #include <vector>
 

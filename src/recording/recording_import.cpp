@@ -1,9 +1,9 @@
 #include "recording/recording_import.h"
 
+#include "model/timeline_recorder.h"
 #include "recording/recorded_view.h"
 #include "recording/recorded_words.h"
-#include "trace/phrases.h"
-#include "trace/timeline_recorder.h"
+#include "text/phrases.h"
 
 #include <algorithm>
 #include <map>

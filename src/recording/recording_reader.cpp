@@ -1,9 +1,9 @@
 #include "recording/recording_reader.h"
 
 #include "recording/call_matcher.h"
-#include "recording/json_scan.h"
-#include "trace/phrases.h"
-#include "trace/trace_lines.h"
+#include "text/json_scan.h"
+#include "text/phrases.h"
+#include "text/trace_lines.h"
 
 #include <algorithm>
 #include <string_view>

@@ -1,5 +1,5 @@
 #include "recording/rule_judge.h"
-#include "trace/phrases.h"
+#include "text/phrases.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/result.h"
+#include "model/message_fields.h"
 #include "scenario/lexer.h"
 #include "scenario/script.h"
-#include "trace/message_fields.h"
 
 #include <QByteArray>
 #include <QSet>

@@ -1,7 +1,7 @@
 #include "core/key_value.h"
+#include "model/message_fields.h"
 #include "scenario/nearest.h"
 #include "scenario/parser.h"
-#include "trace/message_fields.h"
 
 #include <algorithm>
 

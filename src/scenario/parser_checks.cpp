@@ -1,6 +1,6 @@
+#include "model/safety_properties.h"
 #include "scenario/nearest.h"
 #include "scenario/parser.h"
-#include "trace/safety_properties.h"
 
 #include <QRegularExpression>
 

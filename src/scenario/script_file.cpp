@@ -1,6 +1,6 @@
-#include "scenario/file_kind.h"
+#include "input/file_kind.h"
+#include "input/text_input.h"
 #include "scenario/parser.h"
-#include "scenario/text_input.h"
 
 #include <QFile>
 #include <QStringDecoder>

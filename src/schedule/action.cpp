@@ -1,6 +1,6 @@
 #include "schedule/action.h"
 
-#include "trace/message_fields.h"
+#include "model/message_fields.h"
 
 #include <algorithm>
 #include <string_view>

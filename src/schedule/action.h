@@ -2,8 +2,8 @@
 
 #include "core/message.h"
 #include "core/options.h"
-#include "trace/link_table.h"
-#include "trace/names.h"
+#include "model/link_table.h"
+#include "model/names.h"
 
 #include <optional>
 #include <string>

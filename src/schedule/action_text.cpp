@@ -1,7 +1,7 @@
 #include "schedule/action.h"
 
 #include "core/key_value.h"
-#include "trace/message_fields.h"
+#include "model/message_fields.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "model/timeline.h"
 #include "schedule/engine_state.h"
-#include "trace/timeline.h"
 
 #include <cstdint>
 

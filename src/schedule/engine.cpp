@@ -1,7 +1,7 @@
 #include "schedule/engine.h"
 
 #include "core/invariant.h"
-#include "trace/timeline_recorder.h"
+#include "model/timeline_recorder.h"
 
 #include <algorithm>
 #include <tuple>

@@ -1,16 +1,16 @@
 #pragma once
 
+#include "check/safety_monitor.h"
 #include "core/result.h"
+#include "model/event.h"
+#include "model/timeline.h"
+#include "model/view.h"
 #include "schedule/action.h"
 #include "schedule/endpoint.h"
 #include "schedule/engine_state.h"
 #include "schedule/ledger_model.h"
 #include "schedule/schedule.h"
 #include "schedule/setup.h"
-#include "trace/event.h"
-#include "trace/safety_monitor.h"
-#include "trace/timeline.h"
-#include "trace/view.h"
 
 #include <functional>
 #include <memory>

@@ -1,6 +1,6 @@
 #include "core/invariant.h"
 #include "schedule/engine.h"
-#include "trace/phrases.h"
+#include "text/phrases.h"
 
 #include <algorithm>
 

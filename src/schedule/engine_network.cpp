@@ -1,6 +1,6 @@
+#include "model/timeline_recorder.h"
 #include "schedule/engine.h"
-#include "trace/phrases.h"
-#include "trace/timeline_recorder.h"
+#include "text/phrases.h"
 
 #include <algorithm>
 

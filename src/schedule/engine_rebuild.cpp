@@ -1,5 +1,5 @@
 #include "schedule/engine.h"
-#include "trace/phrases.h"
+#include "text/phrases.h"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 #include "core/hash.h"
 #include "core/invariant.h"
+#include "model/timeline_recorder.h"
 #include "schedule/broken_rules.h"
 #include "schedule/engine.h"
-#include "trace/timeline_recorder.h"
 
 #include <algorithm>
 

@@ -1,15 +1,15 @@
 #pragma once
 
+#include "check/linearizability.h"
+#include "check/safety_monitor.h"
+#include "model/event.h"
+#include "model/series.h"
+#include "model/view.h"
 #include "schedule/action.h"
 #include "schedule/endpoint.h"
 #include "schedule/ledger_model.h"
 #include "schedule/schedule.h"
 #include "schedule/setup.h"
-#include "trace/event.h"
-#include "trace/linearizability.h"
-#include "trace/safety_monitor.h"
-#include "trace/series.h"
-#include "trace/view.h"
 
 #include <array>
 #include <bitset>

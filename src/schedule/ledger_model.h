@@ -1,7 +1,7 @@
 #pragma once
 
-#include "trace/ledger_row.h"
-#include "trace/series.h"
+#include "model/ledger_row.h"
+#include "model/series.h"
 
 #include <map>
 #include <string>

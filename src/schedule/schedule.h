@@ -1,7 +1,7 @@
 #pragma once
 
+#include "model/link_table.h"
 #include "schedule/turn.h"
-#include "trace/link_table.h"
 
 #include <array>
 #include <cstdint>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/raft.h"
-#include "trace/ledger_row.h"
-#include "trace/link_table.h"
-#include "trace/names.h"
+#include "model/ledger_row.h"
+#include "model/link_table.h"
+#include "model/names.h"
 
 #include <string>
 #include <vector>

@@ -2,7 +2,7 @@
 
 #include "core/client.h"
 #include "core/effects.h"
-#include "trace/view.h"
+#include "model/view.h"
 
 #include <optional>
 #include <variant>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "model/view.h"
 #include "schedule/action.h"
-#include "trace/view.h"
 
 #include <functional>
 #include <optional>

@@ -1,9 +1,9 @@
 #include "schedule/why_not.h"
 
 #include "core/key_value.h"
+#include "explain/message_words.h"
 #include "schedule/way_there.h"
-#include "trace/message_words.h"
-#include "trace/phrases.h"
+#include "text/phrases.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "model/ledger_row.h"
 #include "store/database.h"
-#include "trace/ledger_row.h"
 
 #include <memory>
 #include <optional>

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "trace/names.h"
+#include "model/names.h"
 
 #include <QString>
 

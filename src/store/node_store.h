@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "core/status.h"
+#include "model/names.h"
 #include "store/database.h"
 #include "store/member_list.h"
-#include "trace/names.h"
 
 #include <functional>
 #include <memory>

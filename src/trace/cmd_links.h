@@ -1,7 +1,7 @@
 #pragma once
 
-#include "trace/link_table.h"
-#include "trace/names.h"
+#include "model/link_table.h"
+#include "model/names.h"
 
 #include <string_view>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "trace/timeline_recorder.h"
+#include "model/timeline_recorder.h"
 #include "trace/trace_fold.h"
 
 #include <functional>

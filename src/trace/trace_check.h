@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/result.h"
-#include "trace/event.h"
+#include "model/event.h"
 
 #include <cstdint>
 #include <functional>

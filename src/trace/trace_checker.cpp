@@ -1,6 +1,6 @@
 #include "trace/trace_checker.h"
 
-#include "trace/message_words.h"
+#include "explain/message_words.h"
 
 #include <algorithm>
 

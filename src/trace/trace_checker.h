@@ -1,7 +1,7 @@
 #pragma once
 
-#include "trace/linearizability.h"
-#include "trace/safety_monitor.h"
+#include "check/linearizability.h"
+#include "check/safety_monitor.h"
 #include "trace/trace_fold.h"
 
 #include <array>

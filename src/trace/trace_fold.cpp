@@ -1,7 +1,7 @@
 #include "trace/trace_fold.h"
 
+#include "text/phrases.h"
 #include "trace/cmd_links.h"
-#include "trace/phrases.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "trace/event.h"
-#include "trace/view.h"
+#include "model/event.h"
+#include "model/view.h"
 
 #include <array>
 #include <deque>

@@ -1,9 +1,9 @@
 #include "trace/trace_import.h"
 
-#include "trace/phrases.h"
+#include "explain/words.h"
+#include "text/phrases.h"
 #include "trace/timeline_sink.h"
 #include "trace/trace_reader.h"
-#include "trace/words.h"
 
 #include <algorithm>
 #include <deque>

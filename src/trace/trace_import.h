@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/result.h"
-#include "trace/event.h"
-#include "trace/feed_line.h"
-#include "trace/timeline.h"
+#include "model/event.h"
+#include "model/feed_line.h"
+#include "model/timeline.h"
 
 #include <functional>
 #include <string>

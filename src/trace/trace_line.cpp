@@ -1,8 +1,8 @@
 #include "trace/trace_line.h"
 
 #include "core/state_machine.h"
-#include "trace/json.h"
-#include "trace/phrases.h"
+#include "text/json.h"
+#include "text/phrases.h"
 #include "trace/trace_reader.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "trace/event.h"
-#include "trace/json_line.h"
+#include "model/event.h"
+#include "text/json_line.h"
 #include "trace/trace_fold.h"
 
 #include <optional>

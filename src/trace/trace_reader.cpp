@@ -1,6 +1,6 @@
 #include "trace/trace_reader.h"
 
-#include "trace/phrases.h"
+#include "text/phrases.h"
 #include "trace/trace_line.h"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "core/result.h"
-#include "trace/event.h"
-#include "trace/json_line.h"
+#include "model/event.h"
+#include "text/json_line.h"
+#include "text/trace_lines.h"
 #include "trace/trace_fold.h"
-#include "trace/trace_lines.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "trace/trace_writer.h"
 
 #include "core/state_machine.h"
-#include "trace/json.h"
+#include "text/json.h"
 
 #include <algorithm>
 #include <array>

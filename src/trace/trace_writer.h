@@ -1,6 +1,6 @@
 #pragma once
 
-#include "trace/event.h"
+#include "model/event.h"
 
 #include <functional>
 #include <string>

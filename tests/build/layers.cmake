@@ -5,24 +5,33 @@ cmake_minimum_required(VERSION 3.25)
 
 # What each layer may include, itself aside.
 set(may_core)
-set(may_trace core)
-set(may_recording core trace)
-set(may_schedule core trace)
-set(may_explore core trace schedule)
+set(may_text core)
+set(may_model core)
+set(may_explain core text model)
+set(may_check core text model explain)
+set(may_trace ${may_check} check)
+set(may_recording ${may_trace} trace)
+set(may_schedule ${may_check} check)
+set(may_explore ${may_schedule} schedule)
 set(may_link core)
-set(may_store core trace)
-set(may_node core trace schedule link store)
-set(may_cluster ${may_node} node)
-set(may_scenario ${may_cluster} cluster explore recording)
-set(may_etcd core trace schedule cluster scenario)
-set(may_picture core trace)
-set(may_gui core trace recording schedule explore store cluster scenario etcd picture) # never node or link
-set(may_app ${may_scenario} scenario etcd picture gui)
-set(layers core trace recording schedule explore link store node cluster scenario etcd picture gui app)
-set(without_qt core trace recording schedule explore)
+set(may_store core model)
+set(may_node core model schedule link store)
+set(may_input ${may_recording} recording)
+set(may_scenario ${may_explore} explore trace input)
+set(may_storage ${may_scenario} scenario store session)
+set(may_cluster ${may_node} node storage session)
+set(may_player ${may_scenario} scenario)
+set(may_session ${may_player} player storage cluster)
+set(may_builtin ${may_session} session)
+set(may_etcd ${may_session} session builtin)
+set(may_picture core text model)
+set(may_gui ${may_etcd} recording store etcd picture) # never node or link
+set(may_app ${may_gui} link gui)
+set(without_qt core text model explain check trace recording schedule explore)
+set(layers ${without_qt} link store node input scenario storage cluster player session builtin etcd picture gui app)
 
 # What of the core is no rule of Raft but what is said of servers, logs and messages. Only that may be
-# seen by trace/, where the safety monitor is: what proves the rules can't be built on them.
+# seen by the safety monitor and what it builds on: what proves the rules can't be built on them.
 set(core_facts client_status configuration effects entry hints invariant key_value log message options result rules
     shared_text snapshot state_machine status types)
 
@@ -57,7 +66,7 @@ foreach(layer IN LISTS layers)
                 get_filename_component(stem "${header}" NAME_WE)
                 get_filename_component(own "${file}" NAME_WE)
                 if(other STREQUAL core AND NOT stem IN_LIST core_facts
-                    AND (layer STREQUAL trace OR (file MATCHES "core/[a-z_]+\\.h$" AND own IN_LIST core_facts)))
+                    AND (layer MATCHES "^(text|model|explain|check|trace)$" OR (file MATCHES "core/[a-z_]+\\.h$" AND own IN_LIST core_facts)))
                     fault("${name} includes \"${header}\": what watches over the rules of Raft may see "
                         "none of them, only [${core_facts}].")
                 endif()

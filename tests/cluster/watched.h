@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/playback.h"
+#include "builtin/playback.h"
 #include "cluster/real_run.h"
 
 #include <QTimer>

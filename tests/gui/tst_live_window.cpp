@@ -1,11 +1,11 @@
-#include "cluster/replay.h"
+#include "builtin/replay.h"
 #include "core/hash.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/conductor.h"
 #include "gui/main_window.h"
 #include "gui/widgets/message_bar.h"
-#include "scenario/journal.h"
 #include "schedule/pure_engine.h"
+#include "storage/journal.h"
 #include "store/ledger_file.h"
 
 #include <QAction>

@@ -1,7 +1,7 @@
 #include "gui/files/run_book.h"
 
 #include "cluster/real_run.h"
-#include "scenario/journal.h"
+#include "storage/journal.h"
 
 #include <QDir>
 #include <QFile>

@@ -4,7 +4,7 @@
 #include "gui/time/run_until.h"
 #include "gui/time/time_cursor.h"
 #include "gui/time/until_bar.h"
-#include "scenario/aim.h"
+#include "player/aim.h"
 #include "schedule/recorded.h"
 
 #include <QComboBox>

@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/conductor.h"
 #include "gui/main_window.h"
-#include "scenario/aim.h"
+#include "player/aim.h"
 
 #include <QFile>
 #include <QLabel>

@@ -1,6 +1,6 @@
 #include "claims.h"
 #include "every_state.h"
-#include "trace/words.h"
+#include "explain/words.h"
 
 #include <QTest>
 

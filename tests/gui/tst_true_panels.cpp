@@ -7,7 +7,7 @@
 #include "gui/panels/timer_forecast.h"
 #include "gui/panels/timing_advice.h"
 #include "gui/words.h"
-#include "trace/message_fields.h"
+#include "model/message_fields.h"
 
 #include <QLabel>
 #include <QListView>

@@ -1,6 +1,6 @@
 #include "claims.h"
 #include "every_state.h"
-#include "trace/why.h"
+#include "explain/why.h"
 
 #include <QTest>
 

@@ -4,7 +4,7 @@
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
 #include "gui/time/time_cursor.h"
-#include "scenario/trace_file.h"
+#include "input/trace_file.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

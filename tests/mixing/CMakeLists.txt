@@ -4,7 +4,7 @@ add_library(flotilla_mixing STATIC audit.cpp generator.cpp generator_moves.cpp s
     timeline_faults.cpp trial.cpp)
 set_target_properties(flotilla_mixing PROPERTIES UNITY_BUILD ${FLOTILLA_TESTS_TOGETHER})
 target_include_directories(flotilla_mixing PUBLIC ..)
-target_link_libraries(flotilla_mixing PUBLIC flotilla_scenario flotilla_picture)
+target_link_libraries(flotilla_mixing PUBLIC flotilla_cluster flotilla_picture)
 
 add_custom_target(tests-mixing)
 flotilla_test_program(mixing "${CMAKE_CURRENT_SOURCE_DIR}/tst_mixing.cpp" mixing flotilla_mixing)

@@ -1,6 +1,6 @@
 #include "mixing/scenario_writer.h"
 
-#include "cluster/driver.h"
+#include "player/driver.h"
 
 namespace flotilla::mixing {
 

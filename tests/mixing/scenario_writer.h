@@ -1,7 +1,7 @@
 #pragma once
 
+#include "player/player.h"
 #include "scenario/parser.h"
-#include "scenario/player.h"
 #include "schedule/pure_engine.h"
 #include "trace/trace_writer.h"
 

@@ -1,11 +1,11 @@
 #include "mixing/timeline_faults.h"
 
+#include "explain/why.h"
 #include "explore/adversary.h"
 #include "picture/cluster_painter.h"
 #include "picture/log_grid_painter.h"
 #include "picture/spacetime_painter.h"
 #include "picture/spacetime_reader.h"
-#include "trace/why.h"
 
 #include <QImage>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "trace/timeline.h"
+#include "model/timeline.h"
 
 #include <string>
 #include <utility>

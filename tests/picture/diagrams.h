@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/entry.h"
+#include "model/names.h"
 #include "picture/spacetime.h"
-#include "trace/names.h"
 
 #include <string>
 

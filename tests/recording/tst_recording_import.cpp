@@ -1,7 +1,7 @@
+#include "explain/why.h"
 #include "recording/recording_import.h"
 #include "recording/recording_reader.h"
-#include "trace/trace_lines.h"
-#include "trace/why.h"
+#include "text/trace_lines.h"
 
 #include <QDir>
 #include <QFile>

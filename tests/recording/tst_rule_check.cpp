@@ -1,6 +1,6 @@
 #include "recording/recording_reader.h"
 #include "recording/rule_check.h"
-#include "trace/trace_lines.h"
+#include "text/trace_lines.h"
 
 #include <QFile>
 #include <QTest>

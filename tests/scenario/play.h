@@ -1,8 +1,8 @@
 #pragma once
 
+#include "player/runner.h"
 #include "scenario/parser.h"
 #include "scenario/recording.h"
-#include "scenario/runner.h"
 #include "schedule/pure_engine.h"
 #include "trace/trace_writer.h"
 

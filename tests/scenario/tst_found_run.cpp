@@ -2,8 +2,8 @@
 #include "cluster/real_run.h"
 #include "explore/explorer.h"
 #include "explore/shrink.h"
+#include "player/runner.h"
 #include "scenario/found_run.h"
-#include "scenario/runner.h"
 
 #include <QTest>
 

@@ -1,8 +1,8 @@
 #include "cluster/random_run.h"
+#include "model/timeline.h"
 #include "schedule/run.h"
 #include "schedule/watched_engine.h"
 #include "schedule/wild_run.h"
-#include "trace/timeline.h"
 
 #include <QTest>
 

@@ -1,9 +1,9 @@
 #include "cluster/random_run.h"
+#include "explain/comparison.h"
+#include "model/timeline_recorder.h"
 #include "schedule/checkpoint.h"
 #include "schedule/watched_engine.h"
 #include "schedule/wild_run.h"
-#include "trace/comparison.h"
-#include "trace/timeline_recorder.h"
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 #include "cluster/random_run.h"
+#include "model/timeline.h"
 #include "schedule/recorded.h"
 #include "schedule/run.h"
-#include "trace/timeline.h"
 
 #include <QTest>
 

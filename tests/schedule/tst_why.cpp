@@ -1,4 +1,4 @@
-#include "trace/why.h"
+#include "explain/why.h"
 
 #include "cluster/random_run.h"
 #include "schedule/recorded.h"

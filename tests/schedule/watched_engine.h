@@ -1,8 +1,8 @@
 #pragma once
 
+#include "model/timeline.h"
 #include "schedule/pure_engine.h"
 #include "schedule/run.h"
-#include "trace/timeline.h"
 
 #include <QTest>
 

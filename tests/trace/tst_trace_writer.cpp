@@ -1,6 +1,6 @@
 #include <QTest>
 
-#include "trace/json.h"
+#include "text/json.h"
 #include "trace/trace_writer.h"
 
 using namespace flotilla;

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "model/view.h"
 #include "picture/moving_picture.h"
 #include "picture/theme.h"
-#include "trace/view.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "model/view.h"
 #include "picture/hit.h"
-#include "trace/view.h"
 
 #include <QObject>
 #include <QStringList>

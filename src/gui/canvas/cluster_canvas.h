@@ -3,8 +3,8 @@
 #include "core/rules.h"
 #include "gui/canvas/canvas_camera.h"
 #include "gui/selection.h"
+#include "model/view.h"
 #include "picture/moving_picture.h"
-#include "trace/view.h"
 
 #include <QElapsedTimer>
 #include <QMenu>

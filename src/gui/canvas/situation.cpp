@@ -1,6 +1,6 @@
 #include "gui/canvas/situation.h"
 
-#include "trace/plain_text.h"
+#include "text/plain_text.h"
 
 #include <QCoreApplication>
 #include <QStringList>

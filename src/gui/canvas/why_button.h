@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "gui/selection.h"
+#include "session/snapshot.h"
 
 #include <QTimer>
 #include <QToolButton>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/run_request.h"
+#include "session/run_request.h"
 
 class QWidget;
 

@@ -1,6 +1,5 @@
 #include "gui/files/file_commands.h"
 
-#include "cluster/stage.h"
 #include "gui/commands.h"
 #include "gui/dialogs/film_dialog.h"
 #include "gui/dialogs/new_cluster_dialog.h"
@@ -11,9 +10,10 @@
 #include "gui/files/recent_files.h"
 #include "gui/files/run_opener.h"
 #include "gui/files/test_list.h"
+#include "input/run_link.h"
+#include "input/trace_file.h"
 #include "scenario/recording.h"
-#include "scenario/run_link.h"
-#include "scenario/trace_file.h"
+#include "session/stage.h"
 
 #include <QAbstractButton>
 #include <QApplication>

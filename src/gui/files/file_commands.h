@@ -1,10 +1,10 @@
 #pragma once
 
-#include "cluster/run_request.h"
-#include "cluster/snapshot.h"
 #include "gui/widgets/message_bar.h"
 #include "picture/film.h"
 #include "picture/picture_export.h"
+#include "session/run_request.h"
+#include "session/snapshot.h"
 
 #include <QObject>
 #include <QPointer>

@@ -1,6 +1,6 @@
 #include "gui/files/lesson_shelf.h"
 
-#include "cluster/telling.h"
+#include "player/telling.h"
 #include "scenario/lexer.h"
 
 #include <QCoreApplication>

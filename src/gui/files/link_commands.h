@@ -1,8 +1,8 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "gui/widgets/message_bar.h"
-#include "scenario/run_link.h"
+#include "input/run_link.h"
+#include "session/snapshot.h"
 
 #include <QObject>
 

@@ -1,9 +1,9 @@
 #include "gui/files/run_book.h"
 
-#include "cluster/data_folder.h"
-#include "scenario/journal.h"
 #include "scenario/recording.h"
-#include "scenario/run_folder.h"
+#include "storage/data_folder.h"
+#include "storage/journal.h"
+#include "storage/run_folder.h"
 #include "store/ledger_file.h"
 
 #include <QDateTime>

@@ -4,13 +4,13 @@
 #include "gui/dialogs/etcd_dialogs.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/words.h"
-#include "scenario/journal.h"
+#include "input/trace_file.h"
+#include "player/runner.h"
 #include "scenario/parser.h"
-#include "scenario/run_folder.h"
-#include "scenario/runner.h"
-#include "scenario/trace_file.h"
+#include "storage/journal.h"
+#include "storage/run_folder.h"
 #include "store/node_store.h"
-#include "trace/plain_text.h"
+#include "text/plain_text.h"
 
 #include <QDateTime>
 #include <QDir>

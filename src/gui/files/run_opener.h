@@ -1,12 +1,12 @@
 #pragma once
 
-#include "cluster/run_request.h"
 #include "gui/files/run_book.h"
 #include "gui/widgets/message_bar.h"
+#include "input/run_link.h"
 #include "scenario/found_run.h"
 #include "scenario/recording.h"
-#include "scenario/run_link.h"
 #include "scenario/script.h"
+#include "session/run_request.h"
 
 #include <QElapsedTimer>
 #include <QObject>

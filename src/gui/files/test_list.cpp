@@ -2,7 +2,7 @@
 
 #include "gui/files/errand.h"
 #include "gui/widgets/plain_tip.h"
-#include "trace/plain_text.h"
+#include "text/plain_text.h"
 
 #include <QDir>
 #include <QHeaderView>

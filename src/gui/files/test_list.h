@@ -1,6 +1,6 @@
 #pragma once
 
-#include "scenario/recorded_test.h"
+#include "input/recorded_test.h"
 
 #include <QDialog>
 #include <QList>

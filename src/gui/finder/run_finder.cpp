@@ -1,13 +1,13 @@
 #include "gui/finder/run_finder.h"
 
-#include "cluster/live_run.h"
+#include "builtin/live_run.h"
+#include "explain/violation_words.h"
 #include "gui/files/run_opener.h"
 #include "gui/panels/safety_words.h"
 #include "gui/time/time_cursor.h"
-#include "scenario/runner.h"
+#include "player/runner.h"
 #include "schedule/broken_rules.h"
 #include "schedule/pure_engine.h"
-#include "trace/violation_words.h"
 
 #include <QLocale>
 

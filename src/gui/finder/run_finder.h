@@ -2,10 +2,10 @@
 
 #include <utility>
 
-#include "cluster/run_request.h"
 #include "gui/finder/finder_bar.h"
 #include "gui/finder/run_search.h"
 #include "scenario/found_run.h"
+#include "session/run_request.h"
 
 #include <QObject>
 

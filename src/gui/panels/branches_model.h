@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/snapshot.h"
+#include "session/snapshot.h"
 
 #include <QStandardItemModel>
 

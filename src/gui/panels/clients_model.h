@@ -1,6 +1,6 @@
 #pragma once
 
-#include "trace/view.h"
+#include "model/view.h"
 
 #include <QAbstractListModel>
 

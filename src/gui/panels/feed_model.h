@@ -1,6 +1,6 @@
 #pragma once
 
-#include "trace/feed_line.h"
+#include "model/feed_line.h"
 
 #include <QAbstractListModel>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "picture/hit.h"
+#include "session/snapshot.h"
 
 #include <QString>
 

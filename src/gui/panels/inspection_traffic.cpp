@@ -1,8 +1,8 @@
+#include "explain/message_words.h"
 #include "gui/panels/inspection.h"
 #include "gui/words.h"
-#include "trace/message_fields.h"
-#include "trace/message_words.h"
-#include "trace/plain_text.h"
+#include "model/message_fields.h"
+#include "text/plain_text.h"
 
 #include <QCoreApplication>
 

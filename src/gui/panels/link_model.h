@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "model/view.h"
 #include "picture/hit.h"
-#include "trace/view.h"
 
 #include <QAbstractTableModel>
 #include <QFont>

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "gui/selection.h"
+#include "model/view.h"
 #include "picture/log_grid.h"
-#include "trace/view.h"
 
 #include <QAbstractScrollArea>
 

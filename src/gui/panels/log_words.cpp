@@ -1,10 +1,10 @@
 #include "gui/panels/log_words.h"
 
 #include "core/state_machine.h"
+#include "explain/message_words.h"
 #include "gui/words.h"
 #include "picture/log_grid.h"
-#include "trace/message_words.h"
-#include "trace/plain_text.h"
+#include "text/plain_text.h"
 
 #include <QCoreApplication>
 

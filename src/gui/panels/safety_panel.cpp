@@ -1,11 +1,11 @@
 #include "gui/panels/safety_panel.h"
 
+#include "explain/violation_words.h"
 #include "gui/panels/claim_delegate.h"
 #include "gui/panels/claim_model.h"
 #include "gui/panels/safety_words.h"
 #include "gui/words.h"
 #include "schedule/broken_rules.h"
-#include "trace/violation_words.h"
 
 #include <QLabel>
 #include <QListView>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "model/names.h"
 #include "picture/spacetime_walk.h"
-#include "trace/names.h"
 
 #include <QString>
 

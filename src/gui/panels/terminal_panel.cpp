@@ -1,7 +1,7 @@
 #include "gui/panels/terminal_panel.h"
 
-#include "cluster/stage.h"
 #include "gui/words.h"
+#include "session/stage.h"
 
 #include <QClipboard>
 #include <QGridLayout>

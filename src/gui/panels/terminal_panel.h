@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "cluster/run_request.h"
 #include "gui/panel.h"
+#include "session/run_request.h"
 
 class QLineEdit;
 class QPlainTextEdit;

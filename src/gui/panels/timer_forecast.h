@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/options.h"
-#include "trace/view.h"
+#include "model/view.h"
 
 #include <QString>
 

@@ -1,7 +1,7 @@
 #include "gui/panels/up_next_model.h"
 
+#include "explain/message_words.h"
 #include "gui/words.h"
-#include "trace/message_words.h"
 
 #include <algorithm>
 

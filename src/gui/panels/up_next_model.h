@@ -1,8 +1,8 @@
 #pragma once
 
-#include "cluster/coming.h"
 #include "gui/selection.h"
-#include "trace/view.h"
+#include "model/view.h"
+#include "session/coming.h"
 
 #include <QAbstractListModel>
 

@@ -1,7 +1,7 @@
 #include "gui/panels/why_answer.h"
 
+#include "explain/message_words.h"
 #include "gui/words.h"
-#include "trace/message_words.h"
 
 #include <QCoreApplication>
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "cluster/snapshot.h"
+#include "explain/why.h"
 #include "gui/selection.h"
 #include "schedule/why_not.h"
-#include "trace/why.h"
+#include "session/snapshot.h"
 
 #include <QList>
 #include <QString>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "gui/widgets/edit_rest.h"
+#include "session/snapshot.h"
 
 #include <QFrame>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/branches.h"
+#include "storage/branches.h"
 
 #include <QObject>
 

@@ -3,7 +3,7 @@
 #include "gui/time/time_cursor.h"
 #include "gui/time/until_bar.h"
 #include "gui/words.h"
-#include "scenario/aim.h"
+#include "player/aim.h"
 
 #include <utility>
 

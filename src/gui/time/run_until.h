@@ -1,9 +1,9 @@
 #pragma once
 
-#include "cluster/pace.h"
-#include "cluster/snapshot.h"
 #include "gui/commands.h"
 #include "gui/time/time_search.h"
+#include "player/pace.h"
+#include "session/snapshot.h"
 
 #include <QObject>
 

@@ -1,10 +1,10 @@
 #include "gui/time/side_by_side.h"
 
+#include "explain/comparison.h"
 #include "gui/canvas/branch_picture.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/time/beside_bar.h"
 #include "gui/words.h"
-#include "trace/comparison.h"
 
 #include <QAction>
 #include <QEvent>

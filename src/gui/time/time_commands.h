@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "gui/commands.h"
+#include "session/snapshot.h"
 
 #include <QObject>
 #include <QStringList>

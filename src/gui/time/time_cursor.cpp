@@ -1,6 +1,6 @@
 #include "gui/time/time_cursor.h"
 
-#include "scenario/trace_file.h"
+#include "input/trace_file.h"
 
 #include <algorithm>
 #include <cmath>

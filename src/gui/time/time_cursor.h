@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/pacer.h"
-#include "cluster/snapshot.h"
+#include "session/pacer.h"
+#include "session/snapshot.h"
 
 #include <QElapsedTimer>
 #include <QObject>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/pace.h"
-#include "trace/timeline.h"
+#include "model/timeline.h"
+#include "player/pace.h"
 
 #include <QObject>
 #include <QTimer>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/snapshot.h"
 #include "core/types.h"
+#include "session/snapshot.h"
 
 #include <QWidget>
 

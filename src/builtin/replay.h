@@ -1,0 +1,22 @@
+#pragma once
+
+#include "builtin/correction_watch.h"
+#include "builtin/live_run.h"
+
+#include <optional>
+
+namespace flotilla {
+
+/// The result of replaying a stored run.
+struct Replay {
+    RunState state;
+    std::optional<Deviation> omission;   ///< the first action or step that was not possible
+    std::optional<Deviation> correction; ///< as of CorrectionWatch
+};
+
+/// Replays a run up to one of its places, in one thread and as fast as it can. Actions that are
+/// refused are left out, so that the record of an earlier version always opens.
+[[nodiscard]] Result<Replay> replay(const RunSetup &begun, const Recording &actions,
+                                    const RunPlace &place);
+
+} // namespace flotilla

@@ -1,0 +1,430 @@
+#include "check/safety_monitor.h"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+std::string figure(Index index)
+{
+    return std::to_string(index.value);
+}
+
+std::string figure(Term term)
+{
+    return std::to_string(term.value);
+}
+
+bool leads(const ServerView &server)
+{
+    return server.up && server.status.role == Role::Leader;
+}
+
+} // namespace
+
+std::vector<Violation> SafetyMonitor::observe(const Servers &servers, NodeId changed,
+                                              std::optional<Index> changedFrom)
+{
+    const ServerView &server = servers[changed.value];
+    const Status &status = server.status;
+    Seen &before = m_seen[changed.value];
+    const bool sameLife = before.up && server.up;
+    const bool known = std::max(status.commitIndex, status.lastApplied)
+                       == std::max(before.commitIndex, before.lastApplied);
+    const bool roleIsOld = before.up == server.up && before.role == status.role
+                           && before.currentTerm == status.currentTerm;
+    if (roleIsOld && known && !changedFrom && status.commitIndex == before.commitIndex)
+        return std::exchange(m_found, {});
+
+    checkNothingFalls(server, before);
+    if (before.up && !server.up)
+        checkSaved(servers, server, before.promise);
+    if (Promise &promise = before.promise;
+        changedFrom && !server.log.mayHold(promise.acknowledged, promise.acknowledgedHash)) {
+        // A leader had the rest replaced, entry by entry or by its snapshot.
+        promise.acknowledged = std::min(promise.acknowledged, changedFrom->previous());
+        promise.acknowledgedHash = server.log.hashAt(promise.acknowledged);
+    }
+    if (sameLife && leads(server) && before.role == Role::Leader
+        && before.currentTerm == status.currentTerm)
+        checkAppendOnly(server, before);
+    if (changedFrom)
+        checkLogMatching(servers, server, *changedFrom);
+    if (!roleIsOld && leads(server)) {
+        checkElectionSafety(servers, server);
+        checkNewLeader(server);
+    }
+    if (!known || (changedFrom && *changedFrom <= m_lastCommitted))
+        checkStateMachineSafety(server, before);
+    if (server.up && status.commitIndex > before.commitIndex)
+        checkCommit(servers, server, before);
+    if (changedFrom || !sameLife)
+        checkCommittedIsKept(servers, server, before);
+
+    before.up = server.up;
+    before.role = status.role;
+    before.currentTerm = status.currentTerm;
+    before.commitIndex = status.commitIndex;
+    before.lastApplied = status.lastApplied;
+    before.lastLogIndex = server.log.lastIndex();
+    before.logHash = server.log.hash();
+    return std::exchange(m_found, {});
+}
+
+/// "At most one leader can be elected in a given term" (§5.2); remembered for ever.
+void SafetyMonitor::checkElectionSafety(const Servers &servers, const ServerView &leader)
+{
+    NodeSet &leaders = m_leaders[leader.status.currentTerm];
+    if (leaders.contains(leader.id))
+        return;
+    leaders.forEach([&](NodeId other) {
+        report("Election Safety", servers[other.value].name + " and " + leader.name
+                                      + " both lead term " + figure(leader.status.currentTerm));
+    });
+    leaders.insert(leader.id);
+}
+
+void SafetyMonitor::sent(const Servers &servers, const Message &message)
+{
+    Promise &promise = m_seen[message.from.value].promise;
+    const auto promised = [&](std::optional<NodeId> vote) {
+        if (message.term > promise.term)
+            promise.vote.reset();
+        promise.term = std::max(promise.term, message.term);
+        if (vote && message.term == promise.term)
+            promise.vote = vote;
+        if (vote)
+            checkOneVote(servers, message.from, message.term, *vote);
+    };
+    if (const auto *request = std::get_if<RequestVote>(&message.body)) {
+        if (!request->preVote) // which promises nothing
+            promised(message.from);
+    } else if (const auto *vote = std::get_if<RequestVoteReply>(&message.body)) {
+        if (vote->voteGranted && !vote->preVote)
+            promised(message.to);
+    } else if (const auto *reply = std::get_if<AppendEntriesReply>(&message.body)) {
+        if (!reply->success)
+            return;
+        promised(std::nullopt);
+        const Log &log = servers[message.from.value].log;
+        if (reply->matchIndex >= promise.acknowledged && log.has(reply->matchIndex)) {
+            promise.acknowledged = reply->matchIndex;
+            promise.acknowledgedHash = log.hashAt(reply->matchIndex);
+        }
+    }
+}
+
+/// "Each server will vote for at most one candidate in a given term" (§5.2); remembered for ever.
+void SafetyMonitor::checkOneVote(const Servers &servers, NodeId voter, Term term, NodeId vote)
+{
+    const auto [known, isNew] = m_votes[voter.value].emplace(term, vote);
+    if (isNew || known->second == vote)
+        return;
+    report("One Vote", servers[voter.value].name + " votes for " + servers[vote.value].name
+                           + " in term " + figure(term) + ", and has voted for "
+                           + servers[known->second.value].name + " in that term");
+    known->second = vote;
+}
+
+/// "Updated on stable storage before responding to RPCs" (Figure 2, State): a crash takes back nothing
+/// that was promised.
+void SafetyMonitor::checkSaved(const Servers &servers, const ServerView &server,
+                               const Promise &promise)
+{
+    const Status &disk = server.status;
+    const auto told = [&](const std::string &what) {
+        report("Saved Before Sent", "the disk of " + server.name + " lacks " + what);
+    };
+    if (disk.currentTerm < promise.term)
+        told("term " + figure(promise.term) + ", in which it has answered");
+    else if (promise.vote && disk.currentTerm == promise.term && disk.votedFor != promise.vote)
+        told("its vote for " + servers[promise.vote->value].name + " in term "
+             + figure(promise.term));
+    if (!server.log.mayHold(promise.acknowledged, promise.acknowledgedHash))
+        told("entries up to " + figure(promise.acknowledged) + ", which it has acknowledged");
+}
+
+/// A command that is sent twice is executed once (§8); a session's commands have rising numbers.
+void SafetyMonitor::checkAppliedOnce(const ServerView &server, Index at)
+{
+    const Entry &entry = server.log.at(at);
+    if (!entry.fromClient())
+        return;
+    auto &[op, index] = m_applied[entry.command->client];
+    if (entry.command->op > op)
+        std::tie(op, index) = std::pair(entry.command->op, at);
+    else
+        report("Applied Once", "command " + std::to_string(entry.command->op) + " of "
+                                   + entry.command->client + " is applied once more, as entry "
+                                   + figure(at) + "; its command " + std::to_string(op)
+                                   + " was applied as entry " + figure(index));
+}
+
+/// "A leader never overwrites or deletes entries in its log; it only appends new entries" (§5.3).
+void SafetyMonitor::checkAppendOnly(const ServerView &leader, const Seen &before)
+{
+    if (leader.log.mayHold(before.lastLogIndex, before.logHash))
+        return;
+    report("Leader Append-Only", leader.name + " leads term " + figure(leader.status.currentTerm)
+                                     + " and changed or lost entries up to "
+                                     + figure(before.lastLogIndex) + " of its own log");
+}
+
+/// "If two logs contain an entry with the same index and term, then the logs are identical in all
+/// entries up through the given index" (§5.3). Told where two logs part, not for what follows from
+/// it.
+void SafetyMonitor::checkLogMatching(const Servers &servers, const ServerView &server, Index from)
+{
+    const Log &log = server.log;
+    const auto matches = [&](Index at) {
+        return m_prefixes.isGone(at)
+               || prefixOf(at, log.termAt(at), log.hashAt(at)).hash == log.hashAt(at);
+    };
+    bool fits = !log.has(from.previous()) || matches(from.previous());
+    for (Index at = from; log.has(at); at = at.next()) {
+        const bool fitted = std::exchange(fits, matches(at));
+        const Term term = log.termAt(at);
+        if (fits || !fitted || !m_mismatches.emplace(at, term, log.hashAt(at)).second)
+            continue;
+        const std::uint64_t expected = prefixOf(at, term, 0).hash;
+        const auto other = std::find_if(servers.begin(), servers.end(), [&](const ServerView &s) {
+            return s.log.termAt(at) == term && s.log.hashAt(at) == expected;
+        });
+        report("Log Matching",
+               server.name + " has an entry " + figure(at) + " of term " + figure(term) + ", as "
+                   + (other == servers.end() ? "another server had" : other->name + " has")
+                   + ", but their logs differ up to there");
+    }
+}
+
+/// "If a log entry is committed in a given term, then that entry will be present in the logs of the
+/// leaders for all higher-numbered terms" (§5.4): here, what was committed before this one came to
+/// lead.
+void SafetyMonitor::checkNewLeader(const ServerView &leader)
+{
+    const auto notEarlier = m_committedByTerm.lower_bound(leader.status.currentTerm);
+    if (notEarlier == m_committedByTerm.begin())
+        return;
+    const auto &[term, committed] = *std::prev(notEarlier);
+    checkLeaderHolds(leader, term, committed);
+}
+
+void SafetyMonitor::checkLeaderHolds(const ServerView &leader, Term committedIn,
+                                     Committed committed)
+{
+    const Term term = leader.status.currentTerm;
+    if (leader.log.mayHold(committed.index, committed.hash)
+        || m_incompleteLeaders[term].contains(leader.id))
+        return;
+    m_incompleteLeaders[term].insert(leader.id);
+    report("Leader Completeness", leader.name + " leads term " + figure(term)
+                                      + " without all entries up to " + figure(committed.index)
+                                      + ", which were committed by term " + figure(committedIn));
+}
+
+/// "If a server has applied a log entry at a given index to its state machine, no other server will
+/// ever apply a different log entry for the same index" (§5.4.3); and what is committed will be
+/// applied.
+void SafetyMonitor::checkStateMachineSafety(const ServerView &server, Seen &before)
+{
+    const Index top = std::max(server.status.commitIndex, server.status.lastApplied);
+    if (top.value == 0)
+        return;
+    const Index shared = std::min(top, m_lastCommitted);
+    const std::uint64_t committed = m_committed.value(shared);
+    const bool differs =
+        (committed != 0 && !server.log.mayHold(shared, committed))
+        || top > server.log.lastIndex();
+    if (std::exchange(before.diverged, differs) != differs && differs)
+        report("State Machine Safety",
+               server.name + " takes entries up to " + figure(top)
+                   + " for committed that are not the ones that were committed there");
+    if (differs || top <= m_lastCommitted)
+        return;
+    const Index first = std::max(shared.next(), server.log.firstIndex().previous());
+    for (Index at = first; at <= top; at = at.next()) {
+        if (!m_committed.isGone(at))
+            m_committed[at] = server.log.hashAt(at);
+        if (server.log.has(at))
+            checkAppliedOnce(server, at);
+    }
+    m_lastCommitted = top;
+}
+
+/// A snapshot replaces entries that "have been committed and applied" (§7), and is what they lead to: values,
+/// sessions and configuration.
+std::vector<Violation> SafetyMonitor::hasSnapshot(const ServerView &server, const LogSnapshot &snapshot)
+{
+    const Index last = snapshot.lastIncludedIndex;
+    const std::uint64_t committed = m_committed.value(last);
+    const std::size_t expected = expectedData(server, snapshot);
+    if (last > server.status.commitIndex)
+        report("State Machine Safety",
+               "the snapshot of " + server.name + " includes entries up to " + figure(last)
+                   + ", and only those up to " + figure(server.status.commitIndex)
+                   + " are committed");
+    else if ((committed != 0 && committed != snapshot.logHash)
+             || (expected != 0 && expected != snapshot.data.digest()))
+        report("State Machine Safety", "the snapshot of " + server.name + " up to entry "
+                                           + figure(last)
+                                           + " is not what the committed entries lead to");
+    return std::exchange(m_found, {});
+}
+
+std::size_t SafetyMonitor::expectedData(const ServerView &server, const LogSnapshot &snapshot)
+{
+    constexpr std::size_t kMostSnapshots = 256;
+    const Index last = snapshot.lastIncludedIndex;
+    if (const auto known = m_snapshots.find(last); known != m_snapshots.end())
+        return known->second;
+    if (last <= m_applies || last > server.status.commitIndex || snapshot.data.empty())
+        return 0;
+    if (server.log.firstIndex() <= m_applies.next()) {
+        while (m_applies < last) {
+            m_applies = m_applies.next();
+            m_machine.apply(m_applies, server.log.at(m_applies));
+        }
+    } else { // as a run begins
+        m_machine = stateIn(snapshot);
+        m_applies = last;
+    }
+    LogSnapshot facts{last, snapshot.lastIncludedTerm, snapshot.logHash, {}, {}};
+    const auto members = server.log.membersAt(last);
+    facts.configuration = members ? members->configuration : Configuration{};
+    const std::size_t expected = makeSnapshot(facts, m_machine)->data.digest();
+    m_snapshots[last] = expected;
+    if (m_snapshots.size() > kMostSnapshots)
+        m_snapshots.erase(m_snapshots.begin());
+    return expected;
+}
+
+/// What it knows to be committed from now on has to stand on a majority, and in the logs of all who
+/// lead higher terms.
+void SafetyMonitor::checkCommit(const Servers &servers, const ServerView &server,
+                                const Seen &before)
+{
+    const Index at = server.status.commitIndex;
+    if (!server.log.has(at))
+        return;
+    if (leads(server) && before.role == Role::Leader
+        && before.currentTerm == server.status.currentTerm
+        && server.log.termAt(at) != server.status.currentTerm)
+        report("Commit of Own Term", server.name + " leads term "
+                                         + figure(server.status.currentTerm)
+                                         + " and commits up to entry " + figure(at)
+                                         + ", which is of term " + figure(server.log.termAt(at)));
+    const Committed committed{at, server.log.hashAt(at)};
+    checkMajority(servers, server, committed);
+    if (!remember(server.status.currentTerm, committed))
+        return;
+    for (const ServerView &other : servers)
+        if (leads(other) && other.status.currentTerm > server.status.currentTerm)
+            checkLeaderHolds(other, server.status.currentTerm, committed);
+}
+
+/// A server whose log lost what is committed may have been one of the majority.
+void SafetyMonitor::checkCommittedIsKept(const Servers &servers, const ServerView &server,
+                                         const Seen &before)
+{
+    const Index last = m_lastCommitted;
+    const std::uint64_t hash = m_committed.value(last);
+    if (hash != 0 && before.lastLogIndex >= last && !server.log.mayHold(last, hash))
+        checkMajority(servers, server, {last, hash});
+}
+
+bool SafetyMonitor::remember(Term knownIn, Committed committed)
+{
+    Committed &known = m_committedByTerm[knownIn];
+    if (known.index >= committed.index)
+        return false;
+    known = committed;
+    return true;
+}
+
+/// An entry is committed once it is stored on a majority of the servers (§5.3); those that are down
+/// count with what their disks hold. In joint consensus there are two sets of voters, each with a majority of
+/// its own (§6). A configuration is in force as soon as it is in the log, so an entry may have been committed
+/// with the members of its time, or with later ones that only some servers know.
+void SafetyMonitor::checkMajority(const Servers &servers, const ServerView &server,
+                                  Committed committed)
+{
+    NodeSet holders;
+    for (const ServerView &view : servers)
+        if (view.log.mayHold(committed.index, committed.hash))
+            holders.insert(view.id);
+    const auto missing = [&](const std::optional<Log::Members> &members) {
+        const Configuration configuration =
+            members ? members->configuration : Configuration{m_voters};
+        for (const NodeSet voters : {configuration.voters, configuration.next})
+            if (!voters.empty() && (holders & voters).size() <= voters.size() / 2)
+                return voters;
+        return NodeSet();
+    };
+    const auto isEnoughFor = [&](const ServerView &view) {
+        return holders.contains(view.id)
+               && (missing(view.log.members()).empty()
+                   || missing(view.log.membersAt(committed.index)).empty());
+    };
+    if (m_toldNoMajority == committed.index
+        || std::any_of(servers.begin(), servers.end(), isEnoughFor))
+        return;
+    m_toldNoMajority = committed.index;
+    const NodeSet voters = missing(server.log.members());
+    std::string names;
+    (holders & voters).forEach([&](NodeId id) {
+        names += (names.empty() ? "" : ", ") + servers[id.value].name;
+    });
+    report("Commit on Majority",
+           "after a turn of " + server.name + ", the committed entry " + figure(committed.index)
+               + " stands on " + (names.empty() ? "no voter" : names) + " only: "
+               + std::to_string((holders & voters).size()) + " of " + std::to_string(voters.size()));
+}
+
+/// currentTerm "increases monotonically", and so does commitIndex until a crash (Figure 2, State).
+/// A crash takes back what was not on the disk.
+void SafetyMonitor::checkNothingFalls(const ServerView &server, const Seen &before)
+{
+    const bool crashed = before.up && !server.up;
+    if (!crashed && server.status.currentTerm < before.currentTerm)
+        report("Monotonic Term", "currentTerm of " + server.name + " fell from "
+                                     + figure(before.currentTerm) + " to "
+                                     + figure(server.status.currentTerm));
+    if (before.up && server.up && server.status.commitIndex < before.commitIndex)
+        report("Monotonic Commit", "commitIndex of " + server.name + " fell from "
+                                       + figure(before.commitIndex) + " to "
+                                       + figure(server.status.commitIndex));
+}
+
+/// The remembered prefix; where there is none yet, this one, from now on.
+SafetyMonitor::Prefix &SafetyMonitor::prefixOf(Index at, Term term, std::uint64_t hash)
+{
+    Prefix *prefix = &m_prefixes[at];
+    if (prefix->hash == 0)
+        *prefix = {term, hash, 0};
+    while (prefix->term != term) {
+        if (prefix->next == 0) {
+            prefix->next = static_cast<std::uint32_t>(m_morePrefixes.size() + 1);
+            m_morePrefixes.push_back({term, hash, 0});
+            return m_morePrefixes.back();
+        }
+        prefix = &m_morePrefixes[prefix->next - 1];
+    }
+    return *prefix;
+}
+
+void SafetyMonitor::letGoUpTo(Index last)
+{
+    m_prefixes.letGoUpTo(std::min(last, m_lastCommitted));
+    m_committed.letGoUpTo(last);
+}
+
+void SafetyMonitor::report(const char *property, std::string text)
+{
+    m_found.push_back({property, std::move(text)});
+}
+
+} // namespace flotilla

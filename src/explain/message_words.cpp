@@ -1,0 +1,174 @@
+#include "explain/message_words.h"
+
+#include "text/json.h"
+#include "text/phrases.h"
+#include "text/plain_text.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+std::string numberWords(Index index)
+{
+    return std::to_string(index.value);
+}
+
+std::string numberWords(Term term)
+{
+    return std::to_string(term.value);
+}
+
+std::string entryCount(std::size_t count)
+{
+    return count == 1 ? phrase("Words", "1 entry")
+                      : phrase("Words", "%1 entries").arg(std::to_string(count));
+}
+
+std::string answerWords(const AppendEntriesReply &reply)
+{
+    if (reply.success)
+        return phrase("Words", "AppendEntriesReply: stored up to %1")
+            .arg(numberWords(reply.matchIndex));
+    if (!reply.conflict)
+        return phrase("Words", "AppendEntriesReply: rejected, old term");
+    if (reply.conflict->term == Term{})
+        return phrase("Words", "AppendEntriesReply: rejected, entry %1 is missing")
+            .arg(numberWords(reply.conflict->index));
+    return phrase("Words", "AppendEntriesReply: rejected, entries from %1 on have term %2")
+        .arg(numberWords(reply.conflict->index), numberWords(reply.conflict->term));
+}
+
+std::string answerWords(const ClientReply &reply, const Names &names)
+{
+    switch (reply.outcome) {
+    case Outcome::Ok:
+        return reply.value.empty()
+                   ? phrase("Words", "reply: done")
+                   : phrase("Words", "reply: the result is %1").arg(commandWords(reply.value));
+    case Outcome::Fail:
+        return phrase("Words", "reply: failed");
+    case Outcome::Unknown:
+        return phrase("Words", "reply: result unknown");
+    case Outcome::Redirect:
+        return reply.leader
+                   ? phrase("Words", "reply: redirected to %1").arg(names.of(*reply.leader))
+                   : phrase("Words", "reply: no leader known");
+    }
+    return {};
+}
+
+} // namespace
+
+std::string commandWords(std::string_view command)
+{
+    constexpr std::size_t kLongest = 40;
+    std::string_view rest = command;
+    for (std::size_t shown = 0; shown < kLongest && !rest.empty(); ++shown)
+        rest.remove_prefix(std::max<std::size_t>(utf8Length(rest), 1));
+    const std::string begin = plainText(command.substr(0, command.size() - rest.size()));
+    return '"' + begin + (rest.empty() ? "\"" : "…\"");
+}
+
+std::string commandWords(const CommandPtr &command)
+{
+    return commandWords(command ? std::string_view(command->text) : std::string_view());
+}
+
+std::string membersWords(const Configuration &members, const Names &names)
+{
+    const auto list = [&](NodeSet set) {
+        std::string text;
+        set.forEach([&](NodeId id) { text += (text.empty() ? "" : ", ") + names.of(id); });
+        return text;
+    };
+    const std::string voters =
+        members.isJoint()
+            ? phrase("Words", "%1 and %2").arg(list(members.voters), list(members.next))
+            : list(members.voters);
+    return members.learners.empty()
+               ? voters
+               : phrase("Words", "%1; learners: %2").arg(voters, list(members.learners));
+}
+
+std::string messageNoun(const Message &message)
+{
+    return std::visit(
+        Overload{
+            [](const RequestVote &request) -> std::string {
+                return request.preVote ? phrase("Words", "pre-vote request")
+                                       : phrase("Words", "RequestVote");
+            },
+            [](const RequestVoteReply &reply) -> std::string {
+                return reply.preVote ? phrase("Words", "pre-vote reply")
+                                     : phrase("Words", "RequestVoteReply");
+            },
+            [](const TimeoutNow &) -> std::string { return phrase("Words", "TimeoutNow"); },
+            [](const InstallSnapshot &) -> std::string {
+                return phrase("Words", "InstallSnapshot");
+            },
+            [](const InstallSnapshotReply &) -> std::string {
+                return phrase("Words", "InstallSnapshotReply");
+            },
+            [](const AppendEntries &append) -> std::string {
+                return append.entries.empty() ? phrase("Words", "heartbeat")
+                                              : phrase("Words", "AppendEntries (%1)")
+                                                    .arg(entryCount(append.entries.size()));
+            },
+            [](const AppendEntriesReply &) -> std::string {
+                return phrase("Words", "AppendEntriesReply");
+            },
+            [](const ClientRequest &request) -> std::string {
+                return phrase("Words", "command %1").arg(commandWords(request.command));
+            },
+            [](const ClientReply &) -> std::string { return phrase("Words", "reply"); },
+        },
+        message.body);
+}
+
+std::string messageWords(const Message &message, const Names &names)
+{
+    return std::visit(
+        Overload{
+            [&](const RequestVote &request) {
+                return (request.preVote ? phrase("Words", "asks about an election in term %1")
+                                        : phrase("Words", "RequestVote, term %1"))
+                    .arg(numberWords(message.term));
+            },
+            [](const TimeoutNow &) -> std::string {
+                return phrase("Words", "TimeoutNow: take over the leadership");
+            },
+            [](const InstallSnapshot &chunk) {
+                return phrase("Words", "InstallSnapshot: entries up to %1")
+                    .arg(numberWords(chunk.lastIncludedIndex));
+            },
+            [](const InstallSnapshotReply &reply) -> std::string {
+                if (reply.matchIndex.value > 0)
+                    return phrase("Words", "InstallSnapshotReply: has all entries up to %1")
+                        .arg(numberWords(reply.matchIndex));
+                return reply.success ? phrase("Words", "InstallSnapshotReply: stored")
+                                     : phrase("Words", "InstallSnapshotReply: rejected");
+            },
+            [](const RequestVoteReply &reply) -> std::string {
+                if (reply.preVote)
+                    return reply.voteGranted ? phrase("Words", "would vote for it")
+                                             : phrase("Words", "would not vote for it");
+                return reply.voteGranted ? phrase("Words", "RequestVoteReply: vote granted")
+                                         : phrase("Words", "RequestVoteReply: vote rejected");
+            },
+            [](const AppendEntries &append) -> std::string {
+                return append.entries.empty() ? phrase("Words", "heartbeat")
+                                              : phrase("Words", "AppendEntries (%1)")
+                                                    .arg(entryCount(append.entries.size()));
+            },
+            [](const AppendEntriesReply &reply) { return answerWords(reply); },
+            [](const ClientRequest &request) {
+                return phrase("Words", "command %1").arg(commandWords(request.command));
+            },
+            [&](const ClientReply &reply) { return answerWords(reply, names); },
+        },
+        message.body);
+}
+
+} // namespace flotilla

@@ -1,0 +1,336 @@
+#include "core/key_value.h"
+#include "explain/message_words.h"
+#include "explain/why_teller.h"
+#include "text/phrases.h"
+
+namespace flotilla {
+
+namespace {
+
+/// Returns the index of a server's last entry that fits; 0: there is none.
+template <typename Fits>
+Index lastEntry(const ServerView &server, Fits fits)
+{
+    Index at = server.log.lastIndex();
+    while (server.log.has(at) && !fits(server.log.at(at)))
+        at = at.previous();
+    return server.log.has(at) ? at : Index{};
+}
+
+} // namespace
+
+void WhyTeller::tell(std::uint64_t moment, const why::Letter &subject)
+{
+    At at = moment;
+    if (m_past.underWay(moment, subject.id)) {
+        const auto end = m_past.until(moment, [&](const ClusterView &view) {
+            for (const MessageView &message : view.inFlight)
+                if (message.id == subject.id)
+                    return true;
+            return false;
+        });
+        if (!end) {
+            const MessageView &message = *m_past.underWay(moment, subject.id);
+            Passage passage;
+            passage.id = message.id;
+            passage.message = message.message;
+            sent(moment + 1, passage, kNone);
+            return;
+        }
+        at = *end;
+    }
+    for (const Passage &passage : m_past.endedIn(at)) {
+        if (passage.id != subject.id)
+            continue;
+        if (passage.fate == Fate::Lost)
+            lost(at, passage, kNone);
+        else
+            std::visit([&](const auto &body) { handled(at, passage, body, kNone); },
+                       passage.message->body);
+    }
+}
+
+/// Its last answer; of an open command, why it asks whom it asks.
+void WhyTeller::tell(std::uint64_t moment, const why::Client &subject)
+{
+    const auto clientIn = [&](const ClusterView &view) -> const ClientView * {
+        for (const ClientView &client : view.clients)
+            if (client.id == subject.client)
+                return &client;
+        return nullptr;
+    };
+    const ClientView *now = clientIn(m_past.view(moment));
+    if (!now || now->status.op == 0)
+        return;
+    const ClientStatus status = now->status;
+    const At since = m_past.since(moment, [&](const ClusterView &view) {
+        const ClientView *then = clientIn(view);
+        return then && then->status.op == status.op && then->status.open == status.open
+               && then->status.server == status.server && then->status.answered == status.answered;
+    });
+    if (since == m_past.first())
+        return;
+    const auto reply = received(since, subject.client, [](const Message &message) {
+        return std::holds_alternative<ClientReply>(message.body);
+    });
+    if (reply) {
+        handled(since, *reply, std::get<ClientReply>(reply->message->body), kNone);
+        return;
+    }
+    if (!status.open)
+        return;
+    const ClientStatus before = clientIn(m_past.view(since - 1))->status;
+    const bool wasPausing = before.open && before.redirectedFrom == before.server;
+    const Phrase why =
+        !m_past.moment(since).marks.contains(Mark::Timer)
+            ? phrase("Why", "%1 sent its command to %2, the server it knows")
+        : wasPausing
+            ? phrase("Why",
+                     "%3 knew no leader. So %1 waited and sent its command to the next server, %2")
+            : phrase("Why",
+                     "%1 received no reply in time, so it sent its command to the next server, %2");
+    add(since, subject.client,
+        why.arg(name(subject.client), name(status.server), name(before.server)), "§8", kNone);
+}
+
+/// "If the client's first choice is not the leader, that server will reject the client's request
+/// and supply information about the most recent leader it has heard from" (§8).
+void WhyTeller::handled(At at, const Passage &passage, const ClientRequest &request,
+                        std::size_t leadsTo)
+{
+    const NodeId server = passage.message->to;
+    const NodeId client = passage.message->from;
+    const ServerView &was = before(at, server);
+    const ServerView &now = after(at, server);
+    const std::string &who = name(server);
+    const std::string command = commandWords(request.command);
+    if (was.status.role != Role::Leader) {
+        const std::size_t step =
+            was.leader ? add(
+                at, server,
+                phrase(
+                    "Why",
+                    "%1 is not the leader, so it redirected %2 to %3, which it follows in term %4")
+                    .arg(who, name(client), name(*was.leader), whyText(was.status.currentTerm)),
+                "§8", leadsTo, {passage.id})
+                       : add(at, server,
+                             phrase("Why", "%1 is not the leader and knows no leader of term %2, "
+                                           "so it rejected the command of %3")
+                                 .arg(who, whyText(was.status.currentTerm), name(client)),
+                             "§8", leadsTo, {passage.id});
+        if (at > m_past.first())
+            follows(at - 1, server, step);
+        return;
+    }
+    if (now.log.lastIndex() > was.log.lastIndex()) {
+        add(at, server,
+            phrase("Why", "%3, the leader of term %4, received the command %2 from %1 and appended "
+                          "it to its log as entry %5")
+                .arg(name(client), command, who, whyText(now.status.currentTerm),
+                     whyText(was.log.lastIndex().next())),
+            "§5.3", leadsTo, {passage.id});
+        return;
+    }
+    const bool isInLog = lastEntry(was,
+                                   [&](const Entry &entry) {
+                                       return entry.fromClient() && request.command
+                                              && entry.command->client == request.command->client
+                                              && entry.command->op == request.command->op;
+                                   })
+                         > Index{};
+    const auto call = request.command ? callIn(request.command->text) : std::nullopt;
+    if (!isInLog && call && call->kind == Call::Kind::Get) {
+        add(at, server,
+            phrase("Why",
+                   "%1 received the read %3 from %2. It needs no entry in the log: the leader "
+                   "answers it as soon as it is sure that it still leads and has applied what "
+                   "was committed by then")
+                .arg(who, name(client), command),
+            "§8", leadsTo, {passage.id});
+        return;
+    }
+    if (!isInLog) {
+        add(at, server,
+            phrase("Why", "%1 was handing its leadership over, so it did not take the command %3 "
+                          "of %2")
+                .arg(who, name(client), command),
+            "", leadsTo, {passage.id});
+        return;
+    }
+    add(at, server,
+        phrase("Why", "%1 already had the command %3 from %2, so it did not append it again")
+            .arg(who, name(client), command),
+        "§8", leadsTo, {passage.id});
+}
+
+void WhyTeller::handled(At at, const Passage &passage, const ClientReply &reply,
+                        std::size_t leadsTo)
+{
+    const Message &message = *passage.message;
+    const NodeId server = message.from;
+    const std::string &who = name(message.to);
+    const auto answered = sentBefore(at, passage);
+    if (reply.outcome == Outcome::Redirect) {
+        const std::size_t step =
+            add(at, message.to,
+                reply.leader
+                    ? phrase("Why", "%2 redirected %1 to %3, the leader it knows")
+                          .arg(who, name(server), name(*reply.leader))
+                    : phrase("Why", "%2 knew no leader, so %1 waits and then tries another server")
+                          .arg(who, name(server)),
+                "§8", leadsTo, {passage.id});
+        const auto request =
+            answered ? received(*answered, server,
+                                [&](const Message &asked) { return asked.from == message.to; })
+                     : std::nullopt;
+        if (request)
+            if (const auto *asks = std::get_if<ClientRequest>(&request->message->body))
+                handled(*answered, *request, *asks, step);
+        return;
+    }
+    const auto isIt = [&](const Entry &entry) {
+        return entry.fromClient() && entry.command->client == who && entry.command->op == reply.op;
+    };
+    const Index entry = answered ? lastEntry(after(*answered, server), isIt) : Index{};
+    if (answered && entry == Index{} && readWithoutEntry(*answered, passage, reply, leadsTo))
+        return;
+    const std::size_t step = add(
+        at, message.to,
+        entry == Index{}
+            ? phrase("Why", "%1 received the reply from %2: its command is done")
+                  .arg(who, name(server))
+            : phrase(
+                  "Why",
+                  "%1 received the reply from %2: its command is committed and applied as entry %3")
+                  .arg(who, name(server), whyText(entry)),
+        "§8", leadsTo, {passage.id});
+    if (entry > Index{} && after(*answered, server).status.commitIndex >= entry)
+        committed(*answered, server, entry, step);
+}
+
+/// Of a get that went by index or by lease. Returns false if the command was no get.
+bool WhyTeller::readWithoutEntry(At answered, const Passage &passage, const ClientReply &reply,
+                                 std::size_t leadsTo)
+{
+    const NodeId client = passage.message->to;
+    const NodeId server = passage.message->from;
+    std::optional<Call> call;
+    for (const ClientView &asks : m_past.view(answered).clients)
+        if (asks.id == client && asks.status.open && asks.status.op == reply.op)
+            call = callIn(asks.command);
+    if (!call || call->kind != Call::Kind::Get)
+        return false;
+    const std::string &who = name(server);
+    const std::size_t step = add(passage.endMoment, client,
+                                 phrase("Why", "%1 received the value of %3 from %2: %4")
+                                     .arg(name(client), who, call->key, commandWords(reply.value)),
+                                 "§8", leadsTo, {passage.id});
+    const auto isRequest = [&](const Message &message) {
+        return message.from == client && std::holds_alternative<ClientRequest>(message.body);
+    };
+    const RaftOptions &options = m_past.timeline().options(answered)[server.value];
+    const auto request = received(answered, server, isRequest);
+    const Phrase why =
+        options.broken.contains(Rule::ConfirmRead) || options.broken.contains(Rule::ReadAfterCommit)
+            ? phrase("Why",
+                     "%1 answered without making sure that it still leads, because a rule is "
+                     "off. The value may be old")
+        : request ? phrase("Why", "%1 answered at once: its lease had not expired, so no other "
+                                  "server could lead")
+                  : phrase("Why", "%1 answered as soon as a majority had answered a heartbeat that "
+                                  "it sent after the get arrived");
+    add(answered, server, why.arg(who), "§8", step);
+    return true;
+}
+
+/// Why a message that is still under way left its sender.
+void WhyTeller::sent(At at, const Passage &passage, std::size_t leadsTo)
+{
+    const auto left = sentBefore(at, passage);
+    if (!left)
+        return;
+    const Message &message = *passage.message;
+    const NodeId from = message.from;
+    const auto asked = [&](const Message &request) { return request.from == message.to; };
+    std::visit(
+        Overload{
+            [&](const RequestVote &request) {
+                if (request.preVote)
+                    this->asked(*left, from, leadsTo);
+                else
+                    stood(*left, from, message.term, leadsTo);
+            },
+            [&](const TimeoutNow &) {
+                add(*left, from,
+                    phrase("Why",
+                           "%1 hands its leadership over to %2, which has all its entries now")
+                        .arg(name(from), name(message.to)),
+                    "", leadsTo, {passage.id});
+            },
+            [&](const InstallSnapshot &chunk) { sent(at, passage, chunk, leadsTo); },
+            [&](const AppendEntries &append) {
+                const std::size_t step =
+                    add(*left, from,
+                        phrase("Why", "%1 sent this to %2 as the leader of term %3")
+                            .arg(name(from), name(message.to), whyText(message.term)),
+                        "§5.3", leadsTo, {passage.id});
+                sent(at, passage, append, step);
+            },
+            [&](const ClientRequest &) {
+                add(*left, from,
+                    phrase("Why", "%1 sent its command to %2, which it considers the leader")
+                        .arg(name(from), name(message.to)),
+                    "§8", leadsTo, {passage.id});
+            },
+            [&](const ClientReply &reply) {
+                const auto request = received(*left, from, asked);
+                if (request && std::holds_alternative<ClientRequest>(request->message->body))
+                    handled(*left, *request, std::get<ClientRequest>(request->message->body),
+                            leadsTo);
+                else if (reply.outcome == Outcome::Ok
+                         && after(*left, from).status.commitIndex.value > 0)
+                    committed(*left, from, after(*left, from).status.commitIndex, leadsTo);
+            },
+            [&](const auto &) { // an answer between servers
+                if (const auto request = received(*left, from, asked))
+                    std::visit([&](const auto &body) { handled(*left, *request, body, leadsTo); },
+                               request->message->body);
+            },
+        },
+        message.body);
+}
+
+/// "Servers retry RPCs if they do not receive a response in a timely manner" (§5.1).
+void WhyTeller::lost(At at, const Passage &passage, std::size_t leadsTo)
+{
+    const Message &message = *passage.message;
+    const NodeId from = message.from;
+    const NodeId to = message.to;
+    const std::string noun = messageNoun(message);
+    const ClusterView &view = m_past.view(at);
+    const auto tell = [&](std::string text) {
+        return add(at, from, std::move(text), "§5.1", leadsTo, {passage.id});
+    };
+    if (to.isServer() && view.server(to) && !view.server(to)->up) {
+        const std::size_t step =
+            tell(phrase("Why", "%1 → %3: %2 dropped, %3 is down").arg(name(from), noun, name(to)));
+        down(at, to, step);
+        return;
+    }
+    if (!view.links.isUp(from, to)) {
+        const std::size_t step = tell(
+            phrase("Why", "%1 → %3: %2 dropped, the link is cut").arg(name(from), noun, name(to)));
+        const At since =
+            m_past.since(at, [&](const ClusterView &then) { return !then.links.isUp(from, to); });
+        add(since, from, phrase("Why", "The link from %1 to %2 was cut").arg(name(from), name(to)),
+            "", step);
+        return;
+    }
+    if (m_past.moment(at).marks.contains(Mark::Act)) {
+        tell(phrase("Why", "%1 → %3: %2 dropped by you").arg(name(from), noun, name(to)));
+        return;
+    }
+    tell(phrase("Why", "%1 → %3: %2 dropped, random loss").arg(name(from), noun, name(to)));
+}
+
+} // namespace flotilla

@@ -1,0 +1,209 @@
+#include "explain/message_words.h"
+#include "explain/why_teller.h"
+#include "text/phrases.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+void WhyTeller::tell(std::uint64_t moment, const why::Commit &subject)
+{
+    const ServerView *server = m_past.server(moment, subject.server);
+    if (server && subject.index.value > 0 && server->status.commitIndex >= subject.index)
+        committed(moment, subject.server, subject.index, kNone);
+}
+
+/// Goes back to when the server's commitIndex came to cover the entry.
+void WhyTeller::committed(At at, NodeId server, Index index, std::size_t leadsTo)
+{
+    const At since = m_past.since(at, [&](const ClusterView &view) {
+        const ServerView *now = view.server(server);
+        return now && now->status.commitIndex >= index;
+    });
+    if (since == m_past.first())
+        add(since, server,
+            phrase("Why", "%1 already knew entry %2 as committed when the recording began")
+                .arg(name(server), whyText(index)),
+            "", leadsTo);
+    else if (after(since, server).status.role == Role::Leader)
+        committedByCounting(since, server, index, leadsTo);
+    else
+        committedByWord(since, server, index, leadsTo);
+}
+
+/// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and
+/// log[N].term == currentTerm: set commitIndex = N" (Figure 2, §5.3, §5.4).
+void WhyTeller::committedByCounting(At at, NodeId leader, Index index, std::size_t leadsTo)
+{
+    const ServerView &now = after(at, leader);
+    const Term term = now.status.currentTerm;
+    const Index last = now.status.commitIndex;
+    const NodeSet voters = m_past.view(at).voters;
+
+    struct Counted {
+        NodeId peer;
+        At since;
+    };
+    std::vector<Counted> counted;
+    now.status.peers.forEach([&](NodeId peer) {
+        if (now.status.matchIndex[peer.value] < last)
+            return;
+        const At since = m_past.since(at, [&](const ClusterView &view) {
+            const Status &then = serverIn(view, leader).status;
+            return then.role == Role::Leader && then.currentTerm == term
+                   && then.matchIndex[peer.value] >= last;
+        });
+        counted.push_back({peer, since});
+    });
+    std::stable_sort(counted.begin(), counted.end(),
+                     [](const Counted &a, const Counted &b) { return a.since < b.since; });
+    const std::size_t majority = voters.size() / 2 + 1;
+    // Its own copy counts once it is saved; it came too late where the others were enough. In an act many
+    // may have been heard at once.
+    const bool countsItself =
+        voters.contains(leader)
+        && (counted.size() < majority || m_past.moment(at).marks.contains(Mark::Act));
+    counted.resize(std::min(counted.size(), majority - (countsItself ? 1 : 0)));
+
+    std::vector<std::string> holders;
+    if (countsItself)
+        holders.push_back(phrase("Why", "itself"));
+    std::vector<NodeId> peers;
+    for (const Counted &one : counted)
+        peers.push_back(one.peer);
+    std::sort(peers.begin(), peers.end());
+    for (const NodeId peer : peers)
+        holders.push_back(name(peer));
+    const std::string held = whyText(holders.size());
+    const std::string of = whyText(voters.size());
+    const bool isOwn = now.log.termAt(last) == term;
+    const Phrase verdict =
+        holders.size() < majority
+            ? phrase("Why", "%1 committed entry %3 although it is on %4 of %5 servers only, not a "
+                            "majority: %2. This breaks a rule")
+        : !isOwn
+            ? phrase("Why", "%1 committed entry %3, which is on a majority (%4 of %5 servers: %2), "
+                            "although it is not of the current term %6. This breaks a rule")
+            : phrase("Why", "%1 committed entry %3: it is of the current term %6 and on a "
+                            "majority, %4 of %5 servers (%2)");
+    std::string text =
+        verdict.arg(name(leader), listOf(holders), whyText(last), held, of, whyText(term));
+    if (index < last && now.log.termAt(index) != term)
+        text = phrase("Why", "%1. Entry %2 of the earlier term %3 is committed with it")
+                   .arg(text, whyText(index), whyText(now.log.termAt(index)));
+    else if (index < last)
+        text = phrase("Why", "%1. The earlier entry %2 is committed with it")
+                   .arg(text, whyText(index));
+    const std::size_t step = add(at, leader, text, "§5.3, §5.4.2", leadsTo);
+    for (auto one = counted.rbegin(); one != counted.rend() && !full(); ++one)
+        acknowledged(one->since, leader, one->peer, last, step);
+    if (isOwn)
+        originOf(at, leader, last, step);
+}
+
+/// "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)"
+/// (Figure 2, AppendEntries, §5.3).
+void WhyTeller::committedByWord(At at, NodeId follower, Index index, std::size_t leadsTo)
+{
+    const auto word = received(at, follower, [&](const Message &message) {
+        const auto *append = std::get_if<AppendEntries>(&message.body);
+        return append && append->leaderCommit >= index;
+    });
+    const auto snapshot = word ? std::nullopt : received(at, follower, [](const Message &message) {
+        return std::holds_alternative<InstallSnapshot>(message.body);
+    });
+    if (snapshot)
+        return handled(at, *snapshot, std::get<InstallSnapshot>(snapshot->message->body), leadsTo);
+    if (!word) {
+        add(at, follower,
+            phrase("Why", "%1 learned from its leader that entry %2 is committed")
+                .arg(name(follower), whyText(index)),
+            "§5.3", leadsTo);
+        return;
+    }
+    const auto &append = std::get<AppendEntries>(word->message->body);
+    const Index lastNew = append.prevLogIndex.plus(append.entries.size());
+    const NodeId leader = word->message->from;
+    const std::size_t step =
+        add(at, follower,
+            phrase("Why", "%1 received leaderCommit %3 from %2, and its log matches up to entry "
+                          "%4. So it set commitIndex to the smaller value, %5")
+                .arg(name(follower), name(leader), whyText(append.leaderCommit), whyText(lastNew),
+                     whyText(std::min(append.leaderCommit, lastNew))),
+            "§5.3", leadsTo, {word->id});
+    if (const auto sent = sentBefore(at, *word))
+        committed(*sent, leader, index, step);
+}
+
+/// "A log entry is committed once the leader that created the entry has replicated it on a majority
+/// of the servers" (§5.3): one of those who told so.
+void WhyTeller::acknowledged(At at, NodeId leader, NodeId peer, Index upTo, std::size_t leadsTo)
+{
+    const auto answer = received(at, leader, [&](const Message &message) {
+        const auto *reply = std::get_if<AppendEntriesReply>(&message.body);
+        return message.from == peer && reply && reply->success && reply->matchIndex >= upTo;
+    });
+    if (!answer) {
+        add(at, leader,
+            phrase("Why", "%1 replied to %2 that its log matches up to entry %3")
+                .arg(name(peer), name(leader), whyText(upTo)),
+            "§5.3", leadsTo);
+        return;
+    }
+    handled(at, *answer, std::get<AppendEntriesReply>(answer->message->body), leadsTo);
+}
+
+/// How an entry of the leader's own term came into its log.
+void WhyTeller::originOf(At at, NodeId leader, Index index, std::size_t leadsTo)
+{
+    // A snapshot may have replaced the entry as soon as it was committed.
+    const bool isThere = after(at, leader).log.has(index);
+    if (!isThere && !before(at, leader).log.has(index))
+        return;
+    const ServerView &now = isThere ? after(at, leader) : before(at, leader);
+    const Term term = after(at, leader).status.currentTerm;
+    const At since = m_past.since(at, [&](const ClusterView &view) {
+        const ServerView &then = serverIn(view, leader);
+        return then.status.currentTerm == term
+               && (then.log.termAt(index) == term || index < then.log.firstIndex());
+    });
+    const Entry &entry = now.log.at(index);
+    const std::string command = commandWords(entry.command);
+    if (since == m_past.first()) {
+        add(since, leader,
+            phrase("Why", "Entry %1 was already in the log of %2 when the recording began")
+                .arg(whyText(index), name(leader)),
+            "", leadsTo);
+        return;
+    }
+    if (const auto request = received(since, leader, [&](const Message &message) {
+            const auto *asked = std::get_if<ClientRequest>(&message.body);
+            return asked && asked->command && entry.command
+                   && asked->command->text == entry.command->text;
+        })) {
+        add(since, leader,
+            phrase("Why", "%3, the leader of term %4, received the command %2 from %1 and appended "
+                          "it to its log as entry %5")
+                .arg(name(request->message->from), command, name(leader), whyText(term),
+                     whyText(index)),
+            "§5.3", leadsTo, {request->id});
+        return;
+    }
+    if (before(since, leader).status.role != Role::Leader && !entry.command) {
+        const std::size_t step =
+            add(since, leader,
+                phrase("Why", "%1, the new leader of term %2, appended a no-op as entry %3. A "
+                              "leader can only count replicas for entries of its own term")
+                    .arg(name(leader), whyText(term), whyText(index)),
+                "§8", leadsTo);
+        elected(since, leader, step);
+        return;
+    }
+    add(since, leader,
+        phrase("Why",
+               "%2, the leader of term %3, received %1 and appended it to its log as entry %4")
+            .arg(command, name(leader), whyText(term), whyText(index)),
+        "§5.3", leadsTo);
+}
+
+} // namespace flotilla

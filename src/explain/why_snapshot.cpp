@@ -1,0 +1,71 @@
+#include "explain/why_teller.h"
+#include "text/phrases.h"
+
+namespace flotilla {
+
+/// "If existing log entry has same index and term as snapshot's last included entry, retain log entries
+/// following it"; else "discard the entire log" (Figure 13, §7).
+void WhyTeller::handled(At at, const Passage &passage, const InstallSnapshot &chunk,
+                        std::size_t leadsTo)
+{
+    const Message &message = *passage.message;
+    const Status &was = before(at, message.to).status;
+    const Status &now = after(at, message.to).status;
+    const Index last = chunk.lastIncludedIndex;
+    const Phrase text =
+        message.term < was.currentTerm
+            ? phrase("Why", "%1 rejected the snapshot of %2: it is of an older term")
+        : last <= was.commitIndex ? phrase(
+              "Why", "%1 already had all entries up to %3, so it did not need the snapshot of %2")
+        : now.commitIndex >= last
+            ? phrase("Why", "%1 received the last part of the snapshot of %2. It took the place of "
+                            "all entries up to %3, which are committed")
+            : phrase("Why", "%1 received a part of the snapshot of %2, and waits for the rest");
+    const std::size_t step =
+        add(at, message.to, text.arg(name(message.to), name(message.from), whyText(last)), "§7",
+            leadsTo, {passage.id});
+    sent(at, passage, chunk, step);
+}
+
+/// "The leader must occasionally send snapshots to followers that lag behind" (§7).
+void WhyTeller::sent(At at, const Passage &passage, const InstallSnapshot &chunk,
+                     std::size_t leadsTo)
+{
+    const auto left = sentBefore(at, passage);
+    if (!left || full())
+        return;
+    const NodeId leader = passage.message->from;
+    const NodeId peer = passage.message->to;
+    const Status &then = after(*left, leader).status;
+    add(*left, leader,
+        phrase("Why", "%1 sent its snapshot to %2: the next entry for %2 is %3, and the log of %1 "
+                      "begins with entry %4. The snapshot has all up to entry %5")
+            .arg(name(leader), name(peer), whyText(then.nextIndex[peer.value]),
+                 whyText(then.firstLogIndex), whyText(chunk.lastIncludedIndex)),
+        "§7", leadsTo, {passage.id});
+}
+
+void WhyTeller::handled(At at, const Passage &passage, const InstallSnapshotReply &reply,
+                        std::size_t leadsTo)
+{
+    const Message &message = *passage.message;
+    const Phrase text =
+        reply.matchIndex.value > 0 ? phrase("Why", "%1 told %2 that it has all entries up to %3")
+        : reply.success ? phrase("Why", "%1 told %2 that it has stored this part of the snapshot")
+                        : phrase("Why", "%1 told %2 that it can't use this part of the snapshot");
+    const std::size_t step = add(
+        at, message.to, text.arg(name(message.from), name(message.to), whyText(reply.matchIndex)),
+        "§7", leadsTo, {passage.id});
+    const auto answered = sentBefore(at, passage);
+    const auto request =
+        answered ? received(*answered, message.from,
+                            [&](const Message &asked) {
+                                return asked.from == message.to
+                                       && std::holds_alternative<InstallSnapshot>(asked.body);
+                            })
+                 : std::nullopt;
+    if (request && !full())
+        handled(*answered, *request, std::get<InstallSnapshot>(request->message->body), step);
+}
+
+} // namespace flotilla

@@ -1,0 +1,156 @@
+#include "explain/message_words.h"
+#include "explain/why_teller.h"
+#include "text/phrases.h"
+
+namespace flotilla {
+
+void WhyTeller::tell(std::uint64_t moment, const why::CurrentTerm &subject)
+{
+    if (m_past.server(moment, subject.server))
+        inTerm(moment, subject.server, kNone);
+}
+
+void WhyTeller::tell(std::uint64_t moment, const why::Standing &subject)
+{
+    const ServerView *server = m_past.server(moment, subject.server);
+    if (!server)
+        return;
+    if (!server->up) {
+        down(moment, subject.server, kNone);
+        return;
+    }
+    switch (server->status.role) {
+    case Role::Leader:
+        elected(moment, subject.server, kNone);
+        return;
+    case Role::Candidate:
+        stood(moment, subject.server, server->status.currentTerm, kNone);
+        return;
+    case Role::PreCandidate:
+        asked(moment, subject.server, kNone);
+        return;
+    case Role::Follower:
+        follows(moment, subject.server, kNone);
+        return;
+    }
+}
+
+/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
+/// follower" (Figure 2, All Servers, §5.1).
+void WhyTeller::inTerm(At at, NodeId server, std::size_t leadsTo)
+{
+    const Term term = after(at, server).status.currentTerm;
+    const At since = m_past.since(at, [&](const ClusterView &view) {
+        const ServerView *then = view.server(server);
+        return then && then->status.currentTerm == term;
+    });
+    const std::string &who = name(server);
+    if (since == m_past.first() || !m_past.server(since - 1, server)) {
+        add(since, server,
+            phrase("Why", "%1 was in term %2 when the recording began").arg(who, whyText(term)), "",
+            leadsTo);
+        return;
+    }
+    if (after(since, server).status.votedFor == server) {
+        stood(since, server, term, leadsTo);
+        return;
+    }
+    const auto word =
+        received(since, server, [&](const Message &message) { return message.term == term; });
+    const std::string own = whyText(before(since, server).status.currentTerm);
+    if (!word) {
+        add(since, server,
+            phrase("Why",
+                   "%1 received the newer term %2 in term %3. So it became a follower in term %2")
+                .arg(who, whyText(term), own),
+            "§5.1", leadsTo);
+        return;
+    }
+    const NodeId from = word->message->from;
+    const std::size_t step =
+        add(since, server,
+            phrase("Why", "%1 received term %2 from %3 (%4), newer than its own term %5. So it "
+                          "became a follower in term %2")
+                .arg(who, whyText(term), name(from), messageNoun(*word->message), own),
+            "§5.1", leadsTo, {word->id});
+    const auto sent = sentBefore(since, *word);
+    if (sent && !full() && after(*sent, from).status.currentTerm == term)
+        inTerm(*sent, from, step);
+}
+
+/// "If AppendEntries RPC received from new leader: convert to follower" (Figure 2, Candidates,
+/// §5.2).
+void WhyTeller::follows(At at, NodeId server, std::size_t leadsTo)
+{
+    const ServerView &now = after(at, server);
+    const Term term = now.status.currentTerm;
+    const std::string &who = name(server);
+    const std::optional<NodeId> leader = now.leader;
+    const At since = m_past.since(at, [&](const ClusterView &view) {
+        const ServerView *then = view.server(server);
+        return then && then->up && then->status.role == Role::Follower
+               && (!leader || (then->leader == leader && then->status.currentTerm == term));
+    });
+    if (since == m_past.first() || !m_past.server(since - 1, server)) {
+        add(since, server, phrase("Why", "%1 started as a follower, like all servers").arg(who),
+            "§5.2", leadsTo);
+        return;
+    }
+    if (const ServerView &was = before(since, server);
+        !leader && was.up && was.status.role == Role::Leader && was.status.currentTerm == term) {
+        const bool isRemoved = !after(since, server).members.allVoters().contains(server);
+        add(since, server,
+            (isRemoved ? phrase("Why", "%1 led term %2 and stepped down: the configuration that "
+                                       "takes its vote was committed")
+                       : phrase("Why", "%1 led term %2 and stepped down: no majority had answered "
+                                       "it for as long as the longest election timeout"))
+                .arg(who, whyText(term)),
+            isRemoved ? "§6" : "", leadsTo);
+        return;
+    }
+    if (!before(since, server).up) {
+        add(since, server,
+            phrase("Why", "%1 was restarted. Every server starts as a follower").arg(who), "§5.2",
+            leadsTo);
+        return;
+    }
+    if (const auto removal = received(since, server, [](const Message &message) {
+            const auto *reply = std::get_if<RequestVoteReply>(&message.body);
+            return reply && reply->removed;
+        })) {
+        handled(since, *removal, std::get<RequestVoteReply>(removal->message->body), leadsTo);
+        return;
+    }
+    if (!leader) {
+        inTerm(since, server, leadsTo);
+        return;
+    }
+    const auto word = received(since, server, [&](const Message &message) {
+        return message.from == *leader && std::holds_alternative<AppendEntries>(message.body);
+    });
+    const std::size_t step =
+        add(since, server,
+            phrase("Why", "%1 follows %2: it received AppendEntries of term %3, which is not older "
+                          "than its own term")
+                .arg(who, name(*leader), whyText(term)),
+            "§5.2", leadsTo, word ? std::vector{word->id} : std::vector<std::uint32_t>());
+    const auto sent = word ? sentBefore(since, *word) : std::nullopt;
+    if (sent && after(*sent, *leader).status.role == Role::Leader)
+        elected(*sent, *leader, step);
+}
+
+void WhyTeller::down(At at, NodeId server, std::size_t leadsTo)
+{
+    const At since = m_past.since(at, [&](const ClusterView &view) {
+        const ServerView *then = view.server(server);
+        return then && !then->up;
+    });
+    add(since, server,
+        since == m_past.first()
+            ? phrase("Why", "%1 was down when the recording began").arg(name(server))
+            : phrase("Why", "%1 crashed. Its term, vote and log are still on its disk")
+                  .arg(name(server)),
+        since == m_past.first() ? "" : "Figure 2", leadsTo);
+}
+
+} // namespace flotilla

@@ -1,0 +1,99 @@
+#include "model/view.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+bool MessageView::operator==(const MessageView &other) const
+{
+    return id == other.id && sent == other.sent && arrives == other.arrives
+           && doomed == other.doomed
+           && (message == other.message
+               || (message && other.message && *message == *other.message));
+}
+
+const ServerView *leaderAmong(const std::vector<ServerView> &servers)
+{
+    const ServerView *found = nullptr;
+    for (const ServerView &candidate : servers) {
+        if (!candidate.up || candidate.status.role != Role::Leader)
+            continue;
+        if (!found || candidate.status.currentTerm > found->status.currentTerm)
+            found = &candidate;
+    }
+    return found;
+}
+
+Configuration readMembers(std::vector<ServerView> &servers, NodeSet first)
+{
+    const auto place = [](const ServerView &server) {
+        return std::pair(server.log.lastTerm(), server.log.lastIndex());
+    };
+    const ServerView *newest = leaderAmong(servers);
+    const bool isLed = newest != nullptr;
+    for (ServerView &server : servers) {
+        const auto members = server.log.members();
+        server.members = members ? members->configuration : Configuration{first};
+        if (!isLed && (!newest || place(server) > place(*newest)))
+            newest = &server;
+    }
+    const Configuration members = newest ? newest->members : Configuration{first};
+    for (ServerView &server : servers)
+        server.voter = members.allVoters().contains(server.id);
+    return members;
+}
+
+bool ClusterView::isMajority(NodeSet some) const
+{
+    const auto isMostOf = [&](NodeSet set) {
+        return set.empty() || (some & set).size() > set.size() / 2;
+    };
+    return isMostOf(members.isJoint() ? members.voters : voters) && isMostOf(members.next);
+}
+
+Reach ClusterView::reach(NodeId server) const
+{
+    std::size_t others = 0;
+    NodeSet reached;
+    reached.insert(server);
+    bool cutOff = true;
+    voters.forEach([&](NodeId voter) {
+        if (voter == server)
+            return;
+        const bool there = links.isUp(server, voter);
+        const bool back = links.isUp(voter, server);
+        ++others;
+        if (there && back)
+            reached.insert(voter);
+        cutOff = cutOff && !there && !back;
+    });
+    if (others == 0)
+        return Reach::Majority;
+    if (cutOff)
+        return Reach::CutOff;
+    const bool needsNone = !voters.contains(server);
+    return needsNone || isMajority(reached) ? Reach::Majority : Reach::NoMajority;
+}
+
+Changes changesBetween(const ClusterView &before, const ClusterView &after)
+{
+    Changes changes;
+    const std::size_t count = std::min(before.servers.size(), after.servers.size());
+    for (std::size_t i = 0; i < count; ++i) {
+        const ServerView &was = before.servers[i];
+        const ServerView &is = after.servers[i];
+        const Status &old = was.status;
+        const Status &now = is.status;
+        if (was.up != is.up || was.paused != is.paused || old.currentTerm != now.currentTerm
+            || old.role != now.role || old.votedFor != now.votedFor
+            || old.votesGranted != now.votesGranted)
+            changes.state.insert(is.id);
+        if (old.lastLogIndex != now.lastLogIndex || old.lastLogTerm != now.lastLogTerm)
+            changes.log.insert(is.id);
+        if (old.commitIndex != now.commitIndex || old.lastApplied != now.lastApplied)
+            changes.commit.insert(is.id);
+    }
+    return changes;
+}
+
+} // namespace flotilla

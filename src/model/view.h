@@ -1,0 +1,126 @@
+#pragma once
+
+#include "core/client_status.h"
+#include "core/message.h"
+#include "core/status.h"
+#include "model/link_table.h"
+#include "model/names.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace flotilla {
+
+/// A timer as it is drawn: when it was set and when it runs out, both in the run's time.
+struct TimerView {
+    Instant set;
+    Instant due = Instant::never(); ///< never: there is none
+    bool operator==(const TimerView &) const = default;
+};
+
+struct ServerView {
+    NodeId id;
+    std::string name;
+    bool up = true;
+    bool paused = false;
+    /// Only its status is known, by polling: its log is left empty, and "down" means that it does not reply.
+    bool isPolled = false;
+    bool voter = true;     ///< in the cluster's configuration, ClusterView::members
+    Configuration members; ///< that it acts on: the latest in its log, committed or not (§6)
+    /// Of a leader: a change of members is under way. New voters are learners until they have caught up.
+    bool changesMembers = false;
+    Status status; ///< of a crashed one: what its disk holds
+    /// Its entries from log.firstIndex() on. What a snapshot replaced (up to status.snapshotIndex) is folded.
+    Log log;
+    TimerView timer;              ///< election timer; of a leader, its next heartbeat
+    /// Of a leader that answers reads by lease (read=lease): since when it may, and until when.
+    TimerView lease;
+    std::optional<NodeId> leader; ///< whom it takes for the leader
+    Instant downSince;            ///< where it is down
+    Duration clockOffset;         ///< its own clock less the run's time
+
+    bool operator==(const ServerView &) const = default;
+};
+
+struct MessageView {
+    std::uint32_t id = 0; ///< as in the trace
+    MessagePtr message;
+    Instant sent;
+    /// None: it waits until told to be delivered.
+    std::optional<Instant> arrives;
+    bool doomed = false; ///< its receiver was down when it was sent: it will be lost
+
+    /// Equal in every field, whoever holds the message.
+    bool operator==(const MessageView &other) const;
+};
+
+struct ClientView {
+    NodeId id;
+    std::string name;
+    ClientStatus status;
+    std::string command; ///< the open one's text
+
+    bool operator==(const ClientView &) const = default;
+};
+
+/// Whom a server's network lets it talk to, both ways; who is down doesn't count.
+enum class Reach {
+    Majority,   ///< of the voters, with itself; or it is no voter and needs none
+    NoMajority, ///< whatever it does, it can get no majority
+    CutOff      ///< every link to the other voters is cut
+};
+
+/// The server in role Leader that is up and has the highest term; null: there is none.
+[[nodiscard]] const ServerView *leaderAmong(const std::vector<ServerView> &servers);
+
+/// Fills in members and voter of each server, by the logs, and returns the cluster's configuration. first: the
+/// voters that the run began with.
+Configuration readMembers(std::vector<ServerView> &servers, NodeSet first);
+
+/// All that a picture needs, at one instant.
+struct ClusterView {
+    Instant now;
+    Configuration members; ///< the leader's; where nobody leads, that of the newest log
+    NodeSet voters;        ///< all of them: in joint consensus the old and the new ones
+    std::vector<ServerView> servers;
+    std::vector<ClientView> clients;
+    std::vector<MessageView> inFlight; ///< by id
+    LinkTable links;
+
+    [[nodiscard]] const ServerView *server(NodeId id) const
+    {
+        return id.value < servers.size() ? &servers[id.value] : nullptr;
+    }
+    [[nodiscard]] const ServerView *leader() const { return leaderAmong(servers); }
+    [[nodiscard]] Reach reach(NodeId server) const;
+    /// True if these are a majority of the voters; in joint consensus of the old and of the new ones.
+    [[nodiscard]] bool isMajority(NodeSet some) const;
+
+    bool operator==(const ClusterView &) const = default;
+};
+
+/// Which servers are otherwise than in a view before, and in what.
+struct Changes {
+    NodeSet state; ///< up or down, paused, the term, the role, the vote
+    NodeSet log;
+    NodeSet commit; ///< commitIndex or lastApplied
+
+    [[nodiscard]] bool any(NodeId server) const
+    {
+        return state.contains(server) || log.contains(server) || commit.contains(server);
+    }
+    [[nodiscard]] bool empty() const { return state.empty() && log.empty() && commit.empty(); }
+    void join(const Changes &more)
+    {
+        more.state.forEach([this](NodeId id) { state.insert(id); });
+        more.log.forEach([this](NodeId id) { log.insert(id); });
+        more.commit.forEach([this](NodeId id) { commit.insert(id); });
+    }
+    bool operator==(const Changes &) const = default;
+};
+
+/// Both views show the same servers; its cost does not grow with their logs.
+[[nodiscard]] Changes changesBetween(const ClusterView &before, const ClusterView &after);
+
+} // namespace flotilla

@@ -1,0 +1,596 @@
+#include "player/check.h"
+
+#include <QStringList>
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+QString text(std::uint64_t number)
+{
+    return QString::number(number);
+}
+
+QString onOrOff(bool on)
+{
+    return on ? QStringLiteral("on") : QStringLiteral("off");
+}
+
+QString termsOf(const Log &log)
+{
+    QStringList terms;
+    for (Index at = log.firstIndex(); log.has(at); at = at.next())
+        terms.append(text(log.at(at).term.value));
+    return terms.join(u',');
+}
+
+QString valuesOf(const Log &log)
+{
+    QStringList values;
+    for (Index at = log.firstIndex(); log.has(at); at = at.next())
+        values.append(QString::fromStdString(quoted(std::string(log.at(at).value()))));
+    return values.join(u',');
+}
+
+QString quotedText(std::string_view value)
+{
+    return QString::fromStdString(quoted(std::string(value)));
+}
+
+const char *signOf(Comparison comparison)
+{
+    switch (comparison) {
+    case Comparison::Less:
+        return "<";
+    case Comparison::AtMost:
+        return "<=";
+    case Comparison::Equal:
+        return "=";
+    case Comparison::AtLeast:
+        return ">=";
+    case Comparison::Greater:
+        return ">";
+    }
+    return "";
+}
+
+bool compares(std::uint64_t left, Comparison comparison, std::uint64_t right)
+{
+    switch (comparison) {
+    case Comparison::Less:
+        return left < right;
+    case Comparison::AtMost:
+        return left <= right;
+    case Comparison::Equal:
+        return left == right;
+    case Comparison::AtLeast:
+        return left >= right;
+    case Comparison::Greater:
+        return left > right;
+    }
+    return false;
+}
+
+bool compares(const QString &is, const condition::Field &field)
+{
+    if (field.comparison == Comparison::Equal)
+        return is == field.value;
+    bool isNumber = false; // of a server that does not lead, `match` is none
+    const std::uint64_t number = is.toULongLong(&isNumber);
+    return isNumber && compares(number, field.comparison, field.value.toULongLong());
+}
+
+/// What a look asks of a run, whoever tells it.
+class Sight {
+public:
+    virtual ~Sight() = default;
+    [[nodiscard]] virtual const std::vector<ServerView> &servers() const = 0;
+    [[nodiscard]] virtual const std::vector<ClientView> &clients() const = 0;
+    [[nodiscard]] virtual const Names &names() const = 0;
+    [[nodiscard]] virtual NodeSet voters() const = 0;
+    [[nodiscard]] virtual std::size_t inFlightCount() const = 0;
+    [[nodiscard]] virtual std::size_t inFlightCount(const Match &match) const = 0;
+    /// The text of a row of the ledger; nothing where there is no such row.
+    [[nodiscard]] virtual std::optional<std::string> ledgerText(Index at) const = 0;
+    [[nodiscard]] virtual std::uint64_t sentCount() const = 0;
+    /// The safety properties that were seen not to hold, the first one first.
+    [[nodiscard]] virtual std::vector<std::string> violations() const = 0;
+    [[nodiscard]] virtual bool breaks(NodeId server, Rule rule) const = 0;
+
+    [[nodiscard]] const ServerView &server(NodeId id) const { return servers()[id.value]; }
+};
+
+std::size_t countOf(const std::vector<MessageView> &inFlight, const Match &match,
+                    const Names &names)
+{
+    return static_cast<std::size_t>(
+        std::count_if(inFlight.begin(), inFlight.end(), [&](const MessageView &message) {
+            return match.matches(message.id, *message.message, names);
+        }));
+}
+
+class EngineSight final : public Sight {
+public:
+    explicit EngineSight(const Engine &engine) : m_engine(engine) {}
+
+    const std::vector<ServerView> &servers() const override { return m_engine.servers(); }
+    const std::vector<ClientView> &clients() const override { return m_engine.clients(); }
+    const Names &names() const override { return m_engine.names(); }
+    NodeSet voters() const override { return m_engine.voters(); }
+    std::size_t inFlightCount() const override { return m_engine.inFlightCount(); }
+    std::size_t inFlightCount(const Match &match) const override
+    {
+        return countOf(m_engine.inFlight(), match, names());
+    }
+    std::optional<std::string> ledgerText(Index at) const override
+    {
+        if (at.value == 0 || !m_engine.ledger().has(at))
+            return std::nullopt;
+        return std::string(m_engine.ledger().at(at).entry.value());
+    }
+    std::uint64_t sentCount() const override { return m_engine.sentCount(); }
+    std::vector<std::string> violations() const override
+    {
+        std::vector<std::string> properties;
+        for (const Violation &violation : m_engine.violations())
+            properties.push_back(violation.property);
+        return properties;
+    }
+    bool breaks(NodeId server, Rule rule) const override
+    {
+        return m_engine.optionsOf(server).broken.contains(rule);
+    }
+
+private:
+    const Engine &m_engine;
+};
+
+class ToldSight final : public Sight {
+public:
+    explicit ToldSight(const TraceFold &told) : m_told(told)
+    {
+        for (const auto &[id, message] : told.inFlight())
+            m_inFlight.push_back(message);
+    }
+
+    const std::vector<ServerView> &servers() const override { return m_told.servers(); }
+    const std::vector<ClientView> &clients() const override { return m_told.clients(); }
+    const Names &names() const override { return m_told.names(); }
+    NodeSet voters() const override
+    {
+        NodeSet voters;
+        for (const ServerView &server : servers())
+            if (server.voter)
+                voters.insert(server.id);
+        return voters;
+    }
+    std::size_t inFlightCount() const override { return m_inFlight.size(); }
+    std::size_t inFlightCount(const Match &match) const override
+    {
+        return countOf(m_inFlight, match, names());
+    }
+    std::optional<std::string> ledgerText(Index at) const override
+    {
+        for (const ServerView &server : servers())
+            if (server.status.commitIndex >= at && server.log.has(at))
+                return std::string(server.log.at(at).value());
+        return std::nullopt;
+    }
+    std::uint64_t sentCount() const override { return m_told.lastId(); }
+    std::vector<std::string> violations() const override { return {}; }
+    bool breaks(NodeId, Rule) const override { return false; }
+
+private:
+    const TraceFold &m_told;
+    std::vector<MessageView> m_inFlight;
+};
+
+class RecordedSight final : public Sight {
+public:
+    explicit RecordedSight(const RecordedView &seen) : m_seen(seen) {}
+
+    const std::vector<ServerView> &servers() const override { return m_seen.view.servers; }
+    const std::vector<ClientView> &clients() const override { return m_seen.view.clients; }
+    const Names &names() const override { return m_seen.timeline.names(); }
+    NodeSet voters() const override { return m_seen.view.voters; }
+    std::size_t inFlightCount() const override { return m_seen.view.inFlight.size(); }
+    std::size_t inFlightCount(const Match &match) const override
+    {
+        return countOf(m_seen.view.inFlight, match, names());
+    }
+    std::optional<std::string> ledgerText(Index at) const override
+    {
+        for (const LedgerRow &row : m_seen.timeline.ledger(m_seen.moment.number))
+            if (row.index == at)
+                return std::string(row.entry.value());
+        return std::nullopt;
+    }
+    std::uint64_t sentCount() const override { return 0; } // see isRecorded()
+    std::vector<std::string> violations() const override
+    {
+        const bool any =
+            m_seen.timeline.previous(m_seen.moment.number + 1, Mark::Violation).has_value();
+        return any ? std::vector<std::string>{"one"}
+                   : std::vector<std::string>(); // no name is kept
+    }
+
+    bool breaks(NodeId, Rule) const override { return false; } // see isRecorded()
+
+private:
+    const RecordedView &m_seen;
+};
+
+const ServerView *leaderAmong(const std::vector<ServerView> &servers, const LeaderRef &which)
+{
+    const ServerView *found = nullptr;
+    for (const ServerView &server : servers) {
+        if (!server.up || server.status.role != Role::Leader)
+            continue;
+        if (which.term && server.status.currentTerm != *which.term)
+            continue;
+        if (!found || server.status.currentTerm > found->status.currentTerm)
+            found = &server;
+    }
+    return found;
+}
+
+/// Looks at one run; a function for each kind of condition.
+class Reading {
+public:
+    Reading(const Sight &run, const SentMarks &marks) : m_run(run), m_marks(marks) {}
+
+    Finding at(const condition::SomeLeader &) const
+    {
+        return {leaderAmong(m_run.servers(), {}) != nullptr, QStringLiteral("no leader"),
+                QStringLiteral("a leader")};
+    }
+
+    Finding at(const condition::Committed &what) const
+    {
+        Index highest;
+        for (const ServerView &server : m_run.servers())
+            highest = std::max(highest, server.status.commitIndex);
+        return {highest >= what.index, QStringLiteral("commitIndex %1 at most").arg(highest.value),
+                QStringLiteral("a server with commitIndex %1").arg(what.index.value)};
+    }
+
+    Finding at(const condition::AllApplied &what) const
+    {
+        QStringList got;
+        bool holds = true;
+        for (const ServerView &server : m_run.servers()) {
+            if (!server.up)
+                continue;
+            holds = holds && server.status.lastApplied >= what.index;
+            got.append(QStringLiteral("%1 lastApplied=%2")
+                           .arg(name(server.id))
+                           .arg(server.status.lastApplied.value));
+        }
+        if (got.isEmpty())
+            return {false, QStringLiteral("no running server"), wanted(what)};
+        return {holds, got.join(QStringLiteral(", ")), wanted(what)};
+    }
+
+    Finding at(const condition::Quiet &) const
+    {
+        QStringList waiting;
+        for (const ClientView &client : m_run.clients())
+            if (!client.status.done())
+                waiting.append(QString::fromStdString(client.name));
+        const std::size_t count = m_run.inFlightCount();
+        QString got = QStringLiteral("%1 messages in flight").arg(count);
+        if (!waiting.isEmpty())
+            got += QStringLiteral(", and %1 waiting").arg(waiting.join(QStringLiteral(", ")));
+        return {count == 0 && waiting.isEmpty(), got,
+                QStringLiteral("no message in flight and no waiting client")};
+    }
+
+    Finding at(const condition::ServerIs &what) const
+    {
+        QStringList got;
+        QStringList expected;
+        bool holds = true;
+        for (const condition::Field &field : what.fields) {
+            const QString is = valueOf(m_run.server(what.server), field);
+            const bool same = compares(is, field);
+            holds = holds && same;
+            if (same && what.fields.size() > 1)
+                continue;
+            const QString key = keyOf(field);
+            got.append(QStringLiteral("%1=%2").arg(key, is));
+            expected.append(key + QLatin1StringView(signOf(field.comparison)) + field.value);
+        }
+        return {holds, got.join(u' '), expected.join(u' ')};
+    }
+
+    Finding at(const condition::Leaders &what) const
+    {
+        QStringList leaders;
+        for (const ServerView &server : m_run.servers())
+            if (server.up && server.status.role == Role::Leader)
+                leaders.append(QStringLiteral("%1 in term %2")
+                                   .arg(name(server.id))
+                                   .arg(server.status.currentTerm.value));
+        QString got = text(static_cast<std::uint64_t>(leaders.size()));
+        if (!leaders.isEmpty())
+            got += QStringLiteral(" (%1)").arg(leaders.join(QStringLiteral(", ")));
+        return {static_cast<std::size_t>(leaders.size()) == what.count, got, text(what.count)};
+    }
+
+    Finding at(const condition::InSync &what) const
+    {
+        std::vector<NodeId> meant = what.servers;
+        if (meant.empty())
+            for (const ServerView &server : m_run.servers())
+                if (server.up)
+                    meant.push_back(server.id);
+        QStringList got;
+        bool holds = true;
+        for (const NodeId id : meant) {
+            const ServerView &server = m_run.server(id);
+            const ServerView &first = m_run.server(meant.front());
+            holds = holds && server.up && server.status.currentTerm == first.status.currentTerm
+                    && server.status.commitIndex == first.status.commitIndex
+                    && server.log == first.log;
+            got.append(QStringLiteral("%1%2 currentTerm=%3 commitIndex=%4 last=%5.%6")
+                           .arg(name(id), server.up ? QString() : QStringLiteral(" up=off"))
+                           .arg(server.status.currentTerm.value)
+                           .arg(server.status.commitIndex.value)
+                           .arg(server.log.lastTerm().value)
+                           .arg(server.log.lastIndex().value));
+        }
+        return {holds, got.join(QStringLiteral("; ")),
+                QStringLiteral("the same term, commitIndex and log")};
+    }
+
+    Finding at(const condition::Safe &what) const
+    {
+        const QString expected = QStringLiteral("every entry up to its commitIndex on a majority");
+        for (const ServerView &server : m_run.servers()) {
+            if (what.server && *what.server != server.id)
+                continue;
+            for (Index at = server.log.firstIndex(); at <= server.status.commitIndex; at = at.next()) {
+                const std::size_t copies = copiesOf(server, at);
+                if (copies < m_run.voters().size() / 2 + 1)
+                    return {false,
+                            QStringLiteral("entry %1 of %2 on %3 of %4 servers")
+                                .arg(at.value)
+                                .arg(name(server.id))
+                                .arg(copies)
+                                .arg(m_run.voters().size()),
+                            expected};
+            }
+        }
+        return {true, QStringLiteral("all on a majority"), expected};
+    }
+
+    Finding at(const condition::InFlight &what) const
+    {
+        const std::size_t count = m_run.inFlightCount(what.match);
+        return {count == what.count, text(count), text(what.count)};
+    }
+
+    Finding at(const condition::Applied &what) const
+    {
+        const ServerView &server = m_run.server(what.server);
+        const bool applied = server.up && what.index.value > 0
+                             && server.status.lastApplied >= what.index
+                             && server.log.has(what.index);
+        const std::string_view value =
+            applied ? server.log.at(what.index).value() : std::string_view();
+        return {applied && value == what.text,
+                applied ? quotedText(value)
+                        : QStringLiteral("lastApplied=%1").arg(server.status.lastApplied.value),
+                quotedText(what.text)};
+    }
+
+    Finding at(const condition::LedgerHas &what) const
+    {
+        const auto value = m_run.ledgerText(what.index);
+        return {value == what.text, value ? quotedText(*value) : QStringLiteral("no such entry"),
+                quotedText(what.text)};
+    }
+
+    Finding at(const condition::ClientIs &what) const
+    {
+        const ClientStatus &status =
+            m_run.clients()[what.client.value - NodeId::kFirstClient].status;
+        const bool unknown = status.open && status.unknown;
+        const QString got = status.done() ? QStringLiteral("done")
+                            : unknown     ? QStringLiteral("pending, and its outcome unknown")
+                                          : QStringLiteral("pending");
+        switch (what.state) {
+        case ClientState::Done:
+            return {status.done(), got, QStringLiteral("done")};
+        case ClientState::Pending:
+            return {!status.done(), got, QStringLiteral("pending")};
+        case ClientState::Unknown:
+            return {unknown, got, QStringLiteral("unknown")};
+        }
+        return {};
+    }
+
+    Finding at(const condition::Messages &what) const
+    {
+        const std::uint64_t sent = m_run.sentCount() - m_marks.value(what.since, 0);
+        return {compares(sent, what.comparison, what.count), text(sent),
+                QStringLiteral("%1 %2")
+                    .arg(QLatin1StringView(signOf(what.comparison)))
+                    .arg(what.count)};
+    }
+
+    Finding at(const condition::RuleIs &what) const
+    {
+        const auto &servers = m_run.servers();
+        const auto breaking =
+            std::count_if(servers.begin(), servers.end(), [&](const ServerView &server) {
+                return m_run.breaks(server.id, what.rule);
+            });
+        const QString rule = QStringLiteral("rule.") + QLatin1StringView(ruleName(what.rule));
+        return {what.on ? breaking == 0 : breaking == std::ssize(servers),
+                QStringLiteral("%1=off at %2 of %3 servers")
+                    .arg(rule)
+                    .arg(breaking)
+                    .arg(std::ssize(servers)),
+                rule + (what.on ? QStringLiteral("=on") : QStringLiteral("=off"))};
+    }
+
+    Finding at(const condition::Violated &what) const
+    {
+        const std::vector<std::string> fell = m_run.violations();
+        const bool holds = what.property.empty()
+                               ? !fell.empty()
+                               : std::find(fell.begin(), fell.end(), what.property) != fell.end();
+        const QString got =
+            fell.empty() ? QStringLiteral("no violation") : QString::fromStdString(fell.front());
+        return {holds, got,
+                QStringLiteral("a violation of %1")
+                    .arg(what.property.empty() ? QStringLiteral("a safety property")
+                                               : QString::fromStdString(what.property))};
+    }
+
+    Finding at(const condition::OfLeader &what) const;
+
+private:
+    [[nodiscard]] QString name(NodeId id) const
+    {
+        return QString::fromStdString(m_run.names().of(id));
+    }
+    static QString wanted(const condition::AllApplied &what)
+    {
+        return QStringLiteral("lastApplied=%1 on all running servers").arg(what.index.value);
+    }
+    [[nodiscard]] std::size_t copiesOf(const ServerView &holder, Index at) const
+    {
+        std::size_t copies = 0;
+        m_run.voters().forEach([&](NodeId id) {
+            const Log &log = m_run.server(id).log;
+            if (at < log.firstIndex()) // in its snapshot
+                ++copies;
+            else if (log.has(at) && holder.log.has(at) && log.at(at) == holder.log.at(at))
+                ++copies;
+        });
+        return copies;
+    }
+    [[nodiscard]] QString keyOf(const condition::Field &field) const
+    {
+        const bool ofPeer = field.name == u"match" || field.name == u"next";
+        return ofPeer ? QStringLiteral("%1.%2").arg(field.name, name(field.peer)) : field.name;
+    }
+    [[nodiscard]] QString valueOf(const ServerView &server, const condition::Field &field) const;
+
+    const Sight &m_run;
+    const SentMarks &m_marks;
+};
+
+QString Reading::valueOf(const ServerView &server, const condition::Field &field) const
+{
+    const Status &status = server.status;
+    if (field.name == u"state")
+        return QLatin1StringView(roleName(status.role));
+    if (field.name == u"currentTerm")
+        return text(status.currentTerm.value);
+    if (field.name == u"votedFor")
+        return status.votedFor ? name(*status.votedFor) : QStringLiteral("none");
+    if (field.name == u"commitIndex")
+        return text(status.commitIndex.value);
+    if (field.name == u"lastApplied")
+        return text(status.lastApplied.value);
+    if (field.name == u"lastLogIndex")
+        return text(server.log.lastIndex().value);
+    if (field.name == u"lastLogTerm")
+        return text(server.log.lastTerm().value);
+    if (field.name == u"firstIndex")
+        return text(server.log.firstIndex().value);
+    if (field.name == u"snapshot")
+        return text(status.snapshotIndex.value);
+    if (field.name == u"voters") {
+        QStringList names;
+        server.members.allVoters().forEach([&](NodeId id) { names.append(name(id)); });
+        return names.join(u',');
+    }
+    if (field.name == u"joint")
+        return onOrOff(server.members.isJoint());
+    if (field.name == u"learner") { // which its own log may not say yet
+        const ServerView *leader = leaderAmong(m_run.servers(), {});
+        const Configuration &members = (leader ? *leader : server).members;
+        return onOrOff((members.learners - members.allVoters()).contains(server.id));
+    }
+    if (field.name == u"last")
+        return QStringLiteral("%1.%2")
+            .arg(server.log.lastTerm().value)
+            .arg(server.log.lastIndex().value);
+    if (field.name == u"log")
+        return termsOf(server.log);
+    if (field.name == u"values")
+        return valuesOf(server.log);
+    if (field.name == u"up")
+        return onOrOff(server.up);
+    if (field.name == u"paused")
+        return onOrOff(server.paused);
+    if (!server.up || status.role != Role::Leader || !status.peers.contains(field.peer))
+        return QStringLiteral("none (it does not lead %1)").arg(name(field.peer));
+    return text(field.name == u"match" ? status.matchIndex[field.peer.value].value
+                                       : status.nextIndex[field.peer.value].value);
+}
+
+Finding lookAt(const Condition &condition, const Sight &run, const SentMarks &marks)
+{
+    const Reading look(run, marks);
+    Finding finding = std::visit([&](const auto &what) { return look.at(what); }, condition.what);
+    if (condition.negated) {
+        finding.holds = !finding.holds;
+        finding.got = finding.expected;
+        finding.expected = QStringLiteral("another value");
+    }
+    return finding;
+}
+
+Finding Reading::at(const condition::OfLeader &what) const
+{
+    const ServerView *leader = leaderAmong(m_run.servers(), what.who);
+    if (leader && leader->id.value < what.byServer->size())
+        return lookAt((*what.byServer)[leader->id.value], m_run, m_marks);
+    return {false, QStringLiteral("no leader"), QStringLiteral("a leader")};
+}
+
+} // namespace
+
+Finding look(const Condition &condition, const Engine &engine, const SentMarks &marks)
+{
+    return lookAt(condition, EngineSight(engine), marks);
+}
+
+Finding look(const Condition &condition, const TraceFold &told, const SentMarks &marks)
+{
+    return lookAt(condition, ToldSight(told), marks);
+}
+
+Finding look(const Condition &condition, const RecordedView &seen)
+{
+    return lookAt(condition, RecordedSight(seen), {});
+}
+
+bool isRecorded(const Condition &condition)
+{
+    if (const auto *ofLeader = std::get_if<condition::OfLeader>(&condition.what))
+        return isRecorded(ofLeader->byServer->front());
+    const auto *violated = std::get_if<condition::Violated>(&condition.what);
+    return !std::holds_alternative<condition::Messages>(condition.what)
+           && !std::holds_alternative<condition::RuleIs>(condition.what)
+           && (!violated || violated->property.empty());
+}
+
+const ServerView *findLeader(const Engine &engine, const LeaderRef &which)
+{
+    return leaderAmong(engine.servers(), which);
+}
+
+const ServerView *findLeader(const TraceFold &told, const LeaderRef &which)
+{
+    return leaderAmong(told.servers(), which);
+}
+
+} // namespace flotilla

@@ -1,0 +1,41 @@
+#include "explain/violation_words.h"
+
+#include <QtTest>
+
+using namespace flotilla;
+
+class TestViolationWords : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void replacesTheWordsOfTheTrace_data()
+    {
+        QTest::addColumn<QString>("traced");
+        QTest::addColumn<QString>("shown");
+        QTest::newRow("majority")
+            << "after a turn of S4, the committed entry 12 stands on S1, S2 only: 2 of 5"
+            << "the committed entry 12 is not on a majority, but on 2 of 5 servers: S1, S2";
+        QTest::newRow("other entries") << "S3 takes entries up to 7 for committed that are not the "
+                                          "ones that were committed there"
+                                       << "S3 has committed entries up to 7 that differ from the "
+                                          "entries committed before";
+        QTest::newRow("another server")
+            << "S3 has an entry 2 of term 1, as another server had, but "
+               "their logs differ up to there"
+            << "S3 and another server have the same entry 2 of term 1, "
+               "but earlier entries differ";
+        QTest::newRow("unknown") << "something that another program wrote"
+                                 << "something that another program wrote";
+        QTest::newRow("cut off") << "S1 and S2 both lead term"
+                                 << "S1 and S2 both lead term";
+    }
+    void replacesTheWordsOfTheTrace()
+    {
+        QFETCH(const QString, traced);
+        QFETCH(const QString, shown);
+        QCOMPARE(QString::fromStdString(violationWords(traced.toStdString())), shown);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestViolationWords)
+#include "tst_violation_words.moc"

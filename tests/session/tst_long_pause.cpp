@@ -1,0 +1,141 @@
+#include "cluster/client_ports.h"
+#include "cluster/outside_client.h"
+#include "cluster/watched.h"
+#include "link/awake_timeout.h"
+#include "player/runner.h"
+#include "scenario/parser.h"
+#include "schedule/pure_engine.h"
+
+#include <QSignalSpy>
+#include <QTcpSocket>
+#include <QTest>
+
+#include <functional>
+
+using namespace flotilla;
+using namespace flotilla::test;
+
+namespace {
+
+void letPass(AwakeTimeout &timeout, int quarters)
+{
+    for (int i = 0; i < quarters; ++i)
+        timeout.tick();
+}
+
+/// An hour on the clock of everything that can give up waiting.
+void letAnHourPass(const QObject &in)
+{
+    const auto timeouts = in.findChildren<AwakeTimeout *>();
+    QVERIFY(!timeouts.isEmpty());
+    for (AwakeTimeout *timeout : timeouts)
+        letPass(*timeout, 3600);
+}
+
+RunRequest lesson()
+{
+    auto script = loadScript(
+        QStringLiteral(FLOTILLA_SOURCE_DIR "/resources/lessons/01-first-election.flotilla"));
+    if (!script)
+        qFatal("%s", script.error().message.c_str());
+    RunRequest wanted = request(script->setup);
+    wanted.driver = [script = *std::move(script)](Engine &engine) {
+        return std::make_unique<Runner>(script, engine, std::size_t{1});
+    };
+    return wanted;
+}
+
+} // namespace
+
+/// However long nobody asks anything of the servers, the run plays on.
+class TestLongPause : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void playsOnAfterAnHour_data()
+    {
+        QTest::addColumn<RunRequest>("run");
+        QTest::addColumn<std::function<void(Watched &)>>("before");
+        QTest::addColumn<std::function<void(Watched &)>>("after");
+        const auto plain = request(clusterOf(3));
+        const std::function<void(Watched &)> play = [](Watched &run) { run.playback.play(); };
+        const auto playALittle = [](Watched &run) {
+            run.playback.setSpeed(1);
+            run.playback.play();
+            QTRY_VERIFY(run.last.view->now > Instant{} + Duration::millis(300));
+        };
+        const std::function<void(Watched &)> pause = [playALittle](Watched &run) {
+            playALittle(run);
+            run.playback.pause();
+        };
+        const std::function<void(Watched &)> nothing = [](Watched &) {};
+        const std::function<void(Watched &)> actInThePast = [](Watched &run) {
+            run.playback.branchAt({0, {}}, act::Timeout{S1});
+            run.playback.play();
+        };
+        // A dialog, or a window that is hidden: nobody says that snapshots were shown.
+        const std::function<void(Watched &)> hide = [playALittle](Watched &run) {
+            playALittle(run);
+            run.shows = false;
+        };
+        const std::function<void(Watched &)> showAgain = [](Watched &run) {
+            run.shows = true;
+            run.playback.shown();
+        };
+        QTest::newRow("not begun") << plain << nothing << play;
+        QTest::newRow("paused") << plain << pause << play;
+        QTest::newRow("looking back") << plain << pause << actInThePast;
+        QTest::newRow("behind a dialog") << plain << hide << showAgain;
+        QTest::newRow("reading a lesson") << lesson() << nothing << play;
+    }
+    void playsOnAfterAnHour()
+    {
+        QFETCH(const RunRequest, run);
+        QFETCH(const std::function<void(Watched &)>, before);
+        QFETCH(const std::function<void(Watched &)>, after);
+        Watched watched;
+        watched.playback.open(run);
+        before(watched);
+        watched.playback.inspect(
+            [](const Engine &engine) { letAnHourPass(dynamic_cast<const Cluster &>(engine)); });
+        after(watched);
+        const Instant then = watched.now();
+        QTRY_VERIFY(watched.now() > then || !watched.failed.isEmpty());
+        QCOMPARE(watched.failed, QStringList());
+    }
+
+    /// `flotilla-cli client` waits with its command until the teacher plays on.
+    void clientsWaitForAPausedRun()
+    {
+        PureEngine engine(clusterOf(3));
+        QVERIFY(engine.start());
+        auto ports = ClientPorts::open(0, engine);
+        QVERIFY(ports);
+        engine.addSink(ports->get());
+        OutsideClient client((*ports)->portOf(S1));
+        QSignalSpy joined(&client, &OutsideClient::joined);
+        const QSignalSpy failed(&client, &OutsideClient::failed);
+        const QSignalSpy answered(&client, &OutsideClient::answered);
+        QVERIFY(joined.wait(30'000));
+        client.submit("x");
+
+        auto *silence = client.findChild<AwakeTimeout *>();
+        const QSignalSpy arrived(client.findChild<QTcpSocket *>(), &QTcpSocket::readyRead);
+        for (qsizetype beat = 1; beat <= 10; ++beat) {
+            letPass(*silence, 2);
+            (*ports)->tellOfPause();
+            QTRY_COMPARE(arrived.size(), beat);
+        }
+        QCOMPARE(failed.size(), 0);
+
+        const auto isAnswered = [&] {
+            (*ports)->handOver(engine);
+            return engine.run(engine.now() + Duration::millis(10)) && !answered.isEmpty();
+        };
+        QTRY_VERIFY(isAnswered());
+        QCOMPARE(failed.size(), 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestLongPause)
+#include "tst_long_pause.moc"

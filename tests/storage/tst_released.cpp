@@ -1,0 +1,164 @@
+#include "builtin/replay.h"
+#include "cluster/real_run.h"
+#include "input/trace_file.h"
+#include "recording/rule_check.h"
+#include "released/released.h"
+#include "scenario/play.h"
+#include "storage/journal.h"
+#include "storage/run_folder.h"
+#include "trace/trace_check.h"
+
+#include <QCryptographicHash>
+#include <QTest>
+
+using namespace flotilla;
+using namespace flotilla::test;
+
+/// What earlier versions wrote still means the same.
+class TestReleased : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void scenariosGiveTheSameTraces_data()
+    {
+        QTest::addColumn<QString>("file");
+        QTest::addColumn<int>("exitCode");
+        QTest::addColumn<QByteArray>("hash");
+        for (const QString &version : releasedVersions()) {
+            const QString folder = releasedRoot() + u'/' + version;
+            for (const QByteArray &line :
+                 bytesOf(folder + QStringLiteral("/traces.tsv")).split('\n')) {
+                const QList<QByteArray> cells = line.split('\t');
+                if (cells.size() == 3)
+                    QTest::addRow("%s %s", qPrintable(version), cells[0].constData())
+                        << folder + QStringLiteral("/scenarios/") + QString::fromUtf8(cells[0])
+                        << cells[1].toInt() << cells[2];
+            }
+        }
+    }
+    void scenariosGiveTheSameTraces()
+    {
+        QFETCH(const QString, file);
+        QFETCH(const int, exitCode);
+        QFETCH(const QByteArray, hash);
+        const Played played = play(bytesOf(file));
+        QCOMPARE(played.refusal, QString());
+        QVERIFY(played.ending);
+        QCOMPARE(flotilla::exitCode(*played.ending), exitCode);
+        const QByteArrayView trace(played.trace);
+        QCOMPARE(QCryptographicHash::hash(trace, QCryptographicHash::Sha256).toHex(), hash);
+    }
+
+    void dataFoldersOpenWhole_data() { versions(); }
+    void dataFoldersOpenWhole()
+    {
+        QFETCH(const QString, version);
+        const ReleasedFolder folder(version, QStringLiteral("data"));
+        const std::string ledger = wordsOfLedger(folder.path() + QStringLiteral("/leader_logs.db"));
+        QCOMPARE(ledger, std::string(R"(1: 1:hello 1:put "café" "crème brûlée" 1:without S3)"));
+        RealRun run(clusterOf(3), inFolder(folder.path(), true));
+        Cluster &cluster = *run.cluster;
+        QCOMPARE(words(cluster.server(S1).log), ledger);
+        QCOMPARE(words(cluster.server(S2).log), ledger);
+        elect(cluster, S1);
+        runFor(cluster, Duration::seconds(1));
+        QCOMPARE(words(cluster.server(S3).log), ledger + " 2:");
+        QCOMPARE(wordsOfLedger(cluster.ledgerFile()), ledger + " 2:");
+    }
+
+    /// B leads term 2. That version did not save the votes for it, since it was created later.
+    void aCompactedFolderKeepsItsMembersAndVotes()
+    {
+        const ReleasedFolder folder(QStringLiteral("ec0b1de"), QStringLiteral("compacted"));
+        RealRun run(*storedSetup(folder.path(), folder.path()), inFolder(folder.path(), true));
+        Cluster &cluster = *run.cluster;
+        QCOMPARE(membersText(cluster.members(), cluster.names()), std::string("S1+S2+B~A"));
+        QCOMPARE(cluster.server(S2).status.currentTerm, Term{2});
+        QCOMPARE(cluster.server(S2).status.votedFor, cluster.names().find("B"));
+        QVERIFY(cluster.timeline().at(Instant{}) == cluster.view());
+        elect(cluster, S1);
+        runFor(cluster, Duration::millis(200));
+        perform(cluster, act::Compact{S1});
+        const KeyValueStore &values = stateIn(*cluster.server(S1).log.snapshot()).values;
+        QCOMPARE(values.get("x") + values.get("y") + values.get("z"), std::string("1324"));
+    }
+
+    /// The files of that version have no copy of the list.
+    void changedMembersAreNotGuessed()
+    {
+        const ReleasedFolder folder(QStringLiteral("ec0b1de"), QStringLiteral("compacted"));
+        QVERIFY(QFile::remove(folder.path() + QStringLiteral("/servers.txt")));
+        ClusterOptions options = inFolder(folder.path(), true);
+        options.guessesServers = !journalListsServers(folder.path(), folder.path());
+        const QString why = whyNotMade(*storedSetup(folder.path(), folder.path()), options);
+        QVERIFY2(why.contains(u"servers.txt"), qPrintable(why));
+    }
+
+    void recordingsKeepTheirVerdicts()
+    {
+        const QFileInfoList files =
+            QDir(releasedRoot() + QStringLiteral("/ec0b1de/recordings")).entryInfoList(QDir::Files);
+        QCOMPARE(files.size(), 3);
+        for (const QFileInfo &file : files) {
+            const auto recording = loadRecording(file.filePath());
+            QVERIFY2(recording, recording ? "" : recording.error().message.c_str());
+            const auto broken = checkRules(*recording);
+            QVERIFY(!broken.empty() && broken.front().text.starts_with("S1 votes for"));
+            QVERIFY(loadTrace(file.filePath()));
+        }
+    }
+
+    void servedRunsRepeatWithoutTheirClients_data() { versions(); }
+    void servedRunsRepeatWithoutTheirClients()
+    {
+        QFETCH(const QString, version);
+        const ReleasedFolder folder(version, QStringLiteral("served"));
+        const auto journal = readJournal(folder.path());
+        QVERIFY2(journal, journal ? "" : journal.error().message.c_str());
+        QVERIFY(!journal->endIsMissing);
+        const auto state = replay(journal->run.begun, journal->run.actions, journal->run.end);
+        QVERIFY2(state, state ? "" : state.error().message.c_str());
+        QVERIFY(journal->isOfEarlierRaft && !state->correction && !state->omission);
+        PureEngine again(*state->state.checkpoint);
+        QVERIFY(again.start());
+        std::string ledger;
+        for (const LedgerRow &row : again.ledger().rows())
+            ledger += (ledger.empty() ? "" : " ") + std::to_string(row.entry.term.value) + ":"
+                      + std::string(row.entry.value());
+        QCOMPARE(ledger, wordsOfLedger(folder.path() + QStringLiteral("/leader_logs.db")));
+        QVERIFY(ledger.find("append x 2") != std::string::npos);
+    }
+
+    /// The window's last branch goes on, also if run.ini is lost or another run's.
+    void theLastBranchGoesOn_data() { versions(); }
+    void theLastBranchGoesOn()
+    {
+        QFETCH(const QString, version);
+        const ReleasedFolder folder(version, QStringLiteral("window"));
+        for (const char *told : {"branch-2", "", ".", "branch-7"})
+            QCOMPARE(liveFolder(folder.path(), QLatin1StringView(told)),
+                     folder.path() + QStringLiteral("/branch-2"));
+    }
+
+    void tracesAreRead_data() { versions(); }
+    void tracesAreRead()
+    {
+        QFETCH(const QString, version);
+        const QByteArray text =
+            bytesOf(releasedRoot() + u'/' + version + QStringLiteral("/trace.ndjson"));
+        const auto verdict = checkTrace({text.data(), static_cast<std::size_t>(text.size())});
+        QVERIFY2(verdict, verdict ? "" : verdict.error().message.c_str());
+        QVERIFY(verdict->proofs.empty());
+    }
+
+private:
+    static void versions()
+    {
+        QTest::addColumn<QString>("version");
+        for (const QString &version : releasedVersions())
+            QTest::addRow("%s", qPrintable(version)) << version;
+    }
+};
+
+QTEST_GUILESS_MAIN(TestReleased)
+#include "tst_released.moc"
