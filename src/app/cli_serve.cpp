@@ -8,8 +8,6 @@
 #include "cluster/cluster.h"
 #include "player/drive.h"
 #include "storage/journal.h"
-#include "storage/run_folder.h"
-#include "store/member_list.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -86,6 +84,7 @@ struct WantedService {
     double speed = 1;
     std::uint64_t seed = 1;
     ClusterOptions cluster;
+    std::optional<StoredSetup> stored; ///< of the resumed run, unless --nodes is given
     QString traceFile;
 };
 
@@ -143,8 +142,11 @@ Result<WantedService> readService(const QStringList &arguments)
     if (wanted.cluster.resume && folder->isEmpty())
         return serve.wrong(
             QStringLiteral("--resume needs --data DIR, the folder of the run to continue"));
-    wanted.cluster.guessesServers = wanted.cluster.resume && !MemberList::read(*folder)
-                                    && (wanted.hasNodes || !journalListsServers(*folder, *folder));
+    const RunDirectory directory(*folder);
+    if (wanted.cluster.resume && !wanted.hasNodes)
+        wanted.stored = directory.storedSetup();
+    wanted.cluster.guessesServers = wanted.cluster.resume && !directory.memberList()
+                                    && (!wanted.stored || wanted.stored->isGuess);
     wanted.cluster.timeline = false; // nobody goes back in it
     wanted.cluster.oracle = false;
     wanted.traceFile = *trace;
@@ -285,15 +287,13 @@ private:
         for (int i = 1; i <= m_wanted.nodes; ++i)
             names << QStringLiteral("S%1").arg(i);
         QStringList voters = names;
-        const QString &folder = m_wanted.cluster.dataFolder;
-        if (m_wanted.cluster.resume && !m_wanted.hasNodes)
-            if (const auto stored = storedSetup(folder, folder)) {
-                names.clear();
-                voters.clear();
-                for (const ServerSetup &server : stored->servers)
-                    names << QString::fromStdString(server.name);
-                stored->voters.forEach([&](NodeId id) { voters << names[id.value]; });
-            }
+        if (const auto &stored = m_wanted.stored) {
+            names.clear();
+            voters.clear();
+            for (const ServerSetup &server : stored->setup.servers)
+                names << QString::fromStdString(server.name);
+            stored->setup.voters.forEach([&](NodeId id) { voters << names[id.value]; });
+        }
         return QStringLiteral("cluster %1 voters=%2 seed=%3")
             .arg(names.join(u' '), voters.join(u','))
             .arg(m_wanted.seed);
@@ -305,7 +305,7 @@ private:
         if (!cluster)
             return cluster.error();
         m_engine = cluster->get();
-        m_begun = m_engine->setup();
+        m_journal.open(RunDirectory(m_wanted.cluster.dataFolder), m_engine->setup());
         if (m_trace)
             m_engine->addSink(m_trace->sink());
         tellOfTrouble(*m_engine);
@@ -362,18 +362,11 @@ private:
         const bool hasBegun = m_sinceWritten.isValid();
         const bool isDue = isOver || !hasBegun || acts != m_actsWritten
                            || m_sinceWritten.elapsed() >= kMillisBetweenWrites;
-        const QString &folder = m_wanted.cluster.dataFolder;
-        if (folder.isEmpty() && isDue) {
-            m_engine->letGoOfPast();
-            m_sinceWritten.start();
-        }
-        if (folder.isEmpty() || !isDue)
+        if (!isDue)
             return;
-        const auto written =
-            hasBegun ? m_journal.goOn(*m_engine) : m_journal.begin(folder, m_begun, *m_engine);
-        if (!written && std::exchange(m_isWritten, false))
-            complain(written.error().message + "; the run goes on");
-        m_isWritten = written.ok();
+        const bool isWritten = m_journal.append(*m_engine);
+        if (std::exchange(m_isWritten, isWritten) && !isWritten)
+            complain(m_journal.error().message + "; the run goes on");
         if (m_isWritten)
             m_engine->letGoOfPast();
         m_sinceWritten.start();
@@ -385,7 +378,6 @@ private:
     std::unique_ptr<ClientPorts> m_ports;
     Drive m_drive;
     Cluster *m_engine = nullptr; ///< the drive's
-    RunSetup m_begun;
     Journal m_journal;
     QElapsedTimer m_sinceWritten;
     std::size_t m_actsWritten = 0;

@@ -105,8 +105,9 @@ void Playback::begin(const RunRequest &request)
     m_begun = request.left                       ? request.left->begun
               : request.goesOnFrom == RunPlace{} ? (*run)->engine().setup()
                                                  : request.setup;
-    m_branches.journal.open(request.journalFolder.isEmpty() ? request.options.dataFolder
-                                                            : request.journalFolder);
+    m_branches.journal.open(RunDirectory(request.journalFolder.isEmpty() ? request.options.dataFolder
+                                                                         : request.journalFolder),
+                            m_begun);
     const QString deviation = handleDeviation(request);
     adopt(*std::move(run));
     playTo(request.playedTo);
@@ -147,13 +148,14 @@ void Playback::adopt(std::unique_ptr<LiveRun> run)
     m_pacer.restart();
     m_violationsTold = m_run->engine().violations().size();
     awaitShown();
-    m_branches.journal.begin(m_begun, m_run->engine(), *m_branches.tree.facts());
+    m_branches.journal.rewrite(m_run->engine());
+    m_branches.journal.setBranches(*m_branches.tree.facts());
 }
 
 void Playback::listenTo(LiveCluster *cluster)
 {
     connect(cluster, &LiveCluster::actionRecorded, this,
-            [this] { m_branches.journal.goOn(m_run->engine()); });
+            [this] { m_branches.journal.append(m_run->engine()); });
     connect(cluster, &LiveCluster::saveFailureMet, this,
             [this](const QString &server, const QString &why) {
                 const std::size_t crash = m_run->engine().recording().size() - 1;
@@ -188,7 +190,7 @@ void Playback::endRun()
 {
     setPlaying(false);
     if (m_run)
-        m_branches.journal.goOn(m_run->engine());
+        m_branches.journal.append(m_run->engine());
     m_run.reset();
     m_ports.reset();
     m_takesClients = false;
@@ -494,7 +496,7 @@ void Playback::offerSnapshot()
     if (!m_run && !m_trace)
         return;
     if (m_run && (!m_playing || m_branches.journal.isDue()))
-        m_branches.journal.goOn(m_run->engine());
+        m_branches.journal.append(m_run->engine());
     Stage::offerSnapshot();
 }
 

@@ -30,11 +30,6 @@ public:
     explicit Playback(QObject *parent = nullptr);
     ~Playback() override;
 
-    /// Has what is lived from now on written down as it happens, where the run keeps its files.
-    void keepJournal(std::unique_ptr<RunJournal> journal)
-    {
-        m_branches.journal.keep(std::move(journal));
-    }
     /// How the run at hand began; on the conductor's thread.
     [[nodiscard]] const RunSetup &begun() const { return m_begun; }
 

@@ -117,7 +117,7 @@ void Playback::removeBranch(int id)
         if (!m_branches.tree.remove(id))
             Q_EMIT refused(tr("The current branch and the branches it started from cannot be "
                               "deleted. Switch to another branch first."));
-        m_branches.journal.tell(*m_branches.tree.facts());
+        m_branches.journal.setBranches(*m_branches.tree.facts());
         offerSnapshot();
     });
 }
@@ -126,7 +126,7 @@ void Playback::nameBranch(int id, const QString &name)
 {
     whenIdle([this, id, name] {
         m_branches.tree.rename(id, name);
-        m_branches.journal.tell(*m_branches.tree.facts());
+        m_branches.journal.setBranches(*m_branches.tree.facts());
         offerSnapshot();
     });
 }

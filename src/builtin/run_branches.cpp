@@ -89,15 +89,8 @@ RunBranches::NextRun RunBranches::goOn(const RunState &state, ClusterOptions opt
 {
     options.resume = false;
     options.epoch = ++m_epoch;
-    if (!m_folder.isEmpty()) {
-        const auto folderOf = [this](std::uint32_t number) {
-            return QDir(m_folder).filePath(QStringLiteral("branch-%1").arg(number));
-        };
-        std::uint32_t number = m_epoch;
-        while (QFileInfo::exists(folderOf(number))) // of an earlier run in the same folder
-            ++number;
-        options.dataFolder = folderOf(number);
-    }
+    if (!m_folder.isEmpty())
+        options.dataFolder = RunDirectory(m_folder).newBranchFolder(m_epoch);
     return LiveRun::goOn(state, options);
 }
 

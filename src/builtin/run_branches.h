@@ -3,7 +3,7 @@
 #include "builtin/branch_tree.h"
 #include "builtin/replay.h"
 #include "session/run_request.h"
-#include "storage/kept_journal.h"
+#include "storage/journal.h"
 
 #include <QTemporaryDir>
 
@@ -43,7 +43,7 @@ public:
     [[nodiscard]] bool isInMemory() const { return m_memory != nullptr; }
 
     BranchTree tree;
-    KeptJournal journal;
+    Journal journal;
 
 private:
     [[nodiscard]] Result<RunState> relive(const RunRequest &request, const Recording &actions,

@@ -57,7 +57,7 @@ void Cluster::setUp(const Timeline &before)
     if (m_oracle)
         m_oracle->setGrant(Grant::Step);
     if (folder())
-        m_ledger = std::make_unique<LedgerHost>(folder()->ledgerFile(), m_options.durability,
+        m_ledger = std::make_unique<LedgerHost>(folder()->directory().ledgerFile(), m_options.durability,
                                                 folder()->cluster());
     connect(&m_silence, &AwakeTimeout::expired, this, [this] {
         breakOff("the servers' threads have not answered for a long time; is the disk stuck? "
@@ -102,7 +102,7 @@ quint16 Cluster::portOf(NodeId server) const
 
 QString Cluster::ledgerFile() const
 {
-    return folder() ? folder()->ledgerFile() : QString();
+    return folder() ? folder()->directory().ledgerFile() : QString();
 }
 
 // Waiting for reports
@@ -237,7 +237,7 @@ NodeHost &Cluster::hostOf(NodeId id)
         options.waitsForBytes = m_options.waitsForBytes;
         options.guard = m_guard;
         if (folder() && id.isServer()) {
-            options.storeFile = folder()->nodeFile(names(), id);
+            options.storeFile = folder()->directory().serverFile(names(), id);
             options.cluster = folder()->cluster();
             options.firstVoters = setup().voters;
         }
@@ -309,7 +309,7 @@ Result<Done> Cluster::checkDisk(NodeId server, const PersistentState &saved)
         return kDone;
     if (auto down = takeDown(server); !down)
         return down;
-    return environment("the file " + folder()->nodeFile(names(), server).toStdString()
+    return environment("the file " + folder()->directory().serverFile(names(), server).toStdString()
                        + " is not what " + names().of(server)
                        + " saved; it was changed from outside. The server stays down; put the "
                          "file back, or begin a new run");
@@ -335,7 +335,7 @@ Result<Done> Cluster::putAside(NodeId server)
 {
     if (!folder())
         return kDone;
-    auto aside = DataFolder::putAside(folder()->nodeFile(names(), server));
+    auto aside = RunDirectory::moveDatabaseAside(folder()->directory().serverFile(names(), server));
     return aside ? kDone : aside.error();
 }
 

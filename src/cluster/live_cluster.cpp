@@ -27,7 +27,7 @@ Result<std::unique_ptr<DataFolder>> LiveCluster::openFolder(const ClusterOptions
 
 QString LiveCluster::dataFolder() const
 {
-    return m_folder ? m_folder->path() : QString();
+    return m_folder ? m_folder->directory().path() : QString();
 }
 
 void LiveCluster::addCheckpoint(EngineCheckpoint checkpoint)

@@ -3,7 +3,6 @@
 #include "builtin/playback.h"
 #include "gui/finder/run_finder.h"
 #include "gui/main_window.h"
-#include "storage/journal.h"
 
 #include <QTimer>
 
@@ -31,7 +30,6 @@ void showStage(const Stage *stage, const MainWindow *window)
 Conductor::Conductor(QObject *parent)
     : QObject(parent), m_playback(new Playback), m_stage(m_playback)
 {
-    m_playback->keepJournal(std::make_unique<Journal>());
     qRegisterMetaType<Snapshot>();
     qRegisterMetaType<RunRequest>();
     qRegisterMetaType<StageCall>();

@@ -8,7 +8,6 @@
 
 #include <QString>
 
-#include <map>
 #include <memory>
 
 namespace flotilla {
@@ -17,17 +16,6 @@ class Stage;
 struct ImportedTrace;
 struct LeftRun;
 struct RunState;
-
-/// The ways that a run has gone in an earlier life. Of each that is not lived, what was done in it, and how
-/// far it had come.
-struct PastBranches {
-    struct Left {
-        Recording actions;
-        RunPlace end;
-    };
-    Branches facts; ///< without their ends
-    std::map<int, Left> left;
-};
 
 using LeftRunPtr = std::shared_ptr<const LeftRun>;
 

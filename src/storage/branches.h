@@ -2,9 +2,11 @@
 
 #include "core/types.h"
 #include "model/timeline.h"
+#include "schedule/engine_state.h"
 
 #include <QString>
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -42,5 +44,15 @@ struct Branches {
     [[nodiscard]] std::vector<const BranchFacts *> partings() const;
 };
 using BranchesPtr = std::shared_ptr<const Branches>;
+
+/// The branches of a stored run. Each branch but the current one has its actions and its end.
+struct PastBranches {
+    struct Left {
+        Recording actions;
+        RunPlace end;
+    };
+    Branches facts; ///< without their ends
+    std::map<int, Left> left;
+};
 
 } // namespace flotilla

@@ -1,9 +1,5 @@
 #include "storage/data_folder.h"
 
-#include "store/ledger_file.h"
-#include "store/member_list.h"
-#include "store/node_store.h"
-
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -14,8 +10,6 @@
 namespace flotilla {
 
 namespace {
-
-constexpr auto kLockName = "flotilla.lock";
 
 Error folderError(const QString &message)
 {
@@ -55,11 +49,6 @@ QString machineName()
 #endif
 }
 
-QString lockOf(const QString &folder)
-{
-    return folder + u'/' + QLatin1String(kLockName);
-}
-
 } // namespace
 
 /// Windows cannot delete a file while the window reads it, which takes some milliseconds.
@@ -73,7 +62,7 @@ DataFolder::~DataFolder()
 
 bool DataFolder::isFree(const QString &path)
 {
-    QLockFile lock(lockOf(path));
+    QLockFile lock(RunDirectory(path).lockFile());
     return take(lock);
 }
 
@@ -88,27 +77,27 @@ Result<std::unique_ptr<DataFolder>> DataFolder::open(const QString &path, bool r
             return folderError(QStringLiteral("no temporary folder for the run's files: %1; free "
                                               "some space there, or name a folder with --data")
                                    .arg(folder->m_temporary->errorString()));
-        folder->m_path = folder->m_temporary->path();
+        folder->m_directory = RunDirectory(folder->m_temporary->path());
         return folder;
     }
     const QFileInfo info(path);
-    folder->m_path = info.absoluteFilePath();
+    const QString absolute = info.absoluteFilePath();
+    folder->m_directory = RunDirectory(absolute);
     const QString name = QDir::toNativeSeparators(path);
     if (info.exists() && !info.isDir())
         return folderError(
             QStringLiteral("%1 is not a folder; name a folder that is new or empty").arg(name));
     // Whether it can be written to, the lock finds out: Windows gives folders an attribute that says no and
     // forbids nothing.
-    if (!makeFolder(folder->m_path) || !QFileInfo(folder->m_path).isReadable())
+    if (!makeFolder(absolute) || !QFileInfo(absolute).isReadable())
         return folderError(QStringLiteral("the folder %1 cannot be created or read; choose another "
                                           "folder, or change its permissions")
                                .arg(name));
     if (auto locked = folder->lock(name); !locked)
         return locked.error();
     QStringList there =
-        QDir(folder->m_path)
-            .entryList(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot);
-    there.removeAll(QLatin1String(kLockName));
+        QDir(absolute).entryList(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot);
+    there.removeAll(RunDirectory::lockName());
     if (!resume && !there.isEmpty())
         return Error{QStringLiteral("the folder %1 is not empty (it has %2); add --resume to "
                                     "continue its run, or name a new or empty folder")
@@ -120,7 +109,7 @@ Result<std::unique_ptr<DataFolder>> DataFolder::open(const QString &path, bool r
 
 Result<Done> DataFolder::lock(const QString &name)
 {
-    const QString file = lockOf(m_path);
+    const QString file = m_directory.lockFile();
     m_lock = std::make_unique<QLockFile>(file);
     if (take(*m_lock)) {
         QFile::setPermissions(file, QFile::ReadOwner | QFile::WriteOwner);
@@ -153,26 +142,16 @@ Result<Done> DataFolder::lock(const QString &name)
                            .arg(name));
 }
 
-QString DataFolder::nodeFile(const Names &names, NodeId server) const
-{
-    return NodeStore::fileIn(m_path, names, server);
-}
-
-QString DataFolder::ledgerFile() const
-{
-    return m_path + u'/' + LedgerFile::fileName();
-}
-
 Result<RunSetup> DataFolder::resumed(RunSetup setup, Durability durability, bool isGuess)
 {
-    auto run = readStoredRun(m_path, std::move(setup), durability, isGuess);
+    auto run = readStoredRun(m_directory, std::move(setup), durability, isGuess);
     if (!run)
         return run.error();
     m_cluster = run->cluster;
     m_lost = std::move(run->lost);
     m_notes = std::move(run->notes);
     if (run->lostLedger) {
-        const auto aside = putAside(ledgerFile());
+        const auto aside = RunDirectory::moveDatabaseAside(m_directory.ledgerFile());
         if (!aside)
             return aside.error();
         m_notes << QString::fromStdString(run->lostLedger->message)
@@ -187,27 +166,7 @@ void DataFolder::keepMembers(const Names &names, const NodeSet &voters) const
 {
     if (m_temporary)
         return; // it can't be resumed
-    MemberList::of(m_cluster, names, voters).write(m_path);
-}
-
-Result<QString> DataFolder::putAside(const QString &file)
-{
-    QString aside;
-    for (int number = 1; aside.isEmpty() || QFileInfo::exists(aside); ++number)
-        aside = QStringLiteral("%1.lost-%2").arg(file).arg(number);
-    const bool isThere = QFileInfo::exists(file) || QFileInfo(file).isSymLink();
-    // Nothing is to be taken for the new file's.
-    for (const char *part : {"", "-wal", "-shm", "-mark", "-journal"}) {
-        const QString from = file + QLatin1String(part);
-        const QFileInfo there(from);
-        if (!there.exists() && !there.isSymLink())
-            continue;
-        if (!QFile::rename(from, aside + QLatin1String(part)))
-            return folderError(QStringLiteral("%1 cannot be renamed, so no new file can be "
-                                              "created; move it to another folder")
-                                   .arg(from));
-    }
-    return isThere ? aside : QString();
+    m_directory.setMemberList(MemberList::of(m_cluster, names, voters));
 }
 
 } // namespace flotilla

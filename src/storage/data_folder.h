@@ -4,6 +4,7 @@
 
 #include "core/result.h"
 #include "schedule/setup.h"
+#include "storage/run_directory.h"
 #include "storage/stored_run.h"
 #include "store/durability.h"
 
@@ -29,11 +30,9 @@ public:
     /// True if no run uses the folder now.
     [[nodiscard]] static bool isFree(const QString &path);
 
-    [[nodiscard]] QString path() const { return m_path; }
+    [[nodiscard]] const RunDirectory &directory() const { return m_directory; }
     /// Which stands in each of its files: they belong together.
     [[nodiscard]] QString cluster() const { return m_cluster; }
-    [[nodiscard]] QString nodeFile(const Names &names, NodeId server) const;
-    [[nodiscard]] QString ledgerFile() const;
 
     /// Returns the setup with every server's state and the ledger's rows as the files have them. Refuses
     /// what readStoredRun() refuses.
@@ -44,15 +43,12 @@ public:
     [[nodiscard]] const QStringList &notes() const { return m_notes; }
     /// Writes down who takes part, so that it is known even if a server's file is lost.
     void keepMembers(const Names &names, const NodeSet &voters) const;
-    /// Gives a database and what belongs to it another name, so that a new one can be made. Returns that
-    /// name; empty if there was no database.
-    [[nodiscard]] static Result<QString> putAside(const QString &file);
 
 private:
     DataFolder() = default;
     [[nodiscard]] Result<Done> lock(const QString &name);
 
-    QString m_path;
+    RunDirectory m_directory;
     QString m_cluster;
     std::vector<StoredRun::Lost> m_lost;
     QStringList m_notes;

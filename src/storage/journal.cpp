@@ -2,9 +2,7 @@
 
 #include "core/hash.h"
 #include "scenario/parser.h"
-#include "store/member_list.h"
 
-#include <QDir>
 #include <QSaveFile>
 
 #include <algorithm>
@@ -93,65 +91,43 @@ Result<SealedLines> readSealed(const QString &fileName)
     return SealedLines{bytes.first(whole), whole < bytes.size()};
 }
 
-/// True if the journal in a folder is damaged, or goes further than a run in which nothing has happened.
-bool isAnother(const QString &folder, const Engine &run)
+/// True if the journal is damaged, or goes further than a run in which nothing has happened.
+bool isOfAnotherRun(const QString &fileName, const Engine &run)
 {
     if (run.turns() > 0 || run.recording().size() > 0)
         return false;
-    const auto end = endOfJournal(folder);
-    return !end || *end > run.now() || !readSealed(QDir(folder).filePath(Journal::fileName()));
-}
-
-/// Returns the names of the files in which a run and its branches are recorded.
-QStringList recordsIn(const QDir &folder)
-{
-    return folder.entryList({Journal::fileName(), WrittenMark(Journal::fileName()).fileName(),
-                             QStringLiteral("branches.ini"), QStringLiteral("left-*.flotilla")},
-                            QDir::Files);
-}
-
-/// Makes the folder `earlier-1`, or the one with the next free number.
-QDir newEarlierFolder(const QDir &folder)
-{
-    constexpr int kMostKept = 10'000;
-    const auto name = [](int number) { return QStringLiteral("earlier-%1").arg(number); };
-    int number = 1;
-    while (!folder.mkdir(name(number)) && number < kMostKept)
-        ++number;
-    return {folder.filePath(name(number))};
-}
-
-/// What an earlier run has left here goes to a folder of its own, under the same names.
-void keepEarlier(const QDir &from)
-{
-    const QStringList files = recordsIn(from);
-    if (files.isEmpty())
-        return;
-    const QDir to = newEarlierFolder(from);
-    for (const QString &file : files)
-        QFile::rename(from.filePath(file), to.filePath(file));
+    const auto end = endOfJournalFile(fileName);
+    return !end || *end > run.now() || !readSealed(fileName);
 }
 
 } // namespace
 
-QString Journal::fileName()
+void Journal::open(RunDirectory directory, RunSetup begun)
 {
-    return QStringLiteral("run.flotilla");
+    m_directory = std::move(directory);
+    m_begun = std::move(begun);
+    m_file.close();
+    m_size = 0;
+    m_mark.reset();
+    m_error = {};
 }
 
-Result<Done> Journal::begin(const QString &folder, const RunSetup &begun, const Engine &run)
+bool Journal::rewrite(const Engine &run)
 {
-    const QString name = QDir(folder).filePath(fileName());
-    if (std::exchange(m_folder, folder) != folder && isAnother(folder, run))
-        keepEarlier(folder);
-    m_begun = begun;
+    m_sinceWritten.start();
+    if (!isOpen())
+        return true;
+    const QString name = m_directory.journalFile();
+    const bool isFirstWrite = !m_mark;
+    if (isFirstWrite && isOfAnotherRun(name, run))
+        m_directory.moveRecordsAside();
     m_file.close();
     m_size = 0;
     m_lines = {};
     m_actions = 0;
     m_seal = 0;
     const std::string text =
-        sealed(beginningOf(begun) + std::string(kRevisionLine) + linesSince(run), run.now());
+        sealed(beginningOf(m_begun) + std::string(kRevisionLine) + linesSince(run), run.now());
     m_mark.emplace(name);
     m_mark->write(0); // a kill between the two files leaves a journal without a mark
     // The one before stays until this one is whole.
@@ -159,58 +135,74 @@ Result<Done> Journal::begin(const QString &folder, const RunSetup &begun, const 
     const auto size = static_cast<qint64>(text.size());
     if (!whole.open(QIODevice::WriteOnly) || !whole.setPermissions(kOwnersAlone)
         || whole.write(text.data(), size) != size || !whole.commit())
-        return failed(whole.errorString());
+        return failToWrite(whole.errorString());
     m_mark->write(m_seal);
     m_file.setFileName(name);
     if (!m_file.open(QIODevice::Append | QIODevice::Unbuffered))
-        return failed(m_file.errorString());
+        return failToWrite(m_file.errorString());
     m_size = size;
-    return Done{};
+    return true;
 }
 
-Result<QString> Journal::keepCopy(const QString &folder, const QString &files) const
+bool Journal::append(const Engine &run)
 {
-    QFileInfoList all = QDir(files).entryInfoList(
-        {QStringLiteral("*.db"), QStringLiteral("*.db-mark"), QStringLiteral("*.db-wal"),
-         QStringLiteral("*.db-journal"), MemberList::fileName()},
-        QDir::Files);
-    for (const QString &record : recordsIn(folder))
-        all << QFileInfo(QDir(folder), record);
-    const QDir to = newEarlierFolder(folder);
-    for (const QFileInfo &each : std::as_const(all))
-        if (QFile file(each.filePath()); !file.copy(to.filePath(each.fileName())))
-            return Error{QStringLiteral("%1 cannot be copied to %2 (%3)")
-                             .arg(each.fileName(), QDir::toNativeSeparators(to.path()),
-                                  file.errorString())
-                             .toStdString(),
-                         Fault::Environment};
-    return to.path();
-}
-
-Result<Done> Journal::goOn(const Engine &run)
-{
+    if (m_size == 0)
+        return rewrite(run);
+    m_sinceWritten.start();
     // What was written in part goes before the next piece.
     if (!m_file.isOpen()
-        && (m_size == 0 || !m_file.open(QIODevice::Append | QIODevice::Unbuffered)
-            || !m_file.resize(m_size)))
-        return m_size == 0 ? begin(m_folder, m_begun, run) : failed(m_file.errorString());
+        && (!m_file.open(QIODevice::Append | QIODevice::Unbuffered) || !m_file.resize(m_size)))
+        return failToWrite(m_file.errorString());
     const std::tuple before(m_actions, m_seal, m_lines);
     const std::size_t actions = m_actions;
     const std::string lines = linesSince(run);
     if (lines.empty())
-        return Done{};
+        return true;
     const std::string text = sealed(lines, run.now());
     const auto size = static_cast<qint64>(text.size());
     const qint64 written = m_file.write(text.data(), size);
     if (written != size) {
         std::tie(m_actions, m_seal, m_lines) = before;
-        return failed(written < 0 ? m_file.errorString()
-                                  : QStringLiteral("there is not enough free space"));
+        return failToWrite(written < 0 ? m_file.errorString()
+                                       : QStringLiteral("there is not enough free space"));
     }
     m_size += size;
     if (m_actions > actions) // where only time is lost, the same happens again
         m_mark->write(m_seal);
-    return Done{};
+    return true;
+}
+
+bool Journal::leave(int branch, const Engine &run)
+{
+    if (!isOpen())
+        return true;
+    const bool isComplete = append(run);
+    const QString kept = m_directory.journalFile(branch);
+    QFile::remove(kept);
+    return (isComplete && QFile::copy(m_file.fileName(), kept))
+           || fail(QStringLiteral("%1 cannot be written").arg(kept));
+}
+
+void Journal::setBranches(const Branches &branches) const
+{
+    if (isOpen())
+        m_directory.setBranches(branches);
+}
+
+Result<QString> Journal::keepCopy(const QString &files)
+{
+    if (!isOpen())
+        return QString();
+    auto copy = m_directory.copyAside(RunDirectory(files));
+    if (!copy)
+        open(RunDirectory(), {});
+    return copy;
+}
+
+bool Journal::isDue() const
+{
+    constexpr qint64 kMillisBetweenAppends = 500;
+    return !m_sinceWritten.isValid() || m_sinceWritten.hasExpired(kMillisBetweenAppends);
 }
 
 std::string Journal::linesSince(const Engine &run)
@@ -227,13 +219,19 @@ std::string Journal::sealed(std::string lines, Instant now)
     return std::move(lines) + sealLine(m_seal, now).toStdString();
 }
 
-Error Journal::failed(const QString &why)
+bool Journal::failToWrite(const QString &why)
 {
     m_file.close();
-    return {QStringLiteral("%1 cannot be written (%2)")
-                .arg(QDir(m_folder).filePath(fileName()), why)
-                .toStdString(),
-            Fault::Environment};
+    return fail(QStringLiteral("%1 cannot be written (%2)").arg(m_directory.journalFile(), why));
+}
+
+bool Journal::fail(const QString &message)
+{
+    const bool isFirst = m_error.message.empty();
+    m_error = {message.toStdString(), Fault::Environment};
+    if (isFirst && onFailure)
+        onFailure(m_error);
+    return false;
 }
 
 Result<JournalledRun> readJournalFile(const QString &fileName)
@@ -251,15 +249,10 @@ Result<JournalledRun> readJournalFile(const QString &fileName)
                          !sealed->lines.contains(QByteArrayView(kRevisionLine))};
 }
 
-Result<JournalledRun> readJournal(const QString &folder)
-{
-    return readJournalFile(QDir(folder).filePath(Journal::fileName()));
-}
-
-std::optional<Instant> endOfJournal(const QString &folder)
+std::optional<Instant> endOfJournalFile(const QString &fileName)
 {
     constexpr qint64 kTail = 64 * 1024; // more than a piece has but in a storm of actions
-    QFile file(QDir(folder).filePath(Journal::fileName()));
+    QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly) || !file.seek(std::max<qint64>(0, file.size() - kTail)))
         return std::nullopt;
     const QByteArray tail = file.readAll();

@@ -1,39 +1,56 @@
 #pragma once
 
 #include "scenario/recording.h"
-#include "session/run_request.h"
-#include "storage/run_journal.h"
+#include "schedule/engine.h"
+#include "storage/run_directory.h"
 #include "store/written_mark.h"
 
+#include <QElapsedTimer>
 #include <QFile>
 #include <QString>
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
 namespace flotilla {
 
-/// A recording (recording.h) that grows while the run is lived, so that it can be lived again after the
-/// program was killed. After each piece stands a seal: a comment with a checksum of all up to there.
-class Journal final : public RunJournal {
+/// Writes a run as a recording (recording.h) while it is played, so that it can be repeated after the
+/// program was killed. Each piece ends with a seal: a comment with a checksum of everything before it.
+///
+/// Without a directory, all functions succeed and write nothing. After false, error() has the cause.
+class Journal {
 public:
-    /// "run.flotilla", in the run's folder.
-    [[nodiscard]] static QString fileName();
+    /// Called with the first write error after open(); may be empty.
+    std::function<void(const Error &)> onFailure;
 
-    Result<Done> begin(const QString &folder, const RunSetup &begun, const Engine &run) override;
-    Result<Done> goOn(const Engine &run) override;
-    Result<Done> leave(int branch) override;
-    void tell(const Branches &branches) override;
-    [[nodiscard]] Result<QString> keepCopy(const QString &folder, const QString &files) const override;
+    /// Sets the directory and the initial setup of the next run. Nothing is written yet.
+    void open(RunDirectory directory, RunSetup begun);
+    /// Replaces the file by the whole run so far. The record of another run is moved aside first.
+    bool rewrite(const Engine &run);
+    /// Appends the new actions and the current time. Writes the whole run if the file has none of it.
+    bool append(const Engine &run);
+    /// Keeps the file as the journal of this branch, before rewrite() replaces it by another branch's.
+    bool leave(int branch, const Engine &run);
+    void setBranches(const Branches &branches) const;
+    /// Copies the stored run, with the servers' files in `files`, before rewrite() replaces it. Returns
+    /// the folder of the copy. If that fails, nothing is written until the next open().
+    [[nodiscard]] Result<QString> keepCopy(const QString &files);
+
+    /// True if half a second has passed since the last attempt to write.
+    [[nodiscard]] bool isDue() const;
+    [[nodiscard]] const Error &error() const { return m_error; }
 
 private:
+    [[nodiscard]] bool isOpen() const { return !m_directory.path().isEmpty(); }
     [[nodiscard]] std::string linesSince(const Engine &run);
     [[nodiscard]] std::string sealed(std::string lines, Instant now);
-    [[nodiscard]] Error failed(const QString &why);
+    bool failToWrite(const QString &why);
+    bool fail(const QString &message);
 
-    QString m_folder;
+    RunDirectory m_directory;
     RunSetup m_begun;
     QFile m_file;                      ///< open while all is well
     qint64 m_size = 0;                 ///< what was written whole
@@ -41,21 +58,14 @@ private:
     RecordedLines m_lines;
     std::size_t m_actions = 0; ///< written
     std::uint64_t m_seal = 0;  ///< the last one
+    QElapsedTimer m_sinceWritten;
+    Error m_error; ///< the last one since open()
 };
 
-/// What a journal tells of its run. A journal that has lost an action is refused: time that is missing at
-/// its end passes again in the same way, an action does not.
-struct JournalledRun {
-    RunRecord run;
-    bool endIsMissing = false; ///< its last piece was not written whole, and is left out
-    bool isOfEarlierRaft = false; ///< it was written before the latest corrections of Raft
-};
-[[nodiscard]] Result<JournalledRun> readJournal(const QString &folder);
+/// Reads a journal. One that has lost an action is refused. Time that is missing at its end does no harm,
+/// since it passes again in the same way.
 [[nodiscard]] Result<JournalledRun> readJournalFile(const QString &fileName);
-/// Its branches, by what was kept of each that was left; those of which nothing can be read are left out.
-/// If branches.ini is lost, they come back without their names.
-[[nodiscard]] PastBranches readBranches(const QString &folder);
-/// How far a run had come, by its journal's last seal; none: no journal tells.
-[[nodiscard]] std::optional<Instant> endOfJournal(const QString &folder);
+/// Returns the time in a journal's last seal, without checking it; empty if there is none.
+[[nodiscard]] std::optional<Instant> endOfJournalFile(const QString &fileName);
 
 } // namespace flotilla

@@ -62,10 +62,10 @@ bool isNewer(const Log &log, const Log &than)
 
 class FolderReader {
 public:
-    FolderReader(const QString &folder, RunSetup setup, Durability durability, bool isGuess)
+    FolderReader(const RunDirectory &folder, RunSetup setup, Durability durability, bool isGuess)
         : m_folder(folder), m_durability(durability), m_isGuess(isGuess), m_names(setup.names()),
-          m_members(MemberList::read(folder)),
-          m_ledger(LedgerFile::open(ledgerFile(), durability, {}, IfMissing::Refuse))
+          m_members(folder.memberList()),
+          m_ledger(LedgerFile::open(m_folder.ledgerFile(), durability, {}, IfMissing::Refuse))
     {
         m_run.setup = std::move(setup);
         for (const NodeId id : m_names.serverIds())
@@ -96,11 +96,7 @@ public:
     }
 
 private:
-    [[nodiscard]] QString fileOf(NodeId server) const
-    {
-        return NodeStore::fileIn(m_folder, m_names, server);
-    }
-    [[nodiscard]] QString ledgerFile() const { return m_folder + u'/' + LedgerFile::fileName(); }
+    [[nodiscard]] QString fileOf(NodeId id) const { return m_folder.serverFile(m_names, id); }
     /// Of whichever cluster, as long as none has been found.
     [[nodiscard]] Result<std::unique_ptr<NodeStore>> openStore(NodeId id) const
     {
@@ -127,7 +123,7 @@ private:
     /// without may have lost it.
     [[nodiscard]] Result<Done> checkServers() const
     {
-        std::vector<std::string> known = NodeStore::serversIn(m_folder);
+        std::vector<std::string> known = m_folder.serversWithFiles();
         if (m_members)
             for (const MemberList::Member &member : m_members->servers)
                 if (!holds(known, member.name))
@@ -142,7 +138,7 @@ private:
         std::sort(known.begin(), known.end());
         return Error{QStringLiteral("the folder %1 cannot be resumed: it has %2, but this cluster "
                                     "has %3; resume with the same servers, or name an empty folder")
-                         .arg(QDir::toNativeSeparators(m_folder),
+                         .arg(QDir::toNativeSeparators(m_folder.path()),
                               known.empty() ? QStringLiteral("no server's file")
                                             : QStringLiteral("the servers ") + joined(known),
                               joined(m_names.servers))
@@ -200,7 +196,7 @@ private:
         if (!m_members && (m_isGuess || !namedInLogs().empty()))
             m_run.notes << QStringLiteral("%1 is missing or damaged, so it is not certain which "
                                           "servers vote; the run continues with the voters %2")
-                               .arg(MemberList::fileName(), namesOf(voters));
+                               .arg(RunDirectory::memberListName(), namesOf(voters));
         else if (named != voters && named != m_run.setup.voters)
             m_run.notes
                 << QStringLiteral("the run continues with its own voters: %1").arg(namesOf(voters));
@@ -280,7 +276,7 @@ private:
                                "which lists its servers, is missing or damaged. Restore that file, "
                                "or use flotilla-cli run --resume with a scenario that names all "
                                "servers in the order in which they were added")
-                    .arg(QDir::toNativeSeparators(m_folder), MemberList::fileName())
+                    .arg(QDir::toNativeSeparators(m_folder.path()), RunDirectory::memberListName())
                     .toStdString(),
                 Fault::BadInput};
         if (!m_members)
@@ -292,7 +288,7 @@ private:
             return Done{};
         return Error{QStringLiteral("the folder %1 cannot be resumed: its members were changed, so "
                                     "its servers have to be named in the same order: %2")
-                         .arg(QDir::toNativeSeparators(m_folder), joined(first))
+                         .arg(QDir::toNativeSeparators(m_folder.path()), joined(first))
                          .toStdString(),
                      Fault::BadInput};
     }
@@ -302,11 +298,11 @@ private:
     {
         if (m_ledger && (*m_ledger)->cluster() != m_run.cluster)
             m_ledger =
-                LedgerFile::open(ledgerFile(), m_durability, m_run.cluster, IfMissing::Refuse);
+                LedgerFile::open(m_folder.ledgerFile(), m_durability, m_run.cluster, IfMissing::Refuse);
         auto rows = m_ledger ? (*m_ledger)->load() : m_ledger.error();
         if (rows)
             m_run.setup.ledger = *std::move(rows);
-        else if (Database::isObstructed(ledgerFile()))
+        else if (Database::isObstructed(m_folder.ledgerFile()))
             return rows.error();
         else
             m_run.lostLedger = rows.error();
@@ -379,7 +375,7 @@ private:
         return QStringLiteral("Entries 1 to %1 were committed; those from %2 on are only in %3. %4")
             .arg(committed)
             .arg(kept + 1)
-            .arg(LedgerFile::fileName(), unknown);
+            .arg(RunDirectory::ledgerName(), unknown);
     }
 
     /// Whoever stands for election votes for itself first. So a server can't have voted for another one
@@ -394,7 +390,7 @@ private:
                 server.state.currentTerm = highest;
     }
 
-    const QString m_folder;
+    const RunDirectory m_folder;
     const Durability m_durability;
     const bool m_isGuess;
     const Names m_names;
@@ -406,24 +402,24 @@ private:
 
 } // namespace
 
-Result<StoredRun> readStoredRun(const QString &folder, RunSetup setup, Durability durability,
+Result<StoredRun> readStoredRun(const RunDirectory &folder, RunSetup setup, Durability durability,
                                 bool isGuess)
 {
     return FolderReader(folder, std::move(setup), durability, isGuess).read();
 }
 
-std::optional<MemberList> storedMembers(const QString &folder)
+std::optional<MemberList> storedMembers(const RunDirectory &folder)
 {
-    if (auto list = MemberList::read(folder))
+    if (auto list = folder.memberList())
         return list;
     Names names;
-    names.servers = NodeStore::serversIn(folder);
+    names.servers = folder.serversWithFiles();
     if (names.servers.size() > kMaxServers)
         return std::nullopt;
     Stores stores;
     QStringList clusters;
     for (const NodeId id : names.serverIds()) {
-        stores.push_back(NodeStore::open(NodeStore::fileIn(folder, names, id),
+        stores.push_back(NodeStore::open(folder.serverFile(names, id),
                                          {{}, QString::fromStdString(names.of(id))},
                                          Durability::Full, IfMissing::Refuse));
         if (stores.back())

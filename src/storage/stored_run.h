@@ -4,6 +4,7 @@
 
 #include "core/result.h"
 #include "schedule/setup.h"
+#include "storage/run_directory.h"
 #include "store/durability.h"
 #include "store/member_list.h"
 
@@ -36,10 +37,10 @@ struct StoredRun {
 /// Refused: other servers than the run's, presets, a majority whose files are lost, and a good file that
 /// can't be written now (Database::isObstructed). isGuess: the setup's servers are a guess; that is refused
 /// if the logs name members and no file lists the servers.
-[[nodiscard]] Result<StoredRun> readStoredRun(const QString &folder, RunSetup setup,
+[[nodiscard]] Result<StoredRun> readStoredRun(const RunDirectory &folder, RunSetup setup,
                                               Durability durability, bool isGuess = false);
 
 /// Returns the servers of the run in a folder, from servers.txt or else from the copies in their files.
-[[nodiscard]] std::optional<MemberList> storedMembers(const QString &folder);
+[[nodiscard]] std::optional<MemberList> storedMembers(const RunDirectory &folder);
 
 } // namespace flotilla

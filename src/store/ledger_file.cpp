@@ -46,11 +46,6 @@ QString describe(const Entry &entry)
 
 } // namespace
 
-QString LedgerFile::fileName()
-{
-    return QStringLiteral("leader_logs.db");
-}
-
 Result<std::unique_ptr<LedgerFile>> LedgerFile::open(const QString &file, Durability durability,
                                                      const QString &cluster, IfMissing ifMissing)
 {

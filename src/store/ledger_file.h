@@ -17,8 +17,6 @@ namespace flotilla {
 /// Made, used and destroyed in its one writer's thread.
 class LedgerFile {
 public:
-    /// "leader_logs.db".
-    [[nodiscard]] static QString fileName();
     /// cluster: whose it is; "": whichever, which cluster() then tells.
     [[nodiscard]] static Result<std::unique_ptr<LedgerFile>>
     open(const QString &file, Durability durability, const QString &cluster,

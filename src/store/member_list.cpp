@@ -2,9 +2,6 @@
 
 #include "core/hash.h"
 
-#include <QDir>
-#include <QSaveFile>
-
 #include <algorithm>
 
 namespace flotilla {
@@ -14,8 +11,6 @@ constexpr std::string_view kVoter = "voter ";
 constexpr std::string_view kServer = "server "; // without a vote
 constexpr std::string_view kCluster = "cluster ";
 constexpr std::string_view kChecksum = "# checksum ";
-/// More than any list has; of a larger file nothing is read.
-constexpr qint64 kMostBytes = 65'536;
 
 std::string checksumLine(std::string_view lines)
 {
@@ -23,19 +18,6 @@ std::string checksumLine(std::string_view lines)
 }
 
 } // namespace
-
-QString MemberList::fileName()
-{
-    return QStringLiteral("servers.txt");
-}
-
-std::optional<MemberList> MemberList::read(const QString &folder)
-{
-    QFile file(QDir(folder).filePath(fileName()));
-    if (file.size() > kMostBytes || !file.open(QIODevice::ReadOnly))
-        return std::nullopt;
-    return parse(file.readAll().toStdString());
-}
 
 MemberList MemberList::of(const QString &cluster, const Names &names, NodeSet voters)
 {
@@ -72,15 +54,6 @@ std::string MemberList::text() const
     for (const Member &server : servers)
         ((lines += server.votes ? kVoter : kServer) += server.name) += '\n';
     return lines + checksumLine(lines);
-}
-
-void MemberList::write(const QString &folder) const
-{
-    const std::string lines = text();
-    QSaveFile file(QDir(folder).filePath(fileName()));
-    if (file.open(QIODevice::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-        && file.write(lines.data(), static_cast<qint64>(lines.size())) >= 0)
-        file.commit();
 }
 
 } // namespace flotilla

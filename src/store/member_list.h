@@ -30,13 +30,6 @@ struct MemberList {
     [[nodiscard]] static std::optional<MemberList> parse(std::string_view text);
     /// Returns the list as lines with a checksum.
     [[nodiscard]] std::string text() const;
-
-    /// "servers.txt".
-    [[nodiscard]] static QString fileName();
-    /// Returns the list in a folder. Empty if there is none, or if it is not what was written.
-    [[nodiscard]] static std::optional<MemberList> read(const QString &folder);
-    /// Replaces the folder's list. If that fails, the copies remain.
-    void write(const QString &folder) const;
 };
 
 } // namespace flotilla

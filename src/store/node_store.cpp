@@ -3,8 +3,6 @@
 #include "core/hash.h"
 #include "core/invariant.h"
 
-#include <QDir>
-
 #include <algorithm>
 
 namespace flotilla {
@@ -58,62 +56,7 @@ std::uint64_t sealOfSnapshot(std::uint64_t file, const Log &log, std::string_vie
                   sealBefore);
 }
 
-/// `node-s1~5b1f0c3a.db`; no server's name has a ~.
-QString distinctName(const std::string &server)
-{
-    const auto hash = static_cast<std::uint32_t>(hashOf(server));
-    return NodeStore::fileName(QString::fromStdString(server) + u'~' + QString::number(hash, 16));
-}
-
-bool differInCaseOnly(const std::string &a, const std::string &b)
-{
-    return a != b
-           && QString::fromStdString(a).compare(QString::fromStdString(b), Qt::CaseInsensitive)
-                  == 0;
-}
-
 } // namespace
-
-QString NodeStore::fileName(const QString &serverName)
-{
-    return QStringLiteral("node-%1.db").arg(serverName);
-}
-
-QString NodeStore::fileIn(const QString &folder, const Names &names, NodeId server)
-{
-    const std::string &name = names.of(server);
-    const QString plain = fileName(QString::fromStdString(name));
-    const auto isLike = [&](const std::string &other) { return differInCaseOnly(name, other); };
-    const auto &all = names.servers;
-    const auto like = std::find_if(all.begin(), all.end(), isLike);
-    if (like == all.end())
-        return folder + u'/' + plain;
-    // What is there already counts: servers may be named in another order when a run is resumed.
-    const QStringList there = QDir(folder).entryList(QDir::Files);
-    const QString distinct = distinctName(name);
-    const bool isFirst = like - all.begin() > server.value;
-    const bool takesPlain = there.contains(plain) || (isFirst && !there.contains(distinct));
-    return folder + u'/' + (takesPlain ? plain : distinct);
-}
-
-std::vector<std::string> NodeStore::serversIn(const QString &folder)
-{
-    const QString begin = QStringLiteral("node-");
-    std::vector<std::string> servers;
-    for (const QString &file : QDir(folder).entryList(QDir::Files | QDir::Hidden | QDir::System)) {
-        const qsizetype end = file.indexOf(QStringLiteral(".db"));
-        if (!file.startsWith(begin) || end <= begin.size())
-            continue;
-        const QString part = file.sliced(end + 3);
-        if (!part.isEmpty() && part != u"-mark" && part != u"-wal")
-            continue; // as of a file that was put aside
-        std::string server =
-            file.sliced(begin.size(), end - begin.size()).section(u'~', 0, 0).toStdString();
-        if (std::find(servers.begin(), servers.end(), server) == servers.end())
-            servers.push_back(std::move(server));
-    }
-    return servers;
-}
 
 Result<std::unique_ptr<NodeStore>> NodeStore::open(const QString &file, const FileOwner &owner,
                                                    Durability durability, IfMissing ifMissing)

@@ -22,14 +22,6 @@ namespace flotilla {
 /// Made, used and destroyed in its server's thread.
 class NodeStore {
 public:
-    /// "node-S1.db".
-    [[nodiscard]] static QString fileName(const QString &serverName);
-    /// Returns the path of a server's file in a folder. If names differ in letter case only, each but the
-    /// first gets a file name that differs in more, since many file systems keep one file for both.
-    [[nodiscard]] static QString fileIn(const QString &folder, const Names &names, NodeId server);
-    /// Returns the servers to which the files in a folder belong, or a mark or a write-ahead log whose
-    /// database is lost.
-    [[nodiscard]] static std::vector<std::string> serversIn(const QString &folder);
     /// Opens the server's file; if it is missing or empty, creates it or refuses. Also refused: a file
     /// that is damaged, not ours, from a newer version, of another server or cluster, or that can't be
     /// written.

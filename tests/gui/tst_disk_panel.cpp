@@ -1,6 +1,7 @@
 #include "gui/panels/disk_file.h"
 #include "gui/panels/disk_panel.h"
 #include "gui/panels/disk_table.h"
+#include "storage/run_directory.h"
 #include "store/ledger_file.h"
 #include "store/node_store.h"
 
@@ -56,7 +57,7 @@ private Q_SLOTS:
     void init()
     {
         m_folder = std::make_unique<QTemporaryDir>();
-        m_ledger = std::move(*LedgerFile::open(path(LedgerFile::fileName()), Durability::Os, {}));
+        m_ledger = std::move(*LedgerFile::open(path(RunDirectory::ledgerName()), Durability::Os, {}));
         m_rows = 0;
         m_view = std::make_shared<ClusterView>();
         for (std::uint8_t i = 0; i < 3; ++i) {
@@ -283,7 +284,7 @@ private Q_SLOTS:
     /// Looking on must not change what is looked at, nor leave anything beside it.
     void cannotWrite()
     {
-        DiskFile look(path(LedgerFile::fileName()));
+        DiskFile look(path(RunDirectory::ledgerName()));
         QVERIFY(look.rows(QStringLiteral("DELETE FROM commits")).isEmpty());
         QVERIFY(look.problem().contains(QStringLiteral("readonly")));
         for (auto &store : m_stores)
@@ -302,7 +303,7 @@ private Q_SLOTS:
         QCOMPARE(sqliteAddress(QStringLiteral("//server/share/50%? #1.db")),
                  QStringLiteral("file:////server/share/50%25%3F%20%231.db"));
 #ifdef Q_OS_UNIX // where a second slash changes nothing, so the same form opens a file that is there
-        const QString twoSlashes = u'/' + path(LedgerFile::fileName());
+        const QString twoSlashes = u'/' + path(RunDirectory::ledgerName());
         {
             QSqlDatabase database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), kHolder);
             database.setConnectOptions(QStringLiteral("QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"));
@@ -341,7 +342,7 @@ private:
     {
         const QString name = QStringLiteral("S%1").arg(server + 1);
         return std::move(
-            *NodeStore::open(path(NodeStore::fileName(name)), {{}, name}, Durability::Os));
+            *NodeStore::open(path(QStringLiteral("node-%1.db").arg(name)), {{}, name}, Durability::Os));
     }
     void commit(std::uint32_t index, std::uint64_t term, const std::string &command)
     {
@@ -378,7 +379,7 @@ private:
         Snapshot snapshot;
         snapshot.view = m_view;
         snapshot.ledgerRows = m_rows;
-        snapshot.ledgerFile = path(LedgerFile::fileName());
+        snapshot.ledgerFile = path(RunDirectory::ledgerName());
         snapshot.dataFolder = m_folder->path();
         m_panel->showSnapshot(snapshot);
     }

@@ -5,7 +5,7 @@
 #include "gui/main_window.h"
 #include "gui/widgets/message_bar.h"
 #include "schedule/pure_engine.h"
-#include "storage/journal.h"
+#include "storage/run_directory.h"
 #include "store/ledger_file.h"
 
 #include <QAction>
@@ -179,7 +179,7 @@ private Q_SLOTS:
         for (const QFileInfo &run : runs()) {
             const QDir folder(run.filePath());
             QVERIFY(folder.exists(QStringLiteral("run.ini")));
-            QCOMPARE(qsizetype(RunBook::runIn(folder.path())->setup.servers.size()),
+            QCOMPARE(qsizetype(RunDirectory(folder.path()).describe()->setup.servers.size()),
                      folder.entryList({QStringLiteral("node-*.db")}).size());
         }
         QCOMPARE(QDir(temporary.path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
@@ -245,17 +245,17 @@ private Q_SLOTS:
             QVERIFY(killed.acknowledged > Index{});
             const auto past = RunBook(folder.path()).lastRun();
             QVERIFY(past);
-            QVERIFY2(past->lived >= killed.aSecondBefore,
+            QVERIFY2(past->end >= killed.aSecondBefore,
                      qPrintable(QStringLiteral("offered up to %1, and a second before it was at %2")
-                                    .arg(past->lived.micros)
+                                    .arg(past->end.micros)
                                     .arg(killed.aSecondBefore.micros)));
 
-            const auto journal = readJournal(past->root);
+            const auto journal = RunDirectory(past->root).readJournal();
             QVERIFY2(journal, journal ? "" : journal.error().message.c_str());
             const RunRecord &run = journal->run;
             const auto state = replay(run.begun, run.actions, run.end);
             QVERIFY(state);
-            auto file = LedgerFile::open(past->folder + u'/' + LedgerFile::fileName(),
+            auto file = LedgerFile::open(past->folder + u'/' + RunDirectory::ledgerName(),
                                          Durability::Full, {});
             QVERIFY2(file, file ? "" : file.error().message.c_str());
             const auto rows = (*file)->load();

@@ -303,13 +303,13 @@ private Q_SLOTS:
     void offersTheLastRunAgain()
     {
         const QString folder = m_folder->filePath(QStringLiteral("2020-01-01"));
-        RunBook::begin(folder, plainSetup(3, 7));
-        RunBook::note(folder, folder, Instant{1'500'000});
+        RunDirectory(folder).create(plainSetup(3, 7));
+        RunDirectory(folder).setProgress(folder, Instant{1'500'000});
         const auto last = RunBook(m_folder->path()).lastRun();
         QVERIFY(last);
         QCOMPARE(last->setup.servers.size(), std::size_t{3});
         QCOMPARE(last->setup.seed, std::uint64_t{7});
-        QCOMPARE(last->lived, Instant{1'500'000});
+        QCOMPARE(last->end, Instant{1'500'000});
     }
 
     /// Windows that were only looked at leave nothing behind; a run that lived is never removed.
@@ -319,9 +319,9 @@ private Q_SLOTS:
         const QString idle = m_folder->filePath(QStringLiteral("2020-01-01"));
         const QString lived = m_folder->filePath(QStringLiteral("2020-01-02"));
         const QString foreign = m_folder->filePath(QStringLiteral("photos"));
-        RunBook::begin(idle, plainSetup(3, 7));
-        RunBook::begin(lived, plainSetup(3, 7));
-        RunBook::note(lived, lived, Instant{1});
+        RunDirectory(idle).create(plainSetup(3, 7));
+        RunDirectory(lived).create(plainSetup(3, 7));
+        RunDirectory(lived).setProgress(lived, Instant{1});
         QVERIFY(QDir().mkpath(foreign));
         book.forgetUnlived();
         QVERIFY(!QDir(idle).exists());
@@ -333,8 +333,8 @@ private Q_SLOTS:
     void offersNoRunThatIsOpenElsewhere()
     {
         const QString folder = m_folder->filePath(QStringLiteral("2020-01-01"));
-        RunBook::begin(folder, plainSetup(3, 7));
-        RunBook::note(folder, folder, Instant{1'500'000});
+        RunDirectory(folder).create(plainSetup(3, 7));
+        RunDirectory(folder).setProgress(folder, Instant{1'500'000});
         QLockFile other(QDir(folder).filePath(QStringLiteral("flotilla.lock")));
         QVERIFY(other.tryLock(0));
         QVERIFY(!RunBook(m_folder->path()).lastRun());
@@ -350,10 +350,10 @@ private Q_SLOTS:
         for (ServerSetup &server : setup.servers)
             server.options = setup.options;
         const QString folder = m_folder->filePath(QStringLiteral("2020-01-01"));
-        RunBook::begin(folder, setup);
+        RunDirectory(folder).create(setup);
         QFile created(QDir(folder).filePath(QStringLiteral("node-S4.db")));
         QVERIFY(created.open(QIODevice::WriteOnly));
-        const auto run = RunBook::runIn(folder);
+        const auto run = RunDirectory(folder).describe();
         QVERIFY(run);
         QCOMPARE(run->setup.seed, std::uint64_t{7});
         QCOMPARE(run->setup.servers.size(), std::size_t{4});

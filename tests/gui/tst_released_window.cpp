@@ -29,18 +29,18 @@ private Q_SLOTS:
         QCoreApplication::setApplicationName(QStringLiteral("tst_released_window"));
     }
 
-    void opensRunsWithTheirBranches_data() { versions(); }
+    void opensRunsWithTheirBranches_data() { versions("window"); }
     void opensRunsWithTheirBranches()
     {
         QFETCH(const QString, version);
         QSettings().clear();
         m_folder = std::make_unique<ReleasedFolder>(version, QStringLiteral("window"));
-        const auto past = RunBook::runIn(m_folder->path());
+        const auto past = RunDirectory(m_folder->path()).describe();
         QVERIFY(past);
         open();
         const QSignalSpy told(&m_window->opener(), &RunOpener::told);
         m_window->opener().openPast(*past);
-        QTRY_COMPARE(canvas().view()->now, past->lived);
+        QTRY_COMPARE(canvas().view()->now, past->end);
         const std::vector<ServerView> &servers = canvas().view()->servers;
         QCOMPARE(servers.size(), std::size_t(5));
         QVERIFY(servers[2].up && servers[2].status.role == Role::Leader);
@@ -72,14 +72,14 @@ private Q_SLOTS:
         QFETCH(const QString, why);
         QSettings().clear();
         m_folder = std::make_unique<ReleasedFolder>(QStringLiteral("ec0b1de"), name);
-        const auto past = RunBook::runIn(m_folder->path());
+        const auto past = RunDirectory(m_folder->path()).describe();
         QVERIFY(past);
         open();
         m_window->opener().openPast(*past);
         const auto *bar = m_window->findChild<MessageBar *>();
         QTRY_VERIFY2(bar->text().contains(why), qPrintable(bar->text()));
         QVERIFY(bar->text().contains(u"earlier-1"));
-        QTRY_COMPARE(canvas().view()->now, past->lived);
+        QTRY_COMPARE(canvas().view()->now, past->end);
         const Log &log = canvas().view()->servers[0].log;
         const auto entries = log.slice(Index{1}, log.count());
         QVERIFY(std::any_of(entries.begin(), entries.end(),
@@ -96,20 +96,20 @@ private Q_SLOTS:
         m_folder = std::make_unique<ReleasedFolder>(QStringLiteral("ec0b1de"),
                                                     QStringLiteral("compacted"));
         open();
-        m_window->opener().openPast(*RunBook::runIn(m_folder->path()));
+        m_window->opener().openPast(*RunDirectory(m_folder->path()).describe());
         QTRY_VERIFY(canvas().view()->servers[0].status.snapshotIndex > Index{});
         QCOMPARE(canvas().view()->voters.size(), std::size_t(3));
     }
 
     /// A new run continues with what the servers had saved.
-    void namesTheRecordThatIsMissing_data() { versions(); }
+    void namesTheRecordThatIsMissing_data() { versions("window"); }
     void namesTheRecordThatIsMissing()
     {
         QFETCH(const QString, version);
         QSettings().clear();
         m_folder = std::make_unique<ReleasedFolder>(version, QStringLiteral("window"));
         QVERIFY(QFile::remove(m_folder->path() + QStringLiteral("/run.flotilla")));
-        const auto past = RunBook::runIn(m_folder->path());
+        const auto past = RunDirectory(m_folder->path()).describe();
         QVERIFY(past);
         open();
         const QSignalSpy told(&m_window->opener(), &RunOpener::told);
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QCOMPARE(canvas().view()->servers[0].log.at(Index{2}).value(), std::string_view("x=1"));
     }
 
-    void keepsTheSettings_data() { versions(); }
+    void keepsTheSettings_data() { versions("settings.conf"); }
     void keepsTheSettings()
     {
         QFETCH(const QString, version);
@@ -155,10 +155,10 @@ private Q_SLOTS:
     }
 
 private:
-    static void versions()
+    static void versions(const char *entry)
     {
         QTest::addColumn<QString>("version");
-        for (const QString &version : releasedVersions())
+        for (const QString &version : releasedVersions(entry))
             QTest::addRow("%s", qPrintable(version)) << version;
     }
     void open()

@@ -21,9 +21,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QStringList>("gone");
         const QString ini = QStringLiteral("run.ini");
-        QTest::newRow("its journal") << QStringList{Journal::fileName()};
+        const QString journal = QStringLiteral("run.flotilla");
+        QTest::newRow("its journal") << QStringList{journal};
         QTest::newRow("run.ini") << QStringList{ini};
-        QTest::newRow("both") << QStringList{ini, Journal::fileName()};
+        QTest::newRow("both") << QStringList{ini, journal};
     }
     void neverForgetsARunThatHasCommitted()
     {
@@ -31,14 +32,15 @@ private Q_SLOTS:
         const QTemporaryDir root;
         const QString folder = root.filePath(QStringLiteral("2020-01-01"));
         const RunSetup setup = plainSetup(3, 7);
-        RunBook::begin(folder, setup);
+        RunDirectory(folder).create(setup);
         {
             QTemporaryDir live;
             RealRun run(setup, inFolder(live.path())); // the run's folder has to be empty
             elect(*run.cluster, S1);
             runFor(*run.cluster, Duration::seconds(1));
             Journal journal;
-            QVERIFY(journal.begin(folder, setup, *run.cluster));
+            journal.open(RunDirectory(folder), setup);
+            QVERIFY(journal.rewrite(*run.cluster));
             run.cluster.reset();
             for (const QString &name : QDir(live.path()).entryList(QDir::Files))
                 QVERIFY(QFile::copy(live.filePath(name), folder + u'/' + name));

@@ -33,7 +33,7 @@ private Q_SLOTS:
         moveAll();
         QCOMPARE(filesIn(m_to), m_runs);
         QVERIFY(!QFileInfo::exists(m_from));
-        QCOMPARE(RunBook(m_to).lastRun()->lived, Instant{2});
+        QCOMPARE(RunBook(m_to).lastRun()->end, Instant{2});
     }
 
     /// A rename does not work between volumes.
@@ -103,9 +103,9 @@ private Q_SLOTS:
         moveAll();
         makeRun(m_from, "2026-01-02", 3);
         moveAll();
-        QCOMPARE(RunBook::runIn(QDir(m_to).filePath(QStringLiteral("2026-01-02")))->lived,
+        QCOMPARE(RunDirectory(QDir(m_to).filePath(QStringLiteral("2026-01-02"))).describe()->end,
                  Instant{2});
-        QCOMPARE(RunBook::runIn(QDir(m_to).filePath(QStringLiteral("2026-01-02 2")))->lived,
+        QCOMPARE(RunDirectory(QDir(m_to).filePath(QStringLiteral("2026-01-02 2"))).describe()->end,
                  Instant{3});
     }
 
@@ -128,8 +128,8 @@ private:
     static void makeRun(const QString &folder, const char *name, qint64 lived)
     {
         const QString run = QDir(folder).filePath(QLatin1StringView(name));
-        RunBook::begin(run, plainSetup(3, 7));
-        RunBook::note(run, run, Instant{lived});
+        RunDirectory(run).create(plainSetup(3, 7));
+        RunDirectory(run).setProgress(run, Instant{lived});
         QVERIFY(QDir(run).mkdir(QStringLiteral("branch-1")));
         for (const char *file : {"node-S1.db", "branch-1/node-S1.db"}) {
             QFile store(QDir(run).filePath(QLatin1StringView(file)));

@@ -7,8 +7,7 @@
 #include "mixing/timeline_faults.h"
 #include "player/runner.h"
 #include "scenario/recording.h"
-#include "storage/run_folder.h"
-#include "store/member_list.h"
+#include "storage/run_directory.h"
 #include "store/node_store.h"
 #include "trace/trace_check.h"
 #include "trace/trace_import.h"
@@ -254,17 +253,19 @@ std::string faultOf(Run &run, int moves, const ClusterOptions *servers)
 /// folder no longer tells who takes part.
 std::string damage(const QString &folder, const RunSetup &setup, bool losesList)
 {
+    const RunDirectory directory(folder);
     const Names names = setup.names();
     for (const NodeId id : names.serverIds())
         if (setup.servers[id.value].isLost) {
             losesList = false; // the other files may be older than that server
             for (const char *part : {"", "-mark", "-wal", "-shm"})
-                QFile::remove(NodeStore::fileIn(folder, names, id) + QLatin1StringView(part));
+                QFile::remove(directory.serverFile(names, id) + QLatin1StringView(part));
         }
     if (losesList)
-        QDir(folder).remove(MemberList::fileName());
-    const auto stored = storedSetup(folder, folder);
-    return stored && stored->names().servers == names.servers && stored->voters == setup.voters
+        QDir(folder).remove(RunDirectory::memberListName());
+    const auto stored = directory.storedSetup();
+    return stored && stored->setup.names().servers == names.servers
+                   && stored->setup.voters == setup.voters
                ? ""
                : "resume: the folder names other servers or voters";
 }

@@ -14,9 +14,16 @@ inline QString releasedRoot()
     return QStringLiteral(FLOTILLA_SOURCE_DIR "/tests/released");
 }
 
-inline QStringList releasedVersions()
+/// Returns the versions that have this file or folder. A version leaves out formats that it did not change.
+inline QStringList releasedVersions(const char *entry)
 {
-    return QDir(releasedRoot()).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+    QStringList versions = QDir(releasedRoot()).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+    versions.removeIf([entry](const QString &version) {
+        return !QFile::exists(releasedRoot() + u'/' + version + u'/' + QLatin1StringView(entry));
+    });
+    if (versions.size() < 2)
+        qFatal("%s is missing in tests/released", entry);
+    return versions;
 }
 
 inline QByteArray bytesOf(const QString &name)

@@ -4,11 +4,11 @@
 #include "recording/rule_check.h"
 #include "released/released.h"
 #include "scenario/play.h"
-#include "storage/journal.h"
-#include "storage/run_folder.h"
+#include "storage/run_directory.h"
 #include "trace/trace_check.h"
 
 #include <QCryptographicHash>
+#include <QSettings>
 #include <QTest>
 
 using namespace flotilla;
@@ -24,7 +24,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("file");
         QTest::addColumn<int>("exitCode");
         QTest::addColumn<QByteArray>("hash");
-        for (const QString &version : releasedVersions()) {
+        for (const QString &version : releasedVersions("traces.tsv")) {
             const QString folder = releasedRoot() + u'/' + version;
             for (const QByteArray &line :
                  bytesOf(folder + QStringLiteral("/traces.tsv")).split('\n')) {
@@ -49,7 +49,7 @@ private Q_SLOTS:
         QCOMPARE(QCryptographicHash::hash(trace, QCryptographicHash::Sha256).toHex(), hash);
     }
 
-    void dataFoldersOpenWhole_data() { versions(); }
+    void dataFoldersOpenWhole_data() { versions("data"); }
     void dataFoldersOpenWhole()
     {
         QFETCH(const QString, version);
@@ -70,7 +70,8 @@ private Q_SLOTS:
     void aCompactedFolderKeepsItsMembersAndVotes()
     {
         const ReleasedFolder folder(QStringLiteral("ec0b1de"), QStringLiteral("compacted"));
-        RealRun run(*storedSetup(folder.path(), folder.path()), inFolder(folder.path(), true));
+        RealRun run(RunDirectory(folder.path()).storedSetup()->setup,
+                    inFolder(folder.path(), true));
         Cluster &cluster = *run.cluster;
         QCOMPARE(membersText(cluster.members(), cluster.names()), std::string("S1+S2+B~A"));
         QCOMPARE(cluster.server(S2).status.currentTerm, Term{2});
@@ -89,9 +90,24 @@ private Q_SLOTS:
         const ReleasedFolder folder(QStringLiteral("ec0b1de"), QStringLiteral("compacted"));
         QVERIFY(QFile::remove(folder.path() + QStringLiteral("/servers.txt")));
         ClusterOptions options = inFolder(folder.path(), true);
-        options.guessesServers = !journalListsServers(folder.path(), folder.path());
-        const QString why = whyNotMade(*storedSetup(folder.path(), folder.path()), options);
+        const auto stored = RunDirectory(folder.path()).storedSetup();
+        options.guessesServers = stored->isGuess;
+        const QString why = whyNotMade(stored->setup, options);
         QVERIFY2(why.contains(u"servers.txt"), qPrintable(why));
+    }
+
+    /// From that version on, each server's file has a copy of the list.
+    void changedMembersAreReadFromTheCopies()
+    {
+        const ReleasedFolder folder(QStringLiteral("f2a8aef"), QStringLiteral("compacted"));
+        QVERIFY(QFile::remove(folder.path() + QStringLiteral("/servers.txt")));
+        const auto stored = RunDirectory(folder.path()).storedSetup();
+        ClusterOptions options = inFolder(folder.path(), true);
+        options.guessesServers = stored->isGuess;
+        RealRun run(stored->setup, options);
+        Cluster &cluster = *run.cluster;
+        QCOMPARE(membersText(cluster.members(), cluster.names()), std::string("S1+S2+B~A"));
+        QCOMPARE(cluster.server(S2).status.votedFor, cluster.names().find("B"));
     }
 
     void recordingsKeepTheirVerdicts()
@@ -108,17 +124,18 @@ private Q_SLOTS:
         }
     }
 
-    void servedRunsRepeatWithoutTheirClients_data() { versions(); }
+    void servedRunsRepeatWithoutTheirClients_data() { versions("served"); }
     void servedRunsRepeatWithoutTheirClients()
     {
         QFETCH(const QString, version);
         const ReleasedFolder folder(version, QStringLiteral("served"));
-        const auto journal = readJournal(folder.path());
+        const auto journal = RunDirectory(folder.path()).readJournal();
         QVERIFY2(journal, journal ? "" : journal.error().message.c_str());
         QVERIFY(!journal->endIsMissing);
         const auto state = replay(journal->run.begun, journal->run.actions, journal->run.end);
         QVERIFY2(state, state ? "" : state.error().message.c_str());
-        QVERIFY(journal->isOfEarlierRaft && !state->correction && !state->omission);
+        QCOMPARE(journal->isOfEarlierRaft, version != u"f2a8aef");
+        QVERIFY(!state->correction && !state->omission);
         PureEngine again(*state->state.checkpoint);
         QVERIFY(again.start());
         std::string ledger;
@@ -130,17 +147,20 @@ private Q_SLOTS:
     }
 
     /// The window's last branch goes on, also if run.ini is lost or another run's.
-    void theLastBranchGoesOn_data() { versions(); }
+    void theLastBranchGoesOn_data() { versions("window"); }
     void theLastBranchGoesOn()
     {
         QFETCH(const QString, version);
         const ReleasedFolder folder(version, QStringLiteral("window"));
-        for (const char *told : {"branch-2", "", ".", "branch-7"})
-            QCOMPARE(liveFolder(folder.path(), QLatin1StringView(told)),
+        for (const char *told : {"branch-2", "", ".", "branch-7"}) {
+            QSettings(folder.path() + QStringLiteral("/run.ini"), QSettings::IniFormat)
+                .setValue("branch", QLatin1StringView(told));
+            QCOMPARE(RunDirectory(folder.path()).describe()->folder,
                      folder.path() + QStringLiteral("/branch-2"));
+        }
     }
 
-    void tracesAreRead_data() { versions(); }
+    void tracesAreRead_data() { versions("trace.ndjson"); }
     void tracesAreRead()
     {
         QFETCH(const QString, version);
@@ -152,10 +172,10 @@ private Q_SLOTS:
     }
 
 private:
-    static void versions()
+    static void versions(const char *entry)
     {
         QTest::addColumn<QString>("version");
-        for (const QString &version : releasedVersions())
+        for (const QString &version : releasedVersions(entry))
             QTest::addRow("%s", qPrintable(version)) << version;
     }
 };

@@ -57,16 +57,17 @@ RunRecord liveWithJournal(const QString &folder, std::uint64_t seed)
     const RunSetup begun = setupOf(3, seed);
     PureEngine engine(begun);
     Journal journal;
-    bool works = engine.start() && journal.begin(folder, begun, engine);
+    journal.open(RunDirectory(folder), begun);
+    bool works = engine.start() && journal.rewrite(engine);
     for (std::uint64_t number = 0; works && number < 30; ++number) {
         works = bool(engine.run(
             engine.now() + Duration{static_cast<std::int64_t>(hashOf(seed, number) % 40'000)}));
         if (hashOf(seed, number, 1) % 3 == 0)
             works = works && engine.step();
         if (hashOf(seed, number, 2) % 2 == 0)
-            works = works && journal.goOn(engine); // as time passes, and again at the same instant
+            works = works && journal.append(engine); // as time passes, and again at the same instant
         static_cast<void>(engine.act(randomAct(seed, number, engine)));
-        works = works && journal.goOn(engine);
+        works = works && journal.append(engine);
     }
     if (!works)
         qFatal("the run can't be lived");
@@ -153,17 +154,18 @@ private Q_SLOTS:
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             const QTemporaryDir folder;
             const RunRecord lived = liveWithJournal(folder.path(), seed);
-            const auto read = readJournal(folder.path());
+            const auto read = RunDirectory(folder.path()).readJournal();
             QVERIFY2(read, read ? "" : read.error().message.c_str());
             QVERIFY(!read->endIsMissing);
             QCOMPARE(wordsOf(read->run), wordsOf(lived));
-            QCOMPARE(endOfJournal(folder.path()), std::optional(lived.end.at));
+            QCOMPARE(endOfJournalFile(RunDirectory(folder.path()).journalFile()),
+                     std::optional(lived.end.at));
             // It is a scenario like any other, and the same run.
             TraceHash hash;
             PureEngine again(lived.begun);
             again.addSink(hash.sink());
             QVERIFY(again.start() && replayTo(again, lived.actions, lived.end));
-            QCOMPARE(hashOfPlayed(folder.filePath(Journal::fileName())), hash.hex());
+            QCOMPARE(hashOfPlayed(RunDirectory(folder.path()).journalFile()), hash.hex());
         }
     }
 
@@ -172,12 +174,12 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const std::string all = wordsOf(liveWithJournal(folder.path(), 3));
-        QFile file(folder.filePath(Journal::fileName()));
+        QFile file(RunDirectory(folder.path()).journalFile());
         QVERIFY(QFile::remove(file.fileName() + QStringLiteral("-mark"))); // written after it
         const qint64 size = file.size();
         for (qint64 cut = 1; cut < 300; ++cut) {
             QVERIFY(file.resize(size - cut));
-            const auto read = readJournal(folder.path());
+            const auto read = RunDirectory(folder.path()).readJournal();
             QVERIFY2(read, read ? "" : read.error().message.c_str());
             const std::string words = wordsOf(read->run);
             QVERIFY(all.starts_with(words.substr(0, words.rfind("at "))));
@@ -189,7 +191,7 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const std::string all = wordsOf(liveWithJournal(folder.path(), 3));
-        QFile file(folder.filePath(Journal::fileName()));
+        QFile file(RunDirectory(folder.path()).journalFile());
         QVERIFY(file.open(QIODevice::ReadWrite));
         const QByteArray good = file.readAll();
         const int flips = qEnvironmentVariableIntValue("FLOTILLA_SOAK") ? 4000 : 150;
@@ -199,7 +201,7 @@ private Q_SLOTS:
             QByteArray bad = good;
             bad[bit / 8] = static_cast<char>(bad[bit / 8] ^ (1 << (bit % 8)));
             QVERIFY(file.seek(0) && file.write(bad) == bad.size() && file.flush());
-            const auto read = readJournal(folder.path());
+            const auto read = RunDirectory(folder.path()).readJournal();
             QVERIFY2(!read || read->endIsMissing, qPrintable(QString::number(bit)));
         }
     }

@@ -310,7 +310,8 @@ private Q_SLOTS:
         for (int seed = 0; seed < changes; ++seed) {
             init();
             const QString changed = changeAnything(static_cast<std::uint64_t>(seed));
-            const auto run = readStoredRun(m_folder->path(), clusterOf(3, 2), Durability::Os);
+            const auto run =
+                readStoredRun(RunDirectory(m_folder->path()), clusterOf(3, 2), Durability::Os);
             QVERIFY2(run, qPrintable(run ? QString() : changed + u' ' + whyNot(run)));
             told += run->lost.empty() && run->notes.isEmpty() ? 0 : 1;
             PureEngine engine(run->setup);
@@ -355,8 +356,8 @@ private Q_SLOTS:
         if (contents(path("node-a.db")).isEmpty()
             || QDir(folder).entryList({QStringLiteral("node-?.db")}).size() < 2)
             QSKIP("this file system doesn't tell upper case from lower");
-        QCOMPARE(NodeStore::fileIn(folder, names, S1), path("node-a.db"));
-        QCOMPARE(NodeStore::fileIn(folder, names, S2), path("node-A.db"));
+        QCOMPARE(RunDirectory(folder).serverFile(names, S1), path("node-a.db"));
+        QCOMPARE(RunDirectory(folder).serverFile(names, S2), path("node-A.db"));
     }
 
     /// QLockFile's format: process, program, machine.

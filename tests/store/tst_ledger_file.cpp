@@ -77,7 +77,7 @@ void TestLedgerFile::init()
     QTest::failOnWarning(
         QRegularExpression(QStringLiteral("."))); // Qt warns of connections misused
     m_folder = std::make_unique<QTemporaryDir>();
-    m_file = m_folder->filePath(LedgerFile::fileName());
+    m_file = m_folder->filePath(QStringLiteral("leader_logs.db"));
 }
 
 void TestLedgerFile::givesBackWhatWasWritten()

@@ -130,7 +130,7 @@ void TestNodeStore::init()
     QTest::failOnWarning(
         QRegularExpression(QStringLiteral("."))); // Qt warns of connections misused
     m_folder = std::make_unique<QTemporaryDir>();
-    m_file = m_folder->filePath(NodeStore::fileName(QStringLiteral("S1")));
+    m_file = m_folder->filePath(QStringLiteral("node-S1.db"));
 }
 
 void TestNodeStore::beginsEmpty()
@@ -257,7 +257,7 @@ void TestNodeStore::servesOneStoreAThread()
     for (std::size_t i = 0; i < problems.size(); ++i) {
         threads.emplace_back([this, i, &problems] {
             const QString name = QStringLiteral("T%1").arg(i);
-            auto store = NodeStore::open(m_folder->filePath(NodeStore::fileName(name)), {{}, name},
+            auto store = NodeStore::open(m_folder->filePath(name + QStringLiteral(".db")), {{}, name},
                                          Durability::Os);
             problems[i] = problem(store);
             for (std::uint64_t term = 1; store && term < 50 && problems[i].isEmpty(); ++term)

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "scenario/recording.h"
 #include "schedule/setup.h"
+#include "storage/run_directory.h"
 
 #include <QString>
 #include <QStringList>
@@ -18,16 +18,7 @@ namespace flotilla {
 /// a run begins; those that are more than it had are like its newest ones.
 [[nodiscard]] RunSetup resized(const RunSetup &setup, std::size_t servers);
 
-/// A run of the past whose files are still there.
-struct PastRun {
-    QString root;   ///< its own, with run.ini
-    QString folder; ///< with the files that go on: the root, or a branch's in it
-    RunSetup setup; ///< who takes part; their state is in the folder's files
-    Instant lived;  ///< how far it had come
-    std::vector<RunBookmark> bookmarks;
-};
-
-/// The window's runs on the disk, a folder each; each tells in run.ini who takes part.
+/// The window's runs on the disk, one RunDirectory each.
 class RunBook {
 public:
     /// root: the folder that holds the runs' folders.
@@ -40,17 +31,8 @@ public:
     [[nodiscard]] std::optional<PastRun> lastRun() const;
     /// Returns the runs that were played last and that no Flotilla has open, newest first.
     [[nodiscard]] std::vector<PastRun> pastRuns(std::size_t most) const;
-    /// The run in a folder of the book, if it holds one.
-    [[nodiscard]] static std::optional<PastRun> runIn(const QString &root);
     /// A folder for a new run, named after the time of day.
     [[nodiscard]] QString newFolder();
-
-    /// Writes down who takes part.
-    static void begin(const QString &folder, const RunSetup &setup);
-    /// Writes down which of its folders goes on (itself, or a branch's in it), and how far it has come.
-    static void note(const QString &folder, const QString &goesOn, Instant lived);
-    /// Writes down which instants have a flag, in place of those before.
-    static void note(const QString &folder, const std::vector<RunBookmark> &bookmarks);
     /// Removes the folders of runs in which nothing ever happened and that nobody has open.
     void forgetUnlived() const;
 

@@ -1,5 +1,7 @@
 #include "gui/files/run_move.h"
 
+#include "storage/run_directory.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -13,7 +15,6 @@ namespace flotilla {
 
 namespace {
 
-const QString kLockName = QStringLiteral("flotilla.lock");
 constexpr qint64 kPiece = 1 << 20; ///< bytes that are copied at once
 
 using Locks = std::vector<std::unique_ptr<QLockFile>>;
@@ -43,7 +44,7 @@ QFileInfoList entries(const QString &folder, QDir::Filters which)
 /// Locks a run and each branch in it, as Flotilla does while it has one open. Returns false if one is.
 bool lockRun(const QString &folder, Locks &locks)
 {
-    locks.push_back(lock(QDir(folder).filePath(kLockName)));
+    locks.push_back(lock(RunDirectory(folder).lockFile()));
     if (!locks.back())
         return false;
     for (const QFileInfo &branch : entries(folder, QDir::Dirs))
@@ -72,7 +73,7 @@ bool copyFolder(const QString &from, const QString &to)
         return false;
     for (const QFileInfo &entry : entries(from, QDir::AllEntries)) {
         const QString copy = QDir(to).filePath(entry.fileName());
-        if (entry.fileName() == kLockName)
+        if (entry.fileName() == RunDirectory::lockName())
             continue;
         if (!(entry.isDir() ? copyFolder(entry.filePath(), copy)
                             : copyFile(entry.filePath(), copy)))

@@ -7,9 +7,7 @@
 #include "input/trace_file.h"
 #include "player/runner.h"
 #include "scenario/parser.h"
-#include "storage/journal.h"
-#include "storage/run_folder.h"
-#include "store/node_store.h"
+#include "storage/run_directory.h"
 #include "text/plain_text.h"
 
 #include <QDateTime>
@@ -28,23 +26,11 @@ namespace {
 /// How often the run book is told how far a run has come, should the program be killed.
 constexpr qint64 kNoteMillis = 5'000;
 
-/// In a run's run.ini.
-QString titleKey()
-{
-    return QStringLiteral("title");
-}
-
-QString iniFileOf(const QString &root)
-{
-    return root + QStringLiteral("/run.ini");
-}
-
 /// The name of a stored run; of one without, the day and hour at which it was last played.
 QString titleOf(const PastRun &past)
 {
-    const QString title =
-        QSettings(iniFileOf(past.root), QSettings::IniFormat).value(titleKey()).toString();
-    const QDateTime played = QFileInfo(iniFileOf(past.root)).lastModified();
+    const QString &title = past.title;
+    const QDateTime &played = past.lastPlayed;
     return !title.isEmpty() ? title
            : played.isValid()
                ? RunOpener::tr("Run of %1").arg(QLocale().toString(played, QLocale::ShortFormat))
@@ -90,7 +76,7 @@ RunOpener::RunOpener(RunBook book, Begin begin, QObject *parent)
 
 QString RunOpener::wordsOf(const PastRun &past)
 {
-    return tr("%1 (%2)").arg(titleOf(past), extentOf(past.setup.servers.size(), past.lived));
+    return tr("%1 (%2)").arg(titleOf(past), extentOf(past.setup.servers.size(), past.end));
 }
 
 QString RunOpener::durabilityKey()
@@ -104,9 +90,10 @@ void RunOpener::openFirst()
         return Q_EMIT fileNamed(m_begin.file);
     m_book.forgetUnlived();
     const bool named = !m_begin.dataFolder.isEmpty();
-    if (const auto past = named ? RunBook::runIn(m_begin.dataFolder) : std::nullopt)
-        return m_begin.simulated || NodeStore::serversIn(past->folder).empty() ? openPast(*past)
-                                                                               : resume(*past);
+    if (const auto past = named ? RunDirectory(m_begin.dataFolder).describe() : std::nullopt)
+        return m_begin.simulated || RunDirectory(past->folder).serversWithFiles().empty()
+                   ? openPast(*past)
+                   : resume(*past);
     const auto last = named ? std::nullopt : m_book.lastRun();
     const QString lesson = named ? QString() : openLesson();
     if (m_begin.continues && !lesson.isEmpty() && openScenario(lesson, lessonPage(lesson)))
@@ -189,7 +176,7 @@ void RunOpener::openLeft(const Before &before)
 
 void RunOpener::openStored(const QString &root)
 {
-    if (const auto past = RunBook::runIn(root))
+    if (const auto past = RunDirectory(root).describe())
         openPast(*past);
     else
         tell(MessageBar::Tone::Problem,
@@ -214,8 +201,7 @@ void RunOpener::tellNews()
 void RunOpener::name(const QString &title)
 {
     m_title = title;
-    if (!m_folder.isEmpty() && QFileInfo::exists(iniFileOf(m_folder)))
-        QSettings(iniFileOf(m_folder), QSettings::IniFormat).setValue(titleKey(), title);
+    RunDirectory(m_folder).setTitle(title);
     Q_EMIT titled(title);
 }
 
@@ -403,11 +389,11 @@ void RunOpener::openTrace(const QString &file, std::shared_ptr<const ImportedTra
 void RunOpener::openPast(const PastRun &past)
 {
     const QString title = titleOf(past);
-    auto journal = readJournal(past.root);
+    auto journal = RunDirectory(past.root).readJournal();
     if (journal) {
         RunRequest run = livedAgain(std::move(journal->run));
         run.options.dataFolder = past.root;
-        run.branches = readBranches(past.root);
+        run.branches = RunDirectory(past.root).readBranches();
         if (journal->isOfEarlierRaft)
             run.filesOfEarlierRaft = past.folder;
         request(std::move(run), past.root);
@@ -437,8 +423,7 @@ void RunOpener::resume(const PastRun &past)
     run.setup = past.setup;
     run.options.dataFolder = past.folder;
     run.options.resume = true;
-    run.options.guessesServers = !journalListsServers(past.root, past.folder)
-                                 && !QFileInfo::exists(iniFileOf(past.root));
+    run.options.guessesServers = past.guessesServers;
     run.journalFolder = past.root;
     request(std::move(run), past.root);
 }
@@ -529,26 +514,26 @@ bool RunOpener::isOnlyInMemory() const
 void RunOpener::note() const
 {
     if (m_played && m_snapshot.view && m_snapshot.traceFile.isEmpty() && isOnDisk())
-        RunBook::note(m_folder, m_snapshot.dataFolder, std::max(m_snapshot.view->now, Instant{1}));
+        RunDirectory(m_folder).setProgress(m_snapshot.dataFolder,
+                                           std::max(m_snapshot.view->now, Instant{1}));
 }
 
 void RunOpener::note(const std::vector<RunBookmark> &bookmarks)
 {
     m_marks = bookmarks;
-    if (!m_folder.isEmpty())
-        RunBook::note(m_folder, bookmarks);
+    RunDirectory(m_folder).setBookmarks(bookmarks);
 }
 
 bool RunOpener::showOpened()
 {
     if (beginNext()) {
-        RunBook::begin(m_overtaken.first, m_overtaken.second);
+        RunDirectory(m_overtaken.first).create(m_overtaken.second);
         return false;
     }
     m_played = m_opening = m_hasStopped = m_awaitsLeft = false;
     m_snapshot = {};
     m_stopped.reset();
-    RunBook::begin(m_folder, m_setup);
+    RunDirectory(m_folder).create(m_setup);
     name(m_title);
     tellNews();
     return true;

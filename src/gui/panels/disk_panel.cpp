@@ -6,8 +6,7 @@
 #include "gui/widgets/plain_tip.h"
 #include "gui/widgets/row_copier.h"
 #include "gui/widgets/term_delegate.h"
-#include "store/ledger_file.h"
-#include "store/node_store.h"
+#include "storage/run_directory.h"
 #include "ui_disk_panel.h"
 
 #include <QClipboard>
@@ -146,13 +145,13 @@ void DiskPanel::showSnapshot(const Snapshot &snapshot)
 /// The ledger, then the servers; what is chosen stays chosen.
 void DiskPanel::showFiles(const Snapshot &snapshot)
 {
-    QStringList files{m_hasFiles ? snapshot.ledgerFile : LedgerFile::fileName()};
-    QStringList words{LedgerFile::fileName()};
+    QStringList files{m_hasFiles ? snapshot.ledgerFile : RunDirectory::ledgerName()};
+    QStringList words{RunDirectory::ledgerName()};
     Names names;
     for (const ServerView &server : snapshot.view->servers)
         names.servers.push_back(server.name);
     for (const ServerView &server : snapshot.view->servers) {
-        files << NodeStore::fileIn(snapshot.dataFolder, names, server.id);
+        files << RunDirectory(snapshot.dataFolder).serverFile(names, server.id);
         words << QString::fromStdString(server.name);
     }
     if (files == m_files)
