@@ -6,7 +6,7 @@ param([string]$File)
 $ErrorActionPreference = 'Stop'
 
 $root = Split-Path -Parent $PSScriptRoot
-$build = Join-Path $root 'build\release'
+$build = Join-Path $root 'build\quick'
 foreach ($tool in 'cmake', 'ninja') {
     if (-not (Get-Command $tool -ErrorAction SilentlyContinue)) {
         throw "Flotilla needs $tool to be built: install it and put it into the PATH."
@@ -14,7 +14,7 @@ foreach ($tool in 'cmake', 'ninja') {
 }
 
 if (-not (Test-Path (Join-Path $build 'build.ninja'))) {
-    cmake -S $root --preset release -DFLOTILLA_WARNINGS=OFF
+    cmake -S $root --preset quick -DFLOTILLA_WARNINGS=OFF
     if ($LASTEXITCODE) { exit $LASTEXITCODE }
 }
 cmake --build $build --target flotilla

@@ -5,7 +5,7 @@
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-build=$root/build/release
+build=$root/build/quick
 
 program=flotilla
 if [ "${1-}" = --cli ]; then
@@ -46,7 +46,7 @@ bash "$root/packaging/deps.sh"
 if [ ! -f "$build/build.ninja" ]; then
     echo "Building $program for the first time. This takes a few minutes." >&2
     # Each compiler warns of something else, which is no reason not to start.
-    cmake -S "$root" --preset release -DFLOTILLA_WARNINGS=OFF >/dev/null
+    cmake -S "$root" --preset quick -DFLOTILLA_WARNINGS=OFF >/dev/null
 fi
 NINJA_STATUS='@%p ' cmake --build "$build" --target "$program" | show_progress
 

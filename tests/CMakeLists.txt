@@ -1,216 +1,136 @@
-# Every tests/<layer>/tst_<unit>.cpp is a Qt Test program of its own, linked with that layer. A folder
-# whose layer does not exist is passed over. `ctest -L core` runs one layer's tests.
-
-find_package(Qt6 6.4.2 REQUIRED COMPONENTS Core Test OPTIONAL_COMPONENTS Gui)
+# Every tests/FOLDER/tst_NAME.cpp is a Qt Test, which ctest knows as FOLDER/tst_NAME with the label FOLDER.
 
 if(FLOTILLA_SANITIZE MATCHES "fuzzer")
     add_subdirectory(fuzz)
     return()
 endif()
 
-option(FLOTILLA_TESTS_TOGETHER
-    "Ten tests are one file to the compiler: all are built in a third of the time, none alone" OFF)
-set(tests_a_program 1)
-if(FLOTILLA_TESTS_TOGETHER)
-    set(tests_a_program 10)
-endif()
+option(FLOTILLA_TESTS_TOGETHER "All tests are one program, flotilla-tests, which builds in a fraction of the time"
+    ${CMAKE_UNITY_BUILD})
+set(FLOTILLA_TESTS "." CACHE STRING "Regular expression: only the Qt Tests whose FOLDER/tst_NAME matches are built")
 
-set(seconds_a_test 120)
+set(seconds_a_test 300)
 if(FLOTILLA_SANITIZE OR (WIN32 AND CMAKE_CROSSCOMPILING)) # that is, under wine
-    set(seconds_a_test 600)
+    set(seconds_a_test 900)
 endif()
 
-set(test_environment "")
+set(test_environment QT_QPA_PLATFORM=offscreen QT_LOGGING_RULES=qt.qpa.*=false)
 if(WIN32) # MinGW frees a thread's JIT stack before its destructor runs (GCC bug 80816)
-    set(test_environment ";QT_ENABLE_REGEXP_JIT=0")
+    list(APPEND test_environment QT_ENABLE_REGEXP_JIT=0)
 endif()
 
-# flotilla_test_headers(LAYER [library ..]): what every test of a layer includes, parsed once.
-function(flotilla_test_headers layer)
-    set(target flotilla_${layer}_test_headers)
-    add_library(${target} OBJECT "${CMAKE_CURRENT_SOURCE_DIR}/build/headers.cpp")
-    target_link_libraries(${target} PRIVATE flotilla_settings Qt6::Core Qt6::Test ${ARGN})
-    get_target_property(layer_headers ${ARGV1} FLOTILLA_PRECOMPILED)
-    if(NOT layer_headers)
-        set(layer_headers "")
-    endif()
-    target_precompile_headers(${target} PRIVATE <QTest> ${standard_headers} ${layer_headers})
-endfunction()
+add_library(flotilla_test_settings INTERFACE)
+target_include_directories(flotilla_test_settings INTERFACE .)
+target_link_libraries(flotilla_test_settings INTERFACE flotilla_settings Qt6::Test)
+target_compile_definitions(flotilla_test_settings INTERFACE
+    FLOTILLA_SOURCE_DIR="${CMAKE_SOURCE_DIR}" FLOTILLA_CLI="$<TARGET_FILE:flotilla-cli>")
+if(NOT MSVC) # A test's own code takes longer to optimise than to run.
+    target_compile_options(flotilla_test_settings INTERFACE -O0)
+endif()
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8 AND NOT MSVC) # QTRY_VERIFY narrows its own timeout
+    target_compile_options(flotilla_test_settings INTERFACE -Wno-conversion)
+endif()
 
-# flotilla_join_tests(SOURCE FILE ..): writes a source that holds these tests, to be run by name.
-function(flotilla_join_tests source)
-    set(includes "")
-    set(tests "")
-    set(names "")
-    foreach(file IN LISTS ARGN)
-        file(STRINGS "${file}" lines REGEX "^#include ")
-        list(APPEND includes ${lines})
-        get_filename_component(name "${file}" NAME_WE)
-        string(APPEND tests "namespace ${name} {\n#include \"${file}\"\n}\n")
-        string(APPEND names "    {\"${name}\", ${name}::main},\n")
-    endforeach()
-    list(FILTER includes EXCLUDE REGEX "\\.moc\"")
-    list(REMOVE_DUPLICATES includes)
-    # Some are there on one system only.
-    list(TRANSFORM includes REPLACE "^#include (.*)$" "#if __has_include(\\1)\n#include \\1\n#endif")
-    list(JOIN includes "\n" includes)
-    configure_file(build/together.cpp.in "${source}" @ONLY)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN}) # for what they include
-endfunction()
-
-# flotilla_test_program(LAYER "FILE;.." LABELS [library ..]): one program of these tests, and each of
-# them as a test of its own. Of a single one it has the name.
-function(flotilla_test_program layer files labels)
-    list(GET files 0 source)
-    get_filename_component(target "${source}" NAME_WE)
-    list(LENGTH files count)
-    if(count GREATER 1)
-        set(target "${target}_and_more")
-        set(source "${CMAKE_CURRENT_BINARY_DIR}/together/${target}.cpp")
-        flotilla_join_tests("${source}" ${files})
-    elseif(TARGET ${target})
-        string(REPLACE "tst_" "tst_${layer}_" target "${target}")
-    endif()
-    add_executable(${target} "${source}")
-    if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8 AND NOT MSVC) # QTRY_VERIFY narrows its own timeout
-        set_property(SOURCE "${source}" APPEND PROPERTY COMPILE_OPTIONS -Wno-conversion)
-    endif()
-    set_target_properties(${target} PROPERTIES
-        RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests/${layer}")
-    target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/${target}_moc")
-    target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
-    if(count GREATER 1)
-        target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}/${layer}")
-        # It takes what stands in a test's anonymous namespace for a header's.
-        target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-    endif()
-    target_compile_definitions(${target} PRIVATE FLOTILLA_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-    target_link_libraries(${target} PRIVATE flotilla_settings Qt6::Core Qt6::Test ${ARGN})
-    if(TARGET flotilla_${layer}_test_headers AND "flotilla_${layer}" IN_LIST ARGN)
-        target_precompile_headers(${target} REUSE_FROM flotilla_${layer}_test_headers)
-    endif()
-    if(TARGET flotilla-cli AND layer STREQUAL "cli")
-        target_compile_definitions(${target} PRIVATE FLOTILLA_CLI="$<TARGET_FILE:flotilla-cli>")
-        add_dependencies(${target} flotilla-cli)
-    endif()
-    if(layer STREQUAL "gui")
-        target_link_libraries(${target} PRIVATE flotilla_resources flotilla_texts)
-    endif()
-    if(files MATCHES "tst_(failing_disk|network_share)")
-        target_link_libraries(${target} PRIVATE SQLite::SQLite3)
-    endif()
-    add_dependencies(tests-${layer} ${target})
-    if("sanitized" IN_LIST labels)
-        add_dependencies(tests-sanitized ${target})
-    endif()
-
-    foreach(file IN LISTS files)
-        get_filename_component(name "${file}" NAME_WE)
-        # By hand: AUTOMOC would compile a second, empty file for every test. Without TARGET, moc leaves out what the
-        # test includes, which it has no use for.
-        set(moc "${CMAKE_CURRENT_BINARY_DIR}/${target}_moc/${name}.moc")
-        qt_generate_moc("${file}" "${moc}")
-        set_property(SOURCE "${source}" APPEND PROPERTY OBJECT_DEPENDS "${moc}")
-        set(command ${target})
-        if(count GREATER 1)
-            list(APPEND command ${name})
-        endif()
-        add_test(NAME ${layer}/${name} COMMAND ${command})
-        set_tests_properties(${layer}/${name} PROPERTIES TIMEOUT ${seconds_a_test} LABELS "${labels}"
-            ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false${test_environment}")
-        set(${name}_command ${command} PARENT_SCOPE)
-    endforeach()
-endfunction()
-
-add_custom_target(tests-sanitized)
+file(GLOB tests CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" */tst_*.cpp)
+list(FILTER tests INCLUDE REGEX "${FLOTILLA_TESTS}")
+file(GLOB helpers CONFIGURE_DEPENDS */*.h)
+list(FILTER helpers EXCLUDE REGEX "/build/[^/]*$")
 
 # On Linux Qt's driver uses the system's SQLite, so that a test can put a disk of its own under it.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     find_package(SQLite3)
 endif()
+if(SQLite3_FOUND)
+    target_link_libraries(flotilla_test_settings INTERFACE SQLite::SQLite3)
+else()
+    message(STATUS "No headers of SQLite: tests with a disk in memory are left out")
+    list(FILTER tests EXCLUDE REGEX "tst_(failing_disk|network_share)")
+    list(FILTER helpers EXCLUDE REGEX "disk_in_memory")
+endif()
+# There is no bench on Windows, and the thread sanitizer takes ten times as long.
+if(WIN32 OR FLOTILLA_SANITIZE STREQUAL "thread")
+    list(FILTER tests EXCLUDE REGEX "tst_bench")
+endif()
 
-# tests-LAYER builds one layer's tests and no more.
-foreach(layer core model explain check trace recording schedule explore link store node input scenario storage cluster
-    player session etcd picture gui cli)
-    file(GLOB files CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${layer}/tst_*.cpp")
-    set(libraries flotilla_${layer})
-    if(layer MATCHES "^(model|explain|check)$")
-        set(libraries flotilla_trace)
-    elseif(layer MATCHES "^(input|scenario|storage|player|session)$")
-        set(libraries flotilla_cluster)
-    elseif(layer STREQUAL "cli")
-        set(libraries flotilla-cli)
-    endif()
-    if(NOT files OR NOT TARGET ${libraries})
-        continue()
-    endif()
-    add_custom_target(tests-${layer})
-    list(LENGTH files count)
-    # Fewer are quicker without; a program has no headers.
-    if(count GREATER 5 AND NOT layer STREQUAL "cli" AND NOT FLOTILLA_TESTS_TOGETHER)
-        flotilla_test_headers(${layer} ${libraries})
-    endif()
-    if(layer STREQUAL "cli")
+# The mixing generator has several files.
+file(GLOB mixing_sources CONFIGURE_DEPENDS mixing/*.cpp)
+list(FILTER mixing_sources EXCLUDE REGEX "/tst_[^/]*$")
+add_library(flotilla_mixing STATIC ${mixing_sources})
+target_link_libraries(flotilla_mixing PUBLIC flotilla_test_settings flotilla_app flotilla_picture)
+
+set(window_libraries flotilla_gui flotilla_app flotilla_resources flotilla_texts)
+
+if(FLOTILLA_TESTS_TOGETHER) # build/together.h explains it
+    file(GLOB_RECURSE headers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/src/*.h")
+    list(FILTER headers EXCLUDE REGEX "_in_browser")
+    list(APPEND headers ${helpers})
+    list(JOIN headers "\"\n#include \"" includes)
+    file(CONFIGURE OUTPUT all_headers.h CONTENT "#include \"${includes}\"\n")
+
+    add_executable(flotilla-tests build/together.cpp ${tests})
+    set_source_files_properties(build/together.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    set_target_properties(flotilla-tests PROPERTIES
+        RUNTIME_OUTPUT_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}"
+        UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 40 UNITY_BUILD_UNIQUE_ID TEST_NAMESPACE
+        UNITY_BUILD_CODE_BEFORE_INCLUDE "#include \"build/together.h\"\nnamespace TEST_NAMESPACE {"
+        UNITY_BUILD_CODE_AFTER_INCLUDE "}")
+    target_include_directories(flotilla-tests PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
+    # g++ takes the unnamed namespace of an included test for that of a header.
+    target_compile_options(flotilla-tests PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+    target_link_libraries(flotilla-tests PRIVATE flotilla_mixing ${window_libraries})
+    add_dependencies(flotilla-tests flotilla-cli)
+endif()
+
+# flotilla_test_program(TARGET FOLDER SOURCE): a program of one test, linked with the code that its folder tests.
+function(flotilla_test_program target folder source)
+    add_executable(${target} ${source})
+    set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}/${folder}")
+    if(folder IN_LIST engine_folders)
+        set(libraries flotilla_engine)
+    elseif(folder IN_LIST run_folders)
+        set(libraries flotilla_app)
+    elseif(folder STREQUAL "picture" OR folder STREQUAL "mixing")
+        set(libraries flotilla_${folder})
+    elseif(folder STREQUAL "cli")
         set(libraries Qt6::Gui Qt6::Network) # some look at pictures, some listen
+        add_dependencies(${target} flotilla-cli)
+    else()
+        set(libraries ${window_libraries})
     endif()
-    if(NOT SQLite3_FOUND AND files MATCHES "tst_failing_disk")
-        message(STATUS "No headers of SQLite: tests with a disk in memory are left out")
-        list(FILTER files EXCLUDE REGEX "tst_(failing_disk|network_share)")
+    target_link_libraries(${target} PRIVATE flotilla_test_settings ${libraries})
+endfunction()
+
+# flotilla_test(NAME FOLDER "COMMAND" [VARIABLE=value ..])
+function(flotilla_test name folder command)
+    add_test(NAME ${folder}/${name} COMMAND ${command})
+    set(environment ${test_environment} ${ARGN})
+    set_tests_properties(${folder}/${name} PROPERTIES
+        LABELS ${folder} TIMEOUT ${seconds_a_test} ENVIRONMENT "${environment}")
+endfunction()
+
+foreach(source IN LISTS tests)
+    cmake_path(GET source PARENT_PATH folder)
+    cmake_path(GET source STEM name)
+    if(FLOTILLA_TESTS_TOGETHER)
+        set(command flotilla-tests ${name})
+    else()
+        set(command ${name})
+        flotilla_test_program(${name} ${folder} ${source})
     endif()
-    # There is no bench on Windows, and the thread sanitizer takes ten times as long.
-    if(WIN32 OR FLOTILLA_SANITIZE STREQUAL "thread")
-        list(FILTER files EXCLUDE REGEX "tst_bench")
+    flotilla_test(${name} ${folder} "${command}")
+    if(UNIX AND name STREQUAL "tst_cluster") # as on systems without GLib
+        flotilla_test(${name}_plain_loop ${folder} "${command}" QT_NO_GLIB=1)
     endif()
-    # What is pure, and what reads stored or foreign bytes, runs under the sanitizers in every test run.
-    set(sanitized ${files})
-    if(NOT layer MATCHES "^(core|model|explain|check|trace|recording|schedule|explore)$")
-        list(FILTER sanitized INCLUDE REGEX "/tst_[^/]*(codec|parse|reader|lexer|node_store|ledger_file)")
-    endif()
-    list(REMOVE_ITEM files ${sanitized} "")
-    foreach(kind sanitized files)
-        set(labels ${layer})
-        set(linked ${libraries})
-        if(kind STREQUAL "sanitized")
-            list(APPEND labels sanitized)
-            string(REPLACE "flotilla_cluster" "flotilla_scenario" linked "${libraries}")
-        endif()
-        while(${kind})
-            list(SUBLIST ${kind} 0 ${tests_a_program} some)
-            list(REMOVE_ITEM ${kind} ${some})
-            flotilla_test_program(${layer} "${some}" "${labels}" ${linked})
-        endwhile()
-    endforeach()
-endforeach()
-
-add_subdirectory(mixing)
-
-if(tst_window_etcd_command) # it takes real time
-    set_tests_properties(gui/tst_window_etcd PROPERTIES TIMEOUT 600)
-endif()
-
-if(UNIX AND tst_cluster_command) # as on systems without GLib
-    add_test(NAME cluster/tst_cluster_plain_loop COMMAND ${tst_cluster_command})
-    set_tests_properties(cluster/tst_cluster_plain_loop PROPERTIES LABELS cluster TIMEOUT 300
-        ENVIRONMENT "QT_NO_GLIB=1")
-endif()
-
-# What the window does with a run, it does with simulated servers too.
-foreach(name tst_playback tst_playback_branches tst_pace tst_follow tst_autopilot)
-    if(${name}_command)
-        add_test(NAME session/${name}_simulated COMMAND ${${name}_command})
-        set_tests_properties(session/${name}_simulated PROPERTIES LABELS cluster TIMEOUT 300
-            ENVIRONMENT "FLOTILLA_SIMULATED=1")
+    # What the window does with a run, it does with simulated servers too.
+    if(name MATCHES "^tst_(playback|playback_branches|pace|follow|autopilot)$")
+        flotilla_test(${name}_simulated ${folder} "${command}" FLOTILLA_SIMULATED=1)
     endif()
 endforeach()
 
-if(FLOTILLA_SANITIZE STREQUAL "thread" AND TARGET flotilla_cluster) # it sees a race where there is one
-    add_executable(race cluster/race.cpp)
-    set_target_properties(race PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests/cluster")
-    target_link_libraries(race PRIVATE flotilla_cluster)
-    add_dependencies(tests-cluster race)
-    add_test(NAME cluster/race_is_seen COMMAND race)
-    set_tests_properties(cluster/race_is_seen PROPERTIES LABELS cluster TIMEOUT 120
-        PASS_REGULAR_EXPRESSION "data race.*race.cpp")
+if(FLOTILLA_SANITIZE STREQUAL "thread") # it sees a race where there is one
+    flotilla_test_program(race cluster cluster/race.cpp)
+    flotilla_test(race_is_seen cluster race)
+    set_tests_properties(cluster/race_is_seen PROPERTIES PASS_REGULAR_EXPRESSION "data race.*race.cpp")
 endif()
 
 add_test(NAME build/layers COMMAND "${CMAKE_COMMAND}" "-DSOURCE_DIR=${CMAKE_SOURCE_DIR}"

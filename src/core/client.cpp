@@ -19,7 +19,7 @@ Client::Client(NodeId self, std::string name, std::vector<NodeId> servers, NodeI
     m_status.server = first;
 }
 
-FLOTILLA_FLAT void Client::step(ClientInput input, Instant now, Effects &effects)
+void Client::step(ClientInput input, Instant now, Effects &effects)
 {
     m_now = now;
     m_effects = &effects;
@@ -33,14 +33,14 @@ void Client::addServer(NodeId server)
     m_servers.push_back(server);
 }
 
-FLOTILLA_APART void Client::take(const Submit &submit)
+void Client::take(const Submit &submit)
 {
     m_waiting.push_back({submit.text, submit.at});
     if (!m_open)
         openNext();
 }
 
-FLOTILLA_APART void Client::take(const Asked &asked)
+void Client::take(const Asked &asked)
 {
     m_status.server = asked.server;
     m_isSpokenFor = true;
@@ -49,7 +49,7 @@ FLOTILLA_APART void Client::take(const Asked &asked)
 }
 
 /// No answer in time, or the end of a pause: the next server is asked.
-FLOTILLA_RARE void Client::take(const TimerDue &)
+void Client::take(const TimerDue &)
 {
     m_timerDue = Instant::never();
     if (!m_open)

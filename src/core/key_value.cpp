@@ -11,7 +11,8 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::array kKinds{Call::Kind::Put, Call::Kind::Get, Call::Kind::Append, Call::Kind::Cas};
+constexpr std::array kCallKinds{Call::Kind::Put, Call::Kind::Get, Call::Kind::Append,
+                                Call::Kind::Cas};
 
 /// How many words stand behind a call's name.
 std::size_t wordsOf(Call::Kind kind)
@@ -122,7 +123,7 @@ const char *callName(Call::Kind kind)
 
 std::optional<Call::Kind> callKindNamed(std::string_view name)
 {
-    for (const Call::Kind kind : kKinds)
+    for (const Call::Kind kind : kCallKinds)
         if (name == callName(kind))
             return kind;
     return std::nullopt;

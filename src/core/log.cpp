@@ -96,7 +96,7 @@ void Log::makeRoom()
     m_chunks.push_back(std::move(own));
 }
 
-FLOTILLA_FLAT void Log::append(Entry entry)
+void Log::append(Entry entry)
 {
     m_hash = combine(m_hash, entry.hash());
     if (const auto configuration = entry.configuration()) [[unlikely]]

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "core/entry.h"
-#include "core/hints.h"
 #include "core/snapshot.h"
 
 #include <memory>
@@ -62,16 +61,16 @@ public:
         Configuration configuration;
     };
     /// The latest configuration up to an index; nothing: that which the run began with.
-    [[nodiscard]] FLOTILLA_RARE std::optional<Members> membersAt(Index last) const;
+    [[nodiscard]] std::optional<Members> membersAt(Index last) const;
     [[nodiscard]] std::optional<Members> members() const
     {
         return m_members.empty() && !m_snapshot ? std::nullopt : membersAt(lastIndex());
     }
 
     /// The first index of the run of equal terms that the entry at an index stands in.
-    [[nodiscard]] FLOTILLA_RARE Index firstIndexOfTermAt(Index at) const;
+    [[nodiscard]] Index firstIndexOfTermAt(Index at) const;
     /// The last index with that term, or 0.
-    [[nodiscard]] FLOTILLA_RARE Index lastIndexOfTerm(Term term) const;
+    [[nodiscard]] Index lastIndexOfTerm(Term term) const;
     /// At most count entries from an index on.
     [[nodiscard]] std::vector<Entry> slice(Index from, std::size_t count) const;
 
@@ -82,12 +81,12 @@ public:
     /// Forgets all before an entry that it has, or the next one.
     void beginAt(Index first);
     /// The same, with a snapshot in the place of what is forgotten.
-    FLOTILLA_RARE void compact(SnapshotPtr snapshot, Index first);
+    void compact(SnapshotPtr snapshot, Index first);
     /// "If existing log entry has same index and term as snapshot's last included entry, retain log entries
     /// following it"; else "discard the entire log" (Figure 13).
-    FLOTILLA_RARE void install(SnapshotPtr snapshot);
+    void install(SnapshotPtr snapshot);
     /// "Delete the existing entry and all that follow it" (§5.3); nothing where there is none.
-    FLOTILLA_RARE void truncateFrom(Index from);
+    void truncateFrom(Index from);
     /// Replaces all from an index on, which is at most one past the end.
     void replaceFrom(Index from, const std::vector<Entry> &entries);
 
@@ -116,7 +115,7 @@ private:
     {
         return (last + kChunk - 1) / kChunk - m_before / kChunk;
     }
-    FLOTILLA_RARE void makeRoom();
+    void makeRoom();
 
     /// The last one may hold more than this log has: what was cut off, or what another one goes on
     /// with. The first one may begin with forgotten entries.

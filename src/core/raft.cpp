@@ -79,7 +79,7 @@ Raft::Raft(const Identity &identity, const RaftOptions &options, PersistentState
     m_timerDue = now + m_options.heartbeat;
 }
 
-FLOTILLA_FLAT void Raft::step(RaftInput input, Instant now, Effects &effects)
+void Raft::step(RaftInput input, Instant now, Effects &effects)
 {
     m_now = now;
     m_effects = &effects;

@@ -111,7 +111,7 @@ public:
     [[nodiscard]] const Status &status() const { return m_status; }
     [[nodiscard]] const Log &log() const { return m_log; }
     [[nodiscard]] const RaftOptions &options() const { return m_options; }
-    [[nodiscard]] FLOTILLA_RARE PersistentState persistent() const;
+    [[nodiscard]] PersistentState persistent() const;
     /// The leader that this server would name to a client.
     [[nodiscard]] std::optional<NodeId> knownLeader() const;
     /// Of the state that later steps depend on; of what a leader keeps by the piece, of how much
@@ -199,30 +199,30 @@ private:
     using RoleState = std::variant<Follower, PreCandidate, Candidate, Leader>;
 
     // election.cpp
-    FLOTILLA_RARE void electionTimeout();
+    void electionTimeout();
     void askFirst();
-    FLOTILLA_RARE void startElection(bool transfer);
+    void startElection(bool transfer);
     void requestVotes(Term term, const RequestVote &request);
     [[nodiscard]] Verdict judge(const Message &message, const RequestVote &request) const;
     void takeVote(NodeId voter);
-    FLOTILLA_RARE Verdict handle(const Message &message, const RequestVote &request);
-    FLOTILLA_RARE Verdict handle(const Message &message, const RequestVoteReply &reply);
+    Verdict handle(const Message &message, const RequestVote &request);
+    Verdict handle(const Message &message, const RequestVoteReply &reply);
     [[nodiscard]] bool isUpToDate(Index lastLogIndex, Term lastLogTerm) const;
     void observeTerm(Term term);
-    FLOTILLA_RARE void becomeFollower(std::optional<NodeId> leader);
+    void becomeFollower(std::optional<NodeId> leader);
     void standOnMajority();
     void becomeLeaderOnMajority();
-    FLOTILLA_RARE void beginToLead();
+    void beginToLead();
     void resetElectionTimer();
 
     // snapshots.cpp
-    FLOTILLA_RARE Verdict handle(const Message &message, const InstallSnapshot &chunk);
-    FLOTILLA_RARE Verdict handle(const Message &message, const InstallSnapshotReply &reply);
+    Verdict handle(const Message &message, const InstallSnapshot &chunk);
+    Verdict handle(const Message &message, const InstallSnapshotReply &reply);
     [[nodiscard]] bool needsSnapshot(NodeId peer) const;
-    FLOTILLA_RARE void sendSnapshot(NodeId peer);
+    void sendSnapshot(NodeId peer);
     void install(SnapshotPtr snapshot);
     void compactWhenDue();
-    FLOTILLA_RARE void compact();
+    void compact();
     [[nodiscard]] Index firstNeededByFollowers(Index most) const;
 
     // replication.cpp
@@ -235,19 +235,19 @@ private:
     void replicateNewEntries();
     void replicateTo(NodeId peer);
     [[nodiscard]] std::vector<Entry> entriesFor(Index next) const;
-    FLOTILLA_APART void sendHeartbeats();
+    void sendHeartbeats();
     void advanceCommitIndex();
     void applyCommitted();
     /// With pipeline: another AppendEntries with entries may go out before the earlier ones are answered.
     [[nodiscard]] bool mayGoOn(NodeId peer) const;
-    FLOTILLA_RARE void probe(NodeId peer);
+    void probe(NodeId peer);
 
     // members.cpp
-    FLOTILLA_RARE void take(const ChangeMembers &change);
-    FLOTILLA_RARE void adoptMembers();
+    void take(const ChangeMembers &change);
+    void adoptMembers();
     void followMembers();
     void continueChange();
-    FLOTILLA_RARE void appendMembers(const Configuration &members);
+    void appendMembers(const Configuration &members);
     void giveUpOnSilence(NodeSet awaited);
     void stepDownIfRemoved();
     [[nodiscard]] bool mayStand() const;
@@ -262,44 +262,44 @@ private:
     /// The sets of voters of each of which a majority has to agree. The second one may be empty.
     [[nodiscard]] std::array<NodeSet, 2> quorums() const;
     [[nodiscard]] std::size_t majorityOf(NodeSet voters) const;
-    [[nodiscard]] FLOTILLA_RARE bool hasMajorityOfVotes() const;
-    FLOTILLA_APART void beginRound();
-    FLOTILLA_APART void heardFrom(NodeId peer, std::uint64_t round, std::uint64_t leaseShortBy);
+    [[nodiscard]] bool hasMajorityOfVotes() const;
+    void beginRound();
+    void heardFrom(NodeId peer, std::uint64_t round, std::uint64_t leaseShortBy);
     [[nodiscard]] const Round *findRound(std::uint64_t number) const;
     [[nodiscard]] bool isSilent(NodeId peer) const;
-    FLOTILLA_RARE void confirmRounds();
-    [[nodiscard]] FLOTILLA_RARE Instant quorumUntil() const;
-    FLOTILLA_RARE void stepDownWithoutQuorum();
+    void confirmRounds();
+    [[nodiscard]] Instant quorumUntil() const;
+    void stepDownWithoutQuorum();
     [[nodiscard]] bool isWithinLease(std::optional<Instant> since) const;
-    [[nodiscard]] FLOTILLA_RARE bool ignores(const RequestVote &request) const;
+    [[nodiscard]] bool ignores(const RequestVote &request) const;
 
     // transfer.cpp
-    FLOTILLA_RARE Verdict handle(const Message &message, const TimeoutNow &);
-    FLOTILLA_RARE void continueTransfer();
+    Verdict handle(const Message &message, const TimeoutNow &);
+    void continueTransfer();
     [[nodiscard]] bool isHandingOver() const;
 
     // reads.cpp
-    FLOTILLA_RARE void takeRead(NodeId client, std::uint64_t op, std::string key);
-    FLOTILLA_RARE void answerReads();
+    void takeRead(NodeId client, std::uint64_t op, std::string key);
+    void answerReads();
     [[nodiscard]] std::uint64_t grantLease(std::uint64_t askedMicros);
 
     // sessions.cpp
     Verdict handle(const Message &message, const ClientRequest &request);
     Verdict handle(const Message &message, const ClientReply &reply);
-    FLOTILLA_FLAT void answerClient(NodeId client, std::uint64_t op, std::string answer);
-    FLOTILLA_RARE void redirect(NodeId client, std::uint64_t op);
+    void answerClient(NodeId client, std::uint64_t op, std::string answer);
+    void redirect(NodeId client, std::uint64_t op);
     void indexOpenSessions();
 
     // raft.cpp
     void take(const TimerDue &);
     void take(Received &received);
-    FLOTILLA_RARE void take(const Propose &propose);
-    FLOTILLA_RARE void take(const StandNow &stand);
-    FLOTILLA_RARE void take(const HeartbeatNow &);
-    FLOTILLA_RARE void take(const SetElectionTimer &timer);
-    FLOTILLA_RARE void take(const Configure &configure);
+    void take(const Propose &propose);
+    void take(const StandNow &stand);
+    void take(const HeartbeatNow &);
+    void take(const SetElectionTimer &timer);
+    void take(const Configure &configure);
     void take(const Saved &saved);
-    FLOTILLA_RARE void take(const TransferTo &transfer);
+    void take(const TransferTo &transfer);
     void take(const CompactNow &) { compact(); }
 
     [[nodiscard]] bool isVoter() const { return m_members.allVoters().contains(m_identity.self); }
@@ -330,7 +330,7 @@ private:
             .push_back(makeMessage(m_identity.self, to, m_status.currentTerm,
                                    std::forward<decltype(body)>(body)));
     }
-    FLOTILLA_FLAT void note(auto &&body)
+    void note(auto &&body)
     {
         m_effects->notes.emplace_back(std::forward<decltype(body)>(body), m_status);
     }

@@ -182,7 +182,7 @@ void Raft::replicateNewEntries()
 
 /// "If last log index >= nextIndex for a follower: send AppendEntries RPC with log entries starting
 /// at nextIndex" (Figure 2, Leaders); without any it is a heartbeat.
-FLOTILLA_FLAT void Raft::replicateTo(NodeId peer)
+void Raft::replicateTo(NodeId peer)
 {
     if (needsSnapshot(peer))
         return sendSnapshot(peer);

@@ -47,8 +47,8 @@ private:
     [[nodiscard]] static bool begins(const Log &line, const Log &log);
     [[nodiscard]] static bool goesOn(const Log &line, const Log &log);
     std::uint32_t lineWithEntriesOf(const Log &log, std::uint32_t tryFirst);
-    FLOTILLA_RARE std::uint32_t newLineOf(const Log &log);
-    FLOTILLA_RARE std::uint32_t otherLineOf(const Log &log, std::uint32_t tryFirst);
+    std::uint32_t newLineOf(const Log &log);
+    std::uint32_t otherLineOf(const Log &log, std::uint32_t tryFirst);
     void extend(Line &line, const Log &log);
 
     std::vector<Line> m_lines;

@@ -39,9 +39,9 @@ public:
     /// The number of the next one.
     [[nodiscard]] std::uint64_t next() const { return m_chunk.first + m_count; }
     [[nodiscard]] const State &state() const { return m_state; }
-    [[nodiscard]] MessagePtr messageOf(const timeline::Flight &flight) const;
+    [[nodiscard]] MessagePtr messageOf(const FlightState &flight) const;
     /// Tells from now on what becomes of messages; lost ones may never have been under way.
-    using Watch = std::function<void(const timeline::Flight &, Fate)>;
+    using Watch = std::function<void(const FlightState &, Fate)>;
     void watch(Watch watch) { m_watch = std::move(watch); }
 
 private:
@@ -49,13 +49,13 @@ private:
     NodeId readAction();
     void readFlightsOfAction();
     /// The message that a moment is about; it is in flight no more.
-    timeline::Flight readFlightEnd(Fate fate);
-    void tell(const timeline::Flight &flight, Fate fate) const
+    FlightState readFlightEnd(Fate fate);
+    void tell(const FlightState &flight, Fate fate) const
     {
         if (m_watch)
             m_watch(flight, fate);
     }
-    [[nodiscard]] MessageBody bodyOf(const timeline::Flight &flight) const;
+    [[nodiscard]] MessageBody bodyOf(const FlightState &flight) const;
     [[nodiscard]] const Log &line(std::uint32_t number) const
     {
         return *(*m_timeline.m_logs)[number];
@@ -86,14 +86,14 @@ const Moment &Timeline::Reading::goOn()
         m_moment.who = readTurn(NodeId{m_in.byte()}, {});
         break;
     case MomentKind::Message: {
-        const timeline::Flight flight = readFlightEnd(Fate::Arrived);
+        const FlightState flight = readFlightEnd(Fate::Arrived);
         m_moment.marks = Mark::Message;
         m_moment.messageId = flight.id;
         m_moment.who = readTurn(flight.to, flight.from);
         break;
     }
     case MomentKind::Loss: {
-        const timeline::Flight flight = readFlightEnd(Fate::Lost);
+        const FlightState flight = readFlightEnd(Fate::Lost);
         m_moment.marks = Mark::Loss;
         m_moment.messageId = flight.id;
         m_moment.who = flight.to;
@@ -120,12 +120,12 @@ const Moment &Timeline::Reading::goOn()
     return m_moment;
 }
 
-timeline::Flight Timeline::Reading::readFlightEnd(Fate fate)
+FlightState Timeline::Reading::readFlightEnd(Fate fate)
 {
-    timeline::Flight *flight = m_state.flights.find(m_state.lastId - m_in.small());
+    FlightState *flight = m_state.flights.find(m_state.lastId - m_in.small());
     if (!flight)
         return {};
-    const timeline::Flight found = *flight;
+    const FlightState found = *flight;
     tell(found, fate);
     Flights::remove(*flight);
     return found;
@@ -168,7 +168,7 @@ NodeId Timeline::Reading::readAction()
 void Timeline::Reading::readFlightsOfAction()
 {
     while (const std::uint32_t id = m_in.small()) {
-        timeline::Flight *flight = m_state.flights.find(id);
+        FlightState *flight = m_state.flights.find(id);
         const auto change = static_cast<FlightChange>(m_in.byte());
         const bool stays = change == FlightChange::OtherArrival;
         const Instant arrives = stays ? readInstant(m_in, m_state.now) : Instant{};
@@ -183,14 +183,14 @@ void Timeline::Reading::readFlightsOfAction()
             Flights::remove(*flight);
     }
     for (std::uint64_t count = m_in.number(); count > 0; --count) {
-        const timeline::Flight flight = readFlight(m_in, m_state.now);
+        const FlightState flight = readFlight(m_in, m_state.now);
         tell(flight, Fate::UnderWay);
         m_state.flights.add(flight);
     }
     m_state.lastId += m_in.small();
 }
 
-MessageBody Timeline::Reading::bodyOf(const timeline::Flight &flight) const
+MessageBody Timeline::Reading::bodyOf(const FlightState &flight) const
 {
     switch (flight.kind) {
     case MessageKind::RequestVote:
@@ -226,7 +226,7 @@ MessageBody Timeline::Reading::bodyOf(const timeline::Flight &flight) const
     return RequestVoteReply{};
 }
 
-MessagePtr Timeline::Reading::messageOf(const timeline::Flight &flight) const
+MessagePtr Timeline::Reading::messageOf(const FlightState &flight) const
 {
     if (flight.kind == MessageKind::Odd)
         return m_timeline.m_oddMessages[flight.a];
@@ -267,7 +267,7 @@ ClusterView Timeline::Reading::view() const
         view.clients.push_back({Names::clientId(i), m_timeline.m_names->clients[i], state.status,
                                 state.command == 0 ? std::string() : command(state.command)->text});
     }
-    m_state.flights.forEach([&](const timeline::Flight &flight) {
+    m_state.flights.forEach([&](const FlightState &flight) {
         MessageView &message = view.inFlight.emplace_back();
         message.id = flight.id;
         message.message = messageOf(flight);
@@ -443,7 +443,7 @@ void Timeline::forEachPassage(std::uint64_t from, std::uint64_t to, const VisitP
     for (std::uint64_t at = std::max(from, m_first); at < std::min(to, m_end);) {
         const TimelineChunk &here = chunkOf(at);
         Reading reading(*this, here);
-        const auto take = [&](const timeline::Flight &flight, Fate fate) {
+        const auto take = [&](const FlightState &flight, Fate fate) {
             Passage &passage = passages[flight.id];
             if (!passage.message) {
                 passage.id = flight.id;
@@ -459,7 +459,7 @@ void Timeline::forEachPassage(std::uint64_t from, std::uint64_t to, const VisitP
             reading.goOn();
         if (passages.empty())
             reading.state().flights.forEach(
-                [&](const timeline::Flight &flight) { take(flight, Fate::UnderWay); });
+                [&](const FlightState &flight) { take(flight, Fate::UnderWay); });
         reading.watch(take);
         for (const std::uint64_t end = std::min({here.first + here.count, to, m_end}); at < end;
              ++at)

@@ -97,8 +97,8 @@ void readProgress(ByteReader &in, Status &status)
 
 /// What seldom changes, as the bits of seldom say.
 template <typename Server>
-FLOTILLA_RARE void writeSeldom(ByteWriter &out, std::uint32_t seldom, ServerState &before,
-                               const Server &now, std::uint32_t line, Instant at)
+void writeSeldom(ByteWriter &out, std::uint32_t seldom, ServerState &before, const Server &now,
+                 std::uint32_t line, Instant at)
 {
     Status &old = before.status;
     const Status &status = now.status;
@@ -223,7 +223,7 @@ Expected expectedOf(NodeId from, const State &state)
             server.status.currentTerm};
 }
 
-void writeBody(ByteWriter &out, const Flight &f, const Expected &expected)
+void writeBody(ByteWriter &out, const FlightState &f, const Expected &expected)
 {
     const auto back = [&](std::uint32_t index) {
         return ByteWriter::folded(std::int64_t{expected.lastLogIndex} - std::int64_t{index});
@@ -280,7 +280,7 @@ void writeBody(ByteWriter &out, const Flight &f, const Expected &expected)
     }
 }
 
-void readBody(ByteReader &in, Flight &f, const Expected &expected)
+void readBody(ByteReader &in, FlightState &f, const Expected &expected)
 {
     const auto index = [&](std::uint64_t folded) {
         return static_cast<std::uint32_t>(expected.lastLogIndex - ByteReader::unfolded(folded));
@@ -530,7 +530,7 @@ void readClient(ByteReader &in, ClientState &client)
         client.command = in.from(client.command);
 }
 
-void writeSend(ByteWriter &out, const Flight &flight, bool lost, const State &state)
+void writeSend(ByteWriter &out, const FlightState &flight, bool lost, const State &state)
 {
     out.need(kMostBytesOfOne);
     const Expected expected = expectedOf(flight.from, state);
@@ -556,7 +556,7 @@ std::optional<Sent> readSend(ByteReader &in, NodeId from, const State &state)
 {
     const std::uint8_t head = in.byte();
     Sent sent;
-    Flight &flight = sent.flight;
+    FlightState &flight = sent.flight;
     flight.kind = static_cast<MessageKind>(head & 7);
     if (flight.kind == MessageKind::None)
         return std::nullopt;
@@ -574,7 +574,7 @@ std::optional<Sent> readSend(ByteReader &in, NodeId from, const State &state)
     return sent;
 }
 
-void writeFlight(ByteWriter &out, const Flight &flight, Instant now)
+void writeFlight(ByteWriter &out, const FlightState &flight, Instant now)
 {
     out.need(kMostBytesOfOne);
     out.byte(static_cast<std::uint8_t>(static_cast<unsigned>(flight.kind)
@@ -588,9 +588,9 @@ void writeFlight(ByteWriter &out, const Flight &flight, Instant now)
     writeBody(out, flight, {});
 }
 
-Flight readFlight(ByteReader &in, Instant now)
+FlightState readFlight(ByteReader &in, Instant now)
 {
-    Flight flight;
+    FlightState flight;
     const std::uint8_t head = in.byte();
     flight.kind = static_cast<MessageKind>(head & 7);
     flight.doomed = (head & kDoomed) != 0;
@@ -623,10 +623,10 @@ void writeState(ByteWriter &out, const State &state)
         writeClient(out, none, state.clients[i].status, state.clients[i].command);
     }
     std::uint64_t count = 0;
-    state.flights.forEach([&](const Flight &) { ++count; });
+    state.flights.forEach([&](const FlightState &) { ++count; });
     out.need(kMostBytesOfOne);
     out.number(count);
-    state.flights.forEach([&](const Flight &flight) { writeFlight(out, flight, state.now); });
+    state.flights.forEach([&](const FlightState &flight) { writeFlight(out, flight, state.now); });
 }
 
 State readState(ByteReader &in)

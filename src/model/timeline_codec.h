@@ -71,7 +71,7 @@ public:
     [[nodiscard]] std::size_t room() const { return m_bytes.size(); }
 
 private:
-    FLOTILLA_RARE void grow(std::size_t count) { m_bytes.resize((m_bytes.size() + count) * 2); }
+    void grow(std::size_t count) { m_bytes.resize((m_bytes.size() + count) * 2); }
 
     std::vector<std::uint8_t> m_bytes;
     std::size_t m_at = 0;
@@ -150,10 +150,10 @@ bool writeClient(ByteWriter &out, ClientState &before, const ClientStatus &now,
 void readClient(ByteReader &in, ClientState &client);
 
 /// A message that the endpoint whose turn it is sends now. lost: it never gets under way.
-void writeSend(ByteWriter &out, const Flight &flight, bool lost, const State &state);
+void writeSend(ByteWriter &out, const FlightState &flight, bool lost, const State &state);
 /// Reads one; none after the last.
 struct Sent {
-    Flight flight;
+    FlightState flight;
     bool lost = false;
 };
 [[nodiscard]] std::optional<Sent> readSend(ByteReader &in, NodeId from, const State &state);
@@ -161,8 +161,8 @@ struct Sent {
 void writeNoMoreSends(ByteWriter &out);
 
 /// A message in flight, whatever else there is.
-void writeFlight(ByteWriter &out, const Flight &flight, Instant now);
-[[nodiscard]] Flight readFlight(ByteReader &in, Instant now);
+void writeFlight(ByteWriter &out, const FlightState &flight, Instant now);
+[[nodiscard]] FlightState readFlight(ByteReader &in, Instant now);
 
 /// An instant that may be never.
 void writeInstant(ByteWriter &out, Instant instant, Instant now);

@@ -250,7 +250,7 @@ void TimelineRecorder::turn(const ServerView &server, bool logChanged, std::uint
     beginTurn(server.id, messageId, now);
     NodeId peer;
     if (messageId != 0) {
-        timeline::Flight *flight = m_state.flights.find(messageId);
+        FlightState *flight = m_state.flights.find(messageId);
         FLOTILLA_INVARIANT(flight != nullptr, "what is handled was in flight");
         peer = flight->from;
         Flights::remove(*flight);
@@ -271,7 +271,7 @@ void TimelineRecorder::turn(const ClientView &client, std::uint32_t messageId, I
 
 void TimelineRecorder::remove(std::uint32_t messageId)
 {
-    timeline::Flight *flight = m_state.flights.find(messageId);
+    FlightState *flight = m_state.flights.find(messageId);
     FLOTILLA_INVARIANT(flight != nullptr, "what is handled or lost was in flight");
     Flights::remove(*flight);
 }
@@ -280,7 +280,7 @@ void TimelineRecorder::sent(const SentFacts &message)
 {
     if (!m_inTurn)
         return; // an action is looked at when it is done
-    const timeline::Flight flight = describe(message);
+    const FlightState flight = describe(message);
     writeSend(m_out, flight, message.lost, m_state);
     m_state.lastId = flight.id;
     if (!message.lost)
@@ -299,7 +299,7 @@ void TimelineRecorder::lost(std::uint32_t messageId, Instant now, std::uint64_t 
 {
     beginMoment(Kind::Loss, now);
     m_out.number(m_state.lastId - messageId);
-    const timeline::Flight *flight = m_state.flights.find(messageId);
+    const FlightState *flight = m_state.flights.find(messageId);
     FLOTILLA_INVARIANT(flight != nullptr, "what is lost was in flight");
     const NodeId to = flight->to;
     remove(messageId);
@@ -348,10 +348,10 @@ void TimelineRecorder::wrote(const LedgerRow &row, NodeId leader, const Log &log
 
 // Messages
 
-timeline::Flight TimelineRecorder::describe(const SentFacts &sent)
+FlightState TimelineRecorder::describe(const SentFacts &sent)
 {
     const Message &message = *sent.message;
-    timeline::Flight flight;
+    FlightState flight;
     flight.id = sent.id;
     flight.from = message.from;
     flight.to = message.to;
@@ -374,7 +374,7 @@ timeline::Flight TimelineRecorder::describe(const SentFacts &sent)
 
 /// Says a message by what its sender has; false where that does not do, or where the message says more than a
 /// flight can: then it is kept whole.
-bool TimelineRecorder::describeBody(const Message &message, timeline::Flight &flight) const
+bool TimelineRecorder::describeBody(const Message &message, FlightState &flight) const
 {
     const NodeId from = message.from;
     const std::uint32_t line = from.isServer() ? m_state.servers[from.value].line : 0;
@@ -533,7 +533,7 @@ bool TimelineRecorder::actedOnFlights(const RunFacts &facts)
 {
     bool changed = facts.lastId != m_state.lastId;
     auto now = facts.inFlight.begin();
-    m_state.flights.forEach([&](timeline::Flight &flight) {
+    m_state.flights.forEach([&](FlightState &flight) {
         while (now != facts.inFlight.end() && now->id < flight.id)
             ++now;
         m_out.need(kMostBytesOfFrame);
@@ -561,7 +561,7 @@ bool TimelineRecorder::actedOnFlights(const RunFacts &facts)
                      [&](const MessageView &message) { return message.id > m_state.lastId; });
     m_out.number(static_cast<std::uint64_t>(facts.inFlight.end() - firstNew));
     std::for_each(firstNew, facts.inFlight.end(), [&](const MessageView &message) {
-        const timeline::Flight flight = describe(factsOf(message));
+        const FlightState flight = describe(factsOf(message));
         writeFlight(m_out, flight, facts.now);
         m_state.flights.add(flight);
     });

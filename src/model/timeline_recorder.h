@@ -92,13 +92,13 @@ private:
     void beginMoment(Kind kind, Instant now);
     void endMoment(std::uint64_t seq, NodeId who);
     void beginTurn(NodeId who, std::uint32_t messageId, Instant now);
-    FLOTILLA_RARE void openChunk();
-    FLOTILLA_RARE void closeChunk();
+    void openChunk();
+    void closeChunk();
     [[nodiscard]] std::shared_ptr<const TimelineChunk> chunkSoFar() const;
     void place(NodeId server, const Log &log);
     void remove(std::uint32_t messageId);
-    [[nodiscard]] timeline::Flight describe(const SentFacts &sent);
-    [[nodiscard]] bool describeBody(const Message &message, timeline::Flight &flight) const;
+    [[nodiscard]] timeline::FlightState describe(const SentFacts &sent);
+    [[nodiscard]] bool describeBody(const Message &message, timeline::FlightState &flight) const;
     void takeNames(const Names &names);
     void takeLinks(const LinkTable &links);
     void takeOptions(const std::vector<RaftOptions> &options);

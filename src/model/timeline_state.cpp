@@ -4,7 +4,7 @@
 
 namespace flotilla::timeline {
 
-void Flights::add(const Flight &flight)
+void Flights::add(const FlightState &flight)
 {
     if (flight.id != m_base + m_recent.size()) {
         settle();
@@ -13,9 +13,9 @@ void Flights::add(const Flight &flight)
     m_recent.push_back(flight);
 }
 
-Flight *Flights::find(std::uint32_t id)
+FlightState *Flights::find(std::uint32_t id)
 {
-    Flight *found = nullptr;
+    FlightState *found = nullptr;
     if (id >= m_base) {
         if (id - m_base < m_recent.size())
             found = &m_recent[id - m_base];
@@ -28,12 +28,12 @@ Flight *Flights::find(std::uint32_t id)
 
 void Flights::settle()
 {
-    std::erase_if(m_old, [](const Flight &flight) { return flight.id == 0; });
-    for (const Flight &flight : m_recent)
+    std::erase_if(m_old, [](const FlightState &flight) { return flight.id == 0; });
+    for (const FlightState &flight : m_recent)
         if (flight.id != 0)
             m_old.push_back(flight);
     m_ids.clear();
-    for (const Flight &flight : m_old)
+    for (const FlightState &flight : m_old)
         m_ids.push_back(flight.id);
     m_base += static_cast<std::uint32_t>(m_recent.size());
     m_recent.clear();

@@ -45,7 +45,7 @@ enum class MessageKind : std::uint8_t {
 };
 
 /// A message in flight.
-struct Flight {
+struct FlightState {
     std::uint32_t id = 0; ///< 0: it is gone
     NodeId from;
     NodeId to;
@@ -67,18 +67,18 @@ struct Flight {
 class Flights {
 public:
     /// Its id is higher than all before.
-    void add(const Flight &flight);
+    void add(const FlightState &flight);
     /// Null where there is none of that id.
-    [[nodiscard]] Flight *find(std::uint32_t id);
-    static void remove(Flight &flight) { flight.id = 0; }
+    [[nodiscard]] FlightState *find(std::uint32_t id);
+    static void remove(FlightState &flight) { flight.id = 0; }
     /// Forgets the ones that are gone.
-    FLOTILLA_RARE void settle();
+    void settle();
 
     template <typename Visit>
     void forEach(Visit &&visit) const
     {
         for (const auto *part : {&m_old, &m_recent})
-            for (const Flight &flight : *part)
+            for (const FlightState &flight : *part)
                 if (flight.id != 0)
                     visit(flight);
     }
@@ -86,15 +86,15 @@ public:
     void forEach(Visit &&visit)
     {
         for (auto *part : {&m_old, &m_recent})
-            for (Flight &flight : *part)
+            for (FlightState &flight : *part)
                 if (flight.id != 0)
                     visit(flight);
     }
 
 private:
-    std::vector<Flight> m_old;        ///< by id
+    std::vector<FlightState> m_old;   ///< by id
     std::vector<std::uint32_t> m_ids; ///< of m_old, also of the ones that are gone
-    std::vector<Flight> m_recent;     ///< all ids from m_base on
+    std::vector<FlightState> m_recent; ///< all ids from m_base on
     std::uint32_t m_base = 1;
 };
 

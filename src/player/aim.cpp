@@ -19,7 +19,7 @@ Result<std::shared_ptr<const Aim>> aimOf(const QString &words, const Names &name
     if (isRecorded(until->condition))
         aim->held = [condition = until->condition](const Timeline &timeline, const Moment &moment,
                                                    const ClusterView &view) {
-            return look(condition, RecordedView{timeline, moment, view}).holds;
+            return look(condition, PastView{timeline, moment, view}).holds;
         };
     return std::shared_ptr<const Aim>(std::move(aim));
 }

@@ -189,7 +189,7 @@ private:
 
 class RecordedSight final : public Sight {
 public:
-    explicit RecordedSight(const RecordedView &seen) : m_seen(seen) {}
+    explicit RecordedSight(const PastView &seen) : m_seen(seen) {}
 
     const std::vector<ServerView> &servers() const override { return m_seen.view.servers; }
     const std::vector<ClientView> &clients() const override { return m_seen.view.clients; }
@@ -219,7 +219,7 @@ public:
     bool breaks(NodeId, Rule) const override { return false; } // see isRecorded()
 
 private:
-    const RecordedView &m_seen;
+    const PastView &m_seen;
 };
 
 const ServerView *leaderAmong(const std::vector<ServerView> &servers, const LeaderRef &which)
@@ -568,7 +568,7 @@ Finding look(const Condition &condition, const TraceFold &told, const SentMarks 
     return lookAt(condition, ToldSight(told), marks);
 }
 
-Finding look(const Condition &condition, const RecordedView &seen)
+Finding look(const Condition &condition, const PastView &seen)
 {
     return lookAt(condition, RecordedSight(seen), {});
 }

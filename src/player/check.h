@@ -29,13 +29,13 @@ struct Finding {
                            const SentMarks &marks);
 
 /// A run right after one of its moments, as it was recorded.
-struct RecordedView {
+struct PastView {
     const Timeline &timeline;
     const Moment &moment;
     const ClusterView &view;
 };
 /// condition: one that isRecorded().
-[[nodiscard]] Finding look(const Condition &condition, const RecordedView &seen);
+[[nodiscard]] Finding look(const Condition &condition, const PastView &seen);
 /// Whether a recording tells all that the condition asks for; it does not count what was sent, and knows
 /// neither rules nor which property fell.
 [[nodiscard]] bool isRecorded(const Condition &condition);

@@ -13,7 +13,7 @@ constexpr Duration kTryPatience = Duration::seconds(10);
 /// The trace's numbers stay below 2^53.
 constexpr Instant kEndOfTime{std::int64_t{1} << 52};
 
-Error refused(const QString &text)
+Error actionRefused(const QString &text)
 {
     return Error{text.toStdString(), Fault::Refused};
 }
@@ -43,15 +43,16 @@ void Player::begin(const Statement &statement)
 Result<bool> Player::go(Instant until, std::uint64_t &turns)
 {
     if (m_target > kEndOfTime)
-        return refused(QStringLiteral("the run would be longer than %1 s: choose a shorter time")
-                           .arg(kEndOfTime.micros / 1'000'000));
+        return actionRefused(
+            QStringLiteral("the run would be longer than %1 s: choose a shorter time")
+                .arg(kEndOfTime.micros / 1'000'000));
     return std::visit(
         Overload{
             [&](const line::Do &what) { return play(what); },
             [&](const line::Run &) { return playTo(until, turns); },
             [&](const line::At &) -> Result<bool> {
                 if (m_target < m_engine.now())
-                    return refused(
+                    return actionRefused(
                         QStringLiteral(
                             "the run is already at %1us: put the lines in the order of their times")
                             .arg(m_engine.now().micros));
@@ -76,7 +77,7 @@ Result<bool> Player::play(const line::Do &what)
     if (what.leader) {
         const ServerView *leader = findLeader(m_engine, *what.leader);
         if (!leader || leader->id.value >= what.byLeader.size())
-            return refused(
+            return actionRefused(
                 what.leader->term
                     ? QStringLiteral(
                           "there is no leader of term %1; write \"run until leader\" first")
@@ -130,7 +131,7 @@ Result<bool> Player::playSteps(Instant until, std::uint64_t &turns)
             return stepped.error();
         if (!*stepped) {
             if (!m_engine.upcoming())
-                return refused(
+                return actionRefused(
                     QStringLiteral("got %1 events, expected %2: no further event is scheduled")
                         .arg(m_steps - m_left)
                         .arg(m_steps));
@@ -179,7 +180,7 @@ Error Player::notYet(const line::RunUntil &what, bool over) const
                    .arg(QString::fromStdString(durationText(what.within.value_or(
                        std::holds_alternative<line::Try>(m_statement.what) ? kTryPatience
                                                                            : kPatience))));
-    return refused(
+    return actionRefused(
         QStringLiteral("got %1, expected %2 (%3)").arg(finding.got, finding.expected, why));
 }
 
@@ -188,7 +189,7 @@ Result<bool> Player::play(const line::Expect &what)
     const Finding finding = look(what.condition, m_engine, m_marks);
     if (finding.holds)
         return true;
-    return refused(QStringLiteral("got %1, expected %2").arg(finding.got, finding.expected));
+    return actionRefused(QStringLiteral("got %1, expected %2").arg(finding.got, finding.expected));
 }
 
 } // namespace flotilla

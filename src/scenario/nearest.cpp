@@ -35,7 +35,7 @@ qsizetype editDistance(const QString &a, const QString &b)
 /// Words longer than this are not compared: nobody mistypes one.
 constexpr qsizetype kLongestWord = 40;
 /// More words than this don't help anybody.
-constexpr qsizetype kMostListed = 15;
+constexpr qsizetype kMostSuggestions = 15;
 
 /// S2 is another server than S1, and no slip of the finger.
 QString digitsOf(const QString &word)
@@ -74,7 +74,7 @@ QString suggestion(const QString &word, const QStringList &known)
     const QString near = nearestWord(word, known);
     if (!near.isEmpty())
         return QStringLiteral(" Did you mean \"%1\"?").arg(near);
-    if (known.isEmpty() || known.size() > kMostListed)
+    if (known.isEmpty() || known.size() > kMostSuggestions)
         return {};
     return QStringLiteral(" Known are: %1.").arg(known.join(QStringLiteral(", ")));
 }

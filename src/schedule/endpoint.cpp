@@ -85,7 +85,7 @@ void Endpoint::takeTimer(const EventKey &key, Instant at, Turns &turns)
     step(TimerDue{}, key, at, turns);
 }
 
-FLOTILLA_FLAT void Endpoint::takeFrame(FrameOrder &frame, Instant at, Turns &turns)
+void Endpoint::takeFrame(FrameOrder &frame, Instant at, Turns &turns)
 {
     step(Received{std::move(frame.message)}, frame.key, at, turns);
 }
@@ -145,7 +145,7 @@ void Endpoint::step(Input input, const EventKey &key, Instant at, Turns &turns)
     finish(turn, effects);
 }
 
-FLOTILLA_FLAT void Endpoint::finish(Turn &turn, Effects &effects)
+void Endpoint::finish(Turn &turn, Effects &effects)
 {
     if (!effects.notes.empty())
         turn.notes.swap(effects.notes); // the turn has none yet

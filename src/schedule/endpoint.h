@@ -105,7 +105,7 @@ private:
 
     void takeTimer(const EventKey &key, Instant at, Turns &turns);
     void takeFrame(FrameOrder &frame, Instant at, Turns &turns);
-    FLOTILLA_RARE void takeInput(EndpointInput &input, Instant at, Turns &turns);
+    void takeInput(EndpointInput &input, Instant at, Turns &turns);
     void takeWindow(TakeWindow &window, Instant now, Turns &turns);
     /// Steps the core and answers what it asks for, until nothing is left to do.
     template <typename Input>
@@ -115,7 +115,7 @@ private:
     [[nodiscard]] Instant local(Instant at) const { return at + m_clockOffset; }
     [[nodiscard]] Instant global(Instant at) const { return at - m_clockOffset; }
     [[nodiscard]] Instant nextTimer() const;
-    [[nodiscard]] FLOTILLA_RARE TimerView leaseOf(const Raft &raft) const;
+    [[nodiscard]] TimerView leaseOf(const Raft &raft) const;
 
     NodeId m_id;
     Core m_core;

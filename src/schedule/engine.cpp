@@ -26,7 +26,7 @@ std::uint64_t momentAt(const Timeline &timeline, Instant now, std::uint64_t seq)
 
 /// An endpoint's turns of one instant stay in their order: a timer that a message has made due has
 /// the smaller key, but follows that message.
-FLOTILLA_APART void sortByKey(Turns &turns)
+void sortByKey(Turns &turns)
 {
     std::stable_sort(turns.begin(), turns.end(), [](const Turn &a, const Turn &b) {
         return std::pair(a.key.instant, a.key.endpoint) < std::pair(b.key.instant, b.key.endpoint);
@@ -234,7 +234,7 @@ Result<Done> Engine::run(Instant until)
 }
 
 /// What is lost on arrival is no turn: it goes with the turn that follows it.
-FLOTILLA_FLAT Result<bool> Engine::step(Instant before)
+Result<bool> Engine::step(Instant before)
 {
     if (auto ready = getReady(); !ready)
         return ready.error();
@@ -336,7 +336,7 @@ void Engine::order(NodeId endpoint, Work &&work)
     order.discards = std::exchange(m_discards[endpoint.value], {});
 }
 
-FLOTILLA_FLAT Result<Done> Engine::carryOut(bool scheduled)
+Result<Done> Engine::carryOut(bool scheduled)
 {
     m_round.turns.clear();
     m_round.failures.clear();

@@ -195,23 +195,23 @@ private:
     void order(NodeId endpoint, Work &&work);
     /// One endpoint's turn within an action.
     Result<Done> carryOutAlone(NodeId endpoint, Work work, std::optional<Schedule::Due> frame = {});
-    FLOTILLA_RARE void crashOnFailedSave(const SaveFailure &failure);
+    void crashOnFailedSave(const SaveFailure &failure);
     Result<Done> getReady();
     Result<Done> flushLedger();
 
     // engine_record.cpp: what a turn means for the run
     void record(Turn &turn, std::uint32_t messageId, bool scheduled);
     void recordFacts(const Turn &turn, const ServerFacts &facts);
-    FLOTILLA_RARE void recordSnapshot(NodeId id, const LogChange &change);
+    void recordSnapshot(NodeId id, const LogChange &change);
     void recordNote(const Turn &turn, const Note &note, std::uint32_t messageId);
     void offerToLedger(NodeId leader, const Status &status, Index from, Index to);
     void dispatch(NodeId from, Sending &sending, const Status *status);
-    FLOTILLA_RARE void duplicate(Schedule::Handle handle, const LinkTraits &traits);
-    FLOTILLA_RARE void loseOnArrival(const Schedule::Due &due);
-    FLOTILLA_RARE void lose(Schedule::Handle handle, DropReason reason);
+    void duplicate(Schedule::Handle handle, const LinkTraits &traits);
+    void loseOnArrival(const Schedule::Due &due);
+    void lose(Schedule::Handle handle, DropReason reason);
     void watchCalls(const Turn &turn);
     void watchSafety(NodeId server, std::optional<Index> changedFrom);
-    FLOTILLA_RARE void violated(Violation violation);
+    void violated(Violation violation);
     void tell(NodeId node, const Status *status, EventBody body);
     void keepTurn(const Turn &turn, std::uint32_t messageId, bool scheduled);
     void keepSending(const Flight &flight, bool lost);
@@ -259,14 +259,14 @@ private:
     [[nodiscard]] std::optional<Error> whyNotChanged(const ServerView &leader, NodeSet voters,
                                                      NodeSet learners) const;
     Result<ActionResult> changeMembers(NodeId leader, NodeSet voters, NodeSet learners);
-    FLOTILLA_RARE void noteMembers(const ServerView &changed);
+    void noteMembers(const ServerView &changed);
     /// The way back from an action that can't be done now; it leaves no trace.
     [[nodiscard]] std::optional<Error> whyNot(const Action &action) const;
     [[nodiscard]] std::optional<Error> whyNotProposed(NodeId server) const;
     [[nodiscard]] std::optional<Error> whyNotInjected(const Message &message) const;
     [[nodiscard]] std::optional<Error> whyNotRebuilt(NodeId server) const;
     /// Tells and records the action at hand, once: with the first that comes of it.
-    FLOTILLA_RARE void tellAction();
+    void tellAction();
     [[nodiscard]] std::optional<Error> mustBeUp(NodeId server, const char *verb) const;
     [[nodiscard]] std::optional<Error> mustBeAwake(NodeId server, const char *verb) const;
 

@@ -141,7 +141,7 @@ void Engine::recordSnapshot(NodeId id, const LogChange &change)
         server.log.compact(change.snapshot, change.first);
 }
 
-FLOTILLA_APART void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messageId)
+void Engine::recordNote(const Turn &turn, const Note &note, std::uint32_t messageId)
 {
     const NodeId self = turn.key.endpoint;
     const Status *status = self.isServer() ? &note.status : nullptr;
@@ -186,7 +186,7 @@ FLOTILLA_APART void Engine::recordNote(const Turn &turn, const Note &note, std::
                     note.body));
 }
 
-FLOTILLA_APART void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Index to)
+void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Index to)
 {
     const Log &log = m_run.servers[leader.value].log;
     for (Index at = std::max(from, log.firstIndex()); at <= to && log.has(at); at = at.next()) {
@@ -284,7 +284,7 @@ void Engine::lose(Schedule::Handle handle, DropReason reason)
     m_run.schedule.remove(handle);
 }
 
-FLOTILLA_APART void Engine::watchSafety(NodeId server, std::optional<Index> changedFrom)
+void Engine::watchSafety(NodeId server, std::optional<Index> changedFrom)
 {
     if (!m_run.setup.invariants)
         return;
@@ -293,7 +293,7 @@ FLOTILLA_APART void Engine::watchSafety(NodeId server, std::optional<Index> chan
             violated(std::move(violation));
 }
 
-FLOTILLA_APART void Engine::watchCalls(const Turn &turn)
+void Engine::watchCalls(const Turn &turn)
 {
     const NodeId client = turn.key.endpoint;
     for (const Note &note : turn.notes) {
@@ -324,7 +324,7 @@ void Engine::violated(Violation violation)
     m_run.violations.push_back(std::move(violation));
 }
 
-FLOTILLA_APART void Engine::tell(NodeId node, const Status *status, EventBody body)
+void Engine::tell(NodeId node, const Status *status, EventBody body)
 {
     if (!m_isTold)
         tellAction();

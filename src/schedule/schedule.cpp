@@ -22,8 +22,8 @@ std::uint64_t drawFor(std::uint64_t seedOfKind, NodeId from, NodeId to, LinkSequ
                    std::uint64_t{sequence} << 32 | copy);
 }
 
-FLOTILLA_APART std::uint64_t draw(std::uint64_t seed, Draw what, NodeId from, NodeId to,
-                                  LinkSequence sequence, std::uint32_t copy = 0)
+std::uint64_t draw(std::uint64_t seed, Draw what, NodeId from, NodeId to, LinkSequence sequence,
+                   std::uint32_t copy = 0)
 {
     return drawFor(hashOf(seed, what), from, to, sequence, copy);
 }
@@ -153,7 +153,7 @@ void Schedule::push(Handle handle)
 }
 
 /// As std::pop_heap, but the earlier child is chosen without a branch, which would be guessed wrong half the time.
-FLOTILLA_FLAT void Schedule::pop()
+void Schedule::pop()
 {
     const std::span items(m_heap);
     const std::size_t last = items.size() - 1;

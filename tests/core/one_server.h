@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/node_ids.h"
 #include "core/raft.h"
 
 #include <QTest>
@@ -9,13 +10,6 @@
 #include <vector>
 
 namespace flotilla::test {
-
-inline constexpr NodeId S1{0};
-inline constexpr NodeId S2{1};
-inline constexpr NodeId S3{2};
-inline constexpr NodeId S4{3};
-inline constexpr NodeId S5{4};
-inline constexpr NodeId C1{NodeId::kFirstClient};
 
 inline NodeSet voters(std::uint8_t count)
 {

@@ -135,7 +135,7 @@ private Q_SLOTS:
         Counts counts;
         const auto found = tell(story, counts);
         QVERIFY(found);
-        QVERIFY(tell(shrink(*found, [](const Finding &) { return false; }).story, counts));
+        QVERIFY(tell(shrink(*found, [](const explore::Finding &) { return false; }).story, counts));
     }
 
     /// A run that was found is a story that can be told again, and shrunk, and ends alike.
@@ -151,7 +151,8 @@ private Q_SLOTS:
         QCOMPARE(again->turns, result.finding->turns);
         QCOMPARE(again->violation.text, result.finding->violation.text);
 
-        const Finding shrunk = shrink(*result.finding, [](const Finding &) { return true; });
+        const explore::Finding shrunk =
+            shrink(*result.finding, [](const explore::Finding &) { return true; });
         QCOMPARE(shrunk.violation.property, result.finding->violation.property);
         QVERIFY(shrunk.turns * 10 <= result.finding->turns);
         QVERIFY(shrunk.turns <= 20); // seen at a glance

@@ -19,8 +19,6 @@
 
 using namespace flotilla;
 
-Q_DECLARE_METATYPE(ClusterView)
-
 /// Who opens the program the first time is helped, and never held up.
 class TestFirstSteps : public QObject {
     Q_OBJECT

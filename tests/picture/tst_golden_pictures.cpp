@@ -51,8 +51,6 @@ QImage painted(const Scene &scene)
 
 } // namespace
 
-Q_DECLARE_METATYPE(Scene)
-
 /// The canvas, pixel by pixel. FLOTILLA_RENEW_PICTURES=1 paints the golden ones anew: look at each
 /// before it is committed.
 class TestGoldenPictures : public QObject {

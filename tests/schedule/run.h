@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/node_ids.h"
 #include "schedule/pure_engine.h"
 
 #include <QString>
@@ -11,13 +12,6 @@
 #include <vector>
 
 namespace flotilla::test {
-
-inline constexpr NodeId S1{0};
-inline constexpr NodeId S2{1};
-inline constexpr NodeId S3{2};
-inline constexpr NodeId S4{3};
-inline constexpr NodeId S5{4};
-inline constexpr NodeId C1{NodeId::kFirstClient};
 
 /// All links take this long, so that a test can say when a message arrives.
 inline constexpr Duration kDelay = Duration::millis(10);

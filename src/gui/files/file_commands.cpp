@@ -184,7 +184,7 @@ void FileCommands::open(const QString &file)
         return;
     }
     if (QFileInfo(file).isDir())
-        return m_tests->open(file);
+        return m_tests->openFolder(file);
     noteFolder(file);
     const QString path = QFileInfo(file).absoluteFilePath();
     if (!QFileInfo::exists(file) && RecentFiles::list().contains(path)) {

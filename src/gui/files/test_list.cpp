@@ -49,7 +49,7 @@ TestList::TestList(QWidget *window)
     resize(820, 300);
 }
 
-void TestList::open(const QString &folder)
+void TestList::openFolder(const QString &folder)
 {
     const auto tests = std::make_shared<QList<RecordedTest>>();
     runErrand(

@@ -19,7 +19,7 @@ public:
     explicit TestList(QWidget *window);
 
     /// Checks all recordings in a folder, shows them, and opens the first one.
-    void open(const QString &folder);
+    void openFolder(const QString &folder);
 
 Q_SIGNALS:
     /// A recording is to be opened.

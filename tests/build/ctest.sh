@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# Runs ctest with these arguments. If tests fail, the last lines name their failed checks with file and line.
+# Usage: tests/build/ctest.sh --preset NAME [ARGUMENT ..]
+set -uo pipefail
+
+# SQLite waits for the disk at every commit, so the tests have their homes in memory if there is room.
+room=$(df -Pm /dev/shm 2>/dev/null | awk 'END { print $4 + 0 }')
+if [ "${room:-0}" -gt 1000 ]; then
+    home=$(mktemp -d /dev/shm/flotilla-tests-XXXXXX)
+    export HOME=$home TMPDIR=$home
+else
+    home=$(mktemp -d)
+fi
+trap 'rm -rf "$home"' EXIT
+
+jobs=$(($(getconf _NPROCESSORS_ONLN) + 1)) # tests wait for their threads a good part of the time
+ctest -j $jobs "$@" 2>&1 | tee "$home/ctest.log" && exit
+
+# ctest prints the output of a failed test after the line with its result.
+awk '
+    /Test +#[0-9]+: / {
+        test = $0
+        sub(/.*Test +#[0-9]+: /, "", test)
+        sub(/ .*/, "", test)
+        if (/\*\*\*(Timeout|Exception|Not Run)/) print test ": " substr($0, index($0, "***") + 3)
+        shown = 0
+    }
+    /^(FAIL!|QFATAL|SUMMARY:|AssertionError)|^ +(Loc: |File ".*", line )|: (runtime )?error: / && shown++ < 6 {
+        print test ": " substr($0, 1, 200)
+    }
+' "$home/ctest.log" | tail -n 30
+exit 1

@@ -1,1 +1,0 @@
-// Compiled for the headers that are precompiled with it: flotilla_test_headers in CMakeLists.txt.
