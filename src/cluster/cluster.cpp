@@ -57,8 +57,8 @@ void Cluster::setUp(const Timeline &before)
     if (m_oracle)
         m_oracle->setGrant(Grant::Step);
     if (folder())
-        m_ledger = std::make_unique<LedgerHost>(folder()->directory().ledgerFile(), m_options.durability,
-                                                folder()->cluster());
+        m_ledger = std::make_unique<LedgerHost>(folder()->directory().ledgerFile(),
+                                                m_options.durability, folder()->cluster());
     connect(&m_silence, &AwakeTimeout::expired, this, [this] {
         breakOff("the servers' threads have not answered for a long time; is the disk stuck? "
                  "Start the run again");

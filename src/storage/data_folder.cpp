@@ -95,8 +95,8 @@ Result<std::unique_ptr<DataFolder>> DataFolder::open(const QString &path, bool r
                                .arg(name));
     if (auto locked = folder->lock(name); !locked)
         return locked.error();
-    QStringList there =
-        QDir(absolute).entryList(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot);
+    QStringList there = QDir(absolute).entryList(QDir::AllEntries | QDir::Hidden | QDir::System
+                                                 | QDir::NoDotAndDotDot);
     there.removeAll(RunDirectory::lockName());
     if (!resume && !there.isEmpty())
         return Error{QStringLiteral("the folder %1 is not empty (it has %2); add --resume to "

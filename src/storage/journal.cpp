@@ -251,7 +251,7 @@ Result<JournalledRun> readJournalFile(const QString &fileName)
 
 std::optional<Instant> endOfJournalFile(const QString &fileName)
 {
-    constexpr qint64 kTail = 64 * 1024; // more than a piece has but in a storm of actions
+    constexpr qint64 kTail = 65'536; // more than a piece has but in a storm of actions
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly) || !file.seek(std::max<qint64>(0, file.size() - kTail)))
         return std::nullopt;

@@ -297,8 +297,8 @@ private:
     [[nodiscard]] Result<Done> readLedger()
     {
         if (m_ledger && (*m_ledger)->cluster() != m_run.cluster)
-            m_ledger =
-                LedgerFile::open(m_folder.ledgerFile(), m_durability, m_run.cluster, IfMissing::Refuse);
+            m_ledger = LedgerFile::open(m_folder.ledgerFile(), m_durability, m_run.cluster,
+                                        IfMissing::Refuse);
         auto rows = m_ledger ? (*m_ledger)->load() : m_ledger.error();
         if (rows)
             m_run.setup.ledger = *std::move(rows);

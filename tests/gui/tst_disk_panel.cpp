@@ -57,7 +57,8 @@ private Q_SLOTS:
     void init()
     {
         m_folder = std::make_unique<QTemporaryDir>();
-        m_ledger = std::move(*LedgerFile::open(path(RunDirectory::ledgerName()), Durability::Os, {}));
+        m_ledger =
+            std::move(*LedgerFile::open(path(RunDirectory::ledgerName()), Durability::Os, {}));
         m_rows = 0;
         m_view = std::make_shared<ClusterView>();
         for (std::uint8_t i = 0; i < 3; ++i) {
@@ -341,8 +342,8 @@ private:
     std::unique_ptr<NodeStore> open(std::size_t server)
     {
         const QString name = QStringLiteral("S%1").arg(server + 1);
-        return std::move(
-            *NodeStore::open(path(QStringLiteral("node-%1.db").arg(name)), {{}, name}, Durability::Os));
+        return std::move(*NodeStore::open(path(QStringLiteral("node-%1.db").arg(name)), {{}, name},
+                                          Durability::Os));
     }
     void commit(std::uint32_t index, std::uint64_t term, const std::string &command)
     {

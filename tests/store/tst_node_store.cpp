@@ -257,8 +257,8 @@ void TestNodeStore::servesOneStoreAThread()
     for (std::size_t i = 0; i < problems.size(); ++i) {
         threads.emplace_back([this, i, &problems] {
             const QString name = QStringLiteral("T%1").arg(i);
-            auto store = NodeStore::open(m_folder->filePath(name + QStringLiteral(".db")), {{}, name},
-                                         Durability::Os);
+            auto store = NodeStore::open(m_folder->filePath(name + QStringLiteral(".db")),
+                                         {{}, name}, Durability::Os);
             problems[i] = problem(store);
             for (std::uint64_t term = 1; store && term < 50 && problems[i].isEmpty(); ++term)
                 problems[i] = saveAll(**store, {term}, "", {1}, logOf({entry(term, "x")}));
