@@ -10,6 +10,7 @@ set(FLOTILLA_HOMEPAGE "" CACHE STRING
 if(FLOTILLA_HOMEPAGE STREQUAL "https://flotilla.example") # older build folders have this placeholder in their cache
     set_property(CACHE FLOTILLA_HOMEPAGE PROPERTY VALUE "")
 endif()
+set(FLOTILLA_PROFILE "" CACHE STRING "Step of GCC's profile-guided optimisation: \"generate\" or \"use\"")
 set(FLOTILLA_SANITIZE "" CACHE STRING "Sanitizers for every target: \"address,undefined\" or \"thread\"")
 
 set(CMAKE_CXX_STANDARD 20)

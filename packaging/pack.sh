@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Packs the release build into build/release/packages: .deb, .tar.gz and, where there is rpmbuild, .rpm on Linux,
-# a .dmg on macOS. What is built already is not built again. The same sources give the same packages on the same
-# system: no path, no time and no machine's name gets into them.
+# a .dmg on macOS. The same sources give the same packages on the same system:
+# no path, no time and no machine's name gets into them.
 # Usage: packaging/pack.sh [GENERATOR], one of CPack's or AppImage
 set -euo pipefail
 
@@ -14,10 +14,7 @@ fi
 export SOURCE_DATE_EPOCH
 
 bash "$root/packaging/deps.sh" pack
-if [ ! -f "$build/build.ninja" ]; then
-    cmake -S "$root" --preset release -DFLOTILLA_WARNINGS=OFF
-fi
-cmake --build "$build" --target flotilla flotilla-cli
+bash "$root/packaging/build.sh"
 if [ "${1-}" = AppImage ]; then
     exec bash "$root/packaging/linux/appimage.sh" "$build"
 fi

@@ -50,6 +50,12 @@ function(flotilla_library name)
 endfunction()
 
 flotilla_library(flotilla_engine FOLDERS ${engine_folders})
+if(FLOTILLA_PROFILE STREQUAL "generate")
+    target_compile_options(flotilla_engine PRIVATE -fprofile-generate)
+    target_link_options(flotilla_engine INTERFACE -fprofile-generate)
+elseif(FLOTILLA_PROFILE STREQUAL "use") # code that the training has not run is optimised as without a profile
+    target_compile_options(flotilla_engine PRIVATE -fprofile-use -fprofile-partial-training -Wno-missing-profile)
+endif()
 flotilla_library(flotilla_run FOLDERS ${run_folders} LINK flotilla_engine Qt6::Core Qt6::Network Qt6::Sql)
 get_target_property(sources flotilla_run SOURCES)
 if(EMSCRIPTEN) # a browser starts no processes

@@ -15,8 +15,10 @@ finish-args: # the servers talk over the loopback
   - --device=dri
 modules:
   - name: flotilla
-    buildsystem: cmake-ninja
-    config-opts: [-DCMAKE_BUILD_TYPE=Release, -DBUILD_TESTING=OFF]
+    buildsystem: simple
+    build-commands:
+      - bash packaging/build.sh -DBUILD_TESTING=OFF -DCMAKE_INSTALL_PREFIX=/app
+      - cmake --install build/release
     sources:
       - type: dir
         path: ../..

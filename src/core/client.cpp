@@ -67,7 +67,7 @@ void Client::take(const Received &received)
     const auto *reply = std::get_if<ClientReply>(&received.message->body);
     if (!reply || !m_open || reply->op != m_open->op)
         return; // an answer to a command that has been answered
-    if (reply->outcome == Outcome::Redirect) [[unlikely]] {
+    if (reply->outcome == Outcome::Redirect) {
         if (received.message->from != m_status.server || m_pausing)
             return; // from a server that it no longer asks
         m_status.redirectedFrom = received.message->from;

@@ -99,7 +99,7 @@ void Log::makeRoom()
 void Log::append(Entry entry)
 {
     m_hash = combine(m_hash, entry.hash());
-    if (const auto configuration = entry.configuration()) [[unlikely]]
+    if (const auto configuration = entry.configuration())
         m_members.push_back({lastIndex().next(), *configuration});
     const std::uint32_t used = m_size % kChunk;
     if (used == 0 || m_chunks.back().use_count() > 1 || m_chunks.back()->size() > used)

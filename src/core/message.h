@@ -144,17 +144,10 @@ struct Message {
 };
 using MessagePtr = std::shared_ptr<const Message>;
 
-/// Makes a message in its place, which is quicker than moving a variant there.
 template <typename Body>
 [[nodiscard]] MessagePtr makeMessage(NodeId from, NodeId to, Term term, Body &&body)
 {
-    struct Made : Message {
-        Made(NodeId sender, NodeId receiver, Term its, Body &&what)
-            : Message{sender, receiver, its, std::forward<Body>(what)}
-        {
-        }
-    };
-    return std::make_shared<Made>(from, to, term, std::forward<Body>(body));
+    return std::make_shared<Message>(Message{from, to, term, std::forward<Body>(body)});
 }
 
 /// Returns the name of its type in traces and scenarios: "RequestVote", "AppendEntriesReply" …

@@ -248,7 +248,7 @@ bool Raft::takeLogChange(LogChange &change)
     if (!m_compaction && !m_changedFrom)
         return false;
     change.entries.clear();
-    if (m_compaction || change.snapshot) [[unlikely]]
+    if (m_compaction || change.snapshot)
         change = std::exchange(m_compaction, std::nullopt).value_or(LogChange{});
     change.from = m_changedFrom.value_or(m_log.lastIndex().next());
     m_changedFrom.reset();

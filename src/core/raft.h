@@ -386,18 +386,11 @@ T Raft::onMajority(const std::array<T, kMaxServers> &ofPeers, T own) const
     for (const NodeSet voters : quorums()) {
         if (voters.empty())
             continue;
-        std::array<T, kMaxServers> values{}; // highest first
-        std::size_t count = 0;
-        voters.forEach([&](NodeId id) {
-            T value = id == m_identity.self ? own : ofPeers[id.value];
-            for (std::size_t i = 0; i < count;
-                 ++i) { // without branches, which would be guessed wrong
-                const T there = values[i];
-                values[i] = there < value ? value : there;
-                value = there < value ? there : value;
-            }
-            values[count++] = value;
-        });
+        std::array<T, kMaxServers> values{};
+        auto end = values.begin();
+        voters.forEach(
+            [&](NodeId id) { *end++ = id == m_identity.self ? own : ofPeers[id.value]; });
+        std::sort(values.begin(), end, std::greater());
         const T reached = values[majorityOf(voters) - 1];
         least = least ? std::min(*least, reached) : reached;
     }

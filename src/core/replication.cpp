@@ -22,7 +22,7 @@ void Raft::hearLeader(NodeId leader)
 Verdict Raft::handle(const Message &message, const AppendEntries &request)
 {
     // "1. Reply false if term < currentTerm (§5.1)."
-    if (message.term < m_status.currentTerm) [[unlikely]] {
+    if (message.term < m_status.currentTerm) {
         send(message.from, AppendEntriesReply{false, {}, std::nullopt, request.round});
         return Verdict::StaleTerm;
     }
@@ -37,13 +37,13 @@ Verdict Raft::handle(const Message &message, const AppendEntries &request)
     // "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches
     // prevLogTerm." The reply tells "the term of the conflicting entry and the first index it
     // stores for that term".
-    if (request.prevLogIndex > m_log.lastIndex()) [[unlikely]] {
+    if (request.prevLogIndex > m_log.lastIndex()) {
         refuse({m_log.lastIndex().next(), {}});
         return Verdict::NoSuchEntry;
     }
     if (const Term own = m_log.termAt(request.prevLogIndex);
         own != request.prevLogTerm && !m_log.isForgotten(request.prevLogIndex)
-        && holds(Rule::PrevLogTerm)) [[unlikely]] {
+        && holds(Rule::PrevLogTerm)) {
         refuse({m_log.firstIndexOfTermAt(request.prevLogIndex), own});
         return Verdict::TermMismatch;
     }
@@ -106,7 +106,7 @@ Verdict Raft::handle(const Message &message, const AppendEntriesReply &reply)
     // A refusal without a conflict answers a message of an earlier term, and repeats that term's round.
     heardFrom(peer, reply.success || reply.conflict ? reply.round : 0, reply.leaseShortBy);
 
-    if (reply.success) [[likely]] {
+    if (reply.success) {
         isStored(peer, reply.matchIndex);
         return Verdict::Plain;
     }
@@ -161,7 +161,7 @@ void Raft::replicateNewEntries()
     if (!leader)
         return;
     m_status.peers.forEach([&](NodeId peer) {
-        if (needsSnapshot(peer)) [[unlikely]] {
+        if (needsSnapshot(peer)) {
             if (const auto sending = leader->snapshots.find(peer);
                 sending == leader->snapshots.end() || !sending->second.isSent)
                 sendSnapshot(peer);
@@ -169,7 +169,7 @@ void Raft::replicateNewEntries()
         }
         const Index sent = leader->sentIndex[peer.value];
         const Index &next = m_status.nextIndex[peer.value];
-        if (m_options.pipeline) [[unlikely]] {
+        if (m_options.pipeline) {
             while (m_log.has(next) && mayGoOn(peer))
                 replicateTo(peer);
             return;
@@ -260,15 +260,6 @@ void Raft::advanceCommitIndex()
     if (!std::holds_alternative<Leader>(m_role) || m_status.commitIndex >= m_log.lastIndex())
         return;
     const Index own = isSaved() ? m_log.lastIndex() : m_savedIndex;
-    // Mostly no majority is past commitIndex, and counting is quicker than sorting.
-    const NodeSet voters = quorums().front();
-    std::size_t past = 0;
-    voters.forEach([&](NodeId id) {
-        past +=
-            (id == m_identity.self ? own : m_status.matchIndex[id.value]) > m_status.commitIndex;
-    });
-    if (!voters.empty() && past < majorityOf(voters))
-        return;
     const Index stored = onMajority(m_status.matchIndex, own);
     if (stored <= m_status.commitIndex
         || (m_log.termAt(stored) != m_status.currentTerm && holds(Rule::CurrentTermCommit)))

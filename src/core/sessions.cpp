@@ -14,7 +14,7 @@ Verdict Raft::handle(const Message &message, const ClientRequest &request)
         redirect(message.from, command.op);
         return Verdict::NotLeader;
     }
-    if (!holds(Rule::ReadAfterCommit)) [[unlikely]]
+    if (!holds(Rule::ReadAfterCommit))
         if (const auto call = callIn(command.text); call && call->kind == Call::Kind::Get) {
             answerClient(message.from, command.op, m_machine.values.get(call->key));
             return Verdict::Plain;
@@ -22,13 +22,13 @@ Verdict Raft::handle(const Message &message, const ClientRequest &request)
     const bool remembers = holds(Rule::Sessions);
     const auto &sessions = m_machine.sessions;
     if (const auto session = sessions.find(command.client);
-        remembers && session != sessions.end() && session->second.op >= command.op) [[unlikely]] {
+        remembers && session != sessions.end() && session->second.op >= command.op) {
         const bool latest = session->second.op == command.op;
         answerClient(message.from, command.op, latest ? session->second.answer : std::string());
         return Verdict::Repeated;
     }
     if (const auto open = leader->open.find(command.client);
-        remembers && open != leader->open.end() && open->second.first >= command.op) [[unlikely]] {
+        remembers && open != leader->open.end() && open->second.first >= command.op) {
         leader->waiting.emplace(open->second.second, message.from);
         return Verdict::Repeated; // it stands in the log; the answer comes with its commit
     }
@@ -37,7 +37,7 @@ Verdict Raft::handle(const Message &message, const ClientRequest &request)
             takeRead(message.from, command.op, std::move(call->key));
             return Verdict::Plain;
         }
-    if (isHandingOver()) [[unlikely]] {
+    if (isHandingOver()) {
         send(message.from, ClientReply{command.op, Outcome::Redirect, {}, std::nullopt});
         return Verdict::HandingOver;
     }

@@ -402,7 +402,7 @@ bool writeServer(ByteWriter &out, ServerState &before, const Server &now, std::u
         }
     }
     const auto mark = [&](std::uint32_t bit, bool hasChanged) {
-        if (hasChanged) [[unlikely]]
+        if (hasChanged)
             seldom |= bit;
     };
     mark(kProgress, hasPeerChanged(old, status));

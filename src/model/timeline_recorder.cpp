@@ -359,7 +359,7 @@ FlightState TimelineRecorder::describe(const SentFacts &sent)
     flight.sent = sent.sent;
     flight.arrives = sent.arrives.value_or(Instant::never());
     flight.doomed = sent.doomed;
-    if (describeBody(message, flight)) [[likely]]
+    if (describeBody(message, flight))
         return flight;
     flight.kind = MessageKind::Odd;
     flight.a = static_cast<std::uint32_t>(m_oddMessages.size());

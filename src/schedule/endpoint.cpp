@@ -30,7 +30,7 @@ std::variant<Raft, Client> coreOf(const EndpointStart &start)
 ServerFacts &freshFacts(Turn &turn)
 {
     auto *facts = std::get_if<ServerFacts>(&turn.facts);
-    if (!facts) [[unlikely]]
+    if (!facts)
         return turn.facts.emplace<ServerFacts>();
     facts->save.reset();
     return *facts;
@@ -136,7 +136,7 @@ void Endpoint::step(Input input, const EventKey &key, Instant at, Turns &turns)
                     facts.save->logFrom = from;
                 raft->step(Saved{}, local(at), effects);
             }
-            if (facts.save && !facts.save->state && raft->options().diskMayDiffer()) [[unlikely]]
+            if (facts.save && !facts.save->state && raft->options().diskMayDiffer())
                 facts.save->state = raft->persistent();
         }
     } else if constexpr (std::is_constructible_v<ClientInput, Input>) {

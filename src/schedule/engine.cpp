@@ -240,19 +240,19 @@ Result<bool> Engine::step(Instant before)
         return ready.error();
     m_frames.clear();
     const auto due = takeLost(before);
-    if (!due) [[unlikely]] {
+    if (!due) {
         for (const Schedule::Due &lost : m_frames)
             m_run.schedule.putBack(lost);
         return false;
     }
-    if (m_orders.size() != 1) [[unlikely]]
+    if (m_orders.size() != 1)
         m_orders.resize(1); // the order of the step before is used again
     Order &next = m_orders.front();
     next.endpoint = due->key.endpoint;
     next.now = std::max(m_run.now, due->key.instant);
     next.isBrief = m_sinks.empty();
     next.discards.clear();
-    if (!m_discards[next.endpoint.value].empty()) [[unlikely]]
+    if (!m_discards[next.endpoint.value].empty())
         next.discards.swap(m_discards[next.endpoint.value]);
     if (due->key.kind == EventKind::Timer) {
         next.work = TakeTimer{due->key};
@@ -313,9 +313,9 @@ std::optional<Schedule::Due> Engine::takeLost(Instant before)
 /// down when it was sent, even if it has been restarted since.
 std::optional<DropReason> Engine::lossOnArrival(const Flight &flight) const
 {
-    if (flight.doomed) [[unlikely]]
+    if (flight.doomed)
         return DropReason::Crash;
-    if (!m_run.links.isUp(flight.message->from, flight.message->to)) [[unlikely]]
+    if (!m_run.links.isUp(flight.message->from, flight.message->to))
         return DropReason::Partition;
     return std::nullopt;
 }
@@ -341,7 +341,7 @@ Result<Done> Engine::carryOut(bool scheduled)
     m_round.turns.clear();
     m_round.failures.clear();
     if (!m_orders.empty())
-        if (auto taken = takeTurns(m_orders, m_round); !taken) [[unlikely]] {
+        if (auto taken = takeTurns(m_orders, m_round); !taken) {
             m_broken = taken.error();
             return taken;
         }
@@ -404,7 +404,7 @@ Result<Done> Engine::getReady()
 
 Result<Done> Engine::flushLedger()
 {
-    if (m_newRows.empty()) [[likely]]
+    if (m_newRows.empty())
         return Done{};
     if (auto written = writeLedger(m_newRows); !written)
         return written; // the rows wait, and time with them

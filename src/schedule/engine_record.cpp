@@ -122,7 +122,7 @@ void Engine::recordFacts(const Turn &turn, const ServerFacts &facts)
     }
     if (m_run.isReconfigured || server.log.members())
         noteMembers(server);
-    if (facts.save && m_run.options[id.value].diskMayDiffer()) [[unlikely]]
+    if (facts.save && m_run.options[id.value].diskMayDiffer())
         m_run.onDisk[id.value] =
             facts.save->state
                 ? *facts.save->state

@@ -50,7 +50,7 @@ Schedule::Schedule(std::uint64_t seed) : m_seed(seed), m_latencySeed(hashOf(seed
 void Schedule::setTimer(NodeId endpoint, Instant due)
 {
     m_noTimerBefore = std::min(m_noTimerBefore, due);
-    if (!std::exchange(m_timers[endpoint.value], due).isNever()) [[likely]]
+    if (!std::exchange(m_timers[endpoint.value], due).isNever())
         return; // it is listed already
     const auto place = std::lower_bound(m_endpoints.begin(), m_endpoints.end(), endpoint);
     if (place == m_endpoints.end() || *place != endpoint)
@@ -88,7 +88,7 @@ void Schedule::drawArrival(Flight &flight, const LinkTraits &traits, Instant now
     Instant due =
         now + latencyOf(drawFor(m_latencySeed, m.from, m.to, flight.sequence, flight.copy), traits);
     flight.reordered = traits.reorder > 0 && happens(hash(Draw::Reordering), traits.reorder);
-    if (flight.reordered) [[unlikely]] {
+    if (flight.reordered) {
         const auto stretch = traits.longReorder ? kLongReorderStretch : kReorderStretch;
         due =
             due + Duration{scaled(hash(Draw::ReorderLatency), 0, traits.delayMax.micros * stretch)};
@@ -119,7 +119,7 @@ Schedule::Handle Schedule::add(Flight flight)
 
 Flight &Schedule::newFlight()
 {
-    if (m_free.empty()) [[unlikely]] {
+    if (m_free.empty()) {
         m_free.push_back(static_cast<std::uint32_t>(m_slots.size()));
         m_slots.emplace_back();
     }
@@ -134,7 +134,7 @@ Schedule::Handle Schedule::addNew()
     slot.used = true;
     ++m_count;
     const Handle handle{place, slot.generation};
-    if (slot.flight.copy > 0) [[unlikely]] {
+    if (slot.flight.copy > 0) {
         auto [copies, isNew] = m_copies.try_emplace(bytesName(slot.flight));
         copies->second.alive += isNew ? 2 : 1;
         copies->second.last = std::max(copies->second.last, slot.flight.copy);
@@ -234,7 +234,7 @@ bool Schedule::releaseName(Handle handle)
 {
     Flight &flight = m_slots[handle.slot].flight;
     flight.released = true;
-    if (m_copies.empty()) [[likely]]
+    if (m_copies.empty())
         return true;
     const auto copies = m_copies.find(bytesName(flight));
     if (copies == m_copies.end())
@@ -255,9 +255,9 @@ void Schedule::tidyTop()
 {
     while (!m_heap.empty()) {
         const Item &top = m_heap.front();
-        if (!isCurrent(top)) [[unlikely]] {
+        if (!isCurrent(top)) {
             pop();
-        } else if (isPaused(top.key.endpoint)) [[unlikely]] {
+        } else if (isPaused(top.key.endpoint)) {
             m_parked[top.key.endpoint.value].push_back(top);
             pop();
         } else {
@@ -286,7 +286,6 @@ std::optional<Schedule::Due> Schedule::next(Instant before)
 {
     tidyTop();
     if (!m_heap.empty() && m_heap.front().key.instant < std::min(before, m_noTimerBefore))
-        [[likely]]
         return Due{m_heap.front().key, m_heap.front().handle};
     std::optional<Due> best = nextTimer(before - Duration{1});
     m_noTimerBefore = best ? best->key.instant : before;

@@ -102,7 +102,7 @@ private:
         bool operator>(const Item &other) const
         {
             // Most differ in their instant, which is looked at in less time than the whole key.
-            if (key.instant != other.key.instant) [[likely]]
+            if (key.instant != other.key.instant)
                 return key.instant.micros > other.key.instant.micros;
             return key > other.key;
         }

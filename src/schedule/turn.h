@@ -87,7 +87,7 @@ public:
     /// A turn to be filled in, with no notes and no sends.
     Turn &add()
     {
-        if (m_count == m_all.size()) [[unlikely]]
+        if (m_count == m_all.size())
             m_all.emplace_back();
         Turn &turn = m_all[m_count++];
         turn.notes.clear();
