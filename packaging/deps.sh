@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what building Flotilla needs and this machine lacks; with everything there it touches no
-# network. Usage: packaging/deps.sh [pack|tests|soak|web|browsers]: what packing, the test suite, the long tests, the page
-# for browsers or its test need too.
+# network. Usage: packaging/deps.sh [pack|tests|ci|soak|web|browsers]: what packing, the test suite, .ci/run, the long
+# tests, the page for browsers or its test need too.
 set -euo pipefail
 
 # The versions that matter, in one place. CMakeLists.txt asks for the same.
@@ -44,12 +44,15 @@ LIST
         printf '%s\n' "Xvfb xvfb" "openbox openbox" "dbus-run-session dbus-daemon dbus" \
             "- at-spi2-core" "- gir1.2-atspi-2.0" "- python3-gi" \
             "desktop-file-validate desktop-file-utils" "appstreamcli appstream" \
-            "x86_64-w64-mingw32-g++-posix g++-mingw-w64-x86-64-posix" "clang++ clang" "- libc++-dev" \
-            "clang-format clang-format" "clang-tidy clang-tidy" \
             "- libsqlite3-dev" "go golang-go" "etcd etcd-server" "openssl openssl"
     fi
+    if [ "$purpose" = ci ] || [ "$purpose" = soak ]; then
+        printf '%s\n' "x86_64-w64-mingw32-g++-posix g++-mingw-w64-x86-64-posix" "clang++ clang" "- libc++-dev" \
+            "- libclang-rt-dev" "llvm-symbolizer llvm" \
+            "clang-format clang-format" "clang-tidy clang-tidy"
+    fi
     if [ "$purpose" = soak ]; then
-        printf '%s\n' "sqlite3 sqlite3" "clang++ clang" "xdotool xdotool" "xvfb-run xvfb" "xauth xauth" \
+        printf '%s\n' "sqlite3 sqlite3" "xdotool xdotool" "xvfb-run xvfb" "xauth xauth" \
             "wine wine" "tclsh tcl" "dpkg-source dpkg-dev" "makensis nsis" "import imagemagick"
     fi
 }
@@ -68,13 +71,16 @@ LIST
     if [ -n "${WAYLAND_DISPLAY-}" ] && [ -z "${DISPLAY-}" ]; then
         echo "- qt6-qtwayland"
     fi
-    if [ "$purpose" = tests ] || [ "$purpose" = soak ]; then
-        printf '%s\n' "- libasan" "- libubsan" "- libtsan" "Xvfb xorg-x11-server-Xvfb" \
+    if [[ $purpose =~ ^(tests|ci|soak)$ ]]; then
+        printf '%s\n' "- libtsan" "Xvfb xorg-x11-server-Xvfb" \
             "openbox openbox" "dbus-run-session dbus-daemon" "- at-spi2-core" "- python3-gobject" \
             "- sqlite-devel"
     fi
+    if [ "$purpose" = ci ] || [ "$purpose" = soak ]; then
+        printf '%s\n' "clang++ clang" "- compiler-rt"
+    fi
     if [ "$purpose" = soak ]; then
-        printf '%s\n' "sqlite3 sqlite" "clang++ clang" "- compiler-rt" "xdotool xdotool"
+        printf '%s\n' "sqlite3 sqlite" "xdotool xdotool"
     fi
 }
 wanted_pacman() {
@@ -91,12 +97,15 @@ LIST
     if [ -n "${WAYLAND_DISPLAY-}" ] && [ -z "${DISPLAY-}" ]; then
         echo "- qt6-wayland"
     fi
-    if [ "$purpose" = tests ] || [ "$purpose" = soak ]; then
+    if [[ $purpose =~ ^(tests|ci|soak)$ ]]; then
         printf '%s\n' "Xvfb xorg-server-xvfb" "openbox openbox" "dbus-run-session dbus" \
             "- at-spi2-core" "- python-gobject"
     fi
+    if [ "$purpose" = ci ] || [ "$purpose" = soak ]; then
+        printf '%s\n' "clang++ clang" "- compiler-rt"
+    fi
     if [ "$purpose" = soak ]; then
-        printf '%s\n' "sqlite3 sqlite" "clang++ clang" "- compiler-rt" "xdotool xdotool"
+        printf '%s\n' "sqlite3 sqlite" "xdotool xdotool"
     fi
 }
 wanted_brew() {

@@ -24,9 +24,6 @@ target_include_directories(flotilla_test_settings INTERFACE .)
 target_link_libraries(flotilla_test_settings INTERFACE flotilla_settings Qt6::Test)
 target_compile_definitions(flotilla_test_settings INTERFACE
     FLOTILLA_SOURCE_DIR="${CMAKE_SOURCE_DIR}" FLOTILLA_CLI="$<TARGET_FILE:flotilla-cli>")
-if(NOT MSVC) # A test's own code takes longer to optimise than to run.
-    target_compile_options(flotilla_test_settings INTERFACE -O0)
-endif()
 if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8 AND NOT MSVC) # QTRY_VERIFY narrows its own timeout
     target_compile_options(flotilla_test_settings INTERFACE -Wno-conversion)
 endif()
@@ -78,7 +75,12 @@ if(FLOTILLA_TESTS_TOGETHER) # build/together.h explains it
     # g++ takes the unnamed namespace of an included test for that of a header.
     target_compile_options(flotilla-tests PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
     target_link_libraries(flotilla-tests PRIVATE flotilla_mixing ${window_libraries})
-    add_dependencies(flotilla-tests flotilla-cli)
+    if(NOT MSVC) # A test's own code takes longer to optimise than to run.
+        target_compile_options(flotilla-tests PRIVATE -O0)
+    endif()
+    if("${tests}" MATCHES "cli/")
+        add_dependencies(flotilla-tests flotilla-cli)
+    endif()
 endif()
 
 # flotilla_test_program(TARGET FOLDER SOURCE): a program of one test, linked with the code that its folder tests.
@@ -151,20 +153,16 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
         "${CMAKE_CURRENT_SOURCE_DIR}/gui/atspi.py" "$<TARGET_FILE:flotilla>")
     set_tests_properties(gui/atspi PROPERTIES LABELS gui TIMEOUT 300)
 
-    # What differs between systems, read by compilers like theirs; `tests/soak.sh elsewhere` reads all.
+    # Checks for contributors, which only `ctest --preset lint` runs. They need a finished build.
+    set(scripts "${CMAKE_CURRENT_SOURCE_DIR}/build")
+    add_test(NAME build/added_files COMMAND "${SYSTEM_PYTHON}" "${scripts}/added_files.py" "${CMAKE_BINARY_DIR}")
+    add_test(NAME build/alone COMMAND "${SYSTEM_PYTHON}" "${scripts}/alone.py" "${CMAKE_BINARY_DIR}")
     foreach(system windows macos)
-        add_test(NAME build/${system} COMMAND "${SYSTEM_PYTHON}"
-            "${CMAKE_CURRENT_SOURCE_DIR}/build/elsewhere.py" "${CMAKE_BINARY_DIR}" ${system})
-        set_tests_properties(build/${system} PROPERTIES LABELS build TIMEOUT 300 SKIP_RETURN_CODE 77)
+        add_test(NAME build/${system}
+            COMMAND "${SYSTEM_PYTHON}" "${scripts}/elsewhere.py" "${CMAKE_BINARY_DIR}" ${system})
     endforeach()
-
-    add_test(NAME build/alone COMMAND "${SYSTEM_PYTHON}"
-        "${CMAKE_CURRENT_SOURCE_DIR}/build/alone.py" "${CMAKE_BINARY_DIR}")
-    set_tests_properties(build/alone PROPERTIES LABELS build TIMEOUT 2400 SKIP_RETURN_CODE 77)
-
-    add_test(NAME build/added_files COMMAND "${SYSTEM_PYTHON}"
-        "${CMAKE_CURRENT_SOURCE_DIR}/build/added_files.py" "${CMAKE_BINARY_DIR}")
-    set_tests_properties(build/added_files PROPERTIES LABELS build TIMEOUT 2400 SKIP_RETURN_CODE 77)
+    set_tests_properties(build/added_files build/alone build/windows build/macos PROPERTIES
+        LABELS lint TIMEOUT 2400 SKIP_RETURN_CODE 77)
 
     # Runs every command and example of the documentation, and follows every link.
     add_test(NAME build/pages COMMAND "${SYSTEM_PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/build/pages.py"

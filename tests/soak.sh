@@ -5,20 +5,16 @@ set -euo pipefail
 
 # Painting is shared out by Qt's own pool of threads, and between the window and the conductor its own queue
 # carries the values: the thread sanitizer sees neither's locks.
-threaded=(link store node cluster scenario cli)
+threaded='^(link|store|node|input|scenario|storage|cluster|player|session|builtin|cli)/'
 parts=(asan tsan determinism swarm mixing snapshot fuzz disk kill9 clients serve monkeys past close elsewhere etcd windows web)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 release=$root/build/release
 
-suite_under() { # preset, layer ..
-    local preset=$1
-    shift
-    cmake -S "$root" --preset "$preset" -DBUILD_TESTING=ON -DFLOTILLA_TESTS_TOGETHER=ON
-    cmake --build "$root/build/$preset" --target "${@/#/tests-}"
-    local labels
-    labels=$(IFS='|' && echo "$*")
-    (cd "$root" && ctest --preset "$preset" -L "^($labels)\$")
+suite_under() { # preset, regular expression of its tests
+    cmake -S "$root" --preset "$1" -DBUILD_TESTING=ON "-DFLOTILLA_TESTS=$2"
+    cmake --build "$root/build/$1"
+    (cd "$root" && ctest --preset "$1" -R '/(tst_|race_)')
 }
 
 build_release() { # target ..
@@ -41,8 +37,8 @@ failed=()
 for part in "$@"; do
     echo "== $part"
     case $part in
-    asan) suite_under asan core trace schedule explore picture gui "${threaded[@]}" || failed+=("$part") ;;
-    tsan) suite_under tsan "${threaded[@]}" || failed+=("$part") ;;
+    asan) suite_under asan . || failed+=("$part") ;;
+    tsan) suite_under tsan "$threaded" || failed+=("$part") ;;
     determinism)
         build_release flotilla-cli tst_determinism
         all_of cluster/tst_determinism || failed+=("$part") # random runs, 20 seeds, either grant

@@ -8,7 +8,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 } # tests/build/added_files.py compares with an older commit
-      - run: tests/run.sh
+      - run: .ci/run
       - run: packaging/run.sh --cli run resources/scenarios/walkthrough.flotilla # README's first command
       - run: sudo apt-get install -y rpm lintian file
       - run: packaging/pack.sh
@@ -24,7 +24,7 @@ jobs:
       - uses: actions/upload-artifact@v7
         with: { name: linux, path: "build/release/packages/*lotilla*" }
 
-  dev: # compiles and links each file separately; tests/run.sh uses large units
+  dev: # compiles and links each file separately; tests/run.sh uses a unity build
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
@@ -37,9 +37,8 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: packaging/deps.sh tests
-      - run: cmake --preset release -DBUILD_TESTING=ON -DFLOTILLA_WERROR=OFF
-      - run: cmake --build build/release
-      - run: ctest --preset release
+      - run: cmake --preset quick -DFLOTILLA_WERROR=OFF
+      - run: tests/run.sh
       - run: packaging/pack.sh
       - uses: actions/upload-artifact@v7
         with: { name: macos, path: "build/release/packages/*.dmg" }
@@ -50,9 +49,11 @@ jobs:
       - uses: actions/checkout@v6
       - uses: jurplel/install-qt-action@v4 # with the compiler that tests/build/elsewhere.py reads the code with
         with: { version: 6.8.3, arch: win64_mingw, tools: tools_mingw1310 }
-      - run: cmake --preset release -DBUILD_TESTING=ON -DFLOTILLA_WERROR=OFF -DCMAKE_CXX_COMPILER=g++
-      - run: cmake --build build/release
-      - run: ctest --preset release
+      - run: cmake --preset quick -DFLOTILLA_WERROR=OFF -DCMAKE_CXX_COMPILER=g++
+      - run: cmake --build build/quick
+      - run: ctest --preset quick
+      - run: packaging/build.sh -DCMAKE_CXX_COMPILER=g++
+        shell: bash
       - run: choco install nsis -y --no-progress # makes the installer
       - run: cd build/release && cpack
       - uses: actions/upload-artifact@v7

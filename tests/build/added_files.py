@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Reads the C++ files that were added since BASE with clang-format and clang-tidy. Older files are left alone.
+"""Reads the C++ files that were added since BASE with clang-format and clang-tidy. Older files are left alone,
+also if they were moved.
 
 Usage: added_files.py BUILD [FILE ..]; with files, only these. BUILD is a folder that has been built, for the headers
 that are made there."""
@@ -20,7 +21,6 @@ FORMAT_VERSION = "version 14."  # others break some lines elsewhere
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 ANY_INCLUDE = re.compile(r'^#include (<[^>]+>|"[^"]+\.h")', re.MULTILINE)
 SKIPPED = 77
-SOURCES_AT_ONCE = 24
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 
@@ -30,13 +30,27 @@ def git(*arguments: str) -> str | None:
     return done.stdout if done.returncode == 0 else None
 
 
+def old_paths() -> set[str]:
+    """Returns all paths that the files of BASE have had. Moves are followed commit by commit, since a file that
+    was moved and then edited may have too little in common with its first version."""
+    options = ["--find-renames", "-l0", "--diff-filter=R", "--name-status", "--format="]
+    moves = (git("log", "--reverse", "--topo-order", *options, f"{BASE}..HEAD") or "") + (
+        git("diff", *options, "HEAD") or "")
+    old = set((git("ls-tree", "-r", "--name-only", BASE) or "").splitlines())
+    for move in filter(None, moves.splitlines()):
+        _, before, after = move.split("\t")
+        if before in old:
+            old.add(after)
+    return old
+
+
 def added_files() -> list[str] | None:
     """Returns the paths of the added files, uncommitted ones included, or None if git does not know BASE."""
     committed = git("diff", "--find-renames", "--diff-filter=A", "--name-only", BASE, "--", "src", "tests")
     if committed is None:
         return None
     new = git("ls-files", "--others", "--exclude-standard", "--", "src", "tests") or ""
-    return sorted({name for name in (committed + new).splitlines() if name.endswith((".cpp", ".h"))})
+    return sorted({name for name in (committed + new).splitlines() if name.endswith((".cpp", ".h"))} - old_paths())
 
 
 def format_complaints(files: list[str]) -> str:
@@ -49,19 +63,24 @@ def format_complaints(files: list[str]) -> str:
     return done.stderr
 
 
+def is_test(name: str) -> bool:
+    return os.path.basename(name).startswith("tst_")
+
+
 def joined(names: list[str]) -> str:
     """Returns a source file that includes all of these. Tests each have a main() and much else of the same name, so
     they get a namespace each, after the headers that they include."""
     lines = [f'#include "{name}" // NOLINT(bugprone-suspicious-include)' for name in names]
-    if not os.path.relpath(names[0], ROOT).startswith("tests"):
+    if not is_test(names[0]):
         return "\n".join(lines) + "\n"
     # What moc's output includes since Qt 6.5.
     headers = dict.fromkeys(["<QtCore/qtmochelpers.h>", "<QtCore/qxptype_traits.h>"])
     for name in names:
         with open(name, encoding="utf-8") as file:
-            headers |= dict.fromkeys(ANY_INCLUDE.findall(file.read()))
+            for header in ANY_INCLUDE.findall(file.read()):
+                beside = os.path.join(os.path.dirname(name), header.strip('"'))
+                headers[f'"{beside}"' if os.path.isfile(beside) else header] = None
     return "\n".join([f"#if __has_include({header})\n#include {header}\n#endif" for header in headers]
-                     + ["#undef Q_DECLARE_METATYPE", "#define Q_DECLARE_METATYPE(type)"]
                      + [f"namespace test{i} {{\n{line}\n}}" for i, line in enumerate(lines)]) + "\n"
 
 
@@ -70,11 +89,9 @@ def tidy_complaints(sources: list[Source], files: list[str]) -> str:
 
     Most of the time goes into headers of Qt and the standard library, so sources with the same flags are read as one.
     If two of them use the same name, so that they don't compile together, each half is read by itself."""
-    heaps: dict[str, list[Source]] = {}
-    moc_folders = sorted({flag for source in sources for flag in source.flags if flag.endswith("_moc")})
-    for source in sources:  # the programs of a layer's tests differ in these folders only
-        flags = [flag for flag in source.flags if flag not in moc_folders] + moc_folders
-        heaps.setdefault(" ".join(flags), []).append(source._replace(flags=flags))
+    heaps: dict[tuple[bool, str], list[Source]] = {}
+    for source in sources:
+        heaps.setdefault((is_test(source.file), " ".join(source.flags)), []).append(source)
     with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(2) as pool:
         only = json.dumps([{"name": os.path.basename(name)} for name in files])
 
@@ -94,8 +111,7 @@ def tidy_complaints(sources: list[Source], files: list[str]) -> str:
                 return read(heap[:len(heap) // 2]) + read(heap[len(heap) // 2:])
             return re.sub(r"^\d+ warnings? generated\.\n", "", done.stdout, flags=re.MULTILINE) if done.returncode else ""
 
-        parts = [heap[i:i + SOURCES_AT_ONCE] for heap in heaps.values() for i in range(0, len(heap), SOURCES_AT_ONCE)]
-        return "".join(pool.map(read, parts))
+        return "".join(pool.map(read, sorted(heaps.values(), key=len, reverse=True)))
 
 
 def sources_for(files: list[str], build: str) -> list[Source]:
@@ -123,7 +139,7 @@ def main(build: str, *chosen: str) -> int:
               " (fetch it with `git fetch --unshallow`).")
         return SKIPPED
     if not shutil.which("clang-tidy"):
-        print("Added files are not checked: clang-tidy is not installed (packaging/deps.sh tests installs it).")
+        print("Added files are not checked: clang-tidy is not installed (packaging/deps.sh ci installs it).")
         return SKIPPED
     complaints = ""
     if files:

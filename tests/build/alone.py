@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
-"""Checks that the source files of the dev preset compile alone. In a large unit, a file can use a header that only
+"""Checks that the source files compile alone. In a unity build, a file can use a header that only
 another file includes.
 
-clang reads each file with the flags of the dev preset, and generates no code. Most of that time would go into headers,
+clang reads each file with the flags of its target, and generates no code. Most of that time would go into headers,
 so files share precompiled ones. These form a tree: a file gets only headers that it includes anyway.
 
 Usage: alone.py BUILD [all | FILE ..]. By default, it reads at most MOST_FILES files that have not passed in their
-current state, the most recently changed first. BUILD/alone has the dev configuration and the list of passed files."""
+current state, the most recently changed first. BUILD is a folder that has been built; BUILD/alone.txt lists
+the passed files."""
 
 import functools
 import hashlib
@@ -28,7 +29,6 @@ MOST_FILES = 160  # up to five minutes of CPU time
 RECENT_COMMITS = 300
 DIRECTIVE = re.compile(r'^[ \t]*#[ \t]*(if|endif|include[ \t]*[<"]([^>"]+)[>"])', re.MULTILINE)
 GUARD = re.compile(r"\A[^#]*#ifndef (\w+)\s+#define \1\s")
-GENERATED = re.compile(r"^([^/\s]\S*(?:\.moc|/moc/\w+\.inc|/ui_\w+\.h)): CUSTOM_COMMAND$", re.MULTILINE)
 # These warnings mean that the linker will miss a definition.
 COMPILER = ["clang++", "-Wno-everything", "-Werror=undefined-inline", "-Werror=undefined-internal"]
 
@@ -204,7 +204,8 @@ def git(*arguments: str) -> str:
 def ages_of_changes() -> dict[str, int]:
     """Returns by path how many commits ago a source file has changed, or a header has lost an #include or a
     forward declaration. Uncommitted changes have the age 0."""
-    options = ["-U0", "--no-prefix", "--no-color", "--no-ext-diff", "--", "src", "tests/*.cpp", "tests/*.h"]
+    options = ["-U0", "--no-prefix", "--no-color", "--no-ext-diff", "--find-renames",
+               "--", "src", "tests/*.cpp", "tests/*.h"]
     history = git("diff", "HEAD", *options) + git("log", f"-{RECENT_COMMITS}", "-p", "--format=commit", *options)
     new = git("ls-files", "--others", "--exclude-standard", "--", "src", "tests")
     ages = {os.path.join(ROOT, name): 0 for name in new.splitlines()}
@@ -235,30 +236,12 @@ def fingerprint(unit: Unit) -> str:
     return hashlib.sha256("\0".join([*unit.source.flags, *paths, *map(text_of, paths)]).encode()).hexdigest()
 
 
-def configure(build: str) -> str:
-    """Returns the folder of a dev build with the Qt of `build`, in which moc and uic have run."""
-    folder = os.path.join(build, "alone")
-    with open(os.path.join(build, "CMakeCache.txt"), encoding="utf-8") as cache:
-        options = ["-D" + line.strip() for line in cache if line.startswith(("Qt6_DIR:", "CMAKE_PREFIX_PATH:"))]
-    subprocess.run(["cmake", "-S", ROOT, "--preset", "dev", "-B", folder, "-DBUILD_TESTING=ON", *options],
-                   check=True, stdout=subprocess.DEVNULL)
-    targets = subprocess.check_output(["ninja", "-C", folder, "-t", "targets", "all"], text=True)
-    generated = GENERATED.findall(targets)
-    for name in generated:
-        os.makedirs(os.path.dirname(os.path.join(folder, name)), exist_ok=True)
-    # ninja would build the libraries of a test before it runs moc for the test.
-    commands = subprocess.check_output(["ninja", "-C", folder, "-t", "commands", "-s", *generated])
-    subprocess.run(["sh", "-e"], input=commands, check=True)
-    return folder
-
-
 def main(build: str, *chosen: str) -> int:
     if not shutil.which(COMPILER[0]):
-        print("The files are not checked: clang is not installed (packaging/deps.sh tests installs it).")
+        print("The files are not checked: clang is not installed (packaging/deps.sh ci installs it).")
         return SKIPPED
-    folder = configure(os.path.abspath(build))
-    units = [unit_of(source) for source in sources_of(folder, with_moc=True)]
-    record = os.path.join(folder, "passed.txt")
+    units = [unit_of(source) for source in sources_of(os.path.abspath(build))]
+    record = os.path.join(build, "alone.txt")
     with open(record, "a+", encoding="utf-8") as file:
         file.seek(0)
         passed = set(file.read().split())

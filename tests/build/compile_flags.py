@@ -7,7 +7,7 @@ import shlex
 from typing import Any, NamedTuple
 
 INCLUDED = re.compile(r'^\s*#include "(/[^"]+\.cpp)"', re.MULTILINE)
-ONLY_GCC = ("--param", "-finline-")
+ONLY_GCC = ("--param", "-fprofile-")
 
 
 class Source(NamedTuple):
@@ -16,20 +16,17 @@ class Source(NamedTuple):
     file: str
     directory: str
     flags: list[str]
-    precompiled: str | None  # the header that the compiler reads first
 
 
-def sources_of(build: str, with_moc: bool = False) -> list[Source]:
+def sources_of(build: str) -> list[Source]:
     """Returns the files of src/ and tests/ that are compiled in this folder. Files that are joined into a larger
-    unit get the flags of that unit. Compiler, output and precompiled header are left out of the flags.
-    with_moc adds the generated files that include the output of moc."""
+    unit get the flags of that unit. Compiler and output are left out of the flags."""
     with open(os.path.join(build, "compile_commands.json"), encoding="utf-8") as file:
         entries = json.load(file)
     sources: dict[str, Source] = {}
     for entry in entries:
-        is_moc = entry["file"].endswith("_moc.cpp")
-        for name in [entry["file"]] if with_moc and is_moc else _files_of(entry, build):
-            sources.setdefault(name, Source(name, entry["directory"], *_flags_of(entry)))
+        for name in _files_of(entry, build):
+            sources.setdefault(name, Source(name, entry["directory"], _flags_of(entry)))
     return list(sources.values())
 
 
@@ -43,17 +40,14 @@ def _files_of(entry: dict[str, Any], build: str) -> list[str]:
         return [included for included in INCLUDED.findall(file.read()) if not included.startswith(build + os.sep)]
 
 
-def _flags_of(entry: dict[str, Any]) -> tuple[list[str], str | None]:
+def _flags_of(entry: dict[str, Any]) -> list[str]:
     words = shlex.split(entry["command"])
     words = words[next(i for i, word in enumerate(words) if word.startswith("-")):]
     flags: list[str] = []
-    header = None
     while words:
         word = words.pop(0)
-        if word == "-include":
-            header = words.pop(0)
-        elif word == "-o":
+        if word == "-o":
             words.pop(0)
-        elif word not in ("-c", "-Winvalid-pch", entry["file"]) and not word.startswith(ONLY_GCC):
+        elif word not in ("-c", entry["file"]) and not word.startswith(ONLY_GCC):
             flags.append(word)
-    return flags, header
+    return flags

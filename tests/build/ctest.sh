@@ -28,5 +28,5 @@ awk '
     /^(FAIL!|QFATAL|SUMMARY:|AssertionError)|^ +(Loc: |File ".*", line )|: (runtime )?error: / && shown++ < 6 {
         print test ": " substr($0, 1, 200)
     }
-' "$home/ctest.log" | tail -n 30
+' "$home/ctest.log" | tail -n 12
 exit 1

@@ -9,7 +9,6 @@ import os
 import re
 import subprocess
 import sys
-import tempfile
 from concurrent.futures import ThreadPoolExecutor
 
 from compile_flags import Source, sources_of
@@ -40,7 +39,7 @@ def read(compiler, flags, file, directory):
 def main(build, system, scope="what differs"):
     compiler = COMPILERS[system]
     if not knows_the_language(compiler):
-        print(f"There is no {' '.join(compiler[:2])} here: packaging/deps.sh tests installs it.")
+        print(f"There is no {' '.join(compiler[:2])} here: packaging/deps.sh ci installs it.")
         return SKIPPED
     sources = sources_of(build)
     if system == "windows":
@@ -51,28 +50,14 @@ def main(build, system, scope="what differs"):
         sources = [source for source in sources if source.file.startswith(SOURCES)
                    and DIFFERS.search(open(source.file, encoding="utf-8").read())]
 
-    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
-        precompiled: dict[str, str] = {}
-
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
         def check(source: Source) -> str:
-            flags = source.flags
-            if source.precompiled in precompiled:
-                flags = ["-include", precompiled[source.precompiled], *flags]
-            text = read(compiler, flags, source.file, source.directory)
+            text = read(compiler, source.flags, source.file, source.directory)
             if "qwindowdefs_win.h: No such file" in text:
                 print(f"{source.file} is not read: this Qt lacks the headers of Qt GUI for Windows.")
                 return ""
             return text
 
-        if scope == "all":
-            for source in sources:
-                header = source.precompiled
-                if header and header not in precompiled:
-                    copy = precompiled[header] = os.path.join(folder, f"{len(precompiled)}.hxx")
-                    with open(copy, "w", encoding="utf-8") as file:
-                        file.write(f'#include "{header}"\n')
-                    subprocess.run([*compiler, *source.flags, "-x", "c++-header", copy, "-o", copy + ".gch"],
-                                   cwd=source.directory, check=True)
         bad = 0
         for text in pool.map(check, sources):
             bad += bool(text)

@@ -5,8 +5,7 @@ set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 bash "$root/packaging/web.sh"
-cmake -S "$root" --preset release
-cmake --build "$root/build/release" --target flotilla flotilla-cli
+bash "$root/packaging/build.sh"
 bash "$root/packaging/deps.sh" browsers
 python3 "$root/tests/soak/web/page_test.py" "$@"
 python3 "$root/tests/soak/web/figures.py" "$@"

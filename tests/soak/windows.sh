@@ -18,7 +18,7 @@ build=$folder/flotilla
 
 build_flotilla() { # target ..
     cmake -S "$root" -B "$build" -G Ninja --toolchain "$tools/toolchain.cmake" -DCMAKE_BUILD_TYPE=Release \
-        -DFLOTILLA_WERROR=OFF -DFLOTILLA_LARGE_UNITS=ON -DFLOTILLA_TESTS_TOGETHER=ON \
+        -DFLOTILLA_WERROR=OFF -DCMAKE_UNITY_BUILD=ON "-DCMAKE_CXX_FLAGS_RELEASE=-O2 -DNDEBUG" \
         -DWINDEPLOYQT_EXECUTABLE="$tools/deploy.sh"
     cmake --build "$build" --target "$@"
 }
