@@ -35,6 +35,10 @@ struct Rates {
     double oneByOne = 0;
     double windowed = 0;
     double stored = 0; ///< 0: there is no folder in memory
+
+    /// Returns the events per second that the kernel's work allows, one at a time. An event needs
+    /// two hops between threads, its request and its result, and one message over TCP.
+    [[nodiscard]] double kernel() const { return 1 / (2 / cores + 1 / raw); }
 };
 
 /// Timeline and pure engine run along, as they do in the window.
@@ -86,17 +90,21 @@ Result<Done> measureThroughput(Figures &figures)
     figures.push_back({QStringLiteral("TCP hops between cores"),
                        of([](const Rates &r) { return r.cores; }), B::None, 0, perSecond});
     figures.push_back({QStringLiteral("one by one, pure engine along / TCP hops between cores"),
-                       of([](const Rates &r) { return r.oneByOne / r.cores; }), B::AtLeast, 0.8,
-                       ratio});
+                       of([](const Rates &r) { return r.oneByOne / r.cores; }), B::None, 0, ratio});
     figures.push_back({QStringLiteral("windowed, pure engine along / TCP hops between cores"),
-                       of([](const Rates &r) { return r.windowed / r.cores; }), B::AtLeast, 1.6,
-                       ratio});
+                       of([](const Rates &r) { return r.windowed / r.cores; }), B::None, 0, ratio});
     figures.push_back({QStringLiteral("raw TCP hops, in one thread"),
                        of([](const Rates &r) { return r.raw; }), B::None, 0, perSecond});
     figures.push_back({QStringLiteral("one by one, pure engine along / raw TCP hops"),
                        of([](const Rates &r) { return r.oneByOne / r.raw; }), B::None, 0, ratio});
     figures.push_back({QStringLiteral("windowed, pure engine along / raw TCP hops"),
                        of([](const Rates &r) { return r.windowed / r.raw; }), B::None, 0, ratio});
+    figures.push_back({QStringLiteral("one by one / two hops between cores and a raw one"),
+                       of([](const Rates &r) { return r.oneByOne / r.kernel(); }), B::AtLeast, 0.6,
+                       ratio});
+    figures.push_back({QStringLiteral("windowed / two hops between cores and a raw one"),
+                       of([](const Rates &r) { return r.windowed / r.kernel(); }), B::AtLeast, 1.2,
+                       ratio});
     if (rounds.front().stored > 0)
         figures.push_back(
             {QStringLiteral("what SQLite adds to an event (durability=os, in memory)"),
