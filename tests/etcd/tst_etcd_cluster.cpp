@@ -270,9 +270,13 @@ void TestEtcdCluster::doesWhatItIsTold()
         QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isBusy(), kPatience);
     }
     QVERIFY(!run.cluster->isClientBusy(client));
-    const std::uint32_t sent = run.cluster->sentCount();
-    QTest::qWait(300); // many heartbeats long
-    QCOMPARE(run.cluster->sentCount(), sent);
+    std::uint32_t sent = 0;
+    const auto isSilent = [&] { // messages that were sent before the stop may still arrive
+        sent = run.cluster->sentCount();
+        QTest::qWait(300); // many heartbeats long
+        return run.cluster->sentCount() == sent;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isSilent(), kPatience);
     run.cluster->setSpeed(1);
     QTRY_VERIFY_WITH_TIMEOUT(run.cluster->sentCount() > sent, kPatience);
 
@@ -303,7 +307,7 @@ void TestEtcdCluster::runsAlone()
     run.ends();
 }
 
-/// Random faults for some seconds, or for FLOTILLA_ETCD_SECONDS: no message that is not understood, no member that ends
+/// 16 random faults, or faults for FLOTILLA_ETCD_SECONDS: no message that is not understood, no member that ends
 /// by itself, and every acknowledged write is read back.
 void TestEtcdCluster::survivesFaults()
 {
@@ -324,7 +328,7 @@ void TestEtcdCluster::survivesFaults()
     Faults faults(run, seed);
     QElapsedTimer clock;
     clock.start();
-    while (!clock.hasExpired(1000LL * (seconds == 0 ? 6 : seconds))) {
+    for (int i = 0; seconds == 0 ? i < 16 : !clock.hasExpired(1000LL * seconds); ++i) {
         QCOMPARE(run.cluster->contradiction().value_or("").c_str(), "");
         faults.next();
         QTest::qWait(300);

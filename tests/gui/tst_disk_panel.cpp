@@ -21,6 +21,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <ctime>
+
 using namespace flotilla;
 
 namespace {
@@ -164,18 +166,19 @@ private Q_SLOTS:
         show();
         QSignalSpy read(model(), &QAbstractItemModel::dataChanged);
         QSignalSpy inserted(model(), &QAbstractItemModel::rowsInserted);
+        QElapsedTimer since;
+        since.start();
         show();
         for (std::uint32_t i = 2; i < 60; ++i) {
             commit(i, 1, "b");
             show();
         }
-        QVERIFY(inserted.size() <= 2);
+        QVERIFY(inserted.size() <= 2 + since.elapsed() / 250); // one reading per 250 ms
         QTRY_COMPARE_WITH_TIMEOUT(model()->rowCount(), 59, 30'000);
         m_panel->hide();
         commit(60, 1, "c");
         show();
         const auto before = read.size();
-        QElapsedTimer since;
         since.start();
         QTRY_VERIFY_WITH_TIMEOUT(since.elapsed() > 400, 30'000);
         QCOMPARE(read.size(), before);
@@ -190,8 +193,7 @@ private Q_SLOTS:
             log.append({Term{1}, makeCommand("x=" + std::to_string(i), "C1", i)});
         save(0, 1, {}, log);
         show();
-        QElapsedTimer took;
-        took.start();
+        const std::clock_t before = std::clock();
         choose(QStringLiteral("S1"));
         QCOMPARE(model()->rowCount(), 100'000);
         QScrollBar *bar = view()->verticalScrollBar();
@@ -199,8 +201,9 @@ private Q_SLOTS:
             bar->setValue(static_cast<int>(qint64{bar->maximum()} * place / 100));
             QVERIFY(!view()->grab().isNull());
         }
-        qInfo("opened and scrolled through in %lld ms", took.elapsed());
-        QVERIFY(took.elapsed() < 10'000);
+        const double seconds = static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
+        qInfo("opened and scrolled through in %.2f s of CPU", seconds);
+        QVERIFY(seconds < 10);
         QCOMPARE(row(99'999).value(2), QStringLiteral("x=1"));
         QCOMPARE(row(0).value(2), QStringLiteral("x=100000"));
     }

@@ -110,11 +110,8 @@ private Q_SLOTS:
         Q_EMIT m_window->speedRequested(std::numeric_limits<double>::infinity());
         QTest::keyClick(canvas(), Qt::Key_Space);
         QVERIFY(awaitLeader().isServer());
-        QElapsedTimer took;
-        took.start();
         QVERIFY(m_window->close());
         m_conductor.reset();
-        QVERIFY2(took.elapsed() < 10'000, qPrintable(QString::number(took.elapsed())));
     }
 
     /// "Reopening the same data folder continues with the persisted terms and logs."

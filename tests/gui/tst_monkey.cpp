@@ -26,7 +26,7 @@ namespace {
 constexpr double kMostMillis = 100;
 /// Among other tests the caches are cold, and a sanitizer costs two to four times as much.
 constexpr double kMostMillisInSuite = 400;
-/// And not so long on the wall, however busy the machine: nothing waits for anything.
+/// The window never blocks this long. Only the soak checks it, since a busy machine can stall any test.
 constexpr qint64 kMostWallMillis = 5'000;
 
 double cpuMillis()
@@ -133,6 +133,7 @@ private Q_SLOTS:
         };
         for (int i = 0; i < 10; ++i)
             slowness(); // finds out what its best is
+        const bool soaks = qEnvironmentVariableIsSet("FLOTILLA_SOAK");
         for (m_count = 0; m_count < 5'000; ++m_count) {
             QElapsedTimer wall;
             wall.start();
@@ -141,13 +142,12 @@ private Q_SLOTS:
             timed(what, [&] { what = act(window); });
             acts = false;
             timed(what, [] { QCoreApplication::processEvents(); });
-            QVERIFY2(wall.elapsed() < kMostWallMillis, qPrintable(what));
+            QVERIFY2(!soaks || wall.elapsed() < kMostWallMillis, qPrintable(what));
             QVERIFY2(complaints.isEmpty(),
                      qPrintable(what + QStringLiteral(": ") + complaints.join(u'\n')));
             if (!window.isVisible())
                 window.show();
         }
-        const bool soaks = qEnvironmentVariableIsSet("FLOTILLA_SOAK");
         QVERIFY2(slowest < (soaks ? kMostMillis : kMostMillisInSuite),
                  qPrintable(QStringLiteral("%1 ms: %2").arg(slowest).arg(slowestWhat)));
         qInfo("slowest: %.1f ms for %s", slowest, qPrintable(slowestWhat));

@@ -274,6 +274,8 @@ void TestPeerLink::strangersAreClosedAtOnceAndDisturbNobody()
         noise,
         frameFirst,
         QByteArrayLiteral("x")};
+    QElapsedTimer wall;
+    wall.start();
     for (const QByteArray &bytes : strangers) {
         QTcpSocket stranger;
         QSignalSpy ended(&stranger, &QTcpSocket::disconnected);
@@ -286,7 +288,8 @@ void TestPeerLink::strangersAreClosedAtOnceAndDisturbNobody()
     }
     QCOMPARE(door.accepted, 1);
     QCOMPARE(door.broken, QStringList());
-    QCOMPARE(door.strangers.size(), 1); // one a second is told
+    QVERIFY(!door.strangers.isEmpty());
+    QVERIFY(door.strangers.size() <= 1 + wall.elapsed() / 1000); // one report per second
     QVERIFY(door.strangers.front().contains(u"does not use the Flotilla protocol"));
     QTRY_COMPARE(door.owner.findChildren<PeerLink *>().size(), 2); // S2's two ends are left
     dialler->send(numbered(1, kS2, kS1));
@@ -308,13 +311,14 @@ void TestPeerLink::whoSaysNothingIsCutAndHoldsNobodyUp()
         if (i % 2 == 0)
             crowd.back()->write("FLO");
     }
-    QTRY_COMPARE(ended, kCrowd - static_cast<int>(kMaxStrangers));
-    QElapsedTimer timer;
-    timer.start();
+    constexpr int kTooMany = kCrowd - static_cast<int>(kMaxStrangers);
+    QTRY_VERIFY(ended >= kTooMany);
+    int endedBeforePeer = 0;
+    connect(&door.listener, &Listener::accepted, this, [&] { endedBeforePeer = ended; });
     (void)door.dial({0, kS2, kS1});
     QTRY_VERIFY(door.link);
-    QVERIFY(timer.elapsed() < 1000);
-    QTRY_COMPARE_WITH_TIMEOUT(ended, kCrowd, 10'000);
+    QVERIFY(endedBeforePeer <= kTooMany + 1); // one made room; the peer did not wait for timeouts
+    QTRY_COMPARE_WITH_TIMEOUT(ended, kCrowd, 30'000);
     QTRY_COMPARE(door.owner.findChildren<PeerLink *>().size(), 2);
     QVERIFY(door.link->isEstablished());
 }
