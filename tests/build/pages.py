@@ -70,7 +70,7 @@ class Reader:
         self.folder = folder
         self.output = ""
         self.servers: list[subprocess.Popen[bytes]] = []
-        programs = folder / "build" / "release" / "bin"
+        programs = folder / "build" / "quick" / "bin"
         programs.mkdir(parents=True)
         (programs / "flotilla-cli").symlink_to(cli)
         (folder / "resources").symlink_to(ROOT / "resources")
