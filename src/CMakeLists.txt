@@ -55,6 +55,10 @@ if(FLOTILLA_PROFILE STREQUAL "generate")
     target_link_options(flotilla_engine INTERFACE -fprofile-generate)
 elseif(FLOTILLA_PROFILE STREQUAL "use") # code that the training has not run is optimised as without a profile
     target_compile_options(flotilla_engine PRIVATE -fprofile-use -fprofile-partial-training -Wno-missing-profile)
+    # An event passes through a hundred small functions. With these limits, the profile decides what is inlined.
+    target_compile_options(flotilla_engine PRIVATE -fno-plt
+        --param=max-inline-insns-auto=300 --param=max-inline-insns-single=400
+        --param=large-function-growth=1000 --param=large-stack-frame-growth=5000)
 endif()
 flotilla_library(flotilla_run FOLDERS ${run_folders} LINK flotilla_engine Qt6::Core Qt6::Network Qt6::Sql)
 get_target_property(sources flotilla_run SOURCES)
