@@ -243,21 +243,13 @@ ClusterView Timeline::Reading::view() const
     for (std::uint8_t i = 0; i < m_state.serverCount; ++i) {
         const ServerState &state = m_state.servers[i];
         ServerView &server = view.servers.emplace_back();
+        static_cast<ServerVariables &>(server) = state;
         server.id = NodeId{i};
         server.name = m_timeline.m_names->servers[i];
-        server.up = state.up;
-        server.paused = state.paused;
         server.isPolled = m_timeline.m_isPolled;
-        server.changesMembers = state.changesMembers;
-        server.status = state.status;
         server.log = line(state.line).prefix(state.status.lastLogIndex);
         server.log.beginAt(std::max(server.log.firstIndex(), state.status.firstLogIndex));
         server.status.lastLogTerm = server.log.lastTerm();
-        server.timer = state.timer;
-        server.lease = state.lease;
-        server.leader = state.leader;
-        server.downSince = state.downSince;
-        server.clockOffset = state.clockOffset;
     }
     view.members = readMembers(view.servers, m_timeline.m_voters);
     view.voters = view.members.allVoters();

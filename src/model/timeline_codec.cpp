@@ -1,5 +1,7 @@
 #include "model/timeline_codec.h"
 
+#include <type_traits>
+
 namespace flotilla::timeline {
 
 namespace {
@@ -8,25 +10,13 @@ namespace {
 constexpr std::uint8_t kTimerFromNow = 1; ///< the timer was set now
 constexpr std::uint8_t kCommit = 2;       ///< commitIndex
 constexpr std::uint8_t kAppliedAll = 4;   ///< lastApplied is commitIndex
-constexpr std::uint8_t kLogGrew = 8;      ///< the log, along its line
+constexpr std::uint8_t kLogGrew = 8;      ///< lastLogIndex
 constexpr std::uint8_t kPeerFollows = 16; ///< the peer's matchIndex, and nextIndex right after it
-constexpr std::uint8_t kSeldom = 32;      ///< more, below
+constexpr std::uint8_t kSeldom = 32;      ///< more: see writeSeldom
 
-constexpr std::uint32_t kTerm = 1;
-constexpr std::uint32_t kRole = 2;
-constexpr std::uint32_t kVote = 4;
-constexpr std::uint32_t kLeader = 8;
-constexpr std::uint32_t kVotes = 16;
-constexpr std::uint32_t kPeers = 32;
-constexpr std::uint32_t kTimer = 64;
-constexpr std::uint32_t kUpPaused = 128;
-constexpr std::uint32_t kDownSince = 256;
-constexpr std::uint32_t kLog = 512;
-constexpr std::uint32_t kApplied = 1024;
-constexpr std::uint32_t kProgress = 2048;
-constexpr std::uint32_t kClock = 4096;
-constexpr std::uint32_t kSnapshot = 8192;
-constexpr std::uint32_t kLease = 16384;
+// What else changed of a server. The bits of forEachVariable follow, in its order.
+constexpr std::uint64_t kProgress = 1;
+constexpr std::uint64_t kLine = 2;
 
 // What changed of a client.
 constexpr std::uint8_t kServer = 1;
@@ -95,112 +85,92 @@ void readProgress(ByteReader &in, Status &status)
         }
 }
 
-/// What seldom changes, as the bits of seldom say.
-template <typename Server>
-void writeSeldom(ByteWriter &out, std::uint32_t seldom, ServerState &before, const Server &now,
+/// Writes a variable of forEachVariable. A new type needs a branch here and in readVariable.
+template <typename Value>
+void writeVariable(ByteWriter &out, const Value &value, Instant at)
+{
+    if constexpr (std::is_same_v<Value, TimerView>) {
+        writeInstant(out, value.set, at);
+        writeInstant(out, value.due, at);
+    } else if constexpr (std::is_same_v<Value, Instant>) {
+        writeInstant(out, value, at);
+    } else if constexpr (std::is_same_v<Value, Duration>) {
+        out.signedNumber(value.micros);
+    } else if constexpr (std::is_same_v<Value, std::optional<NodeId>>) {
+        out.byte(byteOf(value));
+    } else if constexpr (std::is_same_v<Value, NodeSet>) {
+        out.number(value.bits());
+    } else if constexpr (std::is_same_v<Value, Term> || std::is_same_v<Value, Index>) {
+        out.number(value.value);
+    } else {
+        static_assert(std::is_integral_v<Value> || std::is_enum_v<Value>);
+        out.number(static_cast<std::uint64_t>(value));
+    }
+}
+
+template <typename Value>
+void readVariable(ByteReader &in, Value &value, Instant at)
+{
+    if constexpr (std::is_same_v<Value, TimerView>)
+        value = {readInstant(in, at), readInstant(in, at)};
+    else if constexpr (std::is_same_v<Value, Instant>)
+        value = readInstant(in, at);
+    else if constexpr (std::is_same_v<Value, Duration>)
+        value.micros = in.signedNumber();
+    else if constexpr (std::is_same_v<Value, std::optional<NodeId>>)
+        value = idOf(in.byte());
+    else if constexpr (std::is_same_v<Value, NodeSet>)
+        value = setOf(in.number());
+    else if constexpr (std::is_same_v<Value, Term> || std::is_same_v<Value, Index>)
+        value.value = static_cast<decltype(value.value)>(in.number());
+    else
+        value = static_cast<Value>(in.number());
+}
+
+/// Writes all remaining differences: one bit for each that there is, then their values.
+void writeSeldom(ByteWriter &out, ServerState &before, const ServerVariables &now,
                  std::uint32_t line, Instant at)
 {
-    Status &old = before.status;
-    const Status &status = now.status;
-    if (old.nextIndex != status.nextIndex || old.matchIndex != status.matchIndex)
-        seldom |= kProgress; // also of servers that are peers no more
-    out.number(seldom);
-    if (seldom & kTerm)
-        out.signedNumber(
-            static_cast<std::int64_t>(status.currentTerm.value - old.currentTerm.value));
-    if (seldom & kRole)
-        out.byte(static_cast<std::uint8_t>(status.role));
-    if (seldom & kVote)
-        out.byte(byteOf(status.votedFor));
-    if (seldom & kLeader)
-        out.byte(byteOf(now.leader));
-    if (seldom & kVotes)
-        out.number(status.votesGranted.bits());
-    if (seldom & kPeers)
-        out.number(status.peers.bits());
-    if (seldom & kTimer) {
-        writeInstant(out, now.timer.set, at);
-        writeInstant(out, now.timer.due, at);
-    }
-    if (seldom & kUpPaused)
-        out.byte(static_cast<std::uint8_t>((now.up ? 1 : 0) | (now.paused ? 2 : 0)
-                                           | (now.changesMembers ? 4 : 0)));
-    if (seldom & kDownSince)
-        writeInstant(out, now.downSince, at);
-    if (seldom & kClock)
-        out.signedNumber(now.clockOffset.micros);
-    if (seldom & kLog) {
+    const Status &old = before.status;
+    std::uint64_t changed = line != before.line ? kLine : 0;
+    if (old.nextIndex != now.status.nextIndex || old.matchIndex != now.status.matchIndex)
+        changed |= kProgress; // also of servers that are peers no more
+    std::uint64_t bit = kLine;
+    forEachVariable(
+        [&](const auto &was, const auto &is) {
+            bit <<= 1;
+            changed |= was != is ? bit : 0;
+        },
+        before, now);
+    out.number(changed);
+    if (changed & kProgress)
+        writeProgress(out, old, now.status);
+    if (changed & kLine)
         out.number(line);
-        out.number(status.lastLogIndex.value);
-    }
-    if (seldom & kApplied)
-        out.number(status.lastApplied.value);
-    if (seldom & kProgress)
-        writeProgress(out, old, status);
-    if (seldom & kSnapshot) {
-        out.number(status.firstLogIndex.value);
-        out.number(status.snapshotIndex.value);
-    }
-    if (seldom & kLease) {
-        writeInstant(out, now.lease.set, at);
-        writeInstant(out, now.lease.due, at);
-    }
-    before.lease = now.lease;
-    before.leader = now.leader;
-    before.up = now.up;
-    before.paused = now.paused;
-    before.changesMembers = now.changesMembers;
-    before.downSince = now.downSince;
-    before.clockOffset = now.clockOffset;
-    old = status;
+    forEachVariable(
+        [&](const auto &was, const auto &is) {
+            if (was != is)
+                writeVariable(out, is, at);
+        },
+        before, now);
+    before = {now, line};
 }
 
 void readSeldom(ByteReader &in, ServerState &server, Instant at)
 {
-    Status &status = server.status;
-    const std::uint64_t seldom = in.number();
-    if (seldom & kTerm)
-        status.currentTerm.value += static_cast<std::uint64_t>(in.signedNumber());
-    if (seldom & kRole)
-        status.role = static_cast<Role>(in.byte());
-    if (seldom & kVote)
-        status.votedFor = idOf(in.byte());
-    if (seldom & kLeader)
-        server.leader = idOf(in.byte());
-    if (seldom & kVotes)
-        status.votesGranted = setOf(in.number());
-    if (seldom & kPeers)
-        status.peers = setOf(in.number());
-    if (seldom & kTimer) {
-        server.timer.set = readInstant(in, at);
-        server.timer.due = readInstant(in, at);
-    }
-    if (seldom & kUpPaused) {
-        const std::uint8_t bits = in.byte();
-        server.up = (bits & 1) != 0;
-        server.paused = (bits & 2) != 0;
-        server.changesMembers = (bits & 4) != 0;
-    }
-    if (seldom & kDownSince)
-        server.downSince = readInstant(in, at);
-    if (seldom & kClock)
-        server.clockOffset.micros = in.signedNumber();
-    if (seldom & kLog) {
+    const std::uint64_t changed = in.number();
+    if (changed & kProgress)
+        readProgress(in, server.status);
+    if (changed & kLine)
         server.line = in.small();
-        status.lastLogIndex.value = in.small();
-    }
-    if (seldom & kApplied)
-        status.lastApplied.value = in.small();
-    if (seldom & kProgress)
-        readProgress(in, status);
-    if (seldom & kSnapshot) {
-        status.firstLogIndex.value = in.small();
-        status.snapshotIndex.value = in.small();
-    }
-    if (seldom & kLease) {
-        server.lease.set = readInstant(in, at);
-        server.lease.due = readInstant(in, at);
-    }
+    std::uint64_t bit = kLine;
+    forEachVariable(
+        [&](auto &value) {
+            bit <<= 1;
+            if (changed & bit)
+                readVariable(in, value, at);
+        },
+        server);
 }
 
 /// Where the numbers of a sender's messages are expected.
@@ -350,24 +320,19 @@ Instant readInstant(ByteReader &in, Instant now)
     return value == 0 ? Instant::never() : Instant{now.micros + ByteReader::unfolded(value - 1)};
 }
 
-template <typename Server>
-bool writeServer(ByteWriter &out, ServerState &before, const Server &now, std::uint32_t line,
-                 Instant at, NodeId peer)
+bool writeServer(ByteWriter &out, ServerState &before, const ServerVariables &now,
+                 std::uint32_t line, Instant at, NodeId peer)
 {
     out.need(kMostBytesOfOne);
     const std::size_t start = out.at();
     out.byte(0);
     std::uint8_t common = 0;
-    std::uint32_t seldom = 0;
     Status &old = before.status;
     const Status &status = now.status;
-    if (now.timer != before.timer) {
-        if (now.timer.set == at && now.timer.due >= at && !now.timer.due.isNever()) {
-            common |= kTimerFromNow;
-            out.number(static_cast<std::uint64_t>((now.timer.due - at).micros));
-        } else {
-            seldom |= kTimer;
-        }
+    if (now.timer.set == at && now.timer != before.timer && now.timer.due >= at
+        && !now.timer.due.isNever()) {
+        common |= kTimerFromNow;
+        out.number(static_cast<std::uint64_t>((now.timer.due - at).micros));
         before.timer = now.timer;
     }
     if (status.commitIndex != old.commitIndex) {
@@ -375,62 +340,34 @@ bool writeServer(ByteWriter &out, ServerState &before, const Server &now, std::u
         out.difference(status.commitIndex.value, old.commitIndex.value);
         old.commitIndex = status.commitIndex;
     }
-    if (status.lastApplied != old.lastApplied) {
-        if (status.lastApplied == status.commitIndex)
-            common |= kAppliedAll;
-        else
-            seldom |= kApplied;
+    if (status.lastApplied != old.lastApplied && status.lastApplied == status.commitIndex) {
+        common |= kAppliedAll;
         old.lastApplied = status.lastApplied;
     }
-    if (line != before.line || status.lastLogIndex != old.lastLogIndex) {
-        if (line == before.line && status.lastLogIndex > old.lastLogIndex) {
-            common |= kLogGrew;
-            out.number(status.lastLogIndex.value - old.lastLogIndex.value);
-        } else {
-            seldom |= kLog;
-        }
-        before.line = line;
+    if (status.lastLogIndex > old.lastLogIndex) {
+        common |= kLogGrew;
+        out.number(status.lastLogIndex.value - old.lastLogIndex.value);
         old.lastLogIndex = status.lastLogIndex;
     }
-    if (status.peers.contains(peer) && (seldom & kLog) == 0) {
+    if (status.peers.contains(peer)) {
         const Index match = status.matchIndex[peer.value];
         if (match != old.matchIndex[peer.value] && status.nextIndex[peer.value] == match.next()) {
             common |= kPeerFollows;
-            out.difference(status.lastLogIndex.value, match.value);
+            out.difference(old.lastLogIndex.value, match.value);
             old.matchIndex[peer.value] = match;
             old.nextIndex[peer.value] = match.next();
         }
     }
-    const auto mark = [&](std::uint32_t bit, bool hasChanged) {
-        if (hasChanged)
-            seldom |= bit;
-    };
-    mark(kProgress, hasPeerChanged(old, status));
-    mark(kTerm, status.currentTerm != old.currentTerm);
-    mark(kRole, status.role != old.role);
-    mark(kVote, status.votedFor != old.votedFor);
-    mark(kLeader, now.leader != before.leader);
-    mark(kVotes, status.votesGranted != old.votesGranted);
-    mark(kPeers, status.peers != old.peers);
-    mark(kUpPaused, now.up != before.up || now.paused != before.paused
-                        || now.changesMembers != before.changesMembers);
-    mark(kDownSince, now.downSince != before.downSince);
-    mark(kClock, now.clockOffset != before.clockOffset);
-    mark(kSnapshot,
-         status.firstLogIndex != old.firstLogIndex || status.snapshotIndex != old.snapshotIndex);
-    mark(kLease, now.lease != before.lease);
-    if (seldom != 0) {
+    bool hasMore = line != before.line || hasPeerChanged(old, status);
+    forEachVariable([&](const auto &was, const auto &is) { hasMore = hasMore || was != is; },
+                    before, now);
+    if (hasMore) {
         common |= kSeldom;
-        writeSeldom(out, seldom, before, now, line, at);
+        writeSeldom(out, before, now, line, at);
     }
     out[start] = common;
     return common != 0;
 }
-
-template bool writeServer(ByteWriter &, ServerState &, const ServerView &, std::uint32_t, Instant,
-                          NodeId);
-template bool writeServer(ByteWriter &, ServerState &, const ServerState &, std::uint32_t, Instant,
-                          NodeId);
 
 void readServer(ByteReader &in, ServerState &server, Instant at, NodeId peer)
 {

@@ -134,14 +134,9 @@ enum class FlightChange : std::uint8_t { Lost, OtherArrival, Handled };
 inline constexpr std::uint8_t kNobody = 0xff;
 
 /// What changed of a server, which it brings up to date; false: nothing, and nothing is written.
-/// peer: whose message it has handled, if any. Server is a ServerView or a ServerState.
-template <typename Server>
-bool writeServer(ByteWriter &out, ServerState &before, const Server &now, std::uint32_t line,
-                 Instant at, NodeId peer);
-extern template bool writeServer(ByteWriter &, ServerState &, const ServerView &, std::uint32_t,
-                                 Instant, NodeId);
-extern template bool writeServer(ByteWriter &, ServerState &, const ServerState &, std::uint32_t,
-                                 Instant, NodeId);
+/// peer: whose message it has handled, if any.
+bool writeServer(ByteWriter &out, ServerState &before, const ServerVariables &now,
+                 std::uint32_t line, Instant at, NodeId peer);
 void readServer(ByteReader &in, ServerState &server, Instant at, NodeId peer);
 
 /// The same of a client.

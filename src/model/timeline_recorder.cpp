@@ -384,9 +384,7 @@ bool TimelineRecorder::describeBody(const Message &message, FlightState &flight)
     };
     return std::visit(
         Overload{
-            [](const TimeoutNow &) { return false; },
-            [](const InstallSnapshot &) { return false; },
-            [](const InstallSnapshotReply &) { return false; },
+            [](const auto &) { return false; },
             [&](const RequestVote &request) {
                 flight.kind = MessageKind::RequestVote;
                 flight.a = request.lastLogIndex.value;

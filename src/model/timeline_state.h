@@ -14,16 +14,8 @@ namespace flotilla::timeline {
 // A ClusterView as the timeline folds it: small, and with names for what is kept elsewhere. The
 // members that a view has too are named as there.
 
-struct ServerState {
-    Status status; ///< lastLogTerm is the log's to say
-    TimerView timer;
-    TimerView lease;
-    std::optional<NodeId> leader;
-    Instant downSince;
-    Duration clockOffset;
-    bool up = true;
-    bool paused = false;
-    bool changesMembers = false;
+/// status.lastLogTerm is not kept up to date; the log has it.
+struct ServerState : ServerVariables {
     std::uint32_t line = 0; ///< of LogHistory
 };
 

@@ -19,26 +19,57 @@ struct TimerView {
     bool operator==(const TimerView &) const = default;
 };
 
-struct ServerView {
-    NodeId id;
-    std::string name;
+/// The variables of a server that the timeline records. A new one also goes into forEachVariable.
+struct ServerVariables {
     bool up = true;
     bool paused = false;
-    /// Only its status is known, by polling: its log is left empty, and "down" means that it does not reply.
-    bool isPolled = false;
-    bool voter = true;     ///< in the cluster's configuration, ClusterView::members
-    Configuration members; ///< that it acts on: the latest in its log, committed or not (§6)
     /// Of a leader: a change of members is under way. New voters are learners until they have caught up.
     bool changesMembers = false;
-    Status status; ///< of a crashed one: what its disk holds
-    /// Its entries from log.firstIndex() on. What a snapshot replaced (up to status.snapshotIndex) is folded.
-    Log log;
-    TimerView timer;              ///< election timer; of a leader, its next heartbeat
+    Status status;   ///< of a crashed one: what its disk holds
+    TimerView timer; ///< election timer; of a leader, its next heartbeat
     /// Of a leader that answers reads by lease (read=lease): since when it may, and until when.
     TimerView lease;
     std::optional<NodeId> leader; ///< whom it takes for the leader
     Instant downSince;            ///< where it is down
     Duration clockOffset;         ///< its own clock less the run's time
+
+    bool operator==(const ServerVariables &) const = default;
+};
+
+/// Calls visit with the same variable of each server, for all variables; the most changeable first.
+/// The timeline handles lastLogTerm, nextIndex and matchIndex itself.
+template <typename Visit, typename... Server>
+void forEachVariable(const Visit &visit, Server &...server)
+{
+    visit(server.lease...);
+    visit(server.timer...);
+    visit(server.status.role...);
+    visit(server.status.currentTerm...);
+    visit(server.status.votedFor...);
+    visit(server.status.votesGranted...);
+    visit(server.status.peers...);
+    visit(server.status.commitIndex...);
+    visit(server.status.lastApplied...);
+    visit(server.status.lastLogIndex...);
+    visit(server.status.firstLogIndex...);
+    visit(server.status.snapshotIndex...);
+    visit(server.leader...);
+    visit(server.up...);
+    visit(server.paused...);
+    visit(server.changesMembers...);
+    visit(server.downSince...);
+    visit(server.clockOffset...);
+}
+
+struct ServerView : ServerVariables {
+    NodeId id;
+    std::string name;
+    /// Only its status is known, by polling: its log is left empty, and "down" means that it does not reply.
+    bool isPolled = false;
+    bool voter = true;     ///< in the cluster's configuration, ClusterView::members
+    Configuration members; ///< that it acts on: the latest in its log, committed or not (§6)
+    /// Its entries from log.firstIndex() on. What a snapshot replaced (up to status.snapshotIndex) is folded.
+    Log log;
 
     bool operator==(const ServerView &) const = default;
 };
