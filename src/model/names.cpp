@@ -12,6 +12,13 @@ const std::string &Names::of(NodeId id) const
     return none;
 }
 
+std::string Names::of(NodeSet ids, std::string_view separator) const
+{
+    std::string text;
+    ids.forEach([&](NodeId id) { text.append(text.empty() ? "" : separator).append(of(id)); });
+    return text;
+}
+
 std::optional<NodeId> Names::find(std::string_view name) const
 {
     for (const NodeId id : all())

@@ -24,6 +24,8 @@ struct Names {
     }
     /// "" for an endpoint that the run does not have.
     [[nodiscard]] const std::string &of(NodeId id) const;
+    /// Returns the names of the servers, in order, with the separator between them.
+    [[nodiscard]] std::string of(NodeSet ids, std::string_view separator) const;
     [[nodiscard]] std::optional<NodeId> find(std::string_view name) const;
     /// All servers, or all endpoints, in order.
     [[nodiscard]] std::vector<NodeId> serverIds() const;
@@ -31,5 +33,15 @@ struct Names {
 
     bool operator==(const Names &) const = default;
 };
+
+/// Returns a Term, an Index or an integer in decimal digits.
+template <typename Number>
+[[nodiscard]] std::string numeral(Number number)
+{
+    if constexpr (requires { number.value; })
+        return std::to_string(number.value);
+    else
+        return std::to_string(number);
+}
 
 } // namespace flotilla

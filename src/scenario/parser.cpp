@@ -178,6 +178,29 @@ bool Parser::expectEnd()
     return false;
 }
 
+Parser::Reading Parser::lastOfLine(Action action)
+{
+    return expectEnd() ? Reading(line::Do{std::move(action), std::nullopt}) : std::nullopt;
+}
+
+std::optional<int> Parser::choice(const Value &value, const char *words)
+{
+    const QStringList all = QString::fromLatin1(words)
+                                .remove(u',')
+                                .replace(QLatin1StringView(" or "), QLatin1StringView(" "))
+                                .split(u' ');
+    if (!value.quoted && all.contains(value.text))
+        return static_cast<int>(all.indexOf(value.text));
+    return complain(value.column, QStringLiteral("\"%1\" is not possible here: write %2")
+                                      .arg(value.text, QString::fromLatin1(words)));
+}
+
+std::optional<int> Parser::takeChoice(const char *words)
+{
+    const Word *word = take(QString::fromLatin1(words));
+    return word ? choice({word->raw, !word->isPlain(), word->column}, words) : std::nullopt;
+}
+
 bool Parser::readOptions(const QString &verb, const std::vector<Option> &options)
 {
     QStringList names;

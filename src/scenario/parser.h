@@ -102,12 +102,37 @@ private:
     std::optional<QString> takeText(const QString &what);
     bool expectEnd();
     bool readOptions(const QString &verb, const std::vector<Option> &options);
+    /// Returns the reader of an option with one value. It stores the result of read(value, more...).
+    template <typename Place, typename Read, typename... More>
+    auto into(Place &place, Read read, More... more)
+    {
+        return [=, this, &place](const Word &option) {
+            const Value *value = single(option);
+            const auto found = value ? (this->*read)(*value, more...) : std::nullopt;
+            if (found)
+                place = *found;
+            return found.has_value();
+        };
+    }
+    /// Reads the options of a line, and returns the action that they were stored in.
+    template <typename What>
+    Reading withOptions(const QString &verb, const What &action, const std::vector<Option> &options)
+    {
+        return readOptions(verb, options) ? Reading(line::Do{action, std::nullopt}) : std::nullopt;
+    }
+    /// Returns the action if the line ends here.
+    Reading lastOfLine(Action action);
+    /// Returns the position of a value among the possible words, given as "a, b or c".
+    std::optional<int> choice(const Value &value, const char *words);
+    /// The same for the next word of the line.
+    std::optional<int> takeChoice(const char *words);
 
     // parser_values.cpp
     const Value *single(const Word &option);
     [[nodiscard]] static Value valueOf(const Word &plain);
     std::optional<std::uint64_t> number(const Value &value, std::uint64_t least,
                                         std::uint64_t most);
+    std::optional<std::uint32_t> count(const Value &value, std::uint32_t least, std::uint32_t most);
     std::optional<Index> index(const Value &value);
     std::optional<Term> term(const Value &value);
     std::optional<std::vector<Term>> terms(const Word &option);
@@ -180,12 +205,9 @@ private:
 
     // parser_actions.cpp
     Reading readAdvance();
-    Reading readTimeout();
-    Reading readHeartbeat();
     Reading readTimers();
     Reading readNet();
     Reading readLink();
-    Reading readIsolate();
     Reading readHeal();
     Reading readPartition();
     Reading readDeliver();
@@ -193,23 +215,21 @@ private:
     Reading readDup();
     Reading readDelay();
     Reading readInject();
-    Reading readCrash();
     Reading readRestart();
-    Reading readRebuild();
-    Reading readPause();
-    Reading readResume();
-    Reading readPersist();
     Reading readPropose();
     Reading readSubmit();
     Reading readCall();
     Reading readSubmission(const QString &verb, NodeId client, std::string text);
     Reading readSettle();
     Reading readTransfer();
-    Reading readCompact();
     Reading readReconfig();
     Reading readLearner();
     template <typename What>
-    Reading onOneServer();
+    Reading onOneServer()
+    {
+        const auto id = takeServer();
+        return id ? lastOfLine(What{*id}) : std::nullopt;
+    }
     std::vector<Option> matchOptions(Match &match, bool withMax);
     bool readMatchField(const Word &word, FieldKind kind, Match &match);
     std::vector<Option> traitOptions(TraitsChange &change);

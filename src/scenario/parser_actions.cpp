@@ -9,7 +9,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::uint64_t kMostRounds = 1'000'000;
+constexpr std::uint32_t kMostRounds = 1'000'000;
 
 std::string joined(const Word &word)
 {
@@ -21,53 +21,6 @@ std::string joined(const Word &word)
 
 } // namespace
 
-template <typename What>
-Parser::Reading Parser::onOneServer()
-{
-    const auto id = takeServer();
-    if (!id || !expectEnd())
-        return std::nullopt;
-    What what;
-    what.server = *id;
-    return line::Do{what, std::nullopt};
-}
-
-Parser::Reading Parser::readTimeout()
-{
-    return onOneServer<act::Timeout>();
-}
-Parser::Reading Parser::readHeartbeat()
-{
-    return onOneServer<act::Heartbeat>();
-}
-Parser::Reading Parser::readIsolate()
-{
-    return onOneServer<act::Isolate>();
-}
-Parser::Reading Parser::readCrash()
-{
-    return onOneServer<act::Crash>();
-}
-Parser::Reading Parser::readRebuild()
-{
-    return onOneServer<act::Rebuild>();
-}
-Parser::Reading Parser::readPause()
-{
-    return onOneServer<act::Pause>();
-}
-Parser::Reading Parser::readResume()
-{
-    return onOneServer<act::Resume>();
-}
-Parser::Reading Parser::readPersist()
-{
-    return onOneServer<act::Persist>();
-}
-Parser::Reading Parser::readCompact()
-{
-    return onOneServer<act::Compact>();
-}
 Parser::Reading Parser::readHeal()
 {
     if (atEnd())
@@ -79,9 +32,7 @@ Parser::Reading Parser::readRestart()
 {
     if (!atEnd() && here().is(u"all")) {
         ++m_at;
-        if (!expectEnd())
-            return std::nullopt;
-        return line::Do{act::Restart{}, std::nullopt};
+        return lastOfLine(act::Restart{});
     }
     const auto first = takeServer();
     const auto others = first ? takeServers() : std::nullopt;
@@ -97,52 +48,24 @@ Parser::Reading Parser::readAdvance()
     const Word *word = take(QStringLiteral("a duration"));
     const auto by = word ? duration(valueOf(*word)) : std::nullopt;
     const auto servers = by ? takeServers() : std::nullopt;
-    if (!servers || !expectEnd())
-        return std::nullopt;
-    return line::Do{act::Advance{*by, *servers}, std::nullopt};
+    return servers ? lastOfLine(act::Advance{*by, *servers}) : std::nullopt;
 }
 
 Parser::Reading Parser::readTimers()
 {
-    const Word *how = take(QStringLiteral("align or spread"));
-    if (!how)
-        return std::nullopt;
-    if (!how->is(u"align") && !how->is(u"spread"))
-        return complain(
-            how->column,
-            QStringLiteral("\"%1\" is not possible here: write align or spread").arg(how->raw));
-    const bool align = how->is(u"align");
-    const auto servers = takeServers();
-    if (!servers || !expectEnd())
-        return std::nullopt;
-    return line::Do{act::Timers{align, *servers}, std::nullopt};
+    const auto how = takeChoice("align or spread");
+    const auto servers = how ? takeServers() : std::nullopt;
+    return servers ? lastOfLine(act::Timers{*how == 0, *servers}) : std::nullopt;
 }
 
 std::vector<Parser::Option> Parser::traitOptions(TraitsChange &change)
 {
-    const auto shareInto = [this](std::optional<double> &place) {
-        return [this, &place](const Word &option) {
-            const Value *value = single(option);
-            place = value ? share(*value) : std::nullopt;
-            return place.has_value();
-        };
-    };
     return {
-        {QStringLiteral("delay"),
-         [this, &change](const Word &option) {
-             const Value *value = single(option);
-             change.delay = value ? range(*value) : std::nullopt;
-             return change.delay.has_value();
-         }},
-        {QStringLiteral("loss"), shareInto(change.loss)},
-        {QStringLiteral("dup"), shareInto(change.dup)},
-        {QStringLiteral("reorder"), shareInto(change.reorder)},
-        {QStringLiteral("longreorder"),
-         [this, &change](const Word &option) {
-             const Value *value = single(option);
-             change.longReorder = value ? onOff(*value) : std::nullopt;
-             return change.longReorder.has_value();
-         }},
+        {QStringLiteral("delay"), into(change.delay, &Parser::range)},
+        {QStringLiteral("loss"), into(change.loss, &Parser::share)},
+        {QStringLiteral("dup"), into(change.dup, &Parser::share)},
+        {QStringLiteral("reorder"), into(change.reorder, &Parser::share)},
+        {QStringLiteral("longreorder"), into(change.longReorder, &Parser::onOff)},
     };
 }
 
@@ -158,15 +81,11 @@ Parser::Reading Parser::readNet()
         ++m_at;
         if (net.manual && !expectEnd())
             return std::nullopt;
-        if (!readOptions(QStringLiteral("net auto"), traitOptions(net.change)))
-            return std::nullopt;
-        return line::Do{net, std::nullopt};
+        return withOptions(QStringLiteral("net auto"), net, traitOptions(net.change));
     }
     if (here().option) {
         act::Net net;
-        if (!readOptions(QStringLiteral("net"), traitOptions(net.change)))
-            return std::nullopt;
-        return line::Do{net, std::nullopt};
+        return withOptions(QStringLiteral("net"), net, traitOptions(net.change));
     }
     act::NetLink link;
     const auto from = takeEndpoint();
@@ -186,9 +105,7 @@ Parser::Reading Parser::readNet()
     std::vector<Option> options = traitOptions(link.change);
     options.push_back(
         {QStringLiteral("oneway"), [&](const Word &) { return link.oneWay = true; }, true});
-    if (!readOptions(QStringLiteral("net"), options))
-        return std::nullopt;
-    return line::Do{link, std::nullopt};
+    return withOptions(QStringLiteral("net"), link, options);
 }
 
 Parser::Reading Parser::readLink()
@@ -212,9 +129,7 @@ Parser::Reading Parser::readLink()
     link.up = how->is(u"up");
     const Option oneWay{QStringLiteral("oneway"), [&](const Word &) { return link.oneWay = true; },
                         true};
-    if (!readOptions(QStringLiteral("link"), {oneWay}))
-        return std::nullopt;
-    return line::Do{link, std::nullopt};
+    return withOptions(QStringLiteral("link"), link, {oneWay});
 }
 
 Parser::Reading Parser::readPartition()
@@ -358,68 +273,45 @@ Parser::Reading Parser::readDeliver()
     if (!atEnd() && here().is(u"all")) {
         ++m_at;
         act::DeliverAll all;
-        const Option rounds{QStringLiteral("rounds"), [&](const Word &option) {
-                                const Value *value = single(option);
-                                const auto n =
-                                    value ? number(*value, 0, kMostRounds) : std::nullopt;
-                                all.rounds = static_cast<std::uint32_t>(n.value_or(0));
-                                return n.has_value();
-                            }};
-        if (!readOptions(QStringLiteral("deliver all"), {rounds}))
-            return std::nullopt;
-        return line::Do{all, std::nullopt};
+        const Option rounds{QStringLiteral("rounds"),
+                            into(all.rounds, &Parser::count, 0U, kMostRounds)};
+        return withOptions(QStringLiteral("deliver all"), all, {rounds});
     }
     if (!atEnd() && here().is(u"round")) {
         ++m_at;
-        if (!expectEnd())
-            return std::nullopt;
-        return line::Do{act::DeliverRound{}, std::nullopt};
+        return lastOfLine(act::DeliverRound{});
     }
     act::Deliver deliver;
-    if (!readOptions(QStringLiteral("deliver"), matchOptions(deliver.match, true)))
-        return std::nullopt;
-    return line::Do{std::move(deliver), std::nullopt};
+    return withOptions(QStringLiteral("deliver"), deliver, matchOptions(deliver.match, true));
 }
 
 Parser::Reading Parser::readDrop()
 {
     act::Drop drop;
-    if (!atEnd() && here().is(u"all")) {
-        ++m_at;
-        if (!expectEnd())
-            return std::nullopt;
-    } else if (!readOptions(QStringLiteral("drop"), matchOptions(drop.match, true))) {
-        return std::nullopt;
-    }
-    return line::Do{std::move(drop), std::nullopt};
+    if (atEnd() || !here().is(u"all"))
+        return withOptions(QStringLiteral("drop"), drop, matchOptions(drop.match, true));
+    ++m_at;
+    return lastOfLine(drop);
 }
 
 Parser::Reading Parser::readDup()
 {
     act::Duplicate duplicate;
-    if (!readOptions(QStringLiteral("dup"), matchOptions(duplicate.match, true)))
-        return std::nullopt;
-    return line::Do{std::move(duplicate), std::nullopt};
+    return withOptions(QStringLiteral("dup"), duplicate, matchOptions(duplicate.match, true));
 }
 
 Parser::Reading Parser::readDelay()
 {
-    act::Delay delay;
-    bool given = false;
-    std::vector<Option> options = matchOptions(delay.match, true);
-    options.push_back({QStringLiteral("by"), [&](const Word &option) {
-                           const Value *value = single(option);
-                           const auto by = value ? duration(*value) : std::nullopt;
-                           delay.by = by.value_or(Duration{});
-                           given = by.has_value();
-                           return given;
-                       }});
+    Match match;
+    std::optional<Duration> by;
+    std::vector<Option> options = matchOptions(match, true);
+    options.push_back({QStringLiteral("by"), into(by, &Parser::duration)});
     if (!readOptions(QStringLiteral("delay"), options))
         return std::nullopt;
-    if (!given)
+    if (!by)
         return complain(columnHere(),
                         QStringLiteral("\"delay\" needs a time: add for example by=30ms"));
-    return line::Do{std::move(delay), std::nullopt};
+    return line::Do{act::Delay{std::move(match), *by}, std::nullopt};
 }
 
 Parser::Reading Parser::readPropose()
@@ -429,9 +321,7 @@ Parser::Reading Parser::readPropose()
     if (!word)
         return std::nullopt;
     const auto text = command(valueOf(*word).quoted ? word->values[0] : valueOf(*word));
-    if (!text || !expectEnd())
-        return std::nullopt;
-    return line::Do{act::Propose{*id, *text}, std::nullopt};
+    return text ? lastOfLine(act::Propose{*id, *text}) : std::nullopt;
 }
 
 Parser::Reading Parser::readSubmit()
@@ -461,7 +351,7 @@ Parser::Reading Parser::readCall()
             word->column,
             QStringLiteral("\"%1\" is not a call: write put, get, append or cas").arg(word->raw));
     Call call{*kind, {}, {}, {}};
-    const auto into = [this](std::string &place, const QString &what) {
+    const auto takeInto = [this](std::string &place, const QString &what) {
         const Word *given = take(what);
         const auto text = given ? command({given->isText() ? given->values[0].text : given->raw,
                                            true, given->column})
@@ -470,14 +360,14 @@ Parser::Reading Parser::readCall()
             place = *text;
         return text.has_value();
     };
-    if (!into(call.key, QStringLiteral("a key")))
+    if (!takeInto(call.key, QStringLiteral("a key")))
         return std::nullopt;
     if (call.key.empty())
         return complain(word->column,
                         QStringLiteral("the key is empty: name one, as in \"put x 1\""));
-    if (*kind != Call::Kind::Get && !into(call.value, QStringLiteral("a value")))
+    if (*kind != Call::Kind::Get && !takeInto(call.value, QStringLiteral("a value")))
         return std::nullopt;
-    if (*kind == Call::Kind::Cas && !into(call.old, QStringLiteral("the expected value")))
+    if (*kind == Call::Kind::Cas && !takeInto(call.old, QStringLiteral("the expected value")))
         return std::nullopt;
     return readSubmission(QStringLiteral("call"), *id, callText(call));
 }
@@ -485,23 +375,15 @@ Parser::Reading Parser::readCall()
 Parser::Reading Parser::readSubmission(const QString &verb, NodeId client, std::string text)
 {
     act::Submit submit{client, std::move(text), std::nullopt};
-    const Option at{QStringLiteral("at"), [&](const Word &option) {
-                        const Value *value = single(option);
-                        submit.at = value ? server(*value) : std::nullopt;
-                        return submit.at.has_value();
-                    }};
-    if (!readOptions(verb, {at}))
-        return std::nullopt;
-    return line::Do{std::move(submit), std::nullopt};
+    const Option at{QStringLiteral("at"), into(submit.at, &Parser::server)};
+    return withOptions(verb, submit, {at});
 }
 
 Parser::Reading Parser::readTransfer()
 {
     const auto from = takeServer();
     const auto to = from ? takeServer() : std::nullopt;
-    if (!to || !expectEnd())
-        return std::nullopt;
-    return line::Do{act::Transfer{*from, *to}, std::nullopt};
+    return to ? lastOfLine(act::Transfer{*from, *to}) : std::nullopt;
 }
 
 Parser::Reading Parser::readReconfig()
@@ -534,40 +416,19 @@ Parser::Reading Parser::readReconfig()
 
 Parser::Reading Parser::readLearner()
 {
-    using How = act::Learner::How;
-    const Word *how = take(QStringLiteral("add, promote or remove"));
-    if (!how)
-        return std::nullopt;
-    act::Learner learner;
-    if (how->is(u"promote"))
-        learner.how = How::Promote;
-    else if (how->is(u"remove"))
-        learner.how = How::Remove;
-    else if (!how->is(u"add"))
-        return complain(how->column,
-                        QStringLiteral("\"%1\" is not possible here: write add, promote or remove")
-                            .arg(how->raw));
-    const auto id = takeServer();
-    if (!id || !expectEnd())
-        return std::nullopt;
-    learner.server = *id;
-    return line::Do{learner, std::nullopt};
+    const auto how = takeChoice("add, promote or remove");
+    const auto id = how ? takeServer() : std::nullopt;
+    return id ? lastOfLine(act::Learner{static_cast<act::Learner::How>(*how), *id}) : std::nullopt;
 }
 
 Parser::Reading Parser::readSettle()
 {
     act::Settle settle;
-    const Option rounds{QStringLiteral("rounds"), [&](const Word &option) {
-                            const Value *value = single(option);
-                            const auto n = value ? number(*value, 0, kMostRounds) : std::nullopt;
-                            settle.rounds = static_cast<std::uint32_t>(n.value_or(0));
-                            return n.has_value();
-                        }};
+    const Option rounds{QStringLiteral("rounds"),
+                        into(settle.rounds, &Parser::count, 0U, kMostRounds)};
     const Option mayFail{QStringLiteral("mayFail"),
                          [&](const Word &) { return settle.mayFail = true; }, true};
-    if (!readOptions(QStringLiteral("settle"), {rounds, mayFail}))
-        return std::nullopt;
-    return line::Do{settle, std::nullopt};
+    return withOptions(QStringLiteral("settle"), settle, {rounds, mayFail});
 }
 
 } // namespace flotilla

@@ -9,16 +9,6 @@ namespace flotilla {
 
 namespace {
 
-/// An option's value that is one of a few words.
-template <typename T>
-std::optional<T> oneOf(const Value &value, const std::vector<std::pair<const char *, T>> &words)
-{
-    for (const auto &[name, meaning] : words)
-        if (!value.quoted && value.text == QLatin1StringView(name))
-            return meaning;
-    return std::nullopt;
-}
-
 /// `three`; of one, the name and the number mean as many servers.
 std::optional<qsizetype> numberInWords(const QString &text)
 {
@@ -30,116 +20,63 @@ std::optional<qsizetype> numberInWords(const QString &text)
     return at < 0 ? std::nullopt : std::optional(at + 2);
 }
 
-constexpr std::uint64_t kMostEntries = 1'000'000;
+constexpr std::uint32_t kMostEntries = 1'000'000;
 
 } // namespace
 
 std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
 {
-    const auto into = [](auto &place, auto value) {
-        place = value;
-        return place.has_value();
+    const auto onOffInto = [this](std::optional<bool> &place) {
+        return into(place, &Parser::onOff);
     };
-    const auto onOffInto = [this, into](std::optional<bool> &place) {
-        return [this, into, &place](const Word &word) {
-            const Value *value = single(word);
-            return value && into(place, onOff(*value));
+    const auto countInto = [this](std::optional<std::uint32_t> &place, std::uint32_t least = 1,
+                                  std::uint32_t most = kMostEntries) {
+        return into(place, &Parser::count, least, most);
+    };
+    // The words are in the order of the enumerators.
+    const auto enumInto = [this]<typename Enum>(std::optional<Enum> &place, const char *words) {
+        return [this, &place, words](const Word &option) {
+            int position = 0;
+            if (into(position, &Parser::choice, words)(option))
+                place = static_cast<Enum>(position);
+            return place.has_value();
         };
     };
-    const auto word = [this](const Value &value, auto &place, const auto &words,
-                             const QString &rule) {
-        place = oneOf(value, words);
-        if (!place)
-            complain(value.column,
-                     QStringLiteral("\"%1\" is not possible here: write %2").arg(value.text, rule));
-        return place.has_value();
-    };
-    const auto positive = [this](const Value &value, Duration least) {
-        if (least > Duration{0})
-            return true;
-        complain(
-            value.column,
-            QStringLiteral("\"%1\" is too short: a timer runs for at least 1us").arg(value.text));
-        return false;
-    };
-    const auto countInto = [this](std::optional<std::uint32_t> &place, std::uint64_t least = 1,
-                                  std::uint64_t most = kMostEntries) {
-        return [this, &place, least, most](const Word &option) {
-            const Value *value = single(option);
-            const auto count = value ? number(*value, least, most) : std::nullopt;
-            if (count)
-                place = static_cast<std::uint32_t>(*count);
-            return count.has_value();
-        };
+    const auto positive = [this](const Word &option, Duration least) {
+        if (const Value *value = single(option); least <= Duration{0})
+            complain(value->column,
+                     QStringLiteral("\"%1\" is too short: a timer runs for at least 1us")
+                         .arg(value->text));
+        return least > Duration{0};
     };
     std::vector<Option> options{
         {QStringLiteral("electionTimeout"),
          [=, this, &change](const Word &option) {
-             const Value *value = single(option);
-             return value && into(change.electionTimeout, range(*value))
-                    && positive(*value, change.electionTimeout->first);
+             return into(change.electionTimeout, &Parser::range)(option)
+                    && positive(option, change.electionTimeout->first);
          }},
         {QStringLiteral("heartbeat"),
          [=, this, &change](const Word &option) {
-             const Value *value = single(option);
-             return value && into(change.heartbeat, duration(*value))
-                    && positive(*value, *change.heartbeat);
+             return into(change.heartbeat, &Parser::duration)(option)
+                    && positive(option, *change.heartbeat);
          }},
         {QStringLiteral("noop"), onOffInto(change.noop)},
-        {QStringLiteral("replicate"),
-         [=, this, &change](const Word &option) {
-             using Words = std::vector<std::pair<const char *, Replicate>>;
-             const Value *value = single(option);
-             return value
-                    && word(*value, change.replicate,
-                            Words{{"eager", Replicate::Eager}, {"heartbeat", Replicate::Heartbeat}},
-                            QStringLiteral("eager or heartbeat"));
-         }},
+        {QStringLiteral("replicate"), enumInto(change.replicate, "eager or heartbeat")},
         {QStringLiteral("maxEntries"), countInto(change.maxEntries)},
         {QStringLiteral("splitTerms"), onOffInto(change.splitTerms)},
         {QStringLiteral("preVote"), onOffInto(change.preVote)},
         {QStringLiteral("checkQuorum"), onOffInto(change.checkQuorum)},
         {QStringLiteral("pipeline"), onOffInto(change.pipeline)},
         {QStringLiteral("inflight"), countInto(change.inflight)},
-        {QStringLiteral("read"),
-         [=, this, &change](const Word &option) {
-             using Words = std::vector<std::pair<const char *, ReadBy>>;
-             const Value *value = single(option);
-             return value
-                    && word(*value, change.read,
-                            Words{{"log", ReadBy::Log},
-                                  {"index", ReadBy::Index},
-                                  {"lease", ReadBy::Lease}},
-                            QStringLiteral("log, index or lease"));
-         }},
-        {QStringLiteral("membership"),
-         [=, this, &change](const Word &option) {
-             using Words = std::vector<std::pair<const char *, Membership>>;
-             const Value *value = single(option);
-             return value
-                    && word(*value, change.membership,
-                            Words{{"joint", Membership::Joint}, {"single", Membership::Single}},
-                            QStringLiteral("joint or single"));
-         }},
-        {QStringLiteral("joinTimeout"),
-         [=, this, &change](const Word &option) {
-             const Value *value = single(option);
-             return value && into(change.joinTimeout, duration(*value));
-         }},
+        {QStringLiteral("read"), enumInto(change.read, "log, index or lease")},
+        {QStringLiteral("membership"), enumInto(change.membership, "joint or single")},
+        {QStringLiteral("joinTimeout"), into(change.joinTimeout, &Parser::duration)},
         {QStringLiteral("quietWhenRemoved"), onOffInto(change.quietWhenRemoved)},
         {QStringLiteral("snapshotCatchUp"), onOffInto(change.snapshotCatchUp)},
         {QStringLiteral("compactAfter"), countInto(change.compactAfter, 0)},
         {QStringLiteral("keepEntries"), countInto(change.keepEntries, 0)},
         {QStringLiteral("chunk"), countInto(change.chunk, 1, kMaxCommandBytes)},
-        {QStringLiteral("persist"),
-         [=, this, &change](const Word &option) {
-             using Words = std::vector<std::pair<const char *, Persist>>;
-             const Value *value = single(option);
-             return value
-                    && word(*value, change.persist,
-                            Words{{"implicit", Persist::Implicit}, {"explicit", Persist::Explicit}},
-                            QStringLiteral("implicit or explicit"));
-         }},
+        {QStringLiteral("persist"), enumInto(change.persist, "implicit or explicit")},
         {QStringLiteral("invariants"), onOffInto(change.invariants)},
     };
     for (std::size_t i = 0; i < kRules; ++i)

@@ -199,13 +199,7 @@ Parser::Reading Parser::readInject()
              words.from = value ? endpoint(*value) : std::nullopt;
              return words.from.has_value();
          }},
-        {QStringLiteral("term"),
-         [&](const Word &option) {
-             const Value *value = single(option);
-             const auto of = value ? term(*value) : std::nullopt;
-             words.term = of.value_or(Term{});
-             return of.has_value();
-         }},
+        {QStringLiteral("term"), into(words.term, &Parser::term)},
     };
     std::visit([&](auto &message) { addFields(message, options, words); }, body);
     if (!readOptions(QStringLiteral("inject … %1").arg(type->raw), options))

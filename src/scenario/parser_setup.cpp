@@ -134,11 +134,7 @@ Parser::Reading Parser::readPreset()
     SnapshotWords snapshotWords;
     for (Option &option : snapshotOptions(snapshotWords))
         options.push_back(std::move(option));
-    options.push_back({QStringLiteral("term"), [&](const Word &option) {
-                           const Value *value = single(option);
-                           currentTerm = value ? term(*value) : std::nullopt;
-                           return currentTerm.has_value();
-                       }});
+    options.push_back({QStringLiteral("term"), into(currentTerm, &Parser::term)});
     options.push_back({QStringLiteral("votedFor"), [&](const Word &option) {
                            const Value *value = single(option);
                            if (!value || (!value->quoted && value->text == u"none"))
@@ -146,12 +142,7 @@ Parser::Reading Parser::readPreset()
                            votedFor = server(*value);
                            return votedFor.has_value();
                        }});
-    options.push_back({QStringLiteral("commit"), [&](const Word &option) {
-                           const Value *value = single(option);
-                           const auto at = value ? index(*value) : std::nullopt;
-                           commit = at.value_or(Index{});
-                           return at.has_value();
-                       }});
+    options.push_back({QStringLiteral("commit"), into(commit, &Parser::index)});
     options.push_back({QStringLiteral("state"), [&](const Word &option) {
                            const Value *value = single(option);
                            if (value)
@@ -338,11 +329,7 @@ Parser::Reading Parser::readClient()
             word->column,
             QStringLiteral("a run can have at most %1 clients: remove this line").arg(kMaxClients));
     std::optional<NodeId> at;
-    const Option first{QStringLiteral("at"), [&](const Word &option) {
-                           const Value *value = single(option);
-                           at = value ? server(*value) : std::nullopt;
-                           return at.has_value();
-                       }};
+    const Option first{QStringLiteral("at"), into(at, &Parser::server)};
     bool outside = false;
     const Option other{QStringLiteral("outside"), [&](const Word &) { return outside = true; },
                        true};

@@ -70,12 +70,7 @@ bool Parser::readSessions(const Word &word, Sessions &sessions)
 std::vector<Parser::Option> Parser::snapshotOptions(SnapshotWords &words)
 {
     return {
-        {QStringLiteral("snapshot"),
-         [this, &words](const Word &option) {
-             const Value *value = single(option);
-             words.last = value ? termAndIndex(*value) : std::nullopt;
-             return words.last.has_value();
-         }},
+        {QStringLiteral("snapshot"), into(words.last, &Parser::termAndIndex)},
         {QStringLiteral("logHash"),
          [this, &words](const Word &option) {
              const Value *value = single(option);

@@ -103,6 +103,13 @@ std::optional<std::uint64_t> Parser::number(const Value &value, std::uint64_t le
                         .arg(most));
 }
 
+std::optional<std::uint32_t> Parser::count(const Value &value, std::uint32_t least,
+                                           std::uint32_t most)
+{
+    const auto found = number(value, least, most);
+    return found ? std::optional(static_cast<std::uint32_t>(*found)) : std::nullopt;
+}
+
 std::optional<Index> Parser::index(const Value &value)
 {
     const auto result = number(value, 0, kMostIndex);

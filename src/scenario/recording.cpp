@@ -84,10 +84,8 @@ std::string clusterLine(const RunSetup &setup)
     std::string line = "cluster";
     for (const std::string &name : names.servers)
         line += " " + name;
-    std::string voters;
-    setup.voters.forEach([&](NodeId id) { voters += (voters.empty() ? "" : ",") + names.of(id); });
     if (setup.voters.size() != setup.servers.size())
-        line += " voters=" + voters;
+        line += " voters=" + names.of(setup.voters, ",");
     if (linksAreDown(setup))
         line += " links=down";
     return line + " seed=" + std::to_string(setup.seed) + " invariants=" + onOff(setup.invariants)

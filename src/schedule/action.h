@@ -69,6 +69,7 @@ struct Match {
 };
 
 /// The actions of users and scenarios, one per scenario command. The engine records each.
+/// An action with a kCommand has one argument, a server; it is written and parsed by that name.
 namespace act {
 
 struct Set {
@@ -89,9 +90,11 @@ struct Advance {
     std::vector<NodeId> servers; ///< none: every clock, and the time itself
 };
 struct Timeout {
+    static constexpr const char *kCommand = "timeout";
     NodeId server;
 };
 struct Heartbeat {
+    static constexpr const char *kCommand = "heartbeat";
     NodeId server;
 };
 struct Timers {
@@ -115,6 +118,7 @@ struct SetLink {
     bool oneWay = false;
 };
 struct Isolate {
+    static constexpr const char *kCommand = "isolate";
     NodeId server;
 };
 struct Heal {
@@ -144,6 +148,7 @@ struct Inject {
     Message message;
 };
 struct Crash {
+    static constexpr const char *kCommand = "crash";
     NodeId server;
 };
 struct Restart {
@@ -151,15 +156,19 @@ struct Restart {
 };
 /// What it has saved is lost: it begins anew with what the leader has.
 struct Rebuild {
+    static constexpr const char *kCommand = "rebuild";
     NodeId server;
 };
 struct Pause {
+    static constexpr const char *kCommand = "pause";
     NodeId server;
 };
 struct Resume {
+    static constexpr const char *kCommand = "resume";
     NodeId server;
 };
 struct Persist {
+    static constexpr const char *kCommand = "persist";
     NodeId server;
 };
 struct Propose {
@@ -187,6 +196,7 @@ struct Learner { ///< of the current leader's cluster
     NodeId server;
 };
 struct Compact { ///< it takes a snapshot of what it has applied
+    static constexpr const char *kCommand = "compact";
     NodeId server;
 };
 struct Settle {

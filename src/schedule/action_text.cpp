@@ -394,46 +394,10 @@ std::string textOf(const act::Settle &settle, const Names &names)
     return line.take();
 }
 
-std::string verbAndServer(std::string_view verb, NodeId server, const Names &names)
+template <typename Act>
+std::string textOf(const Act &action, const Names &names)
 {
-    return Line(verb, names).add(server).take();
-}
-
-std::string textOf(const act::Timeout &timeout, const Names &names)
-{
-    return verbAndServer("timeout", timeout.server, names);
-}
-std::string textOf(const act::Heartbeat &heartbeat, const Names &names)
-{
-    return verbAndServer("heartbeat", heartbeat.server, names);
-}
-std::string textOf(const act::Isolate &isolate, const Names &names)
-{
-    return verbAndServer("isolate", isolate.server, names);
-}
-std::string textOf(const act::Crash &crash, const Names &names)
-{
-    return verbAndServer("crash", crash.server, names);
-}
-std::string textOf(const act::Rebuild &rebuild, const Names &names)
-{
-    return verbAndServer("rebuild", rebuild.server, names);
-}
-std::string textOf(const act::Pause &pause, const Names &names)
-{
-    return verbAndServer("pause", pause.server, names);
-}
-std::string textOf(const act::Resume &resume, const Names &names)
-{
-    return verbAndServer("resume", resume.server, names);
-}
-std::string textOf(const act::Compact &compact, const Names &names)
-{
-    return verbAndServer("compact", compact.server, names);
-}
-std::string textOf(const act::Persist &persist, const Names &names)
-{
-    return verbAndServer("persist", persist.server, names);
+    return Line(Act::kCommand, names).add(action.server).take();
 }
 
 } // namespace
@@ -445,11 +409,7 @@ std::string actionText(const Action &action, const Names &names)
 
 std::string membersText(const Configuration &configuration, const Names &names)
 {
-    const auto list = [&](NodeSet set) {
-        std::string text;
-        set.forEach([&](NodeId id) { text += (text.empty() ? "" : "+") + names.of(id); });
-        return text;
-    };
+    const auto list = [&](NodeSet set) { return names.of(set, "+"); };
     return list(configuration.voters)
            + (configuration.isJoint() ? "/" + list(configuration.next) : std::string())
            + (configuration.learners.empty() ? std::string() : "~" + list(configuration.learners));

@@ -136,11 +136,6 @@ protected:
     /// The messages under way whose bytes a receiver holds or awaits, each once, in the order in which
     /// their link carries them.
     [[nodiscard]] std::vector<Flight> bytesInFlight() const;
-    /// How many messages an endpoint has sent to each other.
-    [[nodiscard]] const LinkCounters &countersOf(NodeId id) const
-    {
-        return m_run.counters[id.value];
-    }
     /// The virtual network as it is now, to be handed to other threads.
     [[nodiscard]] std::shared_ptr<const LinkTable> linksToTell();
 

@@ -13,6 +13,13 @@ ActionResult nothing()
     return {};
 }
 
+Result<ActionResult> withoutResult(const Result<Done> &done)
+{
+    if (!done)
+        return done.error();
+    return nothing();
+}
+
 /// What was meant for another run than this one.
 Error notHere(NodeId id)
 {
@@ -330,16 +337,12 @@ Result<ActionResult> Engine::apply(const act::Advance &advance)
 
 Result<ActionResult> Engine::apply(const act::Timeout &timeout)
 {
-    if (auto done = input(timeout.server, StandNow{}); !done)
-        return done.error();
-    return nothing();
+    return withoutResult(input(timeout.server, StandNow{}));
 }
 
 Result<ActionResult> Engine::apply(const act::Heartbeat &heartbeat)
 {
-    if (auto done = input(heartbeat.server, HeartbeatNow{}); !done)
-        return done.error();
-    return nothing();
+    return withoutResult(input(heartbeat.server, HeartbeatNow{}));
 }
 
 /// Aligned, all fire with the first of them; spread, one after the other by at least a heartbeat.
@@ -470,9 +473,7 @@ Result<ActionResult> Engine::apply(const act::Persist &persist)
     // nothing.
     if (m_run.options[persist.server.value].persist == Persist::Implicit)
         return nothing();
-    if (auto done = input(persist.server, Saved{true}); !done)
-        return done.error();
-    return nothing();
+    return withoutResult(input(persist.server, Saved{true}));
 }
 
 // Commands
@@ -488,23 +489,17 @@ Result<ActionResult> Engine::apply(const act::Propose &propose)
 
 Result<ActionResult> Engine::apply(const act::Transfer &transfer)
 {
-    if (auto done = input(transfer.from, TransferTo{transfer.to}); !done)
-        return done.error();
-    return nothing();
+    return withoutResult(input(transfer.from, TransferTo{transfer.to}));
 }
 
 Result<ActionResult> Engine::apply(const act::Compact &compact)
 {
-    if (auto done = input(compact.server, CompactNow{}); !done)
-        return done.error();
-    return nothing();
+    return withoutResult(input(compact.server, CompactNow{}));
 }
 
 Result<ActionResult> Engine::apply(const act::Submit &submit)
 {
-    if (auto done = input(submit.client, Submit{submit.text, submit.at}); !done)
-        return done.error();
-    return nothing();
+    return withoutResult(input(submit.client, Submit{submit.text, submit.at}));
 }
 
 } // namespace flotilla

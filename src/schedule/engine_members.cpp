@@ -42,11 +42,7 @@ Error Engine::changeUnderWay(const ServerView &leader) const
         return Error{phrase("Engine", "another change of members is under way at %1; let time run "
                                       "until it is done")
                          .arg(leader.name)};
-    const auto list = [this](NodeSet servers) {
-        std::string text;
-        servers.forEach([&](NodeId id) { text += (text.empty() ? "" : ",") + m_run.names.of(id); });
-        return text;
-    };
+    const auto list = [this](NodeSet set) { return m_run.names.of(set, ","); };
     return Error{phrase("Engine",
                         "another change of members is under way at %1, which waits for "
                         "%2; let time run, or take it back with \"reconfig %1 voters=%3\"")

@@ -11,21 +11,6 @@ namespace flotilla {
 
 namespace {
 
-std::string text(Index index)
-{
-    return std::to_string(index.value);
-}
-
-std::string text(Term term)
-{
-    return std::to_string(term.value);
-}
-
-std::string text(std::size_t count)
-{
-    return std::to_string(count);
-}
-
 /// A button's words.
 std::string words(const Action &action, const Names &names)
 {
@@ -79,8 +64,8 @@ private:
             say(phrase("WhyNot", "Messages are held until you deliver them"), "");
     }
     void offer(const std::optional<WayThere> &way);
-    [[nodiscard]] std::string majority() const { return text(m_view.voters.size() / 2 + 1); }
-    [[nodiscard]] std::string count() const { return text(m_view.voters.size()); }
+    [[nodiscard]] std::string majority() const { return numeral(m_view.voters.size() / 2 + 1); }
+    [[nodiscard]] std::string count() const { return numeral(m_view.voters.size()); }
 
     const ClusterView &m_view;
     const Names &m_names;
@@ -120,14 +105,14 @@ void Asking::sayRefusals(const ServerView &candidate)
         if (voter.log.lastTerm() != candidate.log.lastTerm())
             say(phrase("WhyNot", "%1 would reject a RequestVote from %2: the last entry of %1 has "
                                  "the newer term %3, the last entry of %2 has term %4")
-                    .arg(name(voter.id), name(candidate.id), text(voter.log.lastTerm()),
-                         text(candidate.log.lastTerm())),
+                    .arg(name(voter.id), name(candidate.id), numeral(voter.log.lastTerm()),
+                         numeral(candidate.log.lastTerm())),
                 "§5.4.1");
         else
             say(phrase("WhyNot", "%1 would reject a RequestVote from %2: both logs end in term %3, "
                                  "but the log of %1 is longer (%4 entries, not %5)")
-                    .arg(name(voter.id), name(candidate.id), text(voter.log.lastTerm()),
-                         text(voter.log.lastIndex()), text(candidate.log.lastIndex())),
+                    .arg(name(voter.id), name(candidate.id), numeral(voter.log.lastTerm()),
+                         numeral(voter.log.lastIndex()), numeral(candidate.log.lastIndex())),
                 "§5.4.1");
     }
 }
@@ -146,7 +131,8 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
     const ServerView *holder = m_view.server(entry.server);
     if (!holder || !holder->log.has(entry.index)) {
         m_told.isHopeless = true;
-        say(phrase("WhyNot", "%1 has no entry %2").arg(name(entry.server), text(entry.index)), "");
+        say(phrase("WhyNot", "%1 has no entry %2").arg(name(entry.server), numeral(entry.index)),
+            "");
         return m_told;
     }
     const std::uint64_t hash = holder->log.hashAt(entry.index);
@@ -164,7 +150,8 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
         if (!has(server)) {
             say(phrase("WhyNot", "Another entry is committed at index %1: the one of term %3 on "
                                  "%2. So this entry will be deleted")
-                    .arg(text(entry.index), name(server.id), text(server.log.termAt(entry.index))),
+                    .arg(numeral(entry.index), name(server.id),
+                         numeral(server.log.termAt(entry.index))),
                 "§5.4.3");
             m_told.isHopeless = true;
             return m_told;
@@ -179,10 +166,10 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
             "§6");
     say(!m_view.isMajority(holders)
             ? phrase("WhyNot", "Entry %1 is on %2 of %3 servers; a majority needs %4")
-                  .arg(text(entry.index), text(holders.size()), count(), majority())
+                  .arg(numeral(entry.index), numeral(holders.size()), count(), majority())
             : phrase("WhyNot", "Entry %1 is on a majority (%2 of %3 servers), but no running "
                                "server knows that it is committed")
-                  .arg(text(entry.index), text(holders.size()), count()),
+                  .arg(numeral(entry.index), numeral(holders.size()), count()),
         "§5.3");
     const ServerView *leader = m_view.leader();
     const NodeId around = leader ? leader->id : entry.server;
@@ -191,12 +178,12 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
     else if (!has(*leader))
         say(phrase("WhyNot", "%1, the leader of term %2, does not have this entry and will replace "
                              "it with its own")
-                .arg(name(leader->id), text(leader->status.currentTerm)),
+                .arg(name(leader->id), numeral(leader->status.currentTerm)),
             "§5.3");
     else if (term != leader->status.currentTerm)
         say(phrase("WhyNot", "It is of term %1, but %2 leads term %3. It is committed together "
                              "with the first committed entry of term %3")
-                .arg(text(term), name(leader->id), text(leader->status.currentTerm)),
+                .arg(numeral(term), name(leader->id), numeral(leader->status.currentTerm)),
             "§5.4.2");
     sayManual();
     sayObstacles(around);
@@ -210,7 +197,7 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
         const Action propose = act::Propose{leader->id, "go on"};
         m_told.remedies.push_back(
             {propose, phrase("WhyNot", "Propose an entry of term %1 to %2")
-                          .arg(text(leader->status.currentTerm), name(leader->id))});
+                          .arg(numeral(leader->status.currentTerm), name(leader->id))});
     }
     return m_told;
 }
@@ -234,19 +221,19 @@ WhyNot Asking::ask(const why::Unelected &asked)
     if (leader && obstaclesTo(m_view, leader->id, asked.server).count() == 0)
         say(phrase("WhyNot", "%1 receives heartbeats from %2, the leader of term %3. Each one "
                              "restarts its election timer")
-                .arg(name(asked.server), name(leader->id), text(leader->status.currentTerm)),
+                .arg(name(asked.server), name(leader->id), numeral(leader->status.currentTerm)),
             "§5.2");
     else if (server->up && server->status.role == Role::PreCandidate)
         say(phrase("WhyNot",
                    "%1 is asking whether it could win: %2 of %3 servers would vote for it; "
                    "it needs %4")
-                .arg(name(asked.server), text(server->status.votesGranted.size()), count(),
+                .arg(name(asked.server), numeral(server->status.votesGranted.size()), count(),
                      majority()),
             "");
     else if (server->up && server->status.role == Role::Candidate)
         say(phrase("WhyNot", "%1 is a candidate in term %2 and has %3 of %4 votes; it needs %5")
-                .arg(name(asked.server), text(server->status.currentTerm),
-                     text(server->status.votesGranted.size()), count(), majority()),
+                .arg(name(asked.server), numeral(server->status.currentTerm),
+                     numeral(server->status.votesGranted.size()), count(), majority()),
             "§5.2");
     else if (server->up)
         say(phrase("WhyNot", "The election timer of %1 has not expired yet")

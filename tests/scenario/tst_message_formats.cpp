@@ -20,7 +20,7 @@ public:
     template <typename Message>
     void fill(Message &message)
     {
-        forEachField(message, [this](const char *, auto &value, auto...) { put(value); });
+        forEachField(message, [this](const char *, auto &value, auto...) { this->put(value); });
     }
 
 private:
