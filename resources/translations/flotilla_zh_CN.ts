@@ -523,6 +523,93 @@
     </message>
 </context>
 <context>
+    <name>Json</name>
+    <message>
+        <source>each line must be one JSON object that begins with {</source>
+        <translation>每行必须是一个以 { 开头的 JSON 对象</translation>
+    </message>
+    <message>
+        <source>objects and lists are nested too deeply</source>
+        <translation>对象和列表嵌套得太深</translation>
+    </message>
+    <message>
+        <source>the key &quot;%1&quot; is given twice; keep one</source>
+        <translation>键 &quot;%1&quot; 出现了两次；请只保留一个</translation>
+    </message>
+    <message>
+        <source>expected %1</source>
+        <translation>应为 %1</translation>
+    </message>
+    <message>
+        <source>a trace has no null; leave the field out, or write &quot;&quot; for “no server”</source>
+        <translation>跟踪文件里没有 null；请省去该字段，或写 &quot;&quot; 表示没有服务器</translation>
+    </message>
+    <message>
+        <source>expected a whole number</source>
+        <translation>应为整数</translation>
+    </message>
+    <message>
+        <source>this number is too large</source>
+        <translation>数字太大</translation>
+    </message>
+    <message>
+        <source>expected a string in quotes, a whole number, true, false, [ or {</source>
+        <translation>应为带引号的字符串、整数、true、false、[ 或 {</translation>
+    </message>
+    <message>
+        <source>a trace has whole numbers only</source>
+        <translation>跟踪文件里的数字都是整数</translation>
+    </message>
+    <message>
+        <source>a string must be in quotes</source>
+        <translation>字符串必须放在引号里</translation>
+    </message>
+    <message>
+        <source>expected true or false</source>
+        <translation>应为 true 或 false</translation>
+    </message>
+    <message>
+        <source>the closing &quot; of this string is missing</source>
+        <translation>这个字符串缺少结尾的 &quot;</translation>
+    </message>
+    <message>
+        <source>a text has no closing &quot;</source>
+        <translation>有一段文本缺少结尾的 &quot;</translation>
+    </message>
+    <message>
+        <source>control character in a string; write it as \u00XX</source>
+        <translation>字符串中有控制字符；请写成 \u00XX</translation>
+    </message>
+    <message>
+        <source>these bytes are not UTF-8; save the file as UTF-8</source>
+        <translation>这些字节不是 UTF-8；请把文件保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>unknown escape sequence; for a backslash write \\</source>
+        <translation>未知的转义序列；反斜杠请写成 \\</translation>
+    </message>
+    <message>
+        <source>\u needs four hexadecimal digits</source>
+        <translation>\u 需要四个十六进制数字</translation>
+    </message>
+    <message>
+        <source>this \u has one half of a surrogate pair; write both halves</source>
+        <translation>此 \u 只有代理对的一半；请写出两半</translation>
+    </message>
+    <message>
+        <source>unexpected text after the JSON object; put each object on its own line</source>
+        <translation>JSON 对象之后有多余的文字；请让每个对象单独占一行</translation>
+    </message>
+    <message>
+        <source>there is more text behind the JSON object</source>
+        <translation>JSON 对象之后还有多余的文本</translation>
+    </message>
+    <message>
+        <source>column %1: %2</source>
+        <translation>第 %1 列：%2</translation>
+    </message>
+</context>
+<context>
     <name>Lesson</name>
     <message>
         <source>A first election</source>
@@ -2017,30 +2104,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
 <context>
     <name>Recording</name>
     <message>
-        <source>column %1: expected %2</source>
-        <translation>第 %1 列：应为 %2</translation>
-    </message>
-    <message>
-        <source>objects and lists are nested too deeply</source>
-        <translation>对象和列表嵌套过深</translation>
-    </message>
-    <message>
-        <source>column %1: expected a whole number</source>
-        <translation>第 %1 列：应为整数</translation>
-    </message>
-    <message>
-        <source>a text has no closing &quot;</source>
-        <translation>有一段文本缺少结尾的 &quot;</translation>
-    </message>
-    <message>
-        <source>column %1: expected true or false</source>
-        <translation>第 %1 列：应为 true 或 false</translation>
-    </message>
-    <message>
-        <source>column %1: there is more text behind the JSON object</source>
-        <translation>第 %1 列：JSON 对象之后还有多余的文本</translation>
-    </message>
-    <message>
         <source>→ %1: %2 gets lost</source>
         <translation>→ %1：%2 丢失</translation>
     </message>
@@ -2628,70 +2691,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>%1：无法读取跟踪文件（%2）；请检查文件名和权限</translation>
     </message>
     <message>
-        <source>each line must be one JSON object that begins with {</source>
-        <translation>每行必须是一个以 { 开头的 JSON 对象</translation>
-    </message>
-    <message>
-        <source>unexpected text after the JSON object; put each object on its own line</source>
-        <translation>JSON 对象之后有多余的文字；请让每个对象单独占一行</translation>
-    </message>
-    <message>
-        <source>objects and lists are nested too deeply</source>
-        <translation>对象和列表嵌套得太深</translation>
-    </message>
-    <message>
-        <source>the key &quot;%1&quot; is given twice; keep one</source>
-        <translation>键 &quot;%1&quot; 出现了两次；请只保留一个</translation>
-    </message>
-    <message>
-        <source>this number is too large</source>
-        <translation>数字太大</translation>
-    </message>
-    <message>
-        <source>expected a string in quotes, a whole number, true, false, [ or {</source>
-        <translation>应为带引号的字符串、整数、true、false、[ 或 {</translation>
-    </message>
-    <message>
-        <source>a trace has whole numbers only</source>
-        <translation>跟踪文件里的数字都是整数</translation>
-    </message>
-    <message>
-        <source>a trace has no null; leave the field out, or write &quot;&quot; for “no server”</source>
-        <translation>跟踪文件里没有 null；请省去该字段，或写 &quot;&quot; 表示没有服务器</translation>
-    </message>
-    <message>
-        <source>a string must be in quotes</source>
-        <translation>字符串必须放在引号里</translation>
-    </message>
-    <message>
-        <source>control character in a string; write it as \u00XX</source>
-        <translation>字符串中有控制字符；请写成 \u00XX</translation>
-    </message>
-    <message>
-        <source>these bytes are not UTF-8; save the file as UTF-8</source>
-        <translation>这些字节不是 UTF-8；请把文件保存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>the closing &quot; of this string is missing</source>
-        <translation>这个字符串缺少结尾的 &quot;</translation>
-    </message>
-    <message>
-        <source>unknown escape sequence; for a backslash write \\</source>
-        <translation>未知的转义序列；反斜杠请写成 \\</translation>
-    </message>
-    <message>
-        <source>\u needs four hexadecimal digits</source>
-        <translation>\u 需要四个十六进制数字</translation>
-    </message>
-    <message>
-        <source>this \u has one half of a surrogate pair; write both halves</source>
-        <translation>此 \u 只有代理对的一半；请写出两半</translation>
-    </message>
-    <message>
-        <source>expected %1</source>
-        <translation>应为 %1</translation>
-    </message>
-    <message>
         <source>%1 was just created, so its log must be empty</source>
         <translation>%1 刚创建，它的日志必须为空</translation>
     </message>
@@ -2880,10 +2879,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>此行有 %1 字节；最多允许 %2 字节</translation>
     </message>
     <message>
-        <source>column %1: %2</source>
-        <translation>第 %1 列：%2</translation>
-    </message>
-    <message>
         <source>is %1, it must be %2: lines are numbered from 0 without gaps</source>
         <translation>是 %1，必须是 %2：各行从 0 起连续编号</translation>
     </message>
@@ -2977,6 +2972,14 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>the snapshot of %1 up to entry %2 differs from the state that the committed entries lead to</source>
         <translation>%1 直到条目 %2 的快照与已提交条目得出的状态不同</translation>
+    </message>
+    <message>
+        <source>%1 and another server have the same entry %2 of term %3, but earlier entries differ</source>
+        <translation>%1 和另一台服务器有任期 %3 的相同条目 %2，但之前的条目不同</translation>
+    </message>
+    <message>
+        <source>the committed entry %2 is not on a majority, but on 0 of %3 servers: no voter</source>
+        <translation>已提交的条目 %2 不在多数派上：%3 台投票服务器中没有一台有它</translation>
     </message>
 </context>
 <context>
@@ -8946,6 +8949,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>Click to see where the files of this run are.</source>
         <translation>点击查看本次运行的文件位置。</translation>
+    </message>
+    <message>
+        <source>The rule “%1” was broken at %2 s: %3</source>
+        <translation>规则“%1”在 %2 s 被违反：%3</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 #include "app/cli_recordings.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
+#include "explain/violation_words.h"
 #include "input/trace_file.h"
 
 #include <QLocale>
@@ -50,8 +51,8 @@ int runCheck(const QStringList &arguments)
     const TraceVerdict &verdict = *checked;
     const std::string file = name.toStdString();
     for (const auto &[line, text, violation] : verdict.proofs) {
-        say(stdout,
-            file + ':' + std::to_string(line) + ": " + violation.property + ": " + violation.text);
+        say(stdout, file + ':' + std::to_string(line) + ": " + violation.property + ": "
+                        + violationSentence(violation));
         say(stdout, "    " + text);
     }
     if (verdict.isCutOff)

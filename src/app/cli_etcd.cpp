@@ -6,6 +6,7 @@
 #include "app/terminal.h"
 #include "etcd/etcd_player.h"
 #include "etcd/etcd_script.h"
+#include "explain/violation_words.h"
 #include "input/trace_file.h"
 #include "player/runner.h"
 #include "scenario/parser.h"
@@ -56,7 +57,7 @@ int checkRun(const QString &traceFile)
         return fail(verdict.error());
     for (const Proof &proof : verdict->proofs)
         complain("a safety property does not hold: " + proof.violation.property + ": "
-                 + proof.violation.text);
+                 + violationSentence(proof.violation));
     return verdict->proofs.empty() ? 0 : exitCode(Ending::Violated);
 }
 

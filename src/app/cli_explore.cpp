@@ -1,6 +1,7 @@
 #include "app/cli_explore.h"
 
 #include "app/cli_verb.h"
+#include "explain/violation_words.h"
 #include "explore/explorer.h"
 #include "explore/shrink.h"
 #include "scenario/found_run.h"
@@ -201,7 +202,7 @@ int tellFinding(const WantedSearch &wanted, const explore::SearchResult &result)
     out << "seed " << plan.seed << ", " << profileName(plan.profile)
         << ": a property is violated at event " << before << "\n  "
         << QString::fromStdString(result.finding->violation.property) << ": "
-        << QString::fromStdString(result.finding->violation.text)
+        << QString::fromStdString(violationSentence(result.finding->violation))
         << "\nrepeat: " << repeatLine(plan) << Qt::endl;
     const explore::Finding shrunk =
         explore::shrink(*result.finding, [](const explore::Finding &) { return true; });
@@ -215,7 +216,7 @@ int tellFinding(const WantedSearch &wanted, const explore::SearchResult &result)
         << result.finding->story.actions.size() << ", "
         << result.finding->story.setup.servers.size() << ")\n  "
         << QString::fromStdString(shrunk.violation.property) << ": "
-        << QString::fromStdString(shrunk.violation.text) << '\n';
+        << QString::fromStdString(violationSentence(shrunk.violation)) << '\n';
     QSaveFile file(name);
     const QByteArray text = scenarioOf(shrunk, repeatLine(plan)).toUtf8();
     if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit()) {

@@ -3,7 +3,7 @@
 #include "core/state_machine.h"
 
 #include "core/client_status.h"
-#include "explain/message_words.h"
+#include "text/plain_text.h"
 
 #include <algorithm>
 #include <iterator>
@@ -21,12 +21,6 @@ constexpr const char *kProperty = "Linearizability";
 std::size_t placeOf(NodeId client)
 {
     return client.value - NodeId::kFirstClient;
-}
-
-std::string millis(Instant at)
-{
-    const std::int64_t tenths = at.micros / 100;
-    return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10);
 }
 
 /// What it says of the key would be missed: a value that another one has heard of.
@@ -203,10 +197,10 @@ std::optional<Violation> Linearizability::answered(NodeId client, const Command 
         m_lastAnswered = std::max(m_lastAnswered, *index);
         if (*index > open->after)
             return std::nullopt;
-        return Violation{kProperty, clients[placeOf(client)] + " hears that "
-                                        + commandWords(command.text) + " is entry " + value
-                                        + ", and entry " + std::to_string(open->after.value)
-                                        + " was answered before it was sent"};
+        return Violation{kProperty,
+                         ViolationKind::AnsweredOutOfOrder,
+                         {clients[placeOf(client)], commandWords(command.text), value,
+                          std::to_string(open->after.value)}};
     }
     Key &key = m_keys[open->key];
     KeyOperation &done = std::find_if(key.kept.begin(), key.kept.end(), [&](const Kept &kept) {
@@ -276,19 +270,13 @@ Violation Linearizability::explain(const Key &key, const std::vector<std::string
         else
             left = std::move(fewer);
     }
-    Violation found{kProperty, "no order of these gives these answers: "};
+    Violation found{kProperty, ViolationKind::NoOrderOfCalls};
     if (const auto value = key.before.value(); value && !value->empty())
-        found.text += left.front().what.call().key + " was " + commandWords(*value) + " before; ";
-    const char *before = "";
+        found.arguments = {left.front().what.call().key, *value};
     for (const Kept &kept : left) {
         const KeyOperation &what = kept.what;
-        const std::string words =
-            what.command->text
-            + (what.answer ? " = " + commandWords(*what.answer) : std::string(", no answer"));
-        found.text += before + clients[placeOf(what.client)] + " " + words + " ("
-                      + millis(what.from) + (what.to ? " to " + millis(*what.to) : " on") + " ms)";
-        found.calls.push_back({what.client, words, what.from, what.to});
-        before = ", ";
+        found.calls.push_back({what.client, clients[placeOf(what.client)], what.command->text,
+                               what.answer, what.from, what.to});
     }
     return found;
 }

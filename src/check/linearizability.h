@@ -43,8 +43,6 @@ public:
     /// What the key holds where that is certain and no open operation has taken effect.
     [[nodiscard]] std::optional<std::string> value() const;
     [[nodiscard]] bool isImpossible() const { return m_states.empty() && !m_gaveUp; }
-    /// There were too many possible states to go through; nothing is said of this key any more.
-    [[nodiscard]] bool gaveUp() const { return m_gaveUp; }
 
     static constexpr std::size_t kMostStates = 20'000;
 
@@ -55,7 +53,7 @@ private:
 
     std::map<std::uint32_t, std::pair<Call, CommandPtr>> m_open;
     std::set<State> m_states;
-    bool m_gaveUp = false;
+    bool m_gaveUp = false; ///< more than kMostStates were possible; the key is no longer checked
 };
 
 /// Watches over all keys, and over the order of plain commands: one that was called after another

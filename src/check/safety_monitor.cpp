@@ -9,16 +9,6 @@ namespace flotilla {
 
 namespace {
 
-std::string figure(Index index)
-{
-    return std::to_string(index.value);
-}
-
-std::string figure(Term term)
-{
-    return std::to_string(term.value);
-}
-
 bool leads(const ServerView &server)
 {
     return server.up && server.status.role == Role::Leader;
@@ -82,8 +72,8 @@ void SafetyMonitor::checkElectionSafety(const Servers &servers, const ServerView
     if (leaders.contains(leader.id))
         return;
     leaders.forEach([&](NodeId other) {
-        report("Election Safety", servers[other.value].name + " and " + leader.name
-                                      + " both lead term " + figure(leader.status.currentTerm));
+        report("Election Safety", ViolationKind::TwoLeaders,
+               {servers[other.value].name, leader.name, numeral(leader.status.currentTerm)});
     });
     leaders.insert(leader.id);
 }
@@ -124,9 +114,9 @@ void SafetyMonitor::checkOneVote(const Servers &servers, NodeId voter, Term term
     const auto [known, isNew] = m_votes[voter.value].emplace(term, vote);
     if (isNew || known->second == vote)
         return;
-    report("One Vote", servers[voter.value].name + " votes for " + servers[vote.value].name
-                           + " in term " + figure(term) + ", and has voted for "
-                           + servers[known->second.value].name + " in that term");
+    report("One Vote", ViolationKind::SecondVoteSent,
+           {servers[voter.value].name, servers[vote.value].name, numeral(term),
+            servers[known->second.value].name});
     known->second = vote;
 }
 
@@ -136,16 +126,15 @@ void SafetyMonitor::checkSaved(const Servers &servers, const ServerView &server,
                                const Promise &promise)
 {
     const Status &disk = server.status;
-    const auto told = [&](const std::string &what) {
-        report("Saved Before Sent", "the disk of " + server.name + " lacks " + what);
-    };
     if (disk.currentTerm < promise.term)
-        told("term " + figure(promise.term) + ", in which it has answered");
+        report("Saved Before Sent", ViolationKind::TermNotSaved,
+               {server.name, numeral(promise.term)});
     else if (promise.vote && disk.currentTerm == promise.term && disk.votedFor != promise.vote)
-        told("its vote for " + servers[promise.vote->value].name + " in term "
-             + figure(promise.term));
+        report("Saved Before Sent", ViolationKind::VoteNotSaved,
+               {server.name, servers[promise.vote->value].name, numeral(promise.term)});
     if (!server.log.mayHold(promise.acknowledged, promise.acknowledgedHash))
-        told("entries up to " + figure(promise.acknowledged) + ", which it has acknowledged");
+        report("Saved Before Sent", ViolationKind::EntriesNotSaved,
+               {server.name, numeral(promise.acknowledged)});
 }
 
 /// A command that is sent twice is executed once (§8); a session's commands have rising numbers.
@@ -158,10 +147,9 @@ void SafetyMonitor::checkAppliedOnce(const ServerView &server, Index at)
     if (entry.command->op > op)
         std::tie(op, index) = std::pair(entry.command->op, at);
     else
-        report("Applied Once", "command " + std::to_string(entry.command->op) + " of "
-                                   + entry.command->client + " is applied once more, as entry "
-                                   + figure(at) + "; its command " + std::to_string(op)
-                                   + " was applied as entry " + figure(index));
+        report("Applied Once", ViolationKind::AppliedTwice,
+               {numeral(entry.command->op), entry.command->client, numeral(at), numeral(op),
+                numeral(index)});
 }
 
 /// "A leader never overwrites or deletes entries in its log; it only appends new entries" (§5.3).
@@ -169,9 +157,8 @@ void SafetyMonitor::checkAppendOnly(const ServerView &leader, const Seen &before
 {
     if (leader.log.mayHold(before.lastLogIndex, before.logHash))
         return;
-    report("Leader Append-Only", leader.name + " leads term " + figure(leader.status.currentTerm)
-                                     + " and changed or lost entries up to "
-                                     + figure(before.lastLogIndex) + " of its own log");
+    report("Leader Append-Only", ViolationKind::LeaderChangedLog,
+           {leader.name, numeral(leader.status.currentTerm), numeral(before.lastLogIndex)});
 }
 
 /// "If two logs contain an entry with the same index and term, then the logs are identical in all
@@ -194,10 +181,12 @@ void SafetyMonitor::checkLogMatching(const Servers &servers, const ServerView &s
         const auto other = std::find_if(servers.begin(), servers.end(), [&](const ServerView &s) {
             return s.log.termAt(at) == term && s.log.hashAt(at) == expected;
         });
-        report("Log Matching",
-               server.name + " has an entry " + figure(at) + " of term " + figure(term) + ", as "
-                   + (other == servers.end() ? "another server had" : other->name + " has")
-                   + ", but their logs differ up to there");
+        if (other == servers.end())
+            report("Log Matching", ViolationKind::LogDiffersFromEarlier,
+                   {server.name, numeral(at), numeral(term)});
+        else
+            report("Log Matching", ViolationKind::LogsDiffer,
+                   {server.name, numeral(at), numeral(term), other->name});
     }
 }
 
@@ -221,9 +210,8 @@ void SafetyMonitor::checkLeaderHolds(const ServerView &leader, Term committedIn,
         || m_incompleteLeaders[term].contains(leader.id))
         return;
     m_incompleteLeaders[term].insert(leader.id);
-    report("Leader Completeness", leader.name + " leads term " + figure(term)
-                                      + " without all entries up to " + figure(committed.index)
-                                      + ", which were committed by term " + figure(committedIn));
+    report("Leader Completeness", ViolationKind::LeaderLacksEntries,
+           {leader.name, numeral(term), numeral(committed.index), numeral(committedIn)});
 }
 
 /// "If a server has applied a log entry at a given index to its state machine, no other server will
@@ -240,9 +228,8 @@ void SafetyMonitor::checkStateMachineSafety(const ServerView &server, Seen &befo
         (committed != 0 && !server.log.mayHold(shared, committed))
         || top > server.log.lastIndex();
     if (std::exchange(before.diverged, differs) != differs && differs)
-        report("State Machine Safety",
-               server.name + " takes entries up to " + figure(top)
-                   + " for committed that are not the ones that were committed there");
+        report("State Machine Safety", ViolationKind::OtherEntriesCommitted,
+               {server.name, numeral(top)});
     if (differs || top <= m_lastCommitted)
         return;
     const Index first = std::max(shared.next(), server.log.firstIndex().previous());
@@ -263,15 +250,12 @@ std::vector<Violation> SafetyMonitor::hasSnapshot(const ServerView &server, cons
     const std::uint64_t committed = m_committed.value(last);
     const std::size_t expected = expectedData(server, snapshot);
     if (last > server.status.commitIndex)
-        report("State Machine Safety",
-               "the snapshot of " + server.name + " includes entries up to " + figure(last)
-                   + ", and only those up to " + figure(server.status.commitIndex)
-                   + " are committed");
+        report("State Machine Safety", ViolationKind::SnapshotBeyondCommit,
+               {server.name, numeral(last), numeral(server.status.commitIndex)});
     else if ((committed != 0 && committed != snapshot.logHash)
              || (expected != 0 && expected != snapshot.data.digest()))
-        report("State Machine Safety", "the snapshot of " + server.name + " up to entry "
-                                           + figure(last)
-                                           + " is not what the committed entries lead to");
+        report("State Machine Safety", ViolationKind::SnapshotDiffers,
+               {server.name, numeral(last)});
     return std::exchange(m_found, {});
 }
 
@@ -313,10 +297,9 @@ void SafetyMonitor::checkCommit(const Servers &servers, const ServerView &server
     if (leads(server) && before.role == Role::Leader
         && before.currentTerm == server.status.currentTerm
         && server.log.termAt(at) != server.status.currentTerm)
-        report("Commit of Own Term", server.name + " leads term "
-                                         + figure(server.status.currentTerm)
-                                         + " and commits up to entry " + figure(at)
-                                         + ", which is of term " + figure(server.log.termAt(at)));
+        report("Commit of Own Term", ViolationKind::CommitOfOlderTerm,
+               {server.name, numeral(server.status.currentTerm), numeral(at),
+                numeral(server.log.termAt(at))});
     const Committed committed{at, server.log.hashAt(at)};
     checkMajority(servers, server, committed);
     if (!remember(server.status.currentTerm, committed))
@@ -378,10 +361,13 @@ void SafetyMonitor::checkMajority(const Servers &servers, const ServerView &serv
     (holders & voters).forEach([&](NodeId id) {
         names += (names.empty() ? "" : ", ") + servers[id.value].name;
     });
-    report("Commit on Majority",
-           "after a turn of " + server.name + ", the committed entry " + figure(committed.index)
-               + " stands on " + (names.empty() ? "no voter" : names) + " only: "
-               + std::to_string((holders & voters).size()) + " of " + std::to_string(voters.size()));
+    if (names.empty())
+        report("Commit on Majority", ViolationKind::CommittedOnNoVoter,
+               {server.name, numeral(committed.index), numeral(voters.size())});
+    else
+        report("Commit on Majority", ViolationKind::CommittedOnMinority,
+               {server.name, numeral(committed.index), names, numeral((holders & voters).size()),
+                numeral(voters.size())});
 }
 
 /// currentTerm "increases monotonically", and so does commitIndex until a crash (Figure 2, State).
@@ -390,13 +376,11 @@ void SafetyMonitor::checkNothingFalls(const ServerView &server, const Seen &befo
 {
     const bool crashed = before.up && !server.up;
     if (!crashed && server.status.currentTerm < before.currentTerm)
-        report("Monotonic Term", "currentTerm of " + server.name + " fell from "
-                                     + figure(before.currentTerm) + " to "
-                                     + figure(server.status.currentTerm));
+        report("Monotonic Term", ViolationKind::TermDecreased,
+               {server.name, numeral(before.currentTerm), numeral(server.status.currentTerm)});
     if (before.up && server.up && server.status.commitIndex < before.commitIndex)
-        report("Monotonic Commit", "commitIndex of " + server.name + " fell from "
-                                       + figure(before.commitIndex) + " to "
-                                       + figure(server.status.commitIndex));
+        report("Monotonic Commit", ViolationKind::CommitIndexDecreased,
+               {server.name, numeral(before.commitIndex), numeral(server.status.commitIndex)});
 }
 
 /// The remembered prefix; where there is none yet, this one, from now on.
@@ -422,9 +406,10 @@ void SafetyMonitor::letGoUpTo(Index last)
     m_committed.letGoUpTo(last);
 }
 
-void SafetyMonitor::report(const char *property, std::string text)
+void SafetyMonitor::report(const char *property, ViolationKind kind,
+                           std::vector<std::string> arguments)
 {
-    m_found.push_back({property, std::move(text)});
+    m_found.push_back({property, kind, std::move(arguments)});
 }
 
 } // namespace flotilla

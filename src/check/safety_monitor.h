@@ -89,7 +89,7 @@ private:
     [[nodiscard]] Prefix &prefixOf(Index at, Term term, std::uint64_t hash);
     /// Notes that a server in this term knows these entries to be committed; false: that was known.
     bool remember(Term knownIn, Committed committed);
-    void report(const char *property, std::string text);
+    void report(const char *property, ViolationKind kind, std::vector<std::string> arguments);
 
     NodeSet m_voters;
     std::array<Seen, kMaxServers> m_seen{};

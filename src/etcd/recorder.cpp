@@ -1,7 +1,7 @@
 #include "etcd/recorder.h"
 
 #include "etcd/request_words.h"
-#include "text/json.h"
+#include "text/json_writer.h"
 #include "trace/trace_writer.h"
 
 #include <algorithm>
@@ -19,7 +19,7 @@ Index indexOf(std::uint64_t index)
 what::Remark noteOf(const std::string &text)
 {
     what::Remark note{"note", text, ",\"text\":"};
-    appendJson(note.fields, text);
+    JsonWriter(note.fields).value(text);
     return note;
 }
 

@@ -1,24 +1,12 @@
 #include "explain/message_words.h"
 
-#include "text/json.h"
 #include "text/phrases.h"
-#include "text/plain_text.h"
 
 #include <algorithm>
 
 namespace flotilla {
 
 namespace {
-
-std::string numberWords(Index index)
-{
-    return std::to_string(index.value);
-}
-
-std::string numberWords(Term term)
-{
-    return std::to_string(term.value);
-}
 
 std::string entryCount(std::size_t count)
 {
@@ -30,14 +18,14 @@ std::string answerWords(const AppendEntriesReply &reply)
 {
     if (reply.success)
         return phrase("Words", "AppendEntriesReply: stored up to %1")
-            .arg(numberWords(reply.matchIndex));
+            .arg(numeral(reply.matchIndex));
     if (!reply.conflict)
         return phrase("Words", "AppendEntriesReply: rejected, old term");
     if (reply.conflict->term == Term{})
         return phrase("Words", "AppendEntriesReply: rejected, entry %1 is missing")
-            .arg(numberWords(reply.conflict->index));
+            .arg(numeral(reply.conflict->index));
     return phrase("Words", "AppendEntriesReply: rejected, entries from %1 on have term %2")
-        .arg(numberWords(reply.conflict->index), numberWords(reply.conflict->term));
+        .arg(numeral(reply.conflict->index), numeral(reply.conflict->term));
 }
 
 std::string answerWords(const ClientReply &reply, const Names &names)
@@ -61,16 +49,6 @@ std::string answerWords(const ClientReply &reply, const Names &names)
 
 } // namespace
 
-std::string commandWords(std::string_view command)
-{
-    constexpr std::size_t kLongest = 40;
-    std::string_view rest = command;
-    for (std::size_t shown = 0; shown < kLongest && !rest.empty(); ++shown)
-        rest.remove_prefix(std::max<std::size_t>(utf8Length(rest), 1));
-    const std::string begin = plainText(command.substr(0, command.size() - rest.size()));
-    return '"' + begin + (rest.empty() ? "\"" : "…\"");
-}
-
 std::string commandWords(const CommandPtr &command)
 {
     return commandWords(command ? std::string_view(command->text) : std::string_view());
@@ -78,11 +56,7 @@ std::string commandWords(const CommandPtr &command)
 
 std::string membersWords(const Configuration &members, const Names &names)
 {
-    const auto list = [&](NodeSet set) {
-        std::string text;
-        set.forEach([&](NodeId id) { text += (text.empty() ? "" : ", ") + names.of(id); });
-        return text;
-    };
+    const auto list = [&](NodeSet set) { return names.of(set, ", "); };
     const std::string voters =
         members.isJoint()
             ? phrase("Words", "%1 and %2").arg(list(members.voters), list(members.next))
@@ -134,19 +108,19 @@ std::string messageWords(const Message &message, const Names &names)
             [&](const RequestVote &request) {
                 return (request.preVote ? phrase("Words", "asks about an election in term %1")
                                         : phrase("Words", "RequestVote, term %1"))
-                    .arg(numberWords(message.term));
+                    .arg(numeral(message.term));
             },
             [](const TimeoutNow &) -> std::string {
                 return phrase("Words", "TimeoutNow: take over the leadership");
             },
             [](const InstallSnapshot &chunk) {
                 return phrase("Words", "InstallSnapshot: entries up to %1")
-                    .arg(numberWords(chunk.lastIncludedIndex));
+                    .arg(numeral(chunk.lastIncludedIndex));
             },
             [](const InstallSnapshotReply &reply) -> std::string {
                 if (reply.matchIndex.value > 0)
                     return phrase("Words", "InstallSnapshotReply: has all entries up to %1")
-                        .arg(numberWords(reply.matchIndex));
+                        .arg(numeral(reply.matchIndex));
                 return reply.success ? phrase("Words", "InstallSnapshotReply: stored")
                                      : phrase("Words", "InstallSnapshotReply: rejected");
             },

@@ -2,6 +2,7 @@
 
 #include "core/message.h"
 #include "model/names.h"
+#include "text/plain_text.h"
 
 #include <string>
 #include <string_view>
@@ -13,8 +14,6 @@ namespace flotilla {
 /// What a message is, in fewer: "vote request", "heartbeat".
 [[nodiscard]] std::string messageNoun(const Message &message);
 
-/// A command's text as it is shown: in quotes, control characters escaped, cut at 40 characters.
-[[nodiscard]] std::string commandWords(std::string_view command);
 [[nodiscard]] std::string commandWords(const CommandPtr &command);
 
 /// Who votes and who learns: "S1, S2, S3", in joint consensus "S1, S2, S3 and S2, S3, S4".

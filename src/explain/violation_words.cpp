@@ -1,117 +1,167 @@
 #include "explain/violation_words.h"
 
 #include "text/phrases.h"
+#include "text/plain_text.h"
 
-#include <array>
 #include <cstddef>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 namespace flotilla {
 
 namespace {
 
-constexpr std::size_t kMostPlaces = 5;
-using Places = std::array<std::string, kMostPlaces>;
+constexpr std::size_t kMostViolationArguments = 5;
 
-struct Sentence {
-    std::string_view traced; ///< %1 … %5 stand for names and numbers, in this order
-    Phrase (*told)();
+/// The sentences of a kind of violation; %1 … %5 are its arguments.
+struct ViolationSentences {
+    const char *traced;               ///< has the arguments in their order
+    std::optional<Phrase> shown = {}; ///< empty if the window shows the traced sentence
 };
 
-const std::array kSentences = {
-    Sentence{"%1 and %2 both lead term %3",
-             [] { return phrase("Violation", "%1 and %2 both lead term %3"); }},
-    Sentence{"%1 votes for %2 in term %3, and has voted for %4 in that term",
-             [] {
-                 return phrase("Violation",
-                               "%1 votes for %2 in term %3, but it has already voted for %4");
-             }},
-    Sentence{"the disk of %1 lacks term %2, in which it has answered",
-             [] {
-                 return phrase("Violation",
-                               "%1 has replied in term %2, but this term is not on its disk");
-             }},
-    Sentence{"the disk of %1 lacks its vote for %2 in term %3",
-             [] {
-                 return phrase("Violation",
-                               "%1 has voted for %2 in term %3, but this vote is not on its disk");
-             }},
-    Sentence{"the disk of %1 lacks entries up to %2, which it has acknowledged",
-             [] {
-                 return phrase(
-                     "Violation",
-                     "%1 has confirmed the entries up to %2, but they are not all on its disk");
-             }},
-    Sentence{"command %1 of %2 is applied once more, as entry %3; its command %4 was applied as "
-             "entry %5",
-             [] {
-                 return phrase("Violation",
-                               "entry %3 applies command %1 of %2 a second time, after "
-                               "its command %4 (entry %5)");
-             }},
-    Sentence{"%1 leads term %2 and changed or lost entries up to %3 of its own log",
-             [] {
-                 return phrase("Violation", "%1 is the leader of term %2, but entries up to %3 of "
-                                            "its own log have changed");
-             }},
-    Sentence{"%1 has an entry %2 of term %3, as %4 had, but their logs differ up to there",
-             [] {
-                 return phrase(
-                     "Violation",
-                     "%1 and %4 have the same entry %2 of term %3, but earlier entries differ");
-             }},
-    Sentence{"%1 has an entry %2 of term %3, as %4 has, but their logs differ up to there",
-             [] {
-                 return phrase(
-                     "Violation",
-                     "%1 and %4 have the same entry %2 of term %3, but earlier entries differ");
-             }},
-    Sentence{"%1 leads term %2 without all entries up to %3, which were committed by term %4",
-             [] {
-                 return phrase("Violation", "%1 leads term %2, but entries up to %3 that were "
-                                            "committed in term %4 are missing in its log");
-             }},
-    Sentence{
-        "%1 takes entries up to %2 for committed that are not the ones that were committed there",
-        [] {
-            return phrase("Violation", "%1 has committed entries up to %2 that differ from the "
-                                       "entries committed before");
-        }},
-    Sentence{"%1 leads term %2 and commits up to entry %3, which is of term %4",
-             [] {
-                 return phrase("Violation",
-                               "%1, the leader of term %2, commits entry %3 of term %4 "
-                               "by counting its copies");
-             }},
-    Sentence{"after a turn of %1, the committed entry %2 stands on %3 only: %4 of %5",
-             [] {
-                 return phrase("Violation",
-                               "the committed entry %2 is not on a majority, but on %4 "
-                               "of %5 servers: %3");
-             }},
-    Sentence{"the snapshot of %1 includes entries up to %2, and only those up to %3 are committed",
-             [] {
-                 return phrase("Violation",
-                               "the snapshot of %1 includes entries up to %2, but only "
-                               "those up to %3 are committed");
-             }},
-    Sentence{"the snapshot of %1 up to entry %2 is not what the committed entries lead to",
-             [] {
-                 return phrase("Violation", "the snapshot of %1 up to entry %2 differs from the "
-                                            "state that the committed entries lead to");
-             }},
-    Sentence{"currentTerm of %1 fell from %2 to %3",
-             [] { return phrase("Violation", "currentTerm of %1 decreased from %2 to %3"); }},
-    Sentence{"commitIndex of %1 fell from %2 to %3",
-             [] { return phrase("Violation", "commitIndex of %1 decreased from %2 to %3"); }},
-};
+ViolationSentences sentencesOf(ViolationKind kind)
+{
+    switch (kind) {
+    case ViolationKind::TwoLeaders:
+        return {"%1 and %2 both lead term %3", phrase("Violation", "%1 and %2 both lead term %3")};
+    case ViolationKind::SecondVoteSent:
+        return {"%1 votes for %2 in term %3, and has voted for %4 in that term",
+                phrase("Violation", "%1 votes for %2 in term %3, but it has already voted for %4")};
+    case ViolationKind::TermNotSaved:
+        return {"the disk of %1 lacks term %2, in which it has answered",
+                phrase("Violation", "%1 has replied in term %2, but this term is not on its disk")};
+    case ViolationKind::VoteNotSaved:
+        return {"the disk of %1 lacks its vote for %2 in term %3",
+                phrase("Violation",
+                       "%1 has voted for %2 in term %3, but this vote is not on its disk")};
+    case ViolationKind::EntriesNotSaved:
+        return {"the disk of %1 lacks entries up to %2, which it has acknowledged",
+                phrase("Violation",
+                       "%1 has confirmed the entries up to %2, but they are not all on its disk")};
+    case ViolationKind::AppliedTwice:
+        return {"command %1 of %2 is applied once more, as entry %3; its command %4 was applied as "
+                "entry %5",
+                phrase("Violation", "entry %3 applies command %1 of %2 a second time, after its "
+                                    "command %4 (entry %5)")};
+    case ViolationKind::LeaderChangedLog:
+        return {
+            "%1 leads term %2 and changed or lost entries up to %3 of its own log",
+            phrase(
+                "Violation",
+                "%1 is the leader of term %2, but entries up to %3 of its own log have changed")};
+    case ViolationKind::LogDiffersFromEarlier:
+        return {"%1 has an entry %2 of term %3, as another server had, but their logs differ up to "
+                "there",
+                phrase("Violation", "%1 and another server have the same entry %2 of term %3, but "
+                                    "earlier entries differ")};
+    case ViolationKind::LogsDiffer:
+        return {"%1 has an entry %2 of term %3, as %4 has, but their logs differ up to there",
+                phrase("Violation",
+                       "%1 and %4 have the same entry %2 of term %3, but earlier entries differ")};
+    case ViolationKind::LeaderLacksEntries:
+        return {"%1 leads term %2 without all entries up to %3, which were committed by term %4",
+                phrase("Violation", "%1 leads term %2, but entries up to %3 that were committed in "
+                                    "term %4 are missing in its log")};
+    case ViolationKind::OtherEntriesCommitted:
+        return {
+            "%1 takes entries up to %2 for committed that are not the ones that were committed "
+            "there",
+            phrase(
+                "Violation",
+                "%1 has committed entries up to %2 that differ from the entries committed before")};
+    case ViolationKind::CommitOfOlderTerm:
+        return {
+            "%1 leads term %2 and commits up to entry %3, which is of term %4",
+            phrase(
+                "Violation",
+                "%1, the leader of term %2, commits entry %3 of term %4 by counting its copies")};
+    case ViolationKind::CommittedOnNoVoter:
+        return {
+            "after a turn of %1, the committed entry %2 stands on no voter only: 0 of %3",
+            phrase(
+                "Violation",
+                "the committed entry %2 is not on a majority, but on 0 of %3 servers: no voter")};
+    case ViolationKind::CommittedOnMinority:
+        return {"after a turn of %1, the committed entry %2 stands on %3 only: %4 of %5",
+                phrase("Violation",
+                       "the committed entry %2 is not on a majority, but on %4 of %5 servers: %3")};
+    case ViolationKind::SnapshotBeyondCommit:
+        return {
+            "the snapshot of %1 includes entries up to %2, and only those up to %3 are committed",
+            phrase("Violation", "the snapshot of %1 includes entries up to %2, but only those up "
+                                "to %3 are committed")};
+    case ViolationKind::SnapshotDiffers:
+        return {"the snapshot of %1 up to entry %2 is not what the committed entries lead to",
+                phrase("Violation", "the snapshot of %1 up to entry %2 differs from the state that "
+                                    "the committed entries lead to")};
+    case ViolationKind::TermDecreased:
+        return {"currentTerm of %1 fell from %2 to %3",
+                phrase("Violation", "currentTerm of %1 decreased from %2 to %3")};
+    case ViolationKind::CommitIndexDecreased:
+        return {"commitIndex of %1 fell from %2 to %3",
+                phrase("Violation", "commitIndex of %1 decreased from %2 to %3")};
+    case ViolationKind::AnsweredOutOfOrder:
+        return {"%1 hears that %2 is entry %3, and entry %4 was answered before it was sent"};
+    case ViolationKind::NoOrderOfCalls:
+        return {"no order of these gives these answers: "};
+    case ViolationKind::LedgerRowDiffers:
+        return {"entry %1 of the ledger is of term %2, and %3 has committed another one there, of "
+                "term %4"};
+    case ViolationKind::LedgerRowOfOldLeader:
+        return {"%1 commits entry %2 as leader of term %3, though a leader of term %4 has "
+                "committed before it"};
+    case ViolationKind::VoteChanged:
+        return {"%1 has voted for %2 in term %3, and now for %4"};
+    case ViolationKind::VoteCleared:
+        return {"%1 has voted for %2 in term %3, and now for nobody"};
+    case ViolationKind::EntriesLost:
+        return {"%1 has lost what stood in its log behind entry %2, up to entry %3, and no leader "
+                "had it removed"};
+    case ViolationKind::AppliedOutOfOrder:
+        return {"%1 applies %2 as entry %3, but the last one that it applied is entry %4"};
+    case ViolationKind::AppliedNotInLog:
+        return {"%1 applies %2 as entry %3, which its log does not have there"};
+    case ViolationKind::AppliedOtherCommand:
+        return {"%1 applies %2 as entry %3, where %4 applied %5"};
+    case ViolationKind::NoLeader:
+        return {"after the last fault nobody leads within 10 election timeouts"};
+    case ViolationKind::LeaderDeposed:
+        return {"with nothing in its way the leader of term %1 was deposed"};
+    case ViolationKind::ClientUnanswered:
+        return {"%1 waits in vain for the answer to its command %2"};
+    case ViolationKind::RuleBroken:
+    case ViolationKind::Other:
+        break;
+    }
+    return {"%1"};
+}
+
+std::string withArguments(const Phrase &sentence, std::vector<std::string> arguments)
+{
+    arguments.resize(kMostViolationArguments);
+    return sentence.arg(arguments[0], arguments[1], arguments[2], arguments[3], arguments[4]);
+}
+
+std::string contradictingCalls(const Violation &violation)
+{
+    const auto millis = [](Instant at) {
+        return std::to_string(at.micros / 1000) + "." + std::to_string(at.micros / 100 % 10);
+    };
+    const std::vector<std::string> &arguments = violation.arguments;
+    std::string text;
+    for (const CalledSpan &call : violation.calls)
+        text += (text.empty() ? "" : ", ") + call.clientName + " " + calledWords(call) + " ("
+                + millis(call.from) + (call.to ? " to " + millis(*call.to) : " on") + " ms)";
+    if (arguments.empty())
+        return text;
+    return arguments[0] + " was " + commandWords(arguments[1]) + " before; " + text;
+}
 
 /// Returns what stands in the text where the pattern has its places.
-std::optional<Places> placesIn(std::string_view text, std::string_view pattern)
+std::optional<std::vector<std::string>> placesIn(std::string_view text, std::string_view pattern)
 {
-    Places places;
-    std::size_t next = 0;
+    std::vector<std::string> places;
     while (!pattern.empty()) {
         const std::size_t mark = pattern.find('%');
         if (text.substr(0, mark) != pattern.substr(0, mark))
@@ -124,7 +174,7 @@ std::optional<Places> placesIn(std::string_view text, std::string_view pattern)
         const std::size_t end = after.empty() ? text.size() : text.find(after);
         if (end == std::string_view::npos)
             return std::nullopt;
-        places[next++] = text.substr(0, end);
+        places.emplace_back(text.substr(0, end));
         text.remove_prefix(end);
     }
     return text.empty() ? std::optional(places) : std::nullopt;
@@ -132,14 +182,34 @@ std::optional<Places> placesIn(std::string_view text, std::string_view pattern)
 
 } // namespace
 
-std::string violationWords(const std::string &text)
+std::string violationSentence(const Violation &violation)
 {
-    for (const Sentence &sentence : kSentences)
-        if (const auto places = placesIn(text, sentence.traced)) {
-            const auto &[one, two, three, four, five] = *places;
-            return sentence.told().arg(one, two, three, four, five);
-        }
-    return text;
+    const char *sentence = sentencesOf(violation.kind).traced;
+    if (violation.kind == ViolationKind::NoOrderOfCalls)
+        return sentence + contradictingCalls(violation);
+    return withArguments(Phrase(sentence), violation.arguments);
+}
+
+std::string violationWords(const Violation &violation)
+{
+    const std::optional<Phrase> shown = sentencesOf(violation.kind).shown;
+    return shown ? withArguments(*shown, violation.arguments) : violationSentence(violation);
+}
+
+std::string calledWords(const CalledSpan &call)
+{
+    return call.command + (call.answer ? " = " + commandWords(*call.answer) : ", no answer");
+}
+
+Violation violationInTrace(const std::string &property, const std::string &sentence)
+{
+    for (int number = 0; number < static_cast<int>(ViolationKind::Other); ++number) {
+        const auto kind = static_cast<ViolationKind>(number);
+        const ViolationSentences sentences = sentencesOf(kind);
+        if (auto arguments = sentences.shown ? placesIn(sentence, sentences.traced) : std::nullopt)
+            return {property, kind, *std::move(arguments)};
+    }
+    return {property, ViolationKind::Other, {sentence}};
 }
 
 } // namespace flotilla

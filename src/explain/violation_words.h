@@ -1,11 +1,20 @@
 #pragma once
 
+#include "model/violation.h"
+
 #include <string>
 
 namespace flotilla {
 
-/// Returns the text of a violation as people read it: in their language, and reworded where the text
-/// of a trace is hard to read. A trace keeps its texts byte for byte. Returns an unknown text unchanged.
-[[nodiscard]] std::string violationWords(const std::string &text);
+/// Returns the English sentence of traces and of the command line. It is part of their format.
+[[nodiscard]] std::string violationSentence(const Violation &violation);
+/// Returns the sentence for the window, in the user's language.
+[[nodiscard]] std::string violationWords(const Violation &violation);
+/// Returns a call with its result: `get x = "3"`.
+[[nodiscard]] std::string calledWords(const CalledSpan &call);
+
+/// Returns the violation of a trace's line, which has the sentence only. The kind is Other unless
+/// the window has its own words for the sentence.
+[[nodiscard]] Violation violationInTrace(const std::string &property, const std::string &sentence);
 
 } // namespace flotilla

@@ -12,21 +12,6 @@ namespace flotilla {
 
 namespace {
 
-std::string numeral(Index index)
-{
-    return std::to_string(index.value);
-}
-
-std::string numeral(Term term)
-{
-    return std::to_string(term.value);
-}
-
-std::string numeral(std::size_t count)
-{
-    return std::to_string(count);
-}
-
 /// "entry 7" or "entries 7 to 9".
 std::string entriesWords(Index first, Index last)
 {
@@ -478,8 +463,7 @@ Words::Line Words::say(const what::Commit &commit)
     });
     if (holding.size() <= m_voters.size() / 2) // else its own copy came too late to count
         holding.insert(m_node);
-    std::string holders;
-    holding.forEach([&](NodeId id) { holders += (holders.empty() ? "" : ", ") + name(id); });
+    const std::string holders = m_names->of(holding, ", ");
     if (one)
         return Said{FeedKind::Commit,
                     phrase("Words", "commits entry %1, stored on %2").arg(numeral(last), holders)};
@@ -614,7 +598,7 @@ Words::Line Words::say(const what::Violated &violated)
 {
     return Said{FeedKind::Fault,
                 phrase("Words", "%1 is violated: %2")
-                    .arg(violated.violation.property, violationWords(violated.violation.text))};
+                    .arg(violated.violation.property, violationWords(violated.violation))};
 }
 
 /// The action that made it up is told, and the hearing of it.

@@ -69,8 +69,7 @@ public:
         if (over())
             return;
         if (!leads())
-            return fall(
-                {kNoLeader, "after the last fault nobody leads within 10 election timeouts"});
+            return fall({kNoLeader, ViolationKind::NoLeader});
         runTo(leaderBy);
         const Term term = highestTerm();
         // A leader may be about to lose its vote, and steps down then.
@@ -79,8 +78,7 @@ public:
                         [](const ServerView &server) { return server.changesMembers; });
         runTo(leaderBy + patience);
         if (!over() && highestTerm() > term && !isChanging)
-            return fall({kNoStay, "with nothing in its way the leader of term "
-                                      + std::to_string(term.value) + " was deposed"});
+            return fall({kNoStay, ViolationKind::LeaderDeposed, {std::to_string(term.value)}});
         // Another program may be gone, and is not here to ask again.
         const auto waits = [this](const ClientView &client) {
             return !client.status.done() && !m_engine.isOutside(client.id);
@@ -92,8 +90,9 @@ public:
             runTo(std::min(answersBy, m_engine.now() + kClientPatience));
         if (const auto waiting = std::find_if(clients.begin(), clients.end(), waits);
             !over() && waiting != clients.end())
-            fall({kNoAnswer, waiting->name + " waits in vain for the answer to its command "
-                                 + std::to_string(waiting->status.op)});
+            fall({kNoAnswer,
+                  ViolationKind::ClientUnanswered,
+                  {waiting->name, std::to_string(waiting->status.op)}});
     }
 
     [[nodiscard]] std::optional<Finding> finding(Story story) const

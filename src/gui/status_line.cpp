@@ -132,9 +132,11 @@ void StatusLine::showViolation(const std::vector<Violation> &violations)
     if (violations.empty())
         return;
     const Violation &first = violations.front();
-    const QString words = tr("%1 was violated at %2 s: %3")
-                              .arg(QString::fromStdString(first.property), clockWords(first.at),
-                                   QString::fromStdString(violationWords(first.text)));
+    const QString words =
+        (first.kind == ViolationKind::RuleBroken ? tr("The rule “%1” was broken at %2 s: %3")
+                                                 : tr("%1 was violated at %2 s: %3"))
+            .arg(QString::fromStdString(first.property), clockWords(first.at),
+                 QString::fromStdString(violationWords(first)));
     // Cut, so that the window is never wider than its screen.
     m_violation->setText(
         m_violation->fontMetrics().elidedText(words, Qt::ElideRight, m_bar->width() * 2 / 3));

@@ -3,6 +3,7 @@
 #include "core/effects.h"
 #include "core/options.h"
 #include "model/names.h"
+#include "model/violation.h"
 
 #include <cstdint>
 #include <optional>
@@ -17,94 +18,115 @@ enum class DropReason { Loss, Partition, Crash, User };
 /// "loss", "partition", "crash", "user".
 [[nodiscard]] const char *dropReasonName(DropReason reason);
 
-/// What a client called, to be drawn: from its call to its answer.
-struct CalledSpan {
-    NodeId client;
-    std::string words; ///< "get x = 3"
-    Instant from;
-    std::optional<Instant> to; ///< none: no answer
-};
-
-/// A safety property that does not hold (§5, Figure 3).
-struct Violation {
-    std::string property;
-    std::string text;
-    Instant at = {};
-    std::uint64_t seq = 0;              ///< of its event
-    std::vector<CalledSpan> calls = {}; ///< that contradict each other
-};
-
-/// What happened: one type per value of "ev" in a trace. Its "st" is Event::status.
+/// The kinds of events. kName is the value of "ev" in a trace; its "st" is Event::status. A struct
+/// without members is an event of one server, and traces read and write it without further code.
 namespace what {
 
-struct Timeout {};
+/// The base of a server's events that only an action causes. They share its step of the timeline.
+struct ByAction {};
+
+struct Timeout {
+    static constexpr const char *kName = "timeout";
+};
 struct Send {
+    static constexpr const char *kName = "send";
     std::uint32_t id;
     MessagePtr message;
 };
 struct Receive {
+    static constexpr const char *kName = "recv";
     std::uint32_t id;
     MessagePtr message;
     Verdict verdict;
 };
-struct BecomeLeader {};
+struct BecomeLeader {
+    static constexpr const char *kName = "becomeLeader";
+};
 struct Propose {
+    static constexpr const char *kName = "propose";
     Index index;
     Entry entry;
 };
 struct Commit {
+    static constexpr const char *kName = "commit";
     Index from; ///< commitIndex before
 };
 struct Apply {
+    static constexpr const char *kName = "apply";
     Index index;
     Entry entry;
 };
-struct Persisted {};
-struct Crash {};
-struct Restart {};
-struct Create {};
-struct Pause {};
-struct Resume {};
+struct Persisted {
+    static constexpr const char *kName = "persist";
+};
+struct Crash : ByAction {
+    static constexpr const char *kName = "crash";
+};
+struct Restart : ByAction {
+    static constexpr const char *kName = "restart";
+};
+struct Create : ByAction {
+    static constexpr const char *kName = "create";
+};
+struct Pause : ByAction {
+    static constexpr const char *kName = "pause";
+};
+struct Resume : ByAction {
+    static constexpr const char *kName = "resume";
+};
 struct Drop {
+    static constexpr const char *kName = "drop";
     std::uint32_t id;
     MessagePtr message;
     DropReason reason;
 };
 struct Dup {
+    static constexpr const char *kName = "dup";
     std::uint32_t id;
     MessagePtr message;
     std::uint32_t newId;
 };
 struct Ledger { ///< a row written; the event's node is the leader that wrote it
+    static constexpr const char *kName = "ledger";
     Index index;
     Entry entry;
 };
 struct Invoke {
+    static constexpr const char *kName = "invoke";
     CommandPtr command;
 };
 struct Return {
+    static constexpr const char *kName = "return";
     CommandPtr command;
     Outcome outcome;
     std::string value;
 };
 struct Violated {
+    static constexpr const char *kName = "violation";
     Violation violation;
 };
 struct Inject {
+    static constexpr const char *kName = "inject";
     std::uint32_t id;
     MessagePtr message;
 };
 struct Act { ///< what the user did, in the scenario language
+    static constexpr const char *kName = "cmd";
     std::string text;
 };
-struct PreTimeout {};
+struct PreTimeout {
+    static constexpr const char *kName = "preTimeout";
+};
 struct StepDown {
+    static constexpr const char *kName = "stepDown";
     bool isRemoved = false; ///< it has no vote any more; else no majority answers
 };
-struct GiveUpChange { ///< a "note": a leader ends a change of members
+struct GiveUpChange { ///< a leader ends a change of members
+    static constexpr const char *kName = "note";
     NodeId silent;    ///< the new voter that has not answered
 };
-struct Compact { ///< "snapshot": a server compacted its log
+struct Compact { ///< a server compacted its log
+    static constexpr const char *kName = "snapshot";
     Index lastIncludedIndex;
     Term lastIncludedTerm;
     Index firstIndex; ///< of its log from now on

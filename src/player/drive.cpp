@@ -1,7 +1,7 @@
 #include "player/drive.h"
 
 #include "player/runner.h"
-#include "text/json.h"
+#include "text/json_writer.h"
 #include "trace/trace_writer.h"
 
 #include <QStringDecoder>
@@ -185,9 +185,9 @@ std::string Drive::refuse(const Error &error)
         m_broken = true;
     const std::string unsafe = newViolations();
     std::string out = "{\"ok\":false,\"t\":";
-    appendNumber(out, m_engine ? m_engine->now().micros : 0);
+    JsonWriter(out).value(m_engine ? m_engine->now().micros : 0);
     out += ",\"error\":";
-    appendJson(out, unsafe.empty() ? error.message : error.message + "; " + unsafe);
+    JsonWriter(out).value(unsafe.empty() ? error.message : error.message + "; " + unsafe);
     return out + "}";
 }
 
@@ -195,10 +195,10 @@ std::string Drive::done(const std::string &more)
 {
     const std::string unsafe = newViolations();
     std::string out = unsafe.empty() ? "{\"ok\":true,\"t\":" : "{\"ok\":false,\"t\":";
-    appendNumber(out, m_engine ? m_engine->now().micros : 0);
+    JsonWriter(out).value(m_engine ? m_engine->now().micros : 0);
     if (!unsafe.empty()) {
         out += ",\"error\":";
-        appendJson(out, unsafe);
+        JsonWriter(out).value(unsafe);
     }
     return out + more + "}";
 }
@@ -212,7 +212,7 @@ std::string Drive::query(std::optional<NodeId> wanted) const
         if (wanted && *wanted != server.id)
             continue;
         out += std::exchange(first, false) ? "" : ",";
-        appendJson(out, server.name);
+        JsonWriter(out).value(server.name);
         out += server.up ? ":{\"up\":true,\"st\":" : ":{\"up\":false,\"st\":";
         appendStatus(out, server.status, names);
         out += ",\"log\":[";
@@ -225,15 +225,15 @@ std::string Drive::query(std::optional<NodeId> wanted) const
         for (Index at = begin; server.up && at <= server.status.lastApplied && server.log.has(at);
              at = at.next()) {
             out += at > begin ? ",{\"index\":" : "{\"index\":";
-            appendNumber(out, at.value);
+            JsonWriter(out).value(at.value);
             out += ",\"value\":";
-            appendJson(out, server.log.at(at).value());
+            JsonWriter(out).value(server.log.at(at).value());
             out += "}";
         }
         out += "]}";
     }
     out += "},\"sent\":";
-    appendNumber(out, m_engine->sentCount());
+    JsonWriter(out).value(m_engine->sentCount());
     out += ",\"inflight\":[";
     first = true;
     for (const MessageView &message : m_engine->inFlight()) {

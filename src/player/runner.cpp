@@ -1,4 +1,5 @@
 #include "player/runner.h"
+#include "explain/violation_words.h"
 
 #include <algorithm>
 #include <utility>
@@ -42,7 +43,8 @@ int exitCode(Ending ending)
 QString violationText(const Violation &violation)
 {
     return QStringLiteral("a safety property does not hold: %1: %2")
-        .arg(QString::fromStdString(violation.property), QString::fromStdString(violation.text));
+        .arg(QString::fromStdString(violation.property),
+             QString::fromStdString(violationSentence(violation)));
 }
 
 Runner::Runner(Script script, Engine &engine, std::function<void(const Statement &)> note)

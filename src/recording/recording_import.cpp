@@ -305,10 +305,10 @@ void RecordingImport::tellBroken(std::size_t at)
         m_recorder.violated();
         m_violations.push_back(
             {broken.rule,
-             broken.source.empty() ? broken.text : broken.source + ": " + broken.text,
+             ViolationKind::RuleBroken,
+             {broken.source.empty() ? broken.text : broken.source + ": " + broken.text},
              m_now,
-             m_seq,
-             {}});
+             m_seq});
         m_words->tell(m_seq, m_now, who, m_view.at(who.value).status.currentTerm, FeedKind::Fault,
                       text, broken.source);
     }

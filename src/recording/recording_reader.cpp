@@ -1,7 +1,7 @@
 #include "recording/recording_reader.h"
 
 #include "recording/call_matcher.h"
-#include "text/json_scan.h"
+#include "text/json_reader.h"
 #include "text/phrases.h"
 #include "text/trace_lines.h"
 
@@ -41,11 +41,11 @@ RequestKind kindOfRequest(std::string_view type)
 /// Takes one line after the header.
 class StepScan {
 public:
-    explicit StepScan(std::string_view line) : m_scan(line) {}
+    explicit StepScan(std::string_view line) : m_scan(line, JsonReader::Mode::Tolerant) {}
 
     /// False if the line has an event of another version, which is passed over.
     bool take(RecordedStep &step);
-    [[nodiscard]] const JsonScan &scan() const { return m_scan; }
+    [[nodiscard]] const JsonReader &scan() const { return m_scan; }
 
 private:
     void takeField(std::string_view key, RecordedStep &step);
@@ -58,7 +58,7 @@ private:
     RecordedRequest request();
     RecordedReply reply();
 
-    JsonScan m_scan;
+    JsonReader m_scan;
     std::string m_event;
     std::string m_type;
     bool m_hasServer = false;
@@ -286,7 +286,7 @@ private:
 
 Result<Done> RecordingReader::takeHeader(std::string_view line)
 {
-    JsonScan scan(line);
+    JsonReader scan(line, JsonReader::Mode::Tolerant);
     std::string schema;
     scan.object([&](std::string_view key) {
         if (key == "schema")

@@ -1,5 +1,6 @@
 #include "scenario/found_run.h"
 
+#include "explain/violation_words.h"
 #include "scenario/recording.h"
 #include "schedule/pure_engine.h"
 
@@ -90,7 +91,7 @@ QString scenarioOf(const explore::Finding &finding, const QString &repeat)
                                     : QStringLiteral("at %1us\n").arg(story.end.micros);
     return QStringLiteral("# %1: %2\n# Found by: %3\ntitle %4\n")
                .arg(QString::fromStdString(finding.violation.property),
-                    QString::fromStdString(finding.violation.text), repeat,
+                    QString::fromStdString(violationSentence(finding.violation)), repeat,
                     QString::fromStdString(quoted(finding.violation.property + " is violated")))
            + recordingOf(story.setup, engine) + end;
 }

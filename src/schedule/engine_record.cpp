@@ -202,8 +202,8 @@ void Engine::offerToLedger(NodeId leader, const Status &status, Index from, Inde
             m_newRows.push_back(std::move(row));
         } else if (const auto *refused = std::get_if<LedgerModel::Refused>(&answer)) {
             // The leader offers what the ledger lacks with each of its turns; told once.
-            if (m_run.ledgerRefusals.insert(refused->why).second)
-                violated({"Ledger", refused->why});
+            if (m_run.ledgerRefusals.insert(*refused).second)
+                violated({"Ledger", refused->kind, refused->arguments});
         }
     }
 }

@@ -79,7 +79,7 @@ struct EngineState {
     std::vector<PersistentState> onDisk;
     std::bitset<kMaxServers> isLost; ///< what they had saved can't be read; they are down
     std::array<LinkCounters, kEndpoints> counters{};
-    std::set<std::string> ledgerRefusals; ///< told already
+    std::set<LedgerModel::Refused> ledgerRefusals; ///< told already
     std::vector<Violation> violations;
     Recording recording;
 };

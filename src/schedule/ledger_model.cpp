@@ -1,5 +1,7 @@
 #include "schedule/ledger_model.h"
 
+#include "model/names.h"
+
 #include <algorithm>
 #include <iterator>
 
@@ -48,16 +50,14 @@ LedgerModel::Answer LedgerModel::offer(LedgerRow row)
         const LedgerRow &there = at(index);
         if (there.entry == row.entry)
             return Known{};
-        return Refused{"entry " + std::to_string(index.value) + " of the ledger is of term "
-                       + std::to_string(there.entry.term.value) + ", and " + row.leader
-                       + " has committed another one there, of term "
-                       + std::to_string(row.entry.term.value)};
+        return Refused{
+            ViolationKind::LedgerRowDiffers,
+            {numeral(index), numeral(there.entry.term), row.leader, numeral(row.entry.term)}};
     }
     if (row.leaderTerm < m_highestLeaderTerm)
-        return Refused{row.leader + " commits entry " + std::to_string(index.value)
-                       + " as leader of term " + std::to_string(row.leaderTerm.value)
-                       + ", though a leader of term " + std::to_string(m_highestLeaderTerm.value)
-                       + " has committed before it"};
+        return Refused{
+            ViolationKind::LedgerRowOfOldLeader,
+            {row.leader, numeral(index), numeral(row.leaderTerm), numeral(m_highestLeaderTerm)}};
     m_highestLeaderTerm = row.leaderTerm;
     const auto before = rangeOf(index.previous());
     m_ranges[before == m_ranges.end() ? index : before->first].push(std::move(row));

@@ -2,9 +2,11 @@
 
 #include "model/ledger_row.h"
 #include "model/series.h"
+#include "model/violation.h"
 
 #include <map>
 #include <string>
+#include <tuple>
 #include <variant>
 #include <vector>
 
@@ -17,7 +19,12 @@ public:
     struct Written {};
     struct Known {}; ///< an equal row stands there
     struct Refused { ///< a safety violation
-        std::string why;
+        ViolationKind kind;
+        std::vector<std::string> arguments;
+        bool operator<(const Refused &other) const
+        {
+            return std::tie(kind, arguments) < std::tie(other.kind, other.arguments);
+        }
     };
     using Answer = std::variant<Written, Known, Refused>;
 

@@ -1,7 +1,8 @@
 #pragma once
 
+#include "text/json_reader.h"
+
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,8 +10,8 @@
 
 namespace flotilla {
 
-/// One JSON object that stands in one line, taken apart. It is as strict as the trace: no null, no
-/// fractions, no negative numbers, each key once; and bounded by kMostDepth and the line's length.
+/// The values of one line of a trace as a tree, for access by key. The line is one JSON object, read
+/// in JsonReader's strict mode, with each key once and at most kMostDepth levels.
 class JsonLine {
 public:
     static constexpr int kMostDepth = 16;
@@ -23,12 +24,10 @@ public:
         std::uint64_t number = 0; ///< of a Switch: 0 or 1
         std::uint32_t end = 0;    ///< one past its last descendant, in m_values
         std::uint32_t count = 0;  ///< members or items
-        bool escaped = false;     ///< a string with a backslash in it
     };
 
     struct Problem {
-        std::size_t column = 0; ///< from 1, in bytes
-        std::string what;
+        std::string what;      ///< begins with the column
         bool isCutOff = false; ///< the line ends before its object does
     };
     /// None where it could be read. What it says lasts as long as the line's text does.
@@ -53,26 +52,9 @@ private:
     {
         return static_cast<std::uint32_t>(&value - m_values.data());
     }
-    void readValue(std::string_view key, int depth);
-    void readMembers(std::uint32_t place, int depth);
-    void readItems(std::uint32_t place, int depth);
-    void readNumber(Value &value);
-    void readWord(Value &value);
-    /// Its characters, without the quotes; whether one is escaped.
-    std::pair<std::string_view, bool> readString();
-    void readEscape();
-    void skipBlanks();
-    [[nodiscard]] bool ended() const { return m_failed || m_at >= m_line.size(); }
-    [[nodiscard]] char peek() const { return ended() ? '\0' : m_line[m_at]; }
-    bool take(char c);
-    void expect(char c);
-    void fail(std::string what);
+    void readValue(JsonReader &json, std::string_view key, int depth);
+    void readMember(JsonReader &json, std::uint32_t object, int depth);
 
-    std::string_view m_line;
-    std::size_t m_at = 0;
-    bool m_failed = false;
-    bool m_isOver = false; ///< the object; what follows is too much
-    Problem m_problem;
     std::vector<Value> m_values; ///< each before its members
 };
 

@@ -1,13 +1,26 @@
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
 namespace flotilla {
 
+/// Returns the length in bytes of the text's first character; 0 if that is not well-formed UTF-8.
+[[nodiscard]] std::size_t utf8Length(std::string_view text);
+
+/// True for the ASCII characters that need no escape in a JSON string.
+[[nodiscard]] constexpr bool isPlainJson(char c)
+{
+    return static_cast<signed char>(c) >= 0x20 && c != '"' && c != '\\';
+}
+
 /// A text as it is shown to people, in the window and in a terminal. Characters that would do something
 /// there are written out instead, as in JSON: control characters, line ends, and those that turn the
 /// direction of what follows. Bytes that are no UTF-8 become U+FFFD.
 [[nodiscard]] std::string plainText(std::string_view text);
+
+/// A command's text as it is shown: in quotes, control characters escaped, cut at 40 characters.
+[[nodiscard]] std::string commandWords(std::string_view command);
 
 } // namespace flotilla

@@ -32,12 +32,9 @@ std::optional<TimelineSink::Kind> TimelineSink::beginning(const Event &event) co
                 return event.status ? unless(inAct || same, Kind::Timer)
                                     : unless(atHand, Kind::Act);
             },
-            [&](const auto &) {
-                using What = std::variant<what::Crash, what::Restart, what::Create, what::Pause,
-                                          what::Resume, what::Inject>;
-                const bool act = std::visit(
-                    [](const auto &body) { return std::is_constructible_v<What, decltype(body)>; },
-                    event.body);
+            [&](const what::Inject &) { return unless(inAct, Kind::Act); },
+            [&]<typename What>(const What &) {
+                const bool act = std::is_base_of_v<what::ByAction, What>;
                 return act ? unless(inAct, Kind::Act) : unless(inAct || same, Kind::Timer);
             }},
         event.body);

@@ -26,9 +26,10 @@ Result<TraceVerdict> checkTrace(TraceLines &lines, const std::string &name)
         return true;
     });
     if (!done && reader.contradiction())
-        verdict.proofs.push_back({reader.lines(),
-                                  std::string(reader.line().substr(0, Proof::kMostShown)),
-                                  {"Consistency", *reader.contradiction()}});
+        verdict.proofs.push_back(
+            {reader.lines(),
+             std::string(reader.line().substr(0, Proof::kMostShown)),
+             {"Consistency", ViolationKind::Other, {*reader.contradiction()}}});
     else if (!done && verdict.proofs.empty())
         return done.error();
     verdict.isCutOff = reader.isCutOff();

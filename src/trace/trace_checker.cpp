@@ -1,17 +1,12 @@
 #include "trace/trace_checker.h"
 
-#include "explain/message_words.h"
+#include "text/plain_text.h"
 
 #include <algorithm>
 
 namespace flotilla {
 
 namespace {
-
-std::string digits(Index index)
-{
-    return std::to_string(index.value);
-}
 
 /// The first entry in which a log differs from what it was; none: in none.
 std::optional<Index> changedFrom(const Log &before, const Log &now)
@@ -112,11 +107,10 @@ void TraceChecker::checkVote(const ServerView &server)
     Vote &before = m_votes[server.id.value];
     const Status &now = server.status;
     if (before.votedFor && before.term == now.currentTerm && before.votedFor != now.votedFor)
-        keep(Violation{
-            "One Vote",
-            server.name + " has voted for " + m_state.names().of(*before.votedFor) + " in term "
-                + std::to_string(now.currentTerm.value) + ", and now for "
-                + (now.votedFor ? m_state.names().of(*now.votedFor) : std::string("nobody"))});
+        keep(Violation{"One Vote",
+                       now.votedFor ? ViolationKind::VoteChanged : ViolationKind::VoteCleared,
+                       {server.name, m_state.names().of(*before.votedFor), numeral(now.currentTerm),
+                        m_state.names().of(now.votedFor.value_or(NodeId{}))}});
     before = {now.currentTerm, now.votedFor};
 }
 
@@ -124,30 +118,30 @@ void TraceChecker::checkVote(const ServerView &server)
 void TraceChecker::checkKept(const ServerView &server)
 {
     if (m_state.isLoss())
-        keep(Violation{"Log Kept", server.name + " has lost what stood in its log behind entry "
-                                       + digits(server.log.lastIndex()) + ", up to entry "
-                                       + digits(m_before.lastIndex())
-                                       + ", and no leader had it removed"});
+        keep(Violation{
+            "Log Kept",
+            ViolationKind::EntriesLost,
+            {server.name, numeral(server.log.lastIndex()), numeral(m_before.lastIndex())}});
 }
 
 /// What is applied is in the log, one entry after the other, and the same everywhere (§5.3, §5.4.3).
 void TraceChecker::checkApplied(const ServerView &server, const what::Apply &apply)
 {
     Index &last = m_applied[server.id.value];
-    const auto told = [&](const std::string &what) {
-        keep(Violation{"State Machine Safety",
-                       server.name + " applies " + commandWords(std::string(apply.entry.value()))
-                           + " as entry " + digits(apply.index) + ", " + what});
+    const auto report = [&](ViolationKind kind, std::vector<std::string> arguments) {
+        arguments.insert(arguments.begin(),
+                         {server.name, commandWords(apply.entry.value()), numeral(apply.index)});
+        keep(Violation{"State Machine Safety", kind, std::move(arguments)});
     };
     if (apply.index != last.next())
-        told("but the last one that it applied is entry " + digits(last));
+        report(ViolationKind::AppliedOutOfOrder, {numeral(last)});
     last = apply.index;
     if (!server.log.has(apply.index) || !(server.log.at(apply.index) == apply.entry))
-        told("which its log does not have there");
+        report(ViolationKind::AppliedNotInLog, {});
     const auto [known, isNew] = m_entries.try_emplace(apply.index, Applied{apply.entry, server.id});
     if (!isNew && !(known->second.entry == apply.entry))
-        told("where " + m_state.names().of(known->second.by) + " applied "
-             + commandWords(std::string(known->second.entry.value())));
+        report(ViolationKind::AppliedOtherCommand,
+               {m_state.names().of(known->second.by), commandWords(known->second.entry.value())});
 }
 
 } // namespace flotilla

@@ -1,8 +1,9 @@
 #include "trace/trace_line.h"
 
 #include "core/state_machine.h"
-#include "text/json.h"
+#include "explain/violation_words.h"
 #include "text/phrases.h"
+#include "text/plain_text.h"
 #include "trace/trace_reader.h"
 
 #include <algorithm>
@@ -59,6 +60,21 @@ bool givesUpChange(const JsonLine &line, std::string_view what)
 {
     const JsonLine::Value *reason = what == "note" ? line.find(line.root(), "reason") : nullptr;
     return reason && reason->raw == "\"joinTimeout\"";
+}
+
+/// Returns the event of that name, if it is one whose struct has no members.
+template <typename... What>
+std::optional<EventBody> eventWithoutFields(std::string_view name,
+                                            std::type_identity<std::variant<What...>>)
+{
+    std::optional<EventBody> found;
+    const auto consider = [&]<typename One>(std::type_identity<One>) {
+        if constexpr (std::is_empty_v<One>)
+            if (name == One::kName)
+                found.emplace(One{});
+    };
+    (consider(std::type_identity<What>()), ...);
+    return found;
 }
 
 } // namespace
@@ -652,10 +668,6 @@ EventBody TraceLine::body(std::string_view what, Event &event)
         event.node = msg ? msg->to : NodeId{};
         return what::Inject{id, std::move(msg)};
     }
-    if (what == "timeout")
-        return ofServer(what::Timeout{});
-    if (what == "preTimeout")
-        return ofServer(what::PreTimeout{});
     if (const Value *reason = m_json.find(root, "reason");
         what == "stepDown" && reason
         && (reason->raw == "\"checkQuorum\"" || reason->raw == "\"removed\""))
@@ -664,26 +676,14 @@ EventBody TraceLine::body(std::string_view what, Event &event)
         const Value *silent = member(root, "server", Kind::String);
         return ofServer(what::GiveUpChange{silent ? server(*silent, "server") : NodeId{}});
     }
-    if (what == "becomeLeader")
-        return ofServer(what::BecomeLeader{});
     if (what == "propose")
         return withEntry(what::Propose{});
     if (what == "commit")
         return ofServer(what::Commit{});
     if (what == "apply")
         return withEntry(what::Apply{});
-    if (what == "persist")
-        return ofServer(what::Persisted{});
-    if (what == "crash")
-        return ofServer(what::Crash{});
-    if (what == "restart")
-        return ofServer(what::Restart{});
-    if (what == "create")
-        return ofServer(what::Create{});
-    if (what == "pause")
-        return ofServer(what::Pause{});
-    if (what == "resume")
-        return ofServer(what::Resume{});
+    if (auto plain = eventWithoutFields(what, std::type_identity<AnyEvent>()))
+        return ofServer(*std::move(plain));
     if (what == "drop") {
         const std::uint32_t id = flyingId();
         const std::string reason = text(root, "reason");
@@ -715,8 +715,10 @@ EventBody TraceLine::body(std::string_view what, Event &event)
         return invoke(event);
     if (what == "return")
         return answer(event);
-    if (what == "violation")
-        return what::Violated{{text(root, "property"), text(root, "text")}};
+    if (what == "violation") {
+        const std::string property = text(root, "property");
+        return what::Violated{violationInTrace(property, text(root, "text"))};
+    }
     if (what == "cmd")
         return what::Act{text(root, "text")};
     if (what == "snapshot" && m_json.find(root, "lastIncludedIndex")

@@ -43,8 +43,7 @@ Result<Done> TraceReader::take(std::string_view line)
     const auto problem = m_json.parse(line);
     m_isCutOff = problem && problem->isCutOff;
     if (problem)
-        return wrong(
-            phrase("Trace", "column %1: %2").arg(std::to_string(problem->column), problem->what));
+        return wrong(problem->what);
     TraceLine parts(m_json, m_fold);
     const JsonLine::Value &root = m_json.root();
     if (const std::uint64_t seq = parts.number(root, "seq", UINT64_MAX);

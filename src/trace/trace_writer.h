@@ -12,7 +12,7 @@ namespace flotilla {
 [[nodiscard]] const char *eventName(const Event &event);
 
 // Parts of its lines, each a JSON object: a server's st, a msg, an entry {term, value[, client,
-// op]}.
+// op]}. They continue the JSON in `out`, as a JsonWriter does.
 void appendStatus(std::string &out, const Status &status, const Names &names);
 void appendMessage(std::string &out, std::uint32_t id, const Message &message, const Names &names);
 void appendEntry(std::string &out, const Entry &entry, const Names &names);

@@ -1,6 +1,7 @@
 #include <QTest>
 
 #include "check/linearizability.h"
+#include "explain/violation_words.h"
 
 using namespace flotilla;
 
@@ -23,7 +24,7 @@ public:
         const auto told = m_checker.answered(id(client), *m_open[client], outcome, value, m_now,
                                              {"C1", "C2", "C3"});
         m_now = m_now + Duration::millis(1);
-        return told ? QString::fromStdString(told->text) : QString();
+        return told ? QString::fromStdString(violationSentence(*told)) : QString();
     }
     QString whole(std::size_t client, const char *text, const char *value)
     {

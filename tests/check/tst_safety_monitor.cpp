@@ -1,6 +1,7 @@
 #include <QTest>
 
 #include "check/safety_monitor.h"
+#include "explain/violation_words.h"
 
 using namespace flotilla;
 
@@ -35,7 +36,7 @@ public:
         QStringList properties;
         for (const Violation &violation : m_monitor.observe(m_servers, id, changedFrom)) {
             properties << QString::fromStdString(violation.property);
-            m_texts << QString::fromStdString(violation.text);
+            m_texts << QString::fromStdString(violationSentence(violation));
         }
         return properties;
     }

@@ -1,5 +1,6 @@
 #include "core/key_value.h"
 #include "etcd/etcd_cluster.h"
+#include "explain/violation_words.h"
 #include "trace/trace_check.h"
 #include "trace/trace_import.h"
 #include "trace/trace_writer.h"
@@ -121,7 +122,7 @@ public:
             const auto checked = checkTrace(trace);
             QVERIFY2(checked, checked ? "" : checked.error().message.c_str());
             for (const Proof &proof : checked->proofs)
-                QFAIL((proof.violation.text + '\n' + proof.text).c_str());
+                QFAIL((violationSentence(proof.violation) + '\n' + proof.text).c_str());
             const auto imported = importTrace(trace);
             QVERIFY2(imported, imported ? "" : imported.error().message.c_str());
         }

@@ -1,4 +1,5 @@
 #include "etcd/recorder.h"
+#include "explain/violation_words.h"
 #include "trace/trace_check.h"
 #include "trace/trace_writer.h"
 
@@ -68,7 +69,7 @@ struct MadeUpMembers {
         const auto checked = checkTrace(trace);
         QVERIFY2(checked, checked ? "" : checked.error().message.c_str());
         for (const Proof &proof : checked->proofs)
-            QFAIL(proof.violation.text.c_str());
+            QFAIL(violationSentence(proof.violation).c_str());
     }
 
     std::vector<DiskState> disks{diskWith(2, {1, 2}), diskWith(2, {1}), diskWith(2, {1})};

@@ -33,7 +33,19 @@ private Q_SLOTS:
     {
         QFETCH(const QString, traced);
         QFETCH(const QString, shown);
-        QCOMPARE(QString::fromStdString(violationWords(traced.toStdString())), shown);
+        const Violation violation = violationInTrace("Log Matching", traced.toStdString());
+        QCOMPARE(QString::fromStdString(violationWords(violation)), shown);
+        QCOMPARE(QString::fromStdString(violationSentence(violation)), traced);
+    }
+    /// A trace that is opened shows the same words as the run that wrote it.
+    void everyKindHasTheSameWordsAfterATrace()
+    {
+        for (int kind = 0; kind <= static_cast<int>(ViolationKind::Other); ++kind) {
+            const Violation found{"", static_cast<ViolationKind>(kind), {"a", "b", "c", "d", "e"}};
+            const Violation read = violationInTrace("", violationSentence(found));
+            QCOMPARE(violationWords(read), violationWords(found));
+            QCOMPARE(violationSentence(read), violationSentence(found));
+        }
     }
 };
 

@@ -257,7 +257,9 @@ private Q_SLOTS:
         QCOMPARE(t.tell({}, what::Dup{1, ask, 2}),
                  u"S1 → S2: RequestVote duplicated by the network");
         QCOMPARE(t.tell({}, what::Act{"crash S2"}), u"you crash S2");
-        QCOMPARE(t.tell({}, what::Violated{{"Election Safety", "S1 and S2 both lead term 4"}}),
+        QCOMPARE(t.tell({},
+                        what::Violated{
+                            {"Election Safety", ViolationKind::TwoLeaders, {"S1", "S2", "4"}}}),
                  u"Safety: Election Safety is violated: S1 and S2 both lead term 4");
         QCOMPARE(t.tell(kS2, what::Crash{}), u"S2 crashes");
         QCOMPARE(t.tell(kS2, what::Restart{}),

@@ -1,6 +1,7 @@
 #include <QFile>
 #include <QTest>
 
+#include "explain/violation_words.h"
 #include "explore/adversary.h"
 #include "explore/explorer.h"
 #include "explore/shrink.h"
@@ -32,7 +33,8 @@ private Q_SLOTS:
     void findsNothingWhereAllRulesHold()
     {
         const SearchResult result = explore::explore(searchOf(1, kSuiteSeeds));
-        QVERIFY2(!result.finding, result.finding ? result.finding->violation.text.c_str() : "");
+        QVERIFY2(!result.finding,
+                 result.finding ? violationSentence(result.finding->violation).c_str() : "");
         QCOMPARE(result.counts.runs, 2 * kSuiteSeeds);
         QVERIFY(result.counts.crashes > 10'000);
         QVERIFY(result.counts.partitions > 10'000);
@@ -59,7 +61,8 @@ private Q_SLOTS:
         Search search = searchOf(1, 50);
         search.features = true;
         const SearchResult result = explore::explore(search);
-        QVERIFY2(!result.finding, result.finding ? result.finding->violation.text.c_str() : "");
+        QVERIFY2(!result.finding,
+                 result.finding ? violationSentence(result.finding->violation).c_str() : "");
     }
 
     void canBeBrokenOff()
@@ -121,7 +124,7 @@ private Q_SLOTS:
         plan.from = std::make_shared<const EngineCheckpoint>(engine.checkpoint());
         Counts counts;
         const auto found = tryPlan(plan, counts, false);
-        QVERIFY2(!found, found ? found->violation.text.c_str() : "");
+        QVERIFY2(!found, found ? violationSentence(found->violation).c_str() : "");
     }
 
     /// Servers that never save answer no command, also not one of the story's last instant.
@@ -149,7 +152,7 @@ private Q_SLOTS:
         const auto again = tell(result.finding->story, counts);
         QVERIFY(again);
         QCOMPARE(again->turns, result.finding->turns);
-        QCOMPARE(again->violation.text, result.finding->violation.text);
+        QCOMPARE(violationSentence(again->violation), violationSentence(result.finding->violation));
 
         const explore::Finding shrunk =
             shrink(*result.finding, [](const explore::Finding &) { return true; });

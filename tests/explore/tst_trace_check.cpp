@@ -1,5 +1,6 @@
 #include <QTest>
 
+#include "explain/violation_words.h"
 #include "explore/explorer.h"
 #include "schedule/pure_engine.h"
 #include "trace/trace_check.h"
@@ -69,7 +70,9 @@ private Q_SLOTS:
                     storyOf({.seed = seed, .profile = profile, .length = Duration::seconds(20)})));
                 QVERIFY2(verdict, verdict ? "" : verdict.error().message.c_str());
                 QVERIFY2(verdict->proofs.empty(),
-                         verdict->proofs.empty() ? "" : verdict->proofs[0].violation.text.c_str());
+                         verdict->proofs.empty()
+                             ? ""
+                             : violationSentence(verdict->proofs[0].violation).c_str());
                 operations += verdict->operations;
             }
         QVERIFY(operations > 300);

@@ -270,7 +270,8 @@ private Q_SLOTS:
     {
         Snapshot snapshot = threeServers();
         snapshot.determinism = {12, false, QStringLiteral("turn 12 of S1")};
-        snapshot.violations = {{"Election Safety", "two leaders in term 4"}};
+        snapshot.violations = {
+            {"Election Safety", ViolationKind::Other, {"two leaders in term 4"}}};
         m_window->showSnapshot(snapshot);
         QStringList words;
         for (const QLabel *label : m_window->findChildren<QLabel *>())

@@ -1,6 +1,7 @@
 #include "mixing/audit.h"
 
 #include "core/key_value.h"
+#include "explain/violation_words.h"
 
 #include <algorithm>
 
@@ -133,7 +134,7 @@ std::string stallAfterRepair(const PureEngine &run)
             (void)engine.act(act::Propose{leader->id, "after noop=off"});
     }
     if (!engine.violations().empty())
-        return "after the repair: " + engine.violations().front().text;
+        return "after the repair: " + violationSentence(engine.violations().front());
     std::string state = "the members are not in sync 30 s after the repair:";
     for (const ServerView &server : engine.servers())
         state += " " + server.name + " " + roleName(server.status.role) + " "

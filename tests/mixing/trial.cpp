@@ -2,6 +2,7 @@
 
 #include "builtin/replay.h"
 #include "cluster/cluster.h"
+#include "explain/violation_words.h"
 #include "mixing/audit.h"
 #include "mixing/generator.h"
 #include "mixing/timeline_faults.h"
@@ -87,7 +88,8 @@ public:
         if (!m_generator.isSafe())
             return {};
         if (const auto &violations = writer.engine().violations(); !violations.empty())
-            return "violation: " + violations.front().property + ": " + violations.front().text;
+            return "violation: " + violations.front().property + ": "
+                   + violationSentence(violations.front());
         return !m_audit.fault().empty() ? "audit: " + m_audit.fault()
                : stall.empty()          ? stall
                                         : "stall: " + stall;
@@ -148,7 +150,7 @@ public:
             return "the trace is refused: "
                    + (verdict ? imported.error() : verdict.error()).message;
         if (!verdict->proofs.empty())
-            return "check: " + verdict->proofs.front().violation.text + ", line "
+            return "check: " + violationSentence(verdict->proofs.front().violation) + ", line "
                    + std::to_string(verdict->proofs.front().line);
         return withTopic("trace", logsThatDiffer(imported->timeline, writer.engine().view()));
     }

@@ -1,4 +1,5 @@
 #include "cluster/cluster.h"
+#include "explain/violation_words.h"
 #include "explore/trial.h"
 #include "player/runner.h"
 #include "scenario/parser.h"
@@ -79,7 +80,9 @@ private Q_SLOTS:
         const auto verdict = checkTrace(std::string_view(expected));
         QVERIFY2(verdict, verdict ? "" : verdict.error().message.c_str());
         QVERIFY2(verdict->proofs.empty(),
-                 verdict->proofs.empty() ? "" : verdict->proofs.front().violation.text.c_str());
+                 verdict->proofs.empty()
+                     ? ""
+                     : violationSentence(verdict->proofs.front().violation).c_str());
     }
 };
 

@@ -1,3 +1,4 @@
+#include "explain/violation_words.h"
 #include "schedule/ledger_model.h"
 
 #include <QTest>
@@ -48,7 +49,8 @@ private Q_SLOTS:
         const auto otherText = ledger.offer(row(1, 1, "b", 1));
         QVERIFY(is<LedgerModel::Refused>(otherText));
         const auto otherTerm = ledger.offer(row(1, 2, "a", 2));
-        const std::string why = std::get<LedgerModel::Refused>(otherTerm).why;
+        const auto &refused = std::get<LedgerModel::Refused>(otherTerm);
+        const std::string why = violationSentence({"Ledger", refused.kind, refused.arguments});
         QCOMPARE(
             QString::fromStdString(why),
             QStringLiteral("entry 1 of the ledger is of term 1, and S1 has committed another one "

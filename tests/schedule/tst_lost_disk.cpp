@@ -1,4 +1,5 @@
 #include "cluster/random_run.h"
+#include "explain/violation_words.h"
 #include "schedule/run.h"
 #include "trace/trace_check.h"
 #include "trace/trace_writer.h"
@@ -30,10 +31,10 @@ std::string whatFallsIn(std::uint64_t seed, int &rebuilt)
     }
     writer.flush();
     if (!engine.violations().empty())
-        return engine.violations().front().text;
+        return violationSentence(engine.violations().front());
     const auto verdict = checkTrace(text);
     mustWork(verdict);
-    return verdict->proofs.empty() ? "" : verdict->proofs.front().violation.text;
+    return verdict->proofs.empty() ? "" : violationSentence(verdict->proofs.front().violation);
 }
 
 } // namespace

@@ -1,6 +1,6 @@
 #include <QTest>
 
-#include "text/json.h"
+#include "text/json_writer.h"
 #include "trace/trace_writer.h"
 
 using namespace flotilla;
@@ -182,7 +182,7 @@ std::vector<Row> rows()
         {"violation",
          {},
          nullptr,
-         what::Violated{{"Election Safety", "S1 and S2 both lead term 4"}},
+         what::Violated{{"Election Safety", ViolationKind::TwoLeaders, {"S1", "S2", "4"}}},
          R"(,"property":"Election Safety","text":"S1 and S2 both lead term 4"})"},
         {"inject", kS2, nullptr, what::Inject{23, ask},
          R"(,"msg":{"id":23,"type":"RequestVote","from":"S1","to":"S2","term":3,)"
@@ -195,7 +195,7 @@ std::vector<Row> rows()
 QByteArray json(std::string_view text)
 {
     std::string out;
-    appendJson(out, text);
+    JsonWriter(out).value(text);
     return QByteArray::fromStdString(out);
 }
 

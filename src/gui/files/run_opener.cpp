@@ -1,6 +1,7 @@
 #include "gui/files/run_opener.h"
 
 #include "etcd/stages.h"
+#include "explain/violation_words.h"
 #include "gui/dialogs/etcd_dialogs.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/words.h"
@@ -383,7 +384,10 @@ void RunOpener::openTrace(const QString &file, std::shared_ptr<const ImportedTra
     if (!broken)
         return;
     m_look = broken->at;
-    m_news = {MessageBar::Tone::Problem, QString::fromStdString(plainText(broken->text)), {}, {}};
+    m_news = {MessageBar::Tone::Problem,
+              QString::fromStdString(plainText(violationWords(*broken))),
+              {},
+              {}};
 }
 
 void RunOpener::openPast(const PastRun &past)

@@ -117,7 +117,7 @@ void RunFinder::open(const explore::SearchResult &result, quint64 before)
     const Instant begin = std::max(finding.story.begin(), run.end - kLead);
     m_found = {begin, run.end, speedFor(run.end - begin),
                tr("%1 is violated: %2. The run was shortened from %4 events to %3.")
-                   .arg(property, QString::fromStdString(violationWords(finding.violation.text)),
+                   .arg(property, QString::fromStdString(violationWords(finding.violation)),
                         grouped(finding.turns), grouped(before))};
     const QString title = tr("%1 is violated").arg(property);
     if (!m_from)

@@ -71,12 +71,12 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
             [&](const Violation &violation) { return violation.property == words.property; });
         if (found != snapshot.violations.end()) {
             line.standing = Claim::Standing::Fell;
-            line.trouble = tr("%1 s: %2")
-                               .arg(clockWords(found->at),
-                                    QString::fromStdString(violationWords(found->text)));
+            line.trouble =
+                tr("%1 s: %2")
+                    .arg(clockWords(found->at), QString::fromStdString(violationWords(*found)));
             for (const CalledSpan &call : found->calls)
                 line.calls.append({nameOf(*snapshot.view, call.client),
-                                   QString::fromStdString(call.words), call.from, call.to});
+                                   QString::fromStdString(calledWords(call)), call.from, call.to});
             const auto fellLater =
                 std::count_if(m_first.begin(), m_first.begin() + fallen,
                               [&](const Violation &other) { return other.seq > found->seq; });
@@ -106,14 +106,14 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
         if (std::any_of(m_first.begin(), m_first.end(), isKnown))
             continue;
         m_first.insert(fallen, violation);
-        lines.insert(fallen,
-                     {Claim::Standing::Fell,
-                      QString::fromStdString(violation.property),
-                      {},
-                      {},
-                      tr("%1 s: %2")
-                          .arg(clockWords(violation.at), QString::fromStdString(violation.text)),
-                      {}});
+        lines.insert(fallen, {Claim::Standing::Fell,
+                              QString::fromStdString(violation.property),
+                              {},
+                              {},
+                              tr("%1 s: %2")
+                                  .arg(clockWords(violation.at),
+                                       QString::fromStdString(violationWords(violation))),
+                              {}});
         ++fallen;
     }
     m_model->show(lines);
