@@ -8806,6 +8806,14 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <source>The first server whose election timer expires starts an election.</source>
         <translation>选举计时器最先到期的服务器将发起选举。</translation>
     </message>
+    <message>
+        <source>change of members</source>
+        <translation>成员变更</translation>
+    </message>
+    <message>
+        <source>empty command</source>
+        <translation>空命令</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::SpacetimePanel</name>

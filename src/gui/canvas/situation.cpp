@@ -215,9 +215,11 @@ private:
         leader.status.peers.forEach(
             [&](NodeId peer) { holders += leader.status.matchIndex[peer.value] >= at ? 1 : 0; });
         constexpr qsizetype kMost = 24; // characters of a command
-        QString what = entry.command
-                           ? QString::fromStdString(plainText(entry.command->text)).simplified()
-                           : tr("no-op");
+        QString what = QString::fromStdString(plainText(entry.value())).simplified();
+        if (entry.configuration())
+            what = tr("change of members");
+        else if (what.isEmpty())
+            what = entry.command ? tr("empty command") : tr("no-op");
         if (what.size() > kMost)
             what = what.left(kMost - 1) + u'…';
         return tr("As far as it knows, entry %1 (%2) is on %3 of %4 servers. With %5 it is "
