@@ -50,6 +50,9 @@ function(flotilla_library name)
 endfunction()
 
 flotilla_library(flotilla_engine FOLDERS ${engine_folders})
+if(FLOTILLA_SANITIZE) # the tests simulate millions of events, also where the rest is not optimised
+    target_compile_options(flotilla_engine PRIVATE -O1)
+endif()
 if(FLOTILLA_PROFILE STREQUAL "generate")
     target_compile_options(flotilla_engine PRIVATE -fprofile-generate)
     target_link_options(flotilla_engine INTERFACE -fprofile-generate)

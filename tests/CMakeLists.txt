@@ -77,6 +77,8 @@ if(FLOTILLA_TESTS_TOGETHER) # build/together.h explains it
     target_link_libraries(flotilla-tests PRIVATE flotilla_mixing ${window_libraries})
     if(NOT MSVC) # A test's own code takes longer to optimise than to run.
         target_compile_options(flotilla-tests PRIVATE -O0)
+        # The linker keeps the first copy of an inline function, which should be the engine's optimised one.
+        target_sources(flotilla-tests PRIVATE $<TARGET_OBJECTS:flotilla_engine>)
     endif()
     if("${tests}" MATCHES "cli/")
         add_dependencies(flotilla-tests flotilla-cli)
