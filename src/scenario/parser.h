@@ -102,13 +102,13 @@ private:
     std::optional<QString> takeText(const QString &what);
     bool expectEnd();
     bool readOptions(const QString &verb, const std::vector<Option> &options);
-    /// Returns the reader of an option with one value. It stores the result of read(value, more...).
+    /// Returns the reader of an option with one value. It stores the result of reader(value, more...).
     template <typename Place, typename Read, typename... More>
-    auto into(Place &place, Read read, More... more)
+    auto into(Place &place, Read reader, More... more)
     {
         return [=, this, &place](const Word &option) {
             const Value *value = single(option);
-            const auto found = value ? (this->*read)(*value, more...) : std::nullopt;
+            const auto found = value ? (this->*reader)(*value, more...) : std::nullopt;
             if (found)
                 place = *found;
             return found.has_value();
