@@ -33,7 +33,7 @@ set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "Source files per unit of a unit
 
 # The folders of src that use only the standard library, and those that play and store runs with Qt Core.
 set(engine_folders core text model explain check trace recording schedule explore)
-set(run_folders link store node input scenario storage cluster player session builtin etcd)
+set(run_folders link store node input scenario storage cluster backend player builtin etcd session)
 
 add_subdirectory(resources)
 add_subdirectory(src)

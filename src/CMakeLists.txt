@@ -63,15 +63,10 @@ elseif(FLOTILLA_PROFILE STREQUAL "use") # code that the training has not run is 
         --param=max-inline-insns-auto=300 --param=max-inline-insns-single=400
         --param=large-function-growth=1000 --param=large-stack-frame-growth=5000)
 endif()
-flotilla_library(flotilla_run FOLDERS ${run_folders} LINK flotilla_engine Qt6::Core Qt6::Network Qt6::Sql)
-get_target_property(sources flotilla_run SOURCES)
 if(EMSCRIPTEN) # a browser starts no processes
-    list(FILTER sources EXCLUDE REGEX "/src/etcd/")
-    list(APPEND sources etcd/stages_in_browser.cpp)
-else()
-    list(FILTER sources EXCLUDE REGEX "_in_browser")
+    list(REMOVE_ITEM run_folders etcd)
 endif()
-set_target_properties(flotilla_run PROPERTIES SOURCES "${sources}")
+flotilla_library(flotilla_run FOLDERS ${run_folders} LINK flotilla_engine Qt6::Core Qt6::Network Qt6::Sql)
 flotilla_library(flotilla_picture FOLDERS picture LINK flotilla_engine Qt6::Gui Qt6::Svg)
 flotilla_library(flotilla_gui FOLDERS gui LINK flotilla_run flotilla_picture Qt6::Widgets)
 # Its headers are included by their whole path, so that only one file depends on it.

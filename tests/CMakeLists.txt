@@ -59,7 +59,6 @@ set(window_libraries flotilla_gui flotilla_app flotilla_resources flotilla_texts
 
 if(FLOTILLA_TESTS_TOGETHER) # build/together.h explains it
     file(GLOB_RECURSE headers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/src/*.h")
-    list(FILTER headers EXCLUDE REGEX "_in_browser")
     list(APPEND headers ${helpers})
     list(JOIN headers "\"\n#include \"" includes)
     file(CONFIGURE OUTPUT all_headers.h CONTENT "#include \"${includes}\"\n")
@@ -126,7 +125,7 @@ foreach(source IN LISTS tests)
         flotilla_test(${name}_plain_loop ${folder} "${command}" QT_NO_GLIB=1)
     endif()
     # What the window does with a run, it does with simulated servers too.
-    if(name MATCHES "^tst_(playback|playback_branches|pace|follow|autopilot)$")
+    if(name MATCHES "^tst_(session|session_branches|pace|follow|autopilot)$")
         flotilla_test(${name}_simulated ${folder} "${command}" FLOTILLA_SIMULATED=1)
     endif()
 endforeach()

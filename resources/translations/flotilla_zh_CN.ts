@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>Backends</name>
+    <message>
+        <source>A browser cannot start or reach etcd. Use the desktop program.</source>
+        <translation>浏览器无法启动或连接 etcd。请使用桌面程序。</translation>
+    </message>
+</context>
+<context>
     <name>Coming</name>
     <message>
         <source>a RequestVote</source>
@@ -377,6 +384,21 @@
     </message>
 </context>
 <context>
+    <name>FileBackend</name>
+    <message>
+        <source>%1 has other servers than the scenario. Change the cluster line.</source>
+        <translation>%1 中的服务器与场景不同。请修改 cluster 行。</translation>
+    </message>
+    <message>
+        <source>This is a trace. You can view it, but not change it. To act on servers, open a scenario or create a cluster.</source>
+        <translation>这是一份跟踪文件。您可以查看，但不能更改。要操作服务器，请打开场景或新建集群。</translation>
+    </message>
+    <message>
+        <source>The trace ends here. Use the timeline to go back.</source>
+        <translation>跟踪文件到此结束。请用时间线往回走。</translation>
+    </message>
+</context>
+<context>
     <name>FileKind</name>
     <message>
         <source>an SQLite database</source>
@@ -489,37 +511,6 @@
     <message>
         <source>%1: this is %2, not a trace in the format flotilla-trace/1. trace.md in the manual describes the format</source>
         <translation>%1：这是%2，不是 flotilla-trace/1 格式的跟踪文件。手册中的 trace.md 描述了该格式</translation>
-    </message>
-</context>
-<context>
-    <name>GoalWords</name>
-    <message>
-        <source>No message arrived within %1 s of virtual time.</source>
-        <translation>在 %1 s 虚拟时间内没有消息到达。</translation>
-    </message>
-    <message>
-        <source>No election started within %1 s of virtual time.</source>
-        <translation>在 %1 s 虚拟时间内没有开始选举。</translation>
-    </message>
-    <message>
-        <source>No entry was committed within %1 s of virtual time.</source>
-        <translation>在 %1 s 虚拟时间内没有提交任何条目。</translation>
-    </message>
-    <message>
-        <source>%1 had no event within %2 s of virtual time.</source>
-        <translation>在 %2 s 虚拟时间内 %1 上什么也没有发生。</translation>
-    </message>
-    <message>
-        <source>The condition “%1” was not met within %2 s of virtual time.</source>
-        <translation>在 %2 s 虚拟时间内条件“%1”没有满足。</translation>
-    </message>
-    <message>
-        <source>No election started within %1 s of virtual time, because the other servers receive heartbeats from %2. Crash %2 to see an election.</source>
-        <translation>在 %1 s 虚拟时间内没有开始选举，因为其他服务器收到 %2 的心跳。让 %2 崩溃即可看到选举。</translation>
-    </message>
-    <message>
-        <source>No entry was committed within %1 s of virtual time, because all entries are committed. Submit a command.</source>
-        <translation>在 %1 s 虚拟时间内没有提交条目，因为所有条目都已提交。请提交一条命令。</translation>
     </message>
 </context>
 <context>
@@ -2535,6 +2526,53 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     </message>
 </context>
 <context>
+    <name>RunLoader</name>
+    <message>
+        <source>Run of %1</source>
+        <translation>%1 的运行</translation>
+    </message>
+    <message>
+        <source>The run is open at %1, as it was saved. Press Home to see its start.</source>
+        <translation>运行已在保存时的时刻 %1 打开。按 Home 可查看它的开头。</translation>
+    </message>
+    <message>
+        <source>The link names lesson %1, but there are %2 lessons.</source>
+        <translation>链接指向第 %1 课，但只有 %2 课。</translation>
+    </message>
+    <message>
+        <source>The link names the scenario “%1”, which this version does not have.</source>
+        <translation>链接指向场景“%1”，此版本没有这个场景。</translation>
+    </message>
+    <message>
+        <source>Run from a link</source>
+        <translation>来自链接的运行</translation>
+    </message>
+    <message>
+        <source>The link asks for the engine “%1”. A link can use the built-in servers only; ask its author for the file.</source>
+        <translation>该链接要求使用引擎“%1”。链接只能使用内置服务器；请向作者索取文件。</translation>
+    </message>
+    <message>
+        <source>A new run starts with the data that the servers had saved, because the record of this run cannot be used: %1</source>
+        <translation>新的运行从服务器保存的数据开始，因为此运行的记录无法使用：%1</translation>
+    </message>
+    <message>
+        <source>The last events were not written completely, so the run ends a little earlier.</source>
+        <translation>最后的事件没有完整写入，因此运行结束得稍早一些。</translation>
+    </message>
+    <message>
+        <source>1 server, %1</source>
+        <translation>1 台服务器，%1</translation>
+    </message>
+    <message>
+        <source>%1 servers, %2</source>
+        <translation>%1 台服务器，%2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+</context>
+<context>
     <name>SafetyWords</name>
     <message>
         <source>Guarantees of Raft (Figure 3)</source>
@@ -2663,6 +2701,37 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>Commands Answered</source>
         <translation>命令得到应答</translation>
+    </message>
+</context>
+<context>
+    <name>StopWords</name>
+    <message>
+        <source>No message arrived within %1 s of virtual time.</source>
+        <translation>在 %1 s 虚拟时间内没有消息到达。</translation>
+    </message>
+    <message>
+        <source>No election started within %1 s of virtual time, because the other servers receive heartbeats from %2. Crash %2 to see an election.</source>
+        <translation>在 %1 s 虚拟时间内没有开始选举，因为其他服务器收到 %2 的心跳。让 %2 崩溃即可看到选举。</translation>
+    </message>
+    <message>
+        <source>No election started within %1 s of virtual time.</source>
+        <translation>在 %1 s 虚拟时间内没有开始选举。</translation>
+    </message>
+    <message>
+        <source>No entry was committed within %1 s of virtual time, because all entries are committed. Submit a command.</source>
+        <translation>在 %1 s 虚拟时间内没有提交条目，因为所有条目都已提交。请提交一条命令。</translation>
+    </message>
+    <message>
+        <source>No entry was committed within %1 s of virtual time.</source>
+        <translation>在 %1 s 虚拟时间内没有提交任何条目。</translation>
+    </message>
+    <message>
+        <source>%1 had no event within %2 s of virtual time.</source>
+        <translation>在 %2 s 虚拟时间内 %1 上什么也没有发生。</translation>
+    </message>
+    <message>
+        <source>The condition “%1” was not met within %2 s of virtual time.</source>
+        <translation>在 %2 s 虚拟时间内条件“%1”没有满足。</translation>
     </message>
 </context>
 <context>
@@ -5238,6 +5307,17 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     </message>
 </context>
 <context>
+    <name>flotilla::Backend</name>
+    <message>
+        <source>The next event</source>
+        <translation>下一个事件</translation>
+    </message>
+    <message>
+        <source>This run has no branches.</source>
+        <translation>此运行没有分支。</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::BesideBar</name>
     <message>
         <source>Show only this branch</source>
@@ -5331,6 +5411,45 @@ Double-click: continue this branch</source>
     <message>
         <source>; </source>
         <translation>；</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::BuiltInBackend</name>
+    <message>
+        <source>%1. The run continues, but it is not stored: if the program crashes, the run is lost. Save the run before you close the window.</source>
+        <translation>%1。运行继续，但没有存储：如果程序崩溃，运行将丢失。请在关闭窗口前保存运行。</translation>
+    </message>
+    <message>
+        <source>External clients cannot connect to a simulated cluster, because its servers have no sockets.</source>
+        <translation>外部客户端无法连接模拟的集群，因为它的服务器没有套接字。</translation>
+    </message>
+    <message>
+        <source>rejects an unauthenticated connection: %1</source>
+        <translation>拒绝未经认证的连接：%1</translation>
+    </message>
+    <message>
+        <source>From %1 s on, the run may differ from its record: %2.</source>
+        <translation>从 %1 s 起，运行可能与记录不同：%2。</translation>
+    </message>
+    <message>
+        <source>An earlier version recorded this run. From %1 s on it may take another course, because of a correction: %2.</source>
+        <translation>这次运行由较早的版本记录。由于一项修正，从 %1 s 起它的过程可能不同：%2。</translation>
+    </message>
+    <message>
+        <source>%1 The old files, with the entries that were committed, are kept in %2.</source>
+        <translation>%1 旧文件连同已提交的条目保存在 %2。</translation>
+    </message>
+    <message>
+        <source>%1 The old files stay as they are, and the run is not stored: %2.</source>
+        <translation>%1 旧文件保持不变，这次运行不会保存：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is down because its state cannot be saved: %2</source>
+        <translation>%1 已停机，因为无法保存其状态：%2</translation>
+    </message>
+    <message>
+        <source>The files of the run cannot be written (%1). The run continues in memory, and no data is lost. Save the run before you close the window.</source>
+        <translation>无法写入运行的文件（%1）。运行在内存中继续，没有丢失数据。请在关闭窗口前保存运行。</translation>
     </message>
 </context>
 <context>
@@ -5876,6 +5995,53 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
+    <name>flotilla::EtcdBackend</name>
+    <message>
+        <source>etcd members can be started on Linux and macOS only, because Windows cannot pause them. You can watch a cluster that runs elsewhere.</source>
+        <translation>etcd 成员只能在 Linux 和 macOS 上启动，因为 Windows 无法暂停它们。你可以观察在别处运行的集群。</translation>
+    </message>
+    <message>
+        <source>There is no program “%1”. Install etcd with “apt install etcd-server” (Debian, Ubuntu) or “brew install etcd” (macOS), or choose its file in File &gt; New etcd cluster.</source>
+        <translation>找不到程序“%1”。请用“apt install etcd-server”（Debian、Ubuntu）或“brew install etcd”（macOS）安装 etcd，或在“文件 &gt; 新建 etcd 集群”中选择它的文件。</translation>
+    </message>
+    <message>
+        <source>A message was not understood. It was passed on, but is not shown: %1</source>
+        <translation>有一条消息无法解析。它已被转发，但不会显示：%1</translation>
+    </message>
+    <message>
+        <source>%1 has ended unexpectedly. Its last output is in the terminal.</source>
+        <translation>%1 意外结束。它最后的输出在终端中。</translation>
+    </message>
+    <message>
+        <source>etcd stores keys and values. Write x=1, put x 1 or get x.</source>
+        <translation>etcd 存储键和值。请输入 x=1、put x 1 或 get x。</translation>
+    </message>
+    <message>
+        <source>This is not possible with etcd: %1.</source>
+        <translation>etcd 无法执行此操作：%1。</translation>
+    </message>
+    <message>
+        <source>This message has reached its receiver already. Choose one that is still on its way.</source>
+        <translation>这条消息已到达接收方。请选择仍在途中的消息。</translation>
+    </message>
+    <message>
+        <source>(The members are paused. Press Play or Step to get a reply.)</source>
+        <translation>（成员已暂停。按“播放”或“单步”以获得回复。）</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2. Choose another place.</source>
+        <translation>无法写入 %1：%2。请另选一个位置。</translation>
+    </message>
+    <message>
+        <source>The members run for one heartbeat interval</source>
+        <translation>各成员运行一个心跳间隔</translation>
+    </message>
+    <message>
+        <source>Real etcd members: every run is different</source>
+        <translation>真实的 etcd 成员：每次运行都不同</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::EtcdCommands</name>
     <message>
         <source>go to live first</source>
@@ -5983,77 +6149,6 @@ Double-click: continue this branch</source>
     <message>
         <source>Watch these addresses</source>
         <translation>观察这些地址</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::EtcdStage</name>
-    <message>
-        <source>A message was not understood. It was passed on, but is not shown: %1</source>
-        <translation>有一条消息无法解析。它已被转发，但不会显示：%1</translation>
-    </message>
-    <message>
-        <source>%1 has ended unexpectedly. Its last output is in the terminal.</source>
-        <translation>%1 意外结束。它最后的输出在终端中。</translation>
-    </message>
-    <message>
-        <source>etcd stores keys and values. Write x=1, put x 1 or get x.</source>
-        <translation>etcd 存储键和值。请输入 x=1、put x 1 或 get x。</translation>
-    </message>
-    <message>
-        <source>This message has reached its receiver already. Choose one that is still on its way.</source>
-        <translation>这条消息已到达接收方。请选择仍在途中的消息。</translation>
-    </message>
-    <message>
-        <source>The members are starting. Try again in a moment.</source>
-        <translation>成员正在启动。请稍后再试。</translation>
-    </message>
-    <message>
-        <source>(The members are paused. Press Play or Step to get a reply.)</source>
-        <translation>（成员已暂停。按“播放”或“单步”以获得回复。）</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written: %2. Choose another place.</source>
-        <translation>无法写入 %1：%2。请另选一个位置。</translation>
-    </message>
-    <message>
-        <source>This is not possible with etcd: %1.</source>
-        <translation>etcd 无法执行此操作：%1。</translation>
-    </message>
-    <message>
-        <source>It did not happen within %1.</source>
-        <translation>在 %1 内没有发生。</translation>
-    </message>
-    <message>
-        <source>The members run for one heartbeat interval</source>
-        <translation>各成员运行一个心跳间隔</translation>
-    </message>
-    <message>
-        <source>Real etcd members: every run is different</source>
-        <translation>真实的 etcd 成员：每次运行都不同</translation>
-    </message>
-    <message>
-        <source>There are too many branches. Delete one in the panel “Branches”.</source>
-        <translation>分支太多。请在“分支”面板中删除一个。</translation>
-    </message>
-    <message>
-        <source>all members restart at mark %1</source>
-        <translation>所有成员在标记 %1 处重启</translation>
-    </message>
-    <message>
-        <source>etcd cannot continue from the history. Press End to act on the live cluster, or go back to a mark in the panel “Terminal”.</source>
-        <translation>etcd 无法从历史继续。按 End 操作实时集群，或在“终端”面板中回到某个标记。</translation>
-    </message>
-    <message>
-        <source>etcd members can be started on Linux and macOS only, because Windows cannot pause them. You can watch a cluster that runs elsewhere.</source>
-        <translation>etcd 成员只能在 Linux 和 macOS 上启动，因为 Windows 无法暂停它们。你可以观察在别处运行的集群。</translation>
-    </message>
-    <message>
-        <source>There is no program “%1”. Install etcd with “apt install etcd-server” (Debian, Ubuntu) or “brew install etcd” (macOS), or choose its file in File &gt; New etcd cluster.</source>
-        <translation>找不到程序“%1”。请用“apt install etcd-server”（Debian、Ubuntu）或“brew install etcd”（macOS）安装 etcd，或在“文件 &gt; 新建 etcd 集群”中选择它的文件。</translation>
-    </message>
-    <message>
-        <source>A browser cannot start or reach etcd. Use the desktop program.</source>
-        <translation>浏览器无法启动或连接 etcd。请使用桌面程序。</translation>
     </message>
 </context>
 <context>
@@ -8095,65 +8190,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     </message>
 </context>
 <context>
-    <name>flotilla::Playback</name>
-    <message>
-        <source>The condition cannot be met: no event is scheduled.</source>
-        <translation>条件无法满足：没有安排任何事件。</translation>
-    </message>
-    <message>
-        <source>A run can have at most %1 branches. Delete a branch first.</source>
-        <translation>一次运行最多可以有 %1 个分支。请先删除一个分支。</translation>
-    </message>
-    <message>
-        <source>The current branch and the branches it started from cannot be deleted. Switch to another branch first.</source>
-        <translation>当前分支以及它所由来的分支不能删除。请先切换到另一个分支。</translation>
-    </message>
-    <message>
-        <source>This is a trace. You can view it, but not change it. To act on servers, open a scenario or create a cluster.</source>
-        <translation>这是一份跟踪文件。您可以查看，但不能更改。要操作服务器，请打开场景或新建集群。</translation>
-    </message>
-    <message>
-        <source>The trace ends here. Use the timeline to go back.</source>
-        <translation>跟踪文件到此结束。请用时间线往回走。</translation>
-    </message>
-    <message>
-        <source>The files of the run cannot be written (%1). The run continues in memory, and no data is lost. Save the run before you close the window.</source>
-        <translation>无法写入运行的文件（%1）。运行在内存中继续，没有丢失数据。请在关闭窗口前保存运行。</translation>
-    </message>
-    <message>
-        <source>rejects an unauthenticated connection: %1</source>
-        <translation>拒绝未经认证的连接：%1</translation>
-    </message>
-    <message>
-        <source>%1. The run continues, but it is not stored: if the program crashes, the run is lost. Save the run before you close the window.</source>
-        <translation>%1。运行继续，但没有存储：如果程序崩溃，运行将丢失。请在关闭窗口前保存运行。</translation>
-    </message>
-    <message>
-        <source>%1 is down because its state cannot be saved: %2</source>
-        <translation>%1 已停机，因为无法保存其状态：%2</translation>
-    </message>
-    <message>
-        <source>External clients cannot connect to a simulated cluster, because its servers have no sockets.</source>
-        <translation>外部客户端无法连接模拟的集群，因为它的服务器没有套接字。</translation>
-    </message>
-    <message>
-        <source>From %1 s on, the run may differ from its record: %2.</source>
-        <translation>从 %1 s 起，运行可能与记录不同：%2。</translation>
-    </message>
-    <message>
-        <source>An earlier version recorded this run. From %1 s on it may take another course, because of a correction: %2.</source>
-        <translation>这次运行由较早的版本记录。由于一项修正，从 %1 s 起它的过程可能不同：%2。</translation>
-    </message>
-    <message>
-        <source>%1 The old files, with the entries that were committed, are kept in %2.</source>
-        <translation>%1 旧文件连同已提交的条目保存在 %2。</translation>
-    </message>
-    <message>
-        <source>%1 The old files stay as they are, and the run is not stored: %2.</source>
-        <translation>%1 旧文件保持不变，这次运行不会保存：%2。</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::PreferencesDialog</name>
     <message>
         <source>Preferences</source>
@@ -8357,18 +8393,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>新建集群</translation>
     </message>
     <message>
-        <source>Run of %1</source>
-        <translation>%1 的运行</translation>
-    </message>
-    <message>
-        <source>1 server, %1</source>
-        <translation>1 台服务器，%1</translation>
-    </message>
-    <message>
-        <source>%1 servers, %2</source>
-        <translation>%1 台服务器，%2</translation>
-    </message>
-    <message>
         <source>Your lesson is kept at page %1.</source>
         <translation>您的课程保留在第 %1 页。</translation>
     </message>
@@ -8385,10 +8409,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>继续这个运行</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
         <source>Your last run is kept: %1.</source>
         <translation>您上次的运行已保留：%1。</translation>
     </message>
@@ -8397,44 +8417,12 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>此前打开的跟踪文件已保留。</translation>
     </message>
     <message>
-        <source>That run was not on the disk, and its state is lost.</source>
-        <translation>该运行不在磁盘上，其状态已丢失。</translation>
-    </message>
-    <message>
-        <source>The run is no longer in %1. If it was moved, open it with flotilla --data FOLDER.</source>
-        <translation>该运行已不在 %1 中。如果它被移动过，请用 flotilla --data 文件夹 打开。</translation>
-    </message>
-    <message>
-        <source>The run is open at %1, as it was saved. Press Home to see its start.</source>
-        <translation>运行已在保存时的时刻 %1 打开。按 Home 可查看它的开头。</translation>
-    </message>
-    <message>
-        <source>The last events were not written completely, so the run ends a little earlier.</source>
-        <translation>最后的事件没有完整写入，因此运行结束得稍早一些。</translation>
-    </message>
-    <message>
-        <source>A new run starts with the data that the servers had saved, because the record of this run cannot be used: %1</source>
-        <translation>新的运行从服务器保存的数据开始，因为此运行的记录无法使用：%1</translation>
-    </message>
-    <message>
         <source>The run cannot start: %1</source>
         <translation>运行无法开始：%1</translation>
     </message>
     <message>
         <source>Run in memory</source>
         <translation>在内存中运行</translation>
-    </message>
-    <message>
-        <source>The link names lesson %1, but there are %2 lessons.</source>
-        <translation>链接指向第 %1 课，但只有 %2 课。</translation>
-    </message>
-    <message>
-        <source>The link names the scenario “%1”, which this version does not have.</source>
-        <translation>链接指向场景“%1”，此版本没有这个场景。</translation>
-    </message>
-    <message>
-        <source>Run from a link</source>
-        <translation>来自链接的运行</translation>
     </message>
     <message>
         <source>Your etcd run is paused, and kept until you leave another run.</source>
@@ -8497,6 +8485,49 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>Nothing is checked, because messages and logs are not known.</source>
         <translation>消息和日志未知，因此不作检查。</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::Session</name>
+    <message>
+        <source>That run was not on the disk, and its state is lost.</source>
+        <translation>该运行不在磁盘上，其状态已丢失。</translation>
+    </message>
+    <message>
+        <source>The members are starting. Try again in a moment.</source>
+        <translation>成员正在启动。请稍后再试。</translation>
+    </message>
+    <message>
+        <source>A run can have at most %1 branches. Delete a branch first.</source>
+        <translation>一次运行最多可以有 %1 个分支。请先删除一个分支。</translation>
+    </message>
+    <message>
+        <source>This cluster cannot continue from the history. Press End to act on the live cluster, or go back to a mark in the panel “Terminal”.</source>
+        <translation>此集群无法从历史继续。按 End 操作实时集群，或在“终端”面板中回到某个标记。</translation>
+    </message>
+    <message>
+        <source>This cluster cannot continue from the history. Press End to act on the live cluster.</source>
+        <translation>此集群无法从历史继续。按 End 键可操作实时集群。</translation>
+    </message>
+    <message>
+        <source>The current branch and the branches it started from cannot be deleted. Switch to another branch first.</source>
+        <translation>当前分支以及它所由来的分支不能删除。请先切换到另一个分支。</translation>
+    </message>
+    <message>
+        <source>all members restart at mark %1</source>
+        <translation>所有成员在标记 %1 处重启</translation>
+    </message>
+    <message>
+        <source>The trace ends here. Use the timeline to go back.</source>
+        <translation>跟踪文件到此结束。请用时间线往回走。</translation>
+    </message>
+    <message>
+        <source>The condition cannot be met: no event is scheduled.</source>
+        <translation>条件无法满足：没有安排任何事件。</translation>
+    </message>
+    <message>
+        <source>It did not happen within %1.</source>
+        <translation>在 %1 内没有发生。</translation>
     </message>
 </context>
 <context>
@@ -9626,7 +9657,11 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     </message>
 </context>
 <context>
-    <name>flotilla::WatchStage</name>
+    <name>flotilla::WatchBackend</name>
+    <message>
+        <source>A scenario cannot watch a cluster. Use File &gt; Watch an etcd cluster, or flotilla-cli watch.</source>
+        <translation>场景无法观察集群。请使用“文件 &gt; 观察 etcd 集群”或 flotilla-cli watch。</translation>
+    </message>
     <message>
         <source>Enter at least one address, such as https://HOST:2379.</source>
         <translation>请至少输入一个地址，例如 https://HOST:2379。</translation>

@@ -1,6 +1,6 @@
 #include "app/bench_figures.h"
 #include "app/bench_screen.h"
-#include "etcd/stages.h"
+#include "session/backend_list.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -134,7 +134,7 @@ Result<Done> measureWindow(Figures &figures)
 Result<Done> measureEtcd(Figures &figures)
 {
     const VirtualScreen screen;
-    if (screen.display().isEmpty() || !whyNoEtcd(EtcdOptions().program).isEmpty())
+    if (screen.display().isEmpty() || !checkSource({NewRun{}, kEtcdEngine}))
         return Error{"this part needs Xvfb and etcd; install both", Fault::Environment};
     const auto said = Program(screen.display()).run({QStringLiteral("--measure-etcd")});
     if (!said)

@@ -25,8 +25,7 @@ std::string traceOf(const std::string &scenario)
     engine.addSink(&writer);
     if (const auto started = engine.start(); !started)
         return started.error().message;
-    Runner runner(*std::move(script), engine);
-    if (const auto played = runner.advance(Instant::never(), kAllTurns); !played)
+    if (const auto played = playScript(*std::move(script), engine).done; !played)
         return played.error().message;
     writer.flush();
     return trace;

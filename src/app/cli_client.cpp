@@ -37,9 +37,9 @@ int refuse(const QString &text)
 }
 
 /// Its commands one by one, and what became of them.
-class Session {
+class ClientSession {
 public:
-    explicit Session(const QString &where, quint16 port) : m_where(where), m_client(port)
+    explicit ClientSession(const QString &where, quint16 port) : m_where(where), m_client(port)
     {
         QObject::connect(&m_client, &OutsideClient::joined, &m_loop, &QEventLoop::quit);
         QObject::connect(&m_client, &OutsideClient::answered, &m_loop,
@@ -137,7 +137,7 @@ int runClient(const QStringList &arguments)
     const QString text = arguments.value(1, QStringLiteral("-"));
     if (text.isEmpty())
         return refuse(QStringLiteral("the command is empty; write a text such as \"x=3\""));
-    Session session(where, *port);
+    ClientSession session(where, *port);
     if (text != u"-") {
         session.send(text.toStdString());
         return session.end();

@@ -78,6 +78,18 @@ Result<bool> second(const CliVerb &verb, const QCommandLineOption &option, const
 
 } // namespace
 
+RunSource CliOptions::sourceFor(Script script) const
+{
+    script.setup.seed = seed.value_or(script.setup.seed);
+    RunSource source = RunSource::of(std::move(script));
+    if (!engine.isEmpty())
+        source.engine = engine;
+    source.settings = settings;
+    source.options = cluster;
+    source.isInteractive = false;
+    return source;
+}
+
 Result<CliOptions> readCliOptions(const QString &name, const QStringList &arguments)
 {
     const Choices choices;
@@ -115,18 +127,19 @@ Result<CliOptions> readCliOptions(const QString &name, const QStringList &argume
     options.file = files.value(0);
     if (seed)
         options.seed = *seed;
-    options.pure = *pure;
-    options.grant = *window ? Grant::Window : Grant::Step;
+    options.cluster.simulated = *pure;
+    if (verb.isSet(choices.engine))
+        options.engine = kBuiltInEngine;
+    options.cluster.grant = *window ? Grant::Window : Grant::Step;
     options.cluster.durability = *os ? Durability::Os : Durability::Full;
     options.cluster.dataFolder = *folder;
     options.cluster.resume = verb.isSet(choices.resume);
-    options.cluster.timeline = false; // nobody goes back in it
     options.traceFile = *trace;
     options.quiet = verb.isSet(choices.quiet);
     if (options.cluster.resume && folder->isEmpty())
         return verb.wrong(
             QStringLiteral("--resume needs --data DIR, the folder of the run to continue"));
-    if (options.pure && !folder->isEmpty())
+    if (*pure && !folder->isEmpty())
         return verb.wrong(QStringLiteral("--engine pure writes no files; leave out --data"));
     if (!runs && options.traceFile == u"-")
         return verb.wrong(QStringLiteral("--trace - is not possible here, because the answers go "

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "cluster/cluster.h"
+#include "backend/run_source.h"
 #include "core/result.h"
-#include "schedule/engine.h"
 
 #include <QString>
 #include <QStringList>
@@ -11,15 +10,18 @@
 
 namespace flotilla {
 
-/// What `run` and `drive` are told on the command line.
+/// What `run`, `drive` and `etcd` are told on the command line.
 struct CliOptions {
-    QString file;      ///< of run
-    bool pure = false; ///< no threads and no sockets
-    Grant grant = Grant::Window;
+    QString file;         ///< of a scenario
+    QString engine;       ///< overrides the scenario's; "" if it does not
+    QVariantMap settings; ///< of the back end
     ClusterOptions cluster;
     std::optional<std::uint64_t> seed;
     QString traceFile; ///< "": none; "-": standard output
     bool quiet = false;
+
+    /// Returns the run that plays a script with these options.
+    [[nodiscard]] RunSource sourceFor(Script script) const;
 };
 
 /// verb: "run" or "drive". Error: bad usage, in words. arguments: what stands behind the verb.

@@ -2,6 +2,7 @@
 
 #include "app/cli_verb.h"
 #include "app/terminal.h"
+#include "backend/run_source.h"
 #include "input/trace_file.h"
 #include "picture/film.h"
 #include "picture/picture_export.h"
@@ -230,11 +231,13 @@ Result<Source> playScenario(const RenderOptions &options)
     engine.keepTimeline();
     if (const auto started = engine.start(); !started)
         return started.error();
-    Runner runner(*std::move(script), engine);
-    const auto played = runner.advance(Instant::never(), kAllTurns);
+    if (const QString &named = script->engine.name; !named.isEmpty() && named != kBuiltInEngine)
+        complain("the scenario names the engine " + named.toStdString()
+                 + ", but the picture shows simulated servers; render a trace to see that engine");
+    const auto [ending, played] = playScript(*std::move(script), engine);
     if (!played)
         say(stderr, played.error().message);
-    return Source{engine.timeline(), exitCode(runner.ending().value_or(Ending::Broken))};
+    return Source{engine.timeline(), exitCode(ending)};
 }
 
 Result<Source> readTrace(const RenderOptions &options)

@@ -1,15 +1,14 @@
 #include "app/cli_run.h"
 
 #include "app/cli_teller.h"
-#include "app/cli_trace_file.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
-#include "player/drive.h"
-#include "player/runner.h"
+#include "input/trace_file.h"
 #include "scenario/parser.h"
-#include "schedule/pure_engine.h"
+#include "session/backend_list.h"
+#include "session/drive.h"
 
-#include <QCoreApplication>
+#include <QTemporaryDir>
 
 #include <cstdio>
 #include <cstdlib>
@@ -42,101 +41,42 @@ std::string summary(const Engine &engine)
            + std::to_string(engine.ledger().size()) + " committed entries in leader_logs.db";
 }
 
+/// Returns 3 if a trace shows that a safety property was violated.
+int checkRunTrace(const QString &file)
+{
+    const auto verdict = checkTraceFile(file);
+    if (!verdict)
+        return fail(verdict.error());
+    for (const Proof &proof : verdict->proofs)
+        complain(violationText(proof.violation).toStdString());
+    return verdict->proofs.empty() ? 0 : exitCode(Ending::Violated);
+}
+
 } // namespace
 
-Result<std::unique_ptr<Engine>> makeEngine(const CliOptions &options, RunSetup setup,
-                                           bool hasPresets)
+CliSession::CliSession()
 {
-    if (options.seed)
-        setup.seed = *options.seed;
-    if (options.cluster.resume && hasPresets)
-        return Error{"--resume uses the state in the data folder, so the scenario must not have "
-                     "preset lines; remove them, or leave out --resume",
-                     Fault::BadInput};
-    std::unique_ptr<Engine> engine;
-    if (options.pure) {
-        engine = std::make_unique<PureEngine>(std::move(setup));
-    } else {
-        auto made = Cluster::make(std::move(setup), options.cluster);
-        if (!made)
-            return made.error();
-        tellOfTrouble(**made);
-        engine = *std::move(made);
-    }
-    engine->setGrant(options.grant);
-    return engine;
+    QObject::connect(&m_session, &Session::logged, [this](const QString &line, bool isError) {
+        m_hadDiskError = m_hadDiskError || isError;
+        complain(line.toStdString());
+    });
 }
 
-void tellOfTrouble(Cluster &cluster)
+Result<Done> CliSession::addTrace(const QString &name)
 {
-    QObject::connect(
-        &cluster, &Cluster::saveFailureMet, [](const QString &server, const QString &why) {
-            complain(server.toStdString()
-                     + " is down because its state cannot be saved: " + why.toStdString());
-        });
-    QObject::connect(&cluster, &Cluster::saveFailureMended, [](const QString &server) {
-        complain(server.toStdString() + " can save its state again and was restarted");
-    });
-    QObject::connect(&cluster, &Cluster::pressed, [&cluster] {
-        if (const QString words = cluster.pressure(); !words.isEmpty())
-            complain(words.toStdString());
-    });
-    QObject::connect(&cluster, &Cluster::memoryLost, [&cluster](NodeId server, const QString &why) {
-        complain(cluster.names().of(server) + " stays down: " + why.toStdString());
-    });
-    QObject::connect(&cluster, &Cluster::folderNoted,
-                     [](const QString &what) { complain(what.toStdString()); });
+    if (name.isEmpty())
+        return Done{};
+    auto opened = TraceFile::open(name);
+    if (!opened)
+        return opened.error();
+    m_session.addSink(m_traces.emplace_back(*std::move(opened))->sink());
+    return Done{};
 }
 
-Result<Done> startTold(Engine &engine)
+int CliSession::finish(int code)
 {
-    auto started = engine.start();
-    if (auto *cluster = dynamic_cast<Cluster *>(&engine))
-        QCoreApplication::sendPostedEvents(cluster);
-    return started;
-}
-
-int runScenario(const CliOptions &options)
-{
-    auto script = loadScript(options.file);
-    if (!script)
-        return fail(script.error());
-    std::unique_ptr<TraceFile> trace;
-    if (!options.traceFile.isEmpty()) {
-        auto opened = TraceFile::open(options.traceFile);
-        if (!opened)
-            return fail(opened.error());
-        trace = *std::move(opened);
-    }
-    auto engine = makeEngine(options, script->setup, script->hasPresets);
-    if (!engine)
-        return fail(engine.error());
-    Teller teller;
-    const bool tells = !options.quiet && options.traceFile != u"-";
-    if (trace)
-        (*engine)->addSink(trace->sink());
-    if (tells)
-        (*engine)->addSink(&teller);
-    if (const auto started = startTold(**engine); !started)
-        return fail(started.error());
-
-    bool couldSave = true;
-    if (const auto *cluster = dynamic_cast<Cluster *>(engine->get()))
-        QObject::connect(cluster, &Cluster::saveFailureMet, [&couldSave] { couldSave = false; });
-    Runner runner(*std::move(script), **engine, [&](const Statement &statement) {
-        if (tells)
-            teller.note(statement);
-    });
-    const auto played = runner.advance(Instant::never(), kAllTurns);
-    const Ending ending = runner.ending().value_or(Ending::Broken);
-    int code = exitCode(couldSave || ending == Ending::Violated ? ending : Ending::Broken);
-    if (!played) {
-        std::fflush(stdout);
-        say(stderr, played.error().message);
-    }
-    if (tells)
-        say(stdout, summary(**engine));
-    if (trace)
+    m_session.close();
+    for (const auto &trace : m_traces)
         if (const auto closed = trace->close(); !closed) {
             const int environment = fail(closed.error());
             code = code == 0 ? environment : code;
@@ -144,27 +84,67 @@ int runScenario(const CliOptions &options)
     return code;
 }
 
+int runScenario(const CliOptions &options)
+{
+    auto script = loadScript(options.file);
+    if (!script)
+        return fail(script.error());
+    const RunSource source = options.sourceFor(*std::move(script));
+    const auto backend = makeBackend(source);
+    if (!backend)
+        return fail(backend.error());
+    const Capabilities can = (*backend)->can();
+    if (can.clock == Capabilities::Clock::Finished && !options.traceFile.isEmpty())
+        return fail({"the scenario reads a file, and has no events of its own; leave out --trace",
+                     Fault::BadInput});
+
+    // A run in real time is checked by its trace, whether that is kept or not.
+    const bool isKept = !options.traceFile.isEmpty() && options.traceFile != u"-";
+    std::optional<QTemporaryDir> folder;
+    const QString checked = can.isRealTime() && !isKept
+                                ? folder.emplace().filePath(QStringLiteral("run.ndjson"))
+                                : QString();
+    Teller teller;
+    CliSession cli;
+    Session &session = cli.session();
+    for (const QString &name : {options.traceFile, checked})
+        if (const auto added = cli.addTrace(name); !added)
+            return fail(added.error());
+    const bool tells = !options.quiet && options.traceFile != u"-";
+    if (tells) {
+        session.addSink(&teller);
+        session.setScriptListener([can](const Statement &statement) {
+            Teller::note(statement);
+            if (can.isRealTime()) // the output is read while the run happens
+                std::fflush(stdout);
+        });
+        QObject::connect(&session, &Session::printed,
+                         [](const QString &line) { say(stdout, line.toStdString()); });
+    }
+    if (const auto started = session.start(source); !started)
+        return fail(started.error());
+
+    const auto [ending, played] = session.finishScript();
+    if (!played) {
+        std::fflush(stdout);
+        say(stderr, played.error().message);
+    }
+    if (tells && can.repeats)
+        say(stdout, summary(*session.backend()->engine()));
+    const int code = cli.finish(
+        exitCode(cli.hadDiskError() && ending != Ending::Violated ? Ending::Broken : ending));
+    if (!can.isRealTime() || code == exitCode(Ending::Broken))
+        return code;
+    const int verdict = checkRunTrace(isKept ? options.traceFile : checked);
+    return verdict == 0 ? code : verdict;
+}
+
 int runDrive(const CliOptions &options)
 {
-    std::unique_ptr<TraceFile> trace;
-    if (!options.traceFile.isEmpty()) {
-        auto opened = TraceFile::open(options.traceFile);
-        if (!opened)
-            return fail(opened.error());
-        trace = *std::move(opened);
-    }
-    Cluster *cluster = nullptr; // the drive's
-    Drive drive([&](RunSetup setup, bool hasPresets) -> Result<std::unique_ptr<Engine>> {
-        auto engine = makeEngine(options, std::move(setup), hasPresets);
-        if (!engine)
-            return engine.error();
-        cluster = dynamic_cast<Cluster *>(engine->get());
-        if (trace)
-            (*engine)->addSink(trace->sink());
-        if (const auto started = startTold(**engine); !started)
-            return started.error();
-        return engine;
-    });
+    CliSession cli;
+    if (const auto added = cli.addTrace(options.traceFile); !added)
+        return fail(added.error());
+    Drive drive(cli.session(), [&](Script script) { return options.sourceFor(std::move(script)); });
     const auto tell = [](const std::string &answer) {
         if (answer.empty())
             return true;
@@ -175,19 +155,11 @@ int runDrive(const CliOptions &options)
         const QByteArray line = readLine();
         if (line.isEmpty())
             break;
-        if (cluster)
-            cluster->restartWhoCanSave();
         if (!tell(drive.answer(line)))
             break; // nobody listens any more
     }
     tell(drive.finish());
-    int code = drive.exitCode();
-    if (trace)
-        if (const auto closed = trace->close(); !closed) {
-            const int environment = fail(closed.error());
-            code = code == 0 ? environment : code;
-        }
-    return code;
+    return cli.finish(drive.exitCode());
 }
 
 } // namespace flotilla

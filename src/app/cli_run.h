@@ -1,20 +1,32 @@
 #pragma once
 
 #include "app/cli_options.h"
+#include "app/cli_trace_file.h"
+#include "session/session.h"
 
 namespace flotilla {
 
-/// `flotilla-cli run`: plays a file and tells what happens. Returns the exit code.
+/// `flotilla-cli run` and `etcd`: plays a file and tells what happens. Returns the exit code.
 int runScenario(const CliOptions &options);
 /// `flotilla-cli drive`: a dialogue over standard input and output. Returns the exit code.
 int runDrive(const CliOptions &options);
 
-/// Says on standard error what the cluster's files and connections do to it, as it happens.
-void tellOfTrouble(Cluster &cluster);
-/// Starts the engine, and says at once what was found in the data folder.
-[[nodiscard]] Result<Done> startTold(Engine &engine);
-/// Makes the engine that was asked for; sinks, if any, hear all of it. It is not started.
-[[nodiscard]] Result<std::unique_ptr<Engine>> makeEngine(const CliOptions &options, RunSetup setup,
-                                                         bool hasPresets);
+/// A session that writes its problems to standard error, and its events to trace files.
+class CliSession {
+public:
+    CliSession();
+    /// Adds a trace file, before the run starts. "-" is standard output; "" adds none.
+    Result<Done> addTrace(const QString &name);
+    /// Ends the run and its traces. Returns the exit code: this one, or 4 if it is 0 and a trace cannot be written.
+    int finish(int code);
+
+    [[nodiscard]] Session &session() { return m_session; }
+    [[nodiscard]] bool hadDiskError() const { return m_hadDiskError; }
+
+private:
+    std::vector<std::unique_ptr<TraceFile>> m_traces;
+    Session m_session;
+    bool m_hadDiskError = false;
+};
 
 } // namespace flotilla

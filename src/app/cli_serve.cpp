@@ -1,16 +1,12 @@
 #include "app/cli_serve.h"
 
 #include "app/cli_run.h"
-#include "app/cli_trace_file.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
-#include "cluster/client_ports.h"
-#include "cluster/cluster.h"
-#include "player/drive.h"
-#include "storage/journal.h"
+#include "session/drive.h"
+#include "storage/run_directory.h"
 
 #include <QCoreApplication>
-#include <QElapsedTimer>
 #include <QSocketNotifier>
 #include <QTextStream>
 #include <QTimer>
@@ -18,7 +14,6 @@
 #include <algorithm>
 #include <atomic>
 #include <csignal>
-#include <deque>
 
 #ifdef Q_OS_UNIX
 #include <unistd.h>
@@ -33,12 +28,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// How often time is moved on; the network's least latency is of that order.
-constexpr auto kTick = 5ms;
-/// After a pause of the wall clock (a laptop's lid) time does not jump.
-constexpr double kMostWallMicros = 100'000;
+/// How often it looks whether it was interrupted.
+constexpr auto kInterruptPoll = 20ms;
 constexpr double kMostSpeed = 1000;
-constexpr qint64 kMillisBetweenWrites = 1000;
 
 struct ServeChoices {
     QCommandLineOption nodes{
@@ -147,7 +139,6 @@ Result<WantedService> readService(const QStringList &arguments)
         wanted.stored = directory.storedSetup();
     wanted.cluster.guessesServers = wanted.cluster.resume && !directory.memberList()
                                     && (!wanted.stored || wanted.stored->isGuess);
-    wanted.cluster.timeline = false; // nobody goes back in it
     wanted.cluster.oracle = false;
     wanted.traceFile = *trace;
     if (wanted.traceFile == u"-")
@@ -234,164 +225,86 @@ void tell(const std::string &line)
     std::fflush(stdout);
 }
 
-/// The cluster and all that moves it on: the wall clock, the lines of standard input, the clients.
-/// While the cluster is at work its thread goes on looking after events; what they bring waits here.
-class Serving {
-public:
-    explicit Serving(WantedService wanted)
-        : m_wanted(std::move(wanted)),
-          m_drive([this](RunSetup setup, bool) { return make(std::move(setup)); }),
-          m_input([this](const QByteArray &line) { m_lines.push_back(line); })
-    {
-        QObject::connect(&m_timer, &QTimer::timeout, [this] { tick(); });
-        m_timer.setTimerType(Qt::PreciseTimer);
+QString clusterLine(const WantedService &wanted)
+{
+    QStringList names;
+    for (int i = 1; i <= wanted.nodes; ++i)
+        names << QStringLiteral("S%1").arg(i);
+    QStringList voters = names;
+    if (const auto &stored = wanted.stored) {
+        names.clear();
+        voters.clear();
+        for (const ServerSetup &server : stored->setup.servers)
+            names << QString::fromStdString(server.name);
+        stored->setup.voters.forEach([&](NodeId id) { voters << names[id.value]; });
     }
+    return QStringLiteral("cluster %1 voters=%2 seed=%3")
+        .arg(names.join(u' '), voters.join(u','))
+        .arg(wanted.seed);
+}
 
-    Result<int> run()
-    {
-        if (!m_wanted.traceFile.isEmpty()) {
-            auto opened = TraceFile::open(m_wanted.traceFile);
-            if (!opened)
-                return opened.error();
-            m_trace = *std::move(opened);
-        }
-        if (auto begun = m_drive.begin(clusterLine()); !begun)
-            return begun.error();
-        auto ports = ClientPorts::open(m_wanted.port, *m_engine);
-        if (!ports)
-            return ports.error();
-        m_ports = *std::move(ports);
-        m_engine->addSink(m_ports.get());
-        QObject::connect(m_ports.get(), &ClientPorts::failed,
-                         [](const QString &why) { complain(why.toStdString()); });
-        for (const ServerView &server : m_engine->servers())
-            tell(server.name
-                 + " takes clients at 127.0.0.1:" + std::to_string(m_ports->portOf(server.id)));
-        m_wall.start();
-        m_timer.start(kTick);
-        QCoreApplication::exec();
-        m_timer.stop();
-        if (m_failure)
-            return *m_failure;
-        writeDown(true);
-        if (m_trace)
-            if (auto closed = m_trace->close(); !closed)
-                return closed.error();
-        return m_drive.exitCode();
-    }
+/// Plays the cluster at the wall clock's pace, with the lines of standard input, until it ends.
+Result<int> runService(const WantedService &wanted)
+{
+    CliSession cli;
+    Session &session = cli.session();
+    if (const auto added = cli.addTrace(wanted.traceFile); !added)
+        return added.error();
+    Drive drive(session, [&](Script script) {
+        RunSource source = RunSource::of(std::move(script));
+        source.options = wanted.cluster;
+        source.isInteractive = false;
+        source.settings[QStringLiteral("endless")] = true;
+        source.journalFolder = wanted.cluster.dataFolder;
+        return source;
+    });
+    auto begun = drive.begin(clusterLine(wanted));
+    if (begun)
+        begun = session.backend()->handle(request::TakeClients{true, wanted.port});
+    if (!begun)
+        return begun.error();
+    BackendReport report;
+    session.backend()->report(report);
+    for (const ServerView &server : report.view->servers)
+        tell(server.name + " takes clients at 127.0.0.1:"
+             + std::to_string(report.clientPort + server.id.value));
 
-private:
-    [[nodiscard]] QString clusterLine() const
-    {
-        QStringList names;
-        for (int i = 1; i <= m_wanted.nodes; ++i)
-            names << QStringLiteral("S%1").arg(i);
-        QStringList voters = names;
-        if (const auto &stored = m_wanted.stored) {
-            names.clear();
-            voters.clear();
-            for (const ServerSetup &server : stored->setup.servers)
-                names << QString::fromStdString(server.name);
-            stored->setup.voters.forEach([&](NodeId id) { voters << names[id.value]; });
-        }
-        return QStringLiteral("cluster %1 voters=%2 seed=%3")
-            .arg(names.join(u' '), voters.join(u','))
-            .arg(m_wanted.seed);
-    }
-
-    Result<std::unique_ptr<Engine>> make(RunSetup setup)
-    {
-        auto cluster = Cluster::make(std::move(setup), m_wanted.cluster);
-        if (!cluster)
-            return cluster.error();
-        m_engine = cluster->get();
-        m_journal.open(RunDirectory(m_wanted.cluster.dataFolder), m_engine->setup());
-        if (m_trace)
-            m_engine->addSink(m_trace->sink());
-        tellOfTrouble(*m_engine);
-        if (auto started = startTold(*m_engine); !started)
-            return started.error();
-        return std::unique_ptr<Engine>(*std::move(cluster));
-    }
-
-    void tick()
-    {
-        if (std::exchange(m_isBusy, true))
-            return;
-        while (!m_lines.empty() && !m_drive.ended()) {
-            const QByteArray line = m_lines.front();
-            m_lines.pop_front();
-            if (const std::string answer = m_drive.answer(line); !answer.empty())
-                tell(answer);
-        }
-        if (!m_isHeld || m_wall.hasExpired(kMillisBetweenWrites))
-            goOn();
-        writeDown();
-        m_isBusy = false;
-        if (m_failure || m_drive.ended() || interrupted)
-            QCoreApplication::quit();
-    }
-
-    /// As far as the wall clock has gone. Where the ledger can't be written, all waits until it can.
-    void goOn()
-    {
-        const double wall =
-            std::min(static_cast<double>(m_wall.nsecsElapsed()) / 1000, kMostWallMicros);
-        m_wall.start();
-        m_owedMicros += wall * m_wanted.speed;
-        const Duration due{static_cast<std::int64_t>(m_owedMicros)};
-        m_owedMicros -= static_cast<double>(due.micros);
-        const auto done = m_engine->run(m_engine->now() + due);
-        const bool isHeld =
-            !done && done.error().fault == Fault::Environment && !m_engine->isBroken();
-        if (!done && !isHeld)
-            m_failure = done.error();
-        if (std::exchange(m_isHeld, isHeld) != isHeld)
-            complain(isHeld ? "time is stopped until this is solved: " + done.error().message
-                            : "all data is written, and time continues");
-        if (done) {
-            m_engine->restartWhoCanSave();
-            m_ports->handOver(*m_engine);
-        }
-    }
-
-    /// What is done reaches the disk at once, and how far time has come once a second.
-    void writeDown(bool isOver = false)
-    {
-        const std::size_t acts = m_engine->recording().size();
-        const bool hasBegun = m_sinceWritten.isValid();
-        const bool isDue = isOver || !hasBegun || acts != m_actsWritten
-                           || m_sinceWritten.elapsed() >= kMillisBetweenWrites;
-        if (!isDue)
-            return;
-        const bool isWritten = m_journal.append(*m_engine);
-        if (std::exchange(m_isWritten, isWritten) && !isWritten)
-            complain(m_journal.error().message + "; the run goes on");
-        if (m_isWritten)
-            m_engine->letGoOfPast();
-        m_sinceWritten.start();
-        m_actsWritten = acts;
-    }
-
-    WantedService m_wanted;
-    std::unique_ptr<TraceFile> m_trace;
-    std::unique_ptr<ClientPorts> m_ports;
-    Drive m_drive;
-    Cluster *m_engine = nullptr; ///< the drive's
-    Journal m_journal;
-    QElapsedTimer m_sinceWritten;
-    std::size_t m_actsWritten = 0;
-    bool m_isWritten = true; ///< or it has been told that it can't be
-    InputLines m_input;
-    std::deque<QByteArray> m_lines;
-    QTimer m_timer;
-    QElapsedTimer m_wall;
-    double m_owedMicros =
-        0; ///< the run's time that the wall clock has earned and that has not passed
-    bool m_isHeld = false; ///< time stands still, for the ledger can't be written
-    bool m_isBusy = false;
-    std::optional<Error> m_failure;
-};
+    // The cluster runs the event loop while it works, so the loop may end only between two requests.
+    bool isOver = false;
+    const auto end = [&] {
+        isOver = true;
+        session.pause();
+        QCoreApplication::quit();
+    };
+    std::optional<Error> failure;
+    QTimer poll;
+    QObject::connect(&session, &Session::failed, &poll, [&](const QString &why) {
+        failure = Error{why.toStdString(), Fault::Environment};
+        end();
+    });
+    QObject::connect(&poll, &QTimer::timeout, [&] {
+        if (interrupted)
+            session.post(end);
+    });
+    const auto answer = [&](const QByteArray &line) {
+        if (const std::string text = isOver ? "" : drive.answer(line); !text.empty())
+            tell(text);
+        if (drive.ended())
+            end();
+    };
+    // Queued, so that all lines of one read are taken before the next read.
+    const InputLines input([&](const QByteArray &line) {
+        QMetaObject::invokeMethod(
+            &poll, [&, line] { session.post([&, line] { answer(line); }); }, Qt::QueuedConnection);
+    });
+    poll.start(kInterruptPoll);
+    session.setSpeed(wanted.speed);
+    session.play();
+    QCoreApplication::exec();
+    if (failure)
+        return *failure;
+    return cli.finish(drive.exitCode());
+}
 
 } // namespace
 
@@ -404,7 +317,7 @@ int runServe(const QStringList &arguments)
     std::signal(SIGINT, [](int) { interrupted = true; });
     std::signal(SIGTERM, [](int) { interrupted = true; });
     const auto wanted = readService(arguments);
-    const auto code = wanted ? Serving(*wanted).run() : Result<int>(wanted.error());
+    const auto code = wanted ? runService(*wanted) : Result<int>(wanted.error());
     return code ? *code : fail(code.error());
 }
 

@@ -1,9 +1,9 @@
 #include "app/terminal.h"
 #include "app/window_measure.h"
-#include "gui/conductor.h"
 #include "gui/files/run_move.h"
 #include "gui/language.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 #include "input/run_link.h"
 #include "input/text_input.h"
 #include "input/trace_file.h"
@@ -197,8 +197,8 @@ int main(int argc, char **argv)
         addFont(arguments.font);
     moveRunsFromRoamingProfile();
     MainWindow window(RunBook(RunBook::usualRoot()), arguments.begin);
-    Conductor conductor;
-    conductor.serve(window);
+    SessionThread session;
+    session.serve(window);
     if (arguments.quitAfterFirstFrame)
         QObject::connect(&window, &MainWindow::snapshotShown, &window, &QWidget::close,
                          Qt::QueuedConnection); // a frame is painted to its end

@@ -1,7 +1,7 @@
 #include "app/window_measure.h"
 
 #include "app/bench_figures.h"
-#include "builtin/feed.h"
+#include "backend/feed.h"
 #include "core/invariant.h"
 #include "gui/main_window.h"
 #include "gui/time/time_cursor.h"

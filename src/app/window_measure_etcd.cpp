@@ -1,9 +1,8 @@
 #include "app/window_measure.h"
 
-#include "etcd/stages.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
-#include "session/stage.h"
+#include "session/backend_list.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -32,10 +31,12 @@ void measureWithEtcd(MainWindow &window)
         if (counts->frames == 0 || window.opener().isOpening())
             return;
         if (!std::exchange(counts->isOpened, true)) {
-            EtcdOptions options;
-            options.names = {"S1", "S2", "S3"};
-            const auto stage = etcdStage(options);
-            return stage ? window.opener().openStage(*stage, {}) : QCoreApplication::exit(4);
+            const RunSetup setup = plainSetup(3, 1, 0);
+            const RunSource source{NewRun{setup}, kEtcdEngine};
+            if (!checkSource(source))
+                return QCoreApplication::exit(4);
+            window.opener().open(LoadedRun{source, setup, LoadedRun::Storage::AsGiven});
+            return;
         }
         Q_EMIT window.playRequested();
         if (const auto view = window.findChild<ClusterCanvas *>()->view(); view && view->leader()) {
@@ -48,9 +49,8 @@ void measureWithEtcd(MainWindow &window)
         if (!counts->wall.isValid())
             return prepare();
         while (counts->sent < counts->wall.elapsed() * kWritesPerMinute / kMinuteMillis)
-            Q_EMIT window.stageCalled([number = ++counts->sent](Stage &stage) {
-                stage.type(QStringLiteral("put x %1").arg(number));
-            });
+            Q_EMIT window.backendRequested(
+                request::Type{QStringLiteral("put x %1").arg(++counts->sent)});
         if (!counts->wall.hasExpired(kMinuteMillis))
             return;
         timer->stop();

@@ -1,6 +1,9 @@
 #include "builtin/replay.h"
 
+#include "backend/feed.h"
 #include "schedule/pure_engine.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 #include <utility>
@@ -35,12 +38,10 @@ public:
             done = goTo(place.at, place.turnsFirst);
         if (!done)
             return done.error();
-        RunState &state = m_replay.state;
-        state.past.timeline = m_engine.timeline();
-        state.checkpoint = std::make_shared<const EngineCheckpoint>(m_engine.checkpoint());
+        BuiltInCheckpoint &state = m_replay.state;
+        state.timeline = m_engine.timeline();
+        state.engine = std::make_shared<const EngineCheckpoint>(m_engine.checkpoint());
         state.feed = m_feed.takeLines();
-        for (std::size_t i = 0; i < m_engine.recording().size(); ++i)
-            state.userActs.push_back({i, nullptr});
         m_replay.correction = m_watch.deviation();
         return std::move(m_replay);
     }
@@ -50,7 +51,7 @@ private:
 
     void keepCheckpoint()
     {
-        Checkpoints &checkpoints = m_replay.state.past.checkpoints;
+        Checkpoints &checkpoints = m_replay.state.earlier;
         if (checkpoints.isDue(m_engine.turns()))
             checkpoints.add(std::make_shared<const EngineCheckpoint>(m_engine.checkpoint()));
     }

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "builtin/builtin_checkpoint.h"
 #include "builtin/correction_watch.h"
-#include "builtin/live_run.h"
 
 #include <optional>
 
@@ -9,7 +9,7 @@ namespace flotilla {
 
 /// The result of replaying a stored run.
 struct Replay {
-    RunState state;
+    BuiltInCheckpoint state;
     std::optional<Deviation> omission;   ///< the first action or step that was not possible
     std::optional<Deviation> correction; ///< as of CorrectionWatch
 };

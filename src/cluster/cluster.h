@@ -45,7 +45,6 @@ public:
     ~Cluster() override;
 
     [[nodiscard]] Engine &engine() override { return *this; }
-    [[nodiscard]] EngineParts parts() const override { return {true, true, true}; }
     [[nodiscard]] QString ledgerFile() const override;
     [[nodiscard]] DeterminismReport determinism() const override { return m_determinism; }
     [[nodiscard]] QString pressure() const override;

@@ -2,53 +2,25 @@
 
 #include <utility>
 
+#include "cluster/cluster_options.h"
 #include "core/result.h"
-#include "link/guard.h"
 #include "model/timeline.h"
 #include "schedule/checkpoint.h"
 #include "schedule/engine.h"
-#include "session/snapshot.h"
-#include "store/durability.h"
 
 #include <QObject>
 #include <QString>
 
-#include <chrono>
 #include <memory>
 
 namespace flotilla {
 
 class DataFolder;
 
-#ifdef Q_OS_WASM // a browser has no sockets for the servers
-inline constexpr bool kHasRealServers = false;
-#else
-inline constexpr bool kHasRealServers = true;
-#endif
-
-/// Selects the engine of a live run, and where it keeps its files.
-struct ClusterOptions {
-    QString dataFolder;  ///< new or empty; "": a temporary one that goes with the cluster
-    bool resume = false; ///< the folder holds an earlier run's files, to go on from
-    /// With resume: the setup's servers are a guess from the names of files, if the folder does not list them.
-    bool guessesServers = false;
-    bool simulated =
-        !kHasRealServers; ///< a SimulatedCluster; the options below are for real servers
-    Durability durability = Durability::Full;
-    bool stores = true;                    ///< false: nothing is written to disk (bench)
-    bool oracle = true;                    ///< the pure engine runs along and compares every turn
-    bool timeline = true;                  ///< the whole run is kept, to be gone back to
-    bool waitsForBytes = true;             ///< off only in the test that shows what it is for
-    Checksums checksums = Checksums::Made; ///< left out only in the bench: what they cost
-    std::uint32_t epoch = 1;               ///< stands in every frame: a branch has one of its own
-    /// A thread that owes an answer for so long is stuck: the run ends, and says so.
-    std::chrono::milliseconds patience = std::chrono::minutes(1);
-};
-
 /// A cluster that people play with: an engine with its data folder, and checkpoints for its history and its
-/// branches. Subclasses differ in where servers handle their events, and so in what they have besides (parts()).
+/// branches. Subclasses differ in where servers handle their events.
 ///
-/// Created, used and destroyed in the conductor's thread.
+/// Created, used and destroyed in the session's thread.
 class LiveCluster : public QObject {
     Q_OBJECT
 
@@ -62,7 +34,6 @@ public:
     ~LiveCluster() override;
 
     [[nodiscard]] virtual Engine &engine() = 0;
-    [[nodiscard]] virtual EngineParts parts() const = 0;
     /// Returns the state at a place of this run. Refused if the run has no checkpoints.
     [[nodiscard]] Result<EngineCheckpoint> checkpointAt(const RunPlace &place);
     [[nodiscard]] const Checkpoints &checkpoints() const { return m_checkpoints; }

@@ -20,7 +20,7 @@ Result<std::unique_ptr<SimulatedCluster>> SimulatedCluster::make(RunSetup setup,
 
 SimulatedCluster::SimulatedCluster(RunSetup setup, const ClusterOptions &options,
                                    std::unique_ptr<DataFolder> folder)
-    : LiveCluster(std::move(folder)), PureEngine(std::move(setup))
+    : LiveCluster(std::move(folder)), PureEngine(std::move(setup)), m_hasHistory(options.timeline)
 {
     if (options.timeline)
         keepTimeline();
@@ -43,7 +43,8 @@ Result<std::unique_ptr<SimulatedCluster>> SimulatedCluster::branch(const EngineC
 
 SimulatedCluster::SimulatedCluster(const EngineCheckpoint &from, const ClusterOptions &options,
                                    std::unique_ptr<DataFolder> folder, const Past &past)
-    : LiveCluster(std::move(folder), past.checkpoints.upTo(from.state.place())), PureEngine(from)
+    : LiveCluster(std::move(folder), past.checkpoints.upTo(from.state.place())), PureEngine(from),
+      m_hasHistory(options.timeline)
 {
     if (options.timeline)
         keepTimeline(past.timeline);
@@ -58,7 +59,7 @@ Result<Done> SimulatedCluster::started()
 
 void SimulatedCluster::timeMoved(Instant)
 {
-    if (checkpoints().isDue(turns()))
+    if (m_hasHistory && checkpoints().isDue(turns()))
         addCheckpoint(checkpoint());
 }
 

@@ -20,7 +20,6 @@ public:
     branch(const EngineCheckpoint &from, const ClusterOptions &options, const Past &past = {});
 
     [[nodiscard]] Engine &engine() override { return *this; }
-    [[nodiscard]] EngineParts parts() const override { return {false, false, false}; }
 
 protected:
     Result<Done> started() override;
@@ -32,6 +31,8 @@ private:
                      std::unique_ptr<DataFolder> folder);
     SimulatedCluster(const EngineCheckpoint &from, const ClusterOptions &options,
                      std::unique_ptr<DataFolder> folder, const Past &past);
+
+    bool m_hasHistory;
 };
 
 } // namespace flotilla

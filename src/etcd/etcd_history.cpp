@@ -35,15 +35,13 @@ EtcdHistory::~EtcdHistory()
 
 void EtcdHistory::begin(const TraceHeader &header)
 {
-    for (TraceSink *sink :
-         std::initializer_list<TraceSink *>{&m_moments, &m_checker, &milestones, &m_writer})
+    for (TraceSink *sink : std::initializer_list<TraceSink *>{&m_moments, &m_checker, &m_writer})
         sink->begin(header);
 }
 
 void EtcdHistory::take(const Event &event, const Names &names)
 {
-    for (TraceSink *sink :
-         std::initializer_list<TraceSink *>{&m_moments, &m_checker, &milestones, &m_writer})
+    for (TraceSink *sink : std::initializer_list<TraceSink *>{&m_moments, &m_checker, &m_writer})
         sink->take(event, names);
     if (std::holds_alternative<what::Act>(event.body))
         m_moments.setOptions(m_cluster.raftOptions());

@@ -2,8 +2,7 @@
 
 #include <utility>
 
-#include "builtin/feed.h"
-#include "builtin/milestones.h"
+#include "backend/feed.h"
 #include "etcd/etcd_cluster.h"
 #include "trace/timeline_sink.h"
 #include "trace/trace_checker.h"
@@ -28,7 +27,6 @@ public:
     Result<Done> saveTrace(const QString &fileName);
 
     Feed feed;
-    Milestones milestones;
     std::vector<Violation> violations;
 
 private:

@@ -83,10 +83,8 @@ std::optional<std::string> whyNot(const Statement &statement)
         statement.what);
 }
 
-} // namespace
-
-Error wrongLine(const Script &script, const Statement &statement, const std::string &why,
-                Fault fault)
+/// Returns what is wrong with a line, as FILE:LINE: the line: why.
+Error wrongLine(const Script &script, const Statement &statement, const std::string &why)
 {
     return {QStringLiteral("%1:%2: %3: ")
                     .arg(script.fileName)
@@ -94,8 +92,10 @@ Error wrongLine(const Script &script, const Statement &statement, const std::str
                     .arg(statement.text)
                     .toStdString()
                 + why,
-            fault};
+            Fault::BadInput};
 }
+
+} // namespace
 
 Result<EtcdOptions> etcdOptionsOf(const Script &script)
 {
@@ -103,14 +103,14 @@ Result<EtcdOptions> etcdOptionsOf(const Script &script)
     if (script.statements.empty())
         return Error{script.fileName.toStdString() + ": the scenario is empty", Fault::BadInput};
     if (script.hasPresets)
-        return wrongLine(script, lineWith(script, "preset"), "etcd members begin with an empty log",
-                         Fault::BadInput);
+        return wrongLine(script, lineWith(script, "preset"),
+                         "etcd members begin with an empty log");
     for (const Unfit &unfit : unfitIn(setup))
         if (unfit.isSet)
-            return wrongLine(script, lineWith(script, unfit.word), unfit.why, Fault::BadInput);
+            return wrongLine(script, lineWith(script, unfit.word), unfit.why);
     for (const Statement &statement : script.statements)
         if (const auto why = whyNot(statement))
-            return wrongLine(script, statement, *why, Fault::BadInput);
+            return wrongLine(script, statement, *why);
     const RaftOptions usual;
     EtcdOptions options;
     options.names = setup.names().servers;

@@ -10,8 +10,4 @@ namespace flotilla {
 /// the scenario does not apply to real members.
 [[nodiscard]] Result<EtcdOptions> etcdOptionsOf(const Script &script);
 
-/// Returns what is wrong with a line, as FILE:LINE: the line: why.
-[[nodiscard]] Error wrongLine(const Script &script, const Statement &statement,
-                              const std::string &why, Fault fault);
-
 } // namespace flotilla

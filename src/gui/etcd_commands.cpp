@@ -2,7 +2,6 @@
 
 #include "gui/dialogs/etcd_dialogs.h"
 #include "gui/files/run_opener.h"
-#include "session/stage.h"
 
 #include <algorithm>
 
@@ -15,16 +14,16 @@ EtcdCommands::EtcdCommands(Commands *commands, Selection *selection, RunOpener *
     const auto when = [this](CommandId command, auto slot) {
         connect((*m_commands)[command], &QAction::triggered, this, slot);
     };
-    const auto open = [opener](const StageMaker &stage) {
-        opener->openStage(stage, QStringLiteral("etcd"));
+    const auto open = [opener](const RunSource &source) {
+        // "New cluster" and the number of servers start from the usual setup afterwards.
+        opener->open(LoadedRun{source, plainSetup(5, RunOpener::kUsualSeed),
+                               LoadedRun::Storage::AsGiven, QStringLiteral("etcd")});
     };
     when(CommandId::NewEtcd, [=] { askForNewEtcd(window, open); });
     when(CommandId::WatchEtcd, [=] { askForWatchedEtcd(window, open); });
     when(CommandId::Hold, &EtcdCommands::hold);
-    when(CommandId::KeepMark, [this] { Q_EMIT stageCalled(&Stage::keepMark); });
-    when(CommandId::BackToMark, [this] {
-        Q_EMIT stageCalled([last = m_marks - 1](Stage &stage) { stage.goBackToMark(last); });
-    });
+    when(CommandId::KeepMark, &EtcdCommands::keepMarkRequested);
+    when(CommandId::BackToMark, [this] { Q_EMIT markChosen(m_marks - 1); });
     for (const CommandId command : {CommandId::NewEtcd, CommandId::WatchEtcd})
         (*commands)[command]->setVisible(kHasRealServers);
     connect(selection, &Selection::changed, this, &EtcdCommands::update);
@@ -41,9 +40,9 @@ void EtcdCommands::showSnapshot(const Snapshot &snapshot)
 void EtcdCommands::hold(bool held)
 {
     if (const auto link = m_selection->link())
-        Q_EMIT stageCalled([=](Stage &stage) { stage.holdLink(link->from, link->to, held); });
+        Q_EMIT backendRequested(request::HoldLink{link->from, link->to, held});
     else if (const auto id = m_selection->message(); id && held)
-        Q_EMIT stageCalled([=](Stage &stage) { stage.holdMessage(*id); });
+        Q_EMIT backendRequested(request::HoldMessage{*id});
     else
         (*m_commands)[CommandId::DeliverMessage]->trigger();
 }

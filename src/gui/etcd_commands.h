@@ -2,9 +2,9 @@
 
 #include <utility>
 
+#include "backend/backend_request.h"
 #include "gui/commands.h"
 #include "gui/selection.h"
-#include "session/run_request.h"
 #include "session/snapshot.h"
 
 namespace flotilla {
@@ -21,7 +21,10 @@ public:
     void showSnapshot(const Snapshot &snapshot);
 
 Q_SIGNALS:
-    void stageCalled(const flotilla::StageCall &call);
+    void backendRequested(const flotilla::BackendRequest &request);
+    void keepMarkRequested();
+    /// Emitted with the place in Snapshot::marks to go back to.
+    void markChosen(int mark);
 
 private:
     void hold(bool held);

@@ -9,8 +9,6 @@
 
 #include <QMenu>
 
-#include <memory>
-
 namespace flotilla {
 
 LessonCommands::LessonCommands(Commands *commands, Docks *docks, RunOpener *opener,
@@ -46,10 +44,9 @@ void LessonCommands::openFirst()
 /// Runs at full speed. The next page stops the time, so the condition itself is never met.
 void LessonCommands::skipAhead()
 {
-    auto page = std::make_shared<Aim>();
-    page->words = tr("the next page").toStdString();
-    page->holds = [](const Engine &) { return false; };
-    Q_EMIT runToRequested({RunGoal::Kind::Condition, {}, std::move(page)});
+    Q_EMIT runToRequested({.kind = StopCondition::Kind::Condition,
+                           .text = tr("the next page"),
+                           .isMet = [](const ClusterState &) { return false; }});
 }
 
 } // namespace flotilla

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "player/pace.h"
+#include "player/stop_condition.h"
 
 #include <QObject>
 
@@ -28,7 +28,7 @@ Q_SIGNALS:
     // Of the servers:
     void playRequested();
     void helpRequested();
-    void runToRequested(const flotilla::RunGoal &goal);
+    void runToRequested(const flotilla::StopCondition &goal);
     void goToBranchRequested(int id);
 
 private:

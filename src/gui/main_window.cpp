@@ -234,32 +234,32 @@ void MainWindow::showOpened(const Snapshot &snapshot)
     m_selection->choose({});
     m_why->forget();
     m_ui->canvas->zoomToFit();
-    m_bookmarks->begin(m_opener->takeBookmarks());
-    const bool isLesson = snapshot.telling && !snapshot.telling->pages.empty();
+    m_bookmarks->begin(m_opener->bookmarks());
+    const bool isLesson = snapshot.lesson && !snapshot.lesson->pages.empty();
     const bool isPlain =
-        !isLesson && !snapshot.scriptRunning && snapshot.turns == 0 && !snapshot.parts.proxies;
+        !isLesson && !snapshot.scriptRunning && snapshot.turns == 0 && !snapshot.can.isRealTime();
     if (!isPlain)
         m_opening->end();
     const bool follows =
         !m_opening->isOn() && QSettings().value(QStringLiteral("follow"), true).toBool();
     if (follows != snapshot.following && !isLesson) // a lesson has a pace of its own
         Q_EMIT followRequested(follows);
-    m_ui->canvas->callouts().setSilent(isLesson || !snapshot.parts.repeats);
-    showPossibleCommands(*m_commands, snapshot.parts);
+    m_ui->canvas->callouts().setSilent(isLesson || !snapshot.can.repeats);
+    showPossibleCommands(*m_commands, snapshot.can);
     m_docks->closeUnavailable();
     showSnapshot(snapshot);
     if (!snapshot.traceFile.isEmpty())
         m_cursor->toBeginning();
-    if (const auto look = m_opener->takeLook())
+    if (const auto look = m_opener->look(snapshot))
         m_cursor->lookAt(*look);
     if (isLesson)
         m_docks->favour(QStringLiteral("lessonDock"));
-    if (!isLesson && snapshot.parts.proxies) {
+    if (!isLesson && snapshot.can.terminal) {
         m_docks->raise(QStringLiteral("terminalDock"));
         layout()->activate();
         m_docks->share(QStringLiteral("terminalDock"), Qt::Vertical, 0.45);
     }
-    if (isLesson || snapshot.turns > 0 || !snapshot.parts.repeats)
+    if (isLesson || snapshot.turns > 0 || !snapshot.can.repeats)
         m_start->hide();
     else
         m_start->offer();
@@ -294,9 +294,9 @@ void MainWindow::showBranched(const Snapshot &snapshot)
 
 void MainWindow::showSnapshot(const Snapshot &snapshot)
 {
-    if (m_opener->isOvertaken())
+    if (m_opener->state() == RunOpener::State::Skipping)
         return;
-    const bool isExplained = snapshot.telling && !snapshot.traceFile.isEmpty();
+    const bool isExplained = snapshot.lesson && !snapshot.traceFile.isEmpty();
     if (snapshot.violations.size() > m_present.violations.size() && !isExplained)
         m_docks->raise(QStringLiteral("safetyDock")); // the clock has stopped for it
     if (snapshot.clientPort != 0 && m_present.clientPort == 0)
@@ -320,7 +320,7 @@ void MainWindow::showSeen(Snapshot snapshot)
     m_acts->showSnapshot(snapshot);
     m_ui->canvas->setView(snapshot.view);
     m_ui->canvas->setPast(snapshot.past.has_value());
-    m_ui->canvas->setReadOnly(!snapshot.parts.takes(act::Crash{}));
+    m_ui->canvas->setReadOnly(!snapshot.can.takes(act::Crash{}));
     m_ui->canvas->setNext(nextIn(snapshot), snapshot.playing ? QString() : snapshot.nextEvent);
     m_ui->canvas->setBroken(brokenIn(snapshot.options));
     if (snapshot.playing || (snapshot.view && snapshot.view->now > Instant{}))
@@ -355,11 +355,11 @@ void MainWindow::updateActions()
     on(CommandId::Autopilot).setChecked(m_snapshot.autopilot.on);
     on(CommandId::TakeClients).setEnabled(some);
     on(CommandId::TakeClients).setChecked(m_snapshot.clientPort != 0);
-    on(CommandId::Cancel).setEnabled(m_snapshot.goal || m_until->isSearching());
+    on(CommandId::Cancel).setEnabled(m_snapshot.stop || m_until->isSearching());
     m_files->showSnapshot(m_snapshot);
     m_links->showSnapshot(m_snapshot);
     m_etcd->showSnapshot(m_snapshot);
-    showPossibleCommands(*m_commands, m_snapshot.parts);
+    showPossibleCommands(*m_commands, m_snapshot.can);
 }
 
 /// What is meant for a run that is about to end does not befall the one that follows.
@@ -399,9 +399,9 @@ void MainWindow::dropEvent(QDropEvent *event)
     m_files->drop(event->mimeData());
 }
 
-void MainWindow::showReached(const RunGoal &goal, Instant at, Duration after)
+void MainWindow::showReached(Instant at, Duration after)
 {
-    m_until->showReached(goal, at, after);
+    m_until->showReached(at, after);
 }
 
 void MainWindow::showRefusal(const QString &message)

@@ -1,12 +1,13 @@
 #pragma once
 
+#include "backend/backend_request.h"
+#include "backend/run_source.h"
 #include "gui/appearance.h"
 #include "gui/commands.h"
 #include "gui/files/run_opener.h"
 #include "gui/selection.h"
 #include "picture/picture_export.h"
 #include "schedule/branch_point.h"
-#include "session/run_request.h"
 
 #include <QElapsedTimer>
 #include <QMainWindow>
@@ -69,30 +70,30 @@ public:
     void offerFirstSteps();
 
 Q_SIGNALS:
-    void openRequested(const flotilla::RunRequest &request);
+    void openRequested(const flotilla::RunSource &request);
     void playRequested();
     void pauseRequested();
     void stepRequested();
     void speedRequested(double speed);
     void actionRequested(const flotilla::Action &action);
-    void runToRequested(const flotilla::RunGoal &goal);
+    void runToRequested(const flotilla::StopCondition &goal);
     void followRequested(bool follows);
     void autopilotRequested(const flotilla::Autopilot &autopilot);
     /// With what a lesson asks for.
     void helpRequested();
-    void clientsRequested(bool takes);
     void undoRequested();
     /// To go on another way from a point that has passed.
     void branchRequested(const flotilla::BranchPoint &point, const flotilla::Action &action);
     void goToBranchRequested(int id);
     void removeBranchRequested(int id);
     void nameBranchRequested(int id, const QString &name);
+    void keepMarkRequested();
+    void goBackToMarkRequested(int mark);
     /// Of a run to something.
     void cancelRequested();
-    void recordingRequested(const std::vector<flotilla::RunBookmark> &bookmarks);
     void snapshotShown();
-    void stageCalled(const flotilla::StageCall &call);
-    // From the stage, for the parts of the window:
+    void backendRequested(const flotilla::BackendRequest &request);
+    // From the back end, for the parts of the window:
     void printed(const QString &text);
     void traceSaved(const QString &file);
 
@@ -104,7 +105,7 @@ public Q_SLOTS:
     /// Asks where to, and writes the run there as a scenario or as its trace.
     void saveRecording(const flotilla::RunRecord &run);
     /// The condition that was run to holds.
-    void showReached(const flotilla::RunGoal &goal, flotilla::Instant at, flotilla::Duration after);
+    void showReached(flotilla::Instant at, flotilla::Duration after);
     /// Something could not be done.
     void showRefusal(const QString &message);
     /// A server can't come up; why says what can be done.

@@ -102,7 +102,8 @@ void MainWindow::connectTime()
         Q_EMIT autopilotRequested(autopilot);
     });
     connect(m_autopilotBar, &AutopilotBar::autopilotChosen, this, &MainWindow::autopilotRequested);
-    when(CommandId::TakeClients, &MainWindow::clientsRequested);
+    when(CommandId::TakeClients,
+         [this](bool isOpen) { Q_EMIT backendRequested(request::TakeClients{isOpen}); });
     when(CommandId::UndoAct, &MainWindow::undoRequested);
     when(CommandId::Cancel, &MainWindow::cancelRequested);
     auto *untilBar = new UntilBar(this);
@@ -119,7 +120,8 @@ void MainWindow::connectPast()
 {
     connect(m_cursor, &TimeCursor::moved, this, [this] {
         m_start->hide();
-        if (m_cursor->isPast() && m_present.playing && m_present.parts.paces)
+        if (m_cursor->isPast() && m_present.playing
+            && m_present.can.clock != Capabilities::Clock::Wall)
             Q_EMIT pauseRequested(); // the servers rest while one looks back
         Snapshot present = m_present;
         showSeen(m_cursor->asSeen(present));
@@ -191,7 +193,7 @@ void MainWindow::connectFile()
         m_commands, m_opener, [this] { return picture(); }, this);
     connect(m_acts, &Acts::resizeRequested, m_files, &FileCommands::changeServerCount);
     connect(m_files, &FileCommands::recordingRequested, this,
-            [this] { Q_EMIT recordingRequested(m_bookmarks->all()); });
+            [this] { Q_EMIT backendRequested(request::Record{m_bookmarks->all()}); });
     connect(m_files, &FileCommands::told, this,
             [this](MessageBar::Tone tone, const QString &text) { m_messages->tell(tone, text); });
     connect(m_files, &FileCommands::comparisonRead, m_beside, &SideBySide::showBeside);
@@ -207,9 +209,12 @@ void MainWindow::connectEtcd()
 {
     auto *terminal = findChild<TerminalPanel *>();
     m_etcd = new EtcdCommands(m_commands, m_selection, m_opener, this);
-    connect(m_etcd, &EtcdCommands::stageCalled, this, &MainWindow::stageCalled);
-    connect(terminal, &TerminalPanel::stageCalled, this, &MainWindow::stageCalled);
-    connect(m_files, &FileCommands::stageCalled, this, &MainWindow::stageCalled);
+    connect(m_etcd, &EtcdCommands::backendRequested, this, &MainWindow::backendRequested);
+    connect(terminal, &TerminalPanel::backendRequested, this, &MainWindow::backendRequested);
+    connect(m_files, &FileCommands::backendRequested, this, &MainWindow::backendRequested);
+    connect(m_etcd, &EtcdCommands::keepMarkRequested, this, &MainWindow::keepMarkRequested);
+    connect(m_etcd, &EtcdCommands::markChosen, this, &MainWindow::goBackToMarkRequested);
+    connect(terminal, &TerminalPanel::markChosen, this, &MainWindow::goBackToMarkRequested);
     connect(this, &MainWindow::printed, terminal, &TerminalPanel::print);
     connect(this, &MainWindow::traceSaved, m_files, &FileCommands::endSaving);
 }

@@ -2,31 +2,34 @@
 
 namespace flotilla {
 
-void showPossibleCommands(const Commands &commands, const EngineParts &parts)
+void showPossibleCommands(const Commands &commands, const Capabilities &can)
 {
     using enum CommandId;
     const auto show = [&](bool isPossible, std::initializer_list<CommandId> some) {
         for (const CommandId command : some)
             commands[command]->setVisible(isPossible);
     };
-    show(parts.takes(act::Submit{{}, "put x 1", {}}), {SubmitCommand, SubmitSomething, SubmitHere});
-    show(parts.takes(act::Crash{}),
+    show(can.takes(act::Submit{{}, "put x 1", {}}), {SubmitCommand, SubmitSomething, SubmitHere});
+    show(can.takes(act::Crash{}),
          {CrashLeader, RestartLeader, CrashRandom, BringAllBack, ToggleServer, PauseServer});
-    show(parts.takes(act::Heal{}), {Partition, HealAll, IsolateServer, HealServer, CutLink,
-                                    CutLinkOneWay, SlowLink, HealLink});
-    show(parts.takes(act::Deliver{}), {DeliverMessage, DropMessage, DelayMessage});
-    show(parts.takes(act::Duplicate{}), {DuplicateMessage});
-    show(parts.takes(act::Timeout{}), {TimeOutServer, AlignTimers, SpreadTimers});
-    show(parts.takes(act::Transfer{}), {TransferLeadership});
-    show(parts.takes(act::Compact{}), {TakeSnapshot});
-    show(parts.takes(act::Rebuild{}), {RebuildServer});
-    show(parts.takes(act::Reconfig{}), {AddServer, RemoveServer});
-    show(parts.repeats, {FindRun, MendRules, CommandId::Autopilot, UndoAct});
-    show(parts.paces, {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowLogs,
-                       ShowSpacetime, ShowUpNext, ShowNetwork, ShowClients});
-    show(parts.paces && !parts.proxies, {Follow, ShowRules, ShowTiming, ShowDisk});
-    show(parts.ports, {TakeClients});
-    show(parts.proxies, {Hold, KeepMark, BackToMark, ShowTerminal});
+    show(can.takes(act::Heal{}), {Partition, HealAll, IsolateServer, HealServer, CutLink,
+                                  CutLinkOneWay, SlowLink, HealLink});
+    show(can.takes(act::Deliver{}), {DeliverMessage, DropMessage, DelayMessage});
+    show(can.takes(act::Duplicate{}), {DuplicateMessage});
+    show(can.takes(act::Timeout{}), {TimeOutServer, AlignTimers, SpreadTimers});
+    show(can.takes(act::Transfer{}), {TransferLeadership});
+    show(can.takes(act::Compact{}), {TakeSnapshot});
+    show(can.takes(act::Rebuild{}), {RebuildServer});
+    show(can.takes(act::Reconfig{}), {AddServer, RemoveServer});
+    show(can.repeats, {FindRun, MendRules, CommandId::Autopilot, UndoAct});
+    show(can.clock != Capabilities::Clock::Wall,
+         {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowLogs, ShowSpacetime,
+          ShowUpNext, ShowNetwork, ShowClients});
+    show(!can.isRealTime(), {Follow, ShowRules, ShowTiming, ShowDisk});
+    show(can.ports, {TakeClients});
+    show(can.holds, {Hold});
+    show(can.marks, {KeepMark, BackToMark});
+    show(can.terminal, {ShowTerminal});
 }
 
 } // namespace flotilla

@@ -6,6 +6,6 @@
 namespace flotilla {
 
 /// Hides the commands that the engine of this run never carries out, and shows the others.
-void showPossibleCommands(const Commands &commands, const EngineParts &parts);
+void showPossibleCommands(const Commands &commands, const Capabilities &can);
 
 } // namespace flotilla

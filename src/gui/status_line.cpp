@@ -82,8 +82,8 @@ void StatusLine::show(const Snapshot &snapshot)
                         ? tr("none yet")
                         : QStringLiteral("%1").arg(snapshot.runHash, 16, 16, QLatin1Char('0')));
     auto *form = static_cast<QFormLayout *>(m_folder->parentWidget()->layout());
-    form->setRowVisible(m_hash, snapshot.parts.repeats);
-    form->setRowVisible(m_folder, snapshot.parts.files);
+    form->setRowVisible(m_hash, snapshot.can.repeats);
+    form->setRowVisible(m_folder, snapshot.can.files);
     m_folder->setText(QDir::toNativeSeparators(snapshot.traceFile.isEmpty() ? snapshot.dataFolder
                                                                             : snapshot.traceFile));
 }
@@ -92,12 +92,12 @@ void StatusLine::showCheck(const Snapshot &snapshot)
 {
     const DeterminismReport &report = snapshot.determinism;
     const bool isTrace = !snapshot.traceFile.isEmpty();
-    const bool isChecked = !isTrace && snapshot.parts.check;
+    const bool isChecked = !isTrace && snapshot.can.reference;
     const QColor colour = !isChecked     ? m_appearance->theme().quiet
                           : report.equal ? m_appearance->good()
                                          : m_appearance->theme().alarm;
     m_check->setToolTip(
-        !snapshot.parts.repeats ? tr("Click to see where the files of this run are.")
+        !snapshot.can.repeats ? tr("Click to see where the files of this run are.")
         : isChecked
             ? tr("The reference simulation repeats the run without sockets and files. Both must "
                  "have the same state after every event. Click to see the run's hash and folder.")

@@ -82,146 +82,6 @@ bool compares(const QString &is, const condition::Field &field)
     return isNumber && compares(number, field.comparison, field.value.toULongLong());
 }
 
-/// What a look asks of a run, whoever tells it.
-class Sight {
-public:
-    virtual ~Sight() = default;
-    [[nodiscard]] virtual const std::vector<ServerView> &servers() const = 0;
-    [[nodiscard]] virtual const std::vector<ClientView> &clients() const = 0;
-    [[nodiscard]] virtual const Names &names() const = 0;
-    [[nodiscard]] virtual NodeSet voters() const = 0;
-    [[nodiscard]] virtual std::size_t inFlightCount() const = 0;
-    [[nodiscard]] virtual std::size_t inFlightCount(const Match &match) const = 0;
-    /// The text of a row of the ledger; nothing where there is no such row.
-    [[nodiscard]] virtual std::optional<std::string> ledgerText(Index at) const = 0;
-    [[nodiscard]] virtual std::uint64_t sentCount() const = 0;
-    /// The safety properties that were seen not to hold, the first one first.
-    [[nodiscard]] virtual std::vector<std::string> violations() const = 0;
-    [[nodiscard]] virtual bool breaks(NodeId server, Rule rule) const = 0;
-
-    [[nodiscard]] const ServerView &server(NodeId id) const { return servers()[id.value]; }
-};
-
-std::size_t countOf(const std::vector<MessageView> &inFlight, const Match &match,
-                    const Names &names)
-{
-    return static_cast<std::size_t>(
-        std::count_if(inFlight.begin(), inFlight.end(), [&](const MessageView &message) {
-            return match.matches(message.id, *message.message, names);
-        }));
-}
-
-class EngineSight final : public Sight {
-public:
-    explicit EngineSight(const Engine &engine) : m_engine(engine) {}
-
-    const std::vector<ServerView> &servers() const override { return m_engine.servers(); }
-    const std::vector<ClientView> &clients() const override { return m_engine.clients(); }
-    const Names &names() const override { return m_engine.names(); }
-    NodeSet voters() const override { return m_engine.voters(); }
-    std::size_t inFlightCount() const override { return m_engine.inFlightCount(); }
-    std::size_t inFlightCount(const Match &match) const override
-    {
-        return countOf(m_engine.inFlight(), match, names());
-    }
-    std::optional<std::string> ledgerText(Index at) const override
-    {
-        if (at.value == 0 || !m_engine.ledger().has(at))
-            return std::nullopt;
-        return std::string(m_engine.ledger().at(at).entry.value());
-    }
-    std::uint64_t sentCount() const override { return m_engine.sentCount(); }
-    std::vector<std::string> violations() const override
-    {
-        std::vector<std::string> properties;
-        for (const Violation &violation : m_engine.violations())
-            properties.push_back(violation.property);
-        return properties;
-    }
-    bool breaks(NodeId server, Rule rule) const override
-    {
-        return m_engine.optionsOf(server).broken.contains(rule);
-    }
-
-private:
-    const Engine &m_engine;
-};
-
-class ToldSight final : public Sight {
-public:
-    explicit ToldSight(const TraceFold &told) : m_told(told)
-    {
-        for (const auto &[id, message] : told.inFlight())
-            m_inFlight.push_back(message);
-    }
-
-    const std::vector<ServerView> &servers() const override { return m_told.servers(); }
-    const std::vector<ClientView> &clients() const override { return m_told.clients(); }
-    const Names &names() const override { return m_told.names(); }
-    NodeSet voters() const override
-    {
-        NodeSet voters;
-        for (const ServerView &server : servers())
-            if (server.voter)
-                voters.insert(server.id);
-        return voters;
-    }
-    std::size_t inFlightCount() const override { return m_inFlight.size(); }
-    std::size_t inFlightCount(const Match &match) const override
-    {
-        return countOf(m_inFlight, match, names());
-    }
-    std::optional<std::string> ledgerText(Index at) const override
-    {
-        for (const ServerView &server : servers())
-            if (server.status.commitIndex >= at && server.log.has(at))
-                return std::string(server.log.at(at).value());
-        return std::nullopt;
-    }
-    std::uint64_t sentCount() const override { return m_told.lastId(); }
-    std::vector<std::string> violations() const override { return {}; }
-    bool breaks(NodeId, Rule) const override { return false; }
-
-private:
-    const TraceFold &m_told;
-    std::vector<MessageView> m_inFlight;
-};
-
-class RecordedSight final : public Sight {
-public:
-    explicit RecordedSight(const PastView &seen) : m_seen(seen) {}
-
-    const std::vector<ServerView> &servers() const override { return m_seen.view.servers; }
-    const std::vector<ClientView> &clients() const override { return m_seen.view.clients; }
-    const Names &names() const override { return m_seen.timeline.names(); }
-    NodeSet voters() const override { return m_seen.view.voters; }
-    std::size_t inFlightCount() const override { return m_seen.view.inFlight.size(); }
-    std::size_t inFlightCount(const Match &match) const override
-    {
-        return countOf(m_seen.view.inFlight, match, names());
-    }
-    std::optional<std::string> ledgerText(Index at) const override
-    {
-        for (const LedgerRow &row : m_seen.timeline.ledger(m_seen.moment.number))
-            if (row.index == at)
-                return std::string(row.entry.value());
-        return std::nullopt;
-    }
-    std::uint64_t sentCount() const override { return 0; } // see isRecorded()
-    std::vector<std::string> violations() const override
-    {
-        const bool any =
-            m_seen.timeline.previous(m_seen.moment.number + 1, Mark::Violation).has_value();
-        return any ? std::vector<std::string>{"one"}
-                   : std::vector<std::string>(); // no name is kept
-    }
-
-    bool breaks(NodeId, Rule) const override { return false; } // see isRecorded()
-
-private:
-    const PastView &m_seen;
-};
-
 const ServerView *leaderAmong(const std::vector<ServerView> &servers, const LeaderRef &which)
 {
     const ServerView *found = nullptr;
@@ -239,18 +99,18 @@ const ServerView *leaderAmong(const std::vector<ServerView> &servers, const Lead
 /// Looks at one run; a function for each kind of condition.
 class Reading {
 public:
-    Reading(const Sight &run, const SentMarks &marks) : m_run(run), m_marks(marks) {}
+    Reading(const ClusterState &run, const SentMarks &marks) : m_run(run), m_marks(marks) {}
 
     Finding at(const condition::SomeLeader &) const
     {
-        return {leaderAmong(m_run.servers(), {}) != nullptr, QStringLiteral("no leader"),
+        return {leaderAmong(m_run.servers, {}) != nullptr, QStringLiteral("no leader"),
                 QStringLiteral("a leader")};
     }
 
     Finding at(const condition::Committed &what) const
     {
         Index highest;
-        for (const ServerView &server : m_run.servers())
+        for (const ServerView &server : m_run.servers)
             highest = std::max(highest, server.status.commitIndex);
         return {highest >= what.index, QStringLiteral("commitIndex %1 at most").arg(highest.value),
                 QStringLiteral("a server with commitIndex %1").arg(what.index.value)};
@@ -260,7 +120,7 @@ public:
     {
         QStringList got;
         bool holds = true;
-        for (const ServerView &server : m_run.servers()) {
+        for (const ServerView &server : m_run.servers) {
             if (!server.up)
                 continue;
             holds = holds && server.status.lastApplied >= what.index;
@@ -276,10 +136,10 @@ public:
     Finding at(const condition::Quiet &) const
     {
         QStringList waiting;
-        for (const ClientView &client : m_run.clients())
+        for (const ClientView &client : m_run.clients)
             if (!client.status.done())
                 waiting.append(QString::fromStdString(client.name));
-        const std::size_t count = m_run.inFlightCount();
+        const std::size_t count = m_run.inFlightCount;
         QString got = QStringLiteral("%1 messages in flight").arg(count);
         if (!waiting.isEmpty())
             got += QStringLiteral(", and %1 waiting").arg(waiting.join(QStringLiteral(", ")));
@@ -293,7 +153,7 @@ public:
         QStringList expected;
         bool holds = true;
         for (const condition::Field &field : what.fields) {
-            const QString is = valueOf(m_run.server(what.server), field);
+            const QString is = valueOf(serverOf(what.server), field);
             const bool same = compares(is, field);
             holds = holds && same;
             if (same && what.fields.size() > 1)
@@ -308,7 +168,7 @@ public:
     Finding at(const condition::Leaders &what) const
     {
         QStringList leaders;
-        for (const ServerView &server : m_run.servers())
+        for (const ServerView &server : m_run.servers)
             if (server.up && server.status.role == Role::Leader)
                 leaders.append(QStringLiteral("%1 in term %2")
                                    .arg(name(server.id))
@@ -323,14 +183,14 @@ public:
     {
         std::vector<NodeId> meant = what.servers;
         if (meant.empty())
-            for (const ServerView &server : m_run.servers())
+            for (const ServerView &server : m_run.servers)
                 if (server.up)
                     meant.push_back(server.id);
         QStringList got;
         bool holds = true;
         for (const NodeId id : meant) {
-            const ServerView &server = m_run.server(id);
-            const ServerView &first = m_run.server(meant.front());
+            const ServerView &server = serverOf(id);
+            const ServerView &first = serverOf(meant.front());
             holds = holds && server.up && server.status.currentTerm == first.status.currentTerm
                     && server.status.commitIndex == first.status.commitIndex
                     && server.log == first.log;
@@ -348,18 +208,19 @@ public:
     Finding at(const condition::Safe &what) const
     {
         const QString expected = QStringLiteral("every entry up to its commitIndex on a majority");
-        for (const ServerView &server : m_run.servers()) {
+        const NodeSet all = voters();
+        for (const ServerView &server : m_run.servers) {
             if (what.server && *what.server != server.id)
                 continue;
             for (Index at = server.log.firstIndex(); at <= server.status.commitIndex; at = at.next()) {
-                const std::size_t copies = copiesOf(server, at);
-                if (copies < m_run.voters().size() / 2 + 1)
+                const std::size_t copies = copiesOf(server, at, all);
+                if (copies < all.size() / 2 + 1)
                     return {false,
                             QStringLiteral("entry %1 of %2 on %3 of %4 servers")
                                 .arg(at.value)
                                 .arg(name(server.id))
                                 .arg(copies)
-                                .arg(m_run.voters().size()),
+                                .arg(all.size()),
                             expected};
             }
         }
@@ -368,13 +229,16 @@ public:
 
     Finding at(const condition::InFlight &what) const
     {
-        const std::size_t count = m_run.inFlightCount(what.match);
+        const auto count = static_cast<std::size_t>(
+            std::ranges::count_if(m_run.inFlight(), [&](const MessageView &message) {
+                return what.match.matches(message.id, *message.message, m_run.names);
+            }));
         return {count == what.count, text(count), text(what.count)};
     }
 
     Finding at(const condition::Applied &what) const
     {
-        const ServerView &server = m_run.server(what.server);
+        const ServerView &server = serverOf(what.server);
         const bool applied = server.up && what.index.value > 0
                              && server.status.lastApplied >= what.index
                              && server.log.has(what.index);
@@ -388,15 +252,17 @@ public:
 
     Finding at(const condition::LedgerHas &what) const
     {
-        const auto value = m_run.ledgerText(what.index);
+        const auto value = m_run.ledgerText ? m_run.ledgerText(what.index) : committedText(what.index);
         return {value == what.text, value ? quotedText(*value) : QStringLiteral("no such entry"),
                 quotedText(what.text)};
     }
 
     Finding at(const condition::ClientIs &what) const
     {
-        const ClientStatus &status =
-            m_run.clients()[what.client.value - NodeId::kFirstClient].status;
+        const std::size_t place = what.client.value - NodeId::kFirstClient;
+        if (place >= m_run.clients.size())
+            return {false, QStringLiteral("no such client"), QStringLiteral("a client")};
+        const ClientStatus &status = m_run.clients[place].status;
         const bool unknown = status.open && status.unknown;
         const QString got = status.done() ? QStringLiteral("done")
                             : unknown     ? QStringLiteral("pending, and its outcome unknown")
@@ -414,7 +280,7 @@ public:
 
     Finding at(const condition::Messages &what) const
     {
-        const std::uint64_t sent = m_run.sentCount() - m_marks.value(what.since, 0);
+        const std::uint64_t sent = m_run.sentCount - m_marks.value(what.since, 0);
         return {compares(sent, what.comparison, what.count), text(sent),
                 QStringLiteral("%1 %2")
                     .arg(QLatin1StringView(signOf(what.comparison)))
@@ -423,7 +289,7 @@ public:
 
     Finding at(const condition::RuleIs &what) const
     {
-        const auto &servers = m_run.servers();
+        const auto &servers = m_run.servers;
         const auto breaking =
             std::count_if(servers.begin(), servers.end(), [&](const ServerView &server) {
                 return m_run.breaks(server.id, what.rule);
@@ -439,12 +305,12 @@ public:
 
     Finding at(const condition::Violated &what) const
     {
-        const std::vector<std::string> fell = m_run.violations();
-        const bool holds = what.property.empty()
-                               ? !fell.empty()
-                               : std::find(fell.begin(), fell.end(), what.property) != fell.end();
-        const QString got =
-            fell.empty() ? QStringLiteral("no violation") : QString::fromStdString(fell.front());
+        const bool holds = std::ranges::any_of(m_run.violations, [&](const Violation &violation) {
+            return what.property.empty() || violation.property == what.property;
+        });
+        const QString got = m_run.violations.empty()
+                                ? QStringLiteral("no violation")
+                                : QString::fromStdString(m_run.violations.front().property);
         return {holds, got,
                 QStringLiteral("a violation of %1")
                     .arg(what.property.empty() ? QStringLiteral("a safety property")
@@ -454,19 +320,44 @@ public:
     Finding at(const condition::OfLeader &what) const;
 
 private:
+    /// A server that is created later counts as down in the history before that.
+    [[nodiscard]] const ServerView &serverOf(NodeId id) const
+    {
+        static const ServerView kAbsent = [] {
+            ServerView server;
+            server.up = server.voter = false;
+            return server;
+        }();
+        return id.value < m_run.servers.size() ? m_run.servers[id.value] : kAbsent;
+    }
+    [[nodiscard]] NodeSet voters() const
+    {
+        NodeSet voters;
+        for (const ServerView &server : m_run.servers)
+            if (server.voter)
+                voters.insert(server.id);
+        return voters;
+    }
+    [[nodiscard]] std::optional<std::string> committedText(Index at) const
+    {
+        for (const ServerView &server : m_run.servers)
+            if (server.status.commitIndex >= at && server.log.has(at))
+                return std::string(server.log.at(at).value());
+        return std::nullopt;
+    }
     [[nodiscard]] QString name(NodeId id) const
     {
-        return QString::fromStdString(m_run.names().of(id));
+        return QString::fromStdString(m_run.names.of(id));
     }
     static QString wanted(const condition::AllApplied &what)
     {
         return QStringLiteral("lastApplied=%1 on all running servers").arg(what.index.value);
     }
-    [[nodiscard]] std::size_t copiesOf(const ServerView &holder, Index at) const
+    [[nodiscard]] std::size_t copiesOf(const ServerView &holder, Index at, NodeSet among) const
     {
         std::size_t copies = 0;
-        m_run.voters().forEach([&](NodeId id) {
-            const Log &log = m_run.server(id).log;
+        among.forEach([&](NodeId id) {
+            const Log &log = serverOf(id).log;
             if (at < log.firstIndex()) // in its snapshot
                 ++copies;
             else if (log.has(at) && holder.log.has(at) && log.at(at) == holder.log.at(at))
@@ -481,7 +372,7 @@ private:
     }
     [[nodiscard]] QString valueOf(const ServerView &server, const condition::Field &field) const;
 
-    const Sight &m_run;
+    const ClusterState &m_run;
     const SentMarks &m_marks;
 };
 
@@ -514,7 +405,7 @@ QString Reading::valueOf(const ServerView &server, const condition::Field &field
     if (field.name == u"joint")
         return onOrOff(server.members.isJoint());
     if (field.name == u"learner") { // which its own log may not say yet
-        const ServerView *leader = leaderAmong(m_run.servers(), {});
+        const ServerView *leader = leaderAmong(m_run.servers, {});
         const Configuration &members = (leader ? *leader : server).members;
         return onOrOff((members.learners - members.allVoters()).contains(server.id));
     }
@@ -536,41 +427,27 @@ QString Reading::valueOf(const ServerView &server, const condition::Field &field
                                        : status.nextIndex[field.peer.value].value);
 }
 
-Finding lookAt(const Condition &condition, const Sight &run, const SentMarks &marks)
+Finding Reading::at(const condition::OfLeader &what) const
 {
-    const Reading look(run, marks);
-    Finding finding = std::visit([&](const auto &what) { return look.at(what); }, condition.what);
+    const ServerView *leader = leaderAmong(m_run.servers, what.who);
+    if (leader && leader->id.value < what.byServer->size())
+        return look((*what.byServer)[leader->id.value], m_run, m_marks);
+    return {false, QStringLiteral("no leader"), QStringLiteral("a leader")};
+}
+
+} // namespace
+
+Finding look(const Condition &condition, const ClusterState &state, const SentMarks &marks)
+{
+    const Reading reading(state, marks);
+    Finding finding =
+        std::visit([&](const auto &what) { return reading.at(what); }, condition.what);
     if (condition.negated) {
         finding.holds = !finding.holds;
         finding.got = finding.expected;
         finding.expected = QStringLiteral("another value");
     }
     return finding;
-}
-
-Finding Reading::at(const condition::OfLeader &what) const
-{
-    const ServerView *leader = leaderAmong(m_run.servers(), what.who);
-    if (leader && leader->id.value < what.byServer->size())
-        return lookAt((*what.byServer)[leader->id.value], m_run, m_marks);
-    return {false, QStringLiteral("no leader"), QStringLiteral("a leader")};
-}
-
-} // namespace
-
-Finding look(const Condition &condition, const Engine &engine, const SentMarks &marks)
-{
-    return lookAt(condition, EngineSight(engine), marks);
-}
-
-Finding look(const Condition &condition, const TraceFold &told, const SentMarks &marks)
-{
-    return lookAt(condition, ToldSight(told), marks);
-}
-
-Finding look(const Condition &condition, const PastView &seen)
-{
-    return lookAt(condition, RecordedSight(seen), {});
 }
 
 bool isRecorded(const Condition &condition)
@@ -583,14 +460,9 @@ bool isRecorded(const Condition &condition)
            && (!violated || violated->property.empty());
 }
 
-const ServerView *findLeader(const Engine &engine, const LeaderRef &which)
+const ServerView *findLeader(const ClusterState &state, const LeaderRef &which)
 {
-    return leaderAmong(engine.servers(), which);
-}
-
-const ServerView *findLeader(const TraceFold &told, const LeaderRef &which)
-{
-    return leaderAmong(told.servers(), which);
+    return leaderAmong(state.servers, which);
 }
 
 } // namespace flotilla

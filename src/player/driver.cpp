@@ -1,18 +1,93 @@
 #include "player/driver.h"
 
+#include "core/hash.h"
+#include "player/faults.h"
+
+#include <algorithm>
+
 namespace flotilla {
 
-Result<Done> EngineDriver::advance(Instant until, std::uint64_t turns)
+namespace {
+
+/// Commands per second of virtual time, on average.
+constexpr double kCommandsPerSecond = 3;
+constexpr double kLeastPerSecond = 0.001;
+constexpr double kMostPerSecond = 1000;
+
+/// Returns a pause from a quarter to seven quarters of the mean.
+Duration pauseOf(std::uint64_t hash, double perSecond)
 {
-    if (turns == kAllTurns)
-        return m_engine.run(until);
-    for (; turns > 0; --turns) {
-        const auto stepped = m_engine.step(until);
-        if (!stepped)
-            return stepped.error();
-        if (!*stepped)
-            break;
+    const double mean = 1e6 / std::clamp(perSecond, kLeastPerSecond, kMostPerSecond);
+    const auto quarter = std::max<std::int64_t>(static_cast<std::int64_t>(mean / 4), 1);
+    return {scaled(hash, quarter, 7 * quarter)};
+}
+
+} // namespace
+
+void Driver::setAutopilot(const Autopilot &autopilot, Instant now)
+{
+    const Autopilot before = std::exchange(m_autopilot, autopilot);
+    if (before == autopilot)
+        return;
+    if (!before.on || before.seed != autopilot.seed)
+        m_isFlying = false;
+    else
+        m_faults.next = std::min(m_faults.next, now + faultPause());
+}
+
+Instant Driver::nextAction() const
+{
+    return m_autopilot.on && m_isFlying ? std::min(m_faults.next, m_work.next) : Instant::never();
+}
+
+Duration Driver::faultPause() const
+{
+    return pauseOf(hashOf(m_autopilot.seed, Draw::AutopilotPause, m_faults.count),
+                   m_autopilot.faultsPerSecond);
+}
+
+Duration Driver::workPause() const
+{
+    return pauseOf(hashOf(m_autopilot.seed, Draw::AutopilotWork, m_work.count), kCommandsPerSecond);
+}
+
+Result<Done> Driver::advance(Backend &backend, Instant until, std::uint64_t &events)
+{
+    if (Runner *running = script())
+        return running->advance(backend, until, events);
+    if (m_autopilot.on && !std::exchange(m_isFlying, true)) {
+        m_faults = m_work = {};
+        m_faults.next = backend.state().now + faultPause();
+        m_work.next = backend.state().now + workPause();
     }
+    for (Instant next = nextAction(); next < until; next = nextAction()) {
+        auto done = passEvents(backend, next, events);
+        if (!done || events == 0)
+            return done;
+        if (events != kAllEvents)
+            done = backend.run(next);
+        if (done)
+            done = applyDueAction(backend);
+        if (!done)
+            return done;
+    }
+    return passEvents(backend, until, events);
+}
+
+/// A refused action, and a server that cannot start, do not stop the autopilot.
+Result<Done> Driver::applyDueAction(Backend &backend)
+{
+    const Engine &engine = *backend.engine();
+    const bool isFault = m_faults.next <= m_work.next;
+    Stream &stream = isFault ? m_faults : m_work;
+    const auto action = (isFault ? drawFault : drawWork)(engine, m_autopilot.seed, stream.count++);
+    stream.next = std::max(stream.next, engine.now()) + (isFault ? faultPause() : workPause());
+    if (!action)
+        return Done{};
+    const auto done = backend.apply(*action);
+    if (!done && done.error().fault == Fault::Environment
+        && !std::holds_alternative<act::Restart>(*action))
+        return done.error();
     return Done{};
 }
 

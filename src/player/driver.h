@@ -1,61 +1,73 @@
 #pragma once
 
-#include "core/result.h"
-#include "player/telling.h"
-#include "schedule/engine.h"
+#include <utility>
+
+#include "player/runner.h"
 
 #include <cstdint>
-#include <functional>
-#include <limits>
-#include <memory>
 #include <optional>
 
 namespace flotilla {
 
-/// As many turns as there are.
-inline constexpr std::uint64_t kAllTurns = std::numeric_limits<std::uint64_t>::max();
+/// The settings of random faults.
+struct Autopilot {
+    bool on = false;
+    double faultsPerSecond = 0.5; ///< of virtual time
+    std::uint64_t seed = 1;
 
-/// What a script wants of the time that passes.
-struct TimeWish {
-    bool stops = false;
-    std::optional<double> speed; ///< virtual time a wall-clock time; infinity: as fast as it can
+    bool operator==(const Autopilot &) const = default;
 };
 
-/// What moves a run's time on: the engine itself, or a script that does things on the way.
+/// Moves a run's time, and applies the actions that do not come from the user: a script's, then the autopilot's.
+/// It is a value, so a copy can continue in another branch.
+///
+/// The autopilot's crashes, cuts, repairs and commands are hashes of its seed. It needs Backend::engine().
 class Driver {
 public:
-    virtual ~Driver() = default;
-    /// Lets happen what happens before an instant, at most so many turns.
-    virtual Result<Done> advance(Instant until, std::uint64_t turns) = 0;
-    /// A script with lines to come.
-    [[nodiscard]] virtual bool finished() const = 0;
-    /// The same driver at the same place, for another engine that stands where this one does.
-    [[nodiscard]] virtual std::unique_ptr<Driver> copyFor(Engine &engine) const = 0;
+    Driver() = default;
+    explicit Driver(Runner script) : m_script(std::move(script)) {}
 
-    /// What is told to whoever reads along; null: nothing is.
-    [[nodiscard]] virtual TellingPtr telling() const { return nullptr; }
-    /// What has been wished since this was last asked.
-    virtual TimeWish takeWish() { return {}; }
-    /// Does the task at hand in the reader's place, as soon as time goes on.
-    virtual void help() {}
-};
-/// Makes the driver of a cluster that has just been made and not yet started.
-using DriverFactory = std::function<std::unique_ptr<Driver>(Engine &)>;
-
-/// Time passes by itself; nobody but the user acts.
-class EngineDriver final : public Driver {
-public:
-    explicit EngineDriver(Engine &engine) : m_engine(engine) {}
-
-    Result<Done> advance(Instant until, std::uint64_t turns) override;
-    [[nodiscard]] bool finished() const override { return true; }
-    [[nodiscard]] std::unique_ptr<Driver> copyFor(Engine &engine) const override
+    /// Handles the events before a time, at most so many, and counts them down. The call in which the script ends
+    /// leaves the time there.
+    Result<Done> advance(Backend &backend, Instant until, std::uint64_t &events);
+    Result<Done> advance(Backend &backend, Instant until)
     {
-        return std::make_unique<EngineDriver>(engine);
+        std::uint64_t events = kAllEvents;
+        return advance(backend, until, events);
     }
 
+    /// Returns nullptr if there is no script, or if it has ended.
+    [[nodiscard]] Runner *script()
+    {
+        return m_script && !m_script->ending() ? &*m_script : nullptr;
+    }
+    [[nodiscard]] std::optional<Ending> ending() const
+    {
+        return m_script ? m_script->ending() : std::nullopt;
+    }
+    /// Returns nullptr if no script has a reader.
+    [[nodiscard]] Lesson *lesson() { return m_script ? m_script->lesson() : nullptr; }
+
+    /// If the autopilot is switched on, or gets another seed, it begins with its first fault.
+    void setAutopilot(const Autopilot &autopilot, Instant now);
+    [[nodiscard]] const Autopilot &autopilot() const { return m_autopilot; }
+    /// Returns the time of the autopilot's next action; never if it is off.
+    [[nodiscard]] Instant nextAction() const;
+
 private:
-    Engine &m_engine;
+    struct Stream {
+        Instant next = Instant::never();
+        std::uint64_t count = 0;
+    };
+    [[nodiscard]] Duration faultPause() const;
+    [[nodiscard]] Duration workPause() const;
+    Result<Done> applyDueAction(Backend &backend);
+
+    std::optional<Runner> m_script;
+    Autopilot m_autopilot;
+    bool m_isFlying = false; ///< the streams have begun
+    Stream m_faults;
+    Stream m_work;
 };
 
 } // namespace flotilla

@@ -1,12 +1,19 @@
 #pragma once
 
-#include "player/driver.h"
-#include "player/telling.h"
+#include "backend/backend.h"
+#include "player/lesson_state.h"
 #include "scenario/script.h"
 
 #include <cstddef>
+#include <optional>
 
 namespace flotilla {
+
+/// What a lesson asks of the session's time.
+struct TimeWish {
+    bool stops = false;
+    std::optional<double> speed; ///< the run's time per wall-clock time; infinity: as fast as possible
+};
 
 /// A script that is read by somebody: turns its pages, and has time wait for the reader.
 ///
@@ -23,30 +30,26 @@ public:
     /// False: the page at hand is to be read first, and time is to stop.
     [[nodiscard]] bool mayBegin(const Statement &statement);
     /// A line begins. True: it is a task, and time waits for the reader to take it up.
-    bool begin(const Statement &statement, const std::function<Timeline()> &timeline,
-               const ServerView *leader);
+    bool begin(const Statement &statement, Backend &backend);
     /// The line has been played to its end.
     void finish(const Statement &statement);
     /// The last line has been played, or, with trouble, one that could not be.
     void end(const QString &trouble = {});
 
     /// Somebody reads by now.
-    [[nodiscard]] bool isRead() const { return m_telling->pages.size() >= m_from; }
-    [[nodiscard]] const TellingPtr &telling() const { return m_telling; }
+    [[nodiscard]] bool isRead() const { return m_state->pages.size() >= m_from; }
+    [[nodiscard]] const LessonStatePtr &state() const { return m_state; }
     TimeWish takeWish();
 
 private:
     template <typename Change>
     void change(const Change &how);
-    void stop(Telling::Waits waits);
+    void stop(LessonState::Waits waits);
 
-    TellingPtr m_telling;
+    LessonStatePtr m_state;
     std::size_t m_from;
     bool m_isUnread = false; ///< the page at hand is new
     TimeWish m_wish;
 };
-
-/// Returns all pages of a lesson about a recorded run. Its `at` lines say which time each page shows.
-[[nodiscard]] TellingPtr lessonAbout(const Timeline &timeline, const Script &script);
 
 } // namespace flotilla

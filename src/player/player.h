@@ -1,52 +1,53 @@
 #pragma once
 
+#include "backend/backend.h"
 #include "core/result.h"
 #include "player/check.h"
-#include "player/driver.h"
 #include "scenario/script.h"
-#include "schedule/engine.h"
 
 #include <cstdint>
-#include <optional>
+#include <limits>
 
 namespace flotilla {
 
-/// Plays one statement after another on an engine; one that takes time may be played in pieces.
+/// A number of events that is never used up.
+inline constexpr std::uint64_t kAllEvents = std::numeric_limits<std::uint64_t>::max();
+
+/// Handles the events before a time one by one, and counts them down. The clock stays at the last one. With
+/// kAllEvents, or in real time, this is Backend::run().
+Result<Done> passEvents(Backend &backend, Instant until, std::uint64_t &events);
+
+/// Plays one statement after another; one that takes time may be played in pieces. It is a value, so a copy can
+/// continue in another branch.
 class Player {
 public:
-    explicit Player(Engine &engine) : m_engine(engine) {}
-    /// A player at the same place, for another engine that stands where that one's does.
-    Player(const Player &other, Engine &engine)
-        : m_engine(engine), m_statement(other.m_statement), m_target(other.m_target),
-          m_left(other.m_left), m_steps(other.m_steps), m_marks(other.m_marks),
-          m_result(other.m_result)
-    {
-    }
+    /// Sets the statement that go() plays.
+    void begin(const Statement &statement, Instant now);
+    /// Plays on, up to a time and for at most so many events, which are counted down. Returns true if the statement
+    /// is done. An error says in plain words what is not possible or not satisfied.
+    Result<bool> go(Backend &backend, Instant until, std::uint64_t &events);
+    /// Notes whether the awaited condition is met. To be called after each event that happens in real time.
+    void observe(const ClusterState &state);
 
-    /// The statement that go() plays from now on.
-    void begin(const Statement &statement);
-    /// Plays on, up to an instant and for at most so many turns, which are counted down. True: the
-    /// statement is done. What can't be done, or does not hold, comes back as an error in plain
-    /// words.
-    Result<bool> go(Instant until, std::uint64_t &turns);
-
-    /// What the last action returned.
+    /// Applies an action, to the current leader if the line names it.
+    static Result<ActionResult> apply(Backend &backend, const line::Do &what);
+    /// Returns the result of the last action.
     [[nodiscard]] const ActionResult &result() const { return m_result; }
 
 private:
-    Result<bool> play(const line::Do &what);
-    Result<bool> playTo(Instant until, std::uint64_t &turns);
-    Result<bool> play(const line::RunUntil &what, Instant until, std::uint64_t &turns);
-    Result<bool> playSteps(Instant until, std::uint64_t &turns);
-    Result<bool> play(const line::Expect &what);
-    Result<bool> wait(Instant until);
-    [[nodiscard]] Error notYet(const line::RunUntil &what, bool over) const;
+    Result<bool> play(Backend &backend, Instant until, std::uint64_t &events);
+    Result<bool> playTo(Backend &backend, Instant until, std::uint64_t &events) const;
+    Result<bool> playSteps(Backend &backend, Instant until, std::uint64_t &events);
+    Result<bool> waitFor(Backend &backend, Instant until, std::uint64_t &events);
+    /// Returns nullptr unless the statement waits for a condition.
+    [[nodiscard]] const line::RunUntil *awaited() const;
+    [[nodiscard]] Error notMet(const ClusterState &state, bool isOver) const;
 
-    Engine &m_engine;
     Statement m_statement;
-    Instant m_target;         ///< of a run
-    std::uint64_t m_left = 0; ///< of the steps
-    std::uint64_t m_steps = 0;
+    Instant m_since;
+    Instant m_target;
+    std::uint64_t m_stepsDone = 0;
+    bool m_isDone = false; ///< but the back end may still be busy with it
     SentMarks m_marks;
     ActionResult m_result;
 };

@@ -1,7 +1,8 @@
 #include "player/runner.h"
 #include "explain/violation_words.h"
 
-#include <algorithm>
+#include "backend/engine_backend.h"
+
 #include <utility>
 
 namespace flotilla {
@@ -47,37 +48,14 @@ QString violationText(const Violation &violation)
              QString::fromStdString(violationSentence(violation)));
 }
 
-Runner::Runner(Script script, Engine &engine, std::function<void(const Statement &)> note)
-    : m_script(std::make_shared<const Script>(std::move(script))), m_engine(engine),
-      m_note(std::move(note)), m_player(engine),
-      // What fell in a run that it goes on from is not its doing; what its own presets break is.
-      m_violationsSeen(engine.recording().empty() ? 0 : engine.violations().size())
+Runner::Runner(Script script, const Backend &backend, std::size_t firstPage, Listener listener)
+    : m_script(std::make_shared<const Script>(std::move(script))), m_listener(std::move(listener))
 {
-}
-
-Runner::Runner(Script script, Engine &engine, std::size_t fromPage)
-    : Runner(std::move(script), engine)
-{
-    m_lesson.emplace(*m_script, fromPage);
-}
-
-Runner::Runner(const Runner &other, Engine &engine)
-    : m_script(other.m_script), m_engine(engine), m_note(other.m_note), m_lesson(other.m_lesson),
-      m_player(other.m_player, engine), m_next(other.m_next), m_begun(other.m_begun),
-      m_helps(other.m_helps), m_violationsSeen(other.m_violationsSeen), m_ending(other.m_ending)
-{
-}
-
-std::unique_ptr<Driver> Runner::copyFor(Engine &engine) const
-{
-    return std::unique_ptr<Driver>(new Runner(*this, engine));
-}
-
-int Runner::lineNumber() const
-{
-    if (m_script->statements.empty())
-        return 0;
-    return m_script->statements[std::min(m_next, m_script->statements.size() - 1)].number;
+    if (firstPage > 0)
+        m_lesson.emplace(*m_script, firstPage);
+    // Violations of a run that the script continues are not its doing; those of its own presets are.
+    if (const Engine *engine = backend.engine(); engine && !engine->recording().empty())
+        m_violationsSeen = engine->violations().size();
 }
 
 Result<Done> Runner::end(Ending ending, const QString &text)
@@ -91,93 +69,76 @@ Result<Done> Runner::end(Ending ending, const QString &text)
     if (m_lesson)
         m_lesson->end(where);
     // Who reads along may have led the run elsewhere, and is told so in its place.
-    if (m_lesson && !m_lesson->telling()->pages.empty() && ending != Ending::Broken)
+    if (m_lesson && !m_lesson->state()->pages.empty() && ending != Ending::Broken)
         return Done{};
     return Error{where.toStdString(),
                  ending == Ending::Broken ? Fault::Environment : Fault::Refused};
 }
 
-std::optional<QString> Runner::newViolation()
+std::optional<QString> Runner::newViolation(const Backend &backend)
 {
-    const auto &violations = m_engine.violations();
-    if (violations.size() == m_violationsSeen)
+    const auto violations = backend.state().violations;
+    // Those of a file are a part of what the script is about.
+    if (violations.size() <= m_violationsSeen || backend.can().safety == Capabilities::Safety::None)
         return std::nullopt;
-    const Violation &first = violations[m_violationsSeen];
-    m_violationsSeen = violations.size();
-    return violationText(first);
+    return violationText(violations[std::exchange(m_violationsSeen, violations.size())]);
 }
 
-void Runner::tell(const Statement &statement) const
-{
-    if (!m_note)
-        return;
-    const bool forPeople = std::visit(Overload{
-                                          [](const line::Title &) { return true; },
-                                          [](const line::Say &) { return true; },
-                                          [](const line::Look &) { return true; },
-                                          [](const line::Bookmark &) { return true; },
-                                          [](const line::Speed &) { return true; },
-                                          [](const line::Try &) { return true; },
-                                          [](const line::Query &) { return true; },
-                                          [](const auto &) { return false; },
-                                      },
-                                      statement.what);
-    if (forPeople)
-        m_note(statement);
-}
-
-bool Runner::begin(const Statement &statement)
+bool Runner::begin(Backend &backend, const Statement &statement)
 {
     if (m_lesson && !m_lesson->mayBegin(statement))
         return false;
-    tell(statement);
+    if (m_listener)
+        m_listener(statement);
     Statement begun = statement;
     auto *task = std::get_if<line::Try>(&begun.what);
-    const bool isTaken =
-        m_lesson
-        && m_lesson->begin(
-            statement, [this] { return m_engine.timeline(); }, findLeader(m_engine, {}));
+    const bool isTaken = m_lesson && m_lesson->begin(statement, backend);
+    m_nextAnswer.reset();
     if (isTaken)
         task->until.within = kReadersPatience;
-    m_helps = task && !isTaken;
-    m_player.begin(begun);
+    else if (task)
+        help();
+    m_player.begin(begun, backend.state().now);
     m_begun = true;
     return !isTaken;
 }
 
-Result<Done> Runner::answer()
+Result<bool> Runner::answer(Backend &backend)
 {
-    for (std::size_t i = m_next + 1; i < m_script->statements.size(); ++i) {
-        const auto *answer = std::get_if<line::Answer>(&m_script->statements[i].what);
+    for (; m_nextAnswer && *m_nextAnswer < m_script->statements.size(); ++*m_nextAnswer) {
+        const auto *answer = std::get_if<line::Answer>(&m_script->statements[*m_nextAnswer].what);
         if (!answer)
             break;
-        Player player(m_player, m_engine);
-        player.begin({m_script->statements[i].number, {}, answer->act});
-        std::uint64_t none = 0;
-        if (const auto done = player.go(m_engine.now(), none); !done)
+        if (backend.phase() == Backend::Phase::Busy)
+            return false;
+        if (const auto done = Player::apply(backend, answer->act); !done)
             return done.error();
     }
-    return Done{};
+    m_nextAnswer.reset();
+    return true;
 }
 
-Result<Done> Runner::advance(Instant until, std::uint64_t turns)
+void Runner::observe(const ClusterState &state)
 {
-    if (finished()) // the cluster goes on by itself
-        return EngineDriver(m_engine).advance(until, turns);
-    if (m_script->statements.empty()) {
+    if (m_begun)
+        m_player.observe(state);
+}
+
+Result<Done> Runner::advance(Backend &backend, Instant until, std::uint64_t &events)
+{
+    if (m_script->statements.empty())
         m_ending = Ending::Held;
-        return Done{};
-    }
     if (m_lesson)
         m_lesson->goOn();
-    while (!finished() && turns > 0) {
+    while (!m_ending && events > 0) {
         const Statement &statement = m_script->statements[m_next];
-        if (!m_begun && !begin(statement))
+        if (!m_begun && !begin(backend, statement))
             return Done{};
-        const auto helped = std::exchange(m_helps, false) ? answer() : Done{};
-        const auto played = helped ? m_player.go(until, turns) : Result<bool>(helped.error());
+        auto played = answer(backend);
+        if (played && *played)
+            played = m_player.go(backend, until, events);
         // What is unsafe is told first: a failure may be its consequence.
-        if (const auto violation = newViolation(); violation && !awaitsViolation(statement))
+        if (const auto violation = newViolation(backend); violation && !awaitsViolation(statement))
             return end(Ending::Violated, *violation);
         if (!played) {
             const bool broken = played.error().fault == Fault::Environment;
@@ -200,6 +161,15 @@ Result<Done> Runner::advance(Instant until, std::uint64_t turns)
             m_lesson->end();
     }
     return Done{};
+}
+
+ScriptResult playScript(Script script, Engine &engine)
+{
+    EngineBackend backend(engine);
+    Runner runner(std::move(script), backend);
+    std::uint64_t events = kAllEvents;
+    auto done = runner.advance(backend, Instant::never(), events);
+    return {runner.ending().value_or(Ending::Broken), std::move(done)};
 }
 
 } // namespace flotilla

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "player/driver.h"
 #include "player/lesson.h"
 #include "player/player.h"
 #include "scenario/script.h"
@@ -24,56 +23,59 @@ enum class Ending {
 /// 0, 1, 3, 4.
 [[nodiscard]] int exitCode(Ending ending);
 
-/// Plays a script on an engine that has been started: all at once, or in pieces at a window's pace.
+/// Plays a script on a back end that has started: all at once, or in pieces at a window's pace. It is a value, so a
+/// copy can continue in another branch.
 ///
-/// Where somebody reads along, it turns the pages of a lesson and waits for the reader; else it does by
-/// itself what a lesson asks for. It stops at the first line that fails. The call in which it finishes
-/// leaves the time where the script did; from the next one on the cluster goes on by itself.
-class Runner : public Driver {
+/// With a reader, it turns the pages of a lesson and waits for the reader. Otherwise it solves the tasks with their
+/// answers. It stops at the first line that fails, and leaves the time where the script ended.
+class Runner {
 public:
-    /// note: is called with every line that is for people (title, say, look, bookmark, speed, try,
-    /// query) as it is played.
-    Runner(Script script, Engine &engine, std::function<void(const Statement &)> note = {});
-    /// Somebody reads along, from that page on.
-    Runner(Script script, Engine &engine, std::size_t fromPage);
+    using Listener = std::function<void(const Statement &)>;
 
-    /// Error: the line that failed, as FILE:LINE: what was got and what was expected. Only once.
-    Result<Done> advance(Instant until, std::uint64_t turns) override;
-    [[nodiscard]] bool finished() const override { return m_ending.has_value(); }
-    [[nodiscard]] std::unique_ptr<Driver> copyFor(Engine &engine) const override;
-    [[nodiscard]] TellingPtr telling() const override
-    {
-        return m_lesson ? m_lesson->telling() : nullptr;
-    }
-    TimeWish takeWish() override { return m_lesson ? m_lesson->takeWish() : TimeWish{}; }
-    void help() override { m_helps = true; }
+    /// firstPage: where the reader begins, from 1; 0 if there is no reader. listener: is called with each line as it
+    /// begins.
+    Runner(Script script, const Backend &backend, std::size_t firstPage = 0,
+           Listener listener = {});
 
-    /// How it ended; nothing while it goes on.
+    /// Plays on, up to a time and for at most so many events, which are counted down. An error names the line that
+    /// failed, as FILE:LINE, and ends the script.
+    Result<Done> advance(Backend &backend, Instant until, std::uint64_t &events);
+    /// As Player::observe().
+    void observe(const ClusterState &state);
+    /// Solves the current task for the reader, as soon as time continues.
+    void help() { m_nextAnswer = m_next + 1; }
+
+    /// Returns how the script ended; nothing while it is playing.
     [[nodiscard]] std::optional<Ending> ending() const { return m_ending; }
-    /// The number of the line that is played, or was played last.
-    [[nodiscard]] int lineNumber() const;
+    /// Returns nullptr if there is no reader.
+    [[nodiscard]] Lesson *lesson() { return m_lesson ? &*m_lesson : nullptr; }
 
 private:
-    Runner(const Runner &other, Engine &engine);
     Result<Done> end(Ending ending, const QString &text);
-    /// Begins the line at hand. False: somebody has to read or do something first.
-    bool begin(const Statement &statement);
-    /// Does what the task at hand asks for.
-    Result<Done> answer();
-    void tell(const Statement &statement) const;
-    [[nodiscard]] std::optional<QString> newViolation();
+    /// Begins the current line. Returns false if the reader has to read or do something first.
+    bool begin(Backend &backend, const Statement &statement);
+    /// Applies the answers that are due. Returns true if none is left.
+    Result<bool> answer(Backend &backend);
+    [[nodiscard]] std::optional<QString> newViolation(const Backend &backend);
 
     std::shared_ptr<const Script> m_script; ///< one for all copies
-    Engine &m_engine;
-    std::function<void(const Statement &)> m_note;
-    std::optional<Lesson> m_lesson; ///< nothing: nobody reads along
+    Listener m_listener;
+    std::optional<Lesson> m_lesson;
     Player m_player;
-    std::size_t m_next = 0; ///< the statement at hand
-    bool m_begun = false;   ///< it has been begun
-    bool m_helps = false;   ///< what it asks for is to be done by nobody else
+    std::size_t m_next = 0; ///< the current statement
+    bool m_begun = false;
+    std::optional<std::size_t> m_nextAnswer; ///< the statement, while a task is being solved
     std::size_t m_violationsSeen = 0;
     std::optional<Ending> m_ending;
 };
+
+/// The result of a script that was played to its end.
+struct ScriptResult {
+    Ending ending = Ending::Held;
+    Result<Done> done = Done{};
+};
+/// Plays a whole script on an engine that has started, whichever back end the script names.
+[[nodiscard]] ScriptResult playScript(Script script, Engine &engine);
 
 /// In words: `State Machine Safety: S1 and S3 applied …`.
 [[nodiscard]] QString violationText(const Violation &violation);

@@ -257,6 +257,7 @@ private:
     Reading readQuery();
 
     // parser_lesson.cpp
+    Reading readEngine();
     Reading readTitle();
     Reading readSay();
     Reading readLook();
@@ -283,6 +284,7 @@ private:
     RunSetup m_setup;
     Names m_names;
     bool m_hasCluster = false;
+    bool m_hasEngine = false;
     bool m_begun = false;
     bool m_hasCreated = false; ///< from then on the order of lines matters: they are all actions
     QSet<QString> m_preset;

@@ -6,6 +6,9 @@ const std::vector<Parser::Verb> &Parser::verbs()
 {
     using When = Verb::When;
     static const std::vector<Verb> all{
+        {"engine", &Parser::readEngine, When::Always, "choose what plays the scenario",
+         "engine builtin|etcd\n"
+         "engine file \"NAME\""},
         {"cluster", &Parser::readCluster, When::Always, "name the servers",
          "cluster S1 S2 S3 .. [voters=S1,S2] [links=up|down] [OPTION=VALUE ..]\n"
          "cluster COUNT"},

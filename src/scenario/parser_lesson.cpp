@@ -4,6 +4,22 @@
 
 namespace flotilla {
 
+Parser::Reading Parser::readEngine()
+{
+    if (m_hasEngine || m_begun)
+        return complain(m_words.front().column,
+                        QStringLiteral("a file can have one engine line, before the run begins: "
+                                       "remove this one, or move it to the top"));
+    const Word *name = take(QStringLiteral("the name of an engine, such as etcd,"));
+    if (!name)
+        return std::nullopt;
+    const auto argument = atEnd() ? std::optional(QString()) : takeText(QStringLiteral("a file"));
+    if (!argument || !expectEnd())
+        return std::nullopt;
+    m_hasEngine = true;
+    return line::UseEngine{name->raw.toLower(), *argument};
+}
+
 Parser::Reading Parser::readTitle()
 {
     const auto text = takeText(QStringLiteral("a text"));

@@ -337,7 +337,7 @@ Parser::Reading Parser::readClient()
         return std::nullopt;
     m_names.clients.push_back(*name);
     if (!m_begun && !m_hasCreated) {
-        m_setup.clients.push_back({*name, at.value_or(Names::serverId(0)), outside});
+        m_setup.clients.push_back({*name, at.value_or(Names::serverId(0)), outside, at.has_value()});
         return line::SetUp{};
     }
     return line::Do{act::AddClient{*name, at, outside}, std::nullopt};

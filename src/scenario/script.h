@@ -162,6 +162,11 @@ struct Answer {
     Do act;
 };
 struct End {};
+/// Names the back end that plays the scenario.
+struct UseEngine {
+    QString name;
+    QString argument;
+};
 
 } // namespace line
 
@@ -170,7 +175,8 @@ struct Statement {
     QString text;   ///< the line, without its comment and the blanks around it
     std::variant<line::SetUp, line::Do, line::Run, line::RunUntil, line::Step, line::At,
                  line::Expect, line::Mark, line::Query, line::Title, line::Say, line::Look,
-                 line::Bookmark, line::Speed, line::Try, line::Answer, line::End>
+                 line::Bookmark, line::Speed, line::Try, line::Answer, line::End,
+                 line::UseEngine>
         what;
 };
 
@@ -180,6 +186,7 @@ struct Script {
     RunSetup setup;
     bool hasPresets = false;
     std::vector<Statement> statements;
+    line::UseEngine engine = {}; ///< without a name if the file has no such line
 };
 
 } // namespace flotilla

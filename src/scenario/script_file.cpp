@@ -57,7 +57,11 @@ public:
             auto statement = parser.read(line, number);
             if (!statement)
                 return statement.error();
-            if (*statement)
+            if (!*statement)
+                continue;
+            if (const auto *engine = std::get_if<line::UseEngine>(&(*statement)->what))
+                script.engine = *engine;
+            else
                 script.statements.push_back(std::move(**statement));
         }
         if (const auto finished = parser.finish(); !finished)

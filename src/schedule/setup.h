@@ -24,6 +24,7 @@ struct ClientSetup {
     std::string name;
     NodeId at;            ///< the server that it tries first
     bool outside = false; ///< as act::AddClient has it
+    bool isAtChosen = false; ///< the scenario names that server
 };
 
 /// The initial state of a run; with the seed and the actions it determines every event.

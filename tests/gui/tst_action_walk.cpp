@@ -1,6 +1,6 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 
 #include <QAction>
 #include <QApplication>
@@ -105,8 +105,8 @@ private Q_SLOTS:
         QSettings().setValue(QStringLiteral("folder"), m_folder->path()); // for file dialogs
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), MainWindow::Begin{});
         m_asked.clear();
-        connect(m_window.get(), &MainWindow::openRequested, this, [this](const RunRequest &run) {
-            if (!m_conductor)
+        connect(m_window.get(), &MainWindow::openRequested, this, [this](const RunSource &run) {
+            if (!m_session)
                 m_asked.push_back(run);
         });
         m_window->resize(1400, 900);
@@ -117,7 +117,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
     }
 
     void saysWhatEachCommandDoes()
@@ -319,12 +319,12 @@ private:
     void walk(Arrange arrange)
     {
         for (QAction *action : commands().all()) {
-            if (m_conductor)
+            if (m_session)
                 arrange();
             if (QTest::currentTestFailed())
                 return;
             trigger(*action);
-            if (m_conductor)
+            if (m_session)
                 QTRY_VERIFY_WITH_TIMEOUT(!m_window->opener().isOpening(), 20'000);
             if (QTest::currentTestFailed()) {
                 qInfo("at %s", qPrintable(action->objectName()));
@@ -339,7 +339,7 @@ private:
         const bool wasChecked = action.isChecked();
         action.trigger();
         const bool asks = &action == commands()[CommandId::SaveRun]; // the conductor first
-        if (wasEnabled && asks && m_conductor)
+        if (wasEnabled && asks && m_session)
             QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget(), 20'000);
         QCoreApplication::processEvents();
         closeOthers();
@@ -378,9 +378,9 @@ private:
 
     void serve()
     {
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
-        for (const RunRequest &run : m_asked) // each gets its answer, as in the program
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
+        for (const RunSource &run : m_asked) // each gets its answer, as in the program
             Q_EMIT m_window->openRequested(run);
         QTRY_VERIFY_WITH_TIMEOUT(view() && !m_window->opener().isOpening(), 60'000);
         Q_EMIT m_window->speedRequested(1);
@@ -453,8 +453,8 @@ private:
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
-    std::unique_ptr<Conductor> m_conductor;
-    std::vector<RunRequest> m_asked; ///< while nobody was there to answer
+    std::unique_ptr<SessionThread> m_session;
+    std::vector<RunSource> m_asked; ///< while nobody was there to answer
     QString m_lastOpened;
 };
 

@@ -1,9 +1,9 @@
 #include "gui/canvas/branch_picture.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/docks.h"
 #include "gui/main_window.h"
 #include "gui/panels/branches_model.h"
+#include "gui/session_thread.h"
 #include "gui/time/bookmarks.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
@@ -37,9 +37,9 @@ private Q_SLOTS:
     {
         QSettings().clear();
         m_folder = std::make_unique<QTemporaryDir>();
-        m_conductor = std::make_unique<Conductor>();
+        m_session = std::make_unique<SessionThread>();
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), MainWindow::Begin{});
-        m_conductor->serve(*m_window);
+        m_session->serve(*m_window);
         m_window->resize(1300, 900);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -51,7 +51,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
     }
 
     void undoTakesBackTheLastActAndKeepsWhatItHadBroughtAbout()
@@ -199,9 +199,9 @@ private Q_SLOTS:
         cleanup();
         const auto last = RunBook(m_folder->path()).lastRun();
         QVERIFY(last);
-        m_conductor = std::make_unique<Conductor>();
+        m_session = std::make_unique<SessionThread>();
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), MainWindow::Begin{});
-        m_conductor->serve(*m_window);
+        m_session->serve(*m_window);
         m_window->show();
         m_window->findChild<QDockWidget *>(QStringLiteral("branchesDock"))->show();
         QTRY_COMPARE(rows(), 1);
@@ -223,7 +223,7 @@ private Q_SLOTS:
         runTo(CommandId::RunToMessage);
         m_window->close();
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
         const auto last = RunBook(m_folder->path()).lastRun();
         QVERIFY(last);
         QVERIFY2(last->folder.endsWith(QStringLiteral("/branch-2")), qPrintable(last->folder));
@@ -284,7 +284,7 @@ private:
     [[nodiscard]] QString title(int id) { return row(id).data().toString(); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
     std::unique_ptr<MainWindow> m_window;
 };
 

@@ -128,7 +128,7 @@ private Q_SLOTS:
         m_opened->clear();
         drop(file);
         QCOMPARE(m_opened->size(), 1);
-        QCOMPARE(m_opened->front().front().value<RunRequest>().setup.servers.size(),
+        QCOMPARE(std::get<NewRun>(m_opened->front().front().value<RunSource>().run).setup.servers.size(),
                  std::size_t{3});
         QCOMPARE(RecentFiles::list(), QStringList{file});
     }
@@ -152,7 +152,7 @@ private Q_SLOTS:
         m_opened->clear();
         drop(file);
         QCOMPARE(m_opened->size(), 1);
-        QCOMPARE(m_opened->front().front().value<RunRequest>().setup.servers.size(),
+        QCOMPARE(std::get<NewRun>(m_opened->front().front().value<RunSource>().run).setup.servers.size(),
                  std::size_t{3});
     }
 

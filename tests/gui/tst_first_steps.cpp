@@ -71,8 +71,8 @@ private Q_SLOTS:
         QSignalSpy opened(m_window.get(), &MainWindow::openRequested);
         m_window->findChild<QPushButton *>(QStringLiteral("beginLessons"))->click();
         QCOMPARE(opened.size(), 1);
-        const auto run = opened.front().front().value<RunRequest>();
-        QCOMPARE(run.setup.servers.size(), std::size_t{3}); // of "A first election"
+        const auto run = opened.front().front().value<RunSource>();
+        QCOMPARE(std::get<NewRun>(run.run).setup.servers.size(), std::size_t{3}); // of "A first election"
         QVERIFY(m_window->findChild<QDockWidget *>(QStringLiteral("lessonDock"))->isVisible());
     }
 

@@ -1,6 +1,6 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -32,7 +32,7 @@ private Q_SLOTS:
     void init()
     {
         m_window.emplace(RunBook(m_folder.filePath(QStringLiteral("runs"))), MainWindow::Begin());
-        m_conductor.emplace().serve(*m_window);
+        m_session.emplace().serve(*m_window);
         m_window->resize(1400, 900);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(&*m_window));
@@ -40,7 +40,7 @@ private Q_SLOTS:
     }
     void cleanup()
     {
-        m_conductor.reset();
+        m_session.reset();
         m_window.reset();
     }
 
@@ -233,7 +233,7 @@ private:
 
     QTemporaryDir m_folder;
     std::optional<MainWindow> m_window;
-    std::optional<Conductor> m_conductor;
+    std::optional<SessionThread> m_session;
 };
 
 QTEST_MAIN(TestKeyboardLesson)

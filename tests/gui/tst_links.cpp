@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
 #include "released/released.h"
@@ -41,7 +41,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
     }
 
     void opensTheRunAtTheTimeThatWasShown()
@@ -170,8 +170,8 @@ private:
         begin.continues = continues;
         begin.page = m_page;
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), begin);
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
         m_window->resize(1400, 900);
         m_window->show();
         QTRY_VERIFY_WITH_TIMEOUT(view() != nullptr, 20'000);
@@ -179,7 +179,7 @@ private:
     /// Plays until a leader has committed an entry.
     void lead()
     {
-        Q_EMIT m_window->runToRequested({RunGoal::Kind::Commit, {}});
+        Q_EMIT m_window->runToRequested({StopCondition::Kind::Commit, {}});
         QTRY_VERIFY_WITH_TIMEOUT(view()->leader() && !action("Cancel")->isEnabled(), 20'000);
     }
     QString copied()
@@ -203,7 +203,7 @@ private:
     QString m_page;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
 };
 
 QTEST_MAIN(TestLinks)

@@ -1,8 +1,8 @@
 #include "builtin/replay.h"
 #include "core/hash.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 #include "gui/widgets/message_bar.h"
 #include "schedule/pure_engine.h"
 #include "storage/run_directory.h"
@@ -74,7 +74,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
     }
 
     /// The program's main job: a leader is seen, crashed by a click, and seen to be down; another follows.
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QTest::keyClick(canvas(), Qt::Key_Space);
         QVERIFY(awaitLeader().isServer());
         QVERIFY(m_window->close());
-        m_conductor.reset();
+        m_session.reset();
     }
 
     /// "Reopening the same data folder continues with the persisted terms and logs."
@@ -210,8 +210,8 @@ private Q_SLOTS:
 
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()),
                                                 MainWindow::Begin{{}, folder, false});
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
         m_window->show();
         const auto said = [this] { return m_window->findChild<MessageBar *>()->text(); };
         QTRY_VERIFY_WITH_TIMEOUT(!said().isEmpty(), 20'000);
@@ -260,7 +260,7 @@ private Q_SLOTS:
             QVERIFY(rows->size() >= killed.acknowledged.value);
             kept += rows->size();
             // What came after the journal's end comes again.
-            PureEngine again(*state->state.checkpoint);
+            PureEngine again(*state->state.engine);
             QVERIFY(again.start());
             while (again.ledger().size() < rows->size())
                 QVERIFY(again.run(again.now() + Duration::millis(5)));
@@ -298,8 +298,8 @@ private Q_SLOTS:
             return;
         cleanup();
         m_window = std::make_unique<MainWindow>(RunBook(folder), MainWindow::Begin{});
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
         m_window->show();
         QTRY_VERIFY_WITH_TIMEOUT(view() != nullptr, 20'000);
         const auto seed =
@@ -372,8 +372,8 @@ private:
     void open(const MainWindow::Begin &begin)
     {
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), begin);
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
         m_window->resize(1400, 900); // with room for the panels
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -396,7 +396,7 @@ private:
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
 };
 
 QTEST_MAIN(TestLiveWindow)

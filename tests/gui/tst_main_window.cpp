@@ -88,9 +88,9 @@ private Q_SLOTS:
     /// A first start shows five servers and a client, and waits for the user.
     void beginsWithAPlainCluster()
     {
-        const auto run = m_opened->front().front().value<RunRequest>();
-        QCOMPARE(run.setup.servers.size(), std::size_t{5});
-        QCOMPARE(run.setup.clients.size(), std::size_t{1});
+        const auto run = m_opened->front().front().value<RunSource>();
+        QCOMPARE(std::get<NewRun>(run.run).setup.servers.size(), std::size_t{5});
+        QCOMPARE(std::get<NewRun>(run.run).setup.clients.size(), std::size_t{1});
         QVERIFY(run.options.dataFolder.startsWith(m_folder->path()));
         QVERIFY(!run.options.resume);
     }
@@ -376,7 +376,7 @@ private Q_SLOTS:
         m_opened->clear();
         bar->findChild<QPushButton *>()->click();
         QCOMPARE(m_opened->size(), 1);
-        QVERIFY(m_opened->front().front().value<RunRequest>().options.dataFolder.isEmpty());
+        QVERIFY(m_opened->front().front().value<RunSource>().options.dataFolder.isEmpty());
     }
 
     /// Who adds a server goes on with the same experiment: seed, clients, timing and network stay.
@@ -406,10 +406,10 @@ private Q_SLOTS:
         m_window->showSnapshot(threeServers()); // of the one that has given way
         QCOMPARE(canvas()->view(), seen);
         QCOMPARE(m_opened->size(), 2);
-        const RunSetup less = m_opened->at(0).front().value<RunRequest>().setup;
+        const RunSetup less = std::get<NewRun>(m_opened->at(0).front().value<RunSource>().run).setup;
         QCOMPARE(less.servers.size(), std::size_t{2});
         QCOMPARE(less.clients.at(1).at, NodeId{0}); // S4 is no more
-        const RunSetup more = m_opened->at(1).front().value<RunRequest>().setup;
+        const RunSetup more = std::get<NewRun>(m_opened->at(1).front().value<RunSource>().run).setup;
         QCOMPARE(more.servers.size(), std::size_t{3}); // one more than in the run that is to come
         QCOMPARE(more.seed, std::uint64_t{77});
         QCOMPARE(more.clients.size(), std::size_t{2});
@@ -423,12 +423,13 @@ private Q_SLOTS:
         QTest::keyClick(canvas(), Qt::Key_V);
         QTest::keyClick(canvas(), Qt::Key_N); // nothing is chosen yet
         QCOMPARE(asked.size(), 1);
-        QCOMPARE(asked.front().front().value<RunGoal>().kind, RunGoal::Kind::Election);
+        QCOMPARE(asked.front().front().value<StopCondition>().kind, StopCondition::Kind::Election);
         m_window->selection().choose(NodeId{2});
         QTest::keyClick(canvas(), Qt::Key_N);
         QCOMPARE(asked.size(), 2);
-        const RunGoal chosen{RunGoal::Kind::Endpoint, NodeId{2}};
-        QVERIFY(asked.back().front().value<RunGoal>() == chosen);
+        const StopCondition chosen{StopCondition::Kind::Endpoint, NodeId{2}};
+        QCOMPARE(asked.back().front().value<StopCondition>().kind, chosen.kind);
+        QCOMPARE(asked.back().front().value<StopCondition>().endpoint, chosen.endpoint);
     }
 
     /// A run to something, and only that, can be cancelled.
@@ -436,7 +437,7 @@ private Q_SLOTS:
     {
         QVERIFY(!action("Cancel")->isEnabled());
         Snapshot snapshot = threeServers();
-        snapshot.goal = RunGoal{};
+        snapshot.stop = StopCondition{};
         snapshot.playing = true;
         m_window->showSnapshot(snapshot);
         QSignalSpy cancelled(m_window.get(), &MainWindow::cancelRequested);

@@ -1,6 +1,6 @@
 #include "core/hash.h"
-#include "gui/conductor.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 
 #include <QAction>
 #include <QApplication>
@@ -102,8 +102,8 @@ private Q_SLOTS:
             warnings = nullptr;
         });
         MainWindow window(RunBook(m_folder.filePath(QStringLiteral("runs"))), {});
-        Conductor conductor;
-        conductor.serve(window);
+        SessionThread session;
+        session.serve(window);
         window.resize(1300, 900);
         window.show();
         QVERIFY(QTest::qWaitForWindowActive(&window));

@@ -103,8 +103,8 @@ private Q_SLOTS:
         m_window->opener().openPlain(3, 1);
         m_window->showOpened({});
         QCOMPARE(opened.size(), 2);
-        QCOMPARE(opened.at(0).front().value<RunRequest>().options.durability, Durability::Full);
-        QCOMPARE(opened.at(1).front().value<RunRequest>().options.durability, Durability::Os);
+        QCOMPARE(opened.at(0).front().value<RunSource>().options.durability, Durability::Full);
+        QCOMPARE(opened.at(1).front().value<RunSource>().options.durability, Durability::Os);
     }
 
     void givesACommandAnotherKey()

@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
-#include "gui/conductor.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 #include "gui/widgets/elided_label.h"
 
 #include <QAbstractButton>
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QVERIFY(QCoreApplication::installTranslator(&m_pseudo));
         m_window = std::make_unique<MainWindow>(RunBook(m_folder.filePath(QStringLiteral("runs"))),
                                                 MainWindow::Begin{});
-        m_conductor.serve(*m_window);
+        m_session.serve(*m_window);
         m_window->resize(1600, 1000);
         m_window->show();
         auto *canvas = m_window->findChild<ClusterCanvas *>(QStringLiteral("canvas"));
@@ -201,7 +201,7 @@ private:
 
     QTemporaryDir m_folder;
     Pseudo m_pseudo;
-    Conductor m_conductor;
+    SessionThread m_session;
     std::unique_ptr<MainWindow> m_window;
 };
 

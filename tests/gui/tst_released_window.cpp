@@ -1,6 +1,6 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 #include "gui/time/bookmarks.h"
 #include "gui/widgets/message_bar.h"
 #include "released/released.h"
@@ -150,7 +150,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
         m_folder.reset();
     }
 
@@ -163,9 +163,9 @@ private:
     }
     void open()
     {
-        m_conductor = std::make_unique<Conductor>();
+        m_session = std::make_unique<SessionThread>();
         m_window = std::make_unique<MainWindow>(RunBook(m_runs.path()), MainWindow::Begin{});
-        m_conductor->serve(*m_window);
+        m_session->serve(*m_window);
         m_window->show();
         QTRY_VERIFY(canvas().view());
     }
@@ -173,7 +173,7 @@ private:
 
     QTemporaryDir m_runs;
     std::unique_ptr<ReleasedFolder> m_folder;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
     std::unique_ptr<MainWindow> m_window;
 };
 

@@ -1,8 +1,8 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/finder/finder_bar.h"
 #include "gui/main_window.h"
 #include "gui/panels/broken_rules_bar.h"
+#include "gui/session_thread.h"
 #include "gui/time/time_cursor.h"
 
 #include <QDockWidget>
@@ -53,7 +53,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
     }
 
     /// A rule is off when the user says so, it is said above the picture, and one command mends all.
@@ -223,8 +223,8 @@ private:
         begin.file = file;
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->filePath(QStringLiteral("runs"))),
                                                 begin);
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
         m_window->resize(1440, 900);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -233,7 +233,7 @@ private:
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
     std::unique_ptr<MainWindow> m_window;
 };
 

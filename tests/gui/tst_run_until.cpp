@@ -1,10 +1,10 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 #include "gui/time/run_until.h"
 #include "gui/time/time_cursor.h"
 #include "gui/time/until_bar.h"
-#include "player/aim.h"
+#include "player/stop_condition.h"
 #include "schedule/recorded.h"
 
 #include <QComboBox>
@@ -37,7 +37,7 @@ private Q_SLOTS:
     void init()
     {
         QSettings().clear();
-        m_conductor.reset();
+        m_session.reset();
         m_folder = std::make_unique<QTemporaryDir>();
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), MainWindow::Begin{});
         m_window->resize(1300, 900);
@@ -47,7 +47,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
     }
 
     void offersExamplesThatFitTheCluster()
@@ -62,7 +62,7 @@ private Q_SLOTS:
         for (int row = 0; row < box()->count(); ++row) {
             box()->setCurrentIndex(row);
             QVERIFY2(words().contains(box()->itemData(row).toString()), qPrintable(words()));
-            QVERIFY2(aimOf(box()->itemText(row), m_run->names()), qPrintable(box()->itemText(row)));
+            QVERIFY2(StopCondition::parse(box()->itemText(row), m_run->names()), qPrintable(box()->itemText(row)));
         }
         QTest::keyClick(box(), Qt::Key_Escape);
         QVERIFY(!bar()->isVisible());
@@ -76,10 +76,10 @@ private Q_SLOTS:
         QSignalSpy asked(m_window.get(), &MainWindow::runToRequested);
         type(QStringLiteral("S3 state=Candidate within 9s"));
         QCOMPARE(asked.size(), 1);
-        const auto goal = asked[0][0].value<RunGoal>();
-        QCOMPARE(goal.kind, RunGoal::Kind::Condition);
-        QCOMPARE(goal.aim->within, Duration::seconds(9));
-        QCOMPARE(goal.aim->words, std::string("S3 state=Candidate within 9s"));
+        const auto goal = asked[0][0].value<StopCondition>();
+        QCOMPARE(goal.kind, StopCondition::Kind::Condition);
+        QCOMPARE(goal.within, Duration::seconds(9));
+        QCOMPARE(goal.text, QStringLiteral("S3 state=Candidate within 9s"));
         // By the mouse too; and what was used is offered first at the next time.
         box()->setEditText(QStringLiteral("quiet"));
         QTest::mouseClick(bar()->findChild<QPushButton *>(QStringLiteral("runButton")),
@@ -109,9 +109,8 @@ private Q_SLOTS:
     {
         showRun();
         type(QStringLiteral("leaders 2"));
-        m_present.goal = RunGoal{
-            RunGoal::Kind::Condition, {}, *aimOf(QStringLiteral("leaders 2"), m_run->names())};
-        m_present.goalSince = Instant{100'000};
+        m_present.stop = *StopCondition::parse(QStringLiteral("leaders 2"), m_run->names());
+        m_present.stopSince = Instant{100'000};
         m_present.playing = true;
         m_window->showSnapshot(m_present);
         auto *progress = bar()->findChild<QProgressBar *>(QStringLiteral("progressBar"));
@@ -123,8 +122,8 @@ private Q_SLOTS:
         QTest::mouseClick(bar()->findChild<QToolButton *>(QStringLiteral("cancelButton")),
                           Qt::LeftButton);
         QCOMPARE(cancelled.size(), 1);
-        m_window->showReached(*m_present.goal, m_run->now(), Duration::millis(12));
-        m_present.goal.reset();
+        m_window->showReached(m_run->now(), Duration::millis(12));
+        m_present.stop.reset();
         m_present.playing = false;
         m_window->showSnapshot(m_present);
         QVERIFY(!progress->isVisible());
@@ -175,9 +174,9 @@ private Q_SLOTS:
     /// On real servers: it stops right after the event that makes it hold.
     void stopsRealServersWhereItHolds()
     {
-        m_conductor = std::make_unique<Conductor>();
+        m_session = std::make_unique<SessionThread>();
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), MainWindow::Begin{});
-        m_conductor->serve(*m_window);
+        m_session->serve(*m_window);
         m_window->show();
         const auto &opener = m_window->opener();
         m_window->opener().openPlain(3, 1);
@@ -234,7 +233,7 @@ private:
     Snapshot m_present;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
 };
 
 QTEST_MAIN(TestRunUntil)

@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/main_window.h"
-#include "player/aim.h"
+#include "gui/session_thread.h"
+#include "player/stop_condition.h"
 
 #include <QFile>
 #include <QLabel>
@@ -75,9 +75,9 @@ private:
     {
         QSettings().clear();
         QTemporaryDir folder;
-        Conductor conductor;
+        SessionThread session;
         MainWindow window(RunBook(folder.path()), MainWindow::Begin{});
-        conductor.serve(window);
+        session.serve(window);
         auto *canvas = window.findChild<ClusterCanvas *>(QStringLiteral("canvas"));
         SlowPaint screen;
         if (slowly)
@@ -104,14 +104,14 @@ private:
             names.servers.push_back(server.name);
         for (const ClientView &client : canvas->view()->clients)
             names.clients.push_back(client.name);
-        const auto aim = aimOf(QStringLiteral("committed 7 within 60s"), names);
+        const auto aim = StopCondition::parse(QStringLiteral("committed 7 within 60s"), names);
         if (!aim)
             return QString::fromStdString(aim.error().message);
         bool reached = false;
         connect(&window, &MainWindow::snapshotShown, &window, [&] {
             reached = window.commands()[CommandId::PlayPause]->text() == QStringLiteral("Play");
         });
-        Q_EMIT window.runToRequested({RunGoal::Kind::Condition, {}, *aim});
+        Q_EMIT window.runToRequested(*aim);
         if (!comes([&] { return reached; }))
             return QStringLiteral("no end");
         return window.findChild<QLabel *>(QStringLiteral("hashLabel"))->text();

@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/main_window.h"
 #include "gui/panels/lesson_panel.h"
+#include "gui/session_thread.h"
 #include "gui/time/transport_bar.h"
 
 #include <QApplication>
@@ -42,7 +42,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
     }
 
     void aTapIsAClick()
@@ -199,8 +199,8 @@ private:
         MainWindow::Begin begin;
         begin.simulated = true;
         m_window = std::make_unique<MainWindow>(RunBook(m_folder.path()), begin);
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
         m_window->resize(size);
         m_window->show();
         QTRY_VERIFY_WITH_TIMEOUT(canvas()->view() != nullptr, 20'000);
@@ -224,7 +224,7 @@ private:
     QFont m_systemFont;
     QPointingDevice *m_finger = nullptr;
     std::unique_ptr<MainWindow> m_window;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
 };
 
 QTEST_MAIN(TestTouch)

@@ -1,8 +1,8 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/run_book.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 #include "gui/time/tape_view.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
@@ -43,7 +43,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
     }
 
     /// It opens at its beginning; what is shown later is what the run had come to.
@@ -140,7 +140,7 @@ private Q_SLOTS:
     {
         m_window->opener().openPlain(3, 9);
         QTRY_COMPARE_WITH_TIMEOUT(view()->now, Instant{}, 20'000);
-        Q_EMIT m_window->runToRequested({RunGoal::Kind::Commit, {}});
+        Q_EMIT m_window->runToRequested({StopCondition::Kind::Commit, {}});
         QTRY_VERIFY_WITH_TIMEOUT(view()->leader(), 20'000);
         Q_EMIT m_window->pauseRequested();
         const QString saved = m_folder.filePath(QStringLiteral("saved.ndjson"));
@@ -164,7 +164,7 @@ private Q_SLOTS:
     {
         m_window->opener().openPlain(3, 9);
         QTRY_COMPARE_WITH_TIMEOUT(view()->now, Instant{}, 20'000);
-        Q_EMIT m_window->runToRequested({RunGoal::Kind::Commit, {}});
+        Q_EMIT m_window->runToRequested({StopCondition::Kind::Commit, {}});
         QTRY_VERIFY_WITH_TIMEOUT(view()->leader() && !action("Cancel")->isEnabled(), 20'000);
         m_window->cursor().lookAt(Instant{view()->now.micros / 2});
         const Instant at = view()->now;
@@ -186,7 +186,7 @@ private Q_SLOTS:
         open({});
         QVERIFY(m_window->opener().openScenario(saved));
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->opener().isOpening(), 20'000);
-        Q_EMIT m_window->runToRequested({RunGoal::Kind::Commit, {}});
+        Q_EMIT m_window->runToRequested({StopCondition::Kind::Commit, {}});
         QTRY_VERIFY_WITH_TIMEOUT(view()->now > at, 20'000);
         tape = m_window->findChild<TapeView *>(QStringLiteral("tape"));
         QVERIFY2(wordsThere().contains(QStringLiteral("look here")), qPrintable(wordsThere()));
@@ -227,8 +227,8 @@ private:
     {
         cleanup();
         m_window = std::make_unique<MainWindow>(RunBook(m_folder.path()), begin);
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
         m_window->resize(1400, 900); // with room for the panels
         m_window->show();
         QTRY_VERIFY_WITH_TIMEOUT(view() != nullptr, 20'000);
@@ -248,7 +248,7 @@ private:
     NodeId m_leader;
     Index m_commitIndex;
     std::unique_ptr<MainWindow> m_window;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
 };
 
 QTEST_MAIN(TestTraceWindow)

@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 #include "gui/widgets/message_bar.h"
 
 #include <QLineEdit>
@@ -38,9 +38,9 @@ private Q_SLOTS:
     {
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->filePath(QStringLiteral("runs"))),
                                                 MainWindow::Begin{});
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
-        connect(m_conductor.get(), &Conductor::recorded, this,
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
+        connect(m_session->session(), &Session::recorded, this,
                 [this](const RunRecord &run) { m_saved = run.scenario; });
         m_window->show();
         QTRY_VERIFY_WITH_TIMEOUT(isThere(), 20'000);
@@ -49,7 +49,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_conductor.reset();
+        m_session.reset();
     }
 
     void bringsBackARunThatAnotherReplaced_data()
@@ -176,7 +176,7 @@ private Q_SLOTS:
     void opensASavedRunWhereItWasLeft()
     {
         const auto before = playAWhile();
-        Q_EMIT m_window->recordingRequested({});
+        Q_EMIT m_window->backendRequested(request::Record{});
         QTRY_VERIFY(!m_saved.isEmpty());
         const QString name = m_folder->filePath(QStringLiteral("yesterday.flotilla"));
         QFile file(name);
@@ -221,7 +221,7 @@ private:
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
     QString m_saved;
 };
 

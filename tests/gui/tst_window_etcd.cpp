@@ -1,10 +1,12 @@
-#include "etcd/stages.h"
+#include "etcd/fake_member.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/conductor.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
+#include "gui/session_thread.h"
 #include "gui/time/time_cursor.h"
 #include "input/trace_file.h"
+#include "scenario/parser.h"
+#include "session/backend_list.h"
 
 #include <QAbstractItemView>
 #include <QApplication>
@@ -19,43 +21,16 @@
 #include <QRegularExpression>
 #include <QSettings>
 #include <QStandardPaths>
-#include <QTcpServer>
-#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
 
 using namespace flotilla;
+using flotilla::test::FakeMember;
 
 #define EVENTUALLY(condition)                                                                      \
     QTRY_VERIFY2_WITH_TIMEOUT(view() && (condition), qPrintable(bar()->text()), 40'000)
-
-namespace {
-
-/// Answers every request as the member with this id would answer GET /debug/vars.
-class FakeMember : public QTcpServer {
-public:
-    explicit FakeMember(int id)
-    {
-        QVERIFY(listen(QHostAddress::LocalHost));
-        connect(this, &QTcpServer::newConnection, this, [this, id] {
-            QTcpSocket *socket = nextPendingConnection();
-            connect(socket, &QIODevice::readyRead, this, [this, id, socket] {
-                requests << socket->readAll().split('\r').front();
-                const QByteArray body = "{\"raft.status\":{\"id\":\"" + QByteArray::number(id)
-                                        + "\"," + QByteArray(status).replace('\'', '"') + "}}";
-                socket->write("HTTP/1.1 200 OK\r\nContent-Length: "
-                              + QByteArray::number(body.size()) + "\r\n\r\n" + body);
-            });
-        });
-    }
-
-    QByteArray status;
-    QByteArrayList requests;
-};
-
-} // namespace
 
 /// etcd under the window: members that Flotilla starts, and a cluster that it only watches.
 class TestWindowEtcd : public QObject {
@@ -79,8 +54,8 @@ private Q_SLOTS:
         QCoreApplication::setApplicationName(QStringLiteral("tst_window_etcd"));
         QSettings().clear();
         m_window = std::make_unique<MainWindow>(RunBook(m_folder.path()), MainWindow::Begin{});
-        m_conductor = std::make_unique<Conductor>();
-        m_conductor->serve(*m_window);
+        m_session = std::make_unique<SessionThread>();
+        m_session->serve(*m_window);
         m_window->resize(1000, 800);
         m_window->show();
         EVENTUALLY(view()->servers.size() == 5);
@@ -88,7 +63,7 @@ private Q_SLOTS:
 
     void cleanup()
     {
-        m_conductor.reset();
+        m_session.reset();
         m_window.reset();
     }
 
@@ -203,10 +178,10 @@ private Q_SLOTS:
     /// The first one; with FLOTILLA_SOAK all of them.
     void playsLessons()
     {
-        if (const QString why = whyNoEtcd(EtcdOptions().program); !why.isEmpty())
-            QSKIP(qPrintable(why));
+        if (const auto possible = checkSource({NewRun{}, kEtcdEngine}); !possible)
+            QSKIP(possible.error().message.c_str());
         for (const ShelfLesson &lesson : shelfLessons()) {
-            if (!isEtcdLesson(lesson.file))
+            if (loadScript(lesson.file)->engine.name != kEtcdEngine)
                 continue;
             QVERIFY2(m_window->opener().openScenario(lesson.file), qPrintable(bar()->text()));
             EVENTUALLY(!m_window->opener().isOpening());
@@ -281,8 +256,8 @@ private:
     {
         bool leads = false;
         [&] {
-            if (const QString why = whyNoEtcd(EtcdOptions().program); !why.isEmpty())
-                QSKIP(qPrintable(why));
+            if (const auto possible = checkSource({NewRun{}, kEtcdEngine}); !possible)
+                QSKIP(possible.error().message.c_str());
             run("NewEtcd");
             dialog()->findChild<QDoubleSpinBox *>(QStringLiteral("heartbeatBox"))->setValue(50);
             dialog()->findChild<QDoubleSpinBox *>(QStringLiteral("timeoutBox"))->setValue(2000);
@@ -334,7 +309,7 @@ private:
 
     QTemporaryDir m_folder;
     std::unique_ptr<MainWindow> m_window;
-    std::unique_ptr<Conductor> m_conductor;
+    std::unique_ptr<SessionThread> m_session;
 };
 
 QTEST_MAIN(TestWindowEtcd)

@@ -1,6 +1,5 @@
 #include "input/text_input.h"
-#include "player/drive.h"
-#include "schedule/pure_engine.h"
+#include "session/drive.h"
 
 #include <QFile>
 #include <QSettings>
@@ -21,11 +20,12 @@ QByteArray encoded(const QString &text, QStringConverter::Encoding encoding, boo
 /// What a dialogue answers to bytes that are handed over line by line, as standard input is.
 QByteArray answersTo(const QByteArray &bytes)
 {
-    Drive drive([](RunSetup setup, bool) -> Result<std::unique_ptr<Engine>> {
-        auto engine = std::make_unique<PureEngine>(std::move(setup));
-        if (auto started = engine->start(); !started)
-            return started.error();
-        return std::unique_ptr<Engine>(std::move(engine));
+    Session session;
+    Drive drive(session, [](Script script) {
+        RunSource source = RunSource::of(std::move(script));
+        source.options.simulated = true;
+        source.isInteractive = false;
+        return source;
     });
     QByteArray answers;
     for (qsizetype at = 0; at < bytes.size();) {

@@ -84,6 +84,7 @@ void Generator::writeSetUp(ScenarioWriter &writer)
     std::string names;
     for (std::int64_t i = 1; i <= servers; ++i)
         names += (i == 1 ? "S" : " S") + std::to_string(i);
+    add({"engine", "builtin"});
     add({"title", "\"Mixed\""});
     add({"cluster", names, maybe(servers > 3 ? 0.3 : 0, "voters=S1,S2,S3"),
          maybe(0.05, oneOf({"links=up", "links=down"})), "seed=" + number(1, 1'000'000),

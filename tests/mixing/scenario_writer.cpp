@@ -1,5 +1,7 @@
 #include "mixing/scenario_writer.h"
 
+#include "backend/engine_backend.h"
+
 #include "player/driver.h"
 
 namespace flotilla::mixing {
@@ -15,7 +17,6 @@ void ScenarioWriter::start(TraceSink *audit)
     if (audit != nullptr)
         m_engine->addSink(audit);
     (void)m_engine->start();
-    m_player = std::make_unique<Player>(*m_engine);
     m_views.emplace_back(0, m_engine->view());
     add("at 0ms");
 }
@@ -28,12 +29,14 @@ const std::string &ScenarioWriter::trace()
 
 bool ScenarioWriter::play(const Statement &statement)
 {
-    std::uint64_t events = kAllTurns;
+    std::uint64_t events = kAllEvents;
     const auto *answer = std::get_if<line::Answer>(&statement.what);
     if (std::holds_alternative<line::Try>(statement.what))
         return true; // its answer follows, and meets its condition at once
-    m_player->begin(answer != nullptr ? Statement{statement.number, {}, answer->act} : statement);
-    return m_player->go(Instant::never(), events).ok();
+    m_player.begin(answer != nullptr ? Statement{statement.number, {}, answer->act} : statement,
+                   m_engine->now());
+    EngineBackend backend(*m_engine);
+    return m_player.go(backend, Instant::never(), events).ok();
 }
 
 bool ScenarioWriter::add(const std::string &text)

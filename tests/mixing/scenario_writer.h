@@ -44,7 +44,7 @@ private:
     std::string m_trace;
     TraceWriter m_traceWriter{[this](std::string_view piece) { m_trace += piece; }};
     std::unique_ptr<PureEngine> m_engine;
-    std::unique_ptr<Player> m_player;
+    Player m_player;
     std::vector<std::pair<std::uint64_t, ClusterView>> m_views;
 };
 

@@ -1,5 +1,6 @@
 #include "mixing/trial.h"
 
+#include "backend/engine_backend.h"
 #include "builtin/replay.h"
 #include "cluster/cluster.h"
 #include "explain/violation_words.h"
@@ -133,7 +134,7 @@ public:
             return "record: " + fault;
         const auto opened = replay(record->begun, record->actions, record->end);
         if (!opened || opened->omission
-            || opened->state.checkpoint->state.runHash != writer.engine().runHash())
+            || opened->state.engine->state.runHash != writer.engine().runHash())
             return "the stored run opens as another one";
         return withServers ? branch(*record) : "";
     }
@@ -199,14 +200,15 @@ private:
         engine.addSink(&traceWriter);
         auto done = engine.start();
         if (done && m_generator.isSafe()) {
-            done = Runner(script, engine).advance(Instant::never(), kAllTurns);
+            done = playScript(script, engine).done;
         } else {
-            Player player(engine);
+            EngineBackend backend(engine);
+            Player player;
             for (auto line = script.statements.begin(); done && line != script.statements.end();
                  ++line) {
-                std::uint64_t events = kAllTurns;
-                player.begin(*line);
-                if (const auto played = player.go(Instant::never(), events); !played)
+                std::uint64_t events = kAllEvents;
+                player.begin(*line, engine.now());
+                if (const auto played = player.go(backend, Instant::never(), events); !played)
                     done = played.error();
             }
         }
@@ -223,8 +225,7 @@ private:
             replay(record.begun, record.actions, {actions, next.at, next.turnsFirst});
         ClusterOptions options;
         options.durability = Durability::Os;
-        const auto cluster =
-            Cluster::branch(*before->state.checkpoint, options, before->state.past);
+        const auto cluster = Cluster::branch(*before->state.engine, options, before->state.past());
         auto done = cluster ? (*cluster)->start() : cluster.error();
         if (done)
             done = replayTo(**cluster, record.actions, record.end);

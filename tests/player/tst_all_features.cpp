@@ -73,8 +73,7 @@ private Q_SLOTS:
         PureEngine again(script->setup);
         const std::string replayed = traceOf(again, [&](Engine &engine) {
             QVERIFY(engine.start());
-            Runner runner(*std::move(script), engine);
-            QVERIFY(runner.advance(Instant::never(), kAllTurns));
+            QVERIFY(playScript(*std::move(script), engine).done);
         });
         QVERIFY(replayed == expected);
         const auto verdict = checkTrace(std::string_view(expected));

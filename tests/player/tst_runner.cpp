@@ -1,3 +1,4 @@
+#include "backend/engine_backend.h"
 #include "scenario/play.h"
 
 #include "core/hash.h"
@@ -23,19 +24,26 @@ class TestRunner : public QObject {
             engine = std::make_unique<PureEngine>(script->setup);
             if (!engine->start())
                 qFatal("no engine");
-            runner = std::make_unique<Runner>(*std::move(script), *engine, fromPage);
+            backend = std::make_unique<EngineBackend>(*engine);
+            runner = std::make_unique<Runner>(*std::move(script), *backend, fromPage);
+        }
+        Result<Done> advance(Instant until) const
+        {
+            std::uint64_t events = kAllEvents;
+            return runner->advance(*backend, until, events);
         }
         /// Until time is to stop; what is read then.
         QString readOn()
         {
-            if (const auto done = runner->advance(Instant::never(), kAllTurns); !done)
+            if (const auto done = advance(Instant::never()); !done)
                 return QString::fromStdString(done.error().message);
-            wish = runner->takeWish();
+            wish = runner->lesson()->takeWish();
             return wish.stops ? telling().pages.back().text : QStringLiteral("(it goes on)");
         }
-        const Telling &telling() const { return *runner->telling(); }
+        const LessonState &telling() const { return *runner->lesson()->state(); }
 
         std::unique_ptr<PureEngine> engine;
+        std::unique_ptr<EngineBackend> backend;
         std::unique_ptr<Runner> runner;
         TimeWish wish;
     };
@@ -218,9 +226,9 @@ private Q_SLOTS:
         QCOMPARE(reader.readOn(), QStringLiteral("one"));
         QCOMPARE(reader.telling().pages.back().task, QStringLiteral("crash S1"));
         for (int i = 0; i < 20; ++i) // longer than it would wait for nobody
-            QVERIFY(reader.runner->advance(reader.engine->now() + Duration::seconds(1), kAllTurns)
+            QVERIFY(reader.advance(reader.engine->now() + Duration::seconds(1))
                         .ok());
-        QVERIFY(reader.telling().waits == Telling::Waits::Task);
+        QVERIFY(reader.telling().waits == LessonState::Waits::Task);
         QVERIFY(reader.engine->act(act::Crash{NodeId{0}}).ok());
         QCOMPARE(reader.readOn(), QStringLiteral("two"));
         QVERIFY(reader.telling().pages.front().isDone);
@@ -267,17 +275,19 @@ private Q_SLOTS:
             "run until quiet\nrun 30ms\nat 900ms\ncrash leader\nrun 100ms\n";
         const auto whole = play(text);
         QCOMPARE(whole.failure, QString());
-        for (const std::uint64_t turns : {std::uint64_t{1}, std::uint64_t{7}, kAllTurns}) {
+        for (const std::uint64_t turns : {std::uint64_t{1}, std::uint64_t{7}, kAllEvents}) {
             auto script = parseScript(QStringLiteral("t"), text);
             PureEngine engine(script->setup);
             std::string trace;
             TraceWriter writer([&](std::string_view piece) { trace += piece; });
             engine.addSink(&writer);
             QVERIFY(engine.start().ok());
-            Runner runner(*std::move(script), engine);
-            while (!runner.finished()) {
+            EngineBackend backend(engine);
+            Runner runner(*std::move(script), backend);
+            while (!runner.ending()) {
                 const Instant before = engine.now();
-                const auto done = runner.advance(before + Duration{700}, turns);
+                std::uint64_t events = turns;
+                const auto done = runner.advance(backend, before + Duration{700}, events);
                 QVERIFY(done.ok());
                 QVERIFY(engine.now() <= before + Duration{700});
             }

@@ -132,8 +132,7 @@ void TestWhyTexts::tellWhatARuleThatIsBrokenHasDone()
     PureEngine engine(parsed->setup);
     engine.keepTimeline();
     QVERIFY(engine.start());
-    Runner runner(*std::move(parsed), engine);
-    (void)runner.advance(Instant::never(), kAllTurns); // a violation may end it
+    (void)playScript(*std::move(parsed), engine); // a violation may end it
     const Timeline timeline = engine.timeline();
     std::uint64_t moment = timeline.end() - 1;
     if (auto *letter = std::get_if<why::Letter>(&subject)) // the last one that was heard
@@ -166,8 +165,7 @@ void TestWhyTexts::explainEachCommitVoteAndRefusal()
     engine.addSink(&questions);
     engine.keepTimeline();
     QVERIFY(engine.start());
-    Runner runner(*std::move(script), engine);
-    QVERIFY(runner.advance(Instant::never(), kAllTurns));
+    QVERIFY(playScript(*std::move(script), engine).done);
 
     const Timeline timeline = engine.timeline();
     const Names &names = timeline.names();

@@ -37,10 +37,10 @@ inline Played play(const QByteArray &text)
     played.engine->addSink(&writer);
     if (!played.engine->start())
         return played;
-    Runner runner(*std::move(script), *played.engine);
-    if (const auto done = runner.advance(Instant::never(), kAllTurns); !done)
+    const auto [ending, done] = playScript(*std::move(script), *played.engine);
+    if (!done)
         played.failure = QString::fromStdString(done.error().message);
-    played.ending = runner.ending();
+    played.ending = ending;
     writer.flush();
     played.recording = recordingOf(begun, *played.engine);
     return played;

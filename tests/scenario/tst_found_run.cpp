@@ -32,8 +32,7 @@ Went play(const FoundRun &run, Engine &engine)
     TraceHash trace;
     engine.addSink(trace.sink());
     mustWork(engine.start());
-    Runner runner(run.script, engine);
-    (void)runner.advance(Instant::never(), kAllTurns);
+    (void)playScript(run.script, engine);
     return {trace.hex(), engine.violations(), engine.turns()};
 }
 

@@ -1,6 +1,6 @@
-#include "builtin/autopilot.h"
+#include "backend/engine_backend.h"
 #include "cluster/random_run.h"
-#include "cluster/watched.h"
+#include "session/watched.h"
 
 #include <QSet>
 #include <QTest>
@@ -18,28 +18,30 @@ constexpr Instant kEnd = Instant{} + Duration::seconds(20);
 struct PureFlight {
     TraceHash trace;
     PureEngine engine;
-    AutopilotDriver driver;
+    EngineBackend backend{engine};
+    Driver driver;
 
     explicit PureFlight(const Autopilot &autopilot, std::size_t servers = 5)
-        : engine(setupOf(servers, 3)), driver(std::make_unique<EngineDriver>(engine), engine)
+        : engine(setupOf(servers, 3))
     {
         engine.addSink(trace.sink());
         mustWork(engine.start());
-        driver.set(autopilot);
+        driver.setAutopilot(autopilot, engine.now());
     }
     void flyTo(Instant end, Duration slice)
     {
         while (engine.now() < end)
-            mustWork(driver.advance(std::min(end, engine.now() + slice), kAllTurns));
+            mustWork(driver.advance(backend, std::min(end, engine.now() + slice)));
     }
     void stepTo(Instant end)
     {
         std::uint64_t before = 0;
         do {
             before = engine.turns();
-            mustWork(driver.advance(end, 1));
+            std::uint64_t events = 1;
+            mustWork(driver.advance(backend, end, events));
         } while (engine.turns() > before);
-        mustWork(driver.advance(end, kAllTurns));
+        mustWork(driver.advance(backend, end));
     }
 };
 
@@ -194,7 +196,7 @@ private Q_SLOTS:
         PureFlight flight(at(0.01));
         flight.flyTo(Instant{} + Duration::seconds(1), Duration::millis(5));
         QCOMPARE(faultsIn(flight.engine), std::size_t(0));
-        flight.driver.set(at(10));
+        flight.driver.setAutopilot(at(10), flight.engine.now());
         flight.flyTo(Instant{} + Duration::seconds(3), Duration::millis(5));
         QVERIFY(faultsIn(flight.engine) > 10);
     }
@@ -203,7 +205,7 @@ private Q_SLOTS:
     {
         PureFlight flight(at(5));
         flight.flyTo(Instant{} + Duration::seconds(5), Duration::millis(5));
-        flight.driver.set({false, 5, 1});
+        flight.driver.setAutopilot({false, 5, 1}, flight.engine.now());
         const std::size_t done = flight.engine.recording().size();
         QVERIFY(done > 10);
         flight.flyTo(kEnd, Duration::millis(5));
@@ -214,17 +216,16 @@ private Q_SLOTS:
     void aRealClusterFliesTheSameWay()
     {
         TraceHash trace;
-        RunRequest wanted{setupOf(5, 3), inFolder({}), [&trace](Engine &engine) {
-                              engine.addSink(trace.sink());
-                              return std::make_unique<EngineDriver>(engine);
-                          }};
+        RunSource wanted{NewRun{setupOf(5, 3)}};
+        wanted.options = inFolder({});
         Watched watched;
-        watched.playback.open(wanted);
-        watched.playback.setAutopilot(at(3, 9));
-        watched.playback.setSpeed(kAsFastAsItCan);
-        watched.playback.play();
+        watched.session.addSink(trace.sink());
+        watched.session.open(wanted);
+        watched.session.setAutopilot(at(3, 9));
+        watched.session.setSpeed(kAsFastAsItCan);
+        watched.session.play();
         QTRY_VERIFY_WITH_TIMEOUT(watched.now() > Instant{} + Duration::seconds(10), 30'000);
-        watched.playback.pause();
+        watched.session.pause();
         QTRY_VERIFY(!watched.last.playing);
         QVERIFY(watched.last.autopilot == at(3, 9));
         QVERIFY(watched.last.determinism.equal);
@@ -240,17 +241,17 @@ private Q_SLOTS:
     void switchedOffByTheUserItIsOff()
     {
         Watched watched;
-        watched.playback.open(request(setupOf(3, 1)));
-        watched.playback.setAutopilot(at(10));
-        watched.playback.setSpeed(kAsFastAsItCan);
-        watched.playback.play();
+        watched.session.open(plainRun(setupOf(3, 1)));
+        watched.session.setAutopilot(at(10));
+        watched.session.setSpeed(kAsFastAsItCan);
+        watched.session.play();
         QTRY_VERIFY(watched.last.acts > 5);
-        watched.playback.setAutopilot({false, 10, 1});
+        watched.session.setAutopilot({false, 10, 1});
         QTRY_VERIFY(!watched.last.autopilot.on);
         const std::uint64_t acts = watched.last.acts;
         const Instant before = watched.now();
         QTRY_VERIFY(watched.now() > before + Duration::seconds(3));
-        watched.playback.pause();
+        watched.session.pause();
         QTRY_VERIFY(!watched.last.playing);
         QCOMPARE(watched.last.acts, acts);
     }

@@ -1,6 +1,6 @@
-#include "builtin/interest.h"
-#include "cluster/watched.h"
+#include "session/interest.h"
 #include "session/pacer.h"
+#include "session/watched.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -156,13 +156,14 @@ private Q_SLOTS:
         for (const bool follows : {false, true}) {
             TraceText trace;
             Watched watched;
-            watched.playback.open(request(clusterOf(3, 1), &trace));
-            watched.playback.setFollowing(follows);
-            watched.playback.setAutopilot({true, 2, 5});
-            watched.playback.setSpeed(follows ? 1 : kAsFastAsItCan);
-            watched.playback.play();
+            watched.session.addSink(trace.sink());
+watched.session.open(plainRun(clusterOf(3, 1)));
+            watched.session.setFollowing(follows);
+            watched.session.setAutopilot({true, 2, 5});
+            watched.session.setSpeed(follows ? 1 : kAsFastAsItCan);
+            watched.session.play();
             QTRY_VERIFY_WITH_TIMEOUT(watched.now() > Instant{} + Duration::seconds(3), 20'000);
-            watched.playback.pause();
+            watched.session.pause();
             traces[follows] = trace.text();
         }
         QVERIFY(traces[1].find("\"commit\"") != std::string::npos);
@@ -173,10 +174,10 @@ private Q_SLOTS:
     void idleStretchesPassQuicklyAndActionAsItWasChosen()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3, 1)));
-        watched.playback.setFollowing(true);
-        watched.playback.setSpeed(0.05);
-        watched.playback.play();
+        watched.session.open(plainRun(clusterOf(3, 1)));
+        watched.session.setFollowing(true);
+        watched.session.setSpeed(0.05);
+        watched.session.play();
         double fastest = 0;
         bool slowInElection = false;
         bool tooFast = false;
@@ -186,7 +187,7 @@ private Q_SLOTS:
         std::optional<Instant> before;
         QElapsedTimer wall;
         QObject::connect(
-            &watched.playback, &Playback::snapshotTaken, [&](const Snapshot &snapshot) {
+            &watched.session, &Session::snapshotTaken, [&](const Snapshot &snapshot) {
                 const bool isElection =
                     snapshot.upNext.size() > 0 && snapshot.upNext[0].message
                     && std::holds_alternative<RequestVote>(snapshot.upNext[0].message->body);
@@ -208,9 +209,9 @@ private Q_SLOTS:
         QVERIFY2(virtualMicros < 0.05 * 1.5 * wallMicros + 2000,
                  qPrintable(QString::number(virtualMicros / wallMicros)));
         QVERIFY(watched.last.following);
-        watched.playback.act(act::Submit{C1, "x", {}});
+        watched.session.act(act::Submit{C1, "x", {}});
         QTRY_COMPARE(watched.last.effectiveSpeed, 0.05);
-        watched.playback.setFollowing(false);
+        watched.session.setFollowing(false);
         QTRY_VERIFY(!watched.last.following);
         QCOMPARE(watched.last.effectiveSpeed, 0.05);
     }
@@ -218,10 +219,10 @@ private Q_SLOTS:
     void asFastAsItCanIsNoFaster()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3)));
-        watched.playback.setFollowing(true);
-        watched.playback.setSpeed(kAsFastAsItCan);
-        watched.playback.play();
+        watched.session.open(plainRun(clusterOf(3)));
+        watched.session.setFollowing(true);
+        watched.session.setSpeed(kAsFastAsItCan);
+        watched.session.play();
         QTRY_VERIFY(watched.now() > Instant{} + Duration::seconds(1));
         QTRY_VERIFY(std::isinf(watched.last.effectiveSpeed));
     }

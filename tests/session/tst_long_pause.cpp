@@ -1,10 +1,10 @@
 #include "cluster/client_ports.h"
 #include "cluster/outside_client.h"
-#include "cluster/watched.h"
 #include "link/awake_timeout.h"
 #include "player/runner.h"
 #include "scenario/parser.h"
 #include "schedule/pure_engine.h"
+#include "session/watched.h"
 
 #include <QSignalSpy>
 #include <QTcpSocket>
@@ -32,16 +32,14 @@ void letAnHourPass(const QObject &in)
         letPass(*timeout, 3600);
 }
 
-RunRequest lesson()
+RunSource lesson()
 {
     auto script = loadScript(
         QStringLiteral(FLOTILLA_SOURCE_DIR "/resources/lessons/01-first-election.flotilla"));
     if (!script)
         qFatal("%s", script.error().message.c_str());
-    RunRequest wanted = request(script->setup);
-    wanted.driver = [script = *std::move(script)](Engine &engine) {
-        return std::make_unique<Runner>(script, engine, std::size_t{1});
-    };
+    RunSource wanted = plainRun(script->setup);
+    wanted.run = NewRun{script->setup, *script, 1};
     return wanted;
 }
 
@@ -54,24 +52,24 @@ class TestLongPause : public QObject {
 private Q_SLOTS:
     void playsOnAfterAnHour_data()
     {
-        QTest::addColumn<RunRequest>("run");
+        QTest::addColumn<RunSource>("run");
         QTest::addColumn<std::function<void(Watched &)>>("before");
         QTest::addColumn<std::function<void(Watched &)>>("after");
-        const auto plain = request(clusterOf(3));
-        const std::function<void(Watched &)> play = [](Watched &run) { run.playback.play(); };
+        const auto plain = plainRun(clusterOf(3));
+        const std::function<void(Watched &)> play = [](Watched &run) { run.session.play(); };
         const auto playALittle = [](Watched &run) {
-            run.playback.setSpeed(1);
-            run.playback.play();
+            run.session.setSpeed(1);
+            run.session.play();
             QTRY_VERIFY(run.last.view->now > Instant{} + Duration::millis(300));
         };
         const std::function<void(Watched &)> pause = [playALittle](Watched &run) {
             playALittle(run);
-            run.playback.pause();
+            run.session.pause();
         };
         const std::function<void(Watched &)> nothing = [](Watched &) {};
         const std::function<void(Watched &)> actInThePast = [](Watched &run) {
-            run.playback.branchAt({0, {}}, act::Timeout{S1});
-            run.playback.play();
+            run.session.branchAt({0, {}}, act::Timeout{S1});
+            run.session.play();
         };
         // A dialog, or a window that is hidden: nobody says that snapshots were shown.
         const std::function<void(Watched &)> hide = [playALittle](Watched &run) {
@@ -80,7 +78,7 @@ private Q_SLOTS:
         };
         const std::function<void(Watched &)> showAgain = [](Watched &run) {
             run.shows = true;
-            run.playback.shown();
+            run.session.shown();
         };
         QTest::newRow("not begun") << plain << nothing << play;
         QTest::newRow("paused") << plain << pause << play;
@@ -90,13 +88,13 @@ private Q_SLOTS:
     }
     void playsOnAfterAnHour()
     {
-        QFETCH(const RunRequest, run);
+        QFETCH(const RunSource, run);
         QFETCH(const std::function<void(Watched &)>, before);
         QFETCH(const std::function<void(Watched &)>, after);
         Watched watched;
-        watched.playback.open(run);
+        watched.session.open(run);
         before(watched);
-        watched.playback.inspect(
+        watched.inspect(
             [](const Engine &engine) { letAnHourPass(dynamic_cast<const Cluster &>(engine)); });
         after(watched);
         const Instant then = watched.now();

@@ -1,4 +1,4 @@
-#include "cluster/watched.h"
+#include "session/watched.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -12,26 +12,23 @@ namespace {
 
 using Waits = Coming::Waits;
 
-RunGoal to(RunGoal::Kind kind, NodeId endpoint = {})
+StopCondition to(StopCondition::Kind kind, NodeId endpoint = {})
 {
-    return {kind, endpoint, {}};
+    return {kind, endpoint};
 }
 
-RunGoal until(std::function<bool(const Engine &)> holds, Duration within = Duration::seconds(60))
+StopCondition until(std::function<bool(const ClusterState &)> isMet,
+                    Duration within = Duration::seconds(60))
 {
-    Aim aim;
-    aim.words = "so it is";
-    aim.within = within;
-    aim.holds = std::move(holds);
-    return {RunGoal::Kind::Condition, {}, std::make_shared<const Aim>(std::move(aim))};
+    return {StopCondition::Kind::Condition, {}, within, QStringLiteral("so it is"), std::move(isMet)};
 }
 
 /// Runs to something and returns when it has come to an end.
-void runTo(Watched &watched, const RunGoal &goal)
+void runTo(Watched &watched, const StopCondition &goal)
 {
-    watched.playback.runTo(goal);
+    watched.session.runTo(goal);
     QTRY_VERIFY_WITH_TIMEOUT(!watched.last.playing && !watched.isTicking(), 100'000);
-    QVERIFY(!watched.last.goal);
+    QVERIFY(!watched.last.stop);
 }
 
 } // namespace
@@ -53,8 +50,8 @@ private Q_SLOTS:
     void whatComesIsListedInItsOrder()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3, 1)));
-        watched.playback.act(act::Timeout{S1});
+        watched.session.open(plainRun(clusterOf(3, 1)));
+        watched.session.act(act::Timeout{S1});
         QTRY_COMPARE(watched.last.upNext.size(), std::size_t(5)); // 2 requests, 3 timers
         const std::vector<Coming> coming = watched.last.upNext;
         QCOMPARE(coming[0].words, QStringLiteral("S2 receives a RequestVote from S1 (#1)"));
@@ -70,7 +67,7 @@ private Q_SLOTS:
             QVERIFY(coming[i].words.endsWith(u"it starts an election"));
         }
         // The list goes with the run.
-        watched.playback.step();
+        watched.session.step();
         QTRY_COMPARE(watched.last.upNext[0].messageId, 2U);
     }
 
@@ -78,25 +75,25 @@ private Q_SLOTS:
     void whatComesCanBeBroughtAboutAtOnce()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3)));
-        watched.playback.act(act::Timeout{S1});
+        watched.session.open(plainRun(clusterOf(3)));
+        watched.session.act(act::Timeout{S1});
         QTRY_COMPARE(watched.last.turns, 1U);
-        watched.playback.act(*watched.last.upNext[1].now); // S3's vote request
+        watched.session.act(*watched.last.upNext[1].now); // S3's vote request
         QTRY_COMPARE(watched.last.turns, 2U);
         QCOMPARE(watched.last.view->now, Instant{});
         QCOMPARE(watched.last.view->servers[2].status.votedFor, std::optional(S1));
         for (const Coming &coming : std::vector(watched.last.upNext))
             if (coming.endpoint == S2 && !coming.message)
-                watched.playback.act(*coming.now);
+                watched.session.act(*coming.now);
         QTRY_COMPARE(watched.last.view->servers[1].status.role, Role::Candidate);
     }
 
     void messagesThatWaitAreListedToo()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3)));
-        watched.playback.act(act::Pause{S2});
-        watched.playback.act(act::Timeout{S1});
+        watched.session.open(plainRun(clusterOf(3)));
+        watched.session.act(act::Pause{S2});
+        watched.session.act(act::Timeout{S1});
         const auto waiting = [&](Waits why) {
             std::vector<std::uint32_t> ids;
             for (const Coming &coming : watched.last.upNext)
@@ -107,19 +104,19 @@ private Q_SLOTS:
         QTRY_COMPARE(waiting(Waits::ForResume), std::vector<std::uint32_t>{1});
         QCOMPARE(waiting(Waits::No), std::vector<std::uint32_t>{2});
         QCOMPARE(waiting(Waits::ForWord), std::vector<std::uint32_t>{});
-        watched.playback.act(act::Net{true, {}});
+        watched.session.act(act::Net{true, {}});
         QTRY_COMPARE(waiting(Waits::ForWord), std::vector<std::uint32_t>{2});
         QVERIFY(watched.last.upNext.back().at.isNever());
-        watched.playback.act(*watched.last.upNext.back().now);
+        watched.session.act(*watched.last.upNext.back().now);
         QTRY_COMPARE(watched.last.view->servers[2].status.votedFor, std::optional(S1));
     }
 
     void theListHasAnEnd()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3, 1)));
+        watched.session.open(plainRun(clusterOf(3, 1)));
         for (int i = 0; i < 120; ++i)
-            watched.playback.act(act::Timeout{S1});
+            watched.session.act(act::Timeout{S1});
         QTRY_COMPARE(watched.last.acts, 120U);
         QCOMPARE(watched.last.upNext.size(), std::size_t(100));
         QCOMPARE(watched.last.upNext.back().waits, Waits::No);
@@ -130,15 +127,15 @@ private Q_SLOTS:
         RunSetup setup = clusterOf(3);
         setup.seed = 7;
         Watched watched;
-        watched.playback.open(request(std::move(setup)));
+        watched.session.open(plainRun(std::move(setup)));
         QCOMPARE(watched.last.seed, 7U);
         QCOMPARE(watched.last.acts, 0U);
         QCOMPARE(watched.last.lastAct, QString());
         OptionsChange slower;
         slower.heartbeat = Duration::millis(77);
-        watched.playback.act(act::Set{{S2}, slower});
-        watched.playback.act(act::Crash{S3});
-        watched.playback.act(act::Crash{S3}); // refused: it is no act
+        watched.session.act(act::Set{{S2}, slower});
+        watched.session.act(act::Crash{S3});
+        watched.session.act(act::Crash{S3}); // refused: it is no act
         QTRY_COMPARE(watched.last.acts, 2U);
         QCOMPARE(watched.last.lastAct, QStringLiteral("crash S3"));
         QCOMPARE(watched.last.options.size(), std::size_t(3));
@@ -149,11 +146,11 @@ private Q_SLOTS:
     void runsToTheNextMessage()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3)));
-        runTo(watched, to(RunGoal::Kind::Message)); // an election comes before it
+        watched.session.open(plainRun(clusterOf(3)));
+        runTo(watched, to(StopCondition::Kind::Message)); // an election comes before it
         QCOMPARE(watched.last.turns, 2U);
         const Instant first = watched.now();
-        runTo(watched, to(RunGoal::Kind::Message));
+        runTo(watched, to(StopCondition::Kind::Message));
         QCOMPARE(watched.last.turns, 3U);
         QCOMPARE(watched.now(), first); // the other vote request
         QCOMPARE(watched.refused, QStringList());
@@ -162,11 +159,11 @@ private Q_SLOTS:
     void runsToTheNextElectionAndThenToItsLeader()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3)));
-        runTo(watched, to(RunGoal::Kind::Election));
+        watched.session.open(plainRun(clusterOf(3)));
+        runTo(watched, to(StopCondition::Kind::Election));
         QCOMPARE(watched.last.turns, 1U);
         QVERIFY(!watched.last.view->leader());
-        runTo(watched, to(RunGoal::Kind::Election));
+        runTo(watched, to(StopCondition::Kind::Election));
         QVERIFY(watched.last.view->leader());
         QCOMPARE(watched.last.turns, 4U); // the second vote of three is enough
     }
@@ -175,7 +172,7 @@ private Q_SLOTS:
     void runsToTheNextCommit()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3, 1)));
+        watched.session.open(plainRun(clusterOf(3, 1)));
         const auto committed = [&] {
             std::vector<std::uint64_t> indexes;
             for (const ServerView &server : watched.last.view->servers)
@@ -183,10 +180,10 @@ private Q_SLOTS:
             std::sort(indexes.begin(), indexes.end());
             return indexes;
         };
-        runTo(watched, to(RunGoal::Kind::Commit));
+        runTo(watched, to(StopCondition::Kind::Commit));
         QCOMPARE(committed(), (std::vector<std::uint64_t>{0, 0, 1}));
-        watched.playback.act(act::Submit{C1, "x", {}});
-        runTo(watched, to(RunGoal::Kind::Commit)); // past the followers' commits of the first
+        watched.session.act(act::Submit{C1, "x", {}});
+        runTo(watched, to(StopCondition::Kind::Commit)); // past the followers' commits of the first
         QCOMPARE(committed().back(), 2U);
         QVERIFY(committed()[1] < 2U);
     }
@@ -194,18 +191,18 @@ private Q_SLOTS:
     void runsToTheChosenEndpoint()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3, 1)));
-        runTo(watched, to(RunGoal::Kind::Election));
+        watched.session.open(plainRun(clusterOf(3, 1)));
+        runTo(watched, to(StopCondition::Kind::Election));
         const NodeId candidate = watched.last.view->servers[0].status.role == Role::Candidate ? S1
                                  : watched.last.view->servers[1].status.role == Role::Candidate
                                      ? S2
                                      : S3;
         const NodeId other = candidate == S3 ? S2 : S3;
         QVERIFY(!watched.last.view->server(other)->status.votedFor);
-        runTo(watched, to(RunGoal::Kind::Endpoint, other));
+        runTo(watched, to(StopCondition::Kind::Endpoint, other));
         QCOMPARE(watched.last.view->server(other)->status.votedFor, std::optional(candidate));
-        watched.playback.act(act::Submit{C1, "x", {}});
-        runTo(watched, to(RunGoal::Kind::Endpoint, C1)); // an answer, or its patience
+        watched.session.act(act::Submit{C1, "x", {}});
+        runTo(watched, to(StopCondition::Kind::Endpoint, C1)); // an answer, or its patience
         QVERIFY(watched.refused.isEmpty());
     }
 
@@ -213,24 +210,23 @@ private Q_SLOTS:
     void runsUntilAConditionHolds()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3, 1)));
-        QSignalSpy reached(&watched.playback, &Playback::reached);
-        const RunGoal leader =
-            until([](const Engine &engine) { return engine.view().leader() != nullptr; });
+        watched.session.open(plainRun(clusterOf(3, 1)));
+        QSignalSpy reached(&watched.session, &Session::reached);
+        const StopCondition leader =
+            until([](const ClusterState &state) { return leaderAmong(state.servers) != nullptr; });
         runTo(watched, leader);
         QVERIFY(watched.last.view->leader());
         QCOMPARE(watched.last.turns, 4U); // the second vote of three is enough
         QCOMPARE(reached.size(), 1);
-        QVERIFY(reached[0][0].value<RunGoal>() == leader);
-        QCOMPARE(reached[0][1].value<Instant>(), watched.now());
-        QCOMPARE(reached[0][2].value<Duration>(), watched.now() - Instant{});
+        QCOMPARE(reached[0][0].value<Instant>(), watched.now());
+        QCOMPARE(reached[0][1].value<Duration>(), watched.now() - Instant{});
         const Timeline timeline = watched.last.timeline;
         QVERIFY(!timeline.at(timeline.end() - 2).leader());
         // What holds already lets nothing happen.
         runTo(watched, leader);
         QCOMPARE(watched.last.turns, 4U);
         QCOMPARE(reached.size(), 2);
-        QCOMPARE(reached[1][2].value<Duration>(), Duration{});
+        QCOMPARE(reached[1][1].value<Duration>(), Duration{});
         QCOMPARE(watched.refused, QStringList());
     }
 
@@ -238,9 +234,9 @@ private Q_SLOTS:
     void runsUntilAViolation()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3)));
-        QSignalSpy reached(&watched.playback, &Playback::reached);
-        runTo(watched, to(RunGoal::Kind::Commit));
+        watched.session.open(plainRun(clusterOf(3)));
+        QSignalSpy reached(&watched.session, &Session::reached);
+        runTo(watched, to(StopCondition::Kind::Commit));
         // Who knows nothing of what is committed gets a log that is newer than all others.
         const ClusterView before = *watched.last.view;
         const Term newer = before.leader()->status.currentTerm.next();
@@ -248,19 +244,19 @@ private Q_SLOTS:
         for (const ServerView &server : before.servers)
             if (server.status.commitIndex == Index{})
                 fooled = server.id;
-        watched.playback.act(act::Inject{
+        watched.session.act(act::Inject{
             Message{fooled == S1 ? S2 : S1, fooled, newer,
                     AppendEntries{Index{}, Term{}, {{newer, makeCommand("forged")}}, Index{}}}});
-        watched.playback.act(act::Timeout{fooled});
+        watched.session.act(act::Timeout{fooled});
         QCOMPARE(watched.last.violations.size(), std::size_t{0});
-        runTo(watched, until([](const Engine &engine) { return !engine.violations().empty(); }));
+        runTo(watched, until([](const ClusterState &state) { return !state.violations.empty(); }));
         QCOMPARE(reached.size(), 1);
-        QVERIFY(reached[0][2].value<Duration>() > Duration{});
+        QVERIFY(reached[0][1].value<Duration>() > Duration{});
         QVERIFY(!watched.last.violations.empty());
         // And time goes on from there when it is told to.
-        watched.playback.setSpeed(kAsFastAsItCan);
+        watched.session.setSpeed(kAsFastAsItCan);
         const std::uint64_t turns = watched.last.turns;
-        watched.playback.play();
+        watched.session.play();
         QTRY_VERIFY(watched.last.turns > turns);
         QCOMPARE(watched.refused, QStringList());
     }
@@ -268,20 +264,20 @@ private Q_SLOTS:
     void givesUpAConditionAfterItsTime()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3)));
-        QSignalSpy reached(&watched.playback, &Playback::reached);
-        RunGoal never = until([](const Engine &) { return false; }, Duration::millis(1500));
+        watched.session.open(plainRun(clusterOf(3)));
+        QSignalSpy reached(&watched.session, &Session::reached);
+        StopCondition never = until([](const ClusterState &) { return false; }, Duration::millis(1500));
         runTo(watched, never);
         QCOMPARE(watched.refused,
                  QStringList(
                      QStringLiteral("The condition “so it is” was not met within 1.5 s of virtual time.")));
         QVERIFY(watched.now() <= Instant{1'500'000});
-        never = until([](const Engine &) { return false; }, Duration::seconds(4000));
-        watched.playback.runTo(never);
-        QTRY_VERIFY(watched.last.playing && watched.last.view->now > watched.last.goalSince);
-        QVERIFY(watched.last.goal->aim);
-        watched.playback.cancel();
-        QTRY_VERIFY(!watched.last.playing && !watched.last.goal);
+        never = until([](const ClusterState &) { return false; }, Duration::seconds(4000));
+        watched.session.runTo(never);
+        QTRY_VERIFY(watched.last.playing && watched.last.view->now > watched.last.stopSince);
+        QVERIFY(watched.last.stop->isMet);
+        watched.session.cancel();
+        QTRY_VERIFY(!watched.last.playing && !watched.last.stop);
         QCOMPARE(watched.refused.size(), 1);
         QCOMPARE(reached.size(), 0);
     }
@@ -290,23 +286,23 @@ private Q_SLOTS:
     void saysWhatNeverComes()
     {
         Watched watched;
-        watched.playback.open(request(clusterOf(3)));
-        runTo(watched, to(RunGoal::Kind::Election)); // one that stands
-        runTo(watched, to(RunGoal::Kind::Election)); // and leads
+        watched.session.open(plainRun(clusterOf(3)));
+        runTo(watched, to(StopCondition::Kind::Election)); // one that stands
+        runTo(watched, to(StopCondition::Kind::Election)); // and leads
         QCOMPARE(watched.refused, QStringList());
-        runTo(watched, to(RunGoal::Kind::Election));
+        runTo(watched, to(StopCondition::Kind::Election));
         QVERIFY(watched.refused.join(u' ').contains(QStringLiteral("heartbeats from S")));
         watched.refused.clear();
         const Instant before = watched.now();
-        watched.playback.act(act::Crash{S3});
-        runTo(watched, to(RunGoal::Kind::Endpoint, S3));
+        watched.session.act(act::Crash{S3});
+        runTo(watched, to(StopCondition::Kind::Endpoint, S3));
         QCOMPARE(watched.refused, QStringList(QStringLiteral(
                                       "S3 had no event within 60 s of virtual time.")));
         QVERIFY(watched.now() <= before + Duration::seconds(60));
         watched.refused.clear();
-        watched.playback.act(act::Crash{S1});
-        watched.playback.act(act::Crash{S2});
-        runTo(watched, to(RunGoal::Kind::Message));
+        watched.session.act(act::Crash{S1});
+        watched.session.act(act::Crash{S2});
+        runTo(watched, to(StopCondition::Kind::Message));
         QCOMPARE(watched.refused,
                  QStringList(QStringLiteral("The condition cannot be met: no event is scheduled.")));
     }
@@ -317,22 +313,22 @@ private Q_SLOTS:
             QSKIP("A simulated run has ended within one frame");
         for (const bool byPause : {true, false}) {
             Watched watched;
-            watched.playback.open(request(clusterOf(3)));
-            watched.playback.act(act::Crash{S3});
-            watched.playback.runTo(to(RunGoal::Kind::Endpoint, S3));
+            watched.session.open(plainRun(clusterOf(3)));
+            watched.session.act(act::Crash{S3});
+            watched.session.runTo(to(StopCondition::Kind::Endpoint, S3));
             QTRY_VERIFY(watched.last.playing && watched.last.turns > 0);
-            QCOMPARE(watched.last.goal->endpoint, S3);
+            QCOMPARE(watched.last.stop->endpoint, S3);
             if (byPause)
-                watched.playback.pause();
+                watched.session.pause();
             else
-                watched.playback.cancel();
+                watched.session.cancel();
             QVERIFY(!watched.isTicking());
-            QTRY_VERIFY(!watched.last.playing && !watched.last.goal);
+            QTRY_VERIFY(!watched.last.playing && !watched.last.stop);
             QCOMPARE(watched.refused, QStringList());
             // Playing goes on without a goal.
-            watched.playback.setSpeed(kAsFastAsItCan);
-            watched.playback.play();
-            watched.playback.cancel();
+            watched.session.setSpeed(kAsFastAsItCan);
+            watched.session.play();
+            watched.session.cancel();
             QVERIFY(watched.isTicking());
         }
     }
@@ -344,14 +340,15 @@ private Q_SLOTS:
         for (int i = 0; i < 2; ++i) {
             TraceText trace;
             Watched watched;
-            watched.playback.open(request(clusterOf(3, 1), &trace));
-            watched.playback.setSpeed(kAsFastAsItCan);
+            watched.session.addSink(trace.sink());
+watched.session.open(plainRun(clusterOf(3, 1)));
+            watched.session.setSpeed(kAsFastAsItCan);
             if (i == 0)
-                watched.playback.play();
+                watched.session.play();
             else
-                runTo(watched, to(RunGoal::Kind::Commit));
+                runTo(watched, to(StopCondition::Kind::Commit));
             QTRY_VERIFY(watched.last.ledgerRows > 0);
-            watched.playback.pause();
+            watched.session.pause();
             traces[i] = trace.text();
         }
         QVERIFY(traces[1].find("\"commit\"") != std::string::npos);

@@ -136,7 +136,7 @@ private Q_SLOTS:
         QVERIFY2(state, state ? "" : state.error().message.c_str());
         QCOMPARE(journal->isOfEarlierRaft, version != u"f2a8aef");
         QVERIFY(!state->correction && !state->omission);
-        PureEngine again(*state->state.checkpoint);
+        PureEngine again(*state->state.engine);
         QVERIFY(again.start());
         std::string ledger;
         for (const LedgerRow &row : again.ledger().rows())

@@ -35,8 +35,7 @@ QByteArray hashOfPlayed(const QString &name)
     engine.addSink(hash.sink());
     if (!engine.start())
         return "not started";
-    Runner runner(*std::move(script), engine);
-    if (const auto done = runner.advance(Instant::never(), kAllTurns); !done)
+    if (const auto done = playScript(*std::move(script), engine).done; !done)
         return done.error().message.c_str();
     return hash.hex();
 }

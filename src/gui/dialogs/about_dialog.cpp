@@ -1,6 +1,6 @@
 #include "gui/dialogs/about_dialog.h"
 
-#include "cluster/live_cluster.h"
+#include "backend/run_source.h"
 #include "gui/files/run_book.h"
 
 #include <QApplication>

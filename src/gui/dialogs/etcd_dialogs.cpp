@@ -1,9 +1,10 @@
 #include "gui/dialogs/etcd_dialogs.h"
 
-#include "etcd/stages.h"
 #include "gui/files/file_chooser.h"
+#include "gui/files/run_book.h"
 #include "gui/widgets/figure_box.h"
 #include "gui/widgets/growing.h"
+#include "session/backend_list.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -23,7 +24,7 @@ namespace {
 
 constexpr const char *kProgramKey = "etcd/program";
 
-/// A form below an explanation. It stays open as long as its values give no stage, and says why.
+/// A form below an explanation. It stays open as long as its values give no run, and says why.
 class EtcdDialog : public QDialog {
     Q_DECLARE_TR_FUNCTIONS(flotilla::EtcdDialog)
 
@@ -90,14 +91,19 @@ public:
         return edit;
     }
 
-    void showProblem(const QString &text)
+    /// Returns false, and shows why, if the source cannot be opened.
+    bool check(const RunSource &source)
     {
-        m_problem->setText(text.isEmpty() ? text : QStringLiteral("⚠ ") + text);
+        const auto checked = checkSource(source);
+        m_problem->setText(checked ? QString()
+                                   : QStringLiteral("⚠ ")
+                                         + QString::fromStdString(checked.error().message));
         growToText(this);
+        return checked.ok();
     }
 
-    void ask(const QString &verb, const std::function<Result<StageMaker>()> &make,
-             const StageChosen &chosen)
+    void ask(const QString &verb, const std::function<RunSource()> &make,
+             const SourceChosen &chosen)
     {
         auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
         buttons->button(QDialogButtonBox::Ok)->setText(verb);
@@ -107,11 +113,11 @@ public:
         connect(buttons, &QDialogButtonBox::accepted, this, [this, make, chosen] {
             for (FigureBox *box : findChildren<FigureBox *>())
                 box->interpretText();
-            const auto stage = make();
-            if (!stage)
-                return showProblem(QString::fromStdString(stage.error().message));
+            const RunSource source = make();
+            if (!check(source))
+                return;
             accept();
-            chosen(*stage);
+            chosen(source);
         });
         open();
     }
@@ -124,12 +130,7 @@ private:
 
 } // namespace
 
-QString chosenEtcdProgram()
-{
-    return QSettings().value(kProgramKey, EtcdOptions().program).toString();
-}
-
-void askForNewEtcd(QWidget *window, const StageChosen &chosen)
+void askForNewEtcd(QWidget *window, const SourceChosen &chosen)
 {
     using Path = EtcdDialog::Path;
     auto *dialog = new EtcdDialog(
@@ -151,29 +152,31 @@ void askForNewEtcd(QWidget *window, const StageChosen &chosen)
     auto *program = dialog->addPath(EtcdDialog::tr("Program"), "programEdit", Path::File, {});
     auto *folder = dialog->addPath(EtcdDialog::tr("Keep the data in"), "folderEdit", Path::Folder,
                                    EtcdDialog::tr("deleted with the cluster"));
-    const auto make = [=] {
-        EtcdOptions options;
-        options.program = program->text().trimmed();
-        for (int i = 1; i <= members->currentData().toInt(); ++i)
-            options.names.push_back('S' + std::to_string(i));
-        options.heartbeat = heartbeat->duration();
-        options.electionTimeout = timeout->duration();
-        options.delay = delay->duration();
-        options.preVote = preVote->isChecked();
-        options.dataFolder = folder->text().trimmed();
-        auto stage = etcdStage(options);
-        if (stage)
-            QSettings().setValue(kProgramKey, options.program);
-        return stage;
+    const auto withProgram = [=] {
+        const auto setup = plainSetup(members->currentData().toUInt(), 1);
+        return RunSource{
+            NewRun{setup}, kEtcdEngine, {{QStringLiteral("program"), program->text().trimmed()}}};
     };
-    dialog->ask(EtcdDialog::tr("Start members"), make, chosen);
-    QObject::connect(program, &QLineEdit::textChanged, dialog, [dialog](const QString &name) {
-        dialog->showProblem(whyNoEtcd(name.trimmed()));
+    const auto make = [=] {
+        RunSource source = withProgram();
+        source.settings.insert(
+            {{QStringLiteral("heartbeat"), qint64{heartbeat->duration().micros}},
+             {QStringLiteral("electionTimeout"), qint64{timeout->duration().micros}},
+             {QStringLiteral("delay"), qint64{delay->duration().micros}},
+             {QStringLiteral("preVote"), preVote->isChecked()}});
+        source.options.dataFolder = folder->text().trimmed();
+        return source;
+    };
+    dialog->ask(EtcdDialog::tr("Start members"), make, [=](const RunSource &source) {
+        QSettings().setValue(kProgramKey, program->text().trimmed());
+        chosen(source);
     });
-    program->setText(chosenEtcdProgram());
+    QObject::connect(program, &QLineEdit::textChanged, dialog,
+                     [=] { dialog->check(withProgram()); });
+    program->setText(QSettings().value(kProgramKey, QStringLiteral("etcd")).toString());
 }
 
-void askForWatchedEtcd(QWidget *window, const StageChosen &chosen)
+void askForWatchedEtcd(QWidget *window, const SourceChosen &chosen)
 {
     auto *dialog = new EtcdDialog(
         window, EtcdDialog::tr("Watch an etcd cluster"),
@@ -189,9 +192,12 @@ void askForWatchedEtcd(QWidget *window, const StageChosen &chosen)
     auto *certificate = addFile(EtcdDialog::tr("Client certificate"), "certificateEdit");
     auto *key = addFile(EtcdDialog::tr("Client key"), "keyEdit");
     const auto make = [=] {
-        return watchStage(
-            endpoints->text(),
-            {authority->text().trimmed(), certificate->text().trimmed(), key->text().trimmed()});
+        return RunSource{NewRun{},
+                         kWatchEngine,
+                         {{QStringLiteral("endpoints"), endpoints->text()},
+                          {QStringLiteral("authority"), authority->text()},
+                          {QStringLiteral("certificate"), certificate->text()},
+                          {QStringLiteral("key"), key->text()}}};
     };
     dialog->ask(EtcdDialog::tr("Watch these addresses"), make, chosen);
 }

@@ -1,19 +1,16 @@
 #pragma once
 
-#include "session/run_request.h"
+#include "backend/run_source.h"
 
 class QWidget;
 
 namespace flotilla {
 
-using StageChosen = std::function<void(const StageMaker &)>;
+using SourceChosen = std::function<void(const RunSource &)>;
 
 /// Opens the dialog "New etcd cluster".
-void askForNewEtcd(QWidget *window, const StageChosen &chosen);
+void askForNewEtcd(QWidget *window, const SourceChosen &chosen);
 /// Opens the dialog in which the addresses of a running cluster are entered and confirmed.
-void askForWatchedEtcd(QWidget *window, const StageChosen &chosen);
-
-/// Returns the etcd server that was chosen last; at first "etcd".
-[[nodiscard]] QString chosenEtcdProgram();
+void askForWatchedEtcd(QWidget *window, const SourceChosen &chosen);
 
 } // namespace flotilla

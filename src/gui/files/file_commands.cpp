@@ -1,5 +1,6 @@
 #include "gui/files/file_commands.h"
 
+#include "backend/backend_request.h"
 #include "gui/commands.h"
 #include "gui/dialogs/film_dialog.h"
 #include "gui/dialogs/new_cluster_dialog.h"
@@ -13,7 +14,6 @@
 #include "input/run_link.h"
 #include "input/trace_file.h"
 #include "scenario/recording.h"
-#include "session/stage.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -145,7 +145,7 @@ void FileCommands::showSnapshot(const Snapshot &snapshot)
     m_servers = snapshot.view ? snapshot.view->servers.size() : 0;
     m_timeline = snapshot.timeline;
     m_speed = snapshot.speed;
-    m_repeats = snapshot.parts.repeats;
+    m_repeats = snapshot.can.repeats;
     m_isTrace = !snapshot.traceFile.isEmpty();
 }
 
@@ -194,7 +194,7 @@ void FileCommands::open(const QString &file)
                         .arg(QDir::toNativeSeparators(file)));
         beginSomething();
     } else if (isTraceFile(file)) {
-        readTrace(file, [this, file](const auto &trace) { m_opener->openTrace(file, trace); });
+        readTrace(file, [this, file](const auto &trace) { m_opener->open(loadReadTrace(file, trace)); });
     } else if (m_opener->openScenario(file)) {
         m_recent->note(file);
     } else {
@@ -262,8 +262,7 @@ void FileCommands::saveRun()
                                  folder(),
                                  proposed(QStringLiteral("ndjson"))},
                                 [this](const QString &file, int) {
-                                    Q_EMIT stageCalled(
-                                        [file](Stage &stage) { stage.saveTrace(file); });
+                                    Q_EMIT backendRequested(request::SaveTrace{file});
                                 });
 }
 

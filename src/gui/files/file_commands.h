@@ -1,9 +1,10 @@
 #pragma once
 
+#include "backend/backend_request.h"
+#include "backend/run_source.h"
 #include "gui/widgets/message_bar.h"
 #include "picture/film.h"
 #include "picture/picture_export.h"
-#include "session/run_request.h"
 #include "session/snapshot.h"
 
 #include <QObject>
@@ -54,7 +55,7 @@ public:
 
 Q_SIGNALS:
     void recordingRequested();
-    void stageCalled(const flotilla::StageCall &call);
+    void backendRequested(const flotilla::BackendRequest &request);
     /// Emitted with the run that is to be shown beside the open one.
     void comparisonRead(const QString &name, const flotilla::Timeline &timeline);
     void told(flotilla::MessageBar::Tone tone, const QString &text);
@@ -102,7 +103,7 @@ private:
     std::size_t m_servers = 0; ///< 0: there is no run
     double m_speed = 0.02;
     bool m_isTrace = false; ///< and no run is shown
-    bool m_repeats = true;  ///< as in EngineParts
+    bool m_repeats = true;  ///< as in Capabilities
     enum class Closing { No, WhenSaved, Yes };
     Closing m_closing = Closing::No;
 };

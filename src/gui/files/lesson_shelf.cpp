@@ -1,6 +1,6 @@
 #include "gui/files/lesson_shelf.h"
 
-#include "player/telling.h"
+#include "player/lesson_state.h"
 #include "scenario/lexer.h"
 
 #include <QCoreApplication>
@@ -94,18 +94,6 @@ QString lessonAfter(const QString &file)
     return files.contains(file) ? files.value(files.indexOf(file) + 1) : QString();
 }
 
-bool isEtcdLesson(const QString &file)
-{
-    return file.startsWith(folder() + QStringLiteral("/etcd/"));
-}
-
-QString recordingOfLesson(const QString &file)
-{
-    return file.startsWith(folder() + QStringLiteral("/recorded/"))
-               ? file.section(u'.', 0, -2) + QStringLiteral(".raft")
-               : QString();
-}
-
 bool isLessonDone(const QString &file)
 {
     return QSettings().value(doneKey(file)).toBool();
@@ -116,7 +104,7 @@ std::size_t lessonPage(const QString &file)
     return std::max<std::size_t>(1, QSettings().value(pageKey(file)).toUInt());
 }
 
-void keepProgress(const Telling &telling)
+void keepProgress(const LessonState &telling, bool canResume)
 {
     if (!isOnShelf(telling.file))
         return;
@@ -124,9 +112,8 @@ void keepProgress(const Telling &telling)
     const bool isRead = telling.isOver && telling.trouble.isEmpty();
     if (isRead)
         settings.setValue(doneKey(telling.file), true);
-    settings.setValue(pageKey(telling.file), isRead || isEtcdLesson(telling.file)
-                                                 ? 1U
-                                                 : static_cast<unsigned>(telling.pages.size()));
+    settings.setValue(pageKey(telling.file),
+                      isRead || !canResume ? 1U : static_cast<unsigned>(telling.pages.size()));
 }
 
 void noteOpenLesson(const QString &file)

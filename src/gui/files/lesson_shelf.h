@@ -7,7 +7,7 @@
 
 namespace flotilla {
 
-struct Telling;
+struct LessonState;
 
 /// A lesson that the program brings.
 struct ShelfLesson {
@@ -28,16 +28,12 @@ struct ShelfLesson {
 [[nodiscard]] bool isLessonDone(const QString &file);
 /// The page, from 1, to go on from.
 [[nodiscard]] std::size_t lessonPage(const QString &file);
-void keepProgress(const Telling &telling);
+/// canResume: false if the lesson is to begin at its first page next time.
+void keepProgress(const LessonState &telling, bool canResume = true);
 
 /// Keeps which lesson is open. file: "" or a file that is no lesson: none is.
 void noteOpenLesson(const QString &file);
 /// Returns the lesson that was open last and has not been read to its end; "": none, or something else was open.
 [[nodiscard]] QString openLesson();
-
-/// True if the lesson runs on real etcd members. It always begins at its first page.
-[[nodiscard]] bool isEtcdLesson(const QString &file);
-/// Returns the recording that a lesson explains; "" if it has servers of its own.
-[[nodiscard]] QString recordingOfLesson(const QString &file);
 
 } // namespace flotilla

@@ -18,15 +18,15 @@ namespace {
 /// The lesson that a snapshot is of, if it comes with the program.
 std::optional<LinkedLesson> lessonIn(const Snapshot &snapshot)
 {
-    if (!snapshot.telling)
+    if (!snapshot.lesson)
         return std::nullopt;
     const QList<ShelfLesson> lessons = shelfLessons();
     const auto lesson = std::find_if(lessons.begin(), lessons.end(), [&](const ShelfLesson &one) {
-        return one.file == snapshot.telling->file;
+        return one.file == snapshot.lesson->file;
     });
     if (lesson == lessons.end())
         return std::nullopt;
-    const auto page = static_cast<int>(snapshot.telling->pages.size());
+    const auto page = static_cast<int>(snapshot.lesson->pages.size());
     return LinkedLesson{static_cast<int>(lesson - lessons.begin()) + 1, std::max(1, page)};
 }
 
@@ -43,7 +43,7 @@ LinkCommands::LinkCommands(Commands *commands, RunOpener *opener, QString page, 
 void LinkCommands::showSnapshot(const Snapshot &snapshot)
 {
     // A trace has events and no actions.
-    (*m_commands)[CommandId::CopyLink]->setEnabled(snapshot.view && snapshot.parts.repeats);
+    (*m_commands)[CommandId::CopyLink]->setEnabled(snapshot.view && snapshot.can.repeats);
     m_lesson = lessonIn(snapshot);
     m_past.reset();
     if (snapshot.past && snapshot.view)

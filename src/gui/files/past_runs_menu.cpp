@@ -23,7 +23,7 @@ void PastRunsMenu::fill()
     m_menu->clear();
     int number = 1;
     for (const PastRun &run : m_opener->book().pastRuns(kMost)) {
-        QString words = RunOpener::wordsOf(run);
+        QString words = pastRunWords(run);
         words.replace(u'&', QStringLiteral("&&"));
         QAction *action = m_menu->addAction(
             number < 10 ? QStringLiteral("&%1  %2").arg(number).arg(words) : words);

@@ -1,12 +1,10 @@
 #pragma once
 
+#include <utility>
+
 #include "gui/files/run_book.h"
-#include "gui/widgets/message_bar.h"
-#include "input/run_link.h"
-#include "scenario/found_run.h"
-#include "scenario/recording.h"
-#include "scenario/script.h"
-#include "session/run_request.h"
+#include "gui/files/run_loader.h"
+#include "session/snapshot.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -14,17 +12,25 @@
 #include <functional>
 #include <memory>
 #include <optional>
-#include <utility>
 #include <vector>
 
 namespace flotilla {
 
-/// Opens runs, each in a folder of the book or where it was told to, and keeps the book of them: how a
-/// run began, and how far it has come. A run that another one replaces can be returned to.
+/// Switches the window from one run to another, and keeps each run's directory up to date. The user can return to
+/// the run that was replaced last.
+///
+/// The session gets one request at a time, and answers it with showOpened() or failed().
 class RunOpener : public QObject {
     Q_OBJECT
 
 public:
+    enum class State {
+        None,     ///< there is no run: none was requested, or the last one could not start
+        Opening,  ///< a request is on its way; snapshots still belong to the run before
+        Skipping, ///< as Opening, but snapshots belong to a run that was replaced before it was shown
+        Open,
+        Stopped, ///< the run has failed, and is still shown
+    };
     struct Begin {
         QString file;       ///< a scenario, a trace or a link to open; "": a plain cluster
         QString dataFolder; ///< for the first run; "": a new one in the book
@@ -43,155 +49,90 @@ public:
 
     [[nodiscard]] const RunBook &book() const { return m_book; }
     [[nodiscard]] const QString &page() const { return m_begin.page; }
-    /// Returns the name of a stored run, its size and its length.
-    [[nodiscard]] static QString wordsOf(const PastRun &past);
 
-    /// What the program was started with; offers the last run again.
+    /// Replaces the current run. Returns false, and emits told(), if the run could not be loaded.
+    bool open(Result<LoadedRun> loaded);
+    /// Opens what the program was started with, and offers the last run.
     void openFirst();
     void openPlain(int servers, std::uint64_t seed);
-    /// The run at hand anew, with so many servers: same seed, clients, timing and network.
-    void openResized(std::size_t servers);
-    void openSetup(const RunSetup &setup);
-    /// False where the file can't be read or is no scenario; told() says why.
-    /// fromPage: of a lesson, where its reader begins.
-    bool openScenario(const QString &file, std::size_t fromPage = 1);
-    /// Opens the lesson, scenario or run that a link names. False if it names none; told() says why.
-    bool openLink(const QString &link);
-    /// Returns the time that is to be shown of the run that was opened; empty for its end.
-    [[nodiscard]] std::optional<Instant> takeLook() { return std::exchange(m_look, std::nullopt); }
-    /// Returns to the run that was open before this one; nothing where canGoBack() is false.
-    void goBack();
-    [[nodiscard]] bool canGoBack() const { return !m_before.words.isEmpty(); }
-    /// A run that was found, played to its end.
-    void openFound(const FoundRun &found, const QString &title);
-    /// A trace that was read, to be looked at in place of a run.
-    void openTrace(const QString &file, std::shared_ptr<const ImportedTrace> trace,
-                   TellingPtr lesson = {});
-    /// Opens a run on other servers than the built-in ones.
-    void openStage(const StageMaker &stage, const QString &title);
-    /// As it was left, by its journal.
-    void openPast(const PastRun &run);
-    /// A plain run whose files are gone when it ends.
+    /// Opens a plain run whose files are deleted when it ends.
     void openUnkept();
-
-    /// The run at hand is about to give way to another, which has not come yet.
-    [[nodiscard]] bool isOpening() const { return m_opening; }
-    /// What the window calls the run; "": it has no name.
-    [[nodiscard]] const QString &title() const { return m_title; }
-    /// Of the run at hand, as it began.
-    [[nodiscard]] const RunSetup &setup() const { return m_setup; }
-    /// The same with the timing and the network that it has now, and all else as a run begins.
-    [[nodiscard]] RunSetup setupNow() const;
-    /// Those that the scenario which was opened brings.
-    [[nodiscard]] std::vector<RunBookmark> takeBookmarks()
+    /// Starts the current run again with so many servers: same seed, clients, timing and network.
+    void openResized(std::size_t servers);
+    void openSetup(const RunSetup &setup) { open(loadSetup(setup)); }
+    bool openScenario(const QString &file, std::size_t firstPage = 1)
     {
-        return std::exchange(m_bookmarks, {});
+        return open(loadScenario(file, firstPage));
     }
+    bool openLink(const QString &link) { return open(loadLink(link)); }
+    void openPast(const PastRun &run) { open(loadPast(run)); }
+    /// Returns to the run that was open before this one.
+    void goBack();
+    [[nodiscard]] bool canGoBack() const { return m_previous.has_value(); }
+
+    [[nodiscard]] State state() const { return m_state; }
+    [[nodiscard]] bool isOpening() const
+    {
+        return m_state == State::Opening || m_state == State::Skipping;
+    }
+    /// Returns "" if the run has no name.
+    [[nodiscard]] const QString &title() const { return m_run.title; }
+    /// Returns the setup of the run that was requested last; it has no servers before the first one.
+    [[nodiscard]] const RunSetup &setup() const { return m_run.setup; }
+    [[nodiscard]] const std::vector<RunBookmark> &bookmarks() const { return m_run.bookmarks; }
+    /// Returns the time to show of the run that has opened; empty for the usual one.
+    [[nodiscard]] std::optional<Instant> look(const Snapshot &opened) const;
     /// True if something has happened in the run and nothing of it is on the disk. A lesson can be opened again
     /// at its page, and does not count.
     [[nodiscard]] bool isOnlyInMemory() const;
-    /// Time has run since this run was opened.
-    [[nodiscard]] bool isPlayed() const { return m_played; }
 
-    /// How a run stood that gives way to another, or has to stop.
-    void showLeft(const LeftRunPtr &run);
-    /// A run is there. False: it has given way to another already, which comes next.
+    /// To be called when a run has opened. Returns false if another one has been requested meanwhile.
     bool showOpened();
-    /// The run that is told of has given way to another, which is not there yet.
-    [[nodiscard]] bool isOvertaken() const { return m_isOvertaken; }
     void showSnapshot(const Snapshot &snapshot);
-    /// True: no run could begin; else the one at hand has stopped.
+    /// To be called when a run has failed. Returns true if it could not start, and so there is none.
     bool failed(const QString &message);
-    /// For the offer at the next start.
+    /// Stores how far the run has come, for the offer at the next start.
     void note() const;
     void note(const std::vector<RunBookmark> &bookmarks);
 
 Q_SIGNALS:
-    /// The program was started with that scenario or trace.
+    /// Emitted with the scenario or trace that the program was started with.
     void fileNamed(const QString &file);
-    void openRequested(const flotilla::RunRequest &request);
+    void openRequested(const flotilla::RunSource &source);
     void titled(const QString &title);
-    /// The run at hand gives way to another: what was told of it, and looked for in it, is over.
+    /// Emitted when the current run is about to be replaced.
     void ended();
-    /// Time has run for the first time in this run.
+    /// Emitted when time runs for the first time in this run.
     void begun();
     void told(flotilla::MessageBar::Tone tone, const QString &text, const QString &actionText,
               const std::function<void()> &action);
 
 private:
-    /// A run that gave way to another, or had to stop.
-    struct Before {
-        QString words; ///< "": there was none
-        QString root;  ///< where the book keeps it; "": nowhere
-        QString title;
-        RunSetup setup;
-        std::vector<RunBookmark> bookmarks;
-        LeftRunPtr run; ///< null: only its record tells how it stood
-        // In place of a run:
-        QString traceFile;
-        std::shared_ptr<const ImportedTrace> trace;
-        StageMaker stage = {};
-    };
-    /// To be told as soon as the run is there.
-    struct News {
-        MessageBar::Tone tone = MessageBar::Tone::Offer;
-        QString text;
-        QString actionText;
-        std::function<void()> action;
+    /// A run that the session keeps.
+    struct Previous {
+        LoadedRun run;
+        QString words; ///< says so to the user
     };
 
-    void tell(MessageBar::Tone tone, const QString &text, const QString &actionText = {},
-              const std::function<void()> &action = {})
-    {
-        Q_EMIT told(tone, text, actionText, action);
-    }
-    /// Keeps the way back to the run at hand, which is about to end. False: it is not worth one, and
-    /// that to the run before it stays.
-    bool leave();
-    [[nodiscard]] bool isOnDisk() const;
-    /// Plays a script, or continues the saved run that it is. look: the time to show; empty for the usual one.
-    void openScript(Script script, std::size_t fromPage = 1, std::optional<Instant> look = {});
-    Result<Done> openLoaded(Script script, std::size_t fromPage);
-    bool openLinked(const LinkedLesson &lesson);
-    bool openLinked(const LinkedScenario &scenario);
-    bool openLinked(const LinkedRun &run);
-    void openStored(const QString &root);
-    void openLeft(const Before &before);
-    void tellNews();
+    void tell(const RunNotice &notice);
+    /// Makes the current run the one to go back to. Returns false if it is not worth keeping.
+    bool keep();
+    /// Sends the request that has waited for the last answer. Returns false if there is none.
+    bool requestWaiting();
     void name(const QString &title);
-    void resume(const PastRun &past);
-    void request(RunRequest run, const QString &root = {});
-    void beginUnkept(RunRequest run);
-    void begin(RunRequest run);
-    /// False: nothing else was asked for meanwhile.
-    bool beginNext();
+    [[nodiscard]] RunDirectory directory() const { return RunDirectory(m_run.source.journalFolder); }
+    [[nodiscard]] bool isOnDisk() const;
+    [[nodiscard]] bool isLesson() const;
 
     RunBook m_book;
     Begin m_begin;
-    RunSetup m_setup;
-    QString m_folder;           ///< of the run, with its branches'; "": it leaves nothing behind
-    Snapshot m_snapshot;        ///< the last one, without its feed
-    QElapsedTimer m_sinceNoted; ///< on the wall
-    std::vector<RunBookmark> m_bookmarks;
-    std::optional<Instant> m_look;
-    QString m_title;
-    QString m_toldTitle;                          ///< by the scenario, in its own words
-    std::shared_ptr<const ImportedTrace> m_trace; ///< in place of a run
-    std::vector<RunBookmark> m_marks;             ///< of the run at hand, as they are now
-    StageMaker m_stage;                           ///< null: the built-in servers
-    Before m_before;
-    LeftRunPtr m_stopped;       ///< told before it is told that the run has stopped
-    bool m_awaitsLeft = false;  ///< how the run before stood is about to be told
-    bool m_hasStopped = false;  ///< the run at hand, for good
-    bool m_isGoingBack = false; ///< the run that is opened was asked for by goBack()
-    News m_news;
-    bool m_inBook = false;  ///< the run was to have a folder of the book's
-    bool m_opening = false; ///< a run was asked for that is not there yet
-    bool m_played = false;
-    /// What was asked for last while another was on its way, and that one's folder and setup.
-    std::optional<RunRequest> m_next;
-    std::pair<QString, RunSetup> m_overtaken;
-    bool m_isOvertaken = false;
+    State m_state = State::None;
+    LoadedRun m_run;                       ///< requested last
+    std::optional<LoadedRun> m_superseded; ///< on its way, while m_run waits for its turn
+    std::optional<Previous> m_previous;
+    Snapshot m_snapshot;     ///< the last one, without its feed
+    bool m_isPlayed = false; ///< time has run since the run was opened
+    QElapsedTimer m_sinceNoted;
 };
 
 } // namespace flotilla

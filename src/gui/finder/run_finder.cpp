@@ -1,13 +1,10 @@
 #include "gui/finder/run_finder.h"
 
-#include "builtin/live_run.h"
 #include "explain/violation_words.h"
 #include "gui/files/run_opener.h"
 #include "gui/panels/safety_words.h"
 #include "gui/time/time_cursor.h"
-#include "player/runner.h"
 #include "schedule/broken_rules.h"
-#include "schedule/pure_engine.h"
 
 #include <QLocale>
 
@@ -84,18 +81,18 @@ void RunFinder::begin()
     m_bar->showLooking(tr("Searching for a run that violates a property …"));
     m_isAsking = m_bar->beginsHere();
     if (m_isAsking)
-        Q_EMIT stateRequested();
+        Q_EMIT checkpointRequested();
     else
         look(nullptr);
 }
 
-void RunFinder::showState(const RunStatePtr &state)
+void RunFinder::showCheckpoint(const SessionCheckpointPtr &checkpoint)
 {
     if (std::exchange(m_isAsking, false))
-        look(state);
+        look(checkpoint);
 }
 
-void RunFinder::look(const RunStatePtr &from)
+void RunFinder::look(const SessionCheckpointPtr &from)
 {
     m_from = from;
     explore::Search search;
@@ -104,7 +101,7 @@ void RunFinder::look(const RunStatePtr &from)
     search.profiles = m_bar->profiles();
     search.broken = m_broken;
     search.servers = std::clamp<std::size_t>(m_servers, 3, kMaxServers);
-    search.from = from ? from->checkpoint : nullptr;
+    search.from = from ? from->backend->engine : nullptr;
     m_search->begin(search);
 }
 
@@ -120,12 +117,10 @@ void RunFinder::open(const explore::SearchResult &result, quint64 before)
                    .arg(property, QString::fromStdString(violationWords(finding.violation)),
                         grouped(finding.turns), grouped(before))};
     const QString title = tr("%1 is violated").arg(property);
-    if (!m_from)
-        return m_opener->openFound(run, title);
-    auto from = std::make_shared<RunState>(*m_from);
-    PureEngine there(*from->checkpoint);
-    from->driver = std::make_shared<const Runner>(run.script, there);
-    Q_EMIT branchRequested({from, title, run.end});
+    if (m_from)
+        Q_EMIT branchRequested({m_from, run.script, title, run.end});
+    else
+        m_opener->open(loadFound(run, title));
 }
 
 void RunFinder::showSnapshot(const Snapshot &snapshot)

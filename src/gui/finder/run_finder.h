@@ -5,7 +5,8 @@
 #include "gui/finder/finder_bar.h"
 #include "gui/finder/run_search.h"
 #include "scenario/found_run.h"
-#include "session/run_request.h"
+#include "session/session_checkpoint.h"
+#include "session/snapshot.h"
 
 #include <QObject>
 
@@ -32,16 +33,16 @@ public:
     [[nodiscard]] bool hasFallen(const Snapshot &present) const;
 
 public Q_SLOTS:
-    /// Answers stateRequested().
-    void showState(const flotilla::RunStatePtr &state);
+    /// Answers checkpointRequested().
+    void showCheckpoint(const flotilla::SessionCheckpointPtr &checkpoint);
 
 Q_SIGNALS:
-    void stateRequested();
-    void branchRequested(const flotilla::PlayedBranch &branch);
+    void checkpointRequested();
+    void branchRequested(const flotilla::ScriptedBranch &branch);
     void speedRequested(double speed);
 
 private:
-    void look(const RunStatePtr &from);
+    void look(const SessionCheckpointPtr &from);
     void open(const explore::SearchResult &result, quint64 before);
     void watch();
     void forget();
@@ -53,7 +54,7 @@ private:
     RuleSet m_broken;
     std::size_t m_servers = 5;
     std::uint64_t m_nextSeed = 1;
-    RunStatePtr m_from; ///< the run that is searched on from; null: runs that begin anew
+    SessionCheckpointPtr m_from; ///< the run that is searched on from; null: runs that begin anew
     bool m_isAsking = false;
     struct Found {
         Instant begin;

@@ -126,10 +126,10 @@ void DiskPanel::beginRun()
 
 void DiskPanel::showSnapshot(const Snapshot &snapshot)
 {
-    m_hasFiles = snapshot.parts.files;
+    m_hasFiles = snapshot.can.files;
     if (!snapshot.view || (m_hasFiles && snapshot.ledgerFile.isEmpty())) {
         beginRun();
-        if (snapshot.view && !snapshot.parts.repeats)
+        if (snapshot.view && !snapshot.can.repeats)
             m_note->setText(tr("The servers of this run have no SQLite files."));
         return;
     }

@@ -190,7 +190,7 @@ Inspection inspectionOf(const Snapshot &snapshot, const ServerView &server)
                                                       ? ServerPhrases::tr("itself")
                                                   : server.leader ? nameOf(view, *server.leader)
                                                                   : ServerPhrases::tr("none"));
-    if (!snapshot.parts.proxies) { // etcd has no sessions, and does not report its timers
+    if (!snapshot.can.isRealTime()) { // etcd has no sessions, and does not report its timers
         tellSessions(maker, server);
         tellTime(maker, snapshot, server);
     }

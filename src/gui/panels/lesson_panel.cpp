@@ -130,15 +130,15 @@ void LessonPanel::beginRun()
 void LessonPanel::showSnapshot(const Snapshot &snapshot)
 {
     const bool isFirst = !m_snapshot.view;
-    const bool isNews = isFirst || snapshot.telling != m_snapshot.telling
+    const bool isNews = isFirst || snapshot.lesson != m_snapshot.lesson
                         || snapshot.branches != m_snapshot.branches
                         || snapshot.playing != m_snapshot.playing
                         || snapshot.past != m_snapshot.past;
     const int branch = snapshot.branches ? snapshot.branches->current : 1;
-    const bool isTold = snapshot.telling && !snapshot.telling->pages.empty();
-    const bool isTurned = isTold && m_telling != snapshot.telling;
+    const bool isTold = snapshot.lesson && !snapshot.lesson->pages.empty();
+    const bool isTurned = isTold && m_telling != snapshot.lesson;
     if (isTold) {
-        m_telling = snapshot.telling;
+        m_telling = snapshot.lesson;
         m_branch = branch;
     } else if (!snapshot.branches || branch == m_branch || !snapshot.branches->find(m_branch)) {
         m_telling.reset(); // another run, and no way back
@@ -148,7 +148,7 @@ void LessonPanel::showSnapshot(const Snapshot &snapshot)
     if (isTurned) {
         m_turnedTo = m_telling->pages.size() - 1;
         if (snapshot.traceFile.isEmpty()) // else all pages are there before they are read
-            keepProgress(*m_telling);
+            keepProgress(*m_telling, !m_snapshot.can.isRealTime());
     }
     if (isTold && isFirst)
         m_ui->stack->setCurrentWidget(m_ui->lesson);
@@ -169,7 +169,7 @@ std::size_t LessonPanel::pageNow() const
 
 LessonPanel::Next LessonPanel::next() const
 {
-    if (m_telling != m_snapshot.telling)
+    if (m_telling != m_snapshot.lesson)
         return Next::Return;
     if (m_snapshot.past || pageNow() + 1 < m_telling->pages.size())
         return Next::Turn;
@@ -177,7 +177,7 @@ LessonPanel::Next LessonPanel::next() const
         return Next::Restart;
     if (m_telling->isOver)
         return lessonAfter(m_telling->file).isEmpty() ? Next::Shelf : Next::NextLesson;
-    if (m_telling->waits == Telling::Waits::Task)
+    if (m_telling->waits == LessonState::Waits::Task)
         return Next::Nothing;
     return m_snapshot.playing ? Next::Skip : Next::GoOn;
 }
@@ -228,9 +228,9 @@ void LessonPanel::goNext()
 void LessonPanel::turnTo(std::size_t page)
 {
     m_turnedTo = page;
-    const Telling::Page &to = m_telling->pages[page];
+    const LessonState::Page &to = m_telling->pages[page];
     if (page + 1 == m_telling->pageCount)
-        keepProgress(*m_telling);
+        keepProgress(*m_telling, !m_snapshot.can.isRealTime());
     if (page + 1 == m_telling->pages.size())
         Q_EMIT instantRequested(Instant::never()); // the present
     else if (m_snapshot.timeline.lastUpTo(to.at) == to.moment)
@@ -267,7 +267,7 @@ void LessonPanel::showPage()
 /// What the page asks for, or what keeps the lesson from going on.
 void LessonPanel::showTask()
 {
-    const Telling::Page &page = m_telling->pages[pageNow()];
+    const LessonState::Page &page = m_telling->pages[pageNow()];
     const Next leads = next();
     QString caption = page.isDone ? tr("✓ Done") : tr("Your turn");
     QString words = lessonText(page.task);

@@ -76,7 +76,7 @@ private:
     void pointAt(const QStringList &looks);
 
     std::unique_ptr<Ui::LessonPanel> m_ui;
-    TellingPtr m_telling;       ///< null: no lesson is open
+    LessonStatePtr m_telling;       ///< null: no lesson is open
     int m_branch = 1;           ///< that it is told on
     Snapshot m_snapshot;        ///< the last one, without its feed
     std::size_t m_turnedTo = 0; ///< of pages that were told at one moment, the one to be shown

@@ -53,7 +53,7 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
     if (!snapshot.view)
         return beginRun();
     const bool isTrace = !snapshot.traceFile.isEmpty();
-    const EngineParts::Safety safety = snapshot.parts.safety;
+    const Capabilities::Safety safety = snapshot.can.safety;
     const RuleSet broken = brokenIn(snapshot.options);
     const quint64 before = std::exchange(m_first, {}).value(0).seq;
     QList<Claim> lines;
@@ -85,8 +85,8 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
             ++fallen;
             continue;
         }
-        const bool isChecked = safety == EngineParts::Safety::All
-                               || (safety == EngineParts::Safety::Servers
+        const bool isChecked = safety == Capabilities::Safety::All
+                               || (safety == Capabilities::Safety::Servers
                                    && std::string_view(words.property) != "Linearizability");
         if (line.standing == Claim::Standing::Holds && !isChecked) {
             line.standing = Claim::Standing::NotWatched;
@@ -126,7 +126,7 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
                 : tr("%1 properties are violated. Click one to see the event.").arg(fallen));
     else if (isTrace)
         m_summary->setText(tr("This is a trace. The panel shows the violations that it records."));
-    else if (safety == EngineParts::Safety::None)
+    else if (safety == Capabilities::Safety::None)
         m_summary->setText(tr("Nothing is checked, because messages and logs are not known."));
     else
         m_summary->setText(

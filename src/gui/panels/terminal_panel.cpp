@@ -1,7 +1,6 @@
 #include "gui/panels/terminal_panel.h"
 
 #include "gui/words.h"
-#include "session/stage.h"
 
 #include <QClipboard>
 #include <QGridLayout>
@@ -96,9 +95,7 @@ void TerminalPanel::showMarks()
     int place = 0;
     for (const Instant at : m_marks) {
         words = tr("Mark %1 at %2").arg(place + 1).arg(clockText(at));
-        m_back->menu()->addAction(words, this, [this, place] {
-            Q_EMIT stageCalled([place](Stage &stage) { stage.goBackToMark(place); });
-        });
+        m_back->menu()->addAction(words, this, [this, place] { Q_EMIT markChosen(place); });
         ++place;
     }
     if (!words.isEmpty())
@@ -115,7 +112,7 @@ void TerminalPanel::send()
     const QString line = m_input->text();
     m_input->clear();
     print(QStringLiteral("> ") + line);
-    Q_EMIT stageCalled([line](Stage &stage) { stage.type(line); });
+    Q_EMIT backendRequested(request::Type{line});
 }
 
 } // namespace flotilla

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "backend/backend_request.h"
 #include "gui/panel.h"
-#include "session/run_request.h"
 
 class QLineEdit;
 class QPlainTextEdit;
@@ -23,7 +23,9 @@ public:
     void print(const QString &text);
 
 Q_SIGNALS:
-    void stageCalled(const flotilla::StageCall &call);
+    void backendRequested(const flotilla::BackendRequest &request);
+    /// Emitted with the place in Snapshot::marks to go back to.
+    void markChosen(int mark);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

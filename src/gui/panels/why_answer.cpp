@@ -256,7 +256,7 @@ WhyAnswer answerWhy(const Snapshot &snapshot, const WhyHit &question)
         std::visit([&](const auto &of) { answering.answer(of); }, question);
     WhyAnswer answer = answering.finish();
     if (!std::all_of(answer.remedies.begin(), answer.remedies.end(),
-                     [&](const Remedy &remedy) { return snapshot.parts.takes(remedy.action); })) {
+                     [&](const Remedy &remedy) { return snapshot.can.takes(remedy.action); })) {
         answer.remedies.clear();
         answer.remedyTitle.clear();
     }

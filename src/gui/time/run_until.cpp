@@ -3,7 +3,7 @@
 #include "gui/time/time_cursor.h"
 #include "gui/time/until_bar.h"
 #include "gui/words.h"
-#include "player/aim.h"
+#include "player/stop_condition.h"
 
 #include <utility>
 
@@ -52,17 +52,17 @@ void RunUntil::begin(const QString &condition)
     if (!m_seen.view)
         return;
     m_search.cancel();
-    const auto aim = aimOf(condition, namesNow(*m_seen.view));
-    if (!aim) {
-        m_bar->showProblem(QString::fromStdString(aim.error().message));
+    const auto stop = StopCondition::parse(condition, namesNow(*m_seen.view));
+    if (!stop) {
+        m_bar->showProblem(QString::fromStdString(stop.error().message));
         return;
     }
     m_bar->keep(condition);
-    m_aim = *aim;
-    if (!m_cursor->isPast() || !m_aim->held)
+    m_stop = *stop;
+    if (!m_cursor->isPast() || !m_stop.appliesToHistory)
         return runOn();
     m_from = m_seen.view->now;
-    m_search.begin(m_seen.timeline, m_cursor->moment(), m_aim);
+    m_search.begin(m_seen.timeline, m_cursor->moment(), m_stop);
     m_bar->showProgress(tr("Searching the history"), 0);
     Q_EMIT searching();
 }
@@ -81,7 +81,7 @@ void RunUntil::runOn()
 {
     Q_EMIT searching();
     m_cursor->toPresent();
-    Q_EMIT runToRequested({RunGoal::Kind::Condition, {}, m_aim});
+    Q_EMIT runToRequested(m_stop);
 }
 
 void RunUntil::finish(quint64 moment)
@@ -96,20 +96,18 @@ void RunUntil::show(const Snapshot &seen)
     m_seen = seen;
     m_seen.feed.clear();
     (*m_commands)[CommandId::RunUntil]->setEnabled(seen.view != nullptr);
-    const bool runs = seen.view && seen.goal && seen.goal->aim;
+    const bool runs = seen.view && seen.stop && seen.stop->isMet;
     if (std::exchange(m_runs, runs) && !runs)
         m_bar->showHint(); // what came of it is told by others
     if (!runs)
         return;
-    const Duration gone = seen.view->now - seen.goalSince;
+    const Duration gone = seen.view->now - seen.stopSince;
     m_bar->showProgress(tr("%1 of virtual time searched").arg(clockText(Instant{gone.micros})),
-                        partOf(gone, seen.goal->aim->within));
+                        partOf(gone, seen.stop->within));
 }
 
-void RunUntil::showReached(const RunGoal &goal, Instant at, Duration after)
+void RunUntil::showReached(Instant at, Duration after)
 {
-    if (!goal.aim)
-        return;
     m_runs = false; // so that the next snapshot leaves it
     tellHolds(at, after);
 }

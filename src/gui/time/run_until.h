@@ -2,7 +2,7 @@
 
 #include "gui/commands.h"
 #include "gui/time/time_search.h"
-#include "player/pace.h"
+#include "player/stop_condition.h"
 #include "session/snapshot.h"
 
 #include <QObject>
@@ -26,11 +26,11 @@ public:
 
     void beginRun();
     void show(const Snapshot &seen);
-    void showReached(const RunGoal &goal, Instant at, Duration after);
+    void showReached(Instant at, Duration after);
     [[nodiscard]] bool isSearching() const { return m_search.isActive(); }
 
 Q_SIGNALS:
-    void runToRequested(const flotilla::RunGoal &goal);
+    void runToRequested(const flotilla::StopCondition &goal);
     /// A search of the recording has begun or ended.
     void searching();
 
@@ -45,7 +45,7 @@ private:
     TimeCursor *m_cursor;
     UntilBar *m_bar;
     TimeSearch m_search;
-    std::shared_ptr<const Aim> m_aim; ///< the last one
+    StopCondition m_stop; ///< the last one
     Instant m_from;                   ///< where the search began
     Snapshot m_seen;                  ///< the last one
     bool m_runs = false;              ///< the servers run to it

@@ -45,7 +45,7 @@ void SideBySide::show(const Snapshot &seen)
     m_view = seen.view;
     m_timeline = seen.timeline;
     m_branches = seen.branches;
-    m_repeats = seen.parts.repeats;
+    m_repeats = seen.can.repeats;
     if (seen.branches && seen.branches->current != m_lived) {
         // What was lived before is what one wants to see beside what came of it.
         m_other = std::exchange(m_lived, seen.branches->current);

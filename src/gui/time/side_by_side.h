@@ -48,7 +48,7 @@ private:
     Timeline m_timeline;                       ///< of the branch that is lived
     BranchesPtr m_branches;
     std::optional<BranchFacts> m_file; ///< the other run; empty: a branch is shown
-    bool m_repeats = true;             ///< as in EngineParts
+    bool m_repeats = true;             ///< as in Capabilities
     int m_lived = 0; ///< id of the branch that is lived
     int m_other = 0; ///< of the one beside it; 0: none was asked for
 };

@@ -11,17 +11,17 @@ namespace flotilla {
 namespace {
 
 struct Goal {
-    RunGoal::Kind kind;
+    StopCondition::Kind kind;
     CommandId forth;
     CommandId back;
     Marks marks; ///< none: it is what happens at the chosen server
 };
 constexpr Goal kGoals[] = {
-    {RunGoal::Kind::Message, CommandId::RunToMessage, CommandId::BackToMessage, Mark::Message},
-    {RunGoal::Kind::Election, CommandId::RunToElection, CommandId::BackToElection,
+    {StopCondition::Kind::Message, CommandId::RunToMessage, CommandId::BackToMessage, Mark::Message},
+    {StopCondition::Kind::Election, CommandId::RunToElection, CommandId::BackToElection,
      Mark::Election | Mark::Leader},
-    {RunGoal::Kind::Commit, CommandId::RunToCommit, CommandId::BackToCommit, Mark::Commit},
-    {RunGoal::Kind::Endpoint, CommandId::RunToChosen, CommandId::BackToChosen, {}},
+    {StopCondition::Kind::Commit, CommandId::RunToCommit, CommandId::BackToCommit, Mark::Commit},
+    {StopCondition::Kind::Endpoint, CommandId::RunToChosen, CommandId::BackToChosen, {}},
 };
 
 } // namespace
@@ -61,9 +61,9 @@ void TimeCommands::playPause()
 }
 
 /// What was recorded comes first; only behind its end the servers go on.
-void TimeCommands::runTo(RunGoal::Kind kind, Marks marks)
+void TimeCommands::runTo(StopCondition::Kind kind, Marks marks)
 {
-    RunGoal goal{kind, {}};
+    StopCondition goal{kind, {}};
     bool wasRecorded = false;
     if (!marks.empty()) {
         wasRecorded = m_cursor->stepForth(marks);

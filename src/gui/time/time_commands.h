@@ -31,12 +31,12 @@ Q_SIGNALS:
     void playRequested();
     void pauseRequested();
     void stepRequested();
-    void runToRequested(const flotilla::RunGoal &goal);
+    void runToRequested(const flotilla::StopCondition &goal);
 
 private:
     void playPause();
     /// marks: of what is meant; none: whatever happens at the chosen server.
-    void runTo(RunGoal::Kind kind, Marks marks);
+    void runTo(StopCondition::Kind kind, Marks marks);
     void backTo(Marks marks);
     [[nodiscard]] QAction &on(CommandId command) const { return *(*m_commands)[command]; }
 

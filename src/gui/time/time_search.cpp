@@ -19,11 +19,11 @@ TimeSearch::TimeSearch(QObject *parent) : QObject(parent), m_timer(this)
     connect(&m_timer, &QTimer::timeout, this, &TimeSearch::goOn);
 }
 
-void TimeSearch::begin(const Timeline &timeline, std::uint64_t from, std::shared_ptr<const Aim> aim)
+void TimeSearch::begin(const Timeline &timeline, std::uint64_t from, StopCondition stop)
 {
     m_timeline = timeline;
     m_next = from;
-    m_aim = std::move(aim);
+    m_stop = std::move(stop);
     m_timer.start();
 }
 
@@ -37,7 +37,7 @@ void TimeSearch::goOn()
                            [&](const Moment &moment, const ClusterView &view) {
                                m_next = moment.number + 1;
                                at = moment.at;
-                               if (m_aim->held(m_timeline, moment, view))
+                               if (m_stop.isMet(stateOf(m_timeline, moment, view)))
                                    found = moment.number;
                                return !found && work.nsecsElapsed() < kWorkNanos;
                            });

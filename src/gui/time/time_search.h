@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/timeline.h"
-#include "player/pace.h"
+#include "player/stop_condition.h"
 
 #include <QObject>
 #include <QTimer>
@@ -20,7 +20,7 @@ public:
     explicit TimeSearch(QObject *parent = nullptr);
 
     /// from: the first moment that is looked at. aim: one that a recording tells of.
-    void begin(const Timeline &timeline, std::uint64_t from, std::shared_ptr<const Aim> aim);
+    void begin(const Timeline &timeline, std::uint64_t from, StopCondition stop);
     void cancel() { m_timer.stop(); }
     [[nodiscard]] bool isActive() const { return m_timer.isActive(); }
 
@@ -36,7 +36,7 @@ private:
 
     Timeline m_timeline;
     std::uint64_t m_next = 0;
-    std::shared_ptr<const Aim> m_aim;
+    StopCondition m_stop;
     QTimer m_timer;
 };
 

@@ -116,8 +116,8 @@ void TransportBar::show(const Snapshot &snapshot)
     m_ui->stepButton->setAccessibleDescription(snapshot.nextEvent.isEmpty()
                                                    ? tr("No event is scheduled")
                                                    : tr("Next: %1").arg(snapshot.nextEvent));
-    m_ui->clockCaption->setText(snapshot.parts.repeats ? tr("virtual time") : tr("time"));
-    m_ui->speedSlider->setEnabled(snapshot.parts.paces);
+    m_ui->clockCaption->setText(snapshot.can.repeats ? tr("virtual time") : tr("time"));
+    m_ui->speedSlider->setEnabled(snapshot.can.clock != Capabilities::Clock::Wall);
     m_ui->speedSlider->setSpeed(snapshot.speed);
     showSpeed(snapshot.speed, snapshot.effectiveSpeed);
     showClients(*snapshot.view);

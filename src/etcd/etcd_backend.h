@@ -1,0 +1,58 @@
+#pragma once
+
+#include <utility>
+
+#include "backend/backend.h"
+#include "etcd/etcd_history.h"
+#include "etcd/etcd_terminal.h"
+
+namespace flotilla {
+
+/// Real etcd members on this computer.
+///
+/// RunSource::settings: "program" (QString). Without a script also "heartbeat", "electionTimeout", "delay" (all in
+/// microseconds) and "preVote" (bool). ClusterOptions::dataFolder keeps the members' files.
+class EtcdBackend final : public Backend, private TraceSink {
+    Q_OBJECT
+
+public:
+    [[nodiscard]] static Result<std::unique_ptr<Backend>> make(const RunSource &source);
+    EtcdBackend(EtcdOptions options, const RunSetup &setup, bool isInteractive);
+
+    Result<Done> start() override;
+    Result<ActionResult> apply(const Action &action) override;
+    Result<Done> run(Instant until) override;
+    Result<bool> step(Instant before) override;
+    [[nodiscard]] ClusterState state() const override;
+    [[nodiscard]] Timeline timeline() override;
+    void report(BackendReport &report) override;
+    [[nodiscard]] Phase phase() const override;
+    void setSpeed(double speed) override;
+    void suspend() override { setSpeed(0); }
+    Result<Done> handle(const BackendRequest &request) override;
+    [[nodiscard]] Result<BackendCheckpointPtr> checkpoint(std::optional<RunPlace> earlier) override;
+    Result<Done> restore(const BackendCheckpoint &checkpoint) override;
+
+private:
+    void begin(const TraceHeader &header) override;
+    void take(const Event &event, const Names &names) override { m_history->take(event, names); }
+    void connectCluster();
+    void finishStart();
+
+    EtcdOptions m_options;
+    bool m_isInteractive;
+    std::vector<Action> m_clients; ///< add the clients, at the start and after each restore()
+    std::vector<Action> m_links;   ///< cut links, at the start
+    std::unique_ptr<EtcdCluster> m_cluster;
+    std::optional<EtcdHistory> m_history; ///< empty unless the run is interactive and has started
+    EtcdTerminal m_terminal;
+    int m_branches = 0;
+    int m_marks = 0;
+    double m_speed = 1;
+    bool m_hasStarted = false;
+    bool m_hasRun = false;
+    bool m_hasStepped = false;   ///< which has stopped the clock
+    bool m_isIncomplete = false; ///< an event is missing in the trace, and that was logged
+};
+
+} // namespace flotilla

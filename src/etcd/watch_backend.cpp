@@ -1,0 +1,223 @@
+#include "etcd/watch_backend.h"
+
+#include "backend/run_source.h"
+
+#include <QTime>
+
+#include <algorithm>
+#include <limits>
+
+namespace flotilla {
+
+namespace {
+
+constexpr std::size_t kMostChanges = 10'000;
+
+/// Returns 0, which is not drawn, for an index that is too large for the timeline.
+Index shownIndex(std::uint64_t index)
+{
+    return {index <= std::numeric_limits<std::int32_t>::max() ? static_cast<std::uint32_t>(index)
+                                                              : 0};
+}
+
+} // namespace
+
+Result<std::unique_ptr<Backend>> WatchBackend::make(const RunSource &source)
+{
+    const auto setting = [&](const char *key) {
+        return source.settings.value(QLatin1StringView(key)).toString().trimmed();
+    };
+    const auto refusal = [](const QString &why) {
+        return Error{why.toStdString(), Fault::BadInput};
+    };
+    const CertificateFiles files{setting("authority"), setting("certificate"), setting("key")};
+    if (setting("endpoints").isEmpty())
+        return refusal(source.script()
+                           ? tr("A scenario cannot watch a cluster. Use File > Watch an etcd "
+                                "cluster, or flotilla-cli watch.")
+                           : tr("Enter at least one address, such as https://HOST:2379."));
+    if (files.certificate.isEmpty() != files.key.isEmpty())
+        return refusal(tr("A client certificate needs its key. Choose both files."));
+    const auto security = readCertificates(files);
+    if (!security)
+        return security.error();
+    const auto urls = readEndpoints(setting("endpoints"),
+                                    !files.authority.isEmpty() || !files.certificate.isEmpty());
+    if (!urls)
+        return urls.error();
+    if (urls->size() > static_cast<qsizetype>(kMaxServers))
+        return refusal(tr("The window shows at most %1 members.").arg(kMaxServers));
+    return {std::make_unique<WatchBackend>(*urls, *security)};
+}
+
+WatchBackend::WatchBackend(const QList<QUrl> &endpoints, const QSslConfiguration &security)
+    : Backend({.clock = Capabilities::Clock::Wall,
+               .safety = Capabilities::Safety::None,
+               .takes = [](const Action &) { return false; }}),
+      m_watch(endpoints, security), m_options(static_cast<std::size_t>(endpoints.size()))
+{
+    for (const QUrl &endpoint : endpoints) {
+        ServerView server;
+        server.id = Names::serverId(m_view.servers.size());
+        server.name = 'S' + std::to_string(server.id.value + 1);
+        server.isPolled = true;
+        m_names.servers.push_back(server.name);
+        m_view.voters.insert(server.id);
+        m_view.servers.push_back(server);
+        m_feed.push_back({0,
+                          {},
+                          server.id,
+                          {},
+                          FeedKind::Election,
+                          server.name,
+                          tr("is %1").arg(endpoint.authority()).toStdString()});
+    }
+    connect(&m_watch, &ClusterWatch::answered, this, &WatchBackend::update);
+}
+
+Result<Done> WatchBackend::start()
+{
+    m_watch.start();
+    m_newLines = m_feed.size();
+    return Done{};
+}
+
+void WatchBackend::setSpeed(double speed)
+{
+    if (speed == 0)
+        m_watch.stop();
+    else if (!m_watch.isRunning())
+        m_watch.start();
+}
+
+Result<ActionResult> WatchBackend::apply(const Action &)
+{
+    return Error{tr("Flotilla only watches this cluster, and never changes it.").toStdString()};
+}
+
+void WatchBackend::update()
+{
+    for (const ServerView &server : m_view.servers) {
+        const ClusterWatch::Watched &member = m_watch.members()[server.id.value];
+        if (member.status)
+            m_ids[member.status->id] = server.id;
+        else if (member.failure.isEmpty())
+            return;
+    }
+    if (!m_recorder)
+        return begin();
+    m_view.now = {m_clock.nsecsElapsed() / 1000};
+    for (const ServerView &server : m_view.servers)
+        if (const ServerView now = viewOf(server); !(now == server))
+            record(now);
+    Q_EMIT changed();
+}
+
+void WatchBackend::begin()
+{
+    if (!m_watch.isRunning())
+        return;
+    if (m_ids.empty()) {
+        m_watch.stop();
+        const ClusterWatch::Watched &first = m_watch.members().front();
+        return Q_EMIT failed(
+            tr("no member replied (%1: %2). Check the addresses and the certificates.")
+                .arg(first.endpoint.authority(), first.failure));
+    }
+    m_clock.start();
+    for (ServerView &server : m_view.servers) {
+        server = viewOf(server);
+        list(server);
+    }
+    m_recorder.emplace(m_view.voters);
+    m_recorder->begin(facts(), {});
+    Q_EMIT started();
+}
+
+std::optional<NodeId> WatchBackend::memberOf(std::uint64_t id) const
+{
+    const auto found = m_ids.find(id);
+    return found == m_ids.end() ? std::nullopt : std::optional(found->second);
+}
+
+ServerView WatchBackend::viewOf(ServerView server) const
+{
+    const auto &told = m_watch.members()[server.id.value].status;
+    if (std::exchange(server.up, told.has_value()) && !told)
+        server.downSince = m_view.now;
+    if (!told)
+        return server;
+    Status &status = server.status = {};
+    status.currentTerm = {told->term};
+    status.role = told->role;
+    status.votedFor = memberOf(told->vote);
+    status.commitIndex = shownIndex(told->commit);
+    status.lastApplied = shownIndex(told->applied);
+    server.leader = memberOf(told->lead);
+    for (const auto &[id, match] : told->match)
+        if (const auto peer = memberOf(id); peer && *peer != server.id) {
+            status.peers.insert(*peer);
+            status.matchIndex[peer->value] = shownIndex(match);
+        }
+    return server;
+}
+
+void WatchBackend::record(const ServerView &now)
+{
+    const ServerView before = std::exchange(m_view.servers[now.id.value], now);
+    const bool isNewRole = before.status.role != now.status.role
+                           || before.status.currentTerm != now.status.currentTerm;
+    ++m_seq;
+    if (isNewRole || before.up != now.up || before.status.votedFor != now.status.votedFor)
+        list(now);
+    if (isNewRole && now.status.role == Role::Leader)
+        m_recorder->noted(now.id, NoteBecameLeader{});
+    else if (isNewRole && now.status.role == Role::Candidate)
+        m_recorder->noted(now.id, NoteTimeout{});
+    if (before.up != now.up)
+        return m_recorder->acted(facts());
+    m_recorder->turn(now, false, 0, m_view.now);
+    m_recorder->endTurn(m_seq);
+}
+
+/// With the time of day, for a comparison with the members' own output.
+void WatchBackend::list(const ServerView &server)
+{
+    const Status &status = server.status;
+    QString words = (status.role == Role::Leader      ? tr("leads term %1")
+                     : status.role == Role::Follower  ? tr("is a follower in term %1")
+                     : status.role == Role::Candidate ? tr("is a candidate in term %1")
+                                                      : tr("is a pre-candidate in term %1"))
+                        .arg(status.currentTerm.value);
+    if (!server.up)
+        words = m_watch.members()[server.id.value].failure;
+    else if (status.votedFor && status.votedFor != server.id)
+        words = tr("%1, and voted for %2")
+                    .arg(words, QString::fromStdString(m_names.of(*status.votedFor)));
+    words += QStringLiteral(" (%1)").arg(QTime::currentTime().toString());
+    m_feed.push_back({m_seq, m_view.now, server.id, status.currentTerm,
+                      server.up ? FeedKind::Election : FeedKind::Fault, server.name,
+                      words.toStdString()});
+    if (m_feed.size() > kMostChanges)
+        m_feed.pop_front();
+    m_newLines = std::min(m_newLines + 1, m_feed.size());
+}
+
+RunFacts WatchBackend::facts() const
+{
+    return {m_view.now,     m_seq,        0,         m_names, m_view.servers,
+            m_view.clients, m_view.links, m_options, {}};
+}
+
+void WatchBackend::report(BackendReport &report)
+{
+    Backend::report(report);
+    report.feed.assign(m_feed.end() - static_cast<std::ptrdiff_t>(std::exchange(m_newLines, 0)),
+                       m_feed.end());
+    report.turns = report.timeline.end();
+    report.engineWords = m_watch.isRunning()
+                             ? tr("Read only: one status request per second to each member")
+                             : tr("Paused: no requests are sent, and changes are missed");
+}
+
+} // namespace flotilla

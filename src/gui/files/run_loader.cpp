@@ -1,0 +1,217 @@
+#include "gui/files/run_loader.h"
+
+#include "explain/violation_words.h"
+#include "gui/files/lesson_shelf.h"
+#include "gui/files/run_book.h"
+#include "gui/words.h"
+#include "input/run_link.h"
+#include "input/trace_file.h"
+#include "scenario/parser.h"
+#include "session/backend_list.h"
+#include "text/plain_text.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFileInfo>
+#include <QLocale>
+#include <QSettings>
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+struct RunLoader {
+    Q_DECLARE_TR_FUNCTIONS(RunLoader)
+};
+
+/// Returns the name of a stored run; for one without a name, the day and hour at which it was last played.
+QString pastRunTitle(const PastRun &past)
+{
+    if (!past.title.isEmpty())
+        return past.title;
+    return past.lastPlayed.isValid()
+               ? RunLoader::tr("Run of %1")
+                     .arg(QLocale().toString(past.lastPlayed, QLocale::ShortFormat))
+               : QFileInfo(past.root).fileName();
+}
+
+/// Returns the run that a scenario is, if it has only actions and ends with the time that the run had reached.
+std::optional<RunRecord> savedRunIn(const Script &script)
+{
+    const bool endsInTime =
+        !script.statements.empty()
+        && (std::holds_alternative<line::At>(script.statements.back().what)
+            || std::holds_alternative<line::Step>(script.statements.back().what));
+    auto run = endsInTime ? recordOf(script) : Error{{}, Fault::BadInput};
+    if (!run || run->end == RunPlace{})
+        return std::nullopt;
+    return *std::move(run);
+}
+
+Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::size_t firstPage,
+                             std::optional<Instant> look)
+{
+    LoadedRun run{RunSource::of(script, firstPage, look.value_or(Instant{})), script.setup};
+    run.title = title;
+    run.bookmarks = bookmarksOf(script);
+    const bool isBuiltIn = run.source.engine == kBuiltInEngine;
+    if (auto saved = isBuiltIn ? savedRunIn(script) : std::nullopt) {
+        const Instant at = std::min(look.value_or(saved->end.at), saved->end.at);
+        if (at < saved->end.at)
+            run.look = at;
+        run.setup = saved->begun;
+        run.source.run = RecordedRun{*std::move(saved)};
+        run.notice = {
+            MessageBar::Tone::Note,
+            RunLoader::tr("The run is open at %1, as it was saved. Press Home to see its start.")
+                .arg(clockText(at))};
+        return run;
+    }
+    if (!isBuiltIn || isOnShelf(script.fileName))
+        run.storage = LoadedRun::Storage::AsGiven;
+    QSettings settings;
+    settings.beginGroup(run.source.engine);
+    for (const QString &key : settings.childKeys())
+        run.source.settings[key] = settings.value(key);
+    if (const auto checked = checkSource(run.source); !checked)
+        return checked.error();
+    return run;
+}
+
+Error linkError(const QString &why)
+{
+    return {why.toStdString(), Fault::BadInput};
+}
+
+Result<LoadedRun> loadLinked(const LinkedLesson &lesson)
+{
+    const QList<ShelfLesson> lessons = shelfLessons();
+    if (lesson.number > lessons.size())
+        return linkError(RunLoader::tr("The link names lesson %1, but there are %2 lessons.")
+                             .arg(lesson.number)
+                             .arg(lessons.size()));
+    return loadScenario(lessons[lesson.number - 1].file, static_cast<std::size_t>(lesson.page));
+}
+
+Result<LoadedRun> loadLinked(const LinkedScenario &scenario)
+{
+    const QDir folder(QStringLiteral(":/flotilla/scenarios"));
+    const QString file = scenario.name + QStringLiteral(".flotilla");
+    if (!folder.entryList().contains(file))
+        return linkError(
+            RunLoader::tr("The link names the scenario “%1”, which this version does not have.")
+                .arg(scenario.name.left(80)));
+    return loadParsed(*loadScript(folder.filePath(file)), scenario.name, 1, scenario.at);
+}
+
+/// A link may come from anybody, so it must neither start programs nor read files.
+Result<LoadedRun> loadLinked(const LinkedRun &run)
+{
+    const QString title = RunLoader::tr("Run from a link");
+    const auto script = parseScript(title, run.scenario.toUtf8());
+    if (!script)
+        return script.error();
+    if (const QString engine = RunSource::of(*script).engine; engine != kBuiltInEngine)
+        return linkError(RunLoader::tr("The link asks for the engine “%1”. A link can use the "
+                                       "built-in servers only; ask its author for the file.")
+                             .arg(engine.left(80)));
+    return loadParsed(*script, title, 1, run.at);
+}
+
+} // namespace
+
+LoadedRun loadSetup(const RunSetup &setup)
+{
+    return {{NewRun{setup}}, setup};
+}
+
+Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage)
+{
+    const auto script = loadScript(file);
+    if (!script)
+        return script.error();
+    const QFileInfo info(file);
+    return loadParsed(*script, file.startsWith(u':') ? info.completeBaseName() : info.fileName(),
+                      std::max<std::size_t>(firstPage, 1), {});
+}
+
+Result<LoadedRun> loadLink(const QString &link)
+{
+    const auto target = targetOf(link);
+    if (!target)
+        return target.error();
+    return std::visit([](const auto &what) { return loadLinked(what); }, *target);
+}
+
+LoadedRun loadFound(const FoundRun &found, const QString &title)
+{
+    return {RunSource::of(found.script, 0, found.end), found.script.setup,
+            LoadedRun::Storage::NewFolder, title};
+}
+
+LoadedRun loadReadTrace(const QString &file, const std::shared_ptr<const ImportedTrace> &trace)
+{
+    LoadedRun run{{TraceRun{file, trace}, kFileEngine},
+                  plainSetup(trace->header.servers.size(), trace->header.seed),
+                  LoadedRun::Storage::AsGiven,
+                  QFileInfo(file).fileName()};
+    if (!trace->violations.empty() && isRecordingFile(file)) {
+        const Violation &first = trace->violations.front();
+        run.look = first.at;
+        run.notice = {MessageBar::Tone::Problem,
+                      QString::fromStdString(plainText(violationWords(first)))};
+    }
+    return run;
+}
+
+LoadedRun loadServerFiles(const PastRun &past)
+{
+    LoadedRun run = loadSetup(past.setup);
+    run.storage = LoadedRun::Storage::AsGiven;
+    run.source.journalFolder = past.root;
+    run.source.options.dataFolder = past.folder;
+    run.source.options.resume = true;
+    run.source.options.guessesServers = past.guessesServers;
+    return run;
+}
+
+LoadedRun loadPast(const PastRun &past)
+{
+    const RunDirectory directory(past.root);
+    LoadedRun run = loadServerFiles(past);
+    run.title = pastRunTitle(past);
+    run.bookmarks = past.bookmarks;
+    auto journal = directory.readJournal();
+    if (!journal) {
+        run.notice = {MessageBar::Tone::Problem,
+                      RunLoader::tr("A new run starts with the data that the servers had saved, "
+                                    "because the record of this run cannot be used: %1")
+                          .arg(QString::fromStdString(journal.error().message))};
+        return run;
+    }
+    run.setup = journal->run.begun;
+    run.source.options = {past.root};
+    run.source.run = RecordedRun{std::move(journal->run), directory.readBranches(),
+                                 journal->isOfEarlierRaft ? past.folder : QString()};
+    if (journal->endIsMissing)
+        run.notice = {MessageBar::Tone::Note,
+                      RunLoader::tr("The last events were not written completely, so the run ends "
+                                    "a little earlier.")};
+    return run;
+}
+
+QString runExtent(std::size_t servers, Instant end)
+{
+    return servers == 1 ? RunLoader::tr("1 server, %1").arg(clockText(end))
+                        : RunLoader::tr("%1 servers, %2").arg(servers).arg(clockText(end));
+}
+
+QString pastRunWords(const PastRun &past)
+{
+    return RunLoader::tr("%1 (%2)").arg(pastRunTitle(past),
+                                        runExtent(past.setup.servers.size(), past.end));
+}
+
+} // namespace flotilla

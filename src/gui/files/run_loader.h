@@ -1,0 +1,58 @@
+#pragma once
+
+#include <utility>
+
+#include "backend/run_source.h"
+#include "gui/widgets/message_bar.h"
+#include "scenario/found_run.h"
+#include "storage/run_directory.h"
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+namespace flotilla {
+
+/// A message that is shown when a run has opened.
+struct RunNotice {
+    MessageBar::Tone tone = MessageBar::Tone::Offer;
+    QString text = {};
+    QString actionText = {};
+    std::function<void()> action = {};
+};
+
+/// A run that is ready to be opened, with what the window shows about it.
+struct LoadedRun {
+    enum class Storage {
+        NewFolder, ///< RunOpener chooses a folder
+        AsGiven,   ///< the source has the folders, or the run has none
+    };
+
+    RunSource source;
+    RunSetup setup; ///< at the start of the run
+    Storage storage = Storage::NewFolder;
+    QString title = {};
+    std::vector<RunBookmark> bookmarks = {};
+    std::optional<Instant> look = {}; ///< the time to show; empty for the usual one
+    RunNotice notice = {};
+};
+
+[[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);
+/// Loads a scenario, a lesson or a saved run. firstPage: where the reader of a lesson begins, from 1.
+[[nodiscard]] Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage);
+/// Loads the lesson, scenario or run that a link names.
+[[nodiscard]] Result<LoadedRun> loadLink(const QString &link);
+[[nodiscard]] LoadedRun loadFound(const FoundRun &found, const QString &title);
+[[nodiscard]] LoadedRun loadReadTrace(const QString &file,
+                                      const std::shared_ptr<const ImportedTrace> &trace);
+/// Loads a stored run as it was left. If its journal cannot be used, this is loadServerFiles().
+[[nodiscard]] LoadedRun loadPast(const PastRun &past);
+/// Returns a new run whose servers start with their files of a stored run.
+[[nodiscard]] LoadedRun loadServerFiles(const PastRun &past);
+
+/// Returns the size and the length of a run: "5 servers, 1.284 310 s".
+[[nodiscard]] QString runExtent(std::size_t servers, Instant end);
+/// Returns the name of a stored run, its size and its length.
+[[nodiscard]] QString pastRunWords(const PastRun &past);
+
+} // namespace flotilla

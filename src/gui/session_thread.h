@@ -1,0 +1,33 @@
+#pragma once
+
+#include <utility>
+
+#include "session/session.h"
+
+#include <QThread>
+
+namespace flotilla {
+
+class MainWindow;
+
+/// Runs a Session on its own thread. Only queued calls and values pass between it and the window, so that neither
+/// waits for the other.
+class SessionThread {
+public:
+    SessionThread();
+    /// Ends the run, and waits until its threads, sockets and files are closed.
+    ~SessionThread();
+    SessionThread(const SessionThread &) = delete;
+    SessionThread &operator=(const SessionThread &) = delete;
+
+    /// Connects the window's requests to the session, and the session's signals to the window.
+    void serve(MainWindow &window);
+    /// Returns the session, for connections.
+    [[nodiscard]] const Session *session() const { return m_session; }
+
+private:
+    QThread m_thread;
+    Session *m_session; ///< lives and is deleted on the thread
+};
+
+} // namespace flotilla

@@ -1,0 +1,240 @@
+#include "session/drive.h"
+
+#include "player/runner.h"
+#include "text/json_writer.h"
+#include "trace/trace_writer.h"
+
+#include <QStringDecoder>
+
+#include <algorithm>
+
+namespace flotilla {
+
+std::string Drive::answer(const QByteArray &bytes)
+{
+    const QByteArray text = m_input.decode(bytes);
+    if (m_input.isUtf8())
+        return answerLine(text);
+    // The byte of LF stands in other characters of UTF-16 too: its lines end elsewhere.
+    m_rest += text;
+    std::string answers;
+    for (qsizetype end = m_rest.indexOf('\n'); end >= 0; end = m_rest.indexOf('\n')) {
+        const std::string one = answerLine(m_rest.first(end));
+        m_rest.remove(0, end + 1);
+        answers += (answers.empty() || one.empty() ? "" : "\n") + one;
+    }
+    return answers;
+}
+
+std::string Drive::answerLine(QByteArrayView raw)
+{
+    ++m_number;
+    if (raw.endsWith('\n'))
+        raw.chop(1);
+    if (raw.endsWith('\r'))
+        raw.chop(1);
+    const std::string where = "stdin:" + std::to_string(m_number) + ":1: ";
+    if (raw.size() > kMaxDriveLine)
+        return refuse({where + "the line is too long: a line has at most "
+                           + std::to_string(kMaxDriveLine) + " bytes",
+                       Fault::BadInput});
+    QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
+    const QString text = decoder.decode(raw);
+    if (decoder.hasError())
+        return refuse({where + "this line is not UTF-8; send UTF-8", Fault::BadInput});
+
+    if (m_run)
+        m_parser.setNames(m_run->state().names); // others may have added some
+    const Names before = m_parser.names();
+    const auto statement = read(text);
+    if (!statement)
+        return refuse(statement.error());
+    if (!*statement)
+        return {};
+    const std::string answered = play(**statement);
+    const bool isCreation =
+        m_run && m_parser.names() != before && m_parser.names() != m_run->state().names;
+    if (isCreation)
+        m_parser.setNames(before); // it was refused: there is no such endpoint
+    return answered;
+}
+
+/// As in a file (parseScript), `cluster 3` means three servers, unless a line uses that name before the run
+/// begins: `cluster 3 voters=3`.
+Result<std::optional<Statement>> Drive::read(const QString &text)
+{
+    auto statement = m_parser.read(text, m_number);
+    if (m_run || statement) {
+        if (!m_run)
+            m_setUp << text;
+        return statement;
+    }
+    if (!m_parser.hasDoubtfulName())
+        return statement;
+    Parser literal(QStringLiteral("stdin"), Naming::AsWritten);
+    std::vector<Statement> waiting;
+    for (const QString &line : m_setUp)
+        if (auto again = literal.read(line, 0); again && *again)
+            if (std::holds_alternative<line::Do>((**again).what))
+                waiting.push_back(*std::move(*again));
+    auto asWritten = literal.read(text, m_number);
+    if (!asWritten || !literal.usesDoubtfulName())
+        return statement;
+    m_parser = std::move(literal);
+    m_waiting = std::move(waiting);
+    return asWritten;
+}
+
+Result<Done> Drive::begin(const QString &setUpLine)
+{
+    const auto statement = read(setUpLine);
+    if (!statement)
+        return statement.error();
+    m_parser.endSetUp();
+    return start();
+}
+
+std::string Drive::play(const Statement &statement)
+{
+    if (std::holds_alternative<line::End>(statement.what)) {
+        const std::string refused = finish();
+        return refused.empty() ? done() : refused;
+    }
+    if (const auto *engine = std::get_if<line::UseEngine>(&statement.what);
+        engine && engine->name != kBuiltInEngine)
+        return refuse({"drive plays on the built-in servers only; leave out this line, or put the "
+                       "scenario into a file for flotilla-cli run"});
+    if (!m_run && !m_parser.hasBegun()) {
+        if (std::holds_alternative<line::Do>(statement.what))
+            m_waiting.push_back(statement);
+        return done();
+    }
+    if (const auto started = start(); !started)
+        return refuse(started.error());
+    const auto played = m_session.execute(statement);
+    if (!played)
+        return refuse(played.error());
+    const auto *asked = std::get_if<line::Query>(&statement.what);
+    const ServerView *leader =
+        asked && asked->leader ? findLeader(m_run->state(), *asked->leader) : nullptr;
+    if (asked && asked->leader && !leader)
+        return refuse({"there is no leader; write \"run until leader\" first"});
+    return done([&](std::string &out) {
+        if (asked)
+            query(out, leader ? std::optional(leader->id) : asked->server);
+        if (played->index)
+            JsonWriter(out).field("index", played->index->value);
+        if (played->term)
+            JsonWriter(out).field("term", played->term->value);
+    });
+}
+
+Result<Done> Drive::start()
+{
+    if (!m_run) {
+        if (m_broken)
+            return Error{"there is no run, because it could not be started", Fault::Environment};
+        const Script setup{QStringLiteral("stdin"), m_parser.setup(), m_parser.hasPresets(), {}};
+        if (auto started = m_session.start(m_makeSource(setup)); !started) {
+            m_broken = true;
+            return started;
+        }
+        m_run = m_session.backend();
+    }
+    for (const Statement &statement : std::exchange(m_waiting, {}))
+        if (const auto played = m_session.execute(statement); !played)
+            return played.error();
+    return Done{};
+}
+
+std::string Drive::finish()
+{
+    const std::string last =
+        m_rest.isEmpty() ? std::string() : answerLine(std::exchange(m_rest, {}));
+    if (std::exchange(m_ended, true) || m_run || !m_parser.names().servers.size())
+        return last;
+    const auto started = start();
+    if (started)
+        return last;
+    return (last.empty() ? "" : last + "\n") + refuse(started.error());
+}
+
+int Drive::exitCode() const
+{
+    if (m_run && !m_run->state().violations.empty())
+        return flotilla::exitCode(Ending::Violated);
+    return m_broken ? flotilla::exitCode(Ending::Broken) : 0;
+}
+
+std::string Drive::newViolations()
+{
+    std::string text;
+    if (!m_run)
+        return text;
+    const auto violations = m_run->state().violations;
+    for (; m_violationsSeen < violations.size(); ++m_violationsSeen)
+        text +=
+            (text.empty() ? "" : "; ") + violationText(violations[m_violationsSeen]).toStdString();
+    return text;
+}
+
+std::string Drive::refuse(const Error &error)
+{
+    if (error.fault == Fault::Environment)
+        m_broken = true;
+    const std::string unsafe = newViolations();
+    std::string out;
+    JsonWriter json(out);
+    json.object([&] {
+        json.field("ok", false).field("t", m_run ? m_run->state().now.micros : 0);
+        json.field("error", unsafe.empty() ? error.message : error.message + "; " + unsafe);
+    });
+    return out;
+}
+
+std::string Drive::done(const std::function<void(std::string &)> &writeMore)
+{
+    const std::string unsafe = newViolations();
+    std::string out;
+    JsonWriter json(out);
+    json.object([&] {
+        json.field("ok", unsafe.empty()).field("t", m_run ? m_run->state().now.micros : 0);
+        if (!unsafe.empty())
+            json.field("error", unsafe);
+        if (writeMore)
+            writeMore(out);
+    });
+    return out;
+}
+
+void Drive::query(std::string &out, std::optional<NodeId> wanted) const
+{
+    const ClusterState state = m_run->state();
+    JsonWriter json(out);
+    const auto writeServer = [&](const ServerView &server) {
+        const Log &log = server.log;
+        json.field("up", server.up).key("st");
+        appendStatus(out, server.status, state.names);
+        json.key("log").array([&] {
+            for (Index at = log.firstIndex(); log.has(at); at = at.next())
+                appendEntry(out, log.at(at), state.names);
+        });
+        json.key("applied").array([&] {
+            for (Index at = log.firstIndex();
+                 server.up && at <= server.status.lastApplied && log.has(at); at = at.next())
+                json.object(
+                    [&] { json.field("index", at.value).field("value", log.at(at).value()); });
+        });
+    };
+    json.key("nodes").object([&] {
+        for (const ServerView &server : state.servers)
+            if (!wanted || *wanted == server.id)
+                json.key(server.name).object([&] { writeServer(server); });
+    });
+    json.field("sent", state.sentCount).key("inflight").array([&] {
+        for (const MessageView &message : state.inFlight())
+            appendMessage(out, message.id, *message.message, state.names);
+    });
+}
+
+} // namespace flotilla

@@ -1,0 +1,74 @@
+#pragma once
+
+#include "core/result.h"
+#include "input/text_input.h"
+#include "scenario/parser.h"
+#include "scenario/script.h"
+#include "session/session.h"
+
+#include <QByteArray>
+#include <QStringList>
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace flotilla {
+
+/// A line that is longer is refused unread.
+inline constexpr qsizetype kMaxDriveLine = 4 * 1024 * 1024;
+
+/// The scenario language as a dialogue: a line in, a line of JSON out.
+///
+/// The run is started by the first line that needs one; what has been said of the set-up and of
+/// the network until then is done first.
+class Drive {
+public:
+    /// Returns the run for a script that has only a setup.
+    using SourceMaker = std::function<RunSource(Script)>;
+
+    Drive(Session &session, SourceMaker makeSource)
+        : m_parser(QStringLiteral("stdin")), m_session(session), m_makeSource(std::move(makeSource))
+    {
+    }
+
+    /// Takes a line with its end, in UTF-8 or UTF-16. Returns the answer without its line end; "" for a
+    /// blank line, a comment, and a line that is not whole yet.
+    [[nodiscard]] std::string answer(const QByteArray &line);
+    /// Says how the run begins, before the first line, and begins it.
+    [[nodiscard]] Result<Done> begin(const QString &setUpLine);
+    /// The end of the dialogue: a run that was only set up is started, so that its trace begins.
+    [[nodiscard]] std::string finish();
+
+    [[nodiscard]] bool ended() const { return m_ended; }
+    /// 0; 3 where a safety property was violated, 4 where the environment broke.
+    [[nodiscard]] int exitCode() const;
+
+private:
+    std::string answerLine(QByteArrayView line);
+    std::string refuse(const Error &error);
+    /// writeMore: adds the fields that follow "ok", "t" and "error".
+    std::string done(const std::function<void(std::string &)> &writeMore = {});
+    std::string play(const Statement &statement);
+    [[nodiscard]] Result<std::optional<Statement>> read(const QString &text);
+    Result<Done> start();
+    /// wanted: one server; nothing: all.
+    void query(std::string &out, std::optional<NodeId> wanted) const;
+    [[nodiscard]] std::string newViolations();
+
+    TextInput m_input;
+    QByteArray m_rest; ///< of text in UTF-16, a line without its end
+    Parser m_parser;
+    Session &m_session;
+    SourceMaker m_makeSource;
+    const Backend *m_run = nullptr; ///< null until the run has started
+    std::vector<Statement> m_waiting; ///< what is to be done when the engine has started
+    QStringList m_setUp;              ///< the lines that were read until then
+    int m_number = 0;
+    std::size_t m_violationsSeen = 0;
+    bool m_broken = false;
+    bool m_ended = false;
+};
+
+} // namespace flotilla

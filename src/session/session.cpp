@@ -1,0 +1,392 @@
+#include "session/session.h"
+
+#include "session/backend_list.h"
+#include "session/session_run.h"
+
+#include <QEventLoop>
+#include <QPointer>
+
+#include <algorithm>
+#include <chrono>
+
+namespace flotilla {
+
+namespace {
+
+constexpr std::chrono::milliseconds kWindowFrame{16};
+/// Without a window, frames serve clients. The network's least latency is of this order.
+constexpr std::chrono::milliseconds kServiceFrame{5};
+/// How often a script looks at a back end in real time.
+constexpr std::chrono::milliseconds kScriptPoll{2};
+
+/// Returns the actions of a stored run, all of which can be undone.
+std::vector<UserAction> undoable(std::size_t count)
+{
+    std::vector<UserAction> actions(count);
+    for (std::size_t i = 0; i < count; ++i)
+        actions[i].place = i;
+    return actions;
+}
+
+} // namespace
+
+Session::Session(QObject *parent) : QObject(parent), m_frames(new QTimer(this))
+{
+    m_frames->setTimerType(Qt::PreciseTimer);
+    connect(m_frames, &QTimer::timeout, this, [this] {
+        if (!backend())
+            m_frames->stop();
+        else if (!m_isBusy)
+            withRun([this](SessionRun &run) { frame(run); });
+    });
+}
+
+Session::~Session() = default;
+
+void Session::post(std::function<void()> call)
+{
+    m_waiting.push_back(std::move(call));
+    if (std::exchange(m_isBusy, true))
+        return;
+    while (!m_waiting.empty()) {
+        const auto next = std::move(m_waiting.front());
+        m_waiting.pop_front();
+        next();
+    }
+    m_isBusy = false;
+}
+
+Backend *Session::backend() const
+{
+    const bool isThere = m_run && m_run->backend->phase() != Backend::Phase::Starting;
+    return isThere ? m_run->backend.get() : nullptr;
+}
+
+void Session::withRun(Request request)
+{
+    post([this, request = std::move(request)] {
+        if (backend())
+            request(*m_run);
+        update();
+    });
+}
+
+void Session::open(const RunSource &source)
+{
+    post([this, source] {
+        if (const auto started = start(source); !started)
+            Q_EMIT failed(QString::fromStdString(started.error().message));
+    });
+}
+
+Result<Done> Session::start(const RunSource &source)
+{
+    leaveRun(); // its folder is free for the next one
+    auto run = makeRun(source);
+    if (!run)
+        return run.error();
+    m_run = *std::move(run);
+    m_frames->setInterval(m_run->isInteractive ? kWindowFrame : kServiceFrame);
+    m_next = Next::Opened;
+    if (auto started = m_run->backend->start(); !started) {
+        m_run.reset();
+        return started;
+    }
+    if (backend())
+        beginRun(*m_run);
+    update();
+    return Done{};
+}
+
+void Session::leaveRun()
+{
+    setPlaying(false);
+    m_frames->stop();
+    if (m_run && !m_run->token.expired()) {
+        m_run->backend->suspend();
+        m_kept.push_back(std::move(m_run));
+    }
+    m_run.reset();
+    std::erase_if(m_kept, [](const auto &run) { return run->token.expired(); });
+}
+
+Result<std::unique_ptr<SessionRun>> Session::makeRun(const RunSource &source)
+{
+    if (std::holds_alternative<KeptRun>(source.run)) {
+        const auto kept = std::ranges::find_if(
+            m_kept, [&](const auto &run) { return run->token.lock() == source.token; });
+        if (kept == m_kept.end())
+            return Error{tr("That run was not on the disk, and its state is lost.").toStdString()};
+        auto run = std::move(*kept);
+        m_kept.erase(kept);
+        return run;
+    }
+    auto made = makeBackend(source);
+    if (!made)
+        return made.error();
+    auto run = std::make_unique<SessionRun>();
+    run->backend = *std::move(made);
+    run->token = source.token;
+    run->isInteractive = source.isInteractive;
+    run->isRecorded = std::holds_alternative<RecordedRun>(source.run);
+    if (const auto *plan = std::get_if<NewRun>(&source.run))
+        run->plan = *plan;
+    for (TraceSink *sink : m_sinks)
+        run->backend->addSink(sink);
+    if (source.isInteractive) {
+        run->backend->addSink(&run->counter);
+        run->backend->addSink(&run->interest);
+    }
+    connectTo(run->backend.get());
+    return run;
+}
+
+void Session::connectTo(Backend *backend)
+{
+    const auto isCurrent = [this, known = QPointer(backend)] {
+        return m_run && m_run->backend.get() == known;
+    };
+    // Most signals are handled after the current request, so that they follow its snapshot.
+    const auto later = [=, this]<typename... Values>(void (Backend::*signal)(Values...),
+                                                     auto slot) {
+        connect(backend, signal, this, [=, this](Values... values) {
+            post([=, this] {
+                if (isCurrent())
+                    std::invoke(slot, this, values...);
+            });
+        });
+    };
+    later(&Backend::warned, &Session::refused);
+    later(&Backend::staysDown, &Session::staysDown);
+    later(&Backend::printed, &Session::printed);
+    later(&Backend::saved, &Session::saved);
+    later(&Backend::recorded, &Session::recorded);
+    later(&Backend::failed, &Session::failed);
+    later(&Backend::started, [](Session *session) {
+        session->beginRun(*session->m_run);
+        session->update();
+    });
+    connect(backend, &Backend::logged, this, &Session::logged);
+    connect(backend, &Backend::rewound, this,
+            [this] { m_next = std::max(m_next, Next::Branched); });
+    connect(backend, &Backend::changed, this, [this, isCurrent] {
+        if (isCurrent() && this->backend())
+            observe(*m_run);
+    });
+}
+
+/// Called when the back end has started, or has restarted at a checkpoint.
+void Session::beginRun(SessionRun &run)
+{
+    Backend &backend = *run.backend;
+    if (std::exchange(run.isRecorded, false)) {
+        run.userActions = undoable(backend.engine()->recording().size());
+        StoredBranches stored = backend.takeStoredBranches();
+        std::map<int, SessionCheckpoint> ends;
+        for (const auto &[id, end] : stored.ends)
+            ends[id] = {end, {}, undoable(end->engine->state.place().actions)};
+        if (!ends.empty())
+            run.branches = BranchTree(std::move(stored.facts), std::move(ends));
+    }
+    storeBranches(run);
+    run.violationsSeen = backend.state().violations.size();
+    setPlaying(run.can().clock == Capabilities::Clock::Wall);
+    auto plan = std::exchange(run.plan, std::nullopt);
+    if (!plan || !plan->script)
+        return;
+    run.driver = Driver(Runner(*std::move(plan->script), backend, plan->firstPage, m_listener));
+    const Lesson *lesson = run.driver.lesson();
+    const bool showsAll = lesson && run.can().clock == Capabilities::Clock::Finished;
+    playTo(run, showsAll ? Instant::never() : plan->playTo);
+    // The first page of a lesson is there from the beginning.
+    if (lesson && lesson->state()->pageCount > 0 && lesson->state()->pages.empty()) {
+        setPlaying(m_isPlaying || run.can().isRealTime()); // in case earlier pages take time
+        check(run, run.driver.advance(backend, Instant::never()));
+        setPlaying(m_isPlaying && run.driver.script());
+    }
+}
+
+void Session::close()
+{
+    post([this] {
+        setPlaying(false);
+        m_frames->stop();
+        m_run.reset();
+        m_kept.clear();
+        Q_EMIT closed();
+    });
+}
+
+ScriptResult Session::finishScript()
+{
+    QEventLoop loop;
+    Result<Done> done = Done{};
+    connect(this, &Session::failed, &loop, [&done](const QString &why) {
+        done = Error{why.toStdString(), Fault::Environment};
+    });
+    while (done) {
+        if (Backend *started = backend()) {
+            started->setSpeed(1);
+            done = m_run->driver.advance(*started, Instant::never());
+            if (const auto ending = m_run->driver.ending())
+                return {*ending, done};
+        }
+        QTimer::singleShot(kScriptPoll, Qt::PreciseTimer, &loop, &QEventLoop::quit);
+        loop.exec();
+    }
+    return {Ending::Broken, done};
+}
+
+Result<ActionResult> Session::execute(const Statement &statement)
+{
+    Backend &backend = *m_run->backend;
+    if (!m_isPlaying)
+        backend.maintain();
+    m_run->player.begin(statement, m_run->now());
+    std::uint64_t events = kAllEvents;
+    const auto played = m_run->player.go(backend, Instant::never(), events);
+    return played ? Result<ActionResult>(m_run->player.result()) : played.error();
+}
+
+void Session::act(const Action &action)
+{
+    post([this, action] {
+        if (m_run)
+            m_run->actions.push_back(action);
+        if (backend())
+            applyActions(*m_run);
+        update();
+    });
+}
+
+void Session::applyActions(SessionRun &run)
+{
+    while (!run.actions.empty() && run.backend->phase() != Backend::Phase::Busy) {
+        const Action action = std::move(run.actions.front());
+        run.actions.pop_front();
+        const auto recorded = [&run] {
+            return run.backend->engine() ? run.backend->engine()->recording().size() : 0;
+        };
+        const UserAction undo{recorded(), std::make_shared<const Driver>(run.driver)};
+        const auto done = run.backend->apply(action);
+        if (recorded() > undo.place) // a refused action is not recorded
+            run.userActions.push_back(undo);
+        const bool isFatal =
+            !done && done.error().fault == Fault::Environment && !startsServer(action);
+        if (!done && !isFatal)
+            refuseAction(run, action, done.error());
+        // A reader who works on a task wants to see the effect.
+        const Lesson *lesson = run.driver.lesson();
+        if (done && lesson && lesson->state()->waits == LessonState::Waits::Task)
+            setPlaying(true);
+        check(run, isFatal ? Result<Done>(done.error()) : Done{});
+    }
+}
+
+void Session::refuseAction(SessionRun &run, const Action &action, const Error &error)
+{
+    const auto *restart = std::get_if<act::Restart>(&action);
+    const auto isStillDown = [&](const ServerView &server) {
+        return restart && !server.up
+               && (restart->servers.empty() || std::ranges::count(restart->servers, server.id) > 0);
+    };
+    const auto &servers = run.backend->state().servers;
+    const auto down = std::ranges::find_if(servers, isStillDown);
+    if (down == servers.end() || !run.can().takes(act::Rebuild{})
+        || run.backend->phase() == Backend::Phase::Broken)
+        return refuse(error);
+    Q_EMIT staysDown(down->id, QString::fromStdString(down->name),
+                     QString::fromStdString(error.message));
+}
+
+void Session::refuse(const Error &error)
+{
+    Q_EMIT refused(QString::fromStdString(error.message));
+}
+
+void Session::request(const BackendRequest &request)
+{
+    post([this, request] {
+        if (!m_run)
+            return;
+        if (!backend())
+            return Q_EMIT refused(tr("The members are starting. Try again in a moment."));
+        if (const auto done = m_run->backend->handle(request); !done)
+            refuse(done.error());
+        if (!m_isPlaying) // else the next frame follows soon
+            update();
+    });
+}
+
+void Session::update()
+{
+    if (!backend())
+        return;
+    SessionRun &run = *m_run;
+    const bool isPolled = run.can().clock == Capabilities::Clock::Wall; // frames follow its changes
+    if (!(m_isPlaying && !isPolled) && run.backend->phase() != Backend::Phase::Busy)
+        m_frames->stop();
+    else if (!m_frames->isActive())
+        m_frames->start();
+    if (!run.isInteractive)
+        return;
+    run.backend->setSpeed(currentSpeed(run));
+    const Next next = std::exchange(m_next, Next::Update);
+    if (next == Next::Update)
+        return offerSnapshot();
+    m_isShown = m_isStale = false;
+    if (next == Next::Opened)
+        Q_EMIT opened(snapshot());
+    else
+        Q_EMIT branched(snapshot());
+}
+
+void Session::shown()
+{
+    post([this] {
+        m_isShown = true;
+        if (std::exchange(m_isStale, false) && backend())
+            offerSnapshot();
+    });
+}
+
+void Session::offerSnapshot()
+{
+    if (std::exchange(m_isShown, false))
+        Q_EMIT snapshotTaken(snapshot());
+    else
+        m_isStale = true;
+}
+
+Snapshot Session::snapshot()
+{
+    SessionRun &run = *m_run;
+    const bool isRealTime = run.can().isRealTime();
+    Snapshot now;
+    now.can = run.can();
+    now.timeline = run.backend->timeline();
+    run.backend->report(now);
+    now.playing = m_isPlaying;
+    now.scriptRunning = run.driver.script() != nullptr;
+    if (const Lesson *lesson = run.driver.lesson())
+        now.lesson = lesson->state();
+    now.speed = isRealTime ? run.realTimeSpeed : m_pacer.speed();
+    now.effectiveSpeed = isRealTime ? run.realTimeSpeed : m_pacer.effectiveSpeed();
+    now.following = !isRealTime && m_pacer.follows();
+    if (m_stop) {
+        now.stop = m_stop->condition;
+        now.stopSince = m_stop->since;
+    }
+    now.autopilot = run.driver.autopilot();
+    if (!run.userActions.empty()) {
+        const Engine &engine = *run.backend->engine();
+        const Action &last = engine.recording()[run.userActions.back().place].action;
+        now.lastAct = QString::fromStdString(actionText(last, engine.names()));
+    }
+    now.branches = run.branches.facts();
+    for (const SessionRun::Mark &mark : run.marks)
+        now.marks.push_back(mark.checkpoint->timeline.frontier());
+    return now;
+}
+
+} // namespace flotilla

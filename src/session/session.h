@@ -1,0 +1,182 @@
+#pragma once
+
+#include <utility>
+
+#include "backend/run_source.h"
+#include "schedule/branch_point.h"
+#include "session/pacer.h"
+#include "session/session_checkpoint.h"
+#include "session/snapshot.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <deque>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace flotilla {
+
+struct SessionRun;
+
+/// Plays a run on any back end: speed, stop condition, script, lesson, branches, and snapshots for the window.
+///
+/// A back end may run the event loop while it works. Requests that arrive meanwhile wait, and keep their order. A
+/// snapshot that the window has not shown holds back the next one, but never an event.
+class Session : public QObject {
+    Q_OBJECT
+
+public:
+    explicit Session(QObject *parent = nullptr);
+    ~Session() override;
+
+    /// Carries out a call as soon as the back end is idle; at once if it is.
+    void post(std::function<void()> call);
+    /// Adds a receiver of the events of all runs that are opened later. It must outlive the session.
+    void addSink(TraceSink *sink) { m_sinks.push_back(sink); }
+    /// Sets the function that is called with each line of a script as it begins.
+    void setScriptListener(Runner::Listener listener) { m_listener = std::move(listener); }
+
+    // These return when their work is done. Call them while the back end is idle, or through post().
+
+    /// Replaces the current run by a new one, which is paused. A real-time back end may still be starting.
+    Result<Done> start(const RunSource &source);
+    /// Plays the run's script to its end, as fast as possible.
+    [[nodiscard]] ScriptResult finishScript();
+    /// Plays one line of a scenario in virtual time.
+    Result<ActionResult> execute(const Statement &statement);
+    /// Returns nullptr if there is no run, or while it is starting.
+    [[nodiscard]] Backend *backend() const;
+
+    // These are requests. Signals bring their results.
+
+    /// As start(). Emits opened() or failed().
+    void open(const RunSource &source);
+    /// Ends all runs, and emits closed().
+    void close();
+    void play();
+    void pause();
+    void step();
+    /// Sets the run's time per wall-clock time, from 1/1000 to infinity. Real time is at most 1.
+    void setSpeed(double speed);
+    /// Lets idle time pass quickly.
+    void setFollowing(bool follows);
+    /// Plays as fast as possible until the condition is met. Emits reached() or refused().
+    void runTo(const StopCondition &stop);
+    /// Pauses a run to a stop condition.
+    void cancel();
+    void setAutopilot(const Autopilot &autopilot);
+    /// Solves the current task of a lesson.
+    void help();
+    void act(const Action &action);
+    void request(const BackendRequest &request);
+    /// Confirms that the window has shown the last snapshot.
+    void shown();
+
+    /// Starts a branch without the user's last action.
+    void undo();
+    /// Starts a branch with an action at a point of the history. The script does not continue there.
+    void branchAt(const BranchPoint &point, const Action &action);
+    /// Emits checkpointTaken() with the current state.
+    void takeCheckpoint();
+    void playBranch(const ScriptedBranch &branch);
+    void goToBranch(int id);
+    /// Deletes a branch, and all that started from it.
+    void removeBranch(int id);
+    void nameBranch(int id, const QString &name);
+    void keepMark();
+    /// Starts a branch at one of Snapshot::marks.
+    void goBackToMark(int mark);
+
+Q_SIGNALS:
+    void opened(const flotilla::Snapshot &snapshot);
+    /// Emitted when another branch is live. Its events are listed from the beginning.
+    void branched(const flotilla::Snapshot &snapshot);
+    void snapshotTaken(const flotilla::Snapshot &snapshot);
+    /// Emitted when a StopCondition::Kind::Condition is met, so much of the run's time after it was set.
+    void reached(flotilla::Instant at, flotilla::Duration after);
+    void checkpointTaken(const flotilla::SessionCheckpointPtr &checkpoint);
+    /// Emitted if a request cannot be carried out, and for warnings of the back end.
+    void refused(const QString &message);
+    /// Emitted if the run cannot start or continue.
+    void failed(const QString &message);
+    void closed();
+    // As in Backend:
+    void logged(const QString &line, bool isError);
+    void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
+    void printed(const QString &text);
+    void saved(const QString &file);
+    void recorded(const flotilla::RunRecord &run);
+
+private:
+    /// The signal that brings the next snapshot.
+    enum class Next { Update, Branched, Opened };
+    struct ActiveStop {
+        StopCondition condition;
+        Instant since;
+        std::uint64_t countBefore = 0;
+        bool isMet = false;
+    };
+    using Request = std::function<void(SessionRun &)>;
+
+    // session.cpp
+    /// Posts a request for the current run, and update() after it. Without a run, nothing is called.
+    void withRun(Request request);
+    void leaveRun();
+    [[nodiscard]] Result<std::unique_ptr<SessionRun>> makeRun(const RunSource &source);
+    void connectTo(Backend *backend);
+    void beginRun(SessionRun &run);
+    void applyActions(SessionRun &run);
+    void refuseAction(SessionRun &run, const Action &action, const Error &error);
+    void refuse(const Error &error);
+    /// Gives the back end its speed, starts or stops the frames, and sends a snapshot.
+    void update();
+    void offerSnapshot();
+    [[nodiscard]] Snapshot snapshot();
+
+    // session_time.cpp
+    /// Returns false, and says why, if the run's time cannot pass.
+    [[nodiscard]] bool canPlay(const SessionRun &run);
+    void setPlaying(bool playing);
+    void changeSpeed(SessionRun &run, double speed);
+    [[nodiscard]] double currentSpeed(SessionRun &run) const;
+    void frame(SessionRun &run);
+    void advancePaced(SessionRun &run);
+    void advanceToStop(SessionRun &run);
+    void advanceInRealTime(SessionRun &run);
+    void playTo(SessionRun &run, Instant until);
+    void observe(SessionRun &run);
+    [[nodiscard]] static bool isMet(const SessionRun &run, const ActiveStop &stop);
+    void finishStop(SessionRun &run, Instant since, StopCondition::Kind kind);
+    /// Reacts to the result of letting time pass: errors, violations, and what a lesson asks for.
+    void check(SessionRun &run, const Result<Done> &result);
+    [[nodiscard]] bool holdsOn(SessionRun &run, const Result<Done> &result);
+
+    // session_branches.cpp
+    [[nodiscard]] static Result<SessionCheckpoint> checkpointOf(SessionRun &run,
+                                                                std::optional<RunPlace> earlier);
+    /// Continues from a checkpoint. Returns the end of the branch that was left; nothing if it has refused.
+    [[nodiscard]] std::optional<SessionCheckpoint> switchTo(SessionRun &run,
+                                                            const SessionCheckpoint &to);
+    bool beginBranch(SessionRun &run, const SessionCheckpoint &from, BranchFacts facts);
+    void refuseHistory(const SessionRun &run);
+    static void storeBranches(SessionRun &run);
+
+    std::vector<TraceSink *> m_sinks;
+    Runner::Listener m_listener;
+    std::unique_ptr<SessionRun> m_run; ///< null if there is none
+    std::vector<std::unique_ptr<SessionRun>> m_kept;
+    std::deque<std::function<void()>> m_waiting;
+    bool m_isBusy = false;
+    QTimer *m_frames; ///< runs only while there is something to do
+    Pacer m_pacer;
+    bool m_isPlaying = false;
+    std::optional<ActiveStop> m_stop; ///< only while it is playing
+    Next m_next = Next::Update;
+    bool m_isShown = true;  ///< the window has shown all snapshots
+    bool m_isStale = false; ///< the run has changed since the last one
+};
+
+} // namespace flotilla

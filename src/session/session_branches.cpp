@@ -1,0 +1,225 @@
+#include "session/session.h"
+
+#include "schedule/pure_engine.h"
+#include "session/session_run.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace flotilla {
+
+namespace {
+
+/// Applies an action in the reference simulation, so that no branch is made for one that is refused.
+Result<Done> tryOut(const Action &action, const EngineCheckpoint &checkpoint)
+{
+    PureEngine there(checkpoint);
+    auto done = there.start();
+    const std::size_t before = there.recording().size();
+    if (done)
+        if (const auto acted = there.act(action); !acted && there.recording().size() == before)
+            return acted.error();
+    return done;
+}
+
+BranchFacts branchFor(const Action &action, const Engine &engine, Instant at)
+{
+    BranchFacts facts;
+    facts.cause = QString::fromStdString(actionText(action, engine.names()));
+    facts.parting = at;
+    return facts;
+}
+
+} // namespace
+
+/// An earlier checkpoint has no script and no autopilot.
+Result<SessionCheckpoint> Session::checkpointOf(SessionRun &run, std::optional<RunPlace> earlier)
+{
+    auto state = run.backend->checkpoint(earlier);
+    if (!state)
+        return state.error();
+    SessionCheckpoint checkpoint{*std::move(state), earlier ? Driver() : run.driver};
+    std::ranges::copy_if(
+        run.userActions, std::back_inserter(checkpoint.userActions),
+        [&](const UserAction &action) { return !earlier || action.place < earlier->actions; });
+    return checkpoint;
+}
+
+void Session::storeBranches(SessionRun &run)
+{
+    if (run.isInteractive)
+        (void)run.backend->handle(request::StoreBranches{run.branches.facts()});
+}
+
+std::optional<SessionCheckpoint> Session::switchTo(SessionRun &run, const SessionCheckpoint &to)
+{
+    setPlaying(false);
+    // A branch that cannot be repeated can still be looked at.
+    auto history = std::make_shared<BackendCheckpoint>();
+    history->timeline = run.backend->timeline();
+    auto left = run.can().repeats ? checkpointOf(run, {}) : SessionCheckpoint{std::move(history)};
+    if (const auto restored = left ? run.backend->restore(*to.backend) : left.error(); !restored) {
+        refuse(restored.error());
+        return std::nullopt;
+    }
+    run.driver = to.driver;
+    run.userActions = to.userActions;
+    run.actions.clear();
+    m_next = Next::Branched;
+    return *std::move(left);
+}
+
+bool Session::beginBranch(SessionRun &run, const SessionCheckpoint &from, BranchFacts facts)
+{
+    if (run.branches.isFull()) {
+        setPlaying(false);
+        Q_EMIT refused(
+            tr("A run can have at most %1 branches. Delete a branch first.").arg(Branches::kMost));
+        return false;
+    }
+    auto left = switchTo(run, from);
+    if (!left)
+        return false;
+    run.branches.begin(*std::move(left), std::move(facts));
+    if (backend())
+        beginRun(run);
+    return true;
+}
+
+void Session::refuseHistory(const SessionRun &run)
+{
+    Q_EMIT refused(run.can().marks
+                       ? tr("This cluster cannot continue from the history. Press End to act on "
+                            "the live cluster, or go back to a mark in the panel “Terminal”.")
+                       : tr("This cluster cannot continue from the history. Press End to act on "
+                            "the live cluster."));
+}
+
+void Session::undo()
+{
+    withRun([this](SessionRun &run) {
+        if (run.userActions.empty())
+            return;
+        const Engine &engine = *run.backend->engine();
+        const UserAction last = run.userActions.back();
+        const RecordedAction &undone = engine.recording()[last.place];
+        auto before = checkpointOf(run, RunPlace{last.place, undone.at, undone.turnsFirst});
+        if (!before)
+            return refuse(before.error());
+        if (last.driver)
+            before->driver = *last.driver;
+        BranchFacts facts = branchFor(undone.action, engine, undone.at);
+        facts.isUndo = true;
+        beginBranch(run, *before, std::move(facts));
+    });
+}
+
+void Session::branchAt(const BranchPoint &point, const Action &action)
+{
+    withRun([this, point, action](SessionRun &run) {
+        if (!run.can().takes(act::Crash{})) // the back end says why
+            return act(action);
+        if (!run.can().repeats)
+            return refuseHistory(run);
+        setPlaying(false);
+        const Engine &engine = *run.backend->engine();
+        const Timeline timeline = run.backend->timeline();
+        if (point.moment < timeline.first() || point.moment >= timeline.end())
+            return; // of an earlier run
+        const auto there = checkpointOf(run, placeOf(timeline, engine.recording().size(), point));
+        if (const auto tried = there ? tryOut(action, *there->backend->engine) : there.error();
+            !tried)
+            return refuse(tried.error());
+        if (!beginBranch(run, *there, branchFor(action, engine, point.at)))
+            return;
+        run.actions.push_back(action);
+        applyActions(run);
+    });
+}
+
+void Session::takeCheckpoint()
+{
+    withRun([this](SessionRun &run) {
+        if (!run.can().repeats)
+            return refuseHistory(run);
+        auto checkpoint = checkpointOf(run, run.backend->engine()->place());
+        if (!checkpoint)
+            return refuse(checkpoint.error());
+        Q_EMIT checkpointTaken(std::make_shared<const SessionCheckpoint>(*std::move(checkpoint)));
+    });
+}
+
+void Session::playBranch(const ScriptedBranch &branch)
+{
+    withRun([this, branch](SessionRun &run) {
+        if (!run.can().repeats)
+            return refuseHistory(run);
+        BranchFacts facts;
+        facts.name = branch.name;
+        facts.parting = branch.from->backend->engine->state.place().at;
+        if (!beginBranch(run, *branch.from, std::move(facts)))
+            return;
+        run.driver = Driver(Runner(branch.script, *run.backend));
+        playTo(run, branch.playTo);
+    });
+}
+
+void Session::goToBranch(int id)
+{
+    withRun([this, id](SessionRun &run) {
+        const SessionCheckpoint *end = run.branches.left(id);
+        if (!end)
+            return;
+        if (!run.can().repeats)
+            return refuseHistory(run);
+        if (auto left = switchTo(run, *end)) {
+            run.branches.goTo(id, *std::move(left));
+            beginRun(run);
+        }
+    });
+}
+
+void Session::removeBranch(int id)
+{
+    withRun([this, id](SessionRun &run) {
+        if (!run.branches.remove(id))
+            Q_EMIT refused(tr("The current branch and the branches it started from cannot be "
+                              "deleted. Switch to another branch first."));
+        storeBranches(run);
+    });
+}
+
+void Session::nameBranch(int id, const QString &name)
+{
+    withRun([id, name](SessionRun &run) {
+        run.branches.rename(id, name);
+        storeBranches(run);
+    });
+}
+
+void Session::keepMark()
+{
+    withRun([this](SessionRun &run) {
+        run.backend->setSpeed(0); // copying takes none of the run's time
+        const auto checkpoint = run.backend->checkpoint({});
+        if (!checkpoint)
+            return refuse(checkpoint.error());
+        run.marks.push_back({*checkpoint, run.branches.current()});
+    });
+}
+
+void Session::goBackToMark(int mark)
+{
+    withRun([this, mark](SessionRun &run) {
+        if (mark < 0 || mark >= std::ssize(run.marks))
+            return;
+        const auto &[checkpoint, branch] = run.marks[static_cast<std::size_t>(mark)];
+        BranchFacts facts;
+        facts.parent = run.branches.facts()->find(branch) ? branch : 1;
+        facts.cause = tr("all members restart at mark %1").arg(mark + 1);
+        facts.parting = checkpoint->timeline.frontier();
+        beginBranch(run, {checkpoint}, std::move(facts));
+    });
+}
+
+} // namespace flotilla

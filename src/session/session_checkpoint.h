@@ -1,0 +1,36 @@
+#pragma once
+
+#include <utility>
+
+#include "backend/backend.h"
+#include "player/driver.h"
+
+#include <cstddef>
+#include <memory>
+#include <vector>
+
+namespace flotilla {
+
+/// An action that the user can undo.
+struct UserAction {
+    std::size_t place = 0;                ///< in the engine's recording
+    std::shared_ptr<const Driver> driver; ///< as it was before; null if there was none
+};
+
+/// A state that a session can continue from.
+struct SessionCheckpoint {
+    BackendCheckpointPtr backend;
+    Driver driver = {};
+    std::vector<UserAction> userActions = {};
+};
+using SessionCheckpointPtr = std::shared_ptr<const SessionCheckpoint>;
+
+/// A branch in which a script is played before it is shown.
+struct ScriptedBranch {
+    SessionCheckpointPtr from;
+    Script script;
+    QString name;
+    Instant playTo;
+};
+
+} // namespace flotilla

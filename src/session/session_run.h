@@ -1,0 +1,48 @@
+#pragma once
+
+#include <utility>
+
+#include "backend/run_source.h"
+#include "player/stop_condition.h"
+#include "session/branch_tree.h"
+#include "session/interest.h"
+
+#include <QElapsedTimer>
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace flotilla {
+
+/// The state that a Session has for one run.
+struct SessionRun {
+    struct Mark {
+        BackendCheckpointPtr checkpoint;
+        int branch = 0;
+    };
+
+    EventCounter counter;
+    Interest interest;
+    std::unique_ptr<Backend> backend; ///< sends its events to the two above
+    std::weak_ptr<const void> token;
+    bool isInteractive = true;
+    std::optional<NewRun> plan; ///< until the back end has started
+    bool isRecorded = false;    ///< its stored actions and branches have yet to be taken over
+
+    Driver driver;
+    Player player;              ///< for Session::execute()
+    std::deque<Action> actions; ///< of the user; they wait while the back end is busy
+    std::vector<UserAction> userActions;
+    BranchTree branches;
+    std::vector<Mark> marks;
+    double realTimeSpeed = 1;
+    std::size_t violationsSeen = 0;
+    QElapsedTimer sinceHeld; ///< valid while a disk error stops a run that is not interactive
+
+    [[nodiscard]] const Capabilities &can() const { return backend->can(); }
+    [[nodiscard]] Instant now() const { return backend->state().now; }
+};
+
+} // namespace flotilla

@@ -1,0 +1,309 @@
+#include "session/session.h"
+
+#include "session/session_run.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+/// How much of a frame the back end may work; the rest is for requests.
+constexpr qint64 kFrameWorkNanos = 12'000'000;
+/// How often a run that is not interactive tries a disk that has failed.
+constexpr qint64 kDiskRetryMillis = 1000;
+
+/// Returns the virtual time until the next thing worth watching, as FollowPace::take() wants it.
+Duration aheadOfInterest(const SessionRun &run)
+{
+    const Engine &engine = *run.backend->engine();
+    const Instant next = std::min(nextOfInterest(engine), run.driver.nextAction());
+    return next.isNever() ? Duration{-1} : next - engine.now();
+}
+
+} // namespace
+
+bool Session::canPlay(const SessionRun &run)
+{
+    const bool isFinished = run.can().clock == Capabilities::Clock::Finished;
+    if (isFinished)
+        Q_EMIT refused(tr("The trace ends here. Use the timeline to go back."));
+    return !isFinished;
+}
+
+void Session::setPlaying(bool playing)
+{
+    if (!playing)
+        m_stop.reset();
+    if (std::exchange(m_isPlaying, playing) != playing)
+        m_pacer.restart();
+}
+
+void Session::play()
+{
+    withRun([this](const SessionRun &run) {
+        m_stop.reset();
+        setPlaying(canPlay(run));
+    });
+}
+
+void Session::pause()
+{
+    withRun([this](const SessionRun &) { setPlaying(false); });
+}
+
+void Session::cancel()
+{
+    withRun([this](const SessionRun &) { setPlaying(m_isPlaying && !m_stop); });
+}
+
+void Session::step()
+{
+    withRun([this](SessionRun &run) {
+        if (!canPlay(run) || run.can().clock == Capabilities::Clock::Wall)
+            return;
+        setPlaying(false);
+        std::uint64_t events = 1;
+        if (!run.can().isRealTime())
+            check(run, run.driver.advance(*run.backend, Instant::never(), events));
+        else if (run.backend->phase() == Backend::Phase::Ready)
+            if (const auto stepped = run.backend->step(Instant::never()); !stepped)
+                check(run, stepped.error());
+    });
+}
+
+void Session::help()
+{
+    withRun([this](SessionRun &run) {
+        if (Runner *script = run.driver.script())
+            script->help();
+        setPlaying(canPlay(run));
+    });
+}
+
+void Session::setSpeed(double speed)
+{
+    post([this, speed] {
+        if (m_run)
+            changeSpeed(*m_run, speed);
+        else
+            m_pacer.setSpeed(speed);
+        update();
+    });
+}
+
+void Session::changeSpeed(SessionRun &run, double speed)
+{
+    if (run.can().clock == Capabilities::Clock::Slowed)
+        run.realTimeSpeed = std::min(speed, 1.0);
+    else if (!run.can().isRealTime())
+        m_pacer.setSpeed(speed);
+}
+
+double Session::currentSpeed(SessionRun &run) const
+{
+    if (!m_isPlaying || (m_stop && m_stop->isMet))
+        return 0;
+    if (!run.can().isRealTime())
+        return m_pacer.effectiveSpeed();
+    const Lesson *lesson = run.driver.lesson();
+    const bool skipsPages =
+        lesson && run.driver.script() && !lesson->isRead() && lesson->state()->pageCount > 0;
+    return m_stop || skipsPages ? 1 : run.realTimeSpeed;
+}
+
+void Session::setFollowing(bool follows)
+{
+    post([this, follows] {
+        m_pacer.setFollowing(follows);
+        update();
+    });
+}
+
+void Session::setAutopilot(const Autopilot &autopilot)
+{
+    withRun([autopilot](SessionRun &run) {
+        if (run.can().repeats)
+            run.driver.setAutopilot(autopilot, run.now());
+    });
+}
+
+void Session::runTo(const StopCondition &stop)
+{
+    withRun([this, stop](SessionRun &run) {
+        // A back end that is only polled has no events to count.
+        if (!canPlay(run) || (!stop.isMet && run.can().clock == Capabilities::Clock::Wall))
+            return;
+        m_stop = {stop, run.now(), run.counter.countOf(stop)};
+        if (isMet(run, *m_stop))
+            finishStop(run, m_stop->since, stop.kind);
+        else
+            setPlaying(true);
+    });
+}
+
+bool Session::isMet(const SessionRun &run, const ActiveStop &stop)
+{
+    const StopCondition &condition = stop.condition;
+    return stop.isMet
+           || (condition.isMet ? condition.isMet(run.backend->state())
+                               : run.counter.countOf(condition) > stop.countBefore);
+}
+
+void Session::finishStop(SessionRun &run, Instant since, StopCondition::Kind kind)
+{
+    setPlaying(false);
+    if (kind == StopCondition::Kind::Condition)
+        Q_EMIT reached(run.now(), run.now() - since);
+}
+
+void Session::frame(SessionRun &run)
+{
+    applyActions(run);
+    if (run.can().isRealTime())
+        return advanceInRealTime(run);
+    if (!m_isPlaying || (run.sinceHeld.isValid() && !run.sinceHeld.hasExpired(kDiskRetryMillis)))
+        return;
+    if (!run.sinceHeld.isValid())
+        run.backend->maintain();
+    if (m_stop)
+        advanceToStop(run);
+    else
+        advancePaced(run);
+}
+
+void Session::advancePaced(SessionRun &run)
+{
+    const bool looksAhead = m_pacer.looksAhead() && run.can().repeats;
+    m_pacer.beginFrame(looksAhead ? aheadOfInterest(run) : Duration{});
+    QElapsedTimer work;
+    work.start();
+    while (m_isPlaying && work.nsecsElapsed() < kFrameWorkNanos) {
+        const Duration slice = m_pacer.takeSlice();
+        if (slice.micros == 0)
+            return;
+        const std::uint64_t seen = run.interest.count();
+        const auto done = run.driver.advance(*run.backend, run.now() + slice);
+        if (holdsOn(run, done))
+            return;
+        check(run, done);
+        if (looksAhead && (run.interest.count() > seen || aheadOfInterest(run).micros == 0))
+            m_pacer.slowDown();
+    }
+}
+
+/// Handles one event after the other, so that the run stops right after the awaited one.
+void Session::advanceToStop(SessionRun &run)
+{
+    const ActiveStop stop = *m_stop; // a violation pauses the run, and may be what is awaited
+    const Instant deadline = stop.since + stop.condition.within;
+    QElapsedTimer work;
+    work.start();
+    while (m_stop && work.nsecsElapsed() < kFrameWorkNanos) {
+        const bool hadScript = run.driver.script() != nullptr;
+        std::uint64_t events = 1;
+        const auto done = run.driver.advance(*run.backend, deadline, events);
+        const bool isThere = done && isMet(run, stop);
+        check(run, done);
+        if (isThere)
+            return finishStop(run, stop.since, stop.condition.kind);
+        const bool mayContinue = hadScript && (!run.driver.script() || run.now() < deadline);
+        if (!m_stop || events == 0 || mayContinue)
+            continue;
+        setPlaying(false);
+        const Engine *engine = run.backend->engine();
+        Q_EMIT refused(engine && !engine->upcoming()
+                           ? tr("The condition cannot be met: no event is scheduled.")
+                           : stop.condition.whyMissed(run.backend->state()));
+    }
+}
+
+/// Events happen between the frames. A script also follows the user's steps.
+void Session::advanceInRealTime(SessionRun &run)
+{
+    const std::optional<ActiveStop> stop = m_stop;
+    const bool isThere = stop && isMet(run, *stop);
+    const Lesson *lesson = run.driver.lesson();
+    const bool isReading = lesson && lesson->state()->waits == LessonState::Waits::Reader;
+    check(run,
+          m_isPlaying || !isReading ? run.driver.advance(*run.backend, Instant::never()) : Done{});
+    if (isThere) {
+        finishStop(run, stop->since, stop->condition.kind);
+    } else if (m_stop && run.now() - m_stop->since > m_stop->condition.within) {
+        const std::string within = durationText(m_stop->condition.within);
+        setPlaying(false);
+        Q_EMIT refused(tr("It did not happen within %1.").arg(QString::fromStdString(within)));
+    }
+}
+
+/// Called after each event in real time, since a condition may be met only between two frames.
+void Session::observe(SessionRun &run)
+{
+    if (Runner *script = run.driver.script())
+        script->observe(run.backend->state());
+    if (m_stop && run.can().isRealTime() && isMet(run, *m_stop)) {
+        m_stop->isMet = true;
+        run.backend->setSpeed(0);
+    }
+    if (run.isInteractive && !m_frames->isActive())
+        m_frames->start();
+}
+
+/// Turns the pages of a lesson, but does not solve its tasks. A script that fails on the way is no news, since the
+/// user is about to look at the result.
+void Session::playTo(SessionRun &run, Instant until)
+{
+    const auto place = [&run] {
+        const Lesson *lesson = run.driver.lesson();
+        return std::pair(run.now(), lesson ? lesson->state()->pages.size() : 0);
+    };
+    while (run.now() < until && !run.can().isRealTime()) {
+        const auto before = place();
+        const auto done = run.driver.advance(*run.backend, until);
+        const bool isFatal = !done && done.error().fault == Fault::Environment;
+        check(run, isFatal ? done : Done{});
+        if (isFatal || place() == before)
+            return;
+    }
+}
+
+void Session::check(SessionRun &run, const Result<Done> &result)
+{
+    if (!result) {
+        setPlaying(false);
+        if (result.error().fault == Fault::Environment)
+            Q_EMIT failed(QString::fromStdString(result.error().message));
+        else
+            refuse(result.error());
+    }
+    const std::size_t violations = run.backend->state().violations.size();
+    if (std::exchange(run.violationsSeen, violations) < violations && run.isInteractive)
+        setPlaying(false);
+    const TimeWish wish = run.driver.lesson() ? run.driver.lesson()->takeWish() : TimeWish{};
+    if (wish.speed) {
+        changeSpeed(run, *wish.speed);
+        m_pacer.setFollowing(false); // the script knows what is worth watching
+    }
+    if (wish.stops)
+        setPlaying(false);
+}
+
+/// Without a window, time stops after a disk error until the disk works again. Returns true while it is stopped.
+bool Session::holdsOn(SessionRun &run, const Result<Done> &result)
+{
+    const bool isHeld = !run.isInteractive && !result && result.error().fault == Fault::Environment
+                        && run.backend->phase() != Backend::Phase::Broken;
+    if (isHeld && !run.sinceHeld.isValid())
+        Q_EMIT logged(QString::fromStdString("time is stopped until this is solved: "
+                                             + result.error().message),
+                      false);
+    else if (!isHeld && run.sinceHeld.isValid())
+        Q_EMIT logged(QStringLiteral("all data is written, and time continues"), false);
+    if (isHeld)
+        run.sinceHeld.start();
+    else
+        run.sinceHeld.invalidate();
+    return isHeld;
+}
+
+} // namespace flotilla
