@@ -54,6 +54,8 @@ private Q_SLOTS:
             for (const QRegularExpressionMatch &found : word.globalMatch(form.captured()))
                 wanted << found.captured();
         QVERIFY(wanted.contains(QStringLiteral("oneway")));
+        // A seed does not determine the runs of these engines; tst_backends has them.
+        m_words << QStringLiteral("etcd") << QStringLiteral("file");
         wanted.removeIf([this](const QString &each) { return m_words.contains(each); });
         QCOMPARE(wanted.join(u' '), QString());
     }
