@@ -16,7 +16,7 @@ constexpr std::size_t kMostViolationArguments = 5;
 
 /// The sentences of a kind of violation; %1 … %5 are its arguments.
 struct ViolationSentences {
-    const char *traced;               ///< has the arguments in their order
+    const char *traced = nullptr;     ///< has the arguments in their order
     std::optional<Phrase> shown = {}; ///< empty if the window shows the traced sentence
 };
 
