@@ -34,7 +34,7 @@ void add(QJsonArray &all, QAccessibleInterface *element)
 }
 
 /// Returns all visible elements of the window as JSON. Tests of the page know so where to click and what is shown.
-std::string look()
+std::string visibleElements()
 {
     QJsonArray all;
     for (QWidget *window : QApplication::topLevelWidgets()) {
@@ -48,5 +48,5 @@ std::string look()
 
 EMSCRIPTEN_BINDINGS(flotilla)
 {
-    emscripten::function("look", &look);
+    emscripten::function("look", &visibleElements);
 }
