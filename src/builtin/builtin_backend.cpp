@@ -191,7 +191,10 @@ void BuiltInBackend::report(BackendReport &report)
 {
     const Engine &servers = *engine();
     const LiveCluster &cluster = *m_servers->cluster;
-    report.view = std::make_shared<const ClusterView>(servers.view());
+    ClusterView view = servers.view();
+    if (const Timeline &timeline = report.timeline; !timeline.isEmpty())
+        view.history = timeline.at(timeline.end() - 1).history;
+    report.view = std::make_shared<const ClusterView>(std::move(view));
     report.feed = m_servers->feed.takeLines();
     report.upNext = comingOf(servers, kMostUpNext);
     if (!report.upNext.empty() && report.upNext.front().waits == Coming::Waits::No)

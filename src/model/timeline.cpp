@@ -47,7 +47,8 @@ public:
 private:
     NodeId readTurn(NodeId who, NodeId peer);
     NodeId readAction();
-    void readFlightsOfAction();
+    void readFlightsOfAction(const OpenCommands &open);
+    [[nodiscard]] ViewHistory history() const;
     /// The message that a moment is about; it is in flight no more.
     FlightState readFlightEnd(Fate fate);
     void tell(const FlightState &flight, Fate fate) const
@@ -72,6 +73,7 @@ private:
     Moment m_moment;
     std::uint64_t m_count = 0;
     Watch m_watch;
+    mutable std::shared_ptr<const Timeline> m_shared; ///< a copy of m_timeline that views keep
 };
 
 const Moment &Timeline::Reading::goOn()
@@ -89,6 +91,10 @@ const Moment &Timeline::Reading::goOn()
         const FlightState flight = readFlightEnd(Fate::Arrived);
         m_moment.marks = Mark::Message;
         m_moment.messageId = flight.id;
+        if (flight.to.isClient()) {
+            ClientState &client = m_state.clients[flight.to.value - NodeId::kFirstClient];
+            client.noteReply(flight, client.command);
+        }
         m_moment.who = readTurn(flight.to, flight.from);
         break;
     }
@@ -148,6 +154,8 @@ NodeId Timeline::Reading::readTurn(NodeId who, NodeId peer)
 
 NodeId Timeline::Reading::readAction()
 {
+    m_state.noteCommitted();
+    const OpenCommands open = m_state.openCommands();
     const std::uint8_t flags = m_in.byte();
     if (flags & kWorldChanged) {
         m_state.serverCount = m_in.byte();
@@ -161,11 +169,11 @@ NodeId Timeline::Reading::readAction()
             readClient(m_in, m_state.clients[who.value - NodeId::kFirstClient]);
     }
     if (flags & kFlightsChanged)
-        readFlightsOfAction();
+        readFlightsOfAction(open);
     return flags & kHasWho ? NodeId{m_in.byte()} : NodeId{};
 }
 
-void Timeline::Reading::readFlightsOfAction()
+void Timeline::Reading::readFlightsOfAction(const OpenCommands &open)
 {
     while (const std::uint32_t id = m_in.small()) {
         FlightState *flight = m_state.flights.find(id);
@@ -179,6 +187,8 @@ void Timeline::Reading::readFlightsOfAction()
         tell(*flight, stays                             ? Fate::UnderWay
                       : change == FlightChange::Handled ? Fate::Arrived
                                                         : Fate::Lost);
+        if (change == FlightChange::Handled)
+            m_state.noteReply(*flight, open);
         if (!stays)
             Flights::remove(*flight);
     }
@@ -268,7 +278,33 @@ ClusterView Timeline::Reading::view() const
             message.arrives = flight.arrives;
         message.doomed = flight.doomed;
     });
+    view.history = history();
     return view;
+}
+
+ViewHistory Timeline::Reading::history() const
+{
+    ViewHistory history;
+    const auto [committed, committedLine] = m_state.highestCommit();
+    if (const Log &log = line(committedLine); committed != Index{} && !log.isForgotten(committed))
+        history.committed = log.prefix(committed);
+    if (m_timeline.hasLedger()) {
+        if (!m_shared)
+            m_shared = std::make_shared<const Timeline>(m_timeline);
+        history.ledger = {m_shared, m_state.ledgerRows};
+    }
+    history.answers.resize(m_state.clientCount);
+    for (std::size_t i = 0; i < m_state.clientCount; ++i) {
+        const ClientState &client = m_state.clients[i];
+        if (client.lastCommand == 0)
+            continue;
+        const MessagePtr message = messageOf(client.lastReply);
+        const auto *reply = std::get_if<ClientReply>(&message->body);
+        const CommandPtr &asked = command(client.lastCommand);
+        if (reply && reply->outcome == Outcome::Ok && reply->op == asked->op)
+            history.answers[i] = {asked, reply->value};
+    }
+    return history;
 }
 
 const TimelineChunk &Timeline::chunk(std::uint64_t place) const

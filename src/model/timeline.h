@@ -186,6 +186,8 @@ public:
     /// after a later moment before `to`.
     void forEachStanding(std::uint64_t from, std::uint64_t to, const VisitStanding &visit) const;
 
+    /// True if leaders write their commits to leader_logs.db. Of a trace: if one of them has.
+    [[nodiscard]] bool hasLedger() const { return m_keepsLedger || m_ledger.size() > 0; }
     /// The ledger's rows right after a moment, in the order in which they were written: as they were
     /// told, not as they stand in the file.
     [[nodiscard]] std::vector<LedgerRow> ledger(std::uint64_t number) const;
@@ -224,6 +226,7 @@ private:
     Instant m_frontier;
     NodeSet m_voters;
     bool m_isPolled = false; ///< as in ServerView, of all servers
+    bool m_keepsLedger = false;
     std::size_t m_bytes = 0;
     /// What is shared by all moments takes, of m_bytes.
     struct Shared {

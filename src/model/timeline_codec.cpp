@@ -549,6 +549,8 @@ void writeState(ByteWriter &out, const State &state)
     out.number(state.lastId);
     out.number(state.links);
     out.number(state.ledgerRows);
+    out.number(state.committed.value);
+    out.number(state.committedLine);
     out.byte(state.serverCount);
     out.byte(state.clientCount);
     for (std::size_t i = 0; i < state.serverCount; ++i) {
@@ -557,7 +559,12 @@ void writeState(ByteWriter &out, const State &state)
     }
     for (std::size_t i = 0; i < state.clientCount; ++i) {
         ClientState none;
-        writeClient(out, none, state.clients[i].status, state.clients[i].command);
+        const ClientState &client = state.clients[i];
+        writeClient(out, none, client.status, client.command);
+        out.need(kMostBytesOfOne);
+        out.number(client.lastCommand);
+        if (client.lastCommand != 0)
+            writeFlight(out, client.lastReply, state.now);
     }
     std::uint64_t count = 0;
     state.flights.forEach([&](const FlightState &) { ++count; });
@@ -574,12 +581,19 @@ State readState(ByteReader &in)
     state.lastId = in.small();
     state.links = in.small();
     state.ledgerRows = in.small();
+    state.committed = Index{in.small()};
+    state.committedLine = in.small();
     state.serverCount = in.byte();
     state.clientCount = in.byte();
     for (std::size_t i = 0; i < state.serverCount; ++i)
         readServer(in, state.servers[i], state.now, {});
-    for (std::size_t i = 0; i < state.clientCount; ++i)
-        readClient(in, state.clients[i]);
+    for (std::size_t i = 0; i < state.clientCount; ++i) {
+        ClientState &client = state.clients[i];
+        readClient(in, client);
+        client.lastCommand = in.small();
+        if (client.lastCommand != 0)
+            client.lastReply = readFlight(in, state.now);
+    }
     for (std::uint64_t count = in.number(); count > 0; --count)
         state.flights.add(readFlight(in, state.now));
     return state;

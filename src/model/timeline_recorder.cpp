@@ -263,17 +263,15 @@ void TimelineRecorder::turn(const ServerView &server, bool logChanged, std::uint
 void TimelineRecorder::turn(const ClientView &client, std::uint32_t messageId, Instant now)
 {
     beginTurn(client.id, messageId, now);
-    if (messageId != 0)
-        remove(messageId);
     const std::size_t at = clientPlace(client.id);
-    writeClient(m_out, m_state.clients[at], client.status, m_openNumber[at]);
-}
-
-void TimelineRecorder::remove(std::uint32_t messageId)
-{
-    FlightState *flight = m_state.flights.find(messageId);
-    FLOTILLA_INVARIANT(flight != nullptr, "what is handled or lost was in flight");
-    Flights::remove(*flight);
+    ClientState &before = m_state.clients[at];
+    if (messageId != 0) {
+        FlightState *flight = m_state.flights.find(messageId);
+        FLOTILLA_INVARIANT(flight != nullptr, "what is handled was in flight");
+        before.noteReply(*flight, before.command);
+        Flights::remove(*flight);
+    }
+    writeClient(m_out, before, client.status, m_openNumber[at]);
 }
 
 void TimelineRecorder::sent(const SentFacts &message)
@@ -299,10 +297,10 @@ void TimelineRecorder::lost(std::uint32_t messageId, Instant now, std::uint64_t 
 {
     beginMoment(Kind::Loss, now);
     m_out.number(m_state.lastId - messageId);
-    const FlightState *flight = m_state.flights.find(messageId);
+    FlightState *flight = m_state.flights.find(messageId);
     FLOTILLA_INVARIANT(flight != nullptr, "what is lost was in flight");
     const NodeId to = flight->to;
-    remove(messageId);
+    Flights::remove(*flight);
     endMoment(seq, to);
 }
 
@@ -455,6 +453,8 @@ bool TimelineRecorder::describeBody(const Message &message, FlightState &flight)
 void TimelineRecorder::acted(const RunFacts &facts)
 {
     beginMoment(Kind::Act, facts.now);
+    m_state.noteCommitted();
+    const OpenCommands open = m_state.openCommands();
     NodeId who = m_marks.empty() ? NodeId{} : m_who;
     const std::size_t flagsAt = m_out.at();
     m_out.byte(0);
@@ -492,7 +492,7 @@ void TimelineRecorder::acted(const RunFacts &facts)
     m_out.need(kMostBytesOfFrame);
     m_out.byte(kNobody);
     const std::size_t flightsAt = m_out.at();
-    if (actedOnFlights(facts))
+    if (actedOnFlights(facts, open))
         flags |= kFlightsChanged;
     else
         m_out.goBackTo(flightsAt);
@@ -527,7 +527,7 @@ void TimelineRecorder::actedOnServers(const RunFacts &facts, NodeId &who)
 
 /// What is gone and what has another arrival, each by its id; 0; how many are new, and these; how
 /// many were sent. False: nothing of it.
-bool TimelineRecorder::actedOnFlights(const RunFacts &facts)
+bool TimelineRecorder::actedOnFlights(const RunFacts &facts, const OpenCommands &open)
 {
     bool changed = facts.lastId != m_state.lastId;
     auto now = facts.inFlight.begin();
@@ -541,6 +541,8 @@ bool TimelineRecorder::actedOnFlights(const RunFacts &facts)
             m_out.number(flight.id);
             m_out.byte(
                 static_cast<std::uint8_t>(handled ? FlightChange::Handled : FlightChange::Lost));
+            if (handled)
+                m_state.noteReply(flight, open);
             Flights::remove(flight);
             changed = true;
         } else if (const Instant due = now->arrives.value_or(Instant::never());
@@ -593,6 +595,7 @@ Timeline TimelineRecorder::timeline(Instant now)
     timeline.m_frontier = now;
     timeline.m_voters = m_voters;
     timeline.m_isPolled = m_isPolled;
+    timeline.m_keepsLedger = m_keepsLedger;
     timeline.m_bytes = bytes();
     timeline.m_shared = {m_logs.bytes(), m_commandBytes, m_oddBytes};
     timeline.m_chunks = m_chunks.publish();

@@ -51,6 +51,9 @@ public:
     /// mostBytes: in place of kMostBytes.
     explicit TimelineRecorder(NodeSet voters, std::size_t mostBytes = kMostBytes);
 
+    /// Declares that the run has a ledger, even while that has no row.
+    void keepLedger() { m_keepsLedger = true; }
+
     /// Moment 0, however far the run has come. rows: what the ledger holds by then. What clients have
     /// open was told before, by opened().
     void begin(const RunFacts &facts, const std::vector<LedgerRow> &rows);
@@ -96,17 +99,17 @@ private:
     void closeChunk();
     [[nodiscard]] std::shared_ptr<const TimelineChunk> chunkSoFar() const;
     void place(NodeId server, const Log &log);
-    void remove(std::uint32_t messageId);
     [[nodiscard]] timeline::FlightState describe(const SentFacts &sent);
     [[nodiscard]] bool describeBody(const Message &message, timeline::FlightState &flight) const;
     void takeNames(const Names &names);
     void takeLinks(const LinkTable &links);
     void takeOptions(const std::vector<RaftOptions> &options);
     void actedOnServers(const RunFacts &facts, NodeId &who);
-    [[nodiscard]] bool actedOnFlights(const RunFacts &facts);
+    [[nodiscard]] bool actedOnFlights(const RunFacts &facts, const timeline::OpenCommands &open);
     [[nodiscard]] std::size_t bytes() const;
 
     NodeSet m_voters;
+    bool m_keepsLedger = false;
     bool m_isPolled = false;
     std::size_t m_mostBytes;
     std::shared_ptr<const Names> m_names;

@@ -7,6 +7,8 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 namespace flotilla::timeline {
@@ -17,11 +19,6 @@ namespace flotilla::timeline {
 /// status.lastLogTerm is not kept up to date; the log has it.
 struct ServerState : ServerVariables {
     std::uint32_t line = 0; ///< of LogHistory
-};
-
-struct ClientState {
-    ClientStatus status;
-    std::uint32_t command = 0; ///< the number of the open one, from 1; 0: none
 };
 
 /// What a message says, without its entries and texts.
@@ -53,6 +50,22 @@ struct FlightState {
     std::uint32_t b = 0;
     std::uint32_t c = 0;
     std::uint32_t d = 0;
+};
+
+struct ClientState {
+    ClientStatus status;
+    std::uint32_t command = 0;     ///< the number of the open one, from 1; 0: none
+    std::uint32_t lastCommand = 0; ///< the number of the one that was open at lastReply
+    FlightState lastReply;         ///< the last message that arrived while a command was open
+
+    /// Records a message that arrives. open: the client's command before it.
+    void noteReply(const FlightState &reply, std::uint32_t open)
+    {
+        if (open == 0)
+            return;
+        lastCommand = open;
+        lastReply = reply;
+    }
 };
 
 /// The messages in flight, by id.
@@ -90,6 +103,9 @@ private:
     std::uint32_t m_base = 1;
 };
 
+/// ClientState::command of each client.
+using OpenCommands = std::array<std::uint32_t, kMaxClients>;
+
 struct State {
     Instant now;
     std::uint64_t seq = 0;
@@ -101,6 +117,17 @@ struct State {
     std::array<ServerState, kMaxServers> servers;
     std::array<ClientState, kMaxClients> clients;
     Flights flights;
+    /// The highest commitIndex before the last action, and that server's line of LogHistory.
+    Index committed;
+    std::uint32_t committedLine = 0;
+
+    /// Returns the highest commitIndex so far, and the line of the server that had it.
+    [[nodiscard]] std::pair<Index, std::uint32_t> highestCommit() const;
+    /// Call it before an action, since a crash resets a server's commitIndex.
+    void noteCommitted() { std::tie(committed, committedLine) = highestCommit(); }
+    [[nodiscard]] OpenCommands openCommands() const;
+    /// Records a message that an action has delivered. open: the commands before that action.
+    void noteReply(const FlightState &reply, const OpenCommands &open);
 };
 
 } // namespace flotilla::timeline

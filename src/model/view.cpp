@@ -43,6 +43,13 @@ Configuration readMembers(std::vector<ServerView> &servers, NodeSet first)
     return members;
 }
 
+bool ClusterView::operator==(const ClusterView &other) const
+{
+    return now == other.now && members == other.members && voters == other.voters
+           && servers == other.servers && clients == other.clients && inFlight == other.inFlight
+           && links == other.links;
+}
+
 bool ClusterView::isMajority(NodeSet some) const
 {
     const auto isMostOf = [&](NodeSet set) {

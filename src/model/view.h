@@ -5,6 +5,7 @@
 #include "core/status.h"
 #include "model/link_table.h"
 #include "model/names.h"
+#include "model/view_history.h"
 
 #include <optional>
 #include <string>
@@ -118,6 +119,7 @@ struct ClusterView {
     std::vector<ClientView> clients;
     std::vector<MessageView> inFlight; ///< by id
     LinkTable links;
+    ViewHistory history;
 
     [[nodiscard]] const ServerView *server(NodeId id) const
     {
@@ -128,7 +130,8 @@ struct ClusterView {
     /// True if these are a majority of the voters; in joint consensus of the old and of the new ones.
     [[nodiscard]] bool isMajority(NodeSet some) const;
 
-    bool operator==(const ClusterView &) const = default;
+    /// Compares the state of the cluster, without the history.
+    bool operator==(const ClusterView &other) const;
 };
 
 /// Which servers are otherwise than in a view before, and in what.

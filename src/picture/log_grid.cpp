@@ -122,14 +122,6 @@ LogGrid logGridOf(const ClusterView &view, QSizeF size, const Theme &theme, qrea
     return grid;
 }
 
-bool isCommitted(const ClusterView &view, const ServerView &server, Index at)
-{
-    return std::any_of(view.servers.begin(), view.servers.end(), [&](const ServerView &other) {
-        return other.status.commitIndex >= at && server.log.has(at)
-               && other.log.mayHold(at, server.log.hashAt(at));
-    });
-}
-
 bool isShownCommitted(const ClusterView &view, const ServerView &server, Index at)
 {
     return server.up ? at <= server.status.commitIndex : isCommitted(view, server, at);

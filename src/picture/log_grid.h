@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/committed.h"
 #include "model/view.h"
 #include "picture/theme.h"
 
@@ -64,7 +65,5 @@ struct LogGrid {
 /// Whether an entry is drawn as committed: its server knows it to be. A crashed one knows nothing;
 /// of its entries those are that the others know to be committed.
 [[nodiscard]] bool isShownCommitted(const ClusterView &view, const ServerView &server, Index at);
-/// Whether any server knows this very entry to be committed.
-[[nodiscard]] bool isCommitted(const ClusterView &view, const ServerView &server, Index at);
 
 } // namespace flotilla

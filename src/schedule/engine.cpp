@@ -50,6 +50,7 @@ void Engine::keepTimeline(Timeline before)
 {
     m_before = std::move(before);
     m_recorder = std::make_unique<TimelineRecorder>(m_run.setup.voters);
+    m_recorder->keepLedger();
 }
 
 Timeline Engine::timeline() const

@@ -1,0 +1,36 @@
+#include "model/committed.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+bool isCommitted(const ClusterView &view, const ServerView &server, Index at)
+{
+    const Log &log = server.log;
+    if (at == Index{} || at > log.lastIndex())
+        return false;
+    if (at < log.firstIndex() || at <= server.status.commitIndex)
+        return true; // a snapshot contains committed entries only
+    const std::uint64_t hash = log.hashAt(at);
+    const Log &committed = view.history.committed;
+    if (at <= committed.lastIndex() && committed.hashAt(at) == hash)
+        return true;
+    const auto knowsIt = [&](const ServerView &other) {
+        return other.status.commitIndex >= at && other.log.hashAt(at) == hash;
+    };
+    if (std::any_of(view.servers.begin(), view.servers.end(), knowsIt))
+        return true;
+    // Everyone else may have replaced that index by a snapshot. The ledger still has the entry.
+    const auto row = view.history.ledger.row(at);
+    return row && row->entry == log.at(at);
+}
+
+Index lastCommitted(const ClusterView &view)
+{
+    Index last = std::max(view.history.committed.lastIndex(), view.history.ledger.lastIndex());
+    for (const ServerView &server : view.servers)
+        last = std::max(last, server.status.commitIndex);
+    return last;
+}
+
+} // namespace flotilla
