@@ -18,6 +18,8 @@
 
 namespace flotilla {
 
+struct Diagnosis;
+
 /// What a back end can do. The session and the window ask this, and never which back end it is.
 struct Capabilities {
     enum class Clock {
@@ -65,6 +67,7 @@ struct BackendReport {
     std::uint64_t ledgerRows = 0;
     std::vector<RaftOptions> options; ///< by server
     std::vector<Violation> violations;
+    std::shared_ptr<const Diagnosis> diagnosis; ///< null unless the run is a recorded Raft
     DeterminismReport determinism;
     QString ledgerFile; ///< "" if the run has no files
     QString dataFolder;

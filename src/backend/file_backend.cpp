@@ -90,6 +90,7 @@ public:
         report.seed = trace.header.seed;
         report.options.assign(report.view->servers.size(), trace.header.options);
         report.violations = trace.violations;
+        report.diagnosis = trace.diagnosis;
     }
 
 private:

@@ -6,11 +6,14 @@
 #include "model/timeline.h"
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace flotilla {
+
+struct Diagnosis;
 
 /// What a trace tells, to be looked at like a run.
 struct ImportedTrace {
@@ -18,6 +21,7 @@ struct ImportedTrace {
     TraceHeader header;
     std::vector<FeedLine> feed; ///< at most kMostFeedLines, the last ones
     std::vector<Violation> violations;
+    std::shared_ptr<const Diagnosis> diagnosis = {}; ///< null unless it is a recorded Raft
 
     static constexpr std::size_t kMostFeedLines = 200'000;
 };

@@ -1,0 +1,79 @@
+#pragma once
+
+#include "core/types.h"
+#include "model/feed_line.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace flotilla {
+
+/// A place in the source of a recorded program. Parts that are unknown are "".
+struct SourcePlace {
+    std::string at;       ///< as in "raft.go:212"; of a locked section, its Unlock
+    std::string lock;     ///< the line of its Lock
+    std::string function; ///< that called Lock
+};
+
+/// A fact that supports a finding, at a step of the recording.
+struct FindingDetail {
+    std::size_t step = 0;
+    std::string text;
+    Instant at = {};
+    std::uint64_t seq = 0; ///< of its event, once the recording is imported
+};
+
+/// Something that a recorded program did wrong, or that kept it from making progress.
+struct RecordedFinding {
+    /// The worst first.
+    enum class Kind {
+        Safety,
+        Progress,
+        Setup, ///< a mistake in the lines that record the program
+        Hint   ///< the recording cannot decide
+    };
+
+    Kind kind = Kind::Hint;
+    std::string id;      ///< of the rule, as in "request-vote-2"; never translated
+    std::string rule;    ///< as in "RequestVote 2"
+    std::string section; ///< of the paper, as in "§5.4"; "" if it has none
+    std::string text;
+    std::string advice; ///< the usual cause, or the line to add
+    std::string server;
+    SourcePlace place;
+    std::size_t step = 0; ///< where it begins, in the steps of the recording
+    std::string file;
+    std::uint64_t line = 0; ///< of that file
+    Instant at;
+    std::size_t count = 1; ///< how often it happened at this place
+    std::vector<FindingDetail> details;
+
+    // Set when the recording is imported.
+    std::uint64_t seq = 0;
+    std::vector<FeedLine> events; ///< the last ones before it, oldest first
+
+    /// True if the program is at fault for certain.
+    [[nodiscard]] bool isFault() const { return kind == Kind::Safety || kind == Kind::Progress; }
+};
+
+enum class TestResult { Unknown, Passed, Failed };
+
+/// Everything that Flotilla says about one recorded test.
+struct Diagnosis {
+    struct LeftOut {
+        std::string id;
+        std::string rule;
+    };
+
+    TestResult result = TestResult::Unknown;
+    std::string output;            ///< of a failed test
+    std::string ending;            ///< the state of the cluster at the end, in sentences
+    std::vector<RecordedFinding> findings; ///< the worst first
+    std::vector<LeftOut> leftOut;  ///< rules that need something that the recording lacks
+
+    [[nodiscard]] bool hasFault() const { return !findings.empty() && findings.front().isFault(); }
+};
+
+} // namespace flotilla
