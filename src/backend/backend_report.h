@@ -58,6 +58,8 @@ struct BackendReport {
     std::shared_ptr<const ClusterView> view; ///< null if there is no run
     Timeline timeline;
     std::vector<FeedLine> feed; ///< the lines for the event list since the last report
+    /// What the servers' processes have written in this branch, in order; null without Capabilities::terminal.
+    std::shared_ptr<const std::vector<std::shared_ptr<const OutputLine>>> output;
     QString nextEvent;          ///< what a step does; "" if no event is scheduled
     std::vector<Coming> upNext; ///< scheduled events, in order, then those that wait for the user
     std::uint64_t turns = 0;    ///< events so far

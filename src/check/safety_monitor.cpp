@@ -339,6 +339,9 @@ void SafetyMonitor::checkMajority(const Servers &servers, const ServerView &serv
     for (const ServerView &view : servers)
         if (view.log.mayHold(committed.index, committed.hash))
             holders.insert(view.id);
+    for (const auto &[id, log] : m_wiped)
+        if (log.mayHold(committed.index, committed.hash))
+            holders.insert(id);
     const auto missing = [&](const std::optional<Log::Members> &members) {
         const Configuration configuration =
             members ? members->configuration : Configuration{m_voters};
@@ -348,9 +351,12 @@ void SafetyMonitor::checkMajority(const Servers &servers, const ServerView &serv
         return NodeSet();
     };
     const auto isEnoughFor = [&](const ServerView &view) {
+        const auto then = view.log.membersAt(committed.index);
+        // etcd counts by a configuration only after it is committed.
+        const bool isOfEarlier = view.isEtcd && then
+                                 && missing(view.log.membersAt(then->index.previous())).empty();
         return holders.contains(view.id)
-               && (missing(view.log.members()).empty()
-                   || missing(view.log.membersAt(committed.index)).empty());
+               && (missing(view.log.members()).empty() || missing(then).empty() || isOfEarlier);
     };
     if (m_toldNoMajority == committed.index
         || std::any_of(servers.begin(), servers.end(), isEnoughFor))
@@ -398,6 +404,13 @@ SafetyMonitor::Prefix &SafetyMonitor::prefixOf(Index at, Term term, std::uint64_
         prefix = &m_morePrefixes[prefix->next - 1];
     }
     return *prefix;
+}
+
+void SafetyMonitor::wiped(const ServerView &server)
+{
+    m_wiped.emplace_back(server.id, server.log);
+    m_seen[server.id.value] = {};
+    m_votes[server.id.value].clear();
 }
 
 void SafetyMonitor::letGoUpTo(Index last)

@@ -31,6 +31,9 @@ public:
     /// replaces.
     std::vector<Violation> hasSnapshot(const ServerView &server, const LogSnapshot &snapshot);
 
+    /// The user is about to delete the data of a server that is down. It is not blamed for what it forgets.
+    void wiped(const ServerView &server);
+
     /// Nothing that is told from now on is about entries up to there.
     void letGoUpTo(Index last);
 
@@ -93,6 +96,7 @@ private:
 
     NodeSet m_voters;
     std::array<Seen, kMaxServers> m_seen{};
+    std::vector<std::pair<NodeId, Log>> m_wiped; ///< the logs that the user has deleted
     std::map<Term, NodeSet> m_leaders;
     /// Whom each server told that it has its vote.
     std::array<std::map<Term, NodeId>, kMaxServers> m_votes;

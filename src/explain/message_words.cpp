@@ -66,8 +66,18 @@ std::string membersWords(const Configuration &members, const Names &names)
                : phrase("Words", "%1; learners: %2").arg(voters, list(members.learners));
 }
 
+bool isReadIndex(const Message &message)
+{
+    const auto *request = std::get_if<ClientRequest>(&message.body);
+    return message.from.isServer() && message.to.isServer()
+           && (std::holds_alternative<ClientReply>(message.body)
+               || (request && request->command && request->command->text == kReadIndexCommand));
+}
+
 std::string messageNoun(const Message &message)
 {
+    if (isReadIndex(message))
+        return isReply(message) ? phrase("Words", "ReadIndex reply") : phrase("Words", "ReadIndex");
     return std::visit(
         Overload{
             [](const RequestVote &request) -> std::string {
@@ -103,6 +113,8 @@ std::string messageNoun(const Message &message)
 
 std::string messageWords(const Message &message, const Names &names)
 {
+    if (isReadIndex(message))
+        return messageNoun(message);
     return std::visit(
         Overload{
             [&](const RequestVote &request) {

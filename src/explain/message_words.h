@@ -19,4 +19,9 @@ namespace flotilla {
 /// Who votes and who learns: "S1, S2, S3", in joint consensus "S1, S2, S3 and S2, S3, S4".
 [[nodiscard]] std::string membersWords(const Configuration &members, const Names &names);
 
+/// The command of a ClientRequest between etcd members that is a MsgReadIndex. All others are forwarded writes.
+inline constexpr std::string_view kReadIndexCommand = "read index";
+/// True of etcd's MsgReadIndex and of its answer, a ClientReply whose value is the index.
+[[nodiscard]] bool isReadIndex(const Message &message);
+
 } // namespace flotilla

@@ -82,7 +82,7 @@ void WhyTeller::tell(std::uint64_t moment, const why::Client &subject)
     const ClientStatus before = clientIn(m_past.view(since - 1))->status;
     const bool wasPausing = before.open && before.redirectedFrom == before.server;
     const Phrase why =
-        !m_past.moment(since).marks.contains(Mark::Timer)
+        !m_past.moment(since).marks.contains(Mark::Timer) || isEtcd(since)
             ? phrase("Why", "%1 sent its command to %2, the server it knows")
         : wasPausing
             ? phrase("Why",
@@ -98,6 +98,8 @@ void WhyTeller::tell(std::uint64_t moment, const why::Client &subject)
 void WhyTeller::handled(At at, const Passage &passage, const ClientRequest &request,
                         std::size_t leadsTo)
 {
+    if (isEtcd(at))
+        return requestOfEtcd(at, passage, leadsTo);
     const NodeId server = passage.message->to;
     const NodeId client = passage.message->from;
     const ServerView &was = before(at, server);
@@ -166,6 +168,8 @@ void WhyTeller::handled(At at, const Passage &passage, const ClientRequest &requ
 void WhyTeller::handled(At at, const Passage &passage, const ClientReply &reply,
                         std::size_t leadsTo)
 {
+    if (isEtcd(at))
+        return requestOfEtcd(at, passage, leadsTo);
     const Message &message = *passage.message;
     const NodeId server = message.from;
     const std::string &who = name(message.to);
@@ -251,6 +255,10 @@ void WhyTeller::sent(At at, const Passage &passage, std::size_t leadsTo)
         return;
     const Message &message = *passage.message;
     const NodeId from = message.from;
+    if (isEtcd(*left)
+        && (std::holds_alternative<ClientRequest>(message.body)
+            || std::holds_alternative<ClientReply>(message.body)))
+        return requestOfEtcd(*left, passage, leadsTo);
     const auto asked = [&](const Message &request) { return request.from == message.to; };
     std::visit(
         Overload{
@@ -330,7 +338,9 @@ void WhyTeller::lost(At at, const Passage &passage, std::size_t leadsTo)
         tell(phrase("Why", "%1 → %3: %2 dropped by you").arg(name(from), noun, name(to)));
         return;
     }
-    tell(phrase("Why", "%1 → %3: %2 dropped, random loss").arg(name(from), noun, name(to)));
+    tell((isEtcd(at) ? phrase("Why", "%1 → %3: %2 was lost or not answered")
+                     : phrase("Why", "%1 → %3: %2 dropped, random loss"))
+             .arg(name(from), noun, name(to)));
 }
 
 } // namespace flotilla

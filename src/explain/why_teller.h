@@ -96,6 +96,11 @@ private:
     void lost(At at, const Passage &passage, std::size_t leadsTo);
     void sent(At at, const Passage &passage, std::size_t leadsTo);
 
+    // why_etcd.cpp
+    [[nodiscard]] bool isEtcd(At at) { return m_past.view(at).servers.front().isEtcd; }
+    /// A request or its reply, as etcd's members handle and forward them.
+    void requestOfEtcd(At at, const Passage &passage, std::size_t leadsTo);
+
     // why_teller.cpp
     /// The step's place; the one of before where this has been told.
     std::size_t add(At at, NodeId who, std::string text, std::string_view section,

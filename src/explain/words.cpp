@@ -24,6 +24,8 @@ std::string entriesWords(Index first, Index last)
 void Words::begin(const TraceHeader &header)
 {
     m_known = {};
+    m_isEtcd = !header.etcdVersion.empty();
+    m_proposedVoters.clear();
     std::vector<ServerView> servers;
     for (const TraceHeader::Server &server : header.servers) {
         m_known[server.id.value].status = server.status;
@@ -42,7 +44,9 @@ std::optional<FeedLine> Words::describe(const Event &event, const Names &names)
     m_node = event.node;
     m_now = event.status;
     m_before = m_node.isServer() ? &m_known[m_node.value].status : &none;
-    Line said = std::visit([this](const auto &what) { return say(what); }, event.body);
+    Line said;
+    if (!m_isEtcd || !sayOfEtcd(event, said))
+        said = std::visit([this](const auto &what) { return say(what); }, event.body);
 
     std::optional<FeedLine> line;
     if (said) {
@@ -546,6 +550,11 @@ Words::Line Words::say(const what::Drop &drop)
     case DropReason::User:
         return Said{FeedKind::Network,
                     phrase("Words", "→ %2: %1 dropped by you").arg(noun, name(to))};
+    case DropReason::Closed:
+        return Said{
+            again, phrase("Words", "→ %2: %1 dropped, the connection is closed").arg(noun, name(to))};
+    case DropReason::Unanswered:
+        return Said{again, phrase("Words", "→ %2: %1 is not answered").arg(noun, name(to))};
     }
     return std::nullopt;
 }

@@ -5,6 +5,7 @@
 #include "model/feed_line.h"
 
 #include <array>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -77,9 +78,16 @@ private:
     [[nodiscard]] std::string mismatch(Verdict verdict, const AppendEntries &request) const;
     void remember(const Event &event);
 
+    // words_etcd.cpp
+    /// Returns true, and sets the line, for an event that means something else with etcd.
+    bool sayOfEtcd(const Event &event, Line &said);
+    void rememberEtcdVoters(const Event &event);
+
     [[nodiscard]] const std::string &name(NodeId id) const { return m_names->of(id); }
 
     NodeSet m_voters;
+    bool m_isEtcd = false;
+    std::map<Index, NodeSet> m_proposedVoters; ///< of etcd: they count once they are committed
     std::array<Known, kMaxServers> m_known{};
 
     // During a describe() only.

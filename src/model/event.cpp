@@ -13,6 +13,8 @@ const char *dropReasonName(DropReason reason)
 {
     switch (reason) {
     case DropReason::Loss:
+    case DropReason::Closed:
+    case DropReason::Unanswered:
         return "loss";
     case DropReason::Partition:
         return "partition";

@@ -13,9 +13,10 @@
 
 namespace flotilla {
 
-/// Why a message never arrived.
-enum class DropReason { Loss, Partition, Crash, User };
-/// "loss", "partition", "crash", "user".
+/// Why a message never arrived. Closed and Unanswered are of etcd: its connection had ended, or nothing shows that
+/// its receiver handled it.
+enum class DropReason { Loss, Partition, Crash, User, Closed, Unanswered };
+/// "loss", "partition", "crash", "user". Closed and Unanswered count as "loss".
 [[nodiscard]] const char *dropReasonName(DropReason reason);
 
 /// The kinds of events. kName is the value of "ev" in a trace; its "st" is Event::status. A struct
@@ -184,6 +185,7 @@ struct TraceHeader {
     RaftOptions options; ///< of the cluster; single servers may differ
     std::uint64_t seed = 1;
     std::vector<Server> servers;
+    std::string etcdVersion = {}; ///< "" unless the servers are etcd members
 };
 
 /// Someone who wants to know what happens, in the order in which it does.

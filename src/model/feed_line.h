@@ -32,4 +32,15 @@ struct FeedLine {
     std::string text;    ///< what follows the subject
 };
 
+/// One line that a server's process has written, such as a line of etcd's log.
+struct OutputLine {
+    enum class Level { Info, Warning, Error };
+
+    Instant at;
+    NodeId who;
+    Level level = Level::Info;
+    std::string text; ///< the message and its fields, with the names of servers in place of their ids
+    std::string raw;  ///< as it was written
+};
+
 } // namespace flotilla

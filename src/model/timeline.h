@@ -227,6 +227,7 @@ private:
     NodeSet m_voters;
     bool m_isPolled = false; ///< as in ServerView, of all servers
     bool m_keepsLedger = false;
+    bool m_isEtcd = false;   ///< as in ServerView, of all servers
     std::size_t m_bytes = 0;
     /// What is shared by all moments takes, of m_bytes.
     struct Shared {

@@ -140,6 +140,7 @@ void TimelineRecorder::begin(const RunFacts &facts, const std::vector<LedgerRow>
     ByteWriter unused;
     for (const ServerView &server : facts.servers) {
         m_isPolled = server.isPolled;
+        m_isEtcd = server.isEtcd;
         place(server.id, server.log);
         ServerState &state = m_state.servers[server.id.value];
         writeServer(unused, state, server, state.line, facts.now, {});
@@ -596,6 +597,7 @@ Timeline TimelineRecorder::timeline(Instant now)
     timeline.m_voters = m_voters;
     timeline.m_isPolled = m_isPolled;
     timeline.m_keepsLedger = m_keepsLedger;
+    timeline.m_isEtcd = m_isEtcd;
     timeline.m_bytes = bytes();
     timeline.m_shared = {m_logs.bytes(), m_commandBytes, m_oddBytes};
     timeline.m_chunks = m_chunks.publish();

@@ -27,12 +27,14 @@ const ServerView *leaderAmong(const std::vector<ServerView> &servers)
 Configuration readMembers(std::vector<ServerView> &servers, NodeSet first)
 {
     const auto place = [](const ServerView &server) {
-        return std::pair(server.log.lastTerm(), server.log.lastIndex());
+        return server.isEtcd ? std::pair(Term{}, server.status.commitIndex)
+                             : std::pair(server.log.lastTerm(), server.log.lastIndex());
     };
     const ServerView *newest = leaderAmong(servers);
     const bool isLed = newest != nullptr;
     for (ServerView &server : servers) {
-        const auto members = server.log.members();
+        const auto members = server.isEtcd ? server.log.membersAt(server.status.commitIndex)
+                                           : server.log.members();
         server.members = members ? members->configuration : Configuration{first};
         if (!isLed && (!newest || place(server) > place(*newest)))
             newest = &server;

@@ -67,6 +67,9 @@ struct ServerView : ServerVariables {
     std::string name;
     /// Only its status is known, by polling: its log is left empty, and "down" means that it does not reply.
     bool isPolled = false;
+    /// A real etcd member. It forwards requests to its leader, and acts on a configuration once that is committed.
+    /// Its lastApplied is the highest that was observed, and its values do not follow from its log's commands.
+    bool isEtcd = false;
     bool voter = true;     ///< in the cluster's configuration, ClusterView::members
     Configuration members; ///< that it acts on: the latest in its log, committed or not (§6)
     /// Its entries from log.firstIndex() on. What a snapshot replaced (up to status.snapshotIndex) is folded.

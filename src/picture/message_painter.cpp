@@ -84,7 +84,8 @@ public:
     void draw(qreal travelled)
     {
         drawTail(travelled);
-        if (m_message.from.isClient() || m_message.to.isClient()) {
+        if (std::holds_alternative<ClientRequest>(m_message.body)
+            || std::holds_alternative<ClientReply>(m_message.body)) {
             drawFigure(); // its text is seldom that of another
             return;
         }

@@ -260,7 +260,7 @@ Parser::Reading Parser::readCluster()
     }
     if (!setOptions({}, change))
         return std::nullopt;
-    return line::SetUp{};
+    return line::SetUp{change};
 }
 
 bool Parser::setOptions(const std::vector<NodeId> &servers, const OptionsChange &change)
@@ -313,7 +313,7 @@ Parser::Reading Parser::readSet()
     if (!m_begun && !m_hasCreated) {
         if (!setOptions(*servers, change))
             return std::nullopt;
-        return line::SetUp{};
+        return line::SetUp{change};
     }
     return line::Do{act::Set{*servers, change}, std::nullopt};
 }

@@ -64,6 +64,8 @@ const std::vector<Parser::Verb> &Parser::verbs()
          "restart S1 .. | all"},
         {act::Rebuild::kCommand, &Parser::onOneServer<act::Rebuild>, When::Run,
          "start a server whose file is lost", "rebuild SERVER"},
+        {act::Wipe::kCommand, &Parser::onOneServer<act::Wipe>, When::Run,
+         "delete the data of an etcd member", "wipe SERVER"},
         {act::Pause::kCommand, &Parser::onOneServer<act::Pause>, When::Run,
          "stop a server, which keeps its state", "pause SERVER"},
         {act::Resume::kCommand, &Parser::onOneServer<act::Resume>, When::Run,

@@ -108,7 +108,10 @@ struct Condition {
 /// The lines of a script, one kind each.
 namespace line {
 
-struct SetUp {}; ///< it has gone into Script::setup
+/// It has gone into Script::setup.
+struct SetUp {
+    OptionsChange options = {}; ///< that the line names
+};
 struct Do {
     Action action;
     std::optional<LeaderRef> leader; ///< the line names it; then the action is one of these:

@@ -159,6 +159,11 @@ struct Rebuild {
     static constexpr const char *kCommand = "rebuild";
     NodeId server;
 };
+/// Deletes the data of an etcd member that is down.
+struct Wipe {
+    static constexpr const char *kCommand = "wipe";
+    NodeId server;
+};
 struct Pause {
     static constexpr const char *kCommand = "pause";
     NodeId server;
@@ -212,7 +217,7 @@ using AnyAct =
                  act::Heal, act::Partition, act::DeliverAll, act::DeliverRound, act::Deliver,
                  act::Drop, act::Duplicate, act::Delay, act::Inject, act::Crash, act::Restart,
                  act::Rebuild, act::Pause, act::Resume, act::Persist, act::Propose, act::Submit,
-                 act::Settle, act::Transfer, act::Compact, act::Reconfig, act::Learner>;
+                 act::Settle, act::Transfer, act::Compact, act::Reconfig, act::Learner, act::Wipe>;
 
 /// One of them. It is copied and moved in action.cpp: what a variant of so many takes to compile is
 /// not taken in every file.

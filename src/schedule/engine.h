@@ -238,6 +238,7 @@ private:
     Result<ActionResult> apply(const act::Crash &crash);
     Result<ActionResult> apply(const act::Restart &restart);
     Result<ActionResult> apply(const act::Rebuild &rebuild);
+    Result<ActionResult> apply(const act::Wipe &) { return ActionResult{}; } ///< always refused
     Result<ActionResult> apply(const act::Pause &pause);
     Result<ActionResult> apply(const act::Resume &resume);
     Result<ActionResult> apply(const act::Persist &persist);

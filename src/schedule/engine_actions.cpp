@@ -162,6 +162,11 @@ std::optional<Error> Engine::whyNot(const Action &action) const
                 return std::nullopt;
             },
             [&](const act::Rebuild &a) -> Why { return whyNotRebuilt(a.server); },
+            [](const act::Wipe &) -> Why {
+                return Error{phrase("Engine", "wipe applies to etcd members only; add the line "
+                                              "\"engine etcd\", or use \"preset\" with disk=lost")
+                                 .arg()};
+            },
             [&](const act::Pause &a) -> Why { return mustBeUp(a.server, "pause"); },
             [&](const act::Resume &a) -> Why { return mustBeUp(a.server, "resume"); },
             [&](const act::Persist &a) -> Why { return mustBeAwake(a.server, "persist"); },

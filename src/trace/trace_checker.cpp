@@ -45,8 +45,12 @@ void TraceChecker::take(const Event &event, const Names &names)
     m_before = event.node.isServer() && event.node.value < m_state.servers().size()
                    ? m_state.servers()[event.node.value].log
                    : Log();
-    if (const auto *act = std::get_if<what::Act>(&event.body))
+    if (const auto *act = std::get_if<what::Act>(&event.body)) {
         m_isRebuilt = act->text.starts_with("rebuild ");
+        for (const ServerView &server : m_state.servers())
+            if (m_safety && !server.up && act->text == "wipe " + server.name)
+                m_safety->wiped(server);
+    }
     if (m_clients == Clients::Some)
         return;
     if (const auto *invoke = std::get_if<what::Invoke>(&event.body))

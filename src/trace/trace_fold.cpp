@@ -10,6 +10,7 @@ namespace flotilla {
 namespace {
 
 constexpr std::string_view kRebuild = "rebuild "; ///< as a cmd line begins
+constexpr std::string_view kWipe = "wipe ";
 
 std::string number(std::uint64_t value)
 {
@@ -54,6 +55,7 @@ void TraceFold::begin(const TraceHeader &header)
         view.id = server.id;
         view.name = m_names.of(server.id);
         view.voter = m_voters.contains(server.id);
+        view.isEtcd = !header.etcdVersion.empty();
         view.status = server.status;
         view.log = server.log;
         if (const SnapshotPtr &snapshot = server.log.snapshot())
@@ -372,12 +374,12 @@ Verdict TraceFold::install(const Event &event, const Message &message, const Ins
     if (!chunk.done || event.status->commitIndex < last)
         return Verdict::Plain;
     SnapshotPtr &snapshot = m_snapshots[{last, chunk.lastIncludedTerm}];
-    if (!snapshot) // another program's, which didn't tell when it was taken
+    if (!snapshot) { // another program's, which didn't tell when it was taken
+        const Log sent = message.from.isServer() ? m_servers[message.from.value].log : Log();
+        const Configuration members = sent.membersAt(last).value_or(Log::Members()).configuration;
         snapshot = std::make_shared<const LogSnapshot>(
-            LogSnapshot{last, chunk.lastIncludedTerm,
-                     message.from.isServer() ? m_servers[message.from.value].log.hashAt(last) : 0,
-                     {},
-                     {}});
+            LogSnapshot{last, chunk.lastIncludedTerm, sent.hashAt(last), members, {}});
+    }
     m_log = server.log;
     m_log->install(snapshot);
     return Verdict::Installed;
@@ -392,6 +394,8 @@ void TraceFold::commit(const Event &event)
         view.id = event.node;
         view.name = m_names.of(event.node);
         view.voter = false;
+        view.isEtcd = m_servers.front().isEtcd;
+        view.up = !view.isEtcd; // a member's process starts once it has been added
         view.members = {m_voters};
         m_onDisk.push_back({{Log()}, {}});
     }
@@ -424,6 +428,8 @@ void TraceFold::commit(const Event &event)
                                 noteSaved();
                             if (done.text.starts_with(kRebuild))
                                 rebuild(done.text.substr(kRebuild.size()));
+                            if (done.text.starts_with(kWipe))
+                                wipe(done.text.substr(kWipe.size()));
                         },
                         [](const auto &) {}},
                event.body);
@@ -456,10 +462,21 @@ void TraceFold::rebuild(const std::string &name)
 {
     const auto server = m_names.find(name);
     const ServerView *leader = leaderAmong(m_servers);
-    if (!server || !server->isServer() || !leader)
+    if (!server || !server->isServer() || !leader || leader->isEtcd)
         return;
     m_servers[server->value].log = leader->log;
     m_onDisk[server->value] = {{leader->log}, {}};
+}
+
+void TraceFold::wipe(const std::string &name)
+{
+    const auto server = m_names.find(name);
+    if (!server || !server->isServer() || m_servers[server->value].up)
+        return;
+    m_servers[server->value].log = {};
+    m_servers[server->value].status = {};
+    m_onDisk[server->value] = {{Log()}, {}};
+    (void)readMembers(m_servers, m_voters);
 }
 
 void TraceFold::commitServer(const Event &event)

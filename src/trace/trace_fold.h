@@ -78,6 +78,7 @@ private:
     [[nodiscard]] std::vector<Log> mayBeOnDisk(NodeId server) const;
     void noteSaved();
     void rebuild(const std::string &name);
+    void wipe(const std::string &name);
     void commitServer(const Event &event);
     void commitClient(const Event &event);
 

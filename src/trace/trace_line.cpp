@@ -302,6 +302,8 @@ TraceHeader TraceLine::header()
                        [&](const Value &set) { header.voters = serverSet(set, "config"); });
     }
     options(root, header.options);
+    if (const Value *etcd = m_json.find(root, "etcd"); etcd && etcd->kind == Kind::String)
+        header.etcdVersion = JsonLine::text(*etcd);
     header.seed = number(root, "seed", UINT64_MAX);
     if (const Value *init = member(root, "init", Kind::Array)) {
         m_json.forEach(*init, [&](const Value &item) {
@@ -687,6 +689,11 @@ EventBody TraceLine::body(std::string_view what, Event &event)
     if (what == "drop") {
         const std::uint32_t id = flyingId();
         const std::string reason = text(root, "reason");
+        const Value *cause = reason == "loss" ? m_json.find(root, "cause") : nullptr;
+        if (cause && cause->raw == "\"closed\"")
+            return what::Drop{id, m_state.message(id), DropReason::Closed};
+        if (cause && cause->raw == "\"unanswered\"")
+            return what::Drop{id, m_state.message(id), DropReason::Unanswered};
         for (const DropReason each :
              {DropReason::Loss, DropReason::Partition, DropReason::Crash, DropReason::User})
             if (reason == dropReasonName(each))

@@ -238,6 +238,10 @@ void LineWriter::eventFields(const EventBody &body)
                    [&](const what::Drop &drop) {
                        withId(drop.id);
                        put("reason", dropReasonName(drop.reason));
+                       if (drop.reason == DropReason::Closed)
+                           put("cause", "closed");
+                       if (drop.reason == DropReason::Unanswered)
+                           put("cause", "unanswered");
                    },
                    [&](const what::Dup &dup) {
                        withId(dup.id);
@@ -311,7 +315,10 @@ void TraceWriter::begin(const TraceHeader &header)
     line.object([&] {
         line.put("seq", 0).put("t", 0).put("ev", "header").put("schema", "flotilla-trace/1");
         line.put("servers", header.names.servers).put("config", std::vector{header.voters});
-        line.put("configRule", "last").optionFields(header.options);
+        const bool isEtcd = !header.etcdVersion.empty();
+        line.put("configRule", isEtcd ? "committed" : "last").optionFields(header.options);
+        if (isEtcd)
+            line.put("etcd", header.etcdVersion);
         line.put("seed", header.seed);
         if (const RuleSet &off = header.options.broken; !off.empty())
             line.key("rulesOff").array([&] {

@@ -55,7 +55,7 @@ private Q_SLOTS:
                 wanted << found.captured();
         QVERIFY(wanted.contains(QStringLiteral("oneway")));
         // A seed does not determine the runs of these engines; tst_backends has them.
-        m_words << QStringLiteral("etcd") << QStringLiteral("file");
+        m_words << QStringLiteral("etcd") << QStringLiteral("file") << QStringLiteral("wipe");
         wanted.removeIf([this](const QString &each) { return m_words.contains(each); });
         QCOMPARE(wanted.join(u' '), QString());
     }

@@ -1,0 +1,84 @@
+#include "explain/words.h"
+
+#include "text/phrases.h"
+
+namespace flotilla {
+
+void Words::rememberEtcdVoters(const Event &event)
+{
+    if (const auto *propose = std::get_if<what::Propose>(&event.body)) {
+        m_proposedVoters.erase(m_proposedVoters.lower_bound(propose->index),
+                               m_proposedVoters.end());
+        if (const auto members = propose->entry.configuration())
+            m_proposedVoters[propose->index] = members->voters;
+    }
+    while (m_now != nullptr && !m_proposedVoters.empty()
+           && m_proposedVoters.begin()->first <= m_now->commitIndex)
+        m_voters = m_proposedVoters.extract(m_proposedVoters.begin()).mapped();
+}
+
+bool Words::sayOfEtcd(const Event &event, Line &said)
+{
+    const auto tell = [&](FeedKind kind, std::string text) {
+        said = Said{kind, std::move(text)};
+        return true;
+    };
+    const auto ofSend = [&](const what::Send &send) {
+        const auto *request = std::get_if<ClientRequest>(&send.message->body);
+        if (request == nullptr || !m_node.isServer())
+            return false;
+        const std::string &to = name(send.message->to);
+        return tell(
+            FeedKind::Client,
+            isReadIndex(*send.message)
+                ? phrase("Words", "asks %1 for its commit index, to answer a read").arg(to)
+                : phrase("Words", "forwards %1 to %2").arg(commandWords(request->command), to));
+    };
+    const auto ofReceive = [&](const what::Receive &receive) {
+        const Message &message = *receive.message;
+        const auto *reply = std::get_if<ClientReply>(&message.body);
+        if (reply != nullptr && isReadIndex(message))
+            return tell(FeedKind::Client,
+                        phrase("Words", "learns from %1 that the read needs all entries up to %2")
+                            .arg(name(message.from), reply->value));
+        return std::holds_alternative<ClientRequest>(message.body); // what it does with it is told
+    };
+    const auto ofReturn = [&](const what::Return &answer) {
+        if (answer.outcome == Outcome::Ok || answer.value.empty())
+            return false;
+        return tell(FeedKind::Client, (answer.outcome == Outcome::Fail
+                                           ? phrase("Words", "learns that %1 failed: %2")
+                                           : phrase("Words", "does not know the result of %1: %2"))
+                                          .arg(commandWords(answer.command), answer.value));
+    };
+    const auto ofPropose = [&](const what::Propose &propose) {
+        const auto members = propose.entry.configuration();
+        return members
+               && tell(FeedKind::Replication,
+                       phrase("Words", "appends new members as entry %1: %2")
+                           .arg(numeral(propose.index), membersWords(*members, *m_names)));
+    };
+    // A note about a member begins with its name.
+    const auto ofRemark = [&](const what::Remark &remark) {
+        const std::size_t blank = remark.text.find(' ');
+        const auto about = m_names->find(remark.text.substr(0, blank));
+        if (!about || !about->isServer() || blank == std::string::npos)
+            return false;
+        m_node = *about;
+        m_before = &m_known[m_node.value].status;
+        return tell(FeedKind::Fault, remark.text.substr(blank + 1));
+    };
+    const auto ofCreate = [&](const what::Create &) {
+        return tell(FeedKind::Network, phrase("Words", "is new, and has not started yet"));
+    };
+    const auto ofRestart = [&](const what::Restart &) {
+        return m_now->lastLogIndex == Index{}
+               && tell(FeedKind::Network, phrase("Words", "starts without data"));
+    };
+    rememberEtcdVoters(event);
+    return std::visit(Overload{ofSend, ofReceive, ofReturn, ofPropose, ofRemark, ofCreate,
+                               ofRestart, [](const auto &) { return false; }},
+                      static_cast<const AnyEvent &>(event.body));
+}
+
+} // namespace flotilla
