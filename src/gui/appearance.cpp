@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QFile>
 #include <QFontDatabase>
+#include <QFontInfo>
 #include <QSettings>
 #include <QStyleHints>
 
@@ -52,9 +53,19 @@ QString contentOf(const QString &resource)
     return file.open(QFile::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
+/// The system's font, or Inter in place of DejaVu, which is very wide.
+QFont preferredFont()
+{
+    QFont font = QApplication::font();
+    const QString inter = QStringLiteral("Inter");
+    if (QFontDatabase::hasFamily(inter) && QFontInfo(font).family().startsWith(u"DejaVu"))
+        font.setFamilies({inter});
+    return font;
+}
+
 } // namespace
 
-Appearance::Appearance(QObject *parent) : QObject(parent), m_base(QApplication::font())
+Appearance::Appearance(QObject *parent) : QObject(parent), m_base(preferredFont())
 {
 #if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
     connect(QGuiApplication::styleHints(), &QStyleHints::colorSchemeChanged, this,
@@ -210,11 +221,12 @@ QString Appearance::styleSheet() const
         {QLatin1StringView("@alarm"), t.alarm.name()},
         {QLatin1StringView("@shade"), t.isDark ? QStringLiteral("dark") : QStringLiteral("light")},
         {QLatin1StringView("@fixed"), QFontDatabase::systemFont(QFontDatabase::FixedFont).family()},
-        {QLatin1StringView("@name"), QString::number(std::lround(t.nameSize()))},
+        {QLatin1StringView("@off"), blended(t.quiet, t.panel, 0.35).name()},
+        {QLatin1StringView("@tint"), blended(t.panel, t.accent, 0.09).name()},
+        {QLatin1StringView("@warn"), blended(t.panel, t.alarm, 0.07).name()},
+        {QLatin1StringView("@reading"), QString::number(std::lround(15 * t.scale))},
+        {QLatin1StringView("@headline"), QString::number(std::lround(20 * t.scale))},
         {QLatin1StringView("@type"), QString::number(m_size)},
-        {QLatin1StringView("@clock"),
-         // Twice as large is large enough beside words that are large themselves.
-         QString::number(std::lround(std::min(t.clockSize() * 0.9, t.readingSize() + 8.6)))},
     };
     for (const auto &[word, value] : words)
         sheet.replace(word, value);

@@ -2,6 +2,9 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+#include <iterator>
+
 namespace flotilla {
 
 namespace {
@@ -20,7 +23,7 @@ constexpr std::array<MenuSpec, kMenus> kMenuSpecs{{
     {Menu::View, "menuPanels", SAYS("&Panels")},
     {Menu::View, "menuTheme", SAYS("&Theme")},
     {Menu::View, "menuTerms", SAYS("&Colours of the terms")},
-    {Menu::Lessons, "menuLessons", SAYS("&Lessons")},
+    {Menu::Lessons, "menuLessons", SAYS("&Learn")},
     {Menu::Help, "menuHelp", SAYS("&Help")},
 }};
 
@@ -152,7 +155,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Run until an event happens on the selected server")},
     {COMMAND(RunUntil), Menu::Time, 2, "Ctrl+U", false, SAYS("Run &until…"),
      SAYS("Run until a condition is met: a leader, a committed entry, a message in flight …")},
-    {COMMAND(StepBack), Menu::History, 1, ",", false, SAYS("&Step back"),
+    {COMMAND(StepBack), Menu::History, 1, ",", false, SAYS("Step &back"),
      SAYS("Show the state before the last event")},
     {COMMAND(BackToMessage), Menu::History, 2, "Shift+M", false, SAYS("Back to the last &message"),
      SAYS("Show the last time before this one when a message arrived")},
@@ -170,7 +173,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Show the servers as they are now")},
     {COMMAND(SideBySide), Menu::History, 4, "J", true, SAYS("S&ide by side"),
      SAYS("Show another branch beside this one, at the same time, and how they differ")},
-    {COMMAND(CompareWithFile), Menu::History, 4, "", false, SAYS("Compare with a &file…"),
+    {COMMAND(CompareWithFile), Menu::History, 4, "", false, SAYS("Com&pare with a file…"),
      SAYS("Show a recording or a trace beside this run, at the same time")},
     {COMMAND(GoToBranch), Menu::History, 4, "Ctrl+G", false, SAYS("Switch to the &branch"),
      SAYS("Continue the branch that is selected in the panel, from where you left it")},
@@ -195,14 +198,14 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
     {COMMAND(Cancel), Menu::Time, 5, "", false, SAYS("C&ancel"),
      SAYS("Stop a run to an event or to a condition")},
 
-    {COMMAND(ShowFeed), Menu::Panels, 1, "Ctrl+1", true, SAYS("&What happened"),
+    {COMMAND(ShowFeed), Menu::Panels, 1, "Ctrl+1", true, SAYS("&Events"),
      SAYS("List the events, newest first")},
-    {COMMAND(ShowLessons), Menu::Panels, 1, "Ctrl+2", true, SAYS("&Lessons"),
+    {COMMAND(ShowLessons), Menu::Panels, 1, "Ctrl+2", true, SAYS("&Learn"),
      SAYS("Show the lesson that is open, or the list of lessons")},
     {COMMAND(ShowWhy), Menu::Panels, 1, "Ctrl+3", true, SAYS("Wh&y?"),
      SAYS("Show how something came about, step by step")},
-    {COMMAND(ShowLogs), Menu::Panels, 1, "Ctrl+4", true, SAYS("L&ogs"),
-     SAYS("Compare the logs of all servers, entry by entry")},
+    {COMMAND(ShowFaults), Menu::Panels, 1, "Ctrl+4", true, SAYS("&Faults"),
+     SAYS("Crash servers, cut the network, change the timing or break a rule")},
     {COMMAND(ShowSpacetime), Menu::Panels, 1, "Ctrl+5", true, SAYS("&Space-time"),
      SAYS("Draw all messages as arrows between the servers' timelines")},
     {COMMAND(ShowDisk), Menu::Panels, 1, "Ctrl+6", true, SAYS("On &disk"),
@@ -225,6 +228,8 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("List the branches of this run and switch between them")},
     {COMMAND(ShowTerminal), Menu::Panels, 1, "Alt+6", true, SAYS("Ter&minal"),
      SAYS("Send put, get, watch and lease commands to etcd, and go back to marks")},
+    {COMMAND(HidePanel), Menu::View, 1, "F9", true, SAYS("&Hide the side panel"),
+     SAYS("Give the stage the whole window")},
     {COMMAND(Legend), Menu::View, 1, "G", true, SAYS("&Legend"),
      SAYS("Show what shapes and colours mean")},
     {COMMAND(Everything), Menu::View, 1, "", true, SAYS("List &every event"),
@@ -255,10 +260,10 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
     {COMMAND(FullScreen), Menu::View, 4, "F11", true, SAYS("&Full screen"),
      SAYS("Fill the screen with the window")},
     // The key is the one that presenters' remotes send.
-    {COMMAND(Present), Menu::View, 4, "F5", true, SAYS("Pre&sent to a class"),
+    {COMMAND(Present), Menu::View, 4, "F5", true, SAYS("&Present to a class"),
      SAYS("Large type on the full screen. Page Down goes on, Page Up goes back, B slows down")},
     {COMMAND(ResetLayout), Menu::View, 4, "", false, SAYS("&Reset layout"),
-     SAYS("Close and place all panels as at the first start")},
+     SAYS("Show the side panel as at the first start")},
 
     {COMMAND(Lessons), Menu::Lessons, 1, "Ctrl+L", false, SAYS("&All lessons"),
      SAYS("Learn Raft on real servers, in short lessons")},
@@ -308,6 +313,25 @@ const std::array<MenuSpec, kMenus> &menuTable()
 const std::array<CommandSpec, kCommands> &commandTable()
 {
     return kSpecs;
+}
+
+bool isInMenuBar(CommandId command)
+{
+    using enum CommandId;
+    // clang-format off
+    constexpr CommandId kInMenuBar[] = {
+        NewCluster, NewEtcd, WatchEtcd, OpenFile, PreviousRun, SaveRun, CopyLink, ExportPicture,
+        ExportFilm, Preferences, Quit,
+        SubmitCommand, CrashLeader, BringAllBack, Partition, HealAll, FindRun, AddServer, RemoveServer,
+        Autopilot, UndoAct,
+        PlayPause, Step, RunToElection, RunToCommit, RunUntil, StepBack, ToPresent,
+        SideBySide, CompareWithFile, Bookmark, KeepMark, BackToMark, Slower, Faster, Follow,
+        ShowSpacetime, HidePanel, Legend, BiggerType, SmallerType, FullScreen, Present,
+        Lessons, LessonNext, LessonBack, LessonRestart,
+        CommandPalette, CheatSheet, FirstSteps, Manual, About,
+    };
+    // clang-format on
+    return std::find(std::begin(kInMenuBar), std::end(kInMenuBar), command) != std::end(kInMenuBar);
 }
 
 QString saidInTable(const char *text)

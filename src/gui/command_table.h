@@ -6,7 +6,7 @@
 
 namespace flotilla {
 
-/// The menus, in the order of the menu bar.
+/// The topics of commands, in the order of the menu bar.
 enum class Menu {
     File,
     Cluster,
@@ -23,7 +23,7 @@ enum class Menu {
 inline constexpr std::size_t kMenus = static_cast<std::size_t>(Menu::Help) + 1;
 
 struct MenuSpec {
-    Menu within; ///< the menu that it is a part of; itself: it stands in the menu bar
+    Menu within; ///< the menu that has its frequent commands
     const char *name;
     const char *title;
 };
@@ -44,6 +44,8 @@ struct CommandSpec {
 [[nodiscard]] const std::array<MenuSpec, kMenus> &menuTable();
 /// Returns the commands, in the order of the enumeration.
 [[nodiscard]] const std::array<CommandSpec, kCommands> &commandTable();
+/// True for the frequent commands. The others are in context menus, in panels and in the command search.
+[[nodiscard]] bool isInMenuBar(CommandId command);
 /// Returns a text of these tables in the user's language.
 [[nodiscard]] QString saidInTable(const char *text);
 

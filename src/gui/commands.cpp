@@ -10,7 +10,6 @@
 #include <QSettings>
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <utility>
 
@@ -128,27 +127,42 @@ QKeySequence Commands::usualShortcut(const QAction *action) const
     return spec ? usualKeys(*spec).value(0) : QKeySequence();
 }
 
+QList<ListedCommand> Commands::listed() const
+{
+    QList<ListedCommand> all;
+    for (QAction *action : m_actions)
+        all.append({action, menuOf(action)});
+    for (const QAction *title : m_bar->actions())
+        for (const QAction *entry : title->menu()->actions())
+            if (entry->menu() != nullptr && entry->isVisible())
+                for (QAction *action : entry->menu()->actions())
+                    all.append({action, nameOf(title) + QStringLiteral(" › ") + nameOf(entry)});
+    all += m_offered;
+    all.removeIf([](const ListedCommand &each) {
+        return each.action->isSeparator() || !each.action->isVisible();
+    });
+    return all;
+}
+
 void Commands::fill(QMenuBar *bar)
 {
-    std::map<Menu, QMenu *> menus;
-    std::map<Menu, int> groups;
-    const std::function<QMenu *(Menu)> menuFor = [&](Menu which) {
-        QMenu *&menu = menus[which];
-        if (menu)
-            return menu;
-        const MenuSpec &spec = menuTable()[static_cast<std::size_t>(which)];
-        const QString title = saidInTable(spec.title);
-        menu = spec.within == which ? bar->addMenu(title) : menuFor(spec.within)->addMenu(title);
-        menu->setObjectName(QLatin1StringView(spec.name));
-        menu->setToolTipsVisible(true);
-        return menu;
-    };
+    m_bar = bar;
+    QMenu *menu = nullptr;
+    const CommandSpec *before = nullptr;
     for (const CommandSpec &spec : commandTable()) {
-        QMenu *menu = menuFor(spec.menu);
-        const auto [group, isFirst] = groups.try_emplace(spec.menu, spec.group);
-        if (!isFirst && std::exchange(group->second, spec.group) != spec.group)
+        if (!isInMenuBar(spec.command))
+            continue;
+        const Menu within = menuTable()[static_cast<std::size_t>(spec.menu)].within;
+        const MenuSpec &top = menuTable()[static_cast<std::size_t>(within)];
+        if (menu == nullptr || menu->objectName() != QLatin1StringView(top.name)) {
+            menu = bar->addMenu(saidInTable(top.title));
+            menu->setObjectName(QLatin1StringView(top.name));
+            menu->setToolTipsVisible(true);
+        } else if (before->menu != spec.menu || before->group != spec.group) {
             menu->addSeparator();
+        }
         menu->addAction((*this)[spec.command]);
+        before = &spec;
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include <QAction>
 #include <QKeySequence>
+#include <QList>
 #include <QObject>
 #include <QString>
 
@@ -103,7 +104,7 @@ enum class CommandId {
     ShowFeed,
     ShowLessons,
     ShowWhy,
-    ShowLogs,
+    ShowFaults,
     ShowSpacetime,
     ShowDisk,
     ShowUpNext,
@@ -115,6 +116,7 @@ enum class CommandId {
     ShowClients,
     ShowBranches,
     ShowTerminal,
+    HidePanel,
     Legend,
     Everything,
     ThemeSystem,
@@ -148,6 +150,12 @@ enum class CommandId {
 };
 inline constexpr std::size_t kCommands = static_cast<std::size_t>(CommandId::About) + 1;
 
+/// An action that the command search finds.
+struct ListedCommand {
+    QAction *action;
+    QString menu; ///< its topic: "Time", "File › Recent files"
+};
+
 /// One QAction for every command, made from the table in command_table.cpp: menus, toolbar, context menus,
 /// shortcuts, palette and cheat sheet all come from these.
 ///
@@ -165,7 +173,7 @@ public:
         return m_actions[static_cast<std::size_t>(command)];
     }
     [[nodiscard]] const std::vector<QAction *> &all() const { return m_actions; }
-    /// The menu's title that a command stands under, without its mnemonic ("Cluster").
+    /// Returns the topic of a command ("Cluster").
     [[nodiscard]] QString menuOf(const QAction *action) const;
     /// What it is called, without mnemonic and dots ("Crash the leader").
     [[nodiscard]] static QString nameOf(const QAction *action);
@@ -176,7 +184,12 @@ public:
     /// How it begins with: what resetting a shortcut goes back to.
     [[nodiscard]] QKeySequence usualShortcut(const QAction *action) const;
 
-    /// Makes the menus, with these commands in them; each has an objectName ("menuFile").
+    /// Adds an action that is no command of the table to listed(): a lesson, an option.
+    void offer(QAction *action, const QString &topic) { m_offered.append({action, topic}); }
+    /// Returns all that is possible in this run: commands, other entries of the menus, offers.
+    [[nodiscard]] QList<ListedCommand> listed() const;
+
+    /// Makes the menus, with the frequent commands in them; each has an objectName ("menuFile").
     void fill(QMenuBar *bar);
     /// Some of the commands; lines part those that do not stand together in the menus.
     void fill(QMenu *menu, std::initializer_list<CommandId> commands) const;
@@ -187,6 +200,8 @@ public:
 
 private:
     std::vector<QAction *> m_actions;
+    QList<ListedCommand> m_offered;
+    QMenuBar *m_bar = nullptr;
 };
 
 } // namespace flotilla

@@ -27,15 +27,6 @@ bool hasMoves(const QWidget *widget)
            || qobject_cast<const QComboBox *>(widget);
 }
 
-bool takesText(const QWidget *widget)
-{
-    if (const auto *edit = qobject_cast<const QLineEdit *>(widget))
-        return !edit->isReadOnly();
-    if (const auto *choice = qobject_cast<const QComboBox *>(widget))
-        return choice->isEditable();
-    return qobject_cast<const QAbstractSpinBox *>(widget);
-}
-
 /// A character, with AltGr too, which is Ctrl and Alt on Windows and Alt on macOS.
 bool writes(const QKeyEvent &key)
 {
@@ -59,6 +50,15 @@ bool takesSpace(const QWidget *widget)
 }
 
 } // namespace
+
+bool isTypedIn(const QWidget *widget)
+{
+    if (const auto *edit = qobject_cast<const QLineEdit *>(widget))
+        return !edit->isReadOnly();
+    if (const auto *choice = qobject_cast<const QComboBox *>(widget))
+        return choice->isEditable();
+    return qobject_cast<const QAbstractSpinBox *>(widget);
+}
 
 FocusKeys::FocusKeys(QWidget *window) : QObject(window)
 {
@@ -88,7 +88,7 @@ bool FocusKeys::eventFilter(QObject *watched, QEvent *event)
 
 bool FocusKeys::isFor(const QWidget *widget, const QKeyEvent &key) const
 {
-    if (takesText(widget) && writes(key))
+    if (isTypedIn(widget) && writes(key))
         return true;
     if (key.modifiers() & ~Qt::KeypadModifier)
         return false;

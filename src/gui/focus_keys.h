@@ -8,6 +8,9 @@ class QWidget;
 
 namespace flotilla {
 
+/// True for a field that takes characters; false for nullptr.
+[[nodiscard]] bool isTypedIn(const QWidget *widget);
+
 /// Commands have keys without Ctrl; some of them also write, move in a list or press a button. The
 /// widget with the focus comes first: a field takes every character, with AltGr too. Home and End, the
 /// page keys and the arrows move where there is something to move in. Space presses the button that was

@@ -7,13 +7,12 @@
 #include "gui/dialogs/manual.h"
 
 #include <QMainWindow>
-#include <QMenuBar>
 
 namespace flotilla {
 
 HelpCommands::HelpCommands(Commands *commands, QMainWindow *window)
     : QObject(window), m_commands(commands), m_window(window),
-      m_palette(new CommandPalette(window->menuBar(), commands, window))
+      m_palette(new CommandPalette(commands, window))
 {
     const auto when = [this](CommandId command, auto slot) {
         connect((*m_commands)[command], &QAction::triggered, this, slot);
@@ -28,13 +27,7 @@ HelpCommands::HelpCommands(Commands *commands, QMainWindow *window)
 
 void HelpCommands::openPalette()
 {
-    const QWidget *centre = m_window->centralWidget();
-    QRect room(centre->mapTo(m_window, QPoint()), centre->size());
-    room.setBottom(m_window->rect().bottom());
-    const int em = m_window->fontInfo().pixelSize();
-    if (room.width() < em * 30) // docks have left the cluster little
-        room.setRight(m_window->rect().right()), room.setLeft(0);
-    m_palette->open(room);
+    m_palette->open(m_window->centralWidget()->geometry());
 }
 
 void HelpCommands::switchSheet()
@@ -43,7 +36,7 @@ void HelpCommands::switchSheet()
         m_sheet->close();
         return;
     }
-    m_sheet = new CheatSheet(*m_window->menuBar(), m_window);
+    m_sheet = new CheatSheet(*m_commands, m_window);
     m_sheet->show();
     m_sheet->activateWindow(); // so that Escape closes it
 }

@@ -1,44 +1,43 @@
 #include "gui/lesson_commands.h"
 
 #include "gui/commands.h"
-#include "gui/docks.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/run_opener.h"
 #include "gui/panels/lesson_panel.h"
+#include "gui/side_panel.h"
 #include "gui/time/time_cursor.h"
-
-#include <QMenu>
 
 namespace flotilla {
 
-LessonCommands::LessonCommands(Commands *commands, Docks *docks, RunOpener *opener,
-                               TimeCursor *cursor, QMenu *menu)
-    : QObject(menu), m_docks(docks)
+LessonCommands::LessonCommands(Commands *commands, SidePanel *side, RunOpener *opener,
+                               TimeCursor *cursor)
+    : QObject(side), m_panel(side->findChild<LessonPanel *>())
 {
-    LessonPanel *panel = &docks->lessons();
+    LessonPanel *panel = m_panel;
     connect(panel, &LessonPanel::lessonChosen, opener, &RunOpener::openScenario);
     connect(panel, &LessonPanel::goOnRequested, this, &LessonCommands::playRequested);
     connect(panel, &LessonPanel::helpRequested, this, &LessonCommands::helpRequested);
     connect(panel, &LessonPanel::momentRequested, cursor, &TimeCursor::lookAtMoment);
     connect(panel, &LessonPanel::returnRequested, this, &LessonCommands::goToBranchRequested);
     connect(panel, &LessonPanel::skipRequested, this, &LessonCommands::skipAhead);
-    connect((*commands)[CommandId::Lessons], &QAction::triggered, this, [docks, panel] {
-        docks->raise(QStringLiteral("lessonDock"));
+    connect(panel, &LessonPanel::turned, side, [side] { side->bringUp(CommandId::ShowLessons); });
+    connect((*commands)[CommandId::Lessons], &QAction::triggered, this, [side, panel] {
+        side->choose(CommandId::ShowLessons);
         panel->choose();
     });
-    menu->addSeparator();
     int number = 0;
     for (const ShelfLesson &lesson : shelfLessons()) {
         const QString title = QString(lesson.title).replace(u'&', QStringLiteral("&&"));
-        connect(menu->addAction(QStringLiteral("%1  %2").arg(++number).arg(title)),
-                &QAction::triggered, panel, [panel, file = lesson.file] { panel->open(file); });
+        auto *open = new QAction(QStringLiteral("%1  %2").arg(++number).arg(title), this);
+        connect(open, &QAction::triggered, panel,
+                [panel, file = lesson.file] { panel->open(file); });
+        commands->offer(open, commands->menuOf((*commands)[CommandId::Lessons]));
     }
 }
 
 void LessonCommands::openFirst()
 {
-    m_docks->raise(QStringLiteral("lessonDock"));
-    m_docks->lessons().open(shelfLessons().front().file);
+    m_panel->open(shelfLessons().front().file);
 }
 
 /// Runs at full speed. The next page stops the time, so the condition itself is never met.

@@ -4,23 +4,20 @@
 
 #include <QObject>
 
-class QMenu;
-
 namespace flotilla {
 
 class Commands;
-class Docks;
+class LessonPanel;
 class RunOpener;
+class SidePanel;
 class TimeCursor;
 
-/// Opens lessons, from the menu and the first screen too, and passes on what their panel asks of the run.
+/// Opens lessons, from the command search and the first screen too, and passes on what their panel asks of the run.
 class LessonCommands : public QObject {
     Q_OBJECT
 
 public:
-    /// menu: gets an entry for each lesson.
-    LessonCommands(Commands *commands, Docks *docks, RunOpener *opener, TimeCursor *cursor,
-                   QMenu *menu);
+    LessonCommands(Commands *commands, SidePanel *side, RunOpener *opener, TimeCursor *cursor);
 
     void openFirst();
 
@@ -34,7 +31,7 @@ Q_SIGNALS:
 private:
     void skipAhead();
 
-    Docks *m_docks;
+    LessonPanel *m_panel;
 };
 
 } // namespace flotilla

@@ -5,15 +5,18 @@
 #include "gui/canvas/cut_tool.h"
 #include "gui/canvas/start_card.h"
 #include "gui/canvas/why_button.h"
-#include "gui/docks.h"
 #include "gui/etcd_commands.h"
 #include "gui/files/file_commands.h"
 #include "gui/files/link_commands.h"
 #include "gui/finder/run_finder.h"
+#include "gui/focus_keys.h"
 #include "gui/help_commands.h"
+#include "gui/panel_options.h"
 #include "gui/panels/broken_rules_bar.h"
+#include "gui/panels/lesson_panel.h"
 #include "gui/possible_commands.h"
 #include "gui/presentation.h"
+#include "gui/side_panel.h"
 #include "gui/status_line.h"
 #include "gui/time/autopilot_bar.h"
 #include "gui/time/bookmarks.h"
@@ -24,7 +27,6 @@
 #include "gui/time/time_commands.h"
 #include "gui/time/time_cursor.h"
 #include "gui/time/transport_bar.h"
-#include "gui/widgets/corner_column.h"
 #include "gui/window_place.h"
 #include "gui/words.h"
 #include "scenario/recording.h"
@@ -32,11 +34,9 @@
 #include "ui_main_window.h"
 
 #include <QAbstractButton>
+#include <QBoxLayout>
 #include <QCloseEvent>
 #include <QDragEnterEvent>
-#include <QLayout>
-#include <QResizeEvent>
-#include <QScreen>
 #include <QSettings>
 #include <QTimer>
 
@@ -46,18 +46,15 @@ namespace flotilla {
 
 namespace {
 
-/// Below so many times the size of type, the docks beside the cluster, or those below it, give it their
-/// room.
-constexpr qreal kSmallWidth = 68;
-constexpr qreal kSmallHeight = 60;
-/// Likewise for the line at the bottom.
-constexpr qreal kLowHeight = 34;
-/// Pixels; below, as on a phone, panels stand below the cluster.
-constexpr int kNarrowWidth = 600;
-/// Pixels; a window that shrinks to its minimum width below this counts as narrow too.
-constexpr int kWidestStop = 880;
+/// How long a frame takes while space-time is shown in place of the picture.
+constexpr int kSpacetimeMillis = 16;
 /// While time runs, what is read, not watched, is told no faster than this: nobody could follow.
 constexpr qint64 kReadMillis = 50;
+
+bool isLessonIn(const Snapshot &snapshot)
+{
+    return snapshot.lesson && !snapshot.lesson->pages.empty();
+}
 
 /// What a step will show; nothing while time runs.
 Hit nextIn(const Snapshot &snapshot)
@@ -75,29 +72,31 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     : QMainWindow(parent), m_ui(std::make_unique<Ui::MainWindow>()), m_commands(new Commands(this)),
       m_selection(new Selection(this)), m_acts(new Acts(m_commands, m_selection, this)),
       m_opener(new RunOpener(std::move(book), std::move(begin), this)),
-      m_cursor(new TimeCursor(this)), m_transport(new TransportBar(this)),
+      m_cursor(new TimeCursor(this)),
       m_opening(new OpeningPace(this)), m_bin(new BranchBin(this)),
       m_brokenRules(new BrokenRulesBar(m_commands, this)), m_autopilotBar(new AutopilotBar(this))
 {
     m_ui->setupUi(this);
-    m_messages = new MessageBar(m_ui->centre);
+    m_transport = m_ui->transportBar;
+    m_messages = new MessageBar(this);
     m_messages->setObjectName(QStringLiteral("messageBar"));
-    m_overPicture = new CornerColumn(m_ui->canvas, m_ui->centre);
-    for (QWidget *card : {static_cast<QWidget *>(m_messages), static_cast<QWidget *>(m_brokenRules),
-                          static_cast<QWidget *>(m_autopilotBar)})
-        m_overPicture->add(card);
-    m_start = new StartCard(m_commands, m_ui->canvas, m_ui->centre);
-    m_status = new StatusLine(&m_appearance, m_ui->statusBar);
     setAcceptDrops(true);
     m_ui->canvas->setSelection(m_selection);
     m_ui->canvas->setCommands(m_commands);
-    m_ui->toolBar->addWidget(m_transport);
-    m_transport->setActions(&on(CommandId::PlayPause), &on(CommandId::Step), &on(CommandId::Follow),
-                            &on(CommandId::Partition));
+    m_ui->picturePage->setFocusProxy(m_ui->canvas);
+    m_ui->stage->setFocusProxy(m_ui->picturePage);
+    m_transport->setActions(&on(CommandId::PlayPause), &on(CommandId::Step));
     m_ui->tapeBar->setActions(&on(CommandId::StepBack), &on(CommandId::ToPresent));
-    m_docks = new Docks(this, m_selection, m_commands);
-    m_place = new WindowPlace(m_docks, this);
+    m_side = new SidePanel(m_selection, m_commands, m_ui->stage, m_ui->centre);
+    m_start = new StartCard(m_commands, m_side);
+    static_cast<QBoxLayout *>(m_side->panel(CommandId::ShowFeed)->layout())->insertWidget(0, m_start);
+    QWidget *foot = m_side->findChild<LessonPanel *>()->foot();
+    foot->setParent(m_ui->centre);
+    m_ui->centre->setParts({m_transport, m_ui->stage, m_ui->tapeBar, m_side->tabs(), m_side, foot});
+    m_ui->centre->addNotice(m_brokenRules);
+    m_ui->centre->addNotice(m_autopilotBar);
     m_commands->fill(m_ui->menuBar);
+    m_status = new StatusLine(&m_appearance, this);
     connectParts();
     connectCanvas();
     connectTime();
@@ -108,7 +107,9 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     connectLook();
     connectFirstSteps();
     connectRules();
+    m_ui->centre->addNotice(m_messages);
     new HelpCommands(m_commands, this);
+    offerPanelOptions(m_side, m_commands, m_selection);
     restoreSettings();
     dress();
     updateActions();
@@ -137,8 +138,7 @@ void MainWindow::dress()
     m_cut->setTheme(theme);
     m_ui->branchPicture->setTheme(theme);
     m_ui->tapeBar->setTheme(theme);
-    m_docks->setTheme(theme);
-    fitDocks();
+    m_side->setTheme(theme);
     m_transport->fitButtons(TimeCommands::playWords());
     m_transport->showClock(m_snapshot);
     updateActions();
@@ -152,11 +152,7 @@ void MainWindow::restoreSettings()
     on(CommandId::Legend).setChecked(QSettings().value(QStringLiteral("legend"), false).toBool());
     when(CommandId::Legend,
          [](bool isShown) { QSettings().setValue(QStringLiteral("legend"), isShown); });
-    // The panels first: of a window that is yet to fill the screen Qt would keep their places, and put them
-    // back over what has been folded since. That ends in memory that is no more.
-    m_place->restorePanels();
-    fitDocks();
-    m_place->restoreSize();
+    m_place = new WindowPlace(m_commands, m_side, m_ui->centre, this);
 }
 
 void MainWindow::appear()
@@ -179,35 +175,9 @@ void MainWindow::changeEvent(QEvent *event)
     QMainWindow::changeEvent(event);
 }
 
-void MainWindow::resizeEvent(QResizeEvent *event)
+void MainWindow::focusStage()
 {
-    QMainWindow::resizeEvent(event);
-    fitDocks();
-    // With a wide font, the cluster and a panel beside it stop the window before it reaches kNarrowWidth.
-    const bool isStopped =
-        width() < event->oldSize().width() && width() <= layout()->totalMinimumSize().width();
-    if (isStopped && width() < kWidestStop && !m_docks->isNarrow()) {
-        m_docks->setNarrow(true);
-        fitDocks();
-    }
-}
-
-/// The servers keep their size, and whoever wants to read opens a dock again.
-void MainWindow::fitDocks()
-{
-    const qreal em = m_appearance.theme().readingSize();
-    const qreal wide = on(CommandId::SideBySide).isChecked() ? kSmallWidth * 1.3 : kSmallWidth;
-    // On a phone the window is wider than the screen until its panels have moved. They return when there is room
-    // for all of them.
-    const bool isNarrow = screen()->availableSize().width() < kNarrowWidth
-                          || width() < (m_docks->isNarrow() ? em * wide : kNarrowWidth);
-    m_docks->setNarrow(isNarrow);
-    for (QWidget *bar : std::initializer_list<QWidget *>{m_ui->tapeBar, m_ui->statusBar})
-        bar->setMinimumWidth(isNarrow ? Docks::kPhoneWidth : 0);
-    if (!isNarrow)
-        m_docks->setCramped(width() < em * wide, height() < em * kSmallHeight);
-    m_ui->statusBar->setVisible(height() >= em * kLowHeight
-                                && !(m_presentation && m_presentation->isOn()));
+    m_ui->stage->setFocus(Qt::OtherFocusReason);
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
@@ -225,17 +195,17 @@ void MainWindow::showOpened(const Snapshot &snapshot)
 {
     if (!m_opener->showOpened())
         return;
-    m_docks->beginRun();
+    m_side->beginRun();
     m_cursor->beginRun();
     m_ui->tapeBar->beginRun();
     m_until->beginRun();
     m_beside->beginRun();
-    m_transport->forgetOutcome();
+    m_transport->beginRun();
     m_selection->choose({});
     m_why->forget();
     m_ui->canvas->zoomToFit();
     m_bookmarks->begin(m_opener->bookmarks());
-    const bool isLesson = snapshot.lesson && !snapshot.lesson->pages.empty();
+    const bool isLesson = isLessonIn(snapshot);
     const bool isPlain =
         !isLesson && !snapshot.scriptRunning && snapshot.turns == 0 && !snapshot.can.isRealTime();
     if (!isPlain)
@@ -246,24 +216,19 @@ void MainWindow::showOpened(const Snapshot &snapshot)
         Q_EMIT followRequested(follows);
     m_ui->canvas->callouts().setSilent(isLesson || !snapshot.can.repeats);
     showPossibleCommands(*m_commands, snapshot.can);
-    m_docks->closeUnavailable();
     showSnapshot(snapshot);
+    m_side->leaveUnavailable();
     if (!snapshot.traceFile.isEmpty())
         m_cursor->toBeginning();
     if (const auto look = m_opener->look(snapshot))
         m_cursor->lookAt(*look);
     if (isLesson)
-        m_docks->favour(QStringLiteral("lessonDock"));
-    if (!isLesson && snapshot.can.terminal) {
-        m_docks->raise(QStringLiteral("terminalDock"));
-        layout()->activate();
-        m_docks->share(QStringLiteral("terminalDock"), Qt::Vertical, 0.45);
-    }
-    if (isLesson || snapshot.turns > 0 || !snapshot.can.repeats)
-        m_start->hide();
-    else
-        m_start->offer();
-    m_ui->canvas->setFocus(Qt::OtherFocusReason);
+        on(CommandId::ShowSpacetime).setChecked(false);
+    else if (snapshot.can.terminal)
+        m_side->bringUp(CommandId::ShowTerminal);
+    m_start->setVisible(!isLesson && snapshot.turns == 0 && snapshot.can.repeats);
+    if (!isTypedIn(focusWidget()))
+        focusStage();
     m_finder->showOpened(snapshot);
 }
 
@@ -274,7 +239,7 @@ void MainWindow::showBranched(const Snapshot &snapshot)
     const bool wasThere = m_present.branches && m_present.branches->find(branch);
     const QString time = clockWords(snapshot.view->now);
     const QString title = branchTitle(*snapshot.branches->find(branch));
-    m_docks->beginRun();
+    m_side->beginRun();
     m_cursor->beginRun();
     m_ui->tapeBar->beginRun();
     m_until->beginRun();
@@ -296,9 +261,8 @@ void MainWindow::showSnapshot(const Snapshot &snapshot)
 {
     if (m_opener->state() == RunOpener::State::Skipping)
         return;
-    const bool isExplained = snapshot.lesson && !snapshot.traceFile.isEmpty();
-    if (snapshot.violations.size() > m_present.violations.size() && !isExplained)
-        m_docks->raise(QStringLiteral("safetyDock")); // the clock has stopped for it
+    if (snapshot.violations.size() > m_present.violations.size() && !isLessonIn(snapshot))
+        m_side->bringUp(CommandId::ShowSafety); // the clock has stopped for it
     if (snapshot.clientPort != 0 && m_present.clientPort == 0)
         m_messages->tell(MessageBar::Tone::Note,
                          tr("External clients can connect now: flotilla-cli client 127.0.0.1:%1")
@@ -326,17 +290,19 @@ void MainWindow::showSeen(Snapshot snapshot)
     if (snapshot.playing || (snapshot.view && snapshot.view->now > Instant{}))
         m_start->hide();
     m_opening->show(snapshot, m_ui->canvas->callouts().isExplaining());
-    m_ui->tapeBar->show(snapshot, m_present.view ? m_present.view->now : Instant{});
+    m_ui->tapeBar->show(snapshot);
     m_transport->showClock(snapshot);
     m_beside->show(snapshot);
-    m_docks->showSnapshot(snapshot, isToBeRead);
+    m_side->showSnapshot(snapshot, isToBeRead);
+    if (!m_ui->picturePage->isVisibleTo(this)) // the canvas paints nothing that it could report
+        QTimer::singleShot(kSpacetimeMillis, this, &MainWindow::snapshotShown);
     if (!isToBeRead)
         return;
     m_sinceRead.start();
     m_transport->show(snapshot);
     m_autopilotBar->show(snapshot);
     m_until->show(snapshot);
-    m_brokenRules->show(brokenIn(snapshot.options));
+    m_brokenRules->show(brokenIn(snapshot.options), isLessonIn(snapshot));
     m_opener->showSnapshot(snapshot);
     m_status->show(snapshot);
     m_why->refresh();
@@ -422,7 +388,7 @@ void MainWindow::showFailure(const QString &message)
     m_cursor->beginRun();
     m_present = {};
     m_snapshot = {};
-    m_docks->beginRun();
+    m_side->beginRun();
     m_acts->showSnapshot(m_snapshot);
     m_autopilotBar->show(m_snapshot);
     m_until->show(m_snapshot);

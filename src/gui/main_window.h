@@ -24,8 +24,6 @@ class AutopilotBar;
 class Bookmarks;
 class BranchBin;
 class BrokenRulesBar;
-class Docks;
-class CornerColumn;
 class CutTool;
 class EtcdCommands;
 class FileCommands;
@@ -35,6 +33,7 @@ class Presentation;
 class RunFinder;
 class RunUntil;
 class SideBySide;
+class SidePanel;
 class StartCard;
 class StatusLine;
 class TimeCommands;
@@ -46,10 +45,10 @@ namespace Ui {
 class MainWindow;
 }
 
-/// The window: the cluster in the middle, time and commands above, the timeline below, panels around.
+/// The window: the stage, time and commands above it, the timeline below, one panel beside it.
 ///
 /// It only joins its parts: commands are made in Commands and turned into actions in Acts, runs are
-/// opened by RunOpener, panels stand in Docks. It shows snapshots and asks for things by signals; who
+/// opened by RunOpener, panels are in SidePanel. It shows snapshots and asks for things by signals; who
 /// answers them is not its business.
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -63,6 +62,7 @@ public:
     [[nodiscard]] Selection &selection() { return *m_selection; }
     [[nodiscard]] RunOpener &opener() { return *m_opener; }
     [[nodiscard]] TimeCursor &cursor() { return *m_cursor; }
+    [[nodiscard]] SidePanel &side() { return *m_side; }
     [[nodiscard]] RunFinder &finder() { return *m_finder; }
     /// Shows the window as it was left; at the first start on a small screen it fills the screen.
     void appear();
@@ -116,7 +116,6 @@ public Q_SLOTS:
 protected:
     void closeEvent(QCloseEvent *event) override;
     void changeEvent(QEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
     void dragEnterEvent(QDragEnterEvent *event) override;
     void dropEvent(QDropEvent *event) override;
     bool event(QEvent *event) override;
@@ -134,7 +133,7 @@ private:
     void connectRules();
     void dress();
     void restoreSettings();
-    void fitDocks();
+    void focusStage();
 
     void requestAction(const Action &action);
     void removeBranch(int id);
@@ -154,7 +153,7 @@ private:
     Selection *m_selection;
     Acts *m_acts;
     RunOpener *m_opener;
-    Docks *m_docks;
+    SidePanel *m_side;
     FileCommands *m_files;
     LinkCommands *m_links;
     EtcdCommands *m_etcd = nullptr;
@@ -174,7 +173,6 @@ private:
     Presentation *m_presentation = nullptr;
     BrokenRulesBar *m_brokenRules;
     AutopilotBar *m_autopilotBar;
-    CornerColumn *m_overPicture = nullptr;
     WindowPlace *m_place = nullptr;
     StatusLine *m_status;
     Snapshot m_present;        ///< the last one

@@ -6,7 +6,6 @@
 #include "gui/canvas/repair_buttons.h"
 #include "gui/canvas/start_card.h"
 #include "gui/canvas/why_button.h"
-#include "gui/docks.h"
 #include "gui/etcd_commands.h"
 #include "gui/files/file_commands.h"
 #include "gui/files/link_commands.h"
@@ -17,6 +16,7 @@
 #include "gui/panels/feed_panel.h"
 #include "gui/panels/terminal_panel.h"
 #include "gui/presentation.h"
+#include "gui/side_panel.h"
 #include "gui/time/autopilot_bar.h"
 #include "gui/time/beside_bar.h"
 #include "gui/time/bookmarks.h"
@@ -30,7 +30,6 @@
 #include "gui/time/transport_bar.h"
 #include "gui/time/until_bar.h"
 #include "gui/touch.h"
-#include "gui/widgets/corner_column.h"
 #include "gui/window_place.h"
 #include "gui/words.h"
 #include "ui_main_window.h"
@@ -47,8 +46,8 @@ void MainWindow::connectParts()
 {
     connect(m_acts, &Acts::actionRequested, this, &MainWindow::requestAction);
     connect(m_acts, &Acts::submitHereRequested, m_transport, &TransportBar::focusSubmit);
-    connect(m_docks, &Docks::actionRequested, this, &MainWindow::requestAction);
-    connect(m_docks, &Docks::refused, this, &MainWindow::showRefusal);
+    connect(m_side, &SidePanel::actionRequested, this, &MainWindow::requestAction);
+    connect(m_side, &SidePanel::refused, this, &MainWindow::showRefusal);
     connect(m_opener, &RunOpener::openRequested, this, &MainWindow::openRequested);
     connect(m_opener, &RunOpener::begun, m_messages, &MessageBar::withdrawOffer);
     connect(m_opener, &RunOpener::titled, this, [this](const QString &title) {
@@ -60,21 +59,20 @@ void MainWindow::connectParts()
     connect(m_transport, &TransportBar::submitted, this,
             [this](NodeId client, const QString &text, std::optional<NodeId> at) {
                 requestAction(act::Submit{client, text.toStdString(), at});
-                if (m_present.view && m_present.view->now == Instant{})
-                    m_ui->canvas->setFocus(Qt::OtherFocusReason); // for Space, that all waits for
             });
-    connect(m_transport, &TransportBar::left, m_ui->canvas,
-            [canvas = m_ui->canvas] { canvas->setFocus(Qt::OtherFocusReason); });
+    connect(m_transport, &TransportBar::left, this, &MainWindow::focusStage);
 }
 
 /// What stands upon the picture: buttons and the line that cuts the cluster.
 void MainWindow::connectCanvas()
 {
     ClusterCanvas *canvas = m_ui->canvas;
-    const auto focus = [canvas] { canvas->setFocus(Qt::OtherFocusReason); };
     m_cut = new CutTool(canvas);
-    when(CommandId::Partition, [this] { m_cut->open(); });
-    connect(m_cut, &CutTool::closed, this, focus);
+    when(CommandId::Partition, [this] {
+        on(CommandId::ShowSpacetime).setChecked(false);
+        m_cut->open();
+    });
+    connect(m_cut, &CutTool::closed, this, &MainWindow::focusStage);
     connect(m_cut, &CutTool::partitionRequested, this,
             [this](const auto &groups) { requestAction(act::Partition{groups}); });
     connect(new RepairButtons(canvas), &RepairButtons::actionRequested, this,
@@ -107,12 +105,11 @@ void MainWindow::connectTime()
     when(CommandId::UndoAct, &MainWindow::undoRequested);
     when(CommandId::Cancel, &MainWindow::cancelRequested);
     auto *untilBar = new UntilBar(this);
-    m_overPicture->add(untilBar);
+    m_ui->centre->addNotice(untilBar);
     m_until = new RunUntil(m_commands, m_cursor, untilBar, this);
     connect(m_until, &RunUntil::runToRequested, this, &MainWindow::runToRequested);
     connect(m_until, &RunUntil::searching, this, &MainWindow::updateActions);
-    connect(untilBar, &UntilBar::closed, m_ui->canvas,
-            [canvas = m_ui->canvas] { canvas->setFocus(Qt::OtherFocusReason); });
+    connect(untilBar, &UntilBar::closed, this, &MainWindow::focusStage);
     connect(m_transport, &TransportBar::speedChosen, this, &MainWindow::speedRequested);
 }
 
@@ -127,6 +124,15 @@ void MainWindow::connectPast()
         showSeen(m_cursor->asSeen(present));
     });
     TapeView *tape = &m_ui->tapeBar->tape();
+    tape->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(tape, &QWidget::customContextMenuRequested, this, [this, tape](QPoint at) {
+        using enum CommandId;
+        auto *menu = new QMenu(tape);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        m_commands->fill(menu, {ToBeginning, BackToElection, BackToCommit, BackToMessage,
+                                RunToMessage, RunToCommit, RunToElection, ToPresent, Bookmark});
+        menu->popup(tape->mapToGlobal(at));
+    });
     m_bookmarks = new Bookmarks(this);
     connect(m_bookmarks, &Bookmarks::changed, tape, [this, tape] {
         tape->setBookmarks(m_bookmarks->all());
@@ -136,11 +142,11 @@ void MainWindow::connectPast()
     connect(tape, &TapeView::lookRequested, m_cursor, &TimeCursor::lookAt);
     connect(tape, &TapeView::branchRequested, this, &MainWindow::goToBranchRequested);
     connect(m_ui->tapeBar, &TapeBar::branchesRequested, this,
-            [this] { m_docks->raise(QStringLiteral("branchesDock")); });
+            [this] { m_side->choose(CommandId::ShowBranches); });
     connect(tape, &TapeView::stepRequested, this,
             [this](int by) { on(by < 0 ? CommandId::StepBack : CommandId::Step).trigger(); });
-    connect(m_docks, &Docks::lookRequested, m_cursor, &TimeCursor::lookAtEvent);
-    connect(m_docks, &Docks::instantRequested, m_cursor, &TimeCursor::lookAt);
+    connect(m_side, &SidePanel::lookRequested, m_cursor, &TimeCursor::lookAtEvent);
+    connect(m_side, &SidePanel::instantRequested, m_cursor, &TimeCursor::lookAt);
     connect(m_cursor, &TimeCursor::arrived, this, [this] {
         if (m_present.traceFile.isEmpty() && !m_finder->hasFallen(m_present))
             Q_EMIT playRequested();
@@ -149,16 +155,14 @@ void MainWindow::connectPast()
 
 void MainWindow::connectBranches()
 {
-    BranchesPanel *panel = &m_docks->branches();
+    auto *panel = findChild<BranchesPanel *>();
     auto *bar = new BesideBar(&on(CommandId::SideBySide), this);
     m_ui->centreColumn->insertWidget(m_ui->centreColumn->indexOf(m_ui->pictures), bar);
     m_beside =
         new SideBySide(&on(CommandId::SideBySide), m_ui->canvas, m_ui->branchPicture, bar, this);
     connect(panel, &BranchesPanel::marked, m_beside, &SideBySide::prefer);
-    connect(&on(CommandId::SideBySide), &QAction::toggled, this, [this] {
-        m_messages->withdrawOffer(); // which may have been to do just that
-        fitDocks();
-    });
+    connect(&on(CommandId::SideBySide), &QAction::toggled, m_messages,
+            &MessageBar::withdrawOffer); // which may have been to do just that
     connect(panel, &BranchesPanel::goToRequested, this, &MainWindow::goToBranchRequested);
     connect(panel, &BranchesPanel::renameRequested, this, &MainWindow::nameBranchRequested);
     connect(panel, &BranchesPanel::removeRequested, this, &MainWindow::removeBranch);
@@ -167,7 +171,7 @@ void MainWindow::connectBranches()
     connect(m_opener, &RunOpener::ended, m_bin, &BranchBin::empty);
     connect(this, &MainWindow::branchRequested, m_bin, &BranchBin::makeRoom);
     connect(this, &MainWindow::undoRequested, m_bin, &BranchBin::makeRoom);
-    connect(m_docks, &Docks::branchRequested, this,
+    connect(m_side, &SidePanel::branchRequested, this,
             [this](quint64 moment, Instant at, const Action &action) {
                 if (!m_opener->isOpening())
                     Q_EMIT branchRequested({moment, at}, action);
@@ -224,10 +228,9 @@ void MainWindow::connectLook()
     connect(&m_appearance, &Appearance::changed, this, &MainWindow::dress);
     connect(new Touch(this), &Touch::begun, &m_appearance, &Appearance::setForFingers);
     new LookCommands(m_commands, &m_appearance, this);
-    m_presentation = new Presentation(m_commands, &m_appearance, this);
+    m_presentation = new Presentation(m_commands, &m_appearance, m_side, this);
     connect(m_presentation, &Presentation::changed, this, [this](bool isOn) {
         m_place->setHeld(isOn);
-        fitDocks();
         if (isOn)
             m_messages->tell(
                 MessageBar::Tone::Offer,
@@ -235,16 +238,10 @@ void MainWindow::connectLook()
         else
             m_messages->withdrawOffer();
     });
-    when(CommandId::ResetLayout, [this] {
-        const QSize before = size();
-        m_docks->resetLayout();
-        layout()->activate(); // docks that are folded by now had made it grow
-        resize(before);
-    });
     when(CommandId::Why, [this] { m_selection->ask(); });
     connect(m_selection, &Selection::asked, this,
-            [this] { m_docks->raise(QStringLiteral("whyDock")); });
-    when(CommandId::Inspect, [this] { m_docks->raise(QStringLiteral("inspectorDock")); });
+            [this] { m_side->bringUp(CommandId::ShowWhy); });
+    when(CommandId::Inspect, [this] { m_side->bringUp(CommandId::ShowInspector); });
     connect(&on(CommandId::FullScreen), &QAction::toggled, this, [this](bool full) {
         setWindowState(full ? windowState() | Qt::WindowFullScreen
                             : windowState() & ~Qt::WindowFullScreen);
@@ -257,8 +254,7 @@ void MainWindow::connectFirstSteps()
     connect(m_opening, &OpeningPace::speedRequested, this, &MainWindow::speedRequested);
     connect(m_transport, &TransportBar::speedChosen, m_opening, &OpeningPace::end);
     connect(&on(CommandId::Follow), &QAction::triggered, m_opening, &OpeningPace::end);
-    auto *menu = m_ui->menuBar->findChild<QMenu *>(QStringLiteral("menuLessons"));
-    auto *lessons = new LessonCommands(m_commands, m_docks, m_opener, m_cursor, menu);
+    auto *lessons = new LessonCommands(m_commands, m_side, m_opener, m_cursor);
     connect(m_start, &StartCard::lessonRequested, lessons, &LessonCommands::openFirst);
     connect(lessons, &LessonCommands::playRequested, this, &MainWindow::playRequested);
     connect(lessons, &LessonCommands::helpRequested, this, &MainWindow::helpRequested);
@@ -269,7 +265,7 @@ void MainWindow::connectFirstSteps()
 void MainWindow::connectRules()
 {
     auto *bar = new FinderBar(this);
-    m_overPicture->add(bar);
+    m_ui->centre->addNotice(bar);
     m_finder = new RunFinder(m_opener, m_cursor, bar);
     when(CommandId::FindRun, [this] { m_finder->begin(); });
     connect(m_finder, &RunFinder::speedRequested, this, &MainWindow::speedRequested);

@@ -10,7 +10,7 @@
 
 namespace flotilla {
 
-/// One of the views beside the cluster, shown in a dock. It shows snapshots and holds no truth of its
+/// One of the views in the side panel. It shows snapshots and holds no truth of its
 /// own; what the user asks of it goes out as signals, commands or the selection.
 class Panel : public QWidget {
     Q_OBJECT

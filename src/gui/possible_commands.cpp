@@ -23,7 +23,7 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(can.takes(act::Reconfig{}), {AddServer, RemoveServer});
     show(can.repeats, {FindRun, MendRules, CommandId::Autopilot, UndoAct});
     show(can.clock != Capabilities::Clock::Wall,
-         {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowLogs, ShowSpacetime,
+         {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowSpacetime,
           ShowUpNext, ShowNetwork, ShowClients});
     show(!can.isRealTime(), {Follow, ShowRules, ShowTiming, ShowDisk});
     show(can.ports, {TakeClients});

@@ -1,10 +1,9 @@
 #include "gui/presentation.h"
 
 #include "gui/appearance.h"
-#include "gui/commands.h"
+#include "gui/side_panel.h"
 
 #include <QApplication>
-#include <QDockWidget>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QMainWindow>
@@ -18,14 +17,16 @@ namespace flotilla {
 
 namespace {
 
-/// In per cent; the largest one that leaves the window so many letters' widths.
+/// In per cent; the largest one that leaves the window room for so many letters.
 constexpr int kTypeSize = 175;
-constexpr int kLettersAcross = 50;
+constexpr int kLettersAcross = 56;
+constexpr int kLettersDown = 42;
 
 } // namespace
 
-Presentation::Presentation(Commands *commands, Appearance *appearance, QMainWindow *window)
-    : QObject(window), m_commands(commands), m_appearance(appearance), m_window(window)
+Presentation::Presentation(Commands *commands, Appearance *appearance, SidePanel *side,
+                           QMainWindow *window)
+    : QObject(window), m_commands(commands), m_appearance(appearance), m_window(window), m_side(side)
 {
     connect((*commands)[CommandId::Present], &QAction::toggled, this,
             [this](bool on) { on ? begin() : end(); });
@@ -37,7 +38,7 @@ void Presentation::begin()
     if (std::exchange(m_isOn, true))
         return;
     Q_EMIT changed(true);
-    m_panels = m_window->saveState();
+    m_panel = m_side->chosen();
     QAction *full = (*m_commands)[CommandId::FullScreen];
     m_wasFull = full->isChecked();
     const int usual = m_appearance->size();
@@ -45,10 +46,10 @@ void Presentation::begin()
     const int widest =
         static_cast<int>(m_window->screen()->size().width() / (kLettersAcross * letter));
     m_appearance->setPassing(true);
-    m_appearance->setSize(std::max(usual, std::min(kTypeSize, widest)));
-    for (QDockWidget *dock : m_window->findChildren<QDockWidget *>())
-        if (dock->objectName() != QStringLiteral("lessonDock"))
-            dock->hide();
+    const int highest =
+        static_cast<int>(m_window->screen()->size().height() / (kLettersDown * letter));
+    m_appearance->setSize(std::max(usual, std::min({kTypeSize, widest, highest})));
+    m_side->choose(std::nullopt); // a lesson stays
     m_window->menuBar()->hide();
     full->setChecked(true);
 }
@@ -61,7 +62,7 @@ void Presentation::end()
     m_window->menuBar()->show();
     (*m_commands)[CommandId::FullScreen]->setChecked(m_wasFull);
     m_appearance->setPassing(false);
-    m_window->restoreState(m_panels);
+    m_side->choose(m_panel);
     Q_EMIT changed(false);
 }
 

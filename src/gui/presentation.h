@@ -1,13 +1,17 @@
 #pragma once
 
+#include "gui/commands.h"
+
 #include <QObject>
+
+#include <optional>
 
 class QMainWindow;
 
 namespace flotilla {
 
 class Appearance;
-class Commands;
+class SidePanel;
 
 /// Shows the cluster to a class: large type, full screen, no menus, and the keys of a presenter's remote.
 ///
@@ -18,7 +22,7 @@ class Presentation : public QObject {
 
 public:
     /// The window's child.
-    Presentation(Commands *commands, Appearance *appearance, QMainWindow *window);
+    Presentation(Commands *commands, Appearance *appearance, SidePanel *side, QMainWindow *window);
 
     [[nodiscard]] bool isOn() const { return m_isOn; }
     void end();
@@ -37,7 +41,8 @@ private:
     Commands *m_commands;
     Appearance *m_appearance;
     QMainWindow *m_window;
-    QByteArray m_panels; ///< as they were before
+    SidePanel *m_side;
+    std::optional<CommandId> m_panel; ///< that was chosen before
     bool m_wasFull = false;
     bool m_isOn = false;
 };

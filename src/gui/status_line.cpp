@@ -2,14 +2,18 @@
 
 #include "explain/violation_words.h"
 #include "gui/appearance.h"
+#include "gui/widgets/elided_label.h"
 #include "gui/widgets/plain_tip.h"
 #include "gui/words.h"
 
 #include <QDir>
+#include <QEvent>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLocale>
+#include <QMainWindow>
 #include <QMenu>
+#include <QMenuBar>
 #include <QPainter>
 #include <QStatusBar>
 #include <QToolButton>
@@ -33,9 +37,9 @@ QIcon dot(const QColor &colour)
 
 } // namespace
 
-StatusLine::StatusLine(const Appearance *appearance, QStatusBar *bar)
-    : QObject(bar), m_appearance(appearance), m_bar(bar), m_check(new QToolButton(bar)),
-      m_violation(new QLabel(bar))
+StatusLine::StatusLine(const Appearance *appearance, QMainWindow *window)
+    : QWidget(window->menuBar()), m_appearance(appearance), m_bar(window->menuBar()),
+      m_check(new QToolButton(this)), m_violation(new ElidedLabel(this))
 {
     m_check->setObjectName(QStringLiteral("checkButton"));
     m_check->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -44,8 +48,31 @@ StatusLine::StatusLine(const Appearance *appearance, QStatusBar *bar)
     m_violation->setTextFormat(Qt::PlainText); // commands stand in it
     m_violation->hide();
     makeFacts();
-    bar->addWidget(m_check);
-    bar->addWidget(m_violation);
+    m_violation->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 2, 8, 0);
+    row->addStretch();
+    row->addWidget(m_violation, 1);
+    row->addWidget(m_check);
+    if (m_bar->isNativeMenuBar()) // it is not in the window
+        window->statusBar()->addWidget(this, 1);
+    else
+        m_bar->installEventFilter(this);
+}
+
+/// Takes the room that the menus leave. On a phone that is enough for the dot.
+bool StatusLine::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) {
+        const int left = m_bar->actionGeometry(m_bar->actions().back()).right() + 1;
+        setGeometry(left, 0, m_bar->width() - left, m_bar->height());
+        const int em = fontInfo().pixelSize();
+        m_check->setToolButtonStyle(width() > em * 16 ? Qt::ToolButtonTextBesideIcon
+                                                      : Qt::ToolButtonIconOnly);
+        m_violation->setMaximumWidth(width() > em * 26 ? QWIDGETSIZE_MAX : 0);
+        setVisible(left > 1 && width() > em * 3);
+    }
+    return QWidget::eventFilter(watched, event);
 }
 
 void StatusLine::makeFacts()
@@ -76,8 +103,7 @@ void StatusLine::makeFacts()
 void StatusLine::show(const Snapshot &snapshot)
 {
     showCheck(snapshot);
-    if (m_bar->currentMessage().isEmpty()) // a tip has its place
-        showViolation(snapshot.violations);
+    showViolation(snapshot.violations);
     m_hash->setText(snapshot.turns == 0
                         ? tr("none yet")
                         : QStringLiteral("%1").arg(snapshot.runHash, 16, 16, QLatin1Char('0')));
@@ -93,9 +119,10 @@ void StatusLine::showCheck(const Snapshot &snapshot)
     const DeterminismReport &report = snapshot.determinism;
     const bool isTrace = !snapshot.traceFile.isEmpty();
     const bool isChecked = !isTrace && snapshot.can.reference;
-    const QColor colour = !isChecked     ? m_appearance->theme().quiet
-                          : report.equal ? m_appearance->good()
-                                         : m_appearance->theme().alarm;
+    const bool isBroken = !snapshot.violations.empty() || (isChecked && !report.equal);
+    const QColor colour = isBroken    ? m_appearance->theme().alarm
+                          : isChecked ? m_appearance->good()
+                                      : m_appearance->theme().quiet;
     m_check->setToolTip(
         !snapshot.can.repeats ? tr("Click to see where the files of this run are.")
         : isChecked
@@ -137,9 +164,7 @@ void StatusLine::showViolation(const std::vector<Violation> &violations)
                                                  : tr("%1 was violated at %2 s: %3"))
             .arg(QString::fromStdString(first.property), clockWords(first.at),
                  QString::fromStdString(violationWords(first)));
-    // Cut, so that the window is never wider than its screen.
-    m_violation->setText(
-        m_violation->fontMetrics().elidedText(words, Qt::ElideRight, m_bar->width() * 2 / 3));
+    m_violation->setText(words);
     m_violation->setToolTip(plainTip(words));
 }
 

@@ -2,26 +2,28 @@
 
 #include "session/snapshot.h"
 
-#include <QObject>
+#include <QWidget>
 
 class QLabel;
-class QStatusBar;
+class QMainWindow;
+class QMenuBar;
 class QToolButton;
 
 namespace flotilla {
 
 class Appearance;
 
-/// The line at the bottom of the window: whether the run is correct. A click shows the run's number and its
-/// folder.
-class StatusLine : public QObject {
+/// Says at the right of the menu bar whether the run is correct. A click shows the run's hash and folder.
+class StatusLine : public QWidget {
     Q_OBJECT
 
 public:
-    /// The bar's child.
-    StatusLine(const Appearance *appearance, QStatusBar *bar);
+    StatusLine(const Appearance *appearance, QMainWindow *window);
 
     void show(const Snapshot &snapshot);
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void makeFacts();
@@ -29,7 +31,7 @@ private:
     void showViolation(const std::vector<Violation> &violations);
 
     const Appearance *m_appearance;
-    QStatusBar *m_bar;
+    QMenuBar *m_bar;
     QToolButton *m_check; ///< what the reference simulation says; opens the facts
     QLabel *m_violation;
     QLabel *m_hash = nullptr;

@@ -1,15 +1,16 @@
 #include "gui/window_place.h"
 
-#include "gui/docks.h"
+#include "gui/command_table.h"
+#include "gui/side_panel.h"
+#include "gui/window_frame.h"
 
-#include <QDockWidget>
 #include <QEvent>
-#include <QLayout>
 #include <QMainWindow>
 #include <QScreen>
 #include <QSettings>
 
 #include <chrono>
+#include <optional>
 #include <utility>
 
 namespace flotilla {
@@ -31,82 +32,64 @@ QString geometryKey()
     return QStringLiteral("geometry");
 }
 
-QString panelsKey()
+/// The name of the command that shows the panel; "": the side panel is hidden.
+QString sidePanelKey()
 {
-    return QStringLiteral("state");
+    return QStringLiteral("sidePanel");
 }
 
-/// Panels that are closed only because the window is small.
-QString foldedKey()
+QString sideWidthKey()
 {
-    return QStringLiteral("folded");
+    return QStringLiteral("sideWidth");
 }
 
 } // namespace
 
-WindowPlace::WindowPlace(Docks *docks, QMainWindow *window)
-    : QObject(window), m_docks(docks), m_window(window)
+WindowPlace::WindowPlace(Commands *commands, SidePanel *side, WindowFrame *frame,
+                         QMainWindow *window)
+    : QObject(window), m_window(window)
 {
     m_rest.setSingleShot(true);
     m_rest.setInterval(kPlaceRest);
     connect(&m_rest, &QTimer::timeout, this, &WindowPlace::settle);
-    window->resize(usualSize(*window->screen()));
     window->installEventFilter(this);
-    for (QDockWidget *dock : window->findChildren<QDockWidget *>())
-        dock->installEventFilter(this);
+    const QSettings settings;
+    window->resize(usualSize(*window->screen()));
+    window->restoreGeometry(settings.value(geometryKey()).toByteArray());
+    m_kept = window->saveGeometry();
+    frame->chooseWidth(settings.value(sideWidthKey()).toInt());
+    const QVariant name = settings.value(sidePanelKey());
+    if (name.isValid() && name.toString().isEmpty())
+        side->choose(std::nullopt);
+    for (const CommandSpec &spec : commandTable())
+        if (name.toString() == QLatin1StringView(spec.name))
+            side->choose(spec.command);
+    connect(side, &SidePanel::choiceMade, this, [this, side, commands] {
+        const std::optional<CommandId> chosen = side->chosen();
+        if (!m_isHeld)
+            QSettings().setValue(sidePanelKey(), chosen ? (*commands)[*chosen]->objectName()
+                                                        : QStringLiteral(""));
+    });
+    const auto saveWidth = [frame] { QSettings().setValue(sideWidthKey(), frame->chosenWidth()); };
+    connect(frame, &WindowFrame::widthChosen, this, saveWidth);
+    connect((*commands)[CommandId::ResetLayout], &QAction::triggered, this, [=] {
+        frame->chooseWidth(0);
+        saveWidth();
+        side->choose(CommandId::ShowFeed);
+        (*commands)[CommandId::ShowSpacetime]->setChecked(false);
+    });
 }
 
 bool WindowPlace::eventFilter(QObject *watched, QEvent *event)
 {
-    const bool isLaidOut =
-        event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest;
-    if (isLaidOut && watched == m_window)
-        QMetaObject::invokeMethod(this, &WindowPlace::fitScreen, Qt::QueuedConnection);
-    switch (event->type()) {
-    case QEvent::Move:
-    case QEvent::Resize:
-    case QEvent::Show:
-    case QEvent::Hide:
-    case QEvent::WindowStateChange:
-        if (watched == m_window && event->type() == QEvent::Show && !m_hasSettled)
-            QTimer::singleShot(0, this, [this] { m_kept = now(); }); // with its frame
-        if (m_window->isVisible())
-            m_rest.start();
-        break;
-    // What lies between two panels is the window itself.
-    case QEvent::MouseButtonPress:
-        m_pressed = m_window->saveState();
-        break;
-    case QEvent::MouseButtonRelease:
-        m_hasDragged = m_hasDragged || m_window->saveState() != m_pressed;
+    const QEvent::Type type = event->type();
+    if (type == QEvent::Show && !m_hasSettled)
+        QTimer::singleShot(0, this, [this] { m_kept = m_window->saveGeometry(); }); // with its frame
+    const bool isChange = type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show
+                          || type == QEvent::WindowStateChange;
+    if (isChange && m_window->isVisible())
         m_rest.start();
-        break;
-    default:
-        break;
-    }
     return QObject::eventFilter(watched, event);
-}
-
-WindowPlace::Kept WindowPlace::now() const
-{
-    return {m_window->saveGeometry(), m_docks->places()};
-}
-
-void WindowPlace::restorePanels()
-{
-    const QSettings settings;
-    m_docks->setNarrow(false);
-    m_docks->setCramped(false, false);
-    m_window->restoreState(settings.value(panelsKey()).toByteArray());
-    m_docks->unfold(settings.value(foldedKey()).toStringList());
-}
-
-void WindowPlace::restoreSize()
-{
-    m_window->layout()->activate(); // docks that are folded by now had made it grow
-    m_window->resize(usualSize(*m_window->screen()));
-    m_window->restoreGeometry(QSettings().value(geometryKey()).toByteArray());
-    m_kept = now();
 }
 
 void WindowPlace::show()
@@ -118,38 +101,21 @@ void WindowPlace::show()
         m_window->show();
 }
 
-void WindowPlace::fitScreen()
-{
-    const int room = m_window->screen()->availableSize().width();
-    if (m_docks->isNarrow() && m_window->width() > std::max(room, m_window->minimumWidth()))
-        m_window->resize(room, m_window->height()); // it was made for panels that have moved since
-}
-
 /// A first change of the window's size or place is the window system's.
 void WindowPlace::settle()
 {
-    Kept current = now();
-    if (!std::exchange(m_hasSettled, true) && current.geometry != m_kept.geometry)
-        m_kept = std::move(current);
-    else
+    if (std::exchange(m_hasSettled, true))
         save();
+    else
+        m_kept = m_window->saveGeometry();
 }
 
 void WindowPlace::save()
 {
     m_rest.stop();
-    if (m_isHeld)
-        return;
-    Kept current = now();
-    QSettings settings;
-    if (current.geometry != m_kept.geometry)
-        settings.setValue(geometryKey(), current.geometry);
-    const bool hasDragged = std::exchange(m_hasDragged, false);
-    if (!m_docks->isNarrow() && (current.panels != m_kept.panels || hasDragged)) {
-        settings.setValue(panelsKey(), m_window->saveState());
-        settings.setValue(foldedKey(), m_docks->folded());
-    }
-    m_kept = std::move(current);
+    const QByteArray geometry = m_window->saveGeometry();
+    if (!m_isHeld && std::exchange(m_kept, geometry) != geometry)
+        QSettings().setValue(geometryKey(), geometry);
 }
 
 } // namespace flotilla

@@ -257,16 +257,18 @@ def lesson_complaints() -> list[str]:
 
 
 def menu_entries() -> dict[str, str]:
-    """Returns every menu entry of the window ("Time > History > Step back") with its key. Menus are entries too."""
+    """Returns every menu entry of the window ("Time > Step back") with its key. Menus are entries too."""
     table = (ROOT / "src/gui/command_table.cpp").read_text(encoding="utf-8")
     paths: dict[str, str] = {}
     entries = {}
     for parent, name, title in re.findall(r'\{Menu::(\w+), "menu(\w+)", SAYS\("([^"]+)"\)', table):
-        paths[name] = (f"{paths[parent]} > " if parent in paths else "") + title.replace("&", "")
+        paths[name] = paths.get(parent, title.replace("&", ""))
         entries[paths[name]] = ""
-    command = r'COMMAND\(\w+\),\s*Menu::(\w+),\s*\d+,\s*"([^"]*)",\s*\w+,\s*SAYS\("([^"]+)"'
-    for menu, keys, text in re.findall(command, table):
-        entries[f"{paths[menu]} > {re.sub('[&…]', '', text)}"] = keys.split("; ")[0]
+    command = r'COMMAND\((\w+)\),\s*Menu::(\w+),\s*\d+,\s*"([^"]*)",\s*\w+,\s*SAYS\("([^"]+)"'
+    listed = re.findall(r"\w+", table.partition("kInMenuBar[] = {")[2].partition("}")[0])
+    for name, menu, keys, text in re.findall(command, table):
+        if name in listed:
+            entries[f"{paths[menu]} > {re.sub('[&…]', '', text)}"] = keys.split("; ")[0]
     return entries
 
 

@@ -29,21 +29,6 @@ QChar mnemonicOf(const QString &text)
     return at >= 0 && at + 1 < bare.size() ? bare[at + 1].toLower() : QChar();
 }
 
-/// The menus from the bar down to the one that the action stands in; empty where it is in none.
-QList<QMenu *> pathTo(const QAction *action, const QList<QAction *> &from)
-{
-    for (QAction *entry : from) {
-        QMenu *menu = entry->menu();
-        if (!menu)
-            continue;
-        if (menu->actions().contains(action))
-            return {menu};
-        if (const QList<QMenu *> rest = pathTo(action, menu->actions()); !rest.isEmpty())
-            return QList<QMenu *>{menu} + rest;
-    }
-    return {};
-}
-
 QStringList lettersTwice(const QList<QAction *> &entries)
 {
     QStringList twice;
@@ -146,22 +131,20 @@ private Q_SLOTS:
         }
     }
 
-    void standsInAMenu()
+    /// The frequent commands are in the menus, each with a letter. The command search has all.
+    void theMenusAreShort()
     {
-        for (const QAction *action : commands().all())
-            QVERIFY2(!pathTo(action, bar()->actions()).isEmpty(), qPrintable(action->objectName()));
-    }
-
-    /// By a key of its own, or letter by letter through the menus.
-    void isReachedByKeyboard()
-    {
-        for (const QAction *action : commands().all()) {
-            if (!action->shortcut().isEmpty())
-                continue;
-            QVERIFY2(!mnemonicOf(action->text()).isNull(), qPrintable(action->objectName()));
-            for (const QMenu *menu : pathTo(action, bar()->actions()))
-                QVERIFY2(!mnemonicOf(menu->title()).isNull(), qPrintable(menu->objectName()));
-        }
+        m_window->showOpened(oneOfEach());
+        int entries = 0;
+        for (const QAction *title : bar()->actions())
+            for (const QAction *entry : title->menu()->actions()) {
+                if (entry->isSeparator() || !entry->isVisible())
+                    continue;
+                ++entries;
+                QVERIFY2(!entry->shortcut().isEmpty() || !mnemonicOf(entry->text()).isNull(),
+                         qPrintable(entry->text()));
+            }
+        QVERIFY2(entries > 40 && entries <= 58, qPrintable(QString::number(entries)));
     }
 
     /// One letter leads to one menu, and in a menu to one command, whatever is chosen.
@@ -244,7 +227,7 @@ private Q_SLOTS:
             line->selectAll();
             line->insert(name);
             const auto *found = list->model();
-            QVERIFY2(found->match(found->index(0, 0), Qt::DisplayRole, name).isEmpty()
+            QVERIFY2(found->match(found->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchExactly).isEmpty()
                          != action->isVisible(),
                      qPrintable(name));
         }

@@ -1,14 +1,13 @@
 #include "gui/canvas/branch_picture.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/docks.h"
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 #include "gui/panels/branches_model.h"
 #include "gui/session_thread.h"
 #include "gui/time/bookmarks.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
 
-#include <QDockWidget>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -43,7 +42,7 @@ private Q_SLOTS:
         m_window->resize(1300, 900);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        m_window->findChild<QDockWidget *>(QStringLiteral("branchesDock"))->show();
+        m_window->side().choose(CommandId::ShowBranches);
         QTRY_COMPARE(rows(), 1);
         runTo(CommandId::RunToElection);
         runTo(CommandId::RunToElection);
@@ -203,7 +202,7 @@ private Q_SLOTS:
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), MainWindow::Begin{});
         m_session->serve(*m_window);
         m_window->show();
-        m_window->findChild<QDockWidget *>(QStringLiteral("branchesDock"))->show();
+        m_window->side().choose(CommandId::ShowBranches);
         QTRY_COMPARE(rows(), 1);
         m_window->opener().openPast(*last);
         QTRY_VERIFY(view().now > Instant{});

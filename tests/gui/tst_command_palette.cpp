@@ -71,6 +71,16 @@ private Q_SLOTS:
         QVERIFY(found(QStringLiteral("walkthrough")).startsWith(QStringLiteral("walkthrough")));
     }
 
+    void findsOptionsRulesAndLessons()
+    {
+        QVERIFY(found(QStringLiteral("one vote per")).contains(u"Break a rule"));
+        QVERIFY(found(QStringLiteral("a first election")).contains(u"Learn"));
+        QVERIFY(found(QStringLiteral("pre-vote")).startsWith(u"Pre-vote, Timing"));
+        QTest::keyClick(m_window->focusWidget(), Qt::Key_Return);
+        const auto *box = m_window->findChild<QWidget *>(QStringLiteral("preVoteBox"));
+        QTRY_VERIFY(!box->visibleRegion().isEmpty());
+    }
+
     void saysWhyACommandCanNotBeDone()
     {
         QVERIFY(

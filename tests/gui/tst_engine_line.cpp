@@ -97,9 +97,7 @@ private:
     }
     [[nodiscard]] QString page() const
     {
-        return find<QWidget>("lessonDock")
-            ->findChild<QLabel *>(QStringLiteral("textLabel"))
-            ->text();
+        return find<QLabel>("textLabel")->accessibleName();
     }
     bool open(const QByteArray &scenario)
     {

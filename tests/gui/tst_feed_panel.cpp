@@ -6,8 +6,9 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListView>
 #include <QPushButton>
+#include <QScrollBar>
+#include <QTableView>
 #include <QTest>
 
 using namespace flotilla;
@@ -42,6 +43,27 @@ private Q_SLOTS:
             for (int x = 0; x < line.width(); ++x)
                 isBlank = isBlank && line.pixel(x, y) == line.pixel(0, 0);
         QVERIFY(!isBlank);
+    }
+
+    /// A line gets the height that its text needs, also if that is one long word.
+    void wrapsLongLines()
+    {
+        const std::string word(200, 'x');
+        m_panel->showSnapshot(snapshotWith({line(5, FeedKind::Client, 0, word.c_str())}));
+        QTRY_VERIFY(list()->rowHeight(0) > 3 * list()->rowHeight(1));
+        const int narrow = list()->rowHeight(0);
+        m_panel->resize(780, 300);
+        QTRY_VERIFY(list()->rowHeight(0) < narrow);
+    }
+
+    void keepsTheLineThatIsBeingRead()
+    {
+        m_panel->showSnapshot(snapshotWith({40, line(5, FeedKind::Commit, 0, "commits 2")}));
+        QTRY_VERIFY(list()->verticalScrollBar()->maximum() > 300);
+        list()->verticalScrollBar()->setValue(300);
+        const int top = list()->rowAt(0);
+        m_panel->showSnapshot(snapshotWith({3, line(6, FeedKind::Commit, 0, "commits 3")}));
+        QCOMPARE(list()->rowAt(0), top + 3);
     }
 
     void showsOneKind()
@@ -113,7 +135,7 @@ private Q_SLOTS:
 
     void choosesWhomALineIsAbout()
     {
-        QListView *view = list();
+        QTableView *view = list();
         QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
                           view->visualRect(view->model()->index(0, 0)).center());
         QCOMPARE(std::get<NodeId>(m_selection->chosen()), NodeId{2});
@@ -141,7 +163,7 @@ private:
         snapshot.feed = std::move(feed);
         return snapshot;
     }
-    QListView *list() { return m_panel->findChild<QListView *>(QStringLiteral("feedView")); }
+    QTableView *list() { return m_panel->findChild<QTableView *>(QStringLiteral("feedView")); }
     QLineEdit *edit() { return m_panel->findChild<QLineEdit *>(QStringLiteral("textEdit")); }
     QComboBox *box(const char *name)
     {

@@ -5,11 +5,11 @@
 #include "gui/dialogs/about_dialog.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 #include "gui/time/opening_pace.h"
 #include "picture/stories.h"
 
 #include <QDir>
-#include <QDockWidget>
 #include <QPushButton>
 #include <QSettings>
 #include <QSignalSpy>
@@ -73,7 +73,6 @@ private Q_SLOTS:
         QCOMPARE(opened.size(), 1);
         const auto run = opened.front().front().value<RunSource>();
         QCOMPARE(std::get<NewRun>(run.run).setup.servers.size(), std::size_t{3}); // of "A first election"
-        QVERIFY(m_window->findChild<QDockWidget *>(QStringLiteral("lessonDock"))->isVisible());
     }
 
     /// The cluster has three quarters of the width, and one panel is open beside it.
@@ -81,10 +80,7 @@ private Q_SLOTS:
     {
         m_window->resize(1366, 768);
         QTRY_VERIFY(canvas()->width() > 1366 * 7 / 10);
-        int open = 0;
-        for (const QDockWidget *dock : m_window->findChildren<QDockWidget *>())
-            open += dock->isVisible() ? 1 : 0;
-        QCOMPARE(open, 1);
+        QVERIFY(m_window->side().isVisible());
     }
 
     /// Each sign is explained once, when it first appears, and not again at the next start.

@@ -174,10 +174,6 @@ private:
         return m_window->findChild<ClusterCanvas *>(QStringLiteral("canvas"));
     }
     std::shared_ptr<const ClusterView> view() { return canvas()->view(); }
-    QString outcomeShown()
-    {
-        return m_window->findChild<QLabel *>(QStringLiteral("outcomeLabel"))->text();
-    }
     QString hashShown()
     {
         return m_window->findChild<QLabel *>(QStringLiteral("hashLabel"))->text();

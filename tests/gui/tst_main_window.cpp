@@ -1,17 +1,16 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
 #include "schedule/recorded.h"
 
+#include <QAbstractItemView>
 #include <QAction>
-#include <QComboBox>
 #include <QDir>
-#include <QDockWidget>
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListView>
 #include <QLockFile>
 #include <QPushButton>
 #include <QSettings>
@@ -174,17 +173,63 @@ private Q_SLOTS:
         QVERIFY(m_actions.empty());
     }
 
-    /// Tab must not go through what stands behind another panel.
-    void onlyPanelsThatAreSeenTakeKeys()
+    /// A tab or a key shows a panel; the key of the panel that is shown hides the side panel.
+    void showsOnePanelAtATime()
     {
-        m_window->resize(1200, 800);
-        const QWidget *network = find<QDockWidget>("networkDock")->widget();
-        const QWidget *timing = find<QDockWidget>("timingDock")->widget();
+        const SidePanel &side = m_window->side();
         action("ShowTiming")->trigger();
         action("ShowNetwork")->trigger();
-        QTRY_VERIFY(network->isEnabled() && !timing->isEnabled());
-        action("ShowTiming")->trigger(); // it is behind the other one: to the front
-        QTRY_VERIFY(timing->isEnabled() && !network->isEnabled());
+        QVERIFY(side.panel(CommandId::ShowNetwork)->isVisible());
+        QVERIFY(!side.panel(CommandId::ShowTiming)->isVisible());
+        QVERIFY(find<QToolButton>("faultsTab")->isChecked());
+        action("ShowNetwork")->trigger();
+        QTRY_COMPARE(canvas()->width(), m_window->width());
+        QTest::mouseClick(find<QToolButton>("ShowWhyTab"), Qt::LeftButton);
+        QVERIFY(side.panel(CommandId::ShowWhy)->isVisible());
+    }
+
+    /// The run goes on sending snapshots although the picture paints none.
+    void spaceTimeTakesTheRoomOfTheStage()
+    {
+        const QSize room = canvas()->size();
+        action("ShowSpacetime")->trigger();
+        QVERIFY(!canvas()->isVisible());
+        QTRY_COMPARE(m_window->side().panel(CommandId::ShowSpacetime)->size(), room);
+        QSignalSpy shown(m_window.get(), &MainWindow::snapshotShown);
+        m_window->showSnapshot(threeServers());
+        QTRY_COMPARE(shown.size(), 1);
+        action("ShowSpacetime")->trigger();
+        QVERIFY(canvas()->hasFocus());
+    }
+
+    void spacePausesAfterAClickOnPlayOrStep()
+    {
+        for (const char *button : {"playButton", "stepButton"}) {
+            find<QLineEdit>("submitEdit")->setFocus(Qt::MouseFocusReason);
+            QTest::mouseClick(find<QToolButton>(button), Qt::LeftButton);
+            const QSignalSpy toggled(action("PlayPause"), &QAction::triggered);
+            QTest::keyClick(m_window->focusWidget(), Qt::Key_Space);
+            QCOMPARE(toggled.size(), 1);
+        }
+    }
+
+    /// Neither Enter before time has begun nor a run that opens takes the keys from the field.
+    void typingGoesOnAfterACommand()
+    {
+        Snapshot unbegun = threeServers();
+        auto view = std::make_shared<ClusterView>(*unbegun.view);
+        view->now = {};
+        unbegun.view = view;
+        m_window->showSnapshot(unbegun);
+        auto *edit = find<QLineEdit>("submitEdit");
+        edit->setFocus();
+        QTest::keyClicks(edit, QStringLiteral("x=1"));
+        QTest::keyClick(edit, Qt::Key_Return);
+        QTest::keyClicks(m_window->focusWidget(), QStringLiteral("hel"));
+        m_window->showOpened(unbegun);
+        QTest::keyClicks(m_window->focusWidget(), QStringLiteral("lo"));
+        QCOMPARE(edit->text(), QStringLiteral("hello"));
+        QCOMPARE(m_actions.size(), std::size_t{1});
     }
 
     void escapeLeavesTheCommand()
@@ -219,11 +264,10 @@ private Q_SLOTS:
 
     void submitsToTheServerThatIsChosen()
     {
-        auto *via = find<QComboBox>("viaBox");
-        QCOMPARE(via->count(), 4); // the client's own choice, or one of three
-        via->setCurrentIndex(2);
+        m_window->selection().choose(NodeId{2});
+        action("SubmitHere")->trigger();
         auto *edit = find<QLineEdit>("submitEdit");
-        edit->setFocus();
+        QCOMPARE(edit->placeholderText(), QStringLiteral("Send a command to S3"));
         QTest::keyClicks(edit, QStringLiteral("x=3"));
         QTest::keyClick(edit, Qt::Key_Return);
         QCOMPARE(m_actions.size(), std::size_t{1});
@@ -231,25 +275,8 @@ private Q_SLOTS:
         QVERIFY(submit);
         QCOMPARE(submit->text, std::string("x=3"));
         QCOMPARE(submit->client, Names::clientId(0));
-        QCOMPARE(submit->at, std::optional(NodeId{1}));
+        QCOMPARE(submit->at, std::optional(NodeId{2}));
         QVERIFY(edit->text().isEmpty());
-    }
-
-    /// "sent to S2, redirected to S3, committed at 4".
-    void saysWhatBecameOfACommand()
-    {
-        submitsToTheServerThatIsChosen();
-        ClientStatus status;
-        status.op = 1;
-        status.open = true;
-        status.server = NodeId{1};
-        QCOMPARE(outcome(status), QStringLiteral("C1: sent to S2"));
-        status.redirectedFrom = NodeId{1};
-        status.server = NodeId{2};
-        QCOMPARE(outcome(status), QStringLiteral("C1: redirected to S3"));
-        status.open = false;
-        status.lastIndex = Index{4};
-        QCOMPARE(outcome(status), QStringLiteral("C1: committed at 4"));
     }
 
     void showsWhatHappened()
@@ -260,7 +287,7 @@ private Q_SLOTS:
         line.text = "becomes leader of term 4";
         snapshot.feed = {line};
         m_window->showSnapshot(snapshot);
-        const auto *model = find<QListView>("feedView")->model();
+        const auto *model = find<QAbstractItemView>("feedView")->model();
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->index(0, 0).data().toString(),
                  QStringLiteral("0.000  S3 becomes leader of term 4"));
@@ -280,6 +307,19 @@ private Q_SLOTS:
         const QString all = words.join(u'\n');
         QVERIFY(all.contains(QStringLiteral("turn 12 of S1")));
         QVERIFY(all.contains(QStringLiteral("two leaders in term 4")));
+    }
+
+    void theDotIsRedBesideAViolation()
+    {
+        const auto dot = [this] {
+            const QImage image = find<QToolButton>("checkButton")->icon().pixmap(32).toImage();
+            return image.pixelColor(image.rect().center());
+        };
+        QVERIFY(dot().green() > dot().red());
+        Snapshot snapshot = threeServers();
+        snapshot.violations = {{"Election Safety", ViolationKind::Other, {"two leaders"}}};
+        m_window->showSnapshot(snapshot);
+        QVERIFY(dot().red() > dot().green());
     }
 
     /// The run is told that its picture is on the screen, so that it may send the next.
@@ -559,13 +599,11 @@ private Q_SLOTS:
         next.choose(Appearance::Choice::Light);
     }
 
-    /// Also where its panels had given way to large type.
     void beginsAgainAsItWasLeft()
     {
         m_window->showMaximized();
         for (int i = 0; i < 3; ++i)
             action("BiggerType")->trigger();
-        QTRY_VERIFY(!find<QDockWidget>("feedDock")->isVisible());
         m_window->close();
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), MainWindow::Begin{});
         m_window->show();
@@ -579,48 +617,6 @@ private Q_SLOTS:
         QCOMPARE(find<QToolButton>("playButton")->font().pixelSize(),
                  QApplication::font().pixelSize());
         m_window->close();
-    }
-
-    /// The servers keep their size in a small window; what gave way for them comes back.
-    void foldsTheDocksAwayInASmallWindow()
-    {
-        auto *feed = find<QDockWidget>("feedDock");
-        QVERIFY(feed->isVisible());
-        m_window->resize(860, 560);
-        QTRY_VERIFY(!feed->isVisible());
-        QTRY_VERIFY(m_window->minimumSizeHint().width() <= 796); // fits the smallest of screens
-        m_window->resize(1200, 800);
-        QTRY_VERIFY(feed->isVisible());
-        feed->close();
-        m_window->resize(860, 560);
-        m_window->resize(1200, 800);
-        QTest::qWait(0);
-        QVERIFY(!feed->isVisible()); // closed by the user
-    }
-
-    /// However the panels were strewn about, everything stands again where it stood at first.
-    void resetsTheLayout()
-    {
-        const auto places = [this] {
-            QMap<QString, QRect> out;
-            for (const QDockWidget *dock : m_window->findChildren<QDockWidget *>()) {
-                if (!dock->visibleRegion().isEmpty())
-                    out[dock->objectName()] = dock->geometry();
-            }
-            return out;
-        };
-        action("ResetLayout")->trigger();
-        QTRY_COMPARE(places().size(), 1);
-        const QMap<QString, QRect> before = places();
-
-        find<QDockWidget>("feedDock")->close();
-        for (const char *panel : {"ShowUpNext", "ShowLogs", "ShowTiming"})
-            action(panel)->trigger();
-        find<QDockWidget>("upNextDock")->setFloating(true);
-        m_window->addDockWidget(Qt::LeftDockWidgetArea, find<QDockWidget>("logDock"));
-        QTRY_VERIFY(places() != before);
-        action("ResetLayout")->trigger();
-        QTRY_COMPARE(places(), before);
     }
 
     /// Also while time stands still, when nothing new is to be shown.
@@ -658,7 +654,7 @@ private Q_SLOTS:
         QVERIFY(m_window->isFullScreen());
         QVERIFY(QApplication::font().pixelSize() > before);
         QVERIFY(!m_window->menuWidget()->isVisible());
-        QVERIFY(!find<QDockWidget>("feedDock")->isVisible());
+        QVERIFY(!m_window->side().isVisible());
         QTest::keyClick(canvas(), Qt::Key_PageDown);
         QCOMPARE(runs.size(), 1);
         QSignalSpy slower(m_window.get(), &MainWindow::speedRequested);
@@ -668,7 +664,7 @@ private Q_SLOTS:
         QVERIFY(!m_window->isFullScreen());
         QCOMPARE(QApplication::font().pixelSize(), before);
         QVERIFY(m_window->menuWidget()->isVisible());
-        QVERIFY(find<QDockWidget>("feedDock")->isVisible());
+        QVERIFY(m_window->side().isVisible());
     }
 
     /// A message appears over the picture and moves nothing in it.
@@ -724,15 +720,6 @@ private:
     ClusterCanvas *canvas() { return find<ClusterCanvas>("canvas"); }
     QPoint centreOf(NodeId server) { return canvas()->serverRect(server).center().toPoint(); }
     void click(NodeId server) { QTest::mouseClick(canvas(), Qt::LeftButton, {}, centreOf(server)); }
-    QString outcome(const ClientStatus &status)
-    {
-        Snapshot snapshot = threeServers();
-        ClusterView view = *snapshot.view;
-        view.clients.front().status = status;
-        snapshot.view = std::make_shared<const ClusterView>(std::move(view));
-        m_window->showSnapshot(snapshot);
-        return find<QLabel>("outcomeLabel")->text();
-    }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;

@@ -35,6 +35,12 @@ private Q_SLOTS:
         QCOMPARE(pages()->currentItem()->text(), QStringLiteral("Using the window"));
     }
 
+    void listsThePagesInReadingOrder()
+    {
+        QCOMPARE(pages()->item(0)->text(), QStringLiteral("Using the window"));
+        QCOMPARE(pages()->item(1)->text(), QStringLiteral("Teaching with Flotilla"));
+    }
+
     void opensThePageThatIsSelected()
     {
         const auto found = pages()->findItems(QStringLiteral("Trace format"), Qt::MatchExactly);

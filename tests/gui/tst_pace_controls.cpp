@@ -4,7 +4,6 @@
 
 #include <QAbstractSpinBox>
 #include <QAction>
-#include <QCheckBox>
 #include <QDoubleSpinBox>
 #include <QLabel>
 #include <QPushButton>
@@ -13,7 +12,6 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QToolBar>
 
 #include <limits>
 
@@ -112,20 +110,6 @@ private Q_SLOTS:
         QVERIFY((asked[0][0].value<Autopilot>() == Autopilot{false, 2.5, 9}));
     }
 
-    void theBoxBesideTheSpeedFollows()
-    {
-        QSignalSpy asked(m_window.get(), &MainWindow::followRequested);
-        QTest::mouseClick(followBox(), Qt::LeftButton, {}, {8, followBox()->height() / 2});
-        QCOMPARE(asked.size(), 1);
-        QCOMPARE(asked[0][0].toBool(), true);
-        Snapshot snapshot = threeServers();
-        snapshot.following = true;
-        m_window->showSnapshot(snapshot);
-        QVERIFY(followBox()->isChecked());
-        m_window->showSnapshot(threeServers());
-        QVERIFY(!followBox()->isChecked());
-    }
-
     /// A first start follows; who wants it otherwise is asked no more.
     void followsFromTheFirstStartUnlessToldOtherwise()
     {
@@ -151,11 +135,11 @@ private Q_SLOTS:
         snapshot.effectiveSpeed = 1.0 / 5;
         m_window->showSnapshot(snapshot);
         auto *label = m_window->findChild<QLabel *>(QStringLiteral("speedLabel"));
-        QCOMPARE(label->text(), QStringLiteral("1/5"));
-        QVERIFY(label->toolTip().contains(QStringLiteral("1/50")));
+        QCOMPARE(label->text(), QStringLiteral("5 × slower"));
+        QVERIFY(label->toolTip().contains(QStringLiteral("50 × slower")));
         snapshot.effectiveSpeed = snapshot.speed;
         m_window->showSnapshot(snapshot);
-        QCOMPARE(label->text(), QStringLiteral("1/50"));
+        QCOMPARE(label->text(), QStringLiteral("50 × slower"));
     }
 
     /// "The virtual clock always in sight", whatever the size of window and type.
@@ -179,11 +163,10 @@ private Q_SLOTS:
             QTRY_VERIFY(m_window->rect().contains(placeOf(clock)));
             QVERIFY(bar->rect().contains(QRect(clock->mapTo(bar, QPoint()), clock->size())));
             QVERIFY(clock->isVisible());
-            for (const char *name : {"playButton", "stepButton", "speedSlider", "followBox",
-                                     "speedLabel", "submitEdit"}) {
+            for (const char *name : {"playButton", "stepButton", "speedSlider", "speedLabel", "submitEdit"}) {
                 const auto *part = m_window->findChild<QWidget *>(QLatin1String(name));
-                if (part->isHidden() && size.width() < 600)
-                    continue; // on a phone the menus have it
+                if (part->isHidden() && size.width() < 1100)
+                    continue; // in a small window the menus have it
                 QTRY_VERIFY2(m_window->rect().contains(placeOf(part))
                                  && !placeOf(clock).intersects(placeOf(part)),
                              name);
@@ -211,7 +194,7 @@ private Q_SLOTS:
     /// The toolbar can be narrower than its parts for a moment, or for good on a small screen.
     void theLargestTypeFitsNoSmallToolbar()
     {
-        auto *toolBar = m_window->findChild<QToolBar *>(QStringLiteral("toolBar"));
+        auto *toolBar = m_window->findChild<TransportBar *>();
         while (m_window->commands()[CommandId::BiggerType]->isEnabled())
             m_window->commands()[CommandId::BiggerType]->trigger();
         toolBar->setFixedWidth(300);
@@ -227,7 +210,6 @@ private:
     {
         return m_window->findChild<QDoubleSpinBox *>(QLatin1String(name));
     }
-    QCheckBox *followBox() { return m_window->findChild<QCheckBox *>(QStringLiteral("followBox")); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;

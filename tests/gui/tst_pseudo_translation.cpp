@@ -1,13 +1,14 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
+#include "gui/command_table.h"
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 #include "gui/session_thread.h"
 #include "gui/widgets/elided_label.h"
 
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QDialogButtonBox>
-#include <QDockWidget>
 #include <QGroupBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -65,8 +66,6 @@ QStringList textsOf(const QObject *object)
         return {edit->placeholderText(), edit->toolTip()};
     if (const auto *box = qobject_cast<const QGroupBox *>(object))
         return {box->title()};
-    if (const auto *dock = qobject_cast<const QDockWidget *>(object))
-        return {dock->windowTitle()};
     if (const auto *menu = qobject_cast<const QMenu *>(object))
         return {menu->title()};
     if (const auto *action = qobject_cast<const QAction *>(object))
@@ -135,12 +134,12 @@ private Q_SLOTS:
     void nothingIsClipped()
     {
         QStringList clipped;
-        const auto docks = m_window->findChildren<QDockWidget *>();
-        for (QDockWidget *dock : docks) {
-            dock->show();
-            dock->raise();
+        for (const CommandSpec &spec : commandTable()) {
+            if (spec.menu != Menu::Panels)
+                continue;
+            m_window->side().choose(spec.command);
             QTest::qWait(0);
-            collectClipped(*dock, clipped);
+            collectClipped(m_window->side(), clipped);
         }
         for (const QWidget *window : QApplication::topLevelWidgets())
             collectClipped(*window, clipped);

@@ -1,11 +1,11 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 #include "gui/session_thread.h"
 #include "gui/time/bookmarks.h"
 #include "gui/widgets/message_bar.h"
 #include "released/released.h"
 
-#include <QDockWidget>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QStandardPaths>
@@ -133,14 +133,7 @@ private Q_SLOTS:
             QSettings().setValue(key, released.value(key));
         open();
         QVERIFY(m_window->palette().color(QPalette::Window).lightness() < 100); // dark
-        // All panels were open, in two places of the right side and in two below the cluster.
-        m_window->resize(1800, 1500);
-        for (const char *dock :
-             {"feedDock", "upNextDock", "inspectorDock", "logDock", "ledgerDock"})
-            QTRY_VERIFY2(!m_window->findChild<QDockWidget *>(QLatin1StringView(dock))->isHidden(),
-                         dock);
-        auto *logs = m_window->findChild<QDockWidget *>(QStringLiteral("logDock"));
-        QCOMPARE(m_window->dockWidgetArea(logs), Qt::BottomDockWidgetArea);
+        QTRY_VERIFY(m_window->side().panel(CommandId::ShowFeed)->isVisible()); // of all its docks
         m_window->close();
         QCOMPARE(QSettings().value(QStringLiteral("typeSize")).toInt(), 125);
         QCOMPARE(QSettings().value(QStringLiteral("until/last")).toStringList(),

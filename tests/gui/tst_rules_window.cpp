@@ -1,11 +1,11 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/finder/finder_bar.h"
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 #include "gui/panels/broken_rules_bar.h"
 #include "gui/session_thread.h"
 #include "gui/time/time_cursor.h"
 
-#include <QDockWidget>
 #include <QFile>
 #include <QLabel>
 #include <QListView>
@@ -61,7 +61,7 @@ private Q_SLOTS:
     {
         open({});
         auto *bar = m_window->findChild<BrokenRulesBar *>();
-        auto *list = raise<QListView>("rulesDock", "rulesView");
+        auto *list = raise<QListView>(CommandId::ShowRules, "rulesView");
         QTRY_COMPARE(list->model()->rowCount(), static_cast<int>(kRules));
         const QModelIndex oneVote = list->model()->index(static_cast<int>(Rule::OneVote), 0);
         QCOMPARE(oneVote.data(Qt::CheckStateRole).toInt(), static_cast<int>(Qt::Checked));
@@ -84,7 +84,7 @@ private Q_SLOTS:
     void turnsNothingByAClickOnTheWords()
     {
         open({});
-        auto *list = raise<QListView>("rulesDock", "rulesView");
+        auto *list = raise<QListView>(CommandId::ShowRules, "rulesView");
         QTRY_COMPARE(list->model()->rowCount(), static_cast<int>(kRules));
         const QModelIndex first = list->model()->index(0, 0);
         const QRect row = list->visualRect(first);
@@ -100,6 +100,12 @@ private Q_SLOTS:
     {
         open(QStringLiteral(":/flotilla/lessons/10-break-it-yourself.flotilla"));
         const auto *list = m_window->findChild<QListView *>(QStringLiteral("rulesView"));
+        auto *look = m_window->findChild<QAbstractButton *>(QStringLiteral("lookButton"));
+        QTRY_VERIFY(look->isVisible());
+        QCOMPARE(look->text(), QStringLiteral("Open “Break a rule”"));
+        look->click();
+        QVERIFY(list->isVisible());
+        QVERIFY(m_window->findChild<QWidget *>(QStringLiteral("taskLabel"))->isVisible());
         QTRY_COMPARE(list->currentIndex().row(), static_cast<int>(Rule::OneVote));
         QTRY_VERIFY(
             list->viewport()->rect().contains(list->visualRect(list->currentIndex()).topLeft()));
@@ -189,7 +195,7 @@ private Q_SLOTS:
                                  90'000); // it searches and shortens
         QVERIFY(canvas->view()->now > Instant{2'000'000});
         const QAbstractItemModel *branches =
-            raise<QTreeView>("branchesDock", "branchesTree")->model();
+            raise<QTreeView>(CommandId::ShowBranches, "branchesTree")->model();
         QTRY_COMPARE(branches->rowCount(branches->index(0, 0)), 1);
     }
 
@@ -210,11 +216,9 @@ private:
         return index.data(Qt::AccessibleTextRole).toString();
     }
     template <typename View>
-    View *raise(const char *dock, const char *view)
+    View *raise(CommandId panel, const char *view)
     {
-        auto *panel = m_window->findChild<QDockWidget *>(QLatin1String(dock));
-        panel->show();
-        panel->raise();
+        m_window->side().choose(panel);
         return m_window->findChild<View *>(QLatin1String(view));
     }
     void open(const QString &file)

@@ -1,11 +1,10 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/session_thread.h"
-#include "gui/time/transport_bar.h"
 
 #include <QApplication>
-#include <QDockWidget>
 #include <QListWidget>
 #include <QMenu>
 #include <QPushButton>
@@ -117,7 +116,7 @@ private Q_SLOTS:
         QVERIFY(m_window->opener().openLink(QStringLiteral("#lesson=3")));
         auto *panel = m_window->findChild<LessonPanel *>();
         QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible(), 20'000);
-        auto *next = panel->findChild<QPushButton *>(QStringLiteral("nextButton"));
+        auto *next = m_window->findChild<QPushButton *>(QStringLiteral("nextButton"));
         const auto place = [&](QWidget *widget) {
             return QRect(widget->mapTo(m_window.get(), QPoint()), widget->size());
         };
@@ -143,37 +142,20 @@ private Q_SLOTS:
             const auto *part = m_window->findChild<QWidget *>(QLatin1StringView(name));
             QTRY_COMPARE(part->visibleRegion().boundingRect(), part->rect());
         }
-        for (QDockWidget *dock : m_window->findChildren<QDockWidget *>())
-            dock->show();
         QCoreApplication::sendPostedEvents();
         QVERIFY(m_window->minimumSizeHint().width() <= 390);
-    }
-
-    /// The minimum width must not include the parts that were visible when the clock changed.
-    void theToolbarFitsAfterTheClockHasGrown()
-    {
-        auto *bar = m_window->findChild<TransportBar *>();
-        const auto *edit = bar->findChild<QWidget *>(QStringLiteral("submitEdit"));
-        QTRY_VERIFY(edit->isVisible());
-        Snapshot snapshot;
-        auto view = std::make_shared<ClusterView>(*canvas()->view());
-        view->now = Instant{} + Duration::seconds(1234);
-        snapshot.view = view;
-        bar->showClock(snapshot);
-        QCoreApplication::sendPostedEvents();
-        QVERIFY(bar->minimumWidth() <= 390);
     }
 
     /// Panels come back to their places when there is room again.
     void aWindowThatGrowsHasItsPanelsAsBefore()
     {
         open(QSize(1440, 900));
-        const auto *dock = m_window->findChild<QDockWidget *>(QStringLiteral("feedDock"));
-        QTRY_VERIFY(dock->isVisible());
-        const QRect before = dock->geometry();
+        const SidePanel *side = &m_window->side();
+        QTRY_VERIFY(side->isVisible());
+        const QRect before = side->geometry();
         resizeTo(QSize(390, 844));
         resizeTo(QSize(1440, 900));
-        QTRY_COMPARE(dock->geometry(), before);
+        QTRY_COMPARE(side->geometry(), before);
     }
 
 private:

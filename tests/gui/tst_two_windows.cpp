@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 
-#include <QDockWidget>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -20,9 +20,9 @@ QAction *action(const Window &window, CommandId command)
     return window->commands()[command];
 }
 
-bool shows(const Window &window, const char *dock)
+bool shows(const Window &window, CommandId panel)
 {
-    return window->findChild<QDockWidget *>(QLatin1StringView(dock))->isVisible();
+    return window->side().panel(panel)->isVisible();
 }
 
 } // namespace
@@ -55,7 +55,7 @@ private Q_SLOTS:
         QCOMPARE(next->size(), QSize(740, 700));
         QVERIFY(action(next, CommandId::Legend)->isChecked());
         next->resize(1300, 900);
-        QTRY_VERIFY(shows(next, "lessonDock"));
+        QTRY_VERIFY(shows(next, CommandId::ShowLessons));
     }
 
     /// Each keeps its own change where the other one changed something else.
@@ -64,7 +64,7 @@ private Q_SLOTS:
         const Window first = open();
         const Window second = open();
         first->resize(1300, 900);
-        QTRY_VERIFY(shows(first, "feedDock"));
+        QTRY_VERIFY(shows(first, CommandId::ShowFeed));
         action(first, CommandId::ShowFeed)->trigger();
         action(second, CommandId::Legend)->trigger();
         second->close();
@@ -73,23 +73,23 @@ private Q_SLOTS:
         const Window next = open();
         next->resize(1300, 900);
         QTest::qWait(0);
-        QVERIFY(!shows(next, "feedDock"));
+        QVERIFY(!shows(next, CommandId::ShowFeed));
         QVERIFY(action(next, CommandId::Legend)->isChecked());
     }
 
-    /// A small window closes panels for want of room. A large one opens them again.
-    void aSmallWindowClosesNoPanelForGood()
+    void keepsTheWidthThatThePanelWasDraggedTo()
     {
-        Window small = open();
-        small->resize(860, 560);
-        QTRY_VERIFY(!shows(small, "feedDock"));
-        small->close();
-        small.reset();
-
+        const Window first = open();
+        auto *grip = first->findChild<QWidget *>(QStringLiteral("sideGrip"));
+        const int before = first->side().width();
+        QTest::mousePress(grip, Qt::LeftButton, {}, {0, 50});
+        QTest::mouseMove(grip, {-40, 50});
+        QTest::mouseRelease(grip, Qt::LeftButton, {}, {0, 50});
+        QVERIFY(first->side().width() > before + 30);
         const Window next = open();
-        QVERIFY(!shows(next, "feedDock"));
-        next->resize(1300, 900);
-        QTRY_VERIFY(shows(next, "feedDock"));
+        QCOMPARE(next->side().width(), first->side().width());
+        action(next, CommandId::ResetLayout)->trigger();
+        QCOMPARE(next->side().width(), before);
     }
 
     void fillsTheScreenAgain_data()
@@ -127,7 +127,7 @@ private Q_SLOTS:
         const Window next = open();
         QVERIFY(!next->isFullScreen());
         next->resize(1300, 900);
-        QTRY_VERIFY(shows(next, "feedDock"));
+        QTRY_VERIFY(shows(next, CommandId::ShowFeed));
     }
 
 private:

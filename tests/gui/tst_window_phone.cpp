@@ -1,7 +1,7 @@
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 
 #include <QAction>
-#include <QDockWidget>
 #include <QScreen>
 #include <QSettings>
 #include <QStandardPaths>
@@ -30,34 +30,17 @@ private Q_SLOTS:
     }
 
     /// As when the phone was held sideways at the last visit.
-    void fitsWithPanelsSavedOnAWideScreen()
+    void fitsWithASideWidthSavedOnAWideScreen()
     {
-        {
-            MainWindow earlier(RunBook(m_folder.path()), {});
-            earlier.addDockWidget(Qt::RightDockWidgetArea, lessonOf(earlier));
-            QSettings().setValue(QStringLiteral("state"), earlier.saveState());
-        }
+        QSettings().setValue(QStringLiteral("sideWidth"), 700);
         MainWindow window(RunBook(m_folder.path()), {});
         window.appear();
-        QCOMPARE(window.dockWidgetArea(lessonOf(window)), Qt::BottomDockWidgetArea);
         QTRY_VERIFY(window.width() <= 400);
-    }
-
-    void fitsAfterTheLayoutIsReset()
-    {
-        MainWindow window(RunBook(m_folder.path()), {});
-        window.appear();
-        window.findChild<QAction *>(QStringLiteral("ResetLayout"))->trigger();
-        QCOMPARE(window.dockWidgetArea(lessonOf(window)), Qt::BottomDockWidgetArea);
-        QTRY_VERIFY(window.width() <= 400);
+        QTRY_VERIFY(window.centralWidget()->rect().contains(window.side().geometry()));
+        QVERIFY(window.side().width() < 400);
     }
 
 private:
-    static QDockWidget *lessonOf(const MainWindow &window)
-    {
-        return window.findChild<QDockWidget *>(QStringLiteral("lessonDock"));
-    }
-
     QTemporaryDir m_folder;
 };
 

@@ -22,6 +22,7 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
     static constexpr std::initializer_list<CommandId> kCluster = {
         SubmitSomething, CrashLeader, BringAllBack, Partition,
         HealAll,         AlignTimers, SpreadTimers, ZoomToFit,
+        CopyPicture,     Print,
     };
     return std::visit(Overload{
                           [](std::monostate) { return kCluster; },

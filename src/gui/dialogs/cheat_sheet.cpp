@@ -1,13 +1,11 @@
 #include "gui/dialogs/cheat_sheet.h"
 
 #include "gui/commands.h"
-#include "gui/dialogs/command_list.h"
 
 #include <QAction>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QMenuBar>
 #include <QScreen>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -69,7 +67,7 @@ int columnsFor(const std::vector<int> &groups, int lines)
 
 } // namespace
 
-CheatSheet::CheatSheet(const QMenuBar &menus, QWidget *window) : QWidget(window, Qt::Tool)
+CheatSheet::CheatSheet(const Commands &commands, QWidget *window) : QWidget(window, Qt::Tool)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("cheatSheet"));
@@ -84,7 +82,7 @@ CheatSheet::CheatSheet(const QMenuBar &menus, QWidget *window) : QWidget(window,
     const int em = fontInfo().pixelSize();
     const int columns =
         std::clamp((screen()->availableSize().width() - 4 * em) / (em * kColumn), 1, kMostColumns);
-    const QList<Group> groups = groupsOf(menus);
+    const QList<Group> groups = groupsOf(commands);
     std::vector<int> heights;
     for (const Group &group : groups)
         heights.push_back(static_cast<int>(group.lines.size()) + 2); // with its title and a gap
@@ -116,17 +114,18 @@ CheatSheet::CheatSheet(const QMenuBar &menus, QWidget *window) : QWidget(window,
     fit(sheet);
 }
 
-QList<CheatSheet::Group> CheatSheet::groupsOf(const QMenuBar &menus)
+QList<CheatSheet::Group> CheatSheet::groupsOf(const Commands &commands)
 {
     QList<Group> groups;
-    for (const ListedCommand &command : commandsIn(menus)) {
+    for (const ListedCommand &command : commands.listed()) {
         const QStringList keys = keysOf(command.action->shortcut());
         if (keys.isEmpty())
             continue;
-        const QString title = command.menu.section(QStringLiteral(" › "), 0, 0);
-        if (groups.isEmpty() || groups.back().title != title)
-            groups.append({title, {}});
-        groups.back().lines.append({Commands::nameOf(command.action), keys});
+        auto group = std::find_if(groups.begin(), groups.end(),
+                                  [&](const Group &each) { return each.title == command.menu; });
+        if (group == groups.end())
+            group = groups.insert(group, {command.menu, {}});
+        group->lines.append({Commands::nameOf(command.action), keys});
     }
     groups.append({tr("On the cluster"),
                    {{tr("Choose a server or client"), {tr("Tab")}},

@@ -2,9 +2,9 @@
 
 #include <QWidget>
 
-class QMenuBar;
-
 namespace flotilla {
+
+class Commands;
 
 /// All keys on one sheet, made from the commands as they stand in the menus. It lies beside the
 /// window's work: keys that are tried while it is open act on the cluster.
@@ -12,7 +12,7 @@ class CheatSheet : public QWidget {
     Q_OBJECT
 
 public:
-    CheatSheet(const QMenuBar &menus, QWidget *window);
+    CheatSheet(const Commands &commands, QWidget *window);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -26,7 +26,7 @@ private:
         QString title;
         QList<Line> lines;
     };
-    [[nodiscard]] static QList<Group> groupsOf(const QMenuBar &menus);
+    [[nodiscard]] static QList<Group> groupsOf(const Commands &commands);
     [[nodiscard]] static QWidget *widgetOf(const Group &group);
     void fit(QWidget *sheet);
 };

@@ -8,7 +8,6 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QListView>
-#include <QMenuBar>
 #include <QScrollBar>
 #include <QStandardItemModel>
 #include <QVBoxLayout>
@@ -27,8 +26,8 @@ constexpr int kPaletteWidth = 46;
 
 } // namespace
 
-CommandPalette::CommandPalette(QMenuBar *menus, const Commands *commands, QWidget *window)
-    : QFrame(window), m_menus(menus), m_commands(commands), m_line(new QLineEdit(this)),
+CommandPalette::CommandPalette(const Commands *commands, QWidget *window)
+    : QFrame(window), m_commands(commands), m_line(new QLineEdit(this)),
       m_list(new QListView(this)), m_model(new QStandardItemModel(this))
 {
     setObjectName(QStringLiteral("commandPalette"));
@@ -63,7 +62,7 @@ void CommandPalette::open(const QRect &over)
     if (!isVisible())
         m_focusBefore = QApplication::focusWidget();
     m_over = over;
-    m_listed = commandsIn(*m_menus);
+    m_listed = m_commands->listed();
     m_line->clear();
     filter({});
     show();

@@ -152,10 +152,16 @@ void Manual::open(const QString &page)
     m_text->setSource(QUrl(QStringLiteral("qrc") + kFolder + page + QStringLiteral(".md")));
 }
 
-/// Every page that the program carries, by its first heading.
+/// Every page that the program carries, by its first heading, in reading order.
 void Manual::listPages()
 {
-    const QStringList names = QDir(kFolder).entryList({QStringLiteral("*.md")});
+    QStringList names;
+    for (const char *page : {"window", "teaching", "rules", "extensions", "own-raft",
+                             "own-raft-format", "etcd", "scenario", "command-line", "render",
+                             "trace", "data-folder", "browser", "figures"})
+        names << QLatin1StringView(page) + QStringLiteral(".md");
+    names += QDir(kFolder).entryList({QStringLiteral("*.md")});
+    names.removeDuplicates();
     for (const QString &name : names) {
         QFile file(kFolder + name);
         if (!file.open(QIODevice::ReadOnly))
@@ -166,7 +172,6 @@ void Manual::listPages()
         item->setData(Content, content);
         m_pages->addItem(item);
     }
-    m_pages->sortItems();
 }
 
 void Manual::showPage(const QUrl &source)

@@ -3,30 +3,34 @@
 #include "gui/panels/rule_words.h"
 #include "gui/widgets/command_button.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QToolButton>
+#include <QVBoxLayout>
 
 namespace flotilla {
 
 BrokenRulesBar::BrokenRulesBar(const Commands *commands, QWidget *parent)
-    : QFrame(parent), m_text(new QLabel(this))
+    : QFrame(parent), m_text(new QLabel(this)), m_buttons(new QWidget(this))
 {
     m_text->setObjectName(QStringLiteral("brokenRules"));
     m_text->setTextFormat(Qt::PlainText);
     m_text->setWordWrap(true);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(14, 8, 8, 8);
+    column->setContentsMargins(12, 6, 8, 8);
     column->addWidget(m_text);
-    auto *row = new QHBoxLayout;
-    column->addLayout(row);
-    for (const CommandId command : {CommandId::FindRun, CommandId::MendRules})
-        row->addWidget(commandButton((*commands)[command], this));
-    row->addStretch(1);
+    column->addWidget(m_buttons);
+    auto *buttons = new QVBoxLayout(m_buttons);
+    buttons->setContentsMargins(0, 0, 0, 0);
+    buttons->setSpacing(4);
+    for (const CommandId command : {CommandId::FindRun, CommandId::MendRules}) {
+        QToolButton *button = commandButton((*commands)[command], this);
+        button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+        buttons->addWidget(button);
+    }
     hide();
 }
 
-void BrokenRulesBar::show(RuleSet broken)
+void BrokenRulesBar::show(RuleSet broken, bool inLesson)
 {
     QStringList names;
     broken.forEach([&](Rule rule) { names << wordsOf(rule).name; });
@@ -37,6 +41,7 @@ void BrokenRulesBar::show(RuleSet broken)
                                    .arg(names.join(tr("; ")));
     m_text->setText(text);
     m_text->setAccessibleName(text);
+    m_buttons->setHidden(inLesson);
     setVisible(!broken.empty());
 }
 

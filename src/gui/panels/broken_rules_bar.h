@@ -9,17 +9,19 @@ class QLabel;
 
 namespace flotilla {
 
-/// Says over the picture that a rule of Raft is off, as long as it is.
+/// A notice that a rule of Raft is off, as long as it is.
 class BrokenRulesBar : public QFrame {
     Q_OBJECT
 
 public:
     BrokenRulesBar(const Commands *commands, QWidget *parent);
 
-    void show(RuleSet broken);
+    /// inLesson: without buttons, which would lead away from it.
+    void show(RuleSet broken, bool inLesson);
 
 private:
     QLabel *m_text;
+    QWidget *m_buttons;
 };
 
 } // namespace flotilla

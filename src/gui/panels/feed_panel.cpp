@@ -7,10 +7,13 @@
 #include "gui/widgets/row_delegate.h"
 #include "ui_feed_panel.h"
 
+#include <QEvent>
+#include <QHeaderView>
 #include <QLocale>
 #include <QMenu>
 #include <QScrollBar>
 
+#include <algorithm>
 #include <utility>
 
 namespace flotilla {
@@ -31,7 +34,6 @@ Row describeEvent(const QModelIndex &index, bool)
                                       : Plain,
               true, 2.2, 8.4},
              {index.data(FeedModel::TextRole).toString(), isFault ? Alarm : Plain}}};
-    row.wraps = true;
     row.isFaint = index.data(FeedModel::AheadRole).toBool();
     return row;
 }
@@ -41,13 +43,14 @@ Row describeEvent(const QModelIndex &index, bool)
 FeedPanel::FeedPanel(Selection *selection, Commands *commands, QWidget *parent)
     : Panel(selection, commands, parent), m_ui(std::make_unique<Ui::FeedPanel>()),
       m_model(new FeedModel(this)), m_filter(new FeedFilter(this)),
-      m_delegate(new RowDelegate(RowDelegate::Lines::TwoIfNarrow, describeEvent, this))
+      m_delegate(new RowDelegate(RowDelegate::Lines::Wrapped, describeEvent, this))
 {
     m_ui->setupUi(this);
     m_filter->setSourceModel(m_model);
-    QListView *list = m_ui->feedView;
+    QTableView *list = m_ui->feedView;
     list->setModel(m_filter);
     list->setItemDelegate(m_delegate);
+    list->viewport()->installEventFilter(this);
     auto *empty = new EmptyNote(list, tr("No events yet."));
     connect(m_model, &QAbstractItemModel::rowsInserted, empty,
             [empty] { empty->setText(tr("No event matches this filter.")); });
@@ -61,10 +64,13 @@ FeedPanel::FeedPanel(Selection *selection, Commands *commands, QWidget *parent)
     connect(m_filter, &QAbstractItemModel::rowsInserted, this,
             [list](const QModelIndex &, int first, int last) {
                 QScrollBar *bar = list->verticalScrollBar();
-                if (bar->value() > 0)
-                    bar->setValue(bar->value() + (last - first + 1) * list->sizeHintForRow(0));
+                if (bar->value() > 0) {
+                    const int added = (last - first + 1) * list->rowHeight(first);
+                    bar->setMaximum(bar->maximum() + added);
+                    bar->setValue(bar->value() + added);
+                }
             });
-    for (const auto signal : {&QListView::clicked, &QListView::activated})
+    for (const auto signal : {&QTableView::clicked, &QTableView::activated})
         connect(list, signal, this, &FeedPanel::goTo);
     list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     new RowCopier(list, {FeedModel::AtRole, FeedModel::SubjectRole, FeedModel::TextRole});
@@ -72,6 +78,19 @@ FeedPanel::FeedPanel(Selection *selection, Commands *commands, QWidget *parent)
     connect(list, &QWidget::customContextMenuRequested, this, &FeedPanel::showMenu);
     connectFilters();
     showCount();
+}
+
+/// Only the rows in sight are measured, just before they are painted: there may be thousands.
+bool FeedPanel::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Paint) {
+        QTableView *list = m_ui->feedView;
+        for (int row = std::max(list->rowAt(0), 0);
+             row < m_filter->rowCount() && list->rowViewportPosition(row) < list->height(); ++row)
+            list->setRowHeight(row,
+                               m_delegate->heightOf(m_filter->index(row, 0), list->columnWidth(0)));
+    }
+    return Panel::eventFilter(watched, event);
 }
 
 /// Looks nowhere else: only takes up the line.
@@ -87,6 +106,7 @@ void FeedPanel::showMenu(QPoint at)
     commands().fill(menu, {CommandId::Why});
     menu->addSeparator();
     menu->addActions(m_ui->feedView->actions());
+    menu->addAction(commands()[CommandId::Everything]);
     menu->popup(m_ui->feedView->viewport()->mapToGlobal(at));
 }
 
@@ -140,7 +160,7 @@ void FeedPanel::showSnapshot(const Snapshot &snapshot)
     const int row = seen ? m_model->rowUpTo(*seen) : m_model->rowCount() > 0 ? 0 : -1;
     if (row >= 0)
         m_ui->feedView->scrollTo(m_filter->mapFromSource(m_model->index(row)),
-                                 seen ? QListView::EnsureVisible : QListView::PositionAtTop);
+                                 seen ? QTableView::EnsureVisible : QTableView::PositionAtTop);
 }
 
 /// Who is chosen stays chosen, as long as there is one of that name.
@@ -190,7 +210,10 @@ void FeedPanel::goTo(const QModelIndex &line)
 void FeedPanel::setTheme(const Theme &theme)
 {
     m_delegate->setTheme(theme);
-    m_ui->feedView->doItemsLayout();
+    QHeaderView *rows = m_ui->feedView->verticalHeader();
+    rows->setMinimumSectionSize(1);
+    rows->setDefaultSectionSize(static_cast<int>(theme.readingSize() * 2.2));
+    m_ui->feedView->viewport()->update();
 }
 
 } // namespace flotilla

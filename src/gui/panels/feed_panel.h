@@ -33,6 +33,9 @@ public:
     /// Filters nothing out any more.
     void showAll();
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     void connectFilters();
     /// Whom lines can be of.

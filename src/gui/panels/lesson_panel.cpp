@@ -4,7 +4,8 @@
 #include "gui/widgets/plain_tip.h"
 #include "ui_lesson_panel.h"
 
-#include <QMap>
+#include <QEvent>
+#include <QScrollBar>
 
 #include <algorithm>
 #include <optional>
@@ -14,17 +15,28 @@ namespace flotilla {
 
 namespace {
 
-/// What `look` calls them, and the names of their docks.
-const QMap<QString, QString> &panelNames()
+/// Returns the panel that a word of `look` names. The logs are on the stage.
+std::optional<CommandId> panelNamed(const QString &look)
 {
-    static const QMap<QString, QString> names{
-        {QStringLiteral("ledger"), QStringLiteral("ledgerDock")},
-        {QStringLiteral("log"), QStringLiteral("logDock")},
-        {QStringLiteral("clients"), QStringLiteral("clientsDock")},
-        {QStringLiteral("rules"), QStringLiteral("rulesDock")},
-        {QStringLiteral("safety"), QStringLiteral("safetyDock")},
-    };
-    return names;
+    if (look == u"ledger")
+        return CommandId::ShowDisk;
+    if (look == u"clients")
+        return CommandId::ShowClients;
+    if (look == u"safety")
+        return CommandId::ShowSafety;
+    if (look == u"rules" || look.startsWith(u"rule."))
+        return CommandId::ShowRules;
+    return std::nullopt;
+}
+
+/// Returns plain text as paragraphs with space between their lines.
+QString airyText(const QString &text)
+{
+    QString html;
+    for (const QString &paragraph : text.toHtmlEscaped().split(QStringLiteral("\n\n")))
+        html += QStringLiteral("<p style='line-height:120%; white-space:pre-wrap'>") + paragraph
+                + QStringLiteral("</p>");
+    return html;
 }
 
 std::optional<NodeId> endpointNamed(const ClusterView &view, const QString &name)
@@ -62,6 +74,12 @@ LessonPanel::LessonPanel(Selection *selection, Commands *commands, QWidget *pare
     };
     when(CommandId::LessonNext, [this] { isAside() ? comeBack() : goNext(); });
     when(CommandId::LessonBack, [this] { isAside() ? comeBack() : turnTo(pageNow() - 1); });
+    when(CommandId::LessonNext, &LessonPanel::turned);
+    when(CommandId::LessonBack, &LessonPanel::turned);
+    connect(m_ui->lookButton, &QPushButton::clicked, this,
+            [this] { Q_EMIT panelRequested(m_lookedPanel); });
+    m_ui->lookButton->hide();
+    m_ui->footColumn->insertWidget(0, m_ui->taskBox);
     when(CommandId::LessonRestart, [this] { Q_EMIT lessonChosen(m_telling->file, 1); });
     connect(m_ui->nextButton, &QPushButton::clicked, (*commands)[CommandId::LessonNext],
             &QAction::trigger);
@@ -77,6 +95,24 @@ LessonPanel::LessonPanel(Selection *selection, Commands *commands, QWidget *pare
 }
 
 LessonPanel::~LessonPanel() = default;
+
+QWidget *LessonPanel::foot() const
+{
+    return m_ui->foot;
+}
+
+bool LessonPanel::event(QEvent *event)
+{
+    if (event->type() == QEvent::Show)
+        m_ui->lessonColumn->insertWidget(1, m_ui->taskBox);
+    else if (event->type() == QEvent::Hide && !event->spontaneous())
+        m_ui->footColumn->insertWidget(0, m_ui->taskBox);
+    else
+        return Panel::event(event);
+    if (isOpen())
+        showTask();
+    return Panel::event(event);
+}
 
 /// With those marked that have been read, and the first of the others chosen.
 void LessonPanel::showShelf()
@@ -137,6 +173,8 @@ void LessonPanel::showSnapshot(const Snapshot &snapshot)
     const int branch = snapshot.branches ? snapshot.branches->current : 1;
     const bool isTold = snapshot.lesson && !snapshot.lesson->pages.empty();
     const bool isTurned = isTold && m_telling != snapshot.lesson;
+    const bool hasNewPage =
+        isTold && (isFirst || !m_telling || m_telling->pages.size() < snapshot.lesson->pages.size());
     if (isTold) {
         m_telling = snapshot.lesson;
         m_branch = branch;
@@ -154,6 +192,8 @@ void LessonPanel::showSnapshot(const Snapshot &snapshot)
         m_ui->stack->setCurrentWidget(m_ui->lesson);
     if (isNews)
         showPage();
+    if (hasNewPage)
+        Q_EMIT turned();
 }
 
 /// The last one that had been told at the instant that is shown.
@@ -184,7 +224,7 @@ LessonPanel::Next LessonPanel::next() const
 
 QString LessonPanel::nextWords() const
 {
-    switch (next()) {
+    switch (isAside() ? Next::Return : next()) {
     case Next::Nothing:
     case Next::Turn:
     case Next::GoOn:
@@ -192,7 +232,7 @@ QString LessonPanel::nextWords() const
     case Next::Skip:
         return tr("Skip ahead");
     case Next::Return:
-        return tr("Back to the lesson");
+        return tr("Continue");
     case Next::Restart:
         return tr("Begin again");
     case Next::NextLesson:
@@ -242,23 +282,29 @@ void LessonPanel::turnTo(std::size_t page)
 
 void LessonPanel::showPage()
 {
-    const bool isOpen = m_telling != nullptr;
-    const std::size_t page = isOpen ? pageNow() : 0;
-    commands()[CommandId::LessonNext]->setEnabled(isAside() || (isOpen && next() != Next::Nothing));
+    const std::size_t page = isOpen() ? pageNow() : 0;
+    m_ui->foot->setVisible(isOpen());
+    commands()[CommandId::LessonNext]->setEnabled(isAside()
+                                                  || (isOpen() && next() != Next::Nothing));
     commands()[CommandId::LessonBack]->setEnabled(isAside() || page > 0);
-    commands()[CommandId::LessonRestart]->setEnabled(isOpen);
-    if (!isOpen) {
+    commands()[CommandId::LessonRestart]->setEnabled(isOpen());
+    if (!isOpen()) {
         if (m_ui->stack->currentWidget() == m_ui->lesson)
             showShelf();
         return pointAt({});
     }
     m_ui->titleLabel->setText(lessonText(m_telling->title));
-    m_ui->textLabel->setText(lessonText(m_telling->pages[page].text));
+    if (const QString text = lessonText(m_telling->pages[page].text);
+        text != m_ui->textLabel->accessibleName()) {
+        m_ui->textLabel->setAccessibleName(text);
+        m_ui->textLabel->setText(airyText(text));
+        m_ui->pageArea->verticalScrollBar()->setValue(0);
+    }
     m_ui->placeLabel->setText(tr("%1 of %2").arg(page + 1).arg(m_telling->pageCount));
     m_ui->nextButton->setText(nextWords());
     if (next() == Next::Nothing)
         m_ui->nextButton->clearFocus(); // it would go to "Back"
-    m_ui->nextButton->setEnabled(next() != Next::Nothing);
+    m_ui->nextButton->setEnabled(isAside() || next() != Next::Nothing);
     m_ui->backButton->setEnabled(page > 0);
     showTask();
     pointAt(m_telling->pages[page].looks);
@@ -292,7 +338,7 @@ void LessonPanel::pointAt(const QStringList &looks)
         return;
     m_looks = looks;
     Lit lit;
-    QStringList docks;
+    std::optional<CommandId> panel;
     for (const QString &look : looks) {
         if (const auto endpoint = endpointNamed(*m_snapshot.view, look))
             lit.endpoints.push_back(*endpoint);
@@ -300,19 +346,14 @@ void LessonPanel::pointAt(const QStringList &looks)
             lit.link = *link;
         else if (look.startsWith(u"rule."))
             lit.rule = ruleNamed(look.mid(5).toStdString());
-        else
-            docks.append(panelNames().value(look));
+        if (!panel)
+            panel = panelNamed(look);
     }
-    if (lit.rule)
-        docks.append(panelNames().value(QStringLiteral("rules")));
     selection().light(lit);
-    Q_EMIT pointed(docks);
-}
-
-void LessonPanel::setTheme(const Theme &theme)
-{
-    m_ui->titleLabel->setFont(theme.font(theme.nameSize(), true));
-    m_ui->textLabel->setFont(theme.font(theme.readingSize()));
+    m_lookedPanel = panel.value_or(CommandId::ShowLessons);
+    const QAction *show = commands()[m_lookedPanel];
+    m_ui->lookButton->setText(tr("Open “%1”").arg(Commands::nameOf(show)));
+    m_ui->lookButton->setVisible(panel && show->isVisible());
 }
 
 } // namespace flotilla

@@ -26,9 +26,13 @@ public:
 
     void beginRun() override;
     void showSnapshot(const Snapshot &snapshot) override;
-    void setTheme(const Theme &theme) override;
     /// Also unseen it keeps how far one has come.
     [[nodiscard]] bool gathers() const override { return true; }
+
+    [[nodiscard]] bool isOpen() const { return m_telling != nullptr; }
+    /// Returns the buttons that turn pages, which the window shows below whatever panel is open. The task is
+    /// there too while this panel is hidden.
+    [[nodiscard]] QWidget *foot() const;
 
     /// Shows the list of all, to choose one from.
     void choose();
@@ -46,8 +50,13 @@ Q_SIGNALS:
     void momentRequested(quint64 number);
     /// To the branch that the lesson is told on.
     void returnRequested(int branch);
-    /// A page speaks of these panels, by their docks' names; none: of no panel.
-    void pointed(const QStringList &docks);
+    /// Emitted when there is another page to read.
+    void turned();
+    /// Emitted when the user asks for the panel that the page speaks of.
+    void panelRequested(flotilla::CommandId name);
+
+protected:
+    bool event(QEvent *event) override;
 
 private:
     /// What the button that leads on does now.
@@ -81,6 +90,7 @@ private:
     Snapshot m_snapshot;        ///< the last one, without its feed
     std::size_t m_turnedTo = 0; ///< of pages that were told at one moment, the one to be shown
     QStringList m_looks;        ///< what is pointed at
+    CommandId m_lookedPanel = CommandId::ShowLessons; ///< the panel among them
 };
 
 } // namespace flotilla

@@ -3,13 +3,10 @@
 #include "gui/panels/claim_delegate.h"
 #include "gui/panels/claim_model.h"
 #include "gui/panels/rule_words.h"
-#include "gui/widgets/command_button.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QListView>
 #include <QScrollBar>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -37,8 +34,7 @@ RulesPanel::RulesPanel(Selection *selection, Commands *commands, QWidget *parent
     m_hint->setObjectName(QStringLiteral("rulesHint"));
     m_hint->setTextFormat(Qt::PlainText);
     m_hint->setWordWrap(true);
-    m_hint->setText(tr("Disable a rule and see which safety property is violated. Or let Flotilla "
-                       "search for a run that shows it."));
+    m_hint->setText(tr("Disable a rule and see which safety property is violated."));
     m_list->setObjectName(QStringLiteral("rulesView"));
     m_list->setAccessibleName(tr("Rules of Raft"));
     m_list->setFrameShape(QFrame::NoFrame);
@@ -47,23 +43,11 @@ RulesPanel::RulesPanel(Selection *selection, Commands *commands, QWidget *parent
     m_list->setResizeMode(QListView::Adjust);
     m_list->setModel(m_model);
     m_list->setItemDelegate(m_delegate);
-    auto *buttons = new QVBoxLayout;
-    buttons->setContentsMargins(12, 6, 12, 8);
-    buttons->setSpacing(6);
-    for (const CommandId command : {CommandId::FindRun, CommandId::MendRules})
-        buttons->addWidget(commandButton((*commands)[command], this));
-    // There is nothing to mend most of the time.
-    const QAction *mend = (*commands)[CommandId::MendRules];
-    QWidget *mendButton = buttons->itemAt(1)->widget();
-    const auto showMend = [mend, mendButton] { mendButton->setVisible(mend->isEnabled()); };
-    connect(mend, &QAction::changed, mendButton, showMend);
-    showMend();
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(m_hint);
     column->addWidget(m_list, 1);
-    column->addLayout(buttons);
     connect(m_model, &ClaimModel::switchRequested, this, [this](int row, bool on) {
         OptionsChange change;
         (on ? change.rulesOn : change.rulesOff).insert(static_cast<Rule>(row));

@@ -15,6 +15,9 @@ SpacetimePanel::SpacetimePanel(Selection *selection, Commands *commands, QWidget
     m_ui->setupUi(this);
     m_ui->column->addWidget(m_view, 1);
     setTabOrder(m_ui->followButton, m_view);
+    setFocusProxy(m_view);
+    connect(m_ui->closeButton, &QToolButton::clicked, (*commands)[CommandId::ShowSpacetime],
+            &QAction::trigger);
     m_ui->helpLabel->setElideMode(Qt::ElideRight);
     m_ui->helpLabel->setText(tr("Click: go to that time. Drag: scroll. Wheel: zoom."));
     m_ui->helpLabel->setToolTip(

@@ -13,7 +13,7 @@ namespace Ui {
 class AutopilotBar;
 }
 
-/// Over the picture while the autopilot is on: says so, and sets its rate and its seed.
+/// A notice while the autopilot is on: says so, and sets its rate and its seed.
 class AutopilotBar : public QFrame {
     Q_OBJECT
 

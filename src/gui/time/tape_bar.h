@@ -6,7 +6,6 @@
 #include <QWidget>
 
 class QAction;
-class QLabel;
 class QToolButton;
 
 namespace flotilla {
@@ -25,8 +24,7 @@ public:
     void setActions(QAction *stepBack, QAction *toPresent);
     void setTheme(const Theme &theme);
     void beginRun();
-    /// What is shown, and the present's instant.
-    void show(const Snapshot &seen, Instant present);
+    void show(const Snapshot &seen);
 
 Q_SIGNALS:
     /// Emitted when the user wants to see the list of branches.
@@ -36,10 +34,9 @@ private:
     void showBranches(const BranchesPtr &branches);
 
     TapeView *m_tape;
-    QLabel *m_words;
     QToolButton *m_back;
-    QToolButton *m_present;      ///< while the past is shown
-    QToolButton *m_branchesList; ///< in its place, where there are several branches
+    QToolButton *m_present;
+    QToolButton *m_branchesList; ///< where there are several branches
     BranchesPtr m_branches;
 };
 

@@ -5,7 +5,6 @@
 
 #include <QWidget>
 
-#include <array>
 #include <memory>
 #include <optional>
 
@@ -27,22 +26,21 @@ public:
     ~TransportBar() override;
 
     /// The window's own commands, shown here as buttons.
-    void setActions(QAction *playPause, QAction *step, QAction *follow, QAction *partition);
+    void setActions(QAction *playPause, QAction *step);
     /// After a change of type: the signs are as large as the letters, and the play button as wide as the
     /// widest of the words that it says.
     void fitButtons(const QStringList &playWords);
     /// What runs; show tells the rest.
     void showClock(const Snapshot &snapshot);
     void show(const Snapshot &snapshot);
-    /// Another run has begun.
-    void forgetOutcome();
+    void beginRun();
     /// One notch of the slider up or down.
     void nudgeSpeed(int notches);
-    /// To type a command in, for that server or for the one that the client knows.
+    /// Goes to the field. The next command is sent to that server first; empty: as the client knows best.
     void focusSubmit(std::optional<flotilla::NodeId> server);
 
 Q_SIGNALS:
-    /// Esc was pressed in the field of the command.
+    /// Emitted when the keys are for the stage again: after Esc in the field, or a click on Play or Step.
     void left();
     void speedChosen(double speed);
     void submitted(flotilla::NodeId client, const QString &text,
@@ -53,25 +51,16 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    [[nodiscard]] std::array<QWidget *, 9> givingWay() const;
-    [[nodiscard]] int neededWidth();
-    void showPlayWord(bool isShown);
-    void limitClock(int width);
     void arrange();
-    void arrangeSoon();
-    /// For a command, if there is no room for its field.
-    void askForCommand();
     void submit();
     void showSpeed(double chosen, double effective);
-    void showClients(const ClusterView &view);
-    void showOutcome(const ClusterView &view);
+    void showPrompt();
 
     std::unique_ptr<Ui::TransportBar> m_ui;
-    QStringList m_chooserWords; ///< what the chooser offers now
-    bool m_asked = false;       ///< something was submitted in this run
-    bool m_isArranging = false;
-    int m_playWidth = 0;  ///< pixels that the play button needs with its longest word
-    int m_clockWidth = 0; ///< pixels that the whole clock needs; 0 before the first snapshot
+    QStringList m_playWords;
+    std::shared_ptr<const ClusterView> m_view;
+    std::optional<NodeId> m_server; ///< that gets the next command first
+    bool m_takesCommands = false;
 };
 
 } // namespace flotilla

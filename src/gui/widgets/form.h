@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-/// What stands in a dock to be filled in; the style sheet knows it by its name. Labels with the property
+/// The part of a panel that is filled in; the style sheet knows it by its name. Labels with the property
 /// "quiet" stand back, those with "heading" stand out.
 class Form : public QWidget {
     Q_OBJECT

@@ -18,10 +18,11 @@ MessageBar::MessageBar(QWidget *parent)
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto *dismiss = new QToolButton(this);
     dismiss->setText(QStringLiteral("✕"));
+    dismiss->setObjectName(QStringLiteral("closeButton"));
     dismiss->setToolTip(tr("Dismiss"));
     dismiss->setAccessibleName(tr("Dismiss this message"));
     auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(14, 8, 8, 10);
+    grid->setContentsMargins(12, 6, 6, 8);
     grid->setColumnStretch(0, 1);
     grid->addWidget(m_text, 0, 0);
     grid->addWidget(dismiss, 0, 1, Qt::AlignTop);

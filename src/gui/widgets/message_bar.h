@@ -9,7 +9,7 @@ class QPushButton;
 
 namespace flotilla {
 
-/// A message or an offer to the user, shown over the picture.
+/// A message or an offer to the user, shown among the notices.
 class MessageBar : public QFrame {
     Q_OBJECT
 

@@ -4,6 +4,7 @@
 #include "gui/widgets/term_chip.h"
 
 #include <QPainter>
+#include <QTextLayout>
 #include <QWidget>
 
 #include <algorithm>
@@ -15,8 +16,10 @@ namespace {
 
 constexpr qreal kNarrow = 31;    ///< in sizes of type
 constexpr qreal kRowSpace = 0.3; ///< above and below the text, in lines
-constexpr qreal kTwoLines =
-    1.7;                      ///< how much of two lines a text fills that is broken between words
+constexpr qreal kWrappedSpace = 0.4; ///< likewise, of wrapped rows
+constexpr qreal kLeading = 1.12;     ///< from one wrapped line to the next, in lines
+constexpr qreal kLeftSpace = 0.9;    ///< in sizes of type
+constexpr qreal kRightSpace = 0.4;
 constexpr qreal kFaint = 0.4; ///< opacity
 
 QColor colourOf(RowPart::Ink ink, const Theme &theme)
@@ -32,6 +35,21 @@ QColor colourOf(RowPart::Ink ink, const Theme &theme)
         return theme.alarm;
     }
     return theme.ink;
+}
+
+/// Breaks a text into lines, also within a word that is too long for one. Returns their number.
+int breakLines(QTextLayout &text, qreal width, qreal lineHeight)
+{
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    text.setTextOption(option);
+    text.beginLayout();
+    for (QTextLine line = text.createLine(); line.isValid(); line = text.createLine()) {
+        line.setLineWidth(width);
+        line.setPosition({0, line.lineNumber() * lineHeight * kLeading});
+    }
+    text.endLayout();
+    return text.lineCount();
 }
 
 } // namespace
@@ -50,6 +68,33 @@ void RowDelegate::setOffered(const QModelIndex &index, int width)
 qreal RowDelegate::lineHeight() const
 {
     return QFontMetricsF(m_theme.font(m_theme.readingSize())).height();
+}
+
+QFont RowDelegate::fontOf(const RowPart &part) const
+{
+    return m_theme.font(m_theme.readingSize() * (part.ink == RowPart::Ink::Quiet ? 0.9 : 1),
+                        part.isStrong);
+}
+
+/// Of a part that is not the last of its line.
+qreal RowDelegate::widthOf(const RowPart &part) const
+{
+    const qreal em = m_theme.readingSize();
+    const qreal wanted = part.term.value > 0
+                             ? termChipWidth(part.term, m_theme)
+                             : QFontMetricsF(fontOf(part)).horizontalAdvance(part.text);
+    return std::clamp(wanted + em * 0.4 + 1, em * part.least, em * std::max(part.least, part.most));
+}
+
+int RowDelegate::heightOf(const QModelIndex &index, int width) const
+{
+    const std::vector<RowPart> parts = m_describe(index, false).first;
+    qreal room = width - m_theme.readingSize() * (kLeftSpace + kRightSpace);
+    for (std::size_t i = 0; i + 1 < parts.size(); ++i)
+        room -= widthOf(parts[i]);
+    QTextLayout text(parts.back().text, fontOf(parts.back()));
+    const int lines = breakLines(text, room, lineHeight());
+    return static_cast<int>(lineHeight() * (1 + (lines - 1) * kLeading + 2 * kWrappedSpace));
 }
 
 QRect RowDelegate::buttonRoom(const QRect &row, int width) const
@@ -91,7 +136,8 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                          isOffered || option.state.testFlag(QStyle::State_Selected));
     paintChosenRow(*painter, ground, m_theme);
 
-    QRectF line = QRectF(option.rect).adjusted(em * 0.9, height * kRowSpace, -em * 0.4, 0);
+    const qreal above = height * (m_lines == Lines::Wrapped ? kWrappedSpace : kRowSpace);
+    QRectF line = QRectF(option.rect).adjusted(em * kLeftSpace, above, -em * kRightSpace, 0);
     line.setHeight(height);
     if (!isOffered) // else the buttons stand there
         write(*painter, line.translated(0, height), row.second);
@@ -104,8 +150,6 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         line.setRight(line.right() - QFontMetricsF(painter->font()).horizontalAdvance(row.aside)
                       - em * 0.6);
     }
-    if (isHigh && row.wraps)
-        line.setHeight(height * 2);
     write(*painter, line, row.first);
     painter->restore();
 }
@@ -116,15 +160,9 @@ void RowDelegate::write(QPainter &painter, QRectF room, const std::vector<RowPar
     const qreal height = lineHeight();
     for (const RowPart &part : parts) {
         const bool isLast = &part == &parts.back();
-        painter.setFont(
-            m_theme.font(part.ink == RowPart::Ink::Quiet ? em * 0.9 : em, part.isStrong));
+        painter.setFont(fontOf(part));
         const QFontMetricsF metrics(painter.font());
-        const qreal wanted = part.term.value > 0 ? termChipWidth(part.term, m_theme)
-                                                 : metrics.horizontalAdvance(part.text);
-        const qreal width =
-            std::min(room.width(), isLast ? room.width()
-                                          : std::clamp(wanted + em * 0.4, em * part.least,
-                                                       em * std::max(part.least, part.most)));
+        const qreal width = isLast ? room.width() : std::min(room.width(), widthOf(part));
         const QRectF place(room.left(), room.top(), width, height);
         if (part.sign) {
             part.sign(painter, place, m_theme);
@@ -132,14 +170,15 @@ void RowDelegate::write(QPainter &painter, QRectF room, const std::vector<RowPar
             paintTermChip(painter, place, part.term, m_theme);
         } else if (width > em) {
             painter.setPen(colourOf(part.ink, m_theme));
-            if (isLast && room.height() > height)
-                painter.drawText(room,
-                                 Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap | Qt::TextDontClip,
-                                 metrics.elidedText(part.text, Qt::ElideRight, width * kTwoLines));
-            else
+            if (isLast && m_lines == Lines::Wrapped) {
+                QTextLayout text(part.text, painter.font());
+                breakLines(text, width, height);
+                text.draw(&painter, place.topLeft());
+            } else {
                 painter.drawText(place, Qt::AlignLeft | Qt::AlignVCenter,
                                  metrics.elidedText(part.text, Qt::ElideRight,
                                                     isLast ? width : width - em * 0.4));
+            }
         }
         room.setLeft(room.left() + width);
     }

@@ -29,7 +29,6 @@ struct Row {
     std::vector<RowPart> first;
     std::vector<RowPart> second = {}; ///< below
     QString aside = {};               ///< at the right of the first line
-    bool wraps = false;               ///< the last part may fill both lines
     bool isFaint = false;
 };
 
@@ -38,13 +37,16 @@ class RowDelegate : public QStyledItemDelegate {
 public:
     /// Returns what a row shows; isHigh: there is room for two lines.
     using Describe = std::function<Row(const QModelIndex &index, bool isHigh)>;
-    enum class Lines { Two, TwoIfNarrow };
+    /// Wrapped: the last part of the first line takes as many lines as it needs.
+    enum class Lines { Two, TwoIfNarrow, Wrapped };
 
     RowDelegate(Lines lines, Describe describe, QObject *parent);
 
     void setTheme(const Theme &theme) { m_theme = theme; }
     /// Texts of this row give way to buttons at its right, so many pixels wide.
     void setOffered(const QModelIndex &index, int width);
+    /// Returns the height of a wrapped row that is so many pixels wide.
+    [[nodiscard]] int heightOf(const QModelIndex &index, int width) const;
     /// Returns where the buttons of a row stand.
     [[nodiscard]] QRect buttonRoom(const QRect &row, int width) const;
 
@@ -57,6 +59,8 @@ public:
 
 private:
     [[nodiscard]] qreal lineHeight() const;
+    [[nodiscard]] QFont fontOf(const RowPart &part) const;
+    [[nodiscard]] qreal widthOf(const RowPart &part) const;
     void write(QPainter &painter, QRectF room, const std::vector<RowPart> &parts) const;
 
     Lines m_lines;

@@ -34,7 +34,7 @@ def use(window: Window) -> None:
     window.browser.press("k")
     window.wait(text="crashed")
     window.browser.press(HOME)
-    window.wait("toPresentButton")
+    window.wait("toPresentButton", condition="part.enabled")
     window.browser.press(END)
     window.browser.click(leader["x"], leader["y"])
     window.browser.press("y")

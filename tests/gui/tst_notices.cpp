@@ -1,17 +1,17 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/canvas/start_card.h"
 #include "gui/finder/finder_bar.h"
 #include "gui/main_window.h"
+#include "gui/side_panel.h"
 #include "gui/panels/broken_rules_bar.h"
 #include "gui/time/autopilot_bar.h"
 #include "gui/time/until_bar.h"
+#include "gui/widget_faults.h"
 #include "gui/widgets/message_bar.h"
 
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QToolButton>
 
 #include <memory>
 
@@ -37,8 +37,8 @@ Snapshot fiveServers()
 
 } // namespace
 
-/// Messages and controls that come and go lie over the picture: it keeps its place and its size.
-class TestOverThePicture : public QObject {
+/// Messages and controls that come and go have a place of their own: the stage keeps its place and its size.
+class TestNotices : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -46,7 +46,7 @@ private Q_SLOTS:
     {
         QStandardPaths::setTestModeEnabled(true);
         QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
-        QCoreApplication::setApplicationName(QStringLiteral("tst_over_the_picture"));
+        QCoreApplication::setApplicationName(QStringLiteral("tst_notices"));
     }
     void init()
     {
@@ -60,8 +60,22 @@ private Q_SLOTS:
     }
     void cleanup() { m_window.reset(); }
 
-    void nothingMovesThePicture()
+    void nothingMovesOrCoversTheStage_data()
     {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<bool>("hidesPanel");
+        QTest::addRow("laptop") << QSize(1366, 768) << false;
+        QTest::addRow("laptop, no panel") << QSize(1366, 768) << true;
+        QTest::addRow("phone") << QSize(390, 844) << false;
+        QTest::addRow("phone, no panel") << QSize(390, 844) << true;
+    }
+    void nothingMovesOrCoversTheStage()
+    {
+        QFETCH(const QSize, size);
+        QFETCH(const bool, hidesPanel);
+        m_window->resize(size);
+        m_window->side().choose(hidesPanel ? std::nullopt : std::optional(CommandId::ShowRules));
+        settle();
         const QRect before = placeOf(canvas());
         Snapshot snapshot = fiveServers();
         snapshot.autopilot.on = true;
@@ -76,42 +90,43 @@ private Q_SLOTS:
         const QList<QWidget *> cards{
             m_window->findChild<MessageBar *>(), m_window->findChild<BrokenRulesBar *>(),
             m_window->findChild<AutopilotBar *>(), m_window->findChild<UntilBar *>(), finder};
-        QTest::qWait(0);
+        settle();
         QCOMPARE(placeOf(canvas()), before);
-        for (qsizetype i = 0; i < cards.size(); ++i) {
-            QVERIFY(cards[i]->isVisible());
-            QVERIFY2(before.contains(placeOf(cards[i])), cards[i]->metaObject()->className());
-            for (qsizetype j = 0; j < i; ++j)
-                QVERIFY2(!placeOf(cards[i]).intersects(placeOf(cards[j])),
-                         cards[i]->metaObject()->className());
-        }
-        // The server at the top, which is next to them, stays free.
-        const QRect top = canvas()->serverRect(NodeId{0}).toRect().translated(before.topLeft());
+        const auto *notices = m_window->findChild<QWidget *>(QStringLiteral("notices"));
         for (const QWidget *card : cards)
-            QVERIFY2(!placeOf(card).intersects(top), card->metaObject()->className());
+            QVERIFY2(card->isVisible() && notices->isAncestorOf(card),
+                     card->metaObject()->className());
+        QVERIFY(!cards.front()->visibleRegion().isEmpty()); // the message comes first
+        QStringList faults;
+        test::addWidgetFaults(*m_window, faults);
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
-    /// The cluster was partitioned before "Begin": both buttons can be pressed.
-    void theStartCardLeavesTheRepairButtonFree()
+    /// A click on a rule's switch brings a notice, and a click on its button brings another.
+    void aNoticeMovesNoButtonThatLedToIt()
     {
-        const auto *start = m_window->findChild<StartCard *>();
-        QVERIFY(start->isVisible());
+        m_window->side().choose(CommandId::ShowRules);
+        settle();
+        const auto *rules = m_window->findChild<QWidget *>(QStringLiteral("rulesView"));
+        const QPoint switches = placeOf(rules).topLeft();
         Snapshot snapshot = fiveServers();
-        auto view = std::make_shared<ClusterView>(*snapshot.view);
-        for (const NodeId one : {NodeId{0}, NodeId{1}})
-            for (const NodeId other : {NodeId{2}, NodeId{3}, NodeId{4}}) {
-                view->links.setUp(one, other, false);
-                view->links.setUp(other, one, false);
-            }
-        snapshot.view = view;
+        snapshot.options.front().broken.insert(Rule::OneVote);
         m_window->showSnapshot(snapshot);
-        const auto *heal = canvas()->findChild<QToolButton *>(QStringLiteral("joinButton"));
-        QTRY_VERIFY(heal->isVisible());
-        QVERIFY(start->isVisible());
-        QTRY_VERIFY(!placeOf(start).intersects(placeOf(heal)));
+        settle();
+        QCOMPARE(placeOf(rules).topLeft(), switches);
+        const auto *bar = m_window->findChild<BrokenRulesBar *>();
+        const QRect before = placeOf(bar);
+        m_window->findChild<FinderBar *>()->showLooking(QStringLiteral("Searching"));
+        settle();
+        QCOMPARE(placeOf(bar), before);
     }
 
 private:
+    static void settle()
+    {
+        for (int round = 0; round < 6; ++round) // a change of size rises one parent at a time
+            QCoreApplication::processEvents();
+    }
     [[nodiscard]] ClusterCanvas *canvas() const { return m_window->findChild<ClusterCanvas *>(); }
     [[nodiscard]] QRect placeOf(const QWidget *widget) const
     {
@@ -122,5 +137,5 @@ private:
     std::unique_ptr<MainWindow> m_window;
 };
 
-QTEST_MAIN(TestOverThePicture)
-#include "tst_over_the_picture.moc"
+QTEST_MAIN(TestNotices)
+#include "tst_notices.moc"

@@ -1,0 +1,56 @@
+#include "gui/panel_options.h"
+
+#include "gui/panels/rule_words.h"
+#include "gui/side_panel.h"
+
+#include <QCheckBox>
+#include <QLabel>
+#include <QScrollArea>
+
+#include <cstddef>
+#include <functional>
+
+namespace flotilla {
+
+void offerPanelOptions(SidePanel *side, Commands *commands, Selection *selection)
+{
+    const auto offer = [side, commands](CommandId name, const QString &text,
+                                        const std::function<void()> &goTo) {
+        const QAction *show = (*commands)[name];
+        auto *option = new QAction(text, side);
+        QObject::connect(show, &QAction::visibleChanged, option,
+                         [option, show] { option->setVisible(show->isVisible()); });
+        QObject::connect(option, &QAction::triggered, side, [side, name, goTo] {
+            side->choose(name);
+            goTo();
+        });
+        commands->offer(option, Commands::nameOf(show));
+    };
+    for (const CommandId name : {CommandId::ShowTiming, CommandId::ShowNetwork}) {
+        auto *area = side->panel(name)->findChild<QScrollArea *>();
+        const auto offerControl = [&](const QString &text, QWidget *control) {
+            offer(name, text, [area, control] {
+                control->setFocus(Qt::TabFocusReason);
+                // When the panel has been laid out.
+                QMetaObject::invokeMethod(
+                    area, [area, control] { area->ensureWidgetVisible(control); },
+                    Qt::QueuedConnection);
+            });
+        };
+        for (QCheckBox *box : area->findChildren<QCheckBox *>())
+            offerControl(box->text(), box);
+        for (const QLabel *label : area->findChildren<QLabel *>())
+            if (label->buddy() != nullptr)
+                offerControl(label->text(), label->buddy());
+    }
+    for (std::size_t i = 0; i < kRules; ++i) {
+        const auto rule = static_cast<Rule>(i);
+        offer(CommandId::ShowRules, wordsOf(rule).name, [selection, rule] {
+            Lit lit;
+            lit.rule = rule;
+            selection->light(lit);
+        });
+    }
+}
+
+} // namespace flotilla

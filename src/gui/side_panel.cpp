@@ -1,0 +1,250 @@
+#include "gui/side_panel.h"
+
+#include "gui/focus_keys.h"
+#include "gui/panels/branches_panel.h"
+#include "gui/panels/clients_panel.h"
+#include "gui/panels/disk_panel.h"
+#include "gui/panels/faults_panel.h"
+#include "gui/panels/feed_panel.h"
+#include "gui/panels/inspector_panel.h"
+#include "gui/panels/lesson_panel.h"
+#include "gui/panels/network_panel.h"
+#include "gui/panels/rules_panel.h"
+#include "gui/panels/safety_panel.h"
+#include "gui/panels/spacetime_panel.h"
+#include "gui/panels/terminal_panel.h"
+#include "gui/panels/timing_panel.h"
+#include "gui/panels/up_next_panel.h"
+#include "gui/panels/why_panel.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QStackedWidget>
+#include <QToolButton>
+
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+QWidget *rowOfTabs(const char *name, QWidget *parent)
+{
+    auto *row = new QWidget(parent);
+    row->setObjectName(QLatin1StringView(name));
+    auto *layout = new QHBoxLayout(row);
+    layout->setContentsMargins(8, 0, 8, 0);
+    layout->setSpacing(0);
+    return row;
+}
+
+QToolButton *tabIn(QWidget *row, const QString &text)
+{
+    auto *tab = new QToolButton(row);
+    tab->setText(text);
+    tab->setAccessibleName(text);
+    tab->setCheckable(true);
+    tab->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+    row->layout()->addWidget(tab);
+    return tab;
+}
+
+} // namespace
+
+SidePanel::SidePanel(Selection *selection, Commands *commands, QStackedWidget *stage,
+                     QWidget *parent)
+    : QWidget(parent), m_commands(commands), m_stage(stage), m_tabs(rowOfTabs("sideTabs", parent)),
+      m_faultTabs(rowOfTabs("faultTabs", this)), m_title(new QLabel(this)),
+      m_stack(new QStackedWidget(this)), m_menu(new QMenu(this))
+{
+    setObjectName(QStringLiteral("sidePanel"));
+    m_title->setObjectName(QStringLiteral("panelTitle"));
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 8, 0, 0);
+    column->setSpacing(4);
+    column->addWidget(m_faultTabs);
+    column->addWidget(m_title);
+    column->addWidget(m_stack, 1);
+    using enum CommandId;
+    add(new LessonPanel(selection, commands, this), ShowLessons, Offer::Tab);
+    add(new FeedPanel(selection, commands, this), ShowFeed, Offer::Tab);
+    add(new WhyPanel(selection, commands, this), ShowWhy, Offer::Tab);
+    m_faults = addTab(m_tabs, ShowFaults);
+    m_faults->setObjectName(QStringLiteral("faultsTab"));
+    m_more = tabIn(m_tabs, tr("More"));
+    add(new FaultsPanel(selection, commands, this), ShowFaults, Offer::Faults);
+    m_pages.back().button->setText(tr("Actions"));
+    m_pages.back().button->setAccessibleName(tr("Actions"));
+    add(new NetworkPanel(selection, commands, this), ShowNetwork, Offer::Faults);
+    add(new TimingPanel(selection, commands, this), ShowTiming, Offer::Faults);
+    add(new RulesPanel(selection, commands, this), ShowRules, Offer::Faults);
+    add(new SpacetimePanel(selection, commands, stage), ShowSpacetime, Offer::Stage);
+    add(new InspectorPanel(selection, commands, this), ShowInspector, Offer::More);
+    add(new UpNextPanel(selection, commands, this), ShowUpNext, Offer::More);
+    add(new SafetyPanel(selection, commands, this), ShowSafety, Offer::More);
+    add(new ClientsPanel(selection, commands, this), ShowClients, Offer::More);
+    add(new DiskPanel(selection, commands, this), ShowDisk, Offer::More);
+    add(new BranchesPanel(selection, commands, this), ShowBranches, Offer::More);
+    add(new TerminalPanel(selection, commands, this), ShowTerminal, Offer::More);
+    m_menu->setObjectName(QStringLiteral("menuMore"));
+    m_menu->setToolTipsVisible(true);
+    m_menu->addSeparator();
+    m_menu->addAction((*commands)[HidePanel]);
+    m_more->setObjectName(QStringLiteral("moreTab"));
+    m_more->setMenu(m_menu);
+    m_more->setPopupMode(QToolButton::InstantPopup);
+    connect((*commands)[HidePanel], &QAction::triggered, this,
+            [this](bool hides) { choose(hides ? std::nullopt : std::optional(ShowFeed)); });
+    connect(static_cast<LessonPanel *>(panel(ShowLessons)), &LessonPanel::panelRequested, this,
+            &SidePanel::choose);
+    turnTo(m_chosen);
+}
+
+QToolButton *SidePanel::addTab(QWidget *row, CommandId name)
+{
+    const QAction *command = (*m_commands)[name];
+    QToolButton *tab = tabIn(row, Commands::nameOf(command));
+    tab->setObjectName(command->objectName() + QStringLiteral("Tab"));
+    const auto follow = [tab, command] {
+        tab->setToolTip(command->toolTip());
+        tab->setVisible(command->isVisible());
+    };
+    connect(command, &QAction::changed, tab, follow);
+    follow();
+    connect(tab, &QToolButton::clicked, this, [this, name] { choose(name); });
+    return tab;
+}
+
+void SidePanel::add(Panel *panel, CommandId name, Offer offer)
+{
+    QAction *command = (*m_commands)[name];
+    connect(panel, &Panel::actionRequested, this, &SidePanel::actionRequested);
+    connect(panel, &Panel::lookRequested, this, &SidePanel::lookRequested);
+    connect(panel, &Panel::instantRequested, this, &SidePanel::instantRequested);
+    connect(panel, &Panel::branchRequested, this, &SidePanel::branchRequested);
+    connect(panel, &Panel::refused, this, &SidePanel::refused);
+    QToolButton *tab = nullptr;
+    if (offer == Offer::Tab || offer == Offer::Faults)
+        tab = addTab(offer == Offer::Tab ? m_tabs : m_faultTabs, name);
+    else
+        m_menu->addAction(command);
+    m_pages.append({panel, name, offer, tab});
+    (offer == Offer::Stage ? m_stage : m_stack)->addWidget(panel);
+    if (offer == Offer::Stage)
+        connect(command, &QAction::toggled, this, &SidePanel::showSpacetime);
+    else
+        connect(command, &QAction::triggered, this,
+                [this, name](bool opens) { choose(opens ? std::optional(name) : std::nullopt); });
+}
+
+Panel *SidePanel::panel(CommandId name) const
+{
+    for (const Page &page : m_pages)
+        if (page.name == name)
+            return page.panel;
+    return nullptr;
+}
+
+void SidePanel::choose(std::optional<CommandId> name)
+{
+    m_chosen = name;
+    turnTo(name);
+    Q_EMIT choiceMade();
+}
+
+void SidePanel::bringUp(CommandId name)
+{
+    if (!isAncestorOf(window()->focusWidget()) || !isTypedIn(window()->focusWidget()))
+        turnTo(name);
+}
+
+void SidePanel::leaveUnavailable()
+{
+    if (QAction *spacetime = (*m_commands)[CommandId::ShowSpacetime]; !spacetime->isVisible())
+        spacetime->setChecked(false);
+    if (!m_shown || !(*m_commands)[*m_shown]->isVisible())
+        turnTo(m_chosen);
+}
+
+void SidePanel::turnTo(std::optional<CommandId> name)
+{
+    if (name && (panel(*name) == nullptr || !(*m_commands)[*name]->isVisible()))
+        name = CommandId::ShowFeed;
+    if (!name && static_cast<LessonPanel *>(panel(CommandId::ShowLessons))->isOpen())
+        name = CommandId::ShowLessons;
+    if (name != m_shown && isAncestorOf(window()->focusWidget()))
+        m_stage->setFocus(Qt::OtherFocusReason); // or any button would get it
+    m_shown = name;
+    std::optional<Offer> offer;
+    for (const Page &page : std::as_const(m_pages)) {
+        if (page.offer == Offer::Stage)
+            continue;
+        (*m_commands)[page.name]->setChecked(page.name == name);
+        if (page.button != nullptr)
+            page.button->setChecked(page.name == name);
+        if (page.name != name)
+            continue;
+        offer = page.offer;
+        m_title->setText(Commands::nameOf((*m_commands)[page.name]));
+        m_stack->setCurrentWidget(page.panel);
+    }
+    m_faults->setChecked(offer == Offer::Faults);
+    m_faultTabs->setVisible(offer == Offer::Faults);
+    m_more->setChecked(offer == Offer::More);
+    m_title->setVisible(offer == Offer::More);
+    (*m_commands)[CommandId::HidePanel]->setChecked(!name);
+    setHidden(!name);
+    updateGeometry();
+    if (name)
+        feed(panel(*name));
+}
+
+void SidePanel::showSpacetime(bool isShown)
+{
+    m_stage->setCurrentIndex(isShown ? 1 : 0);
+    m_stage->setFocusProxy(m_stage->currentWidget());
+    m_stage->setFocus(Qt::OtherFocusReason);
+    if (isShown)
+        feed(panel(CommandId::ShowSpacetime));
+}
+
+/// The stack would count the panels that are not shown too.
+QSize SidePanel::minimumSizeHint() const
+{
+    const QLayout *page = m_stack->currentWidget()->layout();
+    const int least = page->hasHeightForWidth() ? page->totalMinimumHeightForWidth(width())
+                                                : page->totalMinimumSize().height();
+    return {0, m_stack->y() + least + 3 * fontMetrics().height()};
+}
+
+void SidePanel::feed(Panel *panel) const
+{
+    if (m_snapshot.view && !panel->gathers())
+        panel->showSnapshot(m_snapshot);
+}
+
+void SidePanel::setTheme(const Theme &theme)
+{
+    for (const Page &page : std::as_const(m_pages))
+        page.panel->setTheme(theme);
+}
+
+void SidePanel::beginRun()
+{
+    m_snapshot = {};
+    for (const Page &page : std::as_const(m_pages))
+        page.panel->beginRun();
+}
+
+void SidePanel::showSnapshot(const Snapshot &snapshot, bool toBeRead)
+{
+    m_snapshot = snapshot;
+    m_snapshot.feed.clear();
+    for (const Page &page : std::as_const(m_pages)) {
+        if (page.panel->gathers() || (toBeRead && page.panel->isVisible()))
+            page.panel->showSnapshot(snapshot);
+    }
+}
+
+} // namespace flotilla

@@ -1,0 +1,85 @@
+#pragma once
+
+#include "gui/panel.h"
+#include "session/snapshot.h"
+
+#include <QList>
+#include <QWidget>
+
+#include <optional>
+
+class QLabel;
+class QMenu;
+class QStackedWidget;
+class QToolButton;
+
+namespace flotilla {
+
+/// Creates the panels, shows one of them at a time, and passes snapshots to those that need them. A panel is
+/// named by the command that shows it.
+class SidePanel : public QWidget {
+    Q_OBJECT
+
+public:
+    /// stage: has the picture as its first page, and gets space-time as its second.
+    SidePanel(Selection *selection, Commands *commands, QStackedWidget *stage, QWidget *parent);
+
+    /// Returns the row of tabs, a sibling that stays visible while the panel is hidden.
+    [[nodiscard]] QWidget *tabs() const { return m_tabs; }
+    [[nodiscard]] Panel *panel(CommandId name) const;
+    /// Returns the panel that the user has chosen last; empty: the side panel is hidden.
+    [[nodiscard]] std::optional<CommandId> chosen() const { return m_chosen; }
+    /// Shows the user's choice, or hides the side panel. An open lesson is never hidden.
+    void choose(std::optional<CommandId> name);
+    /// Shows a panel that the run calls for, unless the user is typing in the current one.
+    void bringUp(CommandId name);
+    /// Leaves the panels whose commands are hidden in this run.
+    void leaveUnavailable();
+
+    void setTheme(const Theme &theme);
+    void beginRun();
+    /// toBeRead: by all that are visible; else only by the panels that gather events.
+    void showSnapshot(const Snapshot &snapshot, bool toBeRead);
+    [[nodiscard]] QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    /// Emitted by choose().
+    void choiceMade();
+    // As in Panel:
+    void actionRequested(const flotilla::Action &action);
+    void lookRequested(flotilla::Instant at, quint64 seq);
+    void instantRequested(flotilla::Instant at);
+    void branchRequested(quint64 moment, flotilla::Instant at, const flotilla::Action &action);
+    void refused(const QString &message);
+
+private:
+    /// Where a panel is offered: by a tab of its own, in the row below "Faults", or in the menu "More".
+    enum class Offer { Tab, Faults, More, Stage };
+    struct Page {
+        Panel *panel;
+        CommandId name;
+        Offer offer;
+        QToolButton *button; ///< nullptr in the menu
+    };
+    void add(Panel *panel, CommandId name, Offer offer);
+    QToolButton *addTab(QWidget *row, CommandId name);
+    void turnTo(std::optional<CommandId> name);
+    void showSpacetime(bool isShown);
+    void feed(Panel *panel) const;
+
+    Commands *m_commands;
+    QStackedWidget *m_stage;
+    QWidget *m_tabs;
+    QWidget *m_faultTabs;
+    QLabel *m_title; ///< of a panel from the menu
+    QStackedWidget *m_stack;
+    QMenu *m_menu;
+    QToolButton *m_faults = nullptr;
+    QToolButton *m_more = nullptr;
+    QList<Page> m_pages;
+    std::optional<CommandId> m_chosen = CommandId::ShowFeed;
+    std::optional<CommandId> m_shown;
+    Snapshot m_snapshot; ///< the last one, without its feed
+};
+
+} // namespace flotilla

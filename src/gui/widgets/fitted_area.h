@@ -1,0 +1,23 @@
+#pragma once
+
+#include <QScrollArea>
+
+namespace flotilla {
+
+/// A column of widgets that is no higher than its content, and scrolls if it gets less room.
+class FittedArea : public QScrollArea {
+    Q_OBJECT
+
+public:
+    explicit FittedArea(QWidget *parent);
+
+    /// Returns the height of the content at this width, in pixels.
+    [[nodiscard]] int contentHeight(int width) const;
+    [[nodiscard]] QSize minimumSizeHint() const override { return {0, 0}; }
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+};
+
+} // namespace flotilla
