@@ -36,6 +36,23 @@ function stop(message) {
     element('again').hidden = false;
 }
 
+/** Shows a problem of keepFiles() in a line below the program, or removes that line. */
+function tellOfStorage(problem) {
+    const causes = {
+        none: words('This browser gives the page no storage, as in some private windows.',
+                    '此浏览器没有为此页面提供存储空间，某些隐私窗口就是如此。'),
+        unread: words('The browser cannot read your earlier runs. Load the page again to retry.',
+                      '浏览器无法读取您以前的运行。请重新加载页面再试。'),
+        full: words("The browser's storage for this page is full.", '浏览器为此页面提供的存储空间已满。'),
+        failed: words('The browser cannot write to its storage.', '浏览器无法写入其存储空间。'),
+    };
+    const wayOut = words(' This run is lost when you leave the page. To keep it, save it as a file from the File menu.',
+                         '离开页面后，本次运行将会丢失。如需保留，请通过“文件”菜单将其保存为文件。');
+    element('storage').hidden = !problem;
+    element('storageText').textContent = problem ? causes[problem] + wayOut : '';
+    dispatchEvent(new Event('resize')); // the program has another height now
+}
+
 /**
  * Browsers give threads to a page only if its headers isolate it. The service worker adds them where the web server
  * does not, from the next load of the page. It also keeps the page for times without a connection.
@@ -138,7 +155,7 @@ async function start() {
     if (kTest !== null)
         window.flotilla = module;
     module.FS.writeFile(kFont, new Uint8Array(await font));
-    await keepFiles(module.FS, await files);
+    await keepFiles(module.FS, await files, tellOfStorage);
     document.body.classList.add('starts');
     try {
         module.callMain(programArguments());
@@ -151,6 +168,7 @@ async function start() {
 }
 
 element('again').onclick = () => location.reload();
+element('storageSeen').onclick = () => tellOfStorage('');
 addEventListener('hashchange', () => location.reload());
 document.documentElement.lang = words('en', 'zh-Hans');
 const lack = lacking();

@@ -69,14 +69,27 @@ async function readFiles(FS, database) {
 /**
  * Brings back the files of the last visit and stores them again whenever they have changed. Another tab may store its
  * own, so only files that this one has changed or removed are written or removed there.
+ *
+ * Calls tell(problem) when that changes: 'none' (no storage), 'unread', 'full', 'failed', or '' if all is stored again.
  */
-async function keepFiles(FS, database) {
+async function keepFiles(FS, database, tell) {
     FS.mkdirTree(kHome);
     if (!database)
-        return;
-    await readFiles(FS, database);
+        return tell('none');
+    try {
+        await readFiles(FS, database);
+    } catch {
+        return tell('unread'); // new files could overwrite the runs that were not read
+    }
     let stored = timesOfFiles(FS, kHome);
     let writing = false;
+    let problem = '';
+    const end = now => {
+        writing = false; // a failed write is tried again a second later
+        if (now !== problem)
+            tell(problem = now);
+    };
+    const fail = error => end(error?.name === 'QuotaExceededError' ? 'full' : 'failed');
     const store = () => {
         if (writing)
             return;
@@ -84,17 +97,23 @@ async function keepFiles(FS, database) {
         const changed = [...times].filter(([path, time]) => stored.get(path) !== time);
         const removed = [...stored.keys()].filter(path => !times.has(path));
         if (!changed.length && !removed.length)
-            return;
+            return end('');
         writing = true;
-        const transaction = database.transaction('files', 'readwrite');
-        const files = transaction.objectStore('files');
-        changed.forEach(([path]) => files.put({content: FS.readFile(path), tab: kTab}, path));
-        removed.forEach(path => files.delete(path));
+        let transaction;
+        try {
+            transaction = database.transaction('files', 'readwrite');
+            const files = transaction.objectStore('files');
+            removed.forEach(path => files.delete(path));
+            changed.forEach(([path]) => files.put({content: FS.readFile(path), tab: kTab}, path));
+        } catch (error) { // such as after the visitor has cleared the site's data
+            transaction?.abort();
+            return fail(error);
+        }
         transaction.oncomplete = () => {
             stored = times;
-            writing = false;
+            end('');
         };
-        transaction.onabort = () => { writing = false; }; // tried again a second later
+        transaction.onabort = () => fail(transaction.error);
     };
     setInterval(store, 1000);
     addEventListener('visibilitychange', store);

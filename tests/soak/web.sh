@@ -8,4 +8,5 @@ bash "$root/packaging/web.sh"
 bash "$root/packaging/build.sh"
 bash "$root/packaging/deps.sh" browsers
 python3 "$root/tests/soak/web/page_test.py" "$@"
+python3 "$root/tests/soak/web/storage_test.py"
 python3 "$root/tests/soak/web/figures.py" "$@"

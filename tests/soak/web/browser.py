@@ -102,6 +102,9 @@ class Browser:
         self._folder.cleanup()
 
     def call(self, method: str, **parameters: object) -> Any:
+        return self.command(method, parameters)
+
+    def command(self, method: str, parameters: dict[str, object]) -> Any:
         self._sent += 1
         self._socket.send(json.dumps({"id": self._sent, "method": method, "params": parameters}))
         while True:

@@ -1,0 +1,89 @@
+"""Tests in Chromium that the page tells of a full, failing or missing storage. It needs no build.
+
+Usage: storage_test.py
+"""
+
+from __future__ import annotations
+
+import pathlib
+import shutil
+import tempfile
+
+from browser import Browser
+from server import served
+
+WEB = pathlib.Path(__file__).resolve().parents[3] / "packaging/web"
+
+# Stands in for the program: a file system with one folder, and a function that changes a file in it.
+PROGRAM = """
+const files = new Map();
+let changes = 0;
+const FS = {
+    mkdirTree() {},
+    readdir: () => [...files.keys()].filter(path => path.startsWith(kHome)).map(path => path.split('/').pop()),
+    stat: path => ({mode: 0, mtime: files.get(path).mtime}),
+    isDir: () => false,
+    readFile: path => files.get(path).content,
+    writeFile: (path, content) => files.set(path, {content, mtime: new Date(++changes)}),
+};
+window.change = bytes => FS.writeFile(`${kHome}/run`, new Uint8Array(bytes).map(() => 256 * Math.random())).size;
+window.flotilla_entry = async () => ({FS, callMain() {}});
+"""
+RUNS = "document.body.classList.contains('runs')"
+NOTICE = "document.getElementById('storage')"
+
+
+def wait_for_notice(browser: Browser, words: str) -> None:
+    browser.wait(f"notice '{words}'", f"!{NOTICE}.hidden && {NOTICE}.innerText.includes('{words}')")
+
+
+def try_page(browser: Browser, address: str) -> None:
+    browser.open(address)
+    browser.wait("program", RUNS)
+    assert browser.run(f"{NOTICE}.hidden")
+
+    origin = address.rstrip("/")
+    page = browser.call("browsingContext.getTree")["contexts"][0]["context"]
+    session = browser.call("goog:cdp.getSession", context=page)["session"]
+
+    def tell_browser(method: str, **parameters: object) -> None:
+        browser.command("goog:cdp.sendCommand", {"method": method, "params": parameters, "session": session})
+
+    tell_browser("Storage.overrideQuotaForOrigin", origin=origin, quotaSize=1_000_000)
+    browser.open(address)
+    browser.wait("program", RUNS)
+    browser.run("change(5_000_000)")
+    wait_for_notice(browser, "is full")
+    browser.run("change(10)")
+    browser.wait("end of the notice", f"{NOTICE}.hidden")
+
+    tell_browser("Storage.clearDataForOrigin", origin=origin, storageTypes="indexeddb")
+    browser.run("change(10)")
+    wait_for_notice(browser, "cannot write")
+
+    browser.prepare("() => { IDBObjectStore.prototype.getAll = () => { throw new Error('damaged'); }; }")
+    browser.open(address)
+    wait_for_notice(browser, "cannot read")
+    browser.wait("program", RUNS)
+
+    browser.prepare("() => { IDBFactory.prototype.open = () => { throw new Error('forbidden'); }; }")
+    browser.open(address)
+    wait_for_notice(browser, "no storage")
+    browser.wait("program", RUNS)
+
+
+def main() -> None:
+    with tempfile.TemporaryDirectory(prefix="flotilla-") as name:
+        folder = pathlib.Path(name)
+        for file in ("index.html", "page.css", "page.js", "storage.js"):
+            shutil.copy(WEB / file, folder)
+        (folder / "flotilla.js").write_text(PROGRAM)
+        for file in ("zh.ttf", "flotilla.wasm.pack", "worker.js"):
+            (folder / file).touch()
+        with served(folder) as address, Browser("chromium") as browser:
+            try_page(browser, address)
+    print("chromium: the page tells of a full, a failing, an unreadable and a missing storage")
+
+
+if __name__ == "__main__":
+    main()
