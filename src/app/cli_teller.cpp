@@ -19,7 +19,10 @@ std::string timeText(Instant at)
 
 void Teller::take(const Event &event, const Names &names)
 {
-    if (const auto line = m_words.describe(event, names); line && line->kind != FeedKind::Heartbeat)
+    const auto line = m_words.describe(event, names);
+    if (const auto *action = std::get_if<what::Act>(&event.body)) // as the scenario has it
+        say(stdout, timeText(event.at) + "you " + action->text);
+    else if (line && line->kind != FeedKind::Heartbeat)
         say(stdout, timeText(line->at) + line->subject + " " + line->text);
 }
 

@@ -1,5 +1,6 @@
 #include "explain/message_words.h"
 
+#include "model/command_label.h"
 #include "text/phrases.h"
 
 #include <algorithm>
@@ -51,7 +52,43 @@ std::string answerWords(const ClientReply &reply, const Names &names)
 
 std::string commandWords(const CommandPtr &command)
 {
-    return commandWords(command ? std::string_view(command->text) : std::string_view());
+    return commandWords(command ? commandLabel(command->text) : std::string());
+}
+
+std::string entryNoun(const Entry &entry)
+{
+    constexpr std::size_t kLongest = 20; // characters
+    if (entry.configuration())
+        return phrase("Words", "a change of members");
+    if (!entry.command)
+        return phrase("Words", "a no-op");
+    const std::string text = plainText(commandLabel(entry.value()));
+    if (text.find_first_not_of(' ') == std::string::npos)
+        return phrase("Words", "an empty command");
+    std::string_view rest = text;
+    for (std::size_t shown = 0; shown < kLongest && !rest.empty(); ++shown)
+        rest.remove_prefix(utf8Length(rest));
+    return rest.empty() ? text : text.substr(0, text.size() - rest.size()) + "…";
+}
+
+std::string listWords(const std::vector<std::string> &items)
+{
+    std::string text;
+    for (std::size_t i = 0; i < items.size(); ++i)
+        text = i == 0 ? items[i]
+                      : (i + 1 < items.size() ? phrase("Words", "%1, %2")
+                                              : phrase("Words", "%1 and %2"))
+                            .arg(text, items[i]);
+    return text;
+}
+
+std::string asSentence(std::string clause)
+{
+    // Names of servers and of variables keep their spelling.
+    for (const std::string_view word : {"the ", "entry ", "after ", "with ", "no ", "a "})
+        if (clause.starts_with(word))
+            clause.front() = static_cast<char>(clause.front() - 'a' + 'A');
+    return clause.ends_with('.') ? clause : phrase("Words", "%1.").arg(clause);
 }
 
 std::string membersWords(const Configuration &members, const Names &names)

@@ -6,6 +6,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace flotilla {
 
@@ -15,6 +16,13 @@ namespace flotilla {
 [[nodiscard]] std::string messageNoun(const Message &message);
 
 [[nodiscard]] std::string commandWords(const CommandPtr &command);
+/// Returns what an entry says, short and never empty: "x=3", "no-op", "a change of members".
+[[nodiscard]] std::string entryNoun(const Entry &entry);
+
+/// Returns "S1, S2 and S3".
+[[nodiscard]] std::string listWords(const std::vector<std::string> &items);
+/// Returns the clause with a full stop, and with a capital letter if it begins with a plain word.
+[[nodiscard]] std::string asSentence(std::string clause);
 
 /// Who votes and who learns: "S1, S2, S3", in joint consensus "S1, S2, S3 and S2, S3, S4".
 [[nodiscard]] std::string membersWords(const Configuration &members, const Names &names);

@@ -1,8 +1,10 @@
 #include "explain/violation_words.h"
 
+#include "model/safety_properties.h"
 #include "text/phrases.h"
 #include "text/plain_text.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string_view>
@@ -194,6 +196,16 @@ std::string violationWords(const Violation &violation)
 {
     const std::optional<Phrase> shown = sentencesOf(violation.kind).shown;
     return shown ? withArguments(*shown, violation.arguments) : violationSentence(violation);
+}
+
+std::string violatedWords(const Violation &violation)
+{
+    const bool isProperty =
+        std::find(kSafetyProperties.begin(), kSafetyProperties.end(), violation.property)
+        != kSafetyProperties.end();
+    return (isProperty ? phrase("Violation", "%1 is violated")
+                       : phrase("Violation", "the rule “%1” is violated"))
+        .arg(violation.property);
 }
 
 std::string calledWords(const CalledSpan &call)

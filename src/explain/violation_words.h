@@ -10,6 +10,8 @@ namespace flotilla {
 [[nodiscard]] std::string violationSentence(const Violation &violation);
 /// Returns the sentence for the window, in the user's language.
 [[nodiscard]] std::string violationWords(const Violation &violation);
+/// Returns "Election Safety is violated", or, of a recorded program, "the rule “…” is violated".
+[[nodiscard]] std::string violatedWords(const Violation &violation);
 /// Returns a call with its result: `get x = "3"`.
 [[nodiscard]] std::string calledWords(const CalledSpan &call);
 

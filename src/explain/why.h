@@ -12,7 +12,7 @@ namespace flotilla {
 // What one can ask "why?" about.
 namespace why {
 
-/// Why a server takes the entry at an index for committed.
+/// Why the entry at an index of a server's log is committed, and how the server has learned it.
 struct Commit {
     NodeId server;
     Index index;
@@ -64,6 +64,9 @@ struct Explanation {
 
     std::vector<WhyStep> steps;
 };
+
+/// Returns the moment that contains an event of the trace.
+[[nodiscard]] std::uint64_t momentOfEvent(const Timeline &timeline, Instant at, std::uint64_t seq);
 
 /// moment: as of which the question is asked; one that the timeline has.
 [[nodiscard]] Explanation explain(const Timeline &timeline, std::uint64_t moment,

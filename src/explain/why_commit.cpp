@@ -1,5 +1,7 @@
 #include "explain/message_words.h"
+#include "explain/tally.h"
 #include "explain/why_teller.h"
+#include "model/committed.h"
 #include "text/phrases.h"
 
 #include <algorithm>
@@ -9,8 +11,19 @@ namespace flotilla {
 void WhyTeller::tell(std::uint64_t moment, const why::Commit &subject)
 {
     const ServerView *server = m_past.server(moment, subject.server);
-    if (server && subject.index.value > 0 && server->status.commitIndex >= subject.index)
-        committed(moment, subject.server, subject.index, kNone);
+    if (!server || subject.index.value == 0)
+        return;
+    if (server->status.commitIndex >= subject.index)
+        return committed(moment, subject.server, subject.index, kNone);
+    if (!isCommitted(m_past.view(moment), *server, subject.index))
+        return;
+    // Another server knew it, even if all have crashed since.
+    const At since = m_past.since(
+        moment, [&](const ClusterView &view) { return lastCommitted(view) >= subject.index; });
+    for (const ServerView &other : m_past.view(since).servers)
+        if (other.status.commitIndex >= subject.index
+            && other.log.mayHold(subject.index, server->log.hashAt(subject.index)))
+            return committed(since, other.id, subject.index, kNone);
 }
 
 /// Goes back to when the server's commitIndex came to cover the entry.
@@ -38,7 +51,12 @@ void WhyTeller::committedByCounting(At at, NodeId leader, Index index, std::size
     const ServerView &now = after(at, leader);
     const Term term = now.status.currentTerm;
     const Index last = now.status.commitIndex;
-    const NodeSet voters = m_past.view(at).voters;
+    // The commit of one configuration makes the leader append the next one.
+    const auto latest = now.log.members();
+    const bool isOfThisEvent = latest && latest->index > last && at > m_past.first()
+                               && latest->index > before(at, leader).log.lastIndex();
+    const Configuration members =
+        membersFor(m_past.view(at), isOfThisEvent ? before(at, leader) : now);
 
     struct Counted {
         NodeId peer;
@@ -46,7 +64,7 @@ void WhyTeller::committedByCounting(At at, NodeId leader, Index index, std::size
     };
     std::vector<Counted> counted;
     now.status.peers.forEach([&](NodeId peer) {
-        if (now.status.matchIndex[peer.value] < last)
+        if (now.status.matchIndex[peer.value] < last || !members.allVoters().contains(peer))
             return;
         const At since = m_past.since(at, [&](const ClusterView &view) {
             const Status &then = serverIn(view, leader).status;
@@ -57,38 +75,39 @@ void WhyTeller::committedByCounting(At at, NodeId leader, Index index, std::size
     });
     std::stable_sort(counted.begin(), counted.end(),
                      [](const Counted &a, const Counted &b) { return a.since < b.since; });
-    const std::size_t majority = voters.size() / 2 + 1;
+    NodeSet peers;
+    for (const Counted &one : counted)
+        peers.insert(one.peer);
     // Its own copy counts once it is saved; it came too late where the others were enough. In an act many
     // may have been heard at once.
     const bool countsItself =
-        voters.contains(leader)
-        && (counted.size() < majority || m_past.moment(at).marks.contains(Mark::Act));
-    counted.resize(std::min(counted.size(), majority - (countsItself ? 1 : 0)));
+        members.allVoters().contains(leader)
+        && (!isMajorityOf(members, peers) || m_past.moment(at).marks.contains(Mark::Act));
+    NodeSet copies;
+    if (countsItself)
+        copies.insert(leader);
+    std::size_t needed = 0;
+    while (needed < counted.size() && !isMajorityOf(members, copies))
+        copies.insert(counted[needed++].peer);
+    counted.resize(needed);
 
     std::vector<std::string> holders;
     if (countsItself)
         holders.push_back(phrase("Why", "itself"));
-    std::vector<NodeId> peers;
-    for (const Counted &one : counted)
-        peers.push_back(one.peer);
-    std::sort(peers.begin(), peers.end());
-    for (const NodeId peer : peers)
-        holders.push_back(name(peer));
-    const std::string held = whyText(holders.size());
-    const std::string of = whyText(voters.size());
-    const bool isOwn = now.log.termAt(last) == term;
+    (copies & peers).forEach([&](NodeId peer) { holders.push_back(name(peer)); });
+    const bool isOwn = now.log.isForgotten(last) || now.log.termAt(last) == term;
     const Phrase verdict =
-        holders.size() < majority
-            ? phrase("Why", "%1 committed entry %3 although it is on %4 of %5 servers only, not a "
+        !isMajorityOf(members, copies)
+            ? phrase("Why", "%1 committed entry %3 although it is on %4 servers only, not a "
                             "majority: %2. This breaks a rule")
         : !isOwn
-            ? phrase("Why", "%1 committed entry %3, which is on a majority (%4 of %5 servers: %2), "
-                            "although it is not of the current term %6. This breaks a rule")
-            : phrase("Why", "%1 committed entry %3: it is of the current term %6 and on a "
-                            "majority, %4 of %5 servers (%2)");
-    std::string text =
-        verdict.arg(name(leader), listOf(holders), whyText(last), held, of, whyText(term));
-    if (index < last && now.log.termAt(index) != term)
+            ? phrase("Why", "%1 committed entry %3, which is on a majority (%4 servers: %2), "
+                            "although it is not of the current term %5. This breaks a rule")
+            : phrase("Why", "%1 committed entry %3: it is of the current term %5 and on a "
+                            "majority, %4 servers (%2)");
+    std::string text = verdict.arg(name(leader), listWords(holders), whyText(last),
+                                   talliesWords(talliesOf(members, copies)), whyText(term));
+    if (index < last && !now.log.isForgotten(index) && now.log.termAt(index) != term)
         text = phrase("Why", "%1. Entry %2 of the earlier term %3 is committed with it")
                    .arg(text, whyText(index), whyText(now.log.termAt(index)));
     else if (index < last)

@@ -1,4 +1,5 @@
 #include "explain/message_words.h"
+#include "explain/tally.h"
 #include "explain/why_teller.h"
 #include "text/phrases.h"
 
@@ -145,12 +146,18 @@ void WhyTeller::down(At at, NodeId server, std::size_t leadsTo)
         const ServerView *then = view.server(server);
         return then && !then->up;
     });
-    add(since, server,
-        since == m_past.first()
-            ? phrase("Why", "%1 was down when the recording began").arg(name(server))
-            : phrase("Why", "%1 crashed. Its term, vote and log are still on its disk")
-                  .arg(name(server)),
-        since == m_past.first() ? "" : "Figure 2", leadsTo);
+    const ServerView &was = before(since, server);
+    const ServerView &is = after(since, server);
+    const bool isWhole = was.status.currentTerm == is.status.currentTerm
+                         && was.status.votedFor == is.status.votedFor && was.log == is.log;
+    const bool belongs = isMember(m_past.view(since), is);
+    const Phrase text =
+        since == m_past.first() ? phrase("Why", "%1 was down when the recording began")
+        : !belongs              ? phrase("Why", "%1 was stopped when it was not a member")
+        : isWhole ? phrase("Why", "%1 crashed. Its term, vote and log are still on its disk")
+                  : phrase("Why", "%1 crashed, and lost what it had not saved on its disk");
+    add(since, server, text.arg(name(server)),
+        since == m_past.first() ? "" : belongs ? "Figure 2" : "§6", leadsTo);
 }
 
 } // namespace flotilla

@@ -1,6 +1,6 @@
 #include "explain/why_teller.h"
 
-#include "text/phrases.h"
+#include "explain/message_words.h"
 
 #include <algorithm>
 
@@ -62,30 +62,30 @@ const ServerView &WhyTeller::before(At at, NodeId id)
     return serverIn(m_past.view(at == m_past.first() ? at : at - 1), id);
 }
 
-std::string WhyTeller::listOf(const std::vector<std::string> &names)
+RuleSet WhyTeller::brokenAt(At at, NodeId server) const
 {
-    std::string list;
-    for (std::size_t i = 0; i < names.size(); ++i) {
-        if (i == 0)
-            list = names[i];
-        else if (i + 1 < names.size())
-            list = phrase("Why", "%1, %2").arg(list, names[i]);
-        else
-            list = phrase("Why", "%1 and %2").arg(list, names[i]);
-    }
-    return list;
+    const std::vector<RaftOptions> &options = m_past.timeline().options(at);
+    return server.value < options.size() ? options[server.value].broken : RuleSet{};
 }
 
 std::string WhyTeller::nameList(NodeSet ids) const
 {
     std::vector<std::string> names;
     ids.forEach([&](NodeId id) { names.push_back(name(id)); });
-    return listOf(names);
+    return listWords(names);
 }
 
 Explanation WhyTeller::finish()
 {
     return {std::move(m_steps)};
+}
+
+std::uint64_t momentOfEvent(const Timeline &timeline, Instant at, std::uint64_t seq)
+{
+    std::uint64_t number = timeline.lastUpTo(at);
+    while (number > timeline.first() && timeline.moment(number - 1).seq >= seq)
+        --number;
+    return number;
 }
 
 Explanation explain(const Timeline &timeline, std::uint64_t moment, const WhySubject &subject)

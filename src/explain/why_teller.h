@@ -70,7 +70,7 @@ private:
     void stood(At at, NodeId candidate, Term term, std::size_t leadsTo);
     void silenceOf(At at, const ServerView &waiting, std::size_t leadsTo);
     void elected(At at, NodeId leader, std::size_t leadsTo);
-    [[nodiscard]] NodeSet votesFor(At elected, NodeId leader);
+    [[nodiscard]] NodeSet votesFor(At elected, NodeId leader, const Configuration &members);
 
     // why_pre_vote.cpp (§6; dissertation, 3.10 and 9.6)
     /// A request for a vote that a server passed over; false: it did not.
@@ -113,8 +113,9 @@ private:
     [[nodiscard]] std::optional<At> sentBefore(At at, const Passage &passage);
     [[nodiscard]] const std::string &name(NodeId id) const { return m_past.names().of(id); }
     /// "S1, S2 and S3".
-    [[nodiscard]] static std::string listOf(const std::vector<std::string> &names);
     [[nodiscard]] std::string nameList(NodeSet ids) const;
+    /// Returns the rules that are off on a server; none if its options are not known.
+    [[nodiscard]] RuleSet brokenAt(At at, NodeId server) const;
     /// A server right before, and right after, a moment that is not the first.
     [[nodiscard]] const ServerView &before(At at, NodeId id);
     [[nodiscard]] const ServerView &after(At at, NodeId id) { return *m_past.server(at, id); }

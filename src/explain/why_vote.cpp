@@ -1,3 +1,4 @@
+#include "explain/tally.h"
 #include "explain/why_teller.h"
 #include "text/phrases.h"
 
@@ -175,10 +176,12 @@ void WhyTeller::handled(At at, const Passage &passage, const RequestVoteReply &r
         elected(at, candidate, leadsTo);
         return;
     } else {
-        text = phrase("Why", "%1 got the vote of %2: %3 of %4, %5 needed")
-                   .arg(who, voter, whyText(now.status.votesGranted.size()),
-                        whyText(m_past.view(at).voters.size()),
-                        whyText(m_past.view(at).voters.size() / 2 + 1));
+        const std::vector<Tally> votes =
+            talliesOf(membersFor(m_past.view(at), now), now.status.votesGranted,
+                      brokenAt(at, candidate));
+        text = (votes.size() > 1 ? phrase("Why", "%1 got the vote of %2: %3, both majorities needed")
+                                 : phrase("Why", "%1 got the vote of %2: %3, %4 needed"))
+                   .arg(who, voter, talliesWords(votes), whyText(votes.front().needs));
     }
     const std::size_t step = add(at, candidate, text, section, leadsTo, {passage.id});
     const auto answered = sentBefore(at, passage);
@@ -332,19 +335,18 @@ void WhyTeller::elected(At at, NodeId leader, std::size_t leadsTo)
             "", leadsTo);
         return;
     }
-    const NodeSet voters = m_past.view(since).voters;
-    const NodeSet votes = votesFor(since, leader);
+    const Configuration members = membersFor(m_past.view(since - 1), before(since, leader));
+    const NodeSet votes = votesFor(since, leader, members);
+    const std::vector<Tally> count = talliesOf(members, votes);
     const Phrase verdict =
-        votes.size() > voters.size() / 2
-            ? phrase(
-                "Why",
-                "%1 got the votes of %2. %3 of %4 is a majority, so it became leader of term %5")
-            : phrase("Why", "%1 got the votes of %2. %3 of %4 is not a majority, but it became "
-                            "leader of term %5. This breaks a rule");
-    const std::size_t step = add(since, leader,
-                                 verdict.arg(who, nameList(votes), whyText(votes.size()),
-                                             whyText(voters.size()), whyText(term)),
-                                 "§5.2", leadsTo);
+        isMajorityOf(members, votes)
+            ? phrase("Why",
+                     "%1 got the votes of %2. %3 is a majority, so it became leader of term %4")
+            : phrase("Why", "%1 got the votes of %2. %3 is not a majority, but it became leader of "
+                            "term %4. This breaks a rule");
+    const std::size_t step =
+        add(since, leader, verdict.arg(who, nameList(votes), talliesWords(count), whyText(term)),
+            "§5.2", leadsTo);
     votes.forEach([&](NodeId voter) {
         if (voter == leader || full())
             return;
@@ -370,18 +372,17 @@ void WhyTeller::elected(At at, NodeId leader, std::size_t leadsTo)
 }
 
 /// Those whose votes made the majority.
-NodeSet WhyTeller::votesFor(At elected, NodeId leader)
+NodeSet WhyTeller::votesFor(At elected, NodeId leader, const Configuration &members)
 {
     const ClusterView &view = m_past.view(elected);
     const Term term = serverIn(view, leader).status.currentTerm;
-    const std::size_t majority = view.voters.size() / 2 + 1;
     const ServerView &was = before(elected, leader);
     NodeSet votes;
     if (was.status.currentTerm == term)
         votes = was.status.votesGranted;
     votes.insert(leader);
-    view.voters.forEach([&](NodeId voter) {
-        if (votes.size() >= majority || votes.contains(voter))
+    members.allVoters().forEach([&](NodeId voter) {
+        if (isMajorityOf(members, votes) || votes.contains(voter))
             return;
         const bool granted =
             received(elected, leader, [&](const Message &message) {
@@ -394,9 +395,9 @@ NodeSet WhyTeller::votesFor(At elected, NodeId leader)
     if (!m_past.moment(elected).marks.contains(Mark::Act))
         return votes;
     // Of what an action sent and delivered in itself only the outcome is recorded.
-    view.voters.forEach([&](NodeId voter) {
+    members.allVoters().forEach([&](NodeId voter) {
         const Status &then = serverIn(view, voter).status;
-        if (votes.size() < majority && then.currentTerm == term && then.votedFor == leader)
+        if (!isMajorityOf(members, votes) && then.currentTerm == term && then.votedFor == leader)
             votes.insert(voter);
     });
     return votes;

@@ -1,8 +1,9 @@
 #include "explain/words.h"
 
 #include "core/key_value.h"
+#include "explain/action_words.h"
+#include "explain/tally.h"
 #include "explain/violation_words.h"
-#include "model/view.h"
 #include "text/phrases.h"
 
 #include <algorithm>
@@ -23,18 +24,41 @@ std::string entriesWords(Index first, Index last)
 
 void Words::begin(const TraceHeader &header)
 {
-    m_known = {};
     m_isEtcd = !header.etcdVersion.empty();
     m_proposedVoters.clear();
-    std::vector<ServerView> servers;
+    const Configuration first{header.voters};
+    m_known.fill({{}, {}, first, {}});
+    m_configurations = {{{Term{}, Index{}}, first}};
     for (const TraceHeader::Server &server : header.servers) {
-        m_known[server.id.value].status = server.status;
-        ServerView &view = servers.emplace_back();
-        view.id = server.id;
-        view.status = server.status;
-        view.log = server.log;
+        const Log &log = server.log;
+        Known &known = m_known[server.id.value];
+        known.status = server.status;
+        for (Index at = log.firstIndex().previous(); at <= log.lastIndex(); at = at.next()) {
+            const auto members = log.membersAt(at);
+            known.members = members ? members->configuration : first;
+            if (const auto *same = configurationAt(log.termAt(at), at);
+                !same || *same != known.members)
+                m_configurations[{log.termAt(at), at}] = known.members;
+        }
     }
-    m_voters = readMembers(servers, header.voters).allVoters();
+    m_voters = m_known.front().members.allVoters();
+}
+
+Configuration Words::ownMembers() const
+{
+    return m_isEtcd ? Configuration{m_voters} : m_known[m_node.value].members;
+}
+
+const Configuration *Words::configurationAt(Term term, Index index) const
+{
+    auto found = m_configurations.upper_bound({term, index});
+    return found != m_configurations.begin() && (--found)->first.first == term ? &found->second
+                                                                               : nullptr;
+}
+
+std::string Words::countWords(NodeSet some) const
+{
+    return talliesWords(talliesOf(ownMembers(), some));
 }
 
 std::optional<FeedLine> Words::describe(const Event &event, const Names &names)
@@ -57,7 +81,7 @@ std::optional<FeedLine> Words::describe(const Event &event, const Names &names)
             line->term = m_before->currentTerm;
         if (line->subject.empty())
             line->subject =
-                said->kind == FeedKind::Act ? phrase("Words", "you") : phrase("Words", "Safety:");
+                said->kind == FeedKind::Act ? phrase("Words", "You") : phrase("Words", "Safety:");
     }
     remember(event);
     return line;
@@ -68,6 +92,15 @@ void Words::remember(const Event &event)
     if (!event.node.isServer() || !event.status)
         return;
     Known &known = m_known[event.node.value];
+    if (const auto *propose = std::get_if<what::Propose>(&event.body)) {
+        const Term term = propose->entry.term;
+        known.members = propose->entry.configuration().value_or(known.members);
+        if (const auto *same = configurationAt(term, propose->index); !same || *same != known.members)
+            m_configurations[{term, propose->index}] = known.members;
+    } else if (const auto *members =
+                   configurationAt(event.status->lastLogTerm, event.status->lastLogIndex)) {
+        known.members = *members;
+    }
     if (seeksVotes(event.status->role))
         known.votesGranted = event.status->votesGranted;
     const auto *receive = std::get_if<what::Receive>(&event.body);
@@ -232,15 +265,15 @@ Words::Line Words::hear(const what::Receive &receive, const RequestVoteReply &re
                         .arg(voter)};
     if (reply.preVote && reply.voteGranted)
         return Said{FeedKind::Vote,
-                    phrase("Words", "would get the vote of %1: %2 of %3")
-                        .arg(voter, numeral(m_now->votesGranted.size()), numeral(m_voters.size()))};
+                    phrase("Words", "would get the vote of %1: %2")
+                        .arg(voter, countWords(m_now->votesGranted))};
     if (reply.preVote)
         return Said{FeedKind::Vote, phrase("Words", "would get no vote from %1").arg(voter)};
     if (!reply.voteGranted)
         return Said{FeedKind::Vote, phrase("Words", "gets no vote from %1").arg(voter)};
     return Said{FeedKind::Vote,
-                phrase("Words", "gets the vote of %1: %2 of %3")
-                    .arg(voter, numeral(m_now->votesGranted.size()), numeral(m_voters.size()))};
+                phrase("Words", "gets the vote of %1: %2")
+                    .arg(voter, countWords(m_now->votesGranted))};
 }
 
 Words::Line Words::hear(const what::Receive &receive, const AppendEntries &request)
@@ -436,16 +469,14 @@ Words::Line Words::hear(const what::Receive &receive, const ClientReply &reply)
 
 Words::Line Words::say(const what::BecomeLeader &)
 {
-    return Said{FeedKind::Election, phrase("Words", "becomes leader of term %1 with %2 of %3 votes")
+    return Said{FeedKind::Election, phrase("Words", "becomes leader of term %1 with %2 votes")
                                         .arg(numeral(m_now->currentTerm),
-                                             numeral(m_known[m_node.value].votesGranted.size()),
-                                             numeral(m_voters.size()))};
+                                             countWords(m_known[m_node.value].votesGranted))};
 }
 
 Words::Line Words::say(const what::Propose &propose)
 {
     if (const auto members = propose.entry.configuration()) {
-        m_voters = members->allVoters();
         return Said{FeedKind::Replication,
                     phrase("Words", "appends new members as entry %1: %2")
                         .arg(numeral(propose.index), membersWords(*members, *m_names))};
@@ -465,7 +496,7 @@ Words::Line Words::say(const what::Commit &commit)
         if (m_now->matchIndex[peer.value] >= last)
             holding.insert(peer);
     });
-    if (holding.size() <= m_voters.size() / 2) // else its own copy came too late to count
+    if (!isMajorityOf(ownMembers(), holding)) // else its own copy came too late
         holding.insert(m_node);
     const std::string holders = m_names->of(holding, ", ");
     if (one)
@@ -515,7 +546,7 @@ Words::Line Words::say(const what::Restart &)
 
 Words::Line Words::say(const what::Create &)
 {
-    return Said{FeedKind::Network, phrase("Words", "is added as a non-voting server")};
+    return Said{FeedKind::Network, phrase("Words", "starts, and is not a member yet")};
 }
 
 Words::Line Words::say(const what::Pause &)
@@ -606,8 +637,8 @@ Words::Line Words::say(const what::Return &answer)
 Words::Line Words::say(const what::Violated &violated)
 {
     return Said{FeedKind::Fault,
-                phrase("Words", "%1 is violated: %2")
-                    .arg(violated.violation.property, violationWords(violated.violation))};
+                phrase("Words", "%1: %2")
+                    .arg(violatedWords(violated.violation), violationWords(violated.violation))};
 }
 
 /// The action that made it up is told, and the hearing of it.
@@ -618,7 +649,7 @@ Words::Line Words::say(const what::Inject &)
 
 Words::Line Words::say(const what::Act &act)
 {
-    return Said{FeedKind::Act, act.text};
+    return Said{FeedKind::Act, actionWords(act.text)};
 }
 
 Words::Line Words::say(const what::Remark &remark)

@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace flotilla {
 
@@ -23,6 +24,7 @@ private:
     struct Known {
         Status status;
         NodeSet votesGranted;            ///< in its last candidacy
+        Configuration members;           ///< that it acts on
         std::optional<NodeId> following; ///< the leader it heard in this term
     };
     struct Said {
@@ -77,6 +79,12 @@ private:
                                            const std::string &term) const;
     [[nodiscard]] std::string mismatch(Verdict verdict, const AppendEntries &request) const;
     void remember(const Event &event);
+    /// Returns nullptr if no configuration of that term is known.
+    [[nodiscard]] const Configuration *configurationAt(Term term, Index index) const;
+    /// Returns the configuration that this event's server acts on.
+    [[nodiscard]] Configuration ownMembers() const;
+    /// Returns "3 of 5", counted against that.
+    [[nodiscard]] std::string countWords(NodeSet some) const;
 
     // words_etcd.cpp
     /// Returns true, and sets the line, for an event that means something else with etcd.
@@ -85,9 +93,12 @@ private:
 
     [[nodiscard]] const std::string &name(NodeId id) const { return m_names->of(id); }
 
-    NodeSet m_voters;
+    NodeSet m_voters; ///< of etcd
     bool m_isEtcd = false;
     std::map<Index, NodeSet> m_proposedVoters; ///< of etcd: they count once they are committed
+    /// The configuration in force from an entry on, up to the end of that entry's term. By Log
+    /// Matching (§5.3), the last entry of a server's log tells its configuration.
+    std::map<std::pair<Term, Index>, Configuration> m_configurations;
     std::array<Known, kMaxServers> m_known{};
 
     // During a describe() only.

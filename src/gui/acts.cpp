@@ -1,7 +1,9 @@
 #include "gui/acts.h"
 
 #include "core/hash.h"
+#include "explain/tally.h"
 #include "gui/member_commands.h"
+#include "gui/words.h"
 #include "schedule/broken_rules.h"
 
 #include <algorithm>
@@ -37,15 +39,15 @@ bool anythingIsCut(const ClusterView &view)
                        [&view](const ServerView &server) { return isCut(server, view); });
 }
 
-/// "Undo: crash S3", of the last action in the scenario language.
-QString undoWords(QString action)
+/// Offers Undo or Redo. named: "Undo: %1". line: the action in the scenario language; "" if there is none.
+void offerAgain(QAction &command, const QString &plain, const QString &named, const QString &line)
 {
     constexpr qsizetype kMost = 40; // characters, so that the menu stays narrow
-    if (action.isEmpty())
-        return Acts::tr("&Undo the last action");
+    QString action = line.isEmpty() ? line : actionWords(line);
     if (action.size() > kMost)
         action = action.left(kMost - 1) + u'…';
-    return Acts::tr("&Undo: %1").arg(action.replace(u'&', QStringLiteral("&&")));
+    command.setEnabled(!line.isEmpty());
+    command.setText(line.isEmpty() ? plain : named.arg(action.replace(u'&', QStringLiteral("&&"))));
 }
 
 bool isLink(const LinkHit &link)
@@ -263,9 +265,15 @@ void Acts::bringAllBack()
     if (!view())
         return;
     const auto now = m_snapshot.view;
-    if (std::any_of(now->servers.begin(), now->servers.end(),
-                    [](const ServerView &server) { return !server.up; }))
-        act(act::Restart{});
+    const auto isDown = [](const ServerView &server) { return !server.up; };
+    act::Restart members; // a removed server stays stopped
+    for (const ServerView &server : now->servers)
+        if (isDown(server) && isMember(*now, server))
+            members.servers.push_back(server.id);
+    if (!members.servers.empty())
+        act(std::ssize(members.servers) == std::ranges::count_if(now->servers, isDown)
+                ? act::Restart{}
+                : members);
     for (const ServerView &server : now->servers) {
         if (server.up && server.paused)
             act(act::Resume{server.id});
@@ -279,7 +287,7 @@ void Acts::submitSomething()
     if (!view() || view()->clients.empty())
         return;
     const ClientView &client = view()->clients.front();
-    const std::string text = "x="
+    const std::string text = "put x "
                              + std::to_string(client.status.answered + client.status.waiting
                                               + (client.status.open ? 2 : 1));
     act(act::Submit{client.id, text, leader ? std::optional(leader->id) : std::nullopt});
@@ -307,11 +315,12 @@ void Acts::update()
     on(CommandId::CrashLeader).setEnabled(leads);
     on(CommandId::RestartLeader).setEnabled(leads);
     on(CommandId::CrashRandom).setEnabled(someUp);
-    on(CommandId::BringAllBack).setEnabled(any([](const ServerView &s) {
-        return !s.up || s.paused;
+    on(CommandId::BringAllBack).setEnabled(any([now](const ServerView &s) {
+        return (!s.up && isMember(*now, s)) || s.paused;
     }));
-    on(CommandId::UndoAct).setEnabled(!m_snapshot.lastAct.isEmpty());
-    on(CommandId::UndoAct).setText(undoWords(m_snapshot.lastAct));
+    offerAgain(on(CommandId::UndoAct), tr("&Undo the last action"), tr("&Undo: %1"),
+               m_snapshot.lastAct);
+    offerAgain(on(CommandId::RedoAct), tr("Red&o"), tr("Red&o: %1"), m_snapshot.undoneAct);
     on(CommandId::Partition).setEnabled(now && now->servers.size() > 1);
     on(CommandId::HealAll).setEnabled(now && anythingIsCut(*now));
     on(CommandId::AlignTimers).setEnabled(someVoters);

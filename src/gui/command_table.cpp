@@ -91,14 +91,13 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
     {COMMAND(DivergedLogs), Menu::Cluster, 5, "L", false, SAYS("Diver&ged logs"),
      SAYS("Open the situation of Figure 7: logs that differ and are repaired")},
     {COMMAND(AddServer), Menu::Cluster, 6, "Ctrl+Shift+A", false, SAYS("A&dd a server"),
-     SAYS("The leader adds a server. Without a leader, a new run starts with one more; this run is "
-          "kept")},
+     SAYS("Start a new server. It joins the cluster as soon as there is a leader")},
     {COMMAND(RemoveServer), Menu::Cluster, 6, "Ctrl+Shift+R", false, SAYS("Remo&ve a server"),
-     SAYS("The leader removes the selected server. Without a leader, a new run starts with one "
-          "less; "
-          "this run is kept")},
+     SAYS("The leader removes the selected server, which is then stopped")},
     {COMMAND(UndoAct), Menu::Cluster, 7, "Ctrl+Z", false, SAYS("&Undo the last action"),
      SAYS("Go back to the time before your last action and continue without it")},
+    {COMMAND(RedoAct), Menu::Cluster, 7, "Ctrl+Shift+Z", false, SAYS("Red&o"),
+     SAYS("Return to the run as it was before you took the action back")},
 
     {COMMAND(ToggleServer), Menu::Selection, 1, "X", false, SAYS("&Crash or restart"),
      SAYS("Crash the selected server, or restart it if it is down")},
@@ -323,7 +322,7 @@ bool isInMenuBar(CommandId command)
         NewCluster, NewEtcd, WatchEtcd, OpenFile, PreviousRun, SaveRun, CopyLink, ExportPicture,
         ExportFilm, Preferences, Quit,
         SubmitCommand, CrashLeader, BringAllBack, Partition, HealAll, FindRun, AddServer, RemoveServer,
-        Autopilot, UndoAct,
+        Autopilot, UndoAct, RedoAct,
         PlayPause, Step, RunToElection, RunToCommit, RunUntil, StepBack, ToPresent,
         SideBySide, CompareWithFile, Bookmark, KeepMark, BackToMark, Slower, Faster, Follow,
         ShowSpacetime, HidePanel, Legend, BiggerType, SmallerType, FullScreen, Present,

@@ -52,6 +52,7 @@ enum class CommandId {
     AddServer,
     RemoveServer,
     UndoAct,
+    RedoAct,
     // Selection
     ToggleServer,
     RebuildServer,

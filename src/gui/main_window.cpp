@@ -1,8 +1,8 @@
 #include "gui/main_window.h"
 
 #include "gui/acts.h"
-#include "gui/canvas/callouts.h"
 #include "gui/canvas/cut_tool.h"
+#include "gui/canvas/hint_line.h"
 #include "gui/canvas/start_card.h"
 #include "gui/canvas/why_button.h"
 #include "gui/etcd_commands.h"
@@ -123,7 +123,7 @@ MainWindow::~MainWindow() = default;
 
 void MainWindow::offerFirstSteps()
 {
-    m_ui->canvas->callouts().begin();
+    m_hints->begin();
     m_opening->begin();
 }
 
@@ -214,7 +214,7 @@ void MainWindow::showOpened(const Snapshot &snapshot)
         !m_opening->isOn() && QSettings().value(QStringLiteral("follow"), true).toBool();
     if (follows != snapshot.following && !isLesson) // a lesson has a pace of its own
         Q_EMIT followRequested(follows);
-    m_ui->canvas->callouts().setSilent(isLesson || !snapshot.can.repeats);
+    m_hints->setSilent(isLesson || !snapshot.can.repeats);
     showPossibleCommands(*m_commands, snapshot.can);
     showSnapshot(snapshot);
     m_side->leaveUnavailable();
@@ -237,6 +237,9 @@ void MainWindow::showBranched(const Snapshot &snapshot)
 {
     const int branch = snapshot.branches->current;
     const bool wasThere = m_present.branches && m_present.branches->find(branch);
+    const BranchFacts *left = wasThere ? m_present.branches->find(m_present.branches->current) : nullptr;
+    const bool isUndoOrRedo = left ? left->isUndo && left->parent == branch
+                                   : snapshot.branches->find(branch)->isUndo;
     const QString time = clockWords(snapshot.view->now);
     const QString title = branchTitle(*snapshot.branches->find(branch));
     m_side->beginRun();
@@ -244,6 +247,9 @@ void MainWindow::showBranched(const Snapshot &snapshot)
     m_ui->tapeBar->beginRun();
     m_until->beginRun();
     showSnapshot(snapshot);
+    m_finder->showOpened(snapshot);
+    if (isUndoOrRedo)
+        return m_messages->withdrawOffer();
     m_messages->tell(
         MessageBar::Tone::Offer,
         wasThere ? tr("Branch “%1” continues at %2 s.").arg(title, time)
@@ -254,7 +260,6 @@ void MainWindow::showBranched(const Snapshot &snapshot)
             if (on(CommandId::SideBySide).isEnabled())
                 on(CommandId::SideBySide).setChecked(true);
         });
-    m_finder->showOpened(snapshot);
 }
 
 void MainWindow::showSnapshot(const Snapshot &snapshot)
@@ -283,13 +288,16 @@ void MainWindow::showSeen(Snapshot snapshot)
     m_snapshot.feed.clear();
     m_acts->showSnapshot(snapshot);
     m_ui->canvas->setView(snapshot.view);
+    m_hints->setView(snapshot.view);
     m_ui->canvas->setPast(snapshot.past.has_value());
     m_ui->canvas->setReadOnly(!snapshot.can.takes(act::Crash{}));
     m_ui->canvas->setNext(nextIn(snapshot), snapshot.playing ? QString() : snapshot.nextEvent);
-    m_ui->canvas->setBroken(brokenIn(snapshot.options));
+    m_ui->canvas->setHeadline(
+        snapshot.view ? headlineOf(*snapshot.view, snapshot.options, snapshot.violations)
+                      : Headline{});
     if (snapshot.playing || (snapshot.view && snapshot.view->now > Instant{}))
         m_start->hide();
-    m_opening->show(snapshot, m_ui->canvas->callouts().isExplaining());
+    m_opening->show(snapshot, m_hints->isExplaining());
     m_ui->tapeBar->show(snapshot);
     m_transport->showClock(snapshot);
     m_beside->show(snapshot);
@@ -395,6 +403,8 @@ void MainWindow::showFailure(const QString &message)
     m_beside->beginRun();
     m_start->hide();
     m_ui->canvas->setView(nullptr);
+    m_ui->canvas->setHeadline({});
+    m_hints->setView(nullptr);
     m_status->show(m_snapshot);
     updateActions();
 }

@@ -27,6 +27,7 @@ class BrokenRulesBar;
 class CutTool;
 class EtcdCommands;
 class FileCommands;
+class HintLine;
 class LinkCommands;
 class OpeningPace;
 class Presentation;
@@ -82,6 +83,7 @@ Q_SIGNALS:
     /// With what a lesson asks for.
     void helpRequested();
     void undoRequested();
+    void redoRequested();
     /// To go on another way from a point that has passed.
     void branchRequested(const flotilla::BranchPoint &point, const flotilla::Action &action);
     void goToBranchRequested(int id);
@@ -169,6 +171,7 @@ private:
     OpeningPace *m_opening;
     CutTool *m_cut = nullptr;
     WhyButton *m_why = nullptr;
+    HintLine *m_hints = nullptr;
     BranchBin *m_bin;
     Presentation *m_presentation = nullptr;
     BrokenRulesBar *m_brokenRules;

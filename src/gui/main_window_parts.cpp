@@ -1,8 +1,8 @@
 #include "gui/main_window.h"
 
 #include "gui/acts.h"
-#include "gui/canvas/callouts.h"
 #include "gui/canvas/cut_tool.h"
+#include "gui/canvas/hint_line.h"
 #include "gui/canvas/repair_buttons.h"
 #include "gui/canvas/start_card.h"
 #include "gui/canvas/why_button.h"
@@ -32,6 +32,7 @@
 #include "gui/touch.h"
 #include "gui/window_place.h"
 #include "gui/words.h"
+#include "model/command_label.h"
 #include "ui_main_window.h"
 
 #include <QLayout>
@@ -58,7 +59,7 @@ void MainWindow::connectParts()
     connect(m_ui->canvas, &ClusterCanvas::viewPainted, this, &MainWindow::snapshotShown);
     connect(m_transport, &TransportBar::submitted, this,
             [this](NodeId client, const QString &text, std::optional<NodeId> at) {
-                requestAction(act::Submit{client, text.toStdString(), at});
+                requestAction(act::Submit{client, typedCommand(text.toStdString()), at});
             });
     connect(m_transport, &TransportBar::left, this, &MainWindow::focusStage);
 }
@@ -103,6 +104,7 @@ void MainWindow::connectTime()
     when(CommandId::TakeClients,
          [this](bool isOpen) { Q_EMIT backendRequested(request::TakeClients{isOpen}); });
     when(CommandId::UndoAct, &MainWindow::undoRequested);
+    when(CommandId::RedoAct, &MainWindow::redoRequested);
     when(CommandId::Cancel, &MainWindow::cancelRequested);
     auto *untilBar = new UntilBar(this);
     m_ui->centre->addNotice(untilBar);
@@ -250,7 +252,9 @@ void MainWindow::connectLook()
 
 void MainWindow::connectFirstSteps()
 {
-    when(CommandId::FirstSteps, [this] { m_ui->canvas->callouts().beginAnew(); });
+    m_hints = new HintLine(this);
+    connect(m_hints, &HintLine::changed, m_ui->canvas, &ClusterCanvas::setHint);
+    when(CommandId::FirstSteps, [this] { m_hints->beginAgain(); });
     connect(m_opening, &OpeningPace::speedRequested, this, &MainWindow::speedRequested);
     connect(m_transport, &TransportBar::speedChosen, m_opening, &OpeningPace::end);
     connect(&on(CommandId::Follow), &QAction::triggered, m_opening, &OpeningPace::end);

@@ -1,6 +1,7 @@
 #include "gui/member_commands.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace flotilla {
@@ -21,22 +22,37 @@ MemberCommands::MemberCommands(Commands *commands, Selection *selection, QObject
 void MemberCommands::showSnapshot(const Snapshot &snapshot)
 {
     m_view = snapshot.view;
+    m_hasBegun = snapshot.turns > 0 || (m_view && m_view->now > Instant{});
     update();
-    if (!m_view || snapshot.past || m_joins.empty())
-        return;
-    for (const ServerView &server : m_view->servers) {
-        if (server.name != m_joins)
-            continue;
-        m_joins.clear();
-        NodeSet voters = m_view->members.voters;
-        voters.insert(server.id);
-        return changeVoters(voters);
+    if (m_view && !snapshot.past && !m_joins.empty())
+        joinWaiting();
+}
+
+void MemberCommands::joinWaiting()
+{
+    NodeSet joining;
+    for (auto one = m_joins.begin(); one != m_joins.end();) {
+        const auto server = std::ranges::find(m_view->servers, one->first, &ServerView::name);
+        const bool isThere = server != m_view->servers.end();
+        const bool wasThere = std::exchange(one->second, isThere);
+        const bool isOver = isThere ? server->voter : wasThere; // it was undone, or its run has ended
+        if (isThere && !isOver)
+            joining.insert(server->id);
+        one = isOver ? m_joins.erase(one) : std::next(one);
     }
+    const ServerView *by = leader();
+    if (joining.empty() || !by || by->paused || by->changesMembers)
+        return;
+    const Term term = by->status.currentTerm;
+    if (by->log.lastTerm() == term && by->log.termAt(by->status.commitIndex) != term)
+        return; // it has to commit an entry of its term first
+    std::erase_if(m_joins, [](const auto &one) { return one.second; });
+    changeVoters(m_view->members.voters | joining);
 }
 
 const ServerView *MemberCommands::leader() const
 {
-    return m_view && m_view->now > Instant{} ? m_view->leader() : nullptr;
+    return m_view && m_hasBegun ? m_view->leader() : nullptr;
 }
 
 const ServerView *MemberCommands::chosen() const
@@ -82,29 +98,36 @@ void MemberCommands::transfer()
 /// The selected server if it is no member; else a new one.
 void MemberCommands::add()
 {
-    if (!leader())
+    if (!m_hasBegun)
         return Q_EMIT resizeRequested(1);
     if (const ServerView *server = chosen(); server && !server->voter) {
-        NodeSet voters = m_view->members.voters;
-        voters.insert(server->id);
-        return changeVoters(voters);
+        const NodeId id = server->id; // the view may be another after an action
+        m_joins[server->name] = true;
+        if (!server->up)
+            Q_EMIT actionRequested(act::Restart{{id}});
+        else
+            joinWaiting();
+        return;
     }
     const auto isTaken = [this](const std::string &name) {
-        return std::any_of(m_view->servers.begin(), m_view->servers.end(),
-                           [&](const ServerView &server) { return server.name == name; });
+        return m_joins.contains(name)
+               || std::ranges::count(m_view->servers, name, &ServerView::name) > 0;
     };
     std::size_t number = m_view->servers.size() + 1;
     while (isTaken("S" + std::to_string(number)))
         ++number;
-    m_joins = "S" + std::to_string(number);
-    Q_EMIT actionRequested(act::CreateServer{m_joins, std::nullopt});
+    const std::string name = "S" + std::to_string(number);
+    m_joins[name] = false;
+    Q_EMIT actionRequested(act::CreateServer{name, std::nullopt});
 }
 
 void MemberCommands::remove()
 {
     const ServerView *server = leaving();
-    if (!server)
+    if (!m_hasBegun)
         return Q_EMIT resizeRequested(-1);
+    if (!server)
+        return;
     if (m_view->members.learners.contains(server->id))
         return Q_EMIT actionRequested(act::Learner{act::Learner::How::Remove, server->id});
     NodeSet voters = m_view->members.voters;
@@ -142,15 +165,18 @@ void MemberCommands::update()
     m_commands->allow(CommandId::TransferLeadership, obstacle);
 
     const std::size_t servers = m_view ? m_view->servers.size() : 0;
-    const ServerView *joining = leader() && chosen() && !chosen()->voter ? chosen() : nullptr;
+    const ServerView *joining = m_hasBegun && chosen() && !chosen()->voter ? chosen() : nullptr;
     QAction *add = (*m_commands)[CommandId::AddServer];
     add->setEnabled(servers > 0 && (joining || servers < kMaxServers));
     add->setText(joining ? tr("A&dd %1 to the cluster").arg(nameOf(joining)) : tr("A&dd a server"));
     const ServerView *removed = leaving();
     QAction *remove = (*m_commands)[CommandId::RemoveServer];
-    remove->setEnabled(leader() ? removed && m_view->voters.size() > 1 : servers > 1);
     remove->setText(removed ? tr("Remo&ve %1 from the cluster").arg(nameOf(removed))
                             : tr("Remo&ve a server"));
+    const bool isLast = m_hasBegun ? !removed || m_view->voters.size() < 2 : servers < 2;
+    m_commands->allow(CommandId::RemoveServer, m_hasBegun && !leader() ? tr("there is no leader")
+                                               : isLast ? tr("a cluster needs one voter")
+                                                        : QString());
 }
 
 } // namespace flotilla

@@ -6,13 +6,14 @@
 
 #include <QObject>
 
+#include <map>
 #include <memory>
 #include <string>
 
 namespace flotilla {
 
-/// The commands that change who leads the cluster and who belongs to it. Members change through the log, as long
-/// as there is a leader.
+/// The commands that change who leads the cluster and who belongs to it. Members change through the log, so a new
+/// server waits for a leader.
 class MemberCommands : public QObject {
     Q_OBJECT
 
@@ -23,7 +24,7 @@ public:
 
 Q_SIGNALS:
     void actionRequested(const flotilla::Action &action);
-    /// Emitted when no leader can change the members: a new run is to have so many servers more.
+    /// Emitted before the run has begun: a new run is to have so many servers more.
     void resizeRequested(int by);
 
 private:
@@ -31,6 +32,7 @@ private:
     void transfer();
     void add();
     void remove();
+    void joinWaiting();
     void changeVoters(NodeSet voters);
     [[nodiscard]] const ServerView *chosen() const;
     /// Returns the server that takes over: the selected one; if that leads, the one with the longest log.
@@ -43,7 +45,9 @@ private:
     Commands *m_commands;
     Selection *m_selection;
     std::shared_ptr<const ClusterView> m_view; ///< null: there is no run
-    std::string m_joins; ///< a server that becomes a voter as soon as it is there; "": none
+    bool m_hasBegun = false;
+    /// The servers that become voters as soon as a leader can do that. True: the run has it already.
+    std::map<std::string, bool> m_joins;
 };
 
 } // namespace flotilla

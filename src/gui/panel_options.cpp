@@ -1,6 +1,6 @@
 #include "gui/panel_options.h"
 
-#include "gui/panels/rule_words.h"
+#include "explain/rule_words.h"
 #include "gui/side_panel.h"
 
 #include <QCheckBox>
@@ -45,7 +45,7 @@ void offerPanelOptions(SidePanel *side, Commands *commands, Selection *selection
     }
     for (std::size_t i = 0; i < kRules; ++i) {
         const auto rule = static_cast<Rule>(i);
-        offer(CommandId::ShowRules, wordsOf(rule).name, [selection, rule] {
+        offer(CommandId::ShowRules, QString::fromStdString(wordsOf(rule).name), [selection, rule] {
             Lit lit;
             lit.rule = rule;
             selection->light(lit);

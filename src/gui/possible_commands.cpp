@@ -21,7 +21,7 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(can.takes(act::Compact{}), {TakeSnapshot});
     show(can.takes(act::Rebuild{}), {RebuildServer});
     show(can.takes(act::Reconfig{}), {AddServer, RemoveServer});
-    show(can.repeats, {FindRun, MendRules, CommandId::Autopilot, UndoAct});
+    show(can.repeats, {FindRun, MendRules, CommandId::Autopilot, UndoAct, RedoAct});
     show(can.clock != Capabilities::Clock::Wall,
          {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowSpacetime,
           ShowUpNext, ShowNetwork, ShowClients});

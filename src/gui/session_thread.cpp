@@ -50,6 +50,7 @@ void SessionThread::serve(MainWindow &window)
     pass(&MainWindow::backendRequested, &Session::request);
     pass(&MainWindow::snapshotShown, &Session::shown);
     pass(&MainWindow::undoRequested, &Session::undo);
+    pass(&MainWindow::redoRequested, &Session::redo);
     pass(&MainWindow::branchRequested, &Session::branchAt);
     pass(&MainWindow::goToBranchRequested, &Session::goToBranch);
     pass(&MainWindow::removeBranchRequested, &Session::removeBranch);

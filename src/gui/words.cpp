@@ -1,6 +1,7 @@
 #include "gui/words.h"
 
 #include "core/key_value.h"
+#include "explain/action_words.h"
 #include "text/plain_text.h"
 
 #include <QCoreApplication>
@@ -295,7 +296,13 @@ QString branchTitle(const BranchFacts &branch)
         return branch.name;
     if (branch.parent == 0)
         return Phrases::tr("original run");
-    return branch.isUndo ? Phrases::tr("without “%1”").arg(branch.cause) : branch.cause;
+    const QString cause = actionWords(branch.cause);
+    return branch.isUndo ? Phrases::tr("without “%1”").arg(cause) : cause;
+}
+
+QString actionWords(const QString &line)
+{
+    return QString::fromStdString(actionWords(line.toStdString()));
 }
 
 } // namespace flotilla

@@ -30,6 +30,8 @@ namespace flotilla {
 [[nodiscard]] QString outcomeWords(const ClusterView &view, const ClientView &client);
 /// What a branch is called: its name, or what it began with.
 [[nodiscard]] QString branchTitle(const BranchFacts &branch);
+/// Returns a line of the scenario language in the user's words.
+[[nodiscard]] QString actionWords(const QString &line);
 /// "1/50", "1", "5 ×", "as fast as it can".
 [[nodiscard]] QString speedWords(double speed);
 

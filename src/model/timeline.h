@@ -36,7 +36,8 @@ enum class Mark : std::uint16_t {
     Cut = 1 << 11,      ///< a link went down
     Heal = 1 << 12,     ///< a link came up
     Create = 1 << 13,   ///< a server or a client came in
-    Violation = 1 << 14 ///< a safety property was seen not to hold
+    Violation = 1 << 14, ///< a safety property was seen not to hold
+    Resign = 1 << 15     ///< a leader stepped down or went down
 };
 
 /// A set of marks.

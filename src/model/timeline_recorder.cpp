@@ -257,6 +257,8 @@ void TimelineRecorder::turn(const ServerView &server, bool logChanged, std::uint
         Flights::remove(*flight);
     }
     ServerState &before = m_state.servers[server.id.value];
+    if (before.status.role == Role::Leader && server.status.role != Role::Leader)
+        m_marks |= Mark::Resign;
     const std::uint32_t line = logChanged ? m_logs.lineOf(server.log, before.line) : before.line;
     writeServer(m_out, before, server, line, now, peer);
 }
@@ -513,6 +515,9 @@ void TimelineRecorder::actedOnServers(const RunFacts &facts, NodeId &who)
             m_marks |= what;
             who = server.id;
         };
+        if (before.up && before.status.role == Role::Leader
+            && (!server.up || server.status.role != Role::Leader))
+            m_marks |= Mark::Resign;
         if (server.up != before.up)
             mark(server.up ? Mark::Restart : Mark::Crash);
         else if (server.paused != before.paused)

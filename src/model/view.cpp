@@ -52,21 +52,34 @@ bool ClusterView::operator==(const ClusterView &other) const
            && links == other.links;
 }
 
-bool ClusterView::isMajority(NodeSet some) const
+namespace {
+
+bool areMostVotersOf(const Configuration &members, NodeSet some)
 {
     const auto isMostOf = [&](NodeSet set) {
         return set.empty() || (some & set).size() > set.size() / 2;
     };
-    return isMostOf(members.isJoint() ? members.voters : voters) && isMostOf(members.next);
+    return isMostOf(members.voters) && isMostOf(members.next);
+}
+
+} // namespace
+
+bool ClusterView::isMajority(NodeSet some) const
+{
+    return areMostVotersOf(members.isJoint() ? members : Configuration{voters}, some);
 }
 
 Reach ClusterView::reach(NodeId server) const
 {
+    // A server counts by its own configuration, which may be older or newer than the cluster's.
+    Configuration own = members.isJoint() ? members : Configuration{voters};
+    if (server.value < servers.size() && !servers[server.value].members.voters.empty())
+        own = servers[server.value].members;
     std::size_t others = 0;
     NodeSet reached;
     reached.insert(server);
     bool cutOff = true;
-    voters.forEach([&](NodeId voter) {
+    own.allVoters().forEach([&](NodeId voter) {
         if (voter == server)
             return;
         const bool there = links.isUp(server, voter);
@@ -80,8 +93,8 @@ Reach ClusterView::reach(NodeId server) const
         return Reach::Majority;
     if (cutOff)
         return Reach::CutOff;
-    const bool needsNone = !voters.contains(server);
-    return needsNone || isMajority(reached) ? Reach::Majority : Reach::NoMajority;
+    const bool needsNone = !own.allVoters().contains(server);
+    return needsNone || areMostVotersOf(own, reached) ? Reach::Majority : Reach::NoMajority;
 }
 
 Changes changesBetween(const ClusterView &before, const ClusterView &after)

@@ -8,7 +8,7 @@ namespace {
 
 constexpr Marks kMarked = Mark::Election | Mark::Leader | Mark::Commit | Mark::Crash | Mark::Restart
                           | Mark::Pause | Mark::Resume | Mark::Cut | Mark::Heal | Mark::Create
-                          | Mark::Violation;
+                          | Mark::Violation | Mark::Resign;
 
 } // namespace
 
@@ -21,14 +21,8 @@ void Tape::takeUp(const Timeline &timeline)
     if (isEmpty()) {
         const Moment first = timeline.moment(timeline.first());
         m_begin = first.at;
-        Term term;
-        std::optional<NodeId> leader;
-        const ClusterView view = timeline.at(timeline.first());
-        for (const ServerView &server : view.servers)
-            term = std::max(term, server.status.currentTerm);
-        if (const ServerView *leads = view.leader())
-            leader = leads->id;
-        m_terms.push_back({m_begin, term, leader});
+        takeLeaders(timeline.at(timeline.first()));
+        endStretch(m_begin);
         m_seen = timeline.first();
     }
     m_isCut = timeline.first() > 0;
@@ -37,20 +31,42 @@ void Tape::takeUp(const Timeline &timeline)
     m_isPolled = timeline.isPolled();
     m_end = timeline.frontier();
     timeline.forEachMarked(m_seen, timeline.end(), kMarked,
-                           [this](const Moment &moment) { take(moment); });
+                           [&](const Moment &moment) { take(timeline, moment); });
     m_seen = timeline.end();
 }
 
-void Tape::take(const Moment &moment)
+void Tape::take(const Timeline &timeline, const Moment &moment)
 {
     m_signs.push_back({moment.at, moment.number, moment.marks, moment.who, moment.term});
-    const bool elects = moment.marks.touches(Mark::Election | Mark::Leader);
-    if (elects && moment.term > m_terms.back().term)
-        m_terms.push_back({moment.at, moment.term, std::nullopt});
-    if (moment.marks.contains(Mark::Leader) && moment.term == m_terms.back().term)
-        m_terms.back().leader = moment.who;
-    if (moment.marks.contains(Mark::Crash) && moment.who == m_terms.back().leader)
-        m_terms.push_back({moment.at, m_terms.back().term, std::nullopt});
+    if (!moment.marks.touches(Mark::Leader | Mark::Resign)
+        && !(m_isPolled && moment.marks.contains(Mark::Restart)))
+        return;
+    if (moment.marks.contains(Mark::Act) || m_isPolled) // it may change several servers
+        takeLeaders(timeline.at(moment.number));
+    else if (moment.marks.contains(Mark::Leader))
+        m_leaders[moment.who] = moment.term;
+    else
+        m_leaders.erase(moment.who);
+    endStretch(moment.at);
+}
+
+void Tape::takeLeaders(const ClusterView &view)
+{
+    m_leaders.clear();
+    for (const ServerView &server : view.servers)
+        if (server.up && server.status.role == Role::Leader)
+            m_leaders[server.id] = server.status.currentTerm;
+}
+
+/// Begins a new range if the leader is another one than that of the last range.
+void Tape::endStretch(Instant at)
+{
+    Stretch next{at, {}, {}};
+    for (const auto &[id, term] : m_leaders)
+        if (!next.leader || term > next.term)
+            next = {at, term, id};
+    if (m_terms.empty() || m_terms.back().leader != next.leader || m_terms.back().term != next.term)
+        m_terms.push_back(next);
 }
 
 const Tape::Stretch *Tape::termAt(Instant at) const

@@ -7,6 +7,7 @@
 #include <QString>
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -18,11 +19,11 @@ namespace flotilla {
 /// so that a frame costs no more for a longer run than the marks that it draws.
 class Tape {
 public:
-    /// A term, until the next one begins.
+    /// A time range with one leader, or without any. It lasts until the next one begins.
     struct Stretch {
         Instant from;
-        Term term;
-        std::optional<NodeId> leader; ///< who won it
+        Term term;                    ///< the leader's; 0 without one
+        std::optional<NodeId> leader; ///< of several, that of the highest term
     };
     /// A moment that has a sign of its own.
     struct Sign {
@@ -49,12 +50,15 @@ public:
     [[nodiscard]] const std::vector<Sign> &signs() const { return m_signs; }
     [[nodiscard]] const Names &names() const { return m_names; }
     [[nodiscard]] bool isPolled() const { return m_isPolled; }
-    /// The term that the cluster had come to at an instant.
+    /// Returns the range that contains a time; nullptr before the run.
     [[nodiscard]] const Stretch *termAt(Instant at) const;
 
 private:
-    void take(const Moment &moment);
+    void take(const Timeline &timeline, const Moment &moment);
+    void takeLeaders(const ClusterView &view);
+    void endStretch(Instant at);
 
+    std::map<NodeId, Term> m_leaders; ///< after the last moment that was seen
     std::vector<Stretch> m_terms; ///< in order
     std::vector<Sign> m_signs;    ///< in order
     Names m_names;

@@ -16,11 +16,11 @@ namespace flotilla {
 namespace {
 
 // In sizes of type, from the top.
-constexpr qreal kBand = 1.35;   ///< the terms
+constexpr qreal kBand = 1.6;    ///< the leaders
 constexpr qreal kCommits = 0.4; ///< ticks below them
-constexpr qreal kSigns = 1.35;
+constexpr qreal kSigns = 1.15;
 constexpr qreal kAxis = 1.15;
-constexpr qreal kGap = 0.2;
+constexpr qreal kGap = 0.75; ///< for the knob of the playhead
 /// Signs nearer than this are drawn as one: the gravest.
 constexpr qreal kCell = 1.25;
 
@@ -132,9 +132,10 @@ public:
 private:
     [[nodiscard]] qreal x(Instant at) const { return m_place.x(at); }
 
-    /// The time that has passed is a band; the rest of the row is empty.
+    /// Only time with a leader has a colour. The time to come is an empty track.
     void paintTerms()
     {
+        fillRange(m_rows.band, greyOf(0.05F));
         const auto &terms = m_tape.terms();
         const qreal left = m_place.rect.left() - m_em;
         const qreal right = m_place.rect.right() + m_em;
@@ -149,31 +150,45 @@ private:
         }
     }
 
+    /// Returns the paper with a share of ink.
+    [[nodiscard]] QColor greyOf(float share) const
+    {
+        const QColor &paper = m_theme.paper;
+        const QColor &ink = m_theme.ink;
+        return QColor::fromRgbF(std::lerp(paper.redF(), ink.redF(), share),
+                                std::lerp(paper.greenF(), ink.greenF(), share),
+                                std::lerp(paper.blueF(), ink.blueF(), share));
+    }
+
+    void fillRange(const QRectF &box, const QColor &fill, const QPen &outline = Qt::NoPen)
+    {
+        const qreal radius = m_em * 0.28;
+        if (box.width() < 3 * radius) // a long run has thousands of these
+            return m_painter.fillRect(box, fill);
+        m_painter.setPen(outline);
+        m_painter.setBrush(fill);
+        m_painter.drawRoundedRect(box.adjusted(0, 0, -1, 0), radius, radius);
+    }
+
     void paintTerm(const Tape::Stretch &stretch, const QRectF &box)
     {
-        const bool some = stretch.term.value > 0;
-        const QColor fill = some ? m_theme.termColour(stretch.term) : m_theme.panel;
-        m_painter.fillRect(box, fill);
-        if (const auto outline = m_theme.termOutline(stretch.term); outline || !some) {
-            m_painter.setPen(QPen(some ? *outline : m_theme.thin, 1));
-            m_painter.setBrush(Qt::NoBrush);
-            m_painter.drawRect(box.adjusted(0.5, 0.5, -0.5, -0.5));
-        } else if (box.width() > 3) {
-            m_painter.fillRect(QRectF(box.left(), box.top(), 1, box.height()), m_theme.paper);
-        }
+        const bool isLed = stretch.leader.has_value();
+        const auto outline = isLed ? m_theme.termOutline(stretch.term) : std::nullopt;
+        fillRange(box, isLed ? m_theme.termColour(stretch.term) : greyOf(0.13F),
+                  outline ? QPen(*outline, 1) : QPen(Qt::NoPen));
         // What is written is seen as far as the box is.
-        const QRectF seen = box.intersected(m_place.rect).adjusted(m_em * 0.45, 0, -m_em * 0.3, 0);
-        m_painter.setPen(some ? m_theme.termInk(stretch.term) : m_theme.quiet);
+        const QRectF seen = box.intersected(m_place.rect).adjusted(m_em * 0.5, 0, -m_em * 0.3, 0);
+        if (seen.width() < m_em * 0.4)
+            return;
+        m_painter.setPen(isLed ? m_theme.termInk(stretch.term) : m_theme.ink);
         const QString number = QLocale::c().toString(qulonglong(stretch.term.value));
-        const QString name =
-            stretch.leader ? QString::fromStdString(m_tape.names().of(*stretch.leader)) : QString();
-        QStringList choices;
-        if (some && !name.isEmpty())
-            choices << Text::tr("term %1 · %2 leads").arg(number, name);
-        choices << (some ? Text::tr("term %1").arg(number) : Text::tr("no term yet"));
-        if (some)
-            choices << number;
-        m_painter.setFont(m_theme.font(m_em * 0.9, true));
+        QStringList choices{Text::tr("no leader")};
+        if (stretch.leader) {
+            const QString name = QString::fromStdString(m_tape.names().of(*stretch.leader));
+            choices = {Text::tr("term %1 · %2 leads").arg(number, name),
+                       QStringLiteral("%1 · %2").arg(number, name), number};
+        }
+        m_painter.setFont(m_theme.font(m_em * 0.85, isLed));
         const QFontMetricsF metrics(m_painter.font());
         for (const QString &words : choices) {
             const qreal width = metrics.horizontalAdvance(words);
@@ -333,7 +348,7 @@ private:
         for (std::int64_t at = m_place.from.micros / by * by; at <= m_place.to.micros; at += by) {
             const qreal line = x(Instant{at});
             m_painter.setPen(QPen(m_theme.thin, 1));
-            m_painter.drawLine(QPointF(line, m_rows.commits.top()), QPointF(line, row.top()));
+            m_painter.drawLine(QPointF(line, row.top() - m_em * 0.3), QPointF(line, row.top()));
             m_painter.setPen(m_theme.quiet);
             const QString words = Text::tr("%1 s").arg(
                 QLocale::c().toString(static_cast<double>(at) / 1e6, 'f', digits));
@@ -348,8 +363,6 @@ private:
                                               : Qt::AlignHCenter;
             m_painter.drawText(box, static_cast<int>(side | Qt::AlignVCenter), words);
         }
-        m_painter.setPen(QPen(m_theme.thin, 1));
-        m_painter.drawLine(row.topLeft(), row.topRight());
     }
 
     void paintFuture(const TapeLook &look)
@@ -399,21 +412,17 @@ private:
     void paintHead(const TapeLook &look)
     {
         const qreal at = x(look.seen);
-        const qreal half = m_em * (look.hasFocus ? 0.62 : 0.5);
+        const QPointF knob(at, m_place.rect.top() + m_em * kGap * 0.6);
+        const qreal radius = m_em * kGap * 0.48;
         m_painter.setPen(QPen(m_theme.accent, std::max(2.0, m_em * 0.16)));
-        m_painter.drawLine(QPointF(at, m_place.rect.top()), QPointF(at, m_rows.axis.top()));
-        QPainterPath grip;
-        const qreal top = m_rows.axis.top();
-        grip.moveTo(at, top - half * 0.9);
-        grip.lineTo(at + half, top + half * 0.5);
-        grip.lineTo(at - half, top + half * 0.5);
-        grip.closeSubpath();
+        m_painter.drawLine(knob, QPointF(at, m_rows.signs.top() + m_em * 0.2));
         m_painter.setPen(Qt::NoPen);
-        m_painter.fillPath(grip, m_theme.accent);
+        m_painter.setBrush(m_theme.accent);
+        m_painter.drawEllipse(knob, radius, radius);
         if (look.hasFocus) {
             m_painter.setPen(QPen(m_theme.accent, 1.5));
             m_painter.setBrush(Qt::NoBrush);
-            m_painter.drawRect(m_place.rect.adjusted(1, 1, -1, -1));
+            m_painter.drawRoundedRect(m_rows.band.adjusted(-2, -2, 2, 2), m_em * 0.4, m_em * 0.4);
         }
     }
 

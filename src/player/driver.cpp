@@ -61,7 +61,7 @@ Result<Done> Driver::advance(Backend &backend, Instant until, std::uint64_t &eve
         m_work.next = backend.state().now + workPause();
     }
     for (Instant next = nextAction(); next < until; next = nextAction()) {
-        auto done = passEvents(backend, next, events);
+        auto done = pass(backend, next, events);
         if (!done || events == 0)
             return done;
         if (events != kAllEvents)
@@ -71,7 +71,55 @@ Result<Done> Driver::advance(Backend &backend, Instant until, std::uint64_t &eve
         if (!done)
             return done;
     }
+    return pass(backend, until, events);
+}
+
+void Driver::stopWhenRemoved(NodeSet servers, const ServerView &leader)
+{
+    if (m_leaving.empty())
+        m_leavingAfter = leader.status.commitIndex;
+    m_leaving = m_leaving | servers;
+}
+
+Result<Done> Driver::pass(Backend &backend, Instant until, std::uint64_t &events)
+{
+    while (!m_leaving.empty() && events > 0) {
+        std::uint64_t one = 1;
+        auto done = passEvents(backend, until, one);
+        if (done && one > 0)
+            break;
+        events -= events == kAllEvents ? 0 : 1;
+        if (done)
+            done = stopRemoved(backend);
+        if (!done)
+            return done;
+    }
     return passEvents(backend, until, events);
+}
+
+Result<Done> Driver::stopRemoved(Backend &backend)
+{
+    const std::vector<ServerView> &servers = backend.state().servers;
+    NodeSet removed;
+    for (const ServerView &server : servers)
+        if (const auto committed = server.log.membersAt(server.status.commitIndex);
+            server.up && committed && committed->index > m_leavingAfter
+            && server.status.commitIndex >= committed->index)
+            removed = removed | (m_leaving - committed->configuration.members());
+    m_leaving = m_leaving - removed;
+    // A new leader that has committed its own entry has settled the change of the one before.
+    if (const ServerView *leader = leaderAmong(servers);
+        leader && !leader->changesMembers
+        && leader->log.termAt(leader->status.commitIndex) == leader->status.currentTerm)
+        m_leaving = {};
+    Result<Done> done = Done{};
+    removed.forEach([&](NodeId id) {
+        if (!done || !servers[id.value].up)
+            return;
+        if (const auto stopped = backend.apply(act::Crash{id}); !stopped)
+            done = stopped.error();
+    });
+    return done;
 }
 
 /// A refused action, and a server that cannot start, do not stop the autopilot.

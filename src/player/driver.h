@@ -54,6 +54,10 @@ public:
     /// Returns the time of the autopilot's next action; never if it is off.
     [[nodiscard]] Instant nextAction() const;
 
+    /// Stops these members as soon as a configuration without them is committed. A removed server
+    /// does not learn of its removal, so it would start elections for ever (dissertation, 4.2.3).
+    void stopWhenRemoved(NodeSet servers, const ServerView &leader);
+
 private:
     struct Stream {
         Instant next = Instant::never();
@@ -62,12 +66,17 @@ private:
     [[nodiscard]] Duration faultPause() const;
     [[nodiscard]] Duration workPause() const;
     Result<Done> applyDueAction(Backend &backend);
+    /// As passEvents(), with a look after each event while a server is leaving.
+    Result<Done> pass(Backend &backend, Instant until, std::uint64_t &events);
+    Result<Done> stopRemoved(Backend &backend);
 
     std::optional<Runner> m_script;
     Autopilot m_autopilot;
     bool m_isFlying = false; ///< the streams have begun
     Stream m_faults;
     Stream m_work;
+    NodeSet m_leaving;
+    Index m_leavingAfter; ///< the entries that remove them follow this one
 };
 
 } // namespace flotilla

@@ -72,6 +72,8 @@ Damage damageOf(const Engine &engine)
     const LinkTable &links = engine.links();
     for (const ServerView &server : engine.servers()) {
         now.servers.push_back(server.id);
+        if (!server.up && !engine.members().members().contains(server.id))
+            continue; // a removed server stays stopped
         (!server.up ? now.down : server.paused ? now.paused : now.working).push_back(server.id);
         const bool leads = server.up && server.status.role == Role::Leader;
         if (leads
@@ -211,8 +213,8 @@ std::optional<Action> drawFault(const Engine &engine, std::uint64_t seed, std::u
 std::optional<Action> drawWork(const Engine &engine, std::uint64_t seed, std::uint64_t count)
 {
     const Dice dice(Draw::AutopilotWork, seed, count);
-    const std::string text = std::string(1, static_cast<char>('a' + dice.pick(For::Text, 8))) + "="
-                             + std::to_string(count + 1);
+    const std::string text = "put " + std::string(1, static_cast<char>('a' + dice.pick(For::Text, 3)))
+                             + " " + std::to_string(count + 1);
     std::vector<NodeId> free;
     for (const ClientView &client : engine.clients())
         if (client.status.done() && !engine.isOutside(client.id))

@@ -26,6 +26,13 @@ Result<bool> countedStep(Backend &backend, Instant before, std::uint64_t &events
     return stepped;
 }
 
+Result<ActionResult> applyAndWarn(Backend &backend, const Action &action)
+{
+    if (const auto why = backend.engine() ? backend.engine()->whyIgnored(action) : std::nullopt)
+        Q_EMIT backend.logged(QString::fromStdString(why->message));
+    return backend.apply(action);
+}
+
 bool isBusy(const Backend &backend)
 {
     return backend.phase() == Backend::Phase::Busy;
@@ -128,7 +135,7 @@ Result<bool> Player::play(Backend &backend, Instant until, std::uint64_t &events
 Result<ActionResult> Player::apply(Backend &backend, const line::Do &what)
 {
     if (!what.leader)
-        return backend.apply(what.action);
+        return applyAndWarn(backend, what.action);
     const ServerView *leader = findLeader(backend.state(), *what.leader);
     if (!leader || leader->id.value >= what.byLeader.size())
         return lineRefused(
@@ -139,7 +146,7 @@ Result<ActionResult> Player::apply(Backend &backend, const line::Do &what)
     const Result<Action> &byLeader = what.byLeader[leader->id.value];
     if (!byLeader)
         return Error{leader->name + " leads: " + byLeader.error().message, Fault::Refused};
-    return backend.apply(*byLeader);
+    return applyAndWarn(backend, *byLeader);
 }
 
 Result<bool> Player::playTo(Backend &backend, Instant until, std::uint64_t &events) const

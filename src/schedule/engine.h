@@ -98,6 +98,8 @@ public:
     /// The number of the last command that a client has sent, in an earlier run too.
     [[nodiscard]] std::uint64_t lastOpOf(NodeId client) const;
     [[nodiscard]] const RaftOptions &optionsOf(NodeId server) const;
+    /// Returns why an action would be recorded but have no effect; nothing in all other cases.
+    [[nodiscard]] std::optional<Error> whyIgnored(const Action &action) const;
     /// Those that some server breaks.
     [[nodiscard]] RuleSet brokenRules() const;
     [[nodiscard]] const LedgerModel &ledger() const { return m_run.ledger; }

@@ -114,6 +114,21 @@ std::optional<Error> Engine::whyNotChanged(const act::Learner &learner) const
     return whyNotChanged(*leader, wanted.voters, wanted.learners);
 }
 
+/// It is not refused, since stored runs may contain such an action.
+std::optional<Error> Engine::whyIgnored(const Action &action) const
+{
+    const auto *reconfig = std::get_if<act::Reconfig>(&action);
+    if ((!reconfig && !std::holds_alternative<act::Learner>(action)) || whyNot(action))
+        return std::nullopt;
+    const ServerView &leader = reconfig ? server(reconfig->server) : *leaderAmong(m_run.servers);
+    if (leader.changesMembers // the action takes that change back
+        || m_run.now + leader.clockOffset >= m_run.plans[leader.id.value].handsOverUntil)
+        return std::nullopt;
+    return Error{phrase("Engine", "%1 is handing its leadership over and changes no members; "
+                                  "wait for the next leader")
+                     .arg(leader.name)};
+}
+
 Result<ActionResult> Engine::changeMembers(NodeId leader, NodeSet voters, NodeSet learners)
 {
     const ServerView &server = m_run.servers[leader.value];

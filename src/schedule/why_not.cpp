@@ -2,6 +2,9 @@
 
 #include "core/key_value.h"
 #include "explain/message_words.h"
+#include "explain/tally.h"
+#include "model/command_label.h"
+#include "model/committed.h"
 #include "schedule/way_there.h"
 #include "text/phrases.h"
 
@@ -64,8 +67,12 @@ private:
             say(phrase("WhyNot", "Messages are held until you deliver them"), "");
     }
     void offer(const std::optional<WayThere> &way);
-    [[nodiscard]] std::string majority() const { return numeral(m_view.voters.size() / 2 + 1); }
-    [[nodiscard]] std::string count() const { return numeral(m_view.voters.size()); }
+    /// Returns "3", or "both majorities".
+    [[nodiscard]] static std::string neededWords(const std::vector<Tally> &tallies)
+    {
+        return tallies.size() > 1 ? phrase("WhyNot", "both majorities")
+                                  : numeral(tallies.front().needs);
+    }
 
     const ClusterView &m_view;
     const Names &m_names;
@@ -135,6 +142,10 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
             "");
         return m_told;
     }
+    if (isCommitted(m_view, *holder, entry.index)) {
+        m_told.isSo = true;
+        return m_told;
+    }
     const std::uint64_t hash = holder->log.hashAt(entry.index);
     const Term term = holder->log.termAt(entry.index);
     const auto has = [&](const ServerView &server) {
@@ -144,10 +155,7 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
     for (const ServerView &server : m_view.servers) {
         if (server.voter && has(server))
             holders.insert(server.id);
-        if (server.status.commitIndex < entry.index)
-            continue;
-        m_told.isSo = m_told.isSo || has(server);
-        if (!has(server)) {
+        if (server.status.commitIndex >= entry.index && server.log.has(entry.index) && !has(server)) {
             say(phrase("WhyNot", "Another entry is committed at index %1: the one of term %3 on "
                                  "%2. So this entry will be deleted")
                     .arg(numeral(entry.index), name(server.id),
@@ -157,19 +165,18 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
             return m_told;
         }
     }
-    if (m_told.isSo)
-        return m_told;
     if (m_view.members.isJoint())
         say(phrase("WhyNot", "The members are changing. So the entry needs a majority of the old "
                              "voters and one of the new voters")
                 .arg(),
             "§6");
-    say(!m_view.isMajority(holders)
-            ? phrase("WhyNot", "Entry %1 is on %2 of %3 servers; a majority needs %4")
-                  .arg(numeral(entry.index), numeral(holders.size()), count(), majority())
-            : phrase("WhyNot", "Entry %1 is on a majority (%2 of %3 servers), but no running "
-                               "server knows that it is committed")
-                  .arg(numeral(entry.index), numeral(holders.size()), count()),
+    const std::vector<Tally> copies =
+        talliesOf(m_view.members.isJoint() ? m_view.members : Configuration{m_view.voters}, holders);
+    say((!m_view.isMajority(holders)
+             ? phrase("WhyNot", "Entry %1 is on %2 servers; it needs %3")
+             : phrase("WhyNot", "Entry %1 is on a majority (%2 servers), but no leader has "
+                                "committed it yet"))
+            .arg(numeral(entry.index), talliesWords(copies), neededWords(copies)),
         "§5.3");
     const ServerView *leader = m_view.leader();
     const NodeId around = leader ? leader->id : entry.server;
@@ -218,22 +225,28 @@ WhyNot Asking::ask(const why::Unelected &asked)
         m_told.isSo = true;
         return m_told;
     }
-    if (leader && obstaclesTo(m_view, leader->id, asked.server).count() == 0)
+    const std::vector<Tally> votes =
+        talliesOf(membersFor(m_view, *server), server->status.votesGranted);
+    if (leads)
+        say(phrase("WhyNot", "%1 still acts as leader of term %2, but %3 leads the newer term %4")
+                .arg(name(asked.server), numeral(server->status.currentTerm), name(leader->id),
+                     numeral(leader->status.currentTerm)),
+            "§5.1");
+    else if (leader && !leader->paused && server->status.currentTerm <= leader->status.currentTerm
+             && obstaclesTo(m_view, leader->id, asked.server).count() == 0)
         say(phrase("WhyNot", "%1 receives heartbeats from %2, the leader of term %3. Each one "
                              "restarts its election timer")
                 .arg(name(asked.server), name(leader->id), numeral(leader->status.currentTerm)),
             "§5.2");
     else if (server->up && server->status.role == Role::PreCandidate)
         say(phrase("WhyNot",
-                   "%1 is asking whether it could win: %2 of %3 servers would vote for it; "
-                   "it needs %4")
-                .arg(name(asked.server), numeral(server->status.votesGranted.size()), count(),
-                     majority()),
+                   "%1 is asking whether it could win: %2 servers would vote for it; it needs %3")
+                .arg(name(asked.server), talliesWords(votes), neededWords(votes)),
             "");
     else if (server->up && server->status.role == Role::Candidate)
-        say(phrase("WhyNot", "%1 is a candidate in term %2 and has %3 of %4 votes; it needs %5")
+        say(phrase("WhyNot", "%1 is a candidate in term %2 and has %3 votes; it needs %4")
                 .arg(name(asked.server), numeral(server->status.currentTerm),
-                     numeral(server->status.votesGranted.size()), count(), majority()),
+                     talliesWords(votes), neededWords(votes)),
             "§5.2");
     else if (server->up)
         say(phrase("WhyNot", "The election timer of %1 has not expired yet")
@@ -258,7 +271,7 @@ WhyNot Asking::ask(const why::Waiting &asked)
     const std::string &who = name(asked.client);
     const NodeId server = client->status.server;
     say(phrase("WhyNot", "%1 has sent %3 to %2 and has received no reply yet")
-            .arg(who, name(server), commandWords(client->command)),
+            .arg(who, name(server), commandWords(commandLabel(client->command))),
         "§8");
     const ServerView *leader = m_view.leader();
     if (!leader)
@@ -274,9 +287,9 @@ WhyNot Asking::ask(const why::Waiting &asked)
                 .arg(name(leader->id)),
             "§8");
     else
-        say(phrase("WhyNot", "The leader %1 replies when the entry is applied, after %2 of %3 "
-                             "servers have stored it")
-                .arg(name(leader->id), majority(), count()),
+        say(phrase("WhyNot", "The leader %1 replies when the entry is applied, after a majority "
+                             "has stored it")
+                .arg(name(leader->id)),
             "§5.3");
     sayManual();
     sayObstacles(leader ? leader->id : server);

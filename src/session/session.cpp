@@ -28,6 +28,22 @@ std::vector<UserAction> undoable(std::size_t count)
     return actions;
 }
 
+/// Returns the members that an action asks this leader to remove.
+NodeSet removedBy(const Action &action, const ServerView &leader)
+{
+    NodeSet removed;
+    if (const auto *learner = std::get_if<act::Learner>(&action);
+        learner && learner->how == act::Learner::How::Remove)
+        removed.insert(learner->server);
+    if (const auto *change = std::get_if<act::Reconfig>(&action)) {
+        removed = leader.members.voters;
+        for (const auto &staying : {change->voters, change->learners.value_or(change->voters)})
+            for (const NodeId id : staying)
+                removed.erase(id);
+    }
+    return removed;
+}
+
 } // namespace
 
 Session::Session(QObject *parent) : QObject(parent), m_frames(new QTimer(this))
@@ -264,13 +280,21 @@ void Session::applyActions(SessionRun &run)
     while (!run.actions.empty() && run.backend->phase() != Backend::Phase::Busy) {
         const Action action = std::move(run.actions.front());
         run.actions.pop_front();
+        if (const Engine *engine = run.backend->engine(); engine && engine->whyIgnored(action)) {
+            refuse(*engine->whyIgnored(action));
+            continue;
+        }
         const auto recorded = [&run] {
             return run.backend->engine() ? run.backend->engine()->recording().size() : 0;
         };
         const UserAction undo{recorded(), std::make_shared<const Driver>(run.driver)};
+        const ServerView *leads = leaderAmong(run.backend->state().servers);
+        const ServerView leader = leads ? *leads : ServerView(); // as it is before the action
         const auto done = run.backend->apply(action);
         if (recorded() > undo.place) // a refused action is not recorded
             run.userActions.push_back(undo);
+        if (done && run.can().repeats && run.isInteractive && !run.driver.script())
+            run.driver.stopWhenRemoved(removedBy(action, leader), leader);
         const bool isFatal =
             !done && done.error().fault == Fault::Environment && !startsServer(action);
         if (!done && !isFatal)
@@ -383,6 +407,8 @@ Snapshot Session::snapshot()
         const Action &last = engine.recording()[run.userActions.back().place].action;
         now.lastAct = QString::fromStdString(actionText(last, engine.names()));
     }
+    if (const BranchFacts *undo = run.undoToRedo())
+        now.undoneAct = undo->cause;
     now.branches = run.branches.facts();
     for (const SessionRun::Mark &mark : run.marks)
         now.marks.push_back(mark.checkpoint->timeline.frontier());

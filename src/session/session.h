@@ -77,6 +77,8 @@ public:
 
     /// Starts a branch without the user's last action.
     void undo();
+    /// Returns to the branch that undo() has left, unless the user has acted since.
+    void redo();
     /// Starts a branch with an action at a point of the history. The script does not continue there.
     void branchAt(const BranchPoint &point, const Action &action);
     /// Emits checkpointTaken() with the current state.

@@ -114,6 +114,25 @@ void Session::undo()
     });
 }
 
+void Session::redo()
+{
+    withRun([this](SessionRun &run) {
+        const BranchFacts *here = run.undoToRedo();
+        if (!here)
+            return;
+        const BranchFacts undo = *here;
+        const bool isUnused = run.now() == undo.parting && undo.name.isEmpty()
+                              && run.branches.facts()->withChildren(undo.id).size() == 1;
+        auto left = switchTo(run, *run.branches.left(undo.parent));
+        if (!left)
+            return;
+        run.branches.goTo(undo.parent, *std::move(left));
+        if (isUnused)
+            run.branches.remove(undo.id);
+        beginRun(run);
+    });
+}
+
 void Session::branchAt(const BranchPoint &point, const Action &action)
 {
     withRun([this, point, action](SessionRun &run) {

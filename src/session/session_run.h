@@ -42,6 +42,13 @@ struct SessionRun {
     QElapsedTimer sinceHeld; ///< valid while a disk error stops a run that is not interactive
 
     [[nodiscard]] const Capabilities &can() const { return backend->can(); }
+    /// Returns the current branch if Undo has started it and the user has not acted since; else nullptr.
+    [[nodiscard]] const BranchFacts *undoToRedo() const
+    {
+        const BranchFacts *here = branches.facts()->find(branches.current());
+        const SessionCheckpoint *left = here->isUndo ? branches.left(here->parent) : nullptr;
+        return left && left->userActions.size() == userActions.size() + 1 ? here : nullptr;
+    }
     [[nodiscard]] Instant now() const { return backend->state().now; }
 };
 

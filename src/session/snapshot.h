@@ -29,6 +29,7 @@ struct Snapshot : BackendReport {
     Instant stopSince;                 ///< when it was set
     Autopilot autopilot;
     QString lastAct; ///< what undo takes back, in the scenario language; "" if nothing
+    QString undoneAct; ///< what redo brings back, likewise
     BranchesPtr branches;
     std::vector<Instant> marks; ///< with Capabilities::marks: times to go back to
 };

@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(t.line({}, what::Drop{1, ask, DropReason::Loss})->term.value, 4U);
         QCOMPARE(t.tell({}, what::Dup{1, ask, 2}),
                  u"S1 → S2: RequestVote duplicated by the network");
-        QCOMPARE(t.tell({}, what::Act{"crash S2"}), u"you crash S2");
+        QCOMPARE(t.tell({}, what::Act{"crash S2"}), u"You crash S2");
         QCOMPARE(t.tell({},
                         what::Violated{
                             {"Election Safety", ViolationKind::TwoLeaders, {"S1", "S2", "4"}}}),
@@ -266,7 +266,7 @@ private Q_SLOTS:
                  u"S2 restarts with the state on its disk: term 4, log up to entry 6");
         QCOMPARE(t.tell(kS2, what::Pause{}), u"S2 is paused");
         QCOMPARE(t.tell(kS2, what::Resume{}), u"S2 is resumed");
-        QCOMPARE(t.tell(kS2, what::Create{}), u"S2 is added as a non-voting server");
+        QCOMPARE(t.tell(kS2, what::Create{}), u"S2 starts, and is not a member yet");
         QCOMPARE(t.tell(kS2, what::Send{1, ask}), QString());
         // A made-up message that its receiver passes over.
         QCOMPARE(t.hear(kS1, kC1, 4, Verdict::Plain, RequestVote{}), QString());

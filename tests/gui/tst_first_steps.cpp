@@ -1,6 +1,5 @@
-#include "gui/canvas/callouts.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/canvas/situation.h"
+#include "gui/canvas/hint_line.h"
 #include "gui/canvas/start_card.h"
 #include "gui/dialogs/about_dialog.h"
 #include "gui/files/lesson_shelf.h"
@@ -83,28 +82,41 @@ private Q_SLOTS:
         QVERIFY(m_window->side().isVisible());
     }
 
-    /// Each sign is explained once, when it first appears, and not again at the next start.
+    /// Each hint is shown once, and not again at the next start.
     void explainsASignWhenItAppears()
     {
         ViewMaker make(5);
         make.view.now = Instant{1'000};
-        QCOMPARE(signToExplain(make.view, {})->name, QStringLiteral("electionTimer"));
         make.lead(3);
-        QCOMPARE(signToExplain(make.view, {})->name, QStringLiteral("crown"));
-        QCOMPARE(signToExplain(make.view, {})->at, Hit(NodeId{2}));
+        HintLine hints;
+        hints.setView(std::make_shared<const ClusterView>(make.view));
+        QCOMPARE(hints.words(), QString()); // it is off until somebody new is there
+        hints.begin();
+        const QString crown = hints.words();
+        QVERIFY2(crown.startsWith(QStringLiteral("S3 is filled and has a crown")), qPrintable(crown));
+        HintLine nextStart;
+        nextStart.setView(std::make_shared<const ClusterView>(make.view));
+        nextStart.begin();
+        QVERIFY(nextStart.words() != crown);
+        hints.setSilent(true);
+        QCOMPARE(hints.words(), QString());
+    }
 
-        Callouts &callouts = canvas()->callouts();
-        canvas()->setView(std::make_shared<const ClusterView>(make.view));
-        QVERIFY(callouts.words().isEmpty()); // it is off until somebody new is there
-        callouts.begin();
-        canvas()->setView(std::make_shared<const ClusterView>(make.view));
-        QVERIFY(callouts.words().contains(QStringLiteral("S3")));
-        callouts.setSilent(true);
-        QVERIFY(callouts.words().isEmpty());
-        QVERIFY(QSettings()
-                    .value(QStringLiteral("signsExplained"))
-                    .toStringList()
-                    .contains(QStringLiteral("crown")));
+    void aHintEndsWithItsFact()
+    {
+        m_window->offerFirstSteps();
+        const auto hintFor = [this](const ClusterView &view) {
+            Snapshot snapshot;
+            snapshot.view = std::make_shared<const ClusterView>(view);
+            m_window->showSnapshot(snapshot);
+            return m_window->findChild<HintLine *>()->words();
+        };
+        ViewMaker make(5);
+        make.view.now = Instant{1'000};
+        const ClusterView allUp = make.view;
+        make.crash(3);
+        QVERIFY(hintFor(make.view).startsWith(QStringLiteral("S3 is hollow: it has crashed")));
+        QVERIFY(!hintFor(allUp).contains(QStringLiteral("crashed")));
     }
 
     /// A message that explains itself is in flight for at least two seconds.
@@ -136,88 +148,6 @@ private Q_SLOTS:
         pace.end();
         pace.show(playing, false);
         QCOMPARE(asked.size(), 1);
-    }
-
-    /// The lines below the picture, in each state that a cluster can be in.
-    void tellHowThingsStand_data()
-    {
-        QTest::addColumn<ClusterView>("view");
-        QTest::addColumn<QString>("words");
-        const auto row = [](const char *name, ViewMaker made, const QString &words) {
-            made.fillLogs();
-            QTest::newRow(name) << made.view << words;
-        };
-        ViewMaker make(5);
-        row("at first", make,
-            QStringLiteral("There is no leader. The election timer of S5 expires first. Then S5 "
-                           "starts an election."));
-        make.stand(2, 5, 2);
-        row("an election", make,
-            QStringLiteral("S2 is a candidate: it wants to lead term 5. It needs 3 of 5 votes and "
-                           "has 2."));
-        make.stand(4, 5, 1);
-        row("a split vote", make,
-            QStringLiteral(
-                "S2 and S4 are candidates for term 5. The first with 3 of 5 votes leads. "
-                "If no candidate gets them, a new election follows."));
-        make = ViewMaker(5);
-        make.lead(3);
-        make.server(3).status.peers.insert(NodeId{0});
-        make.server(3).status.matchIndex[0] = Index{8};
-        row("an entry on its way", make,
-            QStringLiteral("S3 leads term 4. As far as it knows, entry 8 (no-op) is on 2 of 5 "
-                           "servers. With 3 it is committed."));
-        make.server(3).status.lastLogIndex = Index{7};
-        row("all committed", make,
-            QStringLiteral(
-                "S3 leads term 4. All its entries are committed. Its heartbeats keep the "
-                "other servers from starting an election."));
-        make.cut(2, 1);
-        make.cut(2, 3);
-        make.cut(2, 4);
-        make.cut(2, 5);
-        make.stand(2, 9, 1);
-        row("who is cut off and stands again and again", make,
-            QStringLiteral("S3 leads term 4. All its entries are committed."));
-        row("two leaders", partition(),
-            QStringLiteral("S4 leads term 6. All its entries are committed. S1 does not know that "
-                           "yet and still acts as leader of term 4."));
-        make = ViewMaker(3);
-        make.lead(1);
-        make.lead(2);
-        for (const std::size_t leader : {1U, 2U})
-            make.server(leader).status.lastLogIndex = Index{7};
-        row("two leaders of one term", make,
-            QStringLiteral("S1 and S2 lead term 4 at the same time. A term must have one leader at "
-                           "most: Election Safety is violated."));
-        make = ViewMaker(3);
-        make.lead(1);
-        make.crash(2);
-        make.crash(3);
-        row("no majority", make,
-            QStringLiteral("S1 leads term 4, but cannot commit anything. 2 of 3 voters are down. A "
-                           "commit takes 2."));
-        make.crash(1);
-        row("all down", make,
-            QStringLiteral("No server can be elected. 3 of 3 voters are down. An election takes 2 "
-                           "votes."));
-    }
-    void tellHowThingsStand()
-    {
-        QFETCH(ClusterView, view);
-        QFETCH(QString, words);
-        QCOMPARE(situationOf(view).text(), words);
-    }
-
-    /// Where the rule is broken, half of the votes is enough, and the sentence says so.
-    void tellsOfBrokenRules()
-    {
-        ViewMaker make(5);
-        make.stand(2, 5, 1);
-        RuleSet broken;
-        broken.insert(Rule::Majority);
-        QCOMPARE(situationOf(make.view, broken).detail,
-                 QStringLiteral("It needs 2 of 5 votes and has 1."));
     }
 
     void copiesWhereTheRunsAre()

@@ -12,7 +12,7 @@ using namespace flotilla::test;
 
 namespace {
 
-const QSize kSize(800, 60);
+const QSize kSize(800, 70);
 
 TapePlace placeOf(const Tape &tape)
 {
@@ -54,7 +54,7 @@ private Q_SLOTS:
         QVERIFY(!terms[0].leader);
         QCOMPARE(terms[1].term, Term{1});
         QCOMPARE(terms[1].leader, std::optional(S1));
-        QCOMPARE(terms[2].term, Term{1});
+        QCOMPARE(terms[2].from, Instant{400'000});
         QVERIFY(!terms[2].leader); // S1 is down
         QCOMPARE(terms[3].leader, std::optional(S2));
         QCOMPARE(m_tape.termAt(Instant{300'000})->term, Term{1});
@@ -119,11 +119,11 @@ private Q_SLOTS:
     {
         const Theme theme = Theme::light();
         const TapePlace place = placeOf(m_tape);
-        const Tape::Sign *found = tapeSignAt(m_tape, place, {place.x(Instant{400'000}), 32}, theme);
+        const Tape::Sign *found = tapeSignAt(m_tape, place, {place.x(Instant{400'000}), 43}, theme);
         QVERIFY(found);
         QVERIFY(found->marks.contains(Mark::Crash));
         QCOMPARE(found->who, S1);
-        QVERIFY(!tapeSignAt(m_tape, place, {place.x(Instant{100'000}), 32}, theme));
+        QVERIFY(!tapeSignAt(m_tape, place, {place.x(Instant{100'000}), 43}, theme));
     }
 
     /// Anywhere on it, and then wherever the mouse goes; on a sign, exactly there.

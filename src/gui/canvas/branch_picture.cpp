@@ -1,7 +1,7 @@
 #include "gui/canvas/branch_picture.h"
 
+#include "explain/headline.h"
 #include "gui/canvas/canvas_strip.h"
-#include "gui/canvas/situation.h"
 
 #include <QMouseEvent>
 #include <QPainter>
@@ -87,7 +87,7 @@ void BranchPicture::paintEvent(QPaintEvent *)
     m_picture.paint(painter, size(), *m_view, m_theme, m_layout, paintOptions());
     const QString told = inspectionOf(*m_view, m_pointed);
     StripWords words;
-    words.headline = situationOf(*m_view).headline;
+    words.headline = QString::fromStdString(headlineOf(*m_view).title);
     words.detail =
         told.isEmpty() ? tr("This side is a recording. Its servers are not running.") : told;
     words.detailMatters = !told.isEmpty();

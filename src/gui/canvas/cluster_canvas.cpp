@@ -1,10 +1,8 @@
 #include "gui/canvas/cluster_canvas.h"
 
-#include "gui/canvas/callouts.h"
 #include "gui/canvas/canvas_accessible.h"
 #include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/canvas_strip.h"
-#include "gui/canvas/situation.h"
 #include "gui/commands.h"
 #include "picture/legend.h"
 
@@ -30,7 +28,7 @@ constexpr qreal kFinger = 20; ///< so far a finger may miss a figure
 
 ClusterCanvas::ClusterCanvas(QWidget *parent)
     : QWidget(parent), m_legendSize(legendSize(m_theme)), m_legendButton(new QToolButton(this)),
-      m_announcer(new CanvasAnnouncer(this)), m_callouts(new Callouts(this))
+      m_announcer(new CanvasAnnouncer(this))
 {
     CanvasAccessible::install();
     setMouseTracking(true);
@@ -92,7 +90,6 @@ void ClusterCanvas::setView(std::shared_ptr<const ClusterView> view)
     }
     keepPointing();
     m_announcer->lookAt();
-    m_callouts->lookAt(m_view.get());
     update();
 }
 
@@ -132,9 +129,15 @@ void ClusterCanvas::markChanges(const ClusterView &next)
         m_sinceChange.start();
 }
 
-void ClusterCanvas::setBroken(RuleSet rules)
+void ClusterCanvas::setHeadline(const Headline &headline)
 {
-    if (!(std::exchange(m_broken, rules) == rules))
+    if (std::exchange(m_headline, headline) != headline)
+        update();
+}
+
+void ClusterCanvas::setHint(const QString &hint)
+{
+    if (std::exchange(m_hint, hint) != hint)
         update();
 }
 
@@ -297,7 +300,6 @@ void ClusterCanvas::layOut()
 /// What stands where on the screen has changed.
 void ClusterCanvas::lookAnew()
 {
-    m_callouts->layOut();
     if (!m_camera.isAtRest() || !m_wishes.moved.empty())
         Q_EMIT rearranged();
     if (!m_press)
@@ -401,7 +403,6 @@ void ClusterCanvas::paintEvent(QPaintEvent *)
     paintStripBelow(painter);
     if (m_isPast)
         paintPastFrame(painter);
-    m_callouts->paint(painter, m_theme);
     if (std::exchange(m_unpainted, false))
         Q_EMIT viewPainted();
 }
@@ -444,11 +445,10 @@ void ClusterCanvas::paintStripBelow(QPainter &painter) const
     const QRectF strip(0, pictureRect().bottom(), width(), stripHeight(m_theme));
     StripWords words;
     words.aside = m_aside;
-    if (m_view) {
-        const Situation situation = situationOf(*m_view, m_broken);
-        words.headline = situation.headline;
-        words.detail = situation.detail;
-    }
+    words.headline = QString::fromStdString(m_headline.title);
+    words.detail = QString::fromStdString(m_headline.detail);
+    if (!m_hint.isEmpty())
+        words.detail = m_hint;
     const bool hasBegun = m_view && m_view->now > Instant{};
     if (hasBegun && !m_nextWords.isEmpty())
         words.next = tr("Next: %1").arg(m_nextWords);

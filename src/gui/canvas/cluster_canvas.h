@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/rules.h"
+#include "explain/headline.h"
 #include "gui/canvas/canvas_camera.h"
 #include "gui/selection.h"
 #include "model/view.h"
@@ -18,7 +18,6 @@ class QToolButton;
 
 namespace flotilla {
 
-class Callouts;
 class CanvasAnnouncer;
 class Commands;
 
@@ -50,8 +49,11 @@ public:
     void setDiffering(const Changes &differs);
     /// Marks the next event, and names it below the picture; while time runs, both are empty.
     void setNext(const Hit &next, const QString &words);
-    /// The rules that some server does not keep.
-    void setBroken(RuleSet rules);
+    /// Sets the words for the view; they need more of the run than the view has.
+    void setHeadline(const Headline &headline);
+    [[nodiscard]] const Headline &headline() const { return m_headline; }
+    /// Sets a line for newcomers; "" for none.
+    void setHint(const QString &hint);
     void setLegendShown(bool shown);
     /// Leaves so many pixels at the right of the headline to a button.
     void setAside(int width);
@@ -74,8 +76,6 @@ public:
     [[nodiscard]] std::vector<QLineF> links() const;
     /// Returns the widget without the lines of text below the picture.
     [[nodiscard]] QRectF pictureRect() const;
-    /// Explains the signs to a newcomer.
-    [[nodiscard]] Callouts &callouts() const { return *m_callouts; }
     /// What lies at that point of the widget.
     [[nodiscard]] Hit hitAt(QPointF point) const;
     /// What the user has moved, for pictures of the same.
@@ -176,7 +176,8 @@ private:
     bool m_isPast = false;
     bool m_isReadOnly = false;
     Hit m_next;
-    RuleSet m_broken;
+    Headline m_headline;
+    QString m_hint;
     QString m_nextWords;
     int m_aside = 0;
     bool m_legendShown = false;   ///< the user's wish
@@ -192,7 +193,6 @@ private:
     Selection *m_selection = nullptr;
     const Commands *m_commands = nullptr;
     CanvasAnnouncer *m_announcer;
-    Callouts *m_callouts;
 };
 
 } // namespace flotilla

@@ -50,7 +50,7 @@ bool RunOpener::open(Result<LoadedRun> loaded)
 
     note();
     const bool waits = isOpening();
-    if (m_state == State::Open)
+    if (m_state == State::Open && (isOwn() || !m_previous || !m_previous->isOwn))
         keep();
     else if (waits && !m_superseded)
         m_superseded = m_run;
@@ -125,7 +125,13 @@ bool RunOpener::keep()
     const bool isTrace = !m_snapshot.traceFile.isEmpty();
     if ((!isTrace && !m_isPlayed) || (isLesson() && m_snapshot.lesson->isOver))
         return false;
-    Previous previous{m_run, {}};
+    Previous previous{m_run,
+                      {},
+                      isOwn()      ? tr("Back to your run")
+                      : isTrace    ? tr("Back to the trace")
+                      : isLesson() ? tr("Back to the lesson")
+                                   : tr("Back to the example"),
+                      isOwn()};
     previous.run.source.run = KeptRun{};
     previous.run.storage = LoadedRun::Storage::AsGiven;
     previous.run.notice = {};
@@ -137,7 +143,7 @@ bool RunOpener::keep()
     else if (m_snapshot.can.isRealTime())
         previous.words = tr("Your etcd run is paused, and kept until you leave another run.");
     else
-        previous.words = tr("Your run is kept: %1.")
+        previous.words = (isOwn() ? tr("Your run is kept: %1.") : tr("The example is kept: %1."))
                              .arg(runExtent(m_run.setup.servers.size(),
                                             all.isEmpty() ? Instant{} : all.frontier()));
     if (!isTrace)
@@ -175,7 +181,7 @@ bool RunOpener::showOpened()
     RunNotice notice = std::exchange(m_run.notice, {});
     if (m_previous && !notice.action && !std::holds_alternative<KeptRun>(m_run.source.run)) {
         notice.text += notice.text.isEmpty() ? m_previous->words : u' ' + m_previous->words;
-        notice.actionText = tr("Back to your run");
+        notice.actionText = m_previous->wayBack;
         notice.action = [this] { goBack(); };
     }
     if (!notice.text.isEmpty())
@@ -201,7 +207,7 @@ bool RunOpener::failed(const QString &message)
         if (m_run.storage == LoadedRun::Storage::NewFolder)
             offer(tr("Run in memory"), [this] { openUnkept(); });
         else if (m_previous)
-            offer(tr("Back to your run"), [this] { goBack(); });
+            offer(m_previous->wayBack, [this] { goBack(); });
     } else {
         note();
         notice.text = tr("The run has stopped: %1").arg(message);
@@ -256,6 +262,11 @@ void RunOpener::name(const QString &title)
     m_run.title = title;
     directory().setTitle(title);
     Q_EMIT titled(title);
+}
+
+bool RunOpener::isOwn() const
+{
+    return m_snapshot.traceFile.isEmpty() && (!m_snapshot.lesson || m_snapshot.lesson->pageCount == 0);
 }
 
 bool RunOpener::isLesson() const

@@ -17,7 +17,7 @@
 namespace flotilla {
 
 /// Switches the window from one run to another, and keeps each run's directory up to date. The user can return to
-/// the run that was replaced last.
+/// the last run of their own; without one, to the lesson or trace that was replaced last.
 ///
 /// The session gets one request at a time, and answers it with showOpened() or failed().
 class RunOpener : public QObject {
@@ -111,12 +111,15 @@ private:
     /// A run that the session keeps.
     struct Previous {
         LoadedRun run;
-        QString words; ///< says so to the user
+        QString words;   ///< says so to the user
+        QString wayBack; ///< the text of the button that returns to it
+        bool isOwn = true; ///< it is neither a lesson, an example with pages, nor a trace
     };
 
     void tell(const RunNotice &notice);
     /// Makes the current run the one to go back to. Returns false if it is not worth keeping.
     bool keep();
+    [[nodiscard]] bool isOwn() const;
     /// Sends the request that has waited for the last answer. Returns false if there is none.
     bool requestWaiting();
     void name(const QString &title);

@@ -1,6 +1,6 @@
 #include "gui/panels/broken_rules_bar.h"
 
-#include "gui/panels/rule_words.h"
+#include "explain/rule_words.h"
 #include "gui/widgets/command_button.h"
 
 #include <QLabel>
@@ -33,7 +33,7 @@ BrokenRulesBar::BrokenRulesBar(const Commands *commands, QWidget *parent)
 void BrokenRulesBar::show(RuleSet broken, bool inLesson)
 {
     QStringList names;
-    broken.forEach([&](Rule rule) { names << wordsOf(rule).name; });
+    broken.forEach([&](Rule rule) { names << QString::fromStdString(wordsOf(rule).name); });
     const QString text = names.size() == 1
                              ? tr("This is not Raft: the rule “%1” is off.").arg(names.front())
                              : tr("This is not Raft: %1 rules are off (%2).")

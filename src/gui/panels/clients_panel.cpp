@@ -3,6 +3,7 @@
 #include "gui/panels/clients_model.h"
 #include "gui/widgets/empty_note.h"
 #include "gui/widgets/row_delegate.h"
+#include "model/command_label.h"
 #include "ui_clients_panel.h"
 
 #include <QPainter>
@@ -179,7 +180,7 @@ void ClientsPanel::submit()
         return;
     m_ui->commandEdit->clear();
     Q_EMIT actionRequested(act::Submit{Names::clientId(static_cast<std::size_t>(client)),
-                                       text.toStdString(), chosenServer()});
+                                       typedCommand(text.toStdString()), chosenServer()});
 }
 
 /// C2, C3 …: the first name that is free.

@@ -1,7 +1,10 @@
 #include "gui/panels/why_answer.h"
 
 #include "explain/message_words.h"
+#include "explain/story.h"
+#include "explain/violation_words.h"
 #include "gui/words.h"
+#include "model/committed.h"
 
 #include <QCoreApplication>
 
@@ -24,7 +27,7 @@ QString told(const std::string &text)
 class Answering {
 public:
     explicit Answering(const Snapshot &snapshot)
-        : m_timeline(snapshot.timeline), m_view(*snapshot.view),
+        : m_timeline(snapshot.timeline), m_view(*snapshot.view), m_violations(snapshot.violations),
           m_moment(snapshot.past ? snapshot.past->number : snapshot.timeline.end() - 1)
     {
     }
@@ -47,25 +50,34 @@ private:
     void client(NodeId who);
     void standing(std::uint64_t moment, const ServerView &server);
     void letter(std::uint64_t moment, std::uint32_t id, const ClusterView &sent);
-    void because(std::uint64_t moment, const WhySubject &subject);
+    void because(std::uint64_t moment, const WhySubject &subject)
+    {
+        addSteps(explain(m_timeline, moment, subject).steps);
+    }
+    void addSteps(const std::vector<WhyStep> &steps);
+    void addLine(WhyLine::Kind kind, const QString &text, const QString &section = {})
+    {
+        m_answer.lines.append({kind, text, section, {}, {}, 0, 0});
+    }
+    void cause(const EventHit &event);
     /// What is missing; false: it has come about.
     bool missing(const WhyNotSubject &subject, const QString &heading, const QString &remedyTitle);
     [[nodiscard]] QString name(NodeId id) const { return nameOf(m_view, id); }
-    [[nodiscard]] std::uint64_t momentOf(const EventHit &event) const;
 
     const Timeline &m_timeline;
     const ClusterView &m_view;
+    const std::vector<Violation> &m_violations;
     std::uint64_t m_moment;
     WhyAnswer m_answer;
 };
 
-void Answering::because(std::uint64_t moment, const WhySubject &subject)
+void Answering::addSteps(const std::vector<WhyStep> &steps)
 {
-    for (const WhyStep &step : explain(m_timeline, moment, subject).steps) {
+    for (const WhyStep &step : steps) {
         m_answer.lines.append({WhyLine::Kind::Step, told(step.text), told(step.section), step.who,
                                step.at, step.seq, step.depth});
         Lit &lit = m_answer.lit;
-        if (std::find(lit.endpoints.begin(), lit.endpoints.end(), step.who) == lit.endpoints.end())
+        if (step.who != NodeId{} && std::ranges::count(lit.endpoints, step.who) == 0)
             lit.endpoints.push_back(step.who);
         lit.messages.insert(lit.messages.end(), step.messages.begin(), step.messages.end());
     }
@@ -81,10 +93,9 @@ bool Answering::missing(const WhyNotSubject &subject, const QString &heading,
     if (not_.isSo)
         return false;
     if (!heading.isEmpty())
-        m_answer.lines.append({WhyLine::Kind::Heading, heading, {}, {}, {}, 0, 0});
+        addLine(WhyLine::Kind::Heading, heading);
     for (const Missing &one : not_.missing)
-        m_answer.lines.append(
-            {WhyLine::Kind::Missing, told(one.text), told(one.section), {}, {}, 0, 0});
+        addLine(WhyLine::Kind::Missing, told(one.text), told(one.section));
     m_answer.remedies = std::move(not_.remedies);
     m_answer.isOpen = true;
     m_answer.remedyTitle =
@@ -129,27 +140,16 @@ void Answering::client(NodeId who)
         return;
     if (client->status.op == 0) {
         m_answer.title = WhyWords::tr("%1 has not sent a command yet").arg(name(who));
-        m_answer.lines.append(
-            {WhyLine::Kind::Missing,
-             WhyWords::tr("Submit a command first. Then this panel explains its progress."),
-             {},
-             {},
-             {},
-             0,
-             0});
+        addLine(WhyLine::Kind::Missing,
+                WhyWords::tr("Submit a command first. Then this panel explains its progress."));
         m_answer.isOpen = true;
         return;
     }
     if (client->status.open) {
         m_answer.title = WhyWords::tr("Why has %1 no reply yet?").arg(name(who));
         missing(why::Waiting{who}, {}, WhyWords::tr("To get %1 its reply:").arg(name(who)));
-        m_answer.lines.append({WhyLine::Kind::Heading,
-                               WhyWords::tr("Why does it send the command to this server?"),
-                               {},
-                               {},
-                               {},
-                               0,
-                               0});
+        addLine(WhyLine::Kind::Heading,
+                WhyWords::tr("Why does it send the command to this server?"));
     } else {
         m_answer.title = WhyWords::tr("Why did %1 get this reply?").arg(name(who));
     }
@@ -176,48 +176,40 @@ void Answering::answer(const EntryHit &entry)
     if (!server)
         return;
     const QString index = QString::number(entry.index.value);
-    if (server->status.commitIndex >= entry.index) {
-        m_answer.title =
-            WhyWords::tr("Why is entry %1 committed on %2?").arg(index, name(entry.server));
-        because(m_moment, why::Commit{entry.server, entry.index});
+    if (!isCommitted(m_view, *server, entry.index)) {
+        m_answer.title = WhyWords::tr("Why is entry %1 of %2 not committed?")
+                             .arg(index, name(entry.server));
+        missing(why::Uncommitted{entry.server, entry.index}, {},
+                WhyWords::tr("To commit entry %1:").arg(index));
         return;
     }
-    m_answer.title =
-        WhyWords::tr("Why is entry %1 not committed on %2?").arg(index, name(entry.server));
-    if (missing(why::Uncommitted{entry.server, entry.index}, {},
-                WhyWords::tr("To commit entry %1:").arg(index)))
-        return;
-    for (const ServerView &other : m_view.servers) {
-        if (other.status.commitIndex < entry.index
-            || other.log.hashAt(entry.index) != server->log.hashAt(entry.index))
-            continue;
-        m_answer.lines.append(
-            {WhyLine::Kind::Heading,
-             WhyWords::tr(
-                 "It is committed, but %1 does not know it yet. Reason for the commit on %2:")
-                 .arg(name(entry.server), name(other.id)),
-             {},
-             {},
-             {},
-             0,
-             0});
-        because(m_moment, why::Commit{other.id, entry.index});
-        return;
-    }
+    m_answer.title = WhyWords::tr("Why is entry %1 of %2 committed?").arg(index, name(entry.server));
+    if (server->status.commitIndex < entry.index)
+        addLine(WhyLine::Kind::Heading,
+                WhyWords::tr("It is committed, but %1 does not know that: its commitIndex is %2.")
+                    .arg(name(entry.server))
+                    .arg(server->status.commitIndex.value));
+    because(m_moment, why::Commit{entry.server, entry.index});
 }
 
-std::uint64_t Answering::momentOf(const EventHit &event) const
+void Answering::answer(const EventHit &event)
 {
-    std::uint64_t number = m_timeline.lastUpTo(event.at);
-    while (number > m_timeline.first() && m_timeline.moment(number - 1).seq >= event.seq)
-        --number;
-    return number;
+    const auto violation = std::ranges::find(m_violations, event.seq, &Violation::seq);
+    if (violation == m_violations.end())
+        return cause(event);
+    const ViolationStory story = storyOf(m_timeline, *violation);
+    if (!story.summary.empty())
+        addLine(WhyLine::Kind::Heading, told(story.summary));
+    addSteps(story.steps);
+    if (story.steps.size() == 1) // it knows nothing that led there
+        cause(event);
+    m_answer.title = WhyWords::tr("%1 Why?").arg(told(asSentence(violatedWords(*violation))));
 }
 
 /// What most matters of an event: a commit, an election, else the message that was handled.
-void Answering::answer(const EventHit &event)
+void Answering::cause(const EventHit &event)
 {
-    const std::uint64_t number = momentOf(event);
+    const std::uint64_t number = momentOfEvent(m_timeline, event.at, event.seq);
     const Moment moment = m_timeline.moment(number);
     if (number == m_timeline.first())
         return;
@@ -226,7 +218,7 @@ void Answering::answer(const EventHit &event)
     const ServerView *then = after.server(event.server);
     if (then && moment.marks.contains(Mark::Commit)) {
         const Index index = then->status.commitIndex;
-        m_answer.title = WhyWords::tr("Why is entry %1 committed on %2?")
+        m_answer.title = WhyWords::tr("Why is entry %1 of %2 committed?")
                              .arg(QString::number(index.value), told(then->name));
         because(number, why::Commit{event.server, index});
         return;

@@ -76,6 +76,7 @@ void WhyPanel::beginRun()
 {
     m_question = {};
     m_isAsked = false;
+    m_violationsTold = 0;
     m_snapshot = {};
     show({});
 }
@@ -93,6 +94,12 @@ void WhyPanel::showSnapshot(const Snapshot &snapshot)
     const bool wasPast = m_snapshot.past.has_value();
     m_snapshot = snapshot;
     m_snapshot.feed.clear();
+    if (const std::size_t told = m_violationsTold; snapshot.violations.size() > told) {
+        m_violationsTold = snapshot.violations.size();
+        const Violation &first = snapshot.violations[told];
+        if (!std::exchange(m_isAsked, true)) // the user's own question comes first
+            m_question = EventHit{{}, first.at, first.seq};
+    }
     // What is missing changes with each moment; how something came about does not.
     if (m_isAsked || (m_answer.isOpen && !snapshot.past && momentShown() != m_answeredAt))
         answer();
@@ -165,7 +172,7 @@ void WhyPanel::goTo(const QModelIndex &index)
     const WhyLine line = m_model->line(index.row());
     if (line.kind != WhyLine::Kind::Step)
         return;
-    selection().choose(line.who);
+    selection().choose(line.who == NodeId{} ? Hit() : Hit(line.who));
     Q_EMIT lookRequested(line.at, line.seq);
 }
 

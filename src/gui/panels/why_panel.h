@@ -50,6 +50,7 @@ private:
     bool m_isAsked = false;         ///< and not answered yet
     std::uint64_t m_answeredAt = 0; ///< the moment that the answer is about
     Instant m_askedAt;              ///< and its time
+    std::size_t m_violationsTold = 0; ///< a new one is explained without a question
     WhyAnswer m_answer;
     Snapshot m_snapshot; ///< the last one, without its feed
 };

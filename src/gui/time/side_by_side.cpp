@@ -128,7 +128,7 @@ void SideBySide::compareWith(const BranchFacts &here, const BranchFacts &there, 
     const Timeline &ours = m_timeline;
     const RunComparison comparison = !isActOfOne || actIsHere ? compare(ours, there.timeline, at)
                                                            : compare(there.timeline, ours, at);
-    const QString act = isActOfOne ? parted.cause : branchTitle(here);
+    const QString act = isActOfOne ? actionWords(parted.cause) : branchTitle(here);
     const QString cost = QString::fromStdString(costWords(comparison, act.toStdString()));
     m_bar->tell(isActOfOne ? cost : tr("Compared with “%1”: %2").arg(branchTitle(there), cost),
                 QString::fromStdString(delayWords(comparison)));

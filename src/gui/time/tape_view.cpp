@@ -283,7 +283,7 @@ QString TapeView::wordsAt(QPointF point) const
         tell(Mark::Resume, tr("%1 resumed"));
         tell(Mark::Cut, tr("a link is cut"));
         tell(Mark::Heal, tr("a link is healed"));
-        tell(Mark::Create, tr("an external client connects"));
+        tell(Mark::Create, tr("a server or a client is added"));
         tell(Mark::Election, tr("%1 starts an election"));
         tell(Mark::Leader, tr("%1 becomes leader"));
         tell(Mark::Commit, tr("an entry is committed"));
@@ -293,11 +293,11 @@ QString TapeView::wordsAt(QPointF point) const
     if (const Parting *parting = partingAt(point))
         words << tr("Another branch starts at %1: %2. Click to switch to it.")
                      .arg(clockText(parting->at), parting->title);
-    if (const Tape::Stretch *term = m_tape.termAt(at); term && term->term.value > 0)
+    if (const Tape::Stretch *term = m_tape.termAt(at); term)
         words << (term->leader ? tr("term %1, leader %2")
                                      .arg(term->term.value)
                                      .arg(QString::fromStdString(m_tape.names().of(*term->leader)))
-                               : tr("term %1, no leader yet").arg(term->term.value));
+                               : tr("no leader"));
     return words.join(u'\n');
 }
 

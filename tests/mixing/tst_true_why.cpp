@@ -1,12 +1,14 @@
-#include "claims.h"
-#include "every_state.h"
 #include "explain/why.h"
+#include "gui/claims.h"
+#include "gui/every_state.h"
+#include "mixing/every_run.h"
 
 #include <QTest>
 
 #include <algorithm>
 
 using namespace flotilla;
+using namespace flotilla::mixing;
 using namespace flotilla::test;
 
 namespace {
@@ -15,6 +17,8 @@ namespace {
 struct Then {
     const ClusterView &view;
     NodeId who;
+    bool isBroken = true; ///< a rule may be off
+    bool isAction = true; ///< the moment may contain many events
 
     [[nodiscard]] const ServerView &server(const QString &name) const
     {
@@ -41,7 +45,7 @@ struct Then {
     }
     [[nodiscard]] bool has(const QString &name, const QString &index) const
     {
-        return server(name).log.has(Index{index.toUInt()}) || index == u"0";
+        return server(name).log.lastIndex() >= Index{index.toUInt()};
     }
     [[nodiscard]] bool hasCommitted(const QString &name, const QString &index) const
     {
@@ -124,9 +128,54 @@ const Claims<About> &claims()
          }},
         {"(\\S+) rejected the RequestVote from (\\S+):.*",
          [](const Found &m, About t) { return !t.hasVotedFor(m.captured(1), m.captured(2)); }},
-        {"(\\S+) (?:got|did not get) the vote of \\S+.*", isAlways},
-        {"(\\S+) got the votes of .*? of \\d+ .*?term (\\d+).*",
-         [](const Found &m, About t) { return t.leads(m.captured(1), m.captured(2)); }},
+        {"(\\S+) got the vote of \\S+: (.*), .* needed",
+         [](const Found &m, About t) {
+             const ServerView &server = t.server(m.captured(1));
+             return m.captured(2) == countOf(server.status.votesGranted, server.members)
+                    || t.isBroken;
+         }},
+        {"(\\S+) did not get the vote of \\S+.*", isAlways},
+        {"(\\S+) got the votes of (.*?)\\. (.*) is (not )?a majority.*?term (\\d+).*",
+         [](const Found &m, About t) {
+             const NodeSet votes = Facts{t.view, {}}.named(m.captured(2));
+             const Configuration &own = t.server(m.captured(1)).members;
+             return t.leads(m.captured(1), m.captured(5)) && (t.isBroken || !m.hasCaptured(4))
+                    && (t.isAction || m.captured(3) == countOf(votes, own));
+         }},
+        {"The election timer of (\\S+) expired\\. It first asked .* stayed in term (\\d+)",
+         [](const Found &m, About t) {
+             return t.isInTerm(m.captured(1), m.captured(2))
+                    && t.server(m.captured(1)).status.role == Role::PreCandidate;
+         }},
+        {"(?:A majority had told (\\S+) that it would vote for it\\. So it started an election in "
+         "term (\\d+).*)",
+         [](const Found &m, About t) { return t.isInTerm(m.captured(1), m.captured(2)); }},
+        {"\\S+ told (\\S+) to take over the leadership\\. So .* in term (\\d+)",
+         [](const Found &m, About t) {
+             return t.isInTerm(m.captured(1), m.captured(2)) && t.hasVotedFor(m.captured(1), m.captured(1));
+         }},
+        {"(\\S+) led term (\\d+) and stepped down: (the configuration)?.*",
+         [](const Found &m, About t) {
+             const ServerView &server = t.server(m.captured(1));
+             return t.follows(m.captured(1), m.captured(2))
+                    && server.members.allVoters().contains(server.id) != m.hasCaptured(3);
+         }},
+        {"(\\S+) (?:crashed, and lost what it had not saved.*|was stopped when it was not a member)",
+         [](const Found &m, About t) { return !t.server(m.captured(1)).up; }},
+        {"(\\S+) ignored the request from \\S+: it (?:leads term (\\d+)|had heard from).*",
+         [](const Found &m, About t) {
+             return !m.hasCaptured(2) || t.leads(m.captured(1), m.captured(2));
+         }},
+        {"(\\S+) (?:received the last part of the snapshot of \\S+ It took the place of all entries|"
+         "already had all entries|told \\S+ that it has all entries) up to (\\d+).*",
+         [](const Found &m, About t) { return t.has(m.captured(1), m.captured(2)); }},
+        {"The link from (\\S+) to (\\S+) became slower than the election timeout", isAlways},
+        // These speak of a message's content, which the state does not show.
+        {"\\S+ (?:told \\S+ that it|learned (?:that|from) \\S+ (?:would|that it has lost)|ignored the "
+         "(?:term of|TimeoutNow|reply from \\S+, which)|hands its leadership|was handing its|"
+         "(?:received a part of|rejected) the snapshot|received the read|answered ).*|You let \\S+ "
+         "hand its leadership.*",
+         isAlways},
         {"(\\S+) was the leader of term (\\d+) when the recording began",
          [](const Found &m, About t) { return t.leads(m.captured(1), m.captured(2)); }},
         {"(\\S+) ignored the reply from \\S+: it is no longer (?:the leader of|a candidate in) "
@@ -196,7 +245,10 @@ const Claims<About> &claims()
          [](const Found &m, About t) { return t.has(m.captured(2), m.captured(1)); }},
         // Commits
         {"(\\S+) committed entry (\\d+)(?:: it is| although| , which|, which).*",
-         [](const Found &m, About t) { return t.hasCommitted(m.captured(1), m.captured(2)); }},
+         [](const Found &m, About t) {
+             return t.hasCommitted(m.captured(1), m.captured(2))
+                    && (t.isBroken || !m.captured().contains(u"breaks a rule"));
+         }},
         {"(\\S+) (?:already knew entry (\\d+) as committed when the recording began|learned from "
          "its "
          "leader that entry (\\d+) is committed)",
@@ -272,6 +324,26 @@ private Q_SLOTS:
             return QString();
         });
         QVERIFY(told > 1000);
+    }
+
+    /// Made-up messages prove nothing, so random runs with those are left out.
+    void everyStepIsTrueWithAllFeatures()
+    {
+        forEveryRun(30, [](const PlayedRun &run) {
+            const Timeline timeline = run.engine.timeline();
+            const std::uint64_t every = timeline.end() / 4 + 1;
+            for (std::uint64_t now = every / 2; now < timeline.end() && (run.isSafe || run.isLesson);
+                 now += every)
+                for (const WhySubject &subject : questions(timeline.at(now)))
+                    for (const WhyStep &step : explain(timeline, now, subject).steps) {
+                        const ClusterView then = timeline.at(step.moment);
+                        const bool isAction = timeline.moment(step.moment).marks.contains(Mark::Act);
+                        const QString text = QString::fromStdString(step.text);
+                        if (!claims().firstLie(text, {then, step.who, !run.isSafe, isAction}).isEmpty())
+                            return text;
+                    }
+            return QString();
+        });
     }
 };
 

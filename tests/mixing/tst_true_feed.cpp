@@ -1,12 +1,16 @@
-#include "claims.h"
-#include "every_state.h"
+#include "explain/why.h"
 #include "explain/words.h"
+#include "gui/claims.h"
+#include "gui/every_state.h"
+#include "mixing/every_run.h"
 
 #include <QTest>
 
 #include <algorithm>
+#include <array>
 
 using namespace flotilla;
+using namespace flotilla::mixing;
 using namespace flotilla::test;
 
 namespace {
@@ -60,8 +64,7 @@ const Claims<const Now &> &claims()
          }},
         {"(?:steps down, )?votes for (\\S+) in term (\\d+)",
          [](const Found &m, const Now &n) {
-             return n.isInTerm(m.captured(2)) && n.status.role == Role::Follower
-                    && n.hasVotedFor(n.id(m.captured(1)));
+             return n.isInTerm(m.captured(2)) && n.hasVotedFor(n.id(m.captured(1)));
          }},
         {"(?:steps down, )?rejects (\\S+): its log is out of date",
          [](const Found &m, const Now &n) { return !n.hasVotedFor(n.id(m.captured(1))); }},
@@ -83,11 +86,40 @@ const Claims<const Now &> &claims()
          [](const Found &m, const Now &n) {
              return !n.status.votesGranted.contains(n.id(m.captured(1)));
          }},
-        {"gets the vote of (\\S+): (\\d+) of \\d+",
+        {"(?:gets|would get) the vote of (\\S+): .*",
          [](const Found &m, const Now &n) {
-             return n.status.votesGranted.contains(n.id(m.captured(1)))
-                    && int(n.status.votesGranted.size()) == m.captured(2).toInt();
+             return n.status.votesGranted.contains(n.id(m.captured(1)));
          }},
+        {"asks whether it could win an election in term (\\d+)",
+         [](const Found &m, const Now &n) {
+             return n.status.currentTerm.next().value == m.captured(1).toUInt();
+         }},
+        {"would (?:not )?vote for \\S+ in term \\d+|is to take over from \\S+",
+         [](const Found &, const Now &) { return true; }},
+        {"would get no vote from \\S+",
+         [](const Found &, const Now &n) { return n.status.role == Role::PreCandidate; }},
+        {"ignores \\S+: (?:(a majority has answered its heartbeats)|it has heard from a leader .*)",
+         [](const Found &m, const Now &n) {
+             return (n.status.role == Role::Leader) == m.hasCaptured(1);
+         }},
+        {"steps down: (?:it is not a voter any more|no majority has answered in time)|learns from "
+         "\\S+ that it has lost its vote.*",
+         [](const Found &, const Now &n) { return n.status.role == Role::Follower; }},
+        {"gives up the change of members: .*|is handing its leadership over.*|begins again to send "
+         ".*|learns that \\S+ has stored a part of its snapshot",
+         [](const Found &, const Now &n) { return n.status.role == Role::Leader; }},
+        {"learns that (\\S+) has all entries up to (\\d+)",
+         [](const Found &m, const Now &n) {
+             return n.status.matchIndex[n.id(m.captured(1)).value] >= index(m.captured(2));
+         }},
+        {"(?:takes a snapshot|installs the snapshot of \\S+) up to entry (\\d+)(?:; its log begins "
+         "with entry (\\d+))?",
+         [](const Found &m, const Now &n) {
+             return n.status.snapshotIndex == index(m.captured(1))
+                    && (!m.hasCaptured(2) || n.status.firstLogIndex == index(m.captured(2)));
+         }},
+        {"(?:already has all entries of|receives a part of) the snapshot of \\S+",
+         [](const Found &, const Now &n) { return n.status.role != Role::Leader; }},
         {"ignores AppendEntries from \\S+: it contradicts the log of term (\\d+)",
          [](const Found &m, const Now &n) { return n.isInTerm(m.captured(1)); }},
         {"(?:steps down, )?follows (\\S+) in term (\\d+);?",
@@ -127,11 +159,11 @@ const Claims<const Now &> &claims()
          [](const Found &m, const Now &n) {
              return n.isInTerm(m.captured(1)) && n.status.role == Role::Follower;
          }},
-        {"becomes leader of term (\\d+) with (\\d+) of \\d+ votes",
+        {"becomes leader of term (\\d+) with .* votes",
          [](const Found &m, const Now &n) {
              return n.isInTerm(m.captured(1)) && n.status.role == Role::Leader;
          }},
-        {"appends .* as entry (\\d+)",
+        {"appends .* as entry (\\d+)(?:: .*)?",
          [](const Found &m, const Now &n) {
              return n.status.lastLogIndex >= index(m.captured(1)) && n.status.role == Role::Leader;
          }},
@@ -161,7 +193,8 @@ const Claims<const Now &> &claims()
          }},
         {"is not the leader and knows no leader, so \\S+ must try again",
          [](const Found &, const Now &n) { return n.status.role != Role::Leader; }},
-        {"crashes|is paused|is resumed|is added as a non-voting server|already has the command .*|"
+        {"crashes|is paused|is resumed|starts, and is not a member yet|ignores the term of .*|"
+         "already has the command .*|"
          "writes entry \\d+ to leader_logs\\.db|→ .*",
          [](const Found &, const Now &) { return true; }},
     };
@@ -173,22 +206,43 @@ const Claims<const Now &> &claims()
 /// Checks what is told of each event against the server's state right after it.
 class Listener final : public TraceSink {
 public:
-    void begin(const TraceHeader &header) override { m_words.begin(header); }
+    /// A line that counts votes, and the votes by then.
+    struct Count {
+        FeedLine line;
+        QString words;
+        NodeSet votes;
+    };
+
+    void begin(const TraceHeader &header) override
+    {
+        m_words.begin(header);
+        m_lie.clear();
+        m_counts.clear();
+    }
     void take(const Event &event, const Names &names) override
     {
         const auto line = m_words.describe(event, names);
+        if (event.status && event.node.isServer() && seeksVotes(event.status->role))
+            m_votes.at(event.node.value) = event.status->votesGranted;
         if (!line || !event.status || !event.node.isServer() || !m_lie.isEmpty())
             return;
+        static const QRegularExpression count(
+            QStringLiteral("^(?|.* the vote of \\S+: (.*)|becomes leader .* with (.*) votes)$"));
+        if (const Found m = count.match(QString::fromStdString(line->text)); m.hasMatch())
+            m_counts.push_back({*line, m.captured(1), m_votes.at(event.node.value)});
         m_lie = claims().firstLie(QString::fromStdString(line->text),
                                   Now{event.node, *event.status, names});
         ++m_told;
     }
     [[nodiscard]] const QString &lie() const { return m_lie; }
+    [[nodiscard]] const std::vector<Count> &counts() const { return m_counts; }
     [[nodiscard]] int told() const { return m_told; }
 
 private:
     Words m_words;
     QString m_lie;
+    std::array<NodeSet, kMaxServers> m_votes{};
+    std::vector<Count> m_counts;
     int m_told = 0;
 };
 
@@ -222,6 +276,29 @@ private Q_SLOTS:
             told += listener.told();
         }
         QVERIFY(told > 2000);
+    }
+
+    /// Votes count against the candidate's own configuration. Made-up messages prove nothing.
+    void everyLineIsTrueWithAllFeatures()
+    {
+        Listener listener;
+        int ofOtherVoters = 0;
+        const auto look = [&](const PlayedRun &run) {
+            if (!run.isSafe && !run.isLesson)
+                return QString();
+            const Timeline timeline = run.engine.timeline();
+            for (const auto &[line, words, votes] : listener.counts()) {
+                const std::uint64_t number = momentOfEvent(timeline, line.at, line.seq);
+                const ClusterView view = timeline.at(number);
+                const Configuration &own = view.server(line.who)->members;
+                ofOtherVoters += own == view.members ? 0 : 1;
+                if (words != countOf(votes, own) && !timeline.moment(number).marks.contains(Mark::Act))
+                    return QString::fromStdString(line.text);
+            }
+            return listener.lie();
+        };
+        forEveryRun(40, look, &listener);
+        QVERIFY(ofOtherVoters > 0);
     }
 };
 

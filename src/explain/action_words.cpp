@@ -1,0 +1,309 @@
+#include "explain/action_words.h"
+
+#include "explain/message_words.h"
+#include "explain/rule_words.h"
+#include "model/command_label.h"
+#include "text/phrases.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+#include <vector>
+
+namespace flotilla {
+
+namespace {
+
+/// A line of the scenario language, taken apart.
+struct ActionLine {
+    using Option = std::pair<std::string, std::string>;
+
+    std::string verb;
+    std::vector<std::string> words; ///< those that follow, without their quotes
+    std::vector<Option> options;
+
+    explicit ActionLine(std::string_view line)
+    {
+        while (!line.empty())
+            takeWord(line);
+        if (!words.empty()) {
+            verb = words.front();
+            words.erase(words.begin());
+        }
+    }
+    [[nodiscard]] std::string word(std::size_t place) const
+    {
+        return place < words.size() ? words[place] : std::string();
+    }
+    [[nodiscard]] std::string option(std::string_view name) const
+    {
+        const auto found = std::find_if(options.begin(), options.end(),
+                                        [name](const Option &one) { return one.first == name; });
+        return found == options.end() ? std::string() : found->second;
+    }
+
+private:
+    void takeWord(std::string_view &line)
+    {
+        std::string name;
+        std::string text;
+        bool isQuoted = false;
+        for (; !line.empty() && (isQuoted || line.front() != ' '); line.remove_prefix(1)) {
+            if (isQuoted && line.front() == '\\' && line.size() > 1) {
+                line.remove_prefix(1);
+                text += line.front() == 'n' ? '\n' : line.front();
+            } else if (line.front() == '"') {
+                isQuoted = !isQuoted;
+            } else if (line.front() == '=' && !isQuoted && name.empty()) {
+                name = std::exchange(text, {});
+            } else {
+                text += line.front();
+            }
+        }
+        line.remove_prefix(line.empty() ? 0 : 1);
+        if (name.empty())
+            words.push_back(text);
+        else
+            options.emplace_back(name, text);
+    }
+};
+
+std::string replacedIn(std::string text, std::string_view old, std::string_view by)
+{
+    for (auto at = text.find(old); at != std::string::npos; at = text.find(old, at + by.size()))
+        text.replace(at, old.size(), by);
+    return text;
+}
+
+/// Of "S1,S2".
+std::string spacedList(const std::string &list)
+{
+    return replacedIn(list, ",", ", ");
+}
+
+/// Of "150ms..300ms".
+std::string spacedTimes(const std::string &times)
+{
+    return replacedIn(replacedIn(replacedIn(times, "..", " – "), "ms", " ms"), "us", " µs");
+}
+
+/// Returns the name that the window has for an option.
+std::string settingNoun(const std::string &name)
+{
+    const std::vector<std::pair<std::string_view, Phrase>> nouns{
+        {"electionTimeout", phrase("Action", "the election timeout")},
+        {"heartbeat", phrase("Action", "the heartbeat interval")},
+        {"noop", phrase("Action", "the no-op of new leaders")},
+        {"maxEntries", phrase("Action", "the most entries per message")},
+        {"splitTerms", phrase("Action", "one message per term")},
+        {"preVote", phrase("Action", "pre-vote")},
+        {"checkQuorum", phrase("Action", "the leader's check for a majority")},
+        {"pipeline", phrase("Action", "pipelining")},
+        {"inflight", phrase("Action", "the most unanswered messages")},
+        {"compactAfter", phrase("Action", "the entries between two snapshots")},
+        {"keepEntries", phrase("Action", "the entries kept after a snapshot")},
+        {"chunk", phrase("Action", "the bytes per part of a snapshot")},
+        {"joinTimeout", phrase("Action", "the wait for a new voter")},
+        {"snapshotCatchUp", phrase("Action", "catching up after a snapshot")},
+        {"quietWhenRemoved", phrase("Action", "telling servers of their removal")},
+        {"invariants", phrase("Action", "the safety checks")},
+        {"delay", phrase("Action", "the delay")},
+        {"loss", phrase("Action", "the share of lost messages")},
+        {"dup", phrase("Action", "the share of duplicated messages")},
+        {"reorder", phrase("Action", "the share of reordered messages")},
+        {"longreorder", phrase("Action", "long delays of reordered messages")}};
+    for (const auto &[known, noun] : nouns)
+        if (name == known)
+            return noun;
+    if (const auto rule = name.starts_with("rule.") ? ruleNamed(name.substr(5)) : std::nullopt)
+        return phrase("Action", "the rule “%1”").arg(wordsOf(*rule).name);
+    return name;
+}
+
+std::string settingWords(const std::string &name, const std::string &value)
+{
+    if (name == "read")
+        return value == "lease"   ? phrase("Action", "let leaders answer reads by lease")
+               : value == "index" ? phrase("Action", "let leaders answer reads after a heartbeat")
+                                  : phrase("Action", "let leaders answer reads through the log");
+    if (name == "replicate")
+        return value == "eager" ? phrase("Action", "let leaders send entries at once")
+                                : phrase("Action", "let leaders send entries with heartbeats");
+    if (name == "persist")
+        return value == "implicit" ? phrase("Action", "let servers save at once")
+                                   : phrase("Action", "let servers save on request only");
+    if (name == "membership")
+        return value == "joint" ? phrase("Action", "let members change by joint consensus")
+                                : phrase("Action", "let members change one at a time");
+    if (value == "on" || value == "off")
+        return (value == "on" ? phrase("Action", "turn on %1") : phrase("Action", "turn off %1"))
+            .arg(settingNoun(name));
+    if (name != "loss" && name != "dup" && name != "reorder")
+        return phrase("Action", "set %1 to %2").arg(settingNoun(name), spacedTimes(value));
+    // The point is moved in the text, since the C library reads numbers by the user's locale.
+    const std::size_t point = std::min(value.find('.'), value.size());
+    std::string digits = value.substr(std::min(point + 1, value.size()));
+    digits.resize(std::max<std::size_t>(digits.size(), 2), '0');
+    const std::string whole = value.substr(0, point) + digits.substr(0, 2);
+    return phrase("Action", "set %1 to %2")
+        .arg(settingNoun(name), std::to_string(std::strtol(whole.c_str(), nullptr, 10))
+                                    + (digits.size() > 2 ? "." + digits.substr(2) : "") + " %");
+}
+
+std::string settingsWords(const ActionLine &line)
+{
+    std::vector<std::string> changes;
+    changes.reserve(line.options.size());
+    for (const auto &[name, value] : line.options)
+        changes.push_back(settingWords(name, value));
+    return changes.empty() ? phrase("Action", "change nothing") : listWords(changes);
+}
+
+std::string linkNoun(const ActionLine &line)
+{
+    return (line.words.back() == "oneway" ? phrase("Action", "the link from %1 to %2")
+                                          : phrase("Action", "the link between %1 and %2"))
+        .arg(line.word(0), line.word(1));
+}
+
+/// Names the messages that a match selects.
+std::string matchNoun(const ActionLine &line)
+{
+    if (const std::string ids = line.option("id"); !ids.empty())
+        return phrase("Action", "message %1").arg(spacedList(ids));
+    const std::string types = spacedList(line.option("type"));
+    std::string noun = types.empty() ? phrase("Action", "messages")
+                                     : phrase("Action", "%1 messages").arg(types);
+    if (const std::string from = line.option("from"); !from.empty())
+        noun = phrase("Action", "%1 from %2").arg(noun, spacedList(from));
+    if (const std::string to = line.option("to"); !to.empty())
+        noun = phrase("Action", "%1 to %2").arg(noun, spacedList(to));
+    return noun;
+}
+
+std::string networkWords(const ActionLine &line)
+{
+    const std::string first = line.word(0);
+    if (line.verb == "net" && line.words.size() > 1)
+        return phrase("Action", "%1 on %2").arg(settingsWords(line), linkNoun(line));
+    if (line.verb == "net")
+        return first == "manual" ? phrase("Action", "hold all messages")
+               : first == "auto" ? phrase("Action", "let messages arrive automatically")
+                                 : settingsWords(line);
+    if (line.verb == "link" && line.words.size() > 2)
+        return (line.word(2) == "up" ? phrase("Action", "heal %1") : phrase("Action", "cut %1"))
+            .arg(linkNoun(line));
+    if (line.verb == "heal")
+        return first.empty() ? phrase("Action", "heal all links")
+                             : phrase("Action", "heal the links of %1").arg(first);
+    if (line.verb == "partition") {
+        std::string groups;
+        for (const std::string &word : line.words)
+            groups += (groups.empty() ? "" : word.starts_with('{') ? " | " : ", ") + word;
+        return phrase("Action", "divide the network: %1")
+            .arg(replacedIn(replacedIn(groups, "{", ""), "}", ""));
+    }
+    if (line.verb == "deliver")
+        return first == "all" ? phrase("Action", "deliver all messages")
+                              : phrase("Action", "deliver %1").arg(matchNoun(line));
+    if (line.verb == "drop")
+        return first == "all" ? phrase("Action", "drop all messages")
+                              : phrase("Action", "drop %1").arg(matchNoun(line));
+    if (line.verb == "dup")
+        return phrase("Action", "duplicate %1").arg(matchNoun(line));
+    if (line.verb == "delay")
+        return phrase("Action", "delay %1 by %2")
+            .arg(matchNoun(line), spacedTimes(line.option("by")));
+    if (line.verb == "inject")
+        return phrase("Action", "give %1 a %2 in the name of %3")
+            .arg(first, line.word(1), line.option("from"));
+    return {};
+}
+
+std::string timeWords(const ActionLine &line)
+{
+    const std::string first = line.word(0);
+    const std::string rest =
+        line.words.empty() ? "" : listWords({line.words.begin() + 1, line.words.end()});
+    if (line.verb == "advance")
+        return (rest.empty() ? phrase("Action", "move all clocks forward by %1")
+                             : phrase("Action", "move the clock of %2 forward by %1"))
+            .arg(spacedTimes(first), rest);
+    if (line.verb == "timers")
+        return first == "align" ? phrase("Action", "let election timers expire together")
+                                : phrase("Action", "let election timers expire one after another");
+    if (line.verb == "settle")
+        return phrase("Action", "let the cluster come to rest");
+    return {};
+}
+
+std::string memberWords(const ActionLine &line)
+{
+    if (line.verb == "reconfig")
+        return phrase("Action", "ask %1 to make %2 the voters")
+            .arg(line.word(0), spacedList(line.option("voters")));
+    if (line.verb == "learner")
+        return (line.word(0) == "add"       ? phrase("Action", "add %1 as a learner")
+                : line.word(0) == "promote" ? phrase("Action", "make the learner %1 a voter")
+                                            : phrase("Action", "remove the learner %1"))
+            .arg(line.word(1));
+    if (line.verb == "restart")
+        return line.word(0) == "all" ? phrase("Action", "restart all crashed servers")
+                                     : phrase("Action", "restart %1").arg(listWords(line.words));
+    if (line.verb == "set")
+        return line.words.empty() ? settingsWords(line)
+                                  : phrase("Action", "%1 on %2")
+                                        .arg(settingsWords(line), listWords(line.words));
+    return {};
+}
+
+/// whole: the line, since a call is not quoted.
+std::string commandActionWords(const ActionLine &line, std::string_view whole)
+{
+    if (line.verb == "propose")
+        return phrase("Action", "give %1 the command %2")
+            .arg(line.word(0), commandWords(commandLabel(line.word(1))));
+    if (line.verb != "submit" && line.verb != "call")
+        return {};
+    std::string command = line.word(1);
+    if (line.verb == "call") {
+        whole.remove_prefix(std::min(whole.size(), line.verb.size() + line.word(0).size() + 2));
+        command = whole.substr(0, line.option("at").empty() ? whole.size() : whole.rfind(" at="));
+    }
+    return phrase("Action", "let %1 send %2").arg(line.word(0), commandWords(commandLabel(command)));
+}
+
+std::string serverActionWords(const ActionLine &line)
+{
+    const std::vector<std::pair<std::string_view, Phrase>> verbs{
+        {"crash", phrase("Action", "crash %1")},
+        {"pause", phrase("Action", "pause %1")},
+        {"resume", phrase("Action", "resume %1")},
+        {"rebuild", phrase("Action", "rebuild %1 from the leader")},
+        {"persist", phrase("Action", "let %1 save its state")},
+        {"compact", phrase("Action", "let %1 take a snapshot")},
+        {"timeout", phrase("Action", "let the election timer of %1 expire")},
+        {"heartbeat", phrase("Action", "let %1 send heartbeats")},
+        {"isolate", phrase("Action", "cut all links of %1")},
+        {"create", phrase("Action", "start the new server %1")},
+        {"client", phrase("Action", "add the client %1")},
+        {"transfer", phrase("Action", "let %1 hand its leadership over to %2")}};
+    for (const auto &[verb, words] : verbs)
+        if (line.verb == verb && !line.words.empty())
+            return words.arg(line.word(0), line.word(1));
+    return {};
+}
+
+} // namespace
+
+std::string actionWords(std::string_view line)
+{
+    const ActionLine parts(line);
+    for (const auto words : {serverActionWords, memberWords, networkWords, timeWords})
+        if (const std::string text = words(parts); !text.empty())
+            return plainText(text);
+    const std::string text = commandActionWords(parts, line);
+    return text.empty() ? plainText(line) : text;
+}
+
+} // namespace flotilla

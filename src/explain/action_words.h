@@ -1,0 +1,14 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace flotilla {
+
+/// Returns an action in the user's words and language, to follow "You" or "Undo:". For
+/// `link S1 S2 down` that is "cut the link between S1 and S2".
+///
+/// line: as traces and stored branches have it (actionText). Any other text is returned unchanged.
+[[nodiscard]] std::string actionWords(std::string_view line);
+
+} // namespace flotilla

@@ -1,0 +1,343 @@
+#include "explain/headline.h"
+
+#include "explain/message_words.h"
+#include "explain/tally.h"
+#include "explain/violation_words.h"
+#include "model/committed.h"
+#include "text/phrases.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace flotilla {
+
+namespace {
+
+/// Joins two sentences, of which the second may be empty.
+std::string followedBy(const std::string &first, const std::string &second)
+{
+    return second.empty() ? first : phrase("Headline", "%1 %2").arg(first, second);
+}
+
+class HeadlineWriter {
+public:
+    HeadlineWriter(const ClusterView &view, const std::vector<RaftOptions> &options)
+        : m_view(view), m_options(options), m_leader(view.leader()),
+          m_running(where([](const ServerView &s) { return s.up && !s.paused; })),
+          m_leaders(where([](const ServerView &s) { return s.up && s.status.role == Role::Leader; }))
+    {
+    }
+
+    [[nodiscard]] Headline write() const
+    {
+        if (const auto rivals = leadersOfOneTerm())
+            return *rivals;
+        if (m_view.servers.front().isPolled)
+            return {m_leader ? leadsWords() : phrase("Headline", "No member reports that it leads."),
+                    phrase("Headline", "%1 of %2 members reply to status requests.")
+                        .arg(numeral((m_running & m_view.voters).size()),
+                             numeral(m_view.voters.size()))};
+        if (const NodeSet candidates = newestCandidates(); !candidates.empty())
+            return election(candidates);
+        return m_leader ? leadership() : vacancy();
+    }
+
+private:
+    template <typename Predicate>
+    [[nodiscard]] NodeSet where(const Predicate &holds) const
+    {
+        NodeSet found;
+        for (const ServerView &server : m_view.servers)
+            if (holds(server))
+                found.insert(server.id);
+        return found;
+    }
+    [[nodiscard]] const ServerView &firstOf(NodeSet some) const
+    {
+        return *std::find_if(m_view.servers.begin(), m_view.servers.end(),
+                             [some](const ServerView &s) { return some.contains(s.id); });
+    }
+    [[nodiscard]] std::string namesOf(NodeSet some) const
+    {
+        std::vector<std::string> names;
+        some.forEach([&](NodeId id) { names.push_back(m_view.server(id)->name); });
+        return listWords(names);
+    }
+    [[nodiscard]] RaftOptions optionsOf(const ServerView &server) const
+    {
+        return server.id.value < m_options.size() ? m_options[server.id.value] : RaftOptions{};
+    }
+    [[nodiscard]] std::vector<Tally> count(const ServerView &by, NodeSet some) const
+    {
+        return talliesOf(membersFor(m_view, by), some, optionsOf(by).broken);
+    }
+    [[nodiscard]] bool isEnough(const ServerView &by, NodeSet some) const
+    {
+        return weakestOf(count(by, some)).missing() == 0;
+    }
+    /// Returns the server itself, and the running servers to which its links are up both ways.
+    [[nodiscard]] NodeSet reachedBy(const ServerView &server) const
+    {
+        return where([&](const ServerView &other) {
+            return other.id == server.id
+                   || (m_running.contains(other.id) && m_view.links.isUp(server.id, other.id)
+                       && m_view.links.isUp(other.id, server.id));
+        });
+    }
+    /// Returns "2 of 5 servers", or "2 of 3 voters" if not all servers are counted.
+    [[nodiscard]] std::string serversWords(const std::vector<Tally> &tallies) const
+    {
+        const bool areAll =
+            tallies.front().set == Tally::Set::All && tallies.front().of == m_view.servers.size();
+        return (areAll ? phrase("Headline", "%1 servers") : phrase("Headline", "%1 voters"))
+            .arg(talliesWords(tallies));
+    }
+    [[nodiscard]] std::string leadsWords() const
+    {
+        return phrase("Headline", "%1 leads term %2.")
+            .arg(m_leader->name, numeral(m_leader->status.currentTerm));
+    }
+
+    [[nodiscard]] std::optional<Headline> leadersOfOneTerm() const
+    {
+        for (const ServerView &one : m_view.servers) {
+            const NodeSet same = m_leaders & where([&one](const ServerView &other) {
+                                     return other.status.currentTerm == one.status.currentTerm;
+                                 });
+            if (same.size() > 1)
+                return Headline{
+                    phrase("Headline", "%1 lead term %2 at the same time.")
+                        .arg(namesOf(same), numeral(one.status.currentTerm)),
+                    phrase("Headline",
+                           "A term must have one leader at most: Election Safety is violated."),
+                    true};
+        }
+        return std::nullopt;
+    }
+
+    /// Returns the running candidates of the newest term. While a server leads, only those count
+    /// that have a newer term and can reach a majority. Without a leader, those count that could
+    /// win if all links were up.
+    [[nodiscard]] NodeSet newestCandidates() const
+    {
+        NodeSet candidates;
+        Term newest = m_leader ? m_leader->status.currentTerm.next() : Term{};
+        for (const ServerView &server : m_view.servers) {
+            const Term term = server.status.currentTerm;
+            if (!m_running.contains(server.id) || server.status.role != Role::Candidate
+                || term < newest || !isEnough(server, m_leader ? reachedBy(server) : m_running))
+                continue;
+            if (term > newest)
+                candidates = {};
+            newest = term;
+            candidates.insert(server.id);
+        }
+        return candidates;
+    }
+
+    [[nodiscard]] Headline election(NodeSet candidates) const
+    {
+        constexpr std::size_t kMostNamed = 3;
+        const ServerView &first = firstOf(candidates);
+        const std::string term = numeral(first.status.currentTerm);
+        if (candidates.size() == 1)
+            return {phrase("Headline", "%1 is a candidate for term %2.").arg(first.name, term),
+                    followedBy(votesWords(first), obstacleOf(first))};
+        return {candidates.size() > kMostNamed
+                    ? phrase("Headline", "%1 servers are candidates for term %2.")
+                          .arg(numeral(candidates.size()), term)
+                    : phrase("Headline", "%1 are candidates for term %2.")
+                          .arg(namesOf(candidates), term),
+                phrase("Headline", "The first one with enough votes leads. If the votes are split, "
+                                   "a new election follows.")};
+    }
+
+    [[nodiscard]] std::string votesWords(const ServerView &candidate) const
+    {
+        const std::vector<Tally> votes = count(candidate, candidate.status.votesGranted);
+        if (candidate.status.votesGranted.empty()) // another program has not reported them
+            return phrase("Headline", "It needs the votes of a majority.");
+        if (votes.size() > 1)
+            return phrase("Headline", "It has %1 votes, and needs both majorities.")
+                .arg(talliesWords(votes));
+        return phrase("Headline", "It has %1 votes, and needs %2.")
+            .arg(talliesWords(votes), numeral(votes.front().needs));
+    }
+
+    [[nodiscard]] std::string obstacleOf(const ServerView &candidate) const
+    {
+        if (!candidate.voter && membersFor(m_view, candidate).allVoters().contains(candidate.id))
+            return phrase("Headline", "It is not a voter, but its own log says that it is.");
+        if (!isEnough(candidate, reachedBy(candidate)))
+            return phrase("Headline", "It can reach only %1.")
+                .arg(serversWords(count(candidate, reachedBy(candidate))));
+        return {};
+    }
+
+    /// Says why the servers that can take part are too few for this server.
+    [[nodiscard]] std::string shortageOf(const ServerView &server) const
+    {
+        const bool areTooFew = !isEnough(server, m_running);
+        const std::vector<Tally> some = count(server, areTooFew ? m_running : reachedBy(server));
+        return followedBy((areTooFew ? phrase("Headline", "Only %1 are running.")
+                                     : phrase("Headline", "It can reach only %1."))
+                              .arg(serversWords(some)),
+                          some.size() > 1 ? phrase("Headline", "A decision needs both majorities.")
+                                          : phrase("Headline", "A decision needs %1.")
+                                                .arg(numeral(some.front().needs)));
+    }
+
+    [[nodiscard]] Headline leadership() const
+    {
+        const ServerView &leader = *m_leader;
+        const std::string term = numeral(leader.status.currentTerm);
+        if (leader.paused)
+            return {phrase("Headline", "%1 leads term %2, but is paused.").arg(leader.name, term),
+                    phrase("Headline", "It sends no heartbeats and handles no messages until it is "
+                                       "resumed.")};
+        if (!isEnough(leader, reachedBy(leader)))
+            return {phrase("Headline", "%1 leads term %2 without a majority.").arg(leader.name, term),
+                    shortageOf(leader)};
+        auto [fact, outlook] = progress();
+        NodeSet stale = m_leaders;
+        stale.erase(leader.id);
+        if (!stale.empty())
+            outlook = phrase("Headline", "%1 still acts as leader of the older term %2.")
+                          .arg(firstOf(stale).name, numeral(firstOf(stale).status.currentTerm));
+        return {leadsWords(), followedBy(fact, outlook)};
+    }
+
+    struct Progress {
+        std::string fact;
+        std::string outlook; ///< may be empty
+    };
+
+    [[nodiscard]] Progress progress() const
+    {
+        const ServerView &leader = *m_leader;
+        const Log &log = leader.log;
+        // Committed entries are a prefix of a log.
+        Index open = std::max(leader.status.commitIndex.next(), log.firstIndex());
+        for (Index end = log.lastIndex().next(); open < end;) {
+            const Index middle{open.value + (end.value - open.value) / 2};
+            if (isCommitted(m_view, leader, middle))
+                open = middle.next();
+            else
+                end = middle;
+        }
+        // The leader counts copies from the first entry of its own term on (§5.4.2).
+        if (log.has(open) && log.termAt(open) != leader.status.currentTerm)
+            open = log.lastTerm() == leader.status.currentTerm
+                       ? log.firstIndexOfTermAt(log.lastIndex())
+                       : log.lastIndex();
+        if (log.has(open))
+            return replication(open);
+        const std::string fact = log.lastIndex() == Index{}
+                                     ? phrase("Headline", "Its log is empty.")
+                                     : phrase("Headline", "All its entries are committed.");
+        return {fact, afterAllCommitted()};
+    }
+
+    [[nodiscard]] Progress replication(Index at) const
+    {
+        const ServerView &leader = *m_leader;
+        const Entry &entry = leader.log.at(at);
+        const std::vector<Tally> copies = count(leader, where([&](const ServerView &server) {
+                                                    return server.log.mayHold(at, leader.log.hashAt(at));
+                                                }));
+        const std::string fact = phrase("Headline", "Entry %1, %2, is on %3.")
+                                     .arg(numeral(at), entryNoun(entry), serversWords(copies));
+        const std::size_t missing = weakestOf(copies).missing();
+        if (entry.term != leader.status.currentTerm
+            && !optionsOf(leader).broken.contains(Rule::CurrentTermCommit))
+            return {fact, phrase("Headline", "It is from term %1, so it waits for an entry of term %2.")
+                              .arg(numeral(entry.term), numeral(leader.status.currentTerm))};
+        if (missing == 0)
+            return {fact, phrase("Headline", "%1 can commit it once they have confirmed it.")
+                              .arg(leader.name)};
+        if (copies.size() > 1)
+            return {fact, phrase("Headline", "It needs both majorities.")};
+        return {fact, (missing == 1 ? phrase("Headline", "One more, and %2 can commit it.")
+                                    : phrase("Headline", "%1 more, and %2 can commit it."))
+                          .arg(numeral(missing), leader.name)};
+    }
+
+    [[nodiscard]] std::string afterAllCommitted() const
+    {
+        const ServerView &leader = *m_leader;
+        if (leader.status.commitIndex < leader.log.lastIndex())
+            return phrase("Headline", "%1 does not know that yet: its commitIndex is %2.")
+                .arg(leader.name, numeral(leader.status.commitIndex));
+        if (leader.changesMembers)
+            return phrase("Headline", "A change of members is under way.");
+        const NodeSet members = membersFor(m_view, leader).members();
+        const NodeSet away = members - reachedBy(leader);
+        if (away.size() == 1)
+            return phrase("Headline", "It cannot reach %1, but the others are enough.")
+                .arg(firstOf(away).name);
+        if (!away.empty())
+            return phrase("Headline", "It cannot reach %1 servers, but the others are enough.")
+                .arg(numeral(away.size()));
+        const NodeSet following = where([&](const ServerView &other) {
+            return other.status.currentTerm <= leader.status.currentTerm
+                   && !optionsOf(other).broken.contains(Rule::HeartbeatReset);
+        });
+        if (members.size() > 1 && (members - following).empty())
+            return phrase("Headline", "Its heartbeats restart the followers' election timers.");
+        return {};
+    }
+
+    /// There is neither a leader nor a candidate that could win.
+    [[nodiscard]] Headline vacancy() const
+    {
+        const std::string title = phrase("Headline", "There is no leader.");
+        if (m_running.empty())
+            return {title, phrase("Headline", "No server is running.")};
+        const NodeSet voting = m_running & where([this](const ServerView &server) {
+                                   return membersFor(m_view, server).allVoters().contains(server.id);
+                               });
+        const NodeSet electable =
+            voting & where([this](const ServerView &s) { return isEnough(s, m_running); });
+        if (electable.empty())
+            return {title, voting.empty() ? std::string() : shortageOf(firstOf(voting))};
+        const ServerView *first = nullptr;
+        for (const ServerView &server : m_view.servers) {
+            if (electable.contains(server.id) && server.status.role == Role::PreCandidate)
+                return {phrase("Headline", "%1 asks whether it could be elected.").arg(server.name),
+                        phrase("Headline", "So far, %1 would vote for it. Its term stays %2.")
+                            .arg(serversWords(count(server, server.status.votesGranted)),
+                                 numeral(server.status.currentTerm))};
+            if (voting.contains(server.id) && !server.timer.due.isNever()
+                && (first == nullptr || server.timer.due < first->timer.due))
+                first = &server;
+        }
+        if (first == nullptr) // the timers of other programs are not known
+            return {title, phrase("Headline", "The first server whose election timer expires asks "
+                                              "for votes.")};
+        return {title,
+                phrase("Headline", "The election timer of %1 expires first. Then %1 asks for votes.")
+                    .arg(first->name)};
+    }
+
+    const ClusterView &m_view;
+    const std::vector<RaftOptions> &m_options;
+    const ServerView *m_leader; ///< of the newest term; may be null
+    NodeSet m_running;          ///< up and not paused
+    NodeSet m_leaders;          ///< that are up
+};
+
+} // namespace
+
+Headline headlineOf(const ClusterView &view, const std::vector<RaftOptions> &options,
+                    const std::vector<Violation> &violations)
+{
+    if (view.voters.empty() || view.servers.empty())
+        return {};
+    const auto fresh = std::find_if(violations.begin(), violations.end(),
+                                    [&view](const Violation &one) { return one.at == view.now; });
+    if (fresh != violations.end())
+        return {asSentence(violatedWords(*fresh)), asSentence(violationWords(*fresh)), true};
+    return HeadlineWriter(view, options).write();
+}
+
+} // namespace flotilla

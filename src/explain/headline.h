@@ -1,0 +1,28 @@
+#pragma once
+
+#include "core/options.h"
+#include "model/view.h"
+#include "model/violation.h"
+
+#include <string>
+#include <vector>
+
+namespace flotilla {
+
+/// The state of a cluster in plain words, in the user's language: who leads, and what it takes to
+/// make progress. Both texts are plain text, and may contain a user's command.
+struct Headline {
+    std::string title;     ///< one short sentence; "" for a cluster without voters
+    std::string detail;    ///< one or two sentences; may be empty
+    bool isBroken = false; ///< it tells of a violation
+
+    bool operator==(const Headline &) const = default;
+};
+
+/// options: by server; empty if they are not known. violations: of the run. A violation is the
+/// headline only at the time at which it happened.
+[[nodiscard]] Headline headlineOf(const ClusterView &view,
+                                  const std::vector<RaftOptions> &options = {},
+                                  const std::vector<Violation> &violations = {});
+
+} // namespace flotilla

@@ -1,0 +1,446 @@
+#include "explain/action_words.h"
+#include "explain/headline.h"
+#include "explain/hints.h"
+#include "explain/story.h"
+#include "gui/claims.h"
+#include "mixing/every_run.h"
+#include "picture/tape.h"
+
+#include <QTest>
+
+#include <algorithm>
+#include <set>
+
+using namespace flotilla;
+using namespace flotilla::mixing;
+using namespace flotilla::test;
+
+namespace {
+
+/// A state, and the server that its headline is about.
+struct Stage : Facts {
+    const ServerView &it;
+    Index committed; ///< the highest commitIndex so far
+    bool isSafe;
+
+    [[nodiscard]] bool isCount(const QString &words, NodeSet some, const ServerView &by) const
+    {
+        return words == countOf(some, by.members) || breaks(by, Rule::JointMajorities);
+    }
+    [[nodiscard]] int needed(const ServerView &by) const
+    {
+        const int half = static_cast<int>(by.members.voters.size()) / 2;
+        return breaks(by, Rule::Majority) ? std::max(half, 1) : half + 1;
+    }
+    [[nodiscard]] NodeSet reached() const
+    {
+        return running() & where([this](const ServerView &s) {
+                   return s.id == it.id
+                          || (view.links.isUp(it.id, s.id) && view.links.isUp(s.id, it.id));
+               });
+    }
+    /// Returns the first open entry of the leader's own term; without one, its last entry.
+    [[nodiscard]] Index next() const
+    {
+        Index at = committed.next();
+        while (at < it.log.lastIndex() && it.log.termAt(at) != it.status.currentTerm)
+            at = at.next();
+        return at;
+    }
+    [[nodiscard]] NodeSet copiesOfNext() const
+    {
+        const Index at = next();
+        return where([&](const ServerView &s) { return s.log.hashAt(at) == it.log.hashAt(at); });
+    }
+    template <typename Body>
+    [[nodiscard]] bool flies(const QString &from, const QString &to,
+                             const std::function<bool(const Body &)> &fits = {}) const
+    {
+        return std::ranges::any_of(view.inFlight, [&](const MessageView &flying) {
+            const Body *body = std::get_if<Body>(&flying.message->body);
+            return body != nullptr && (!fits || fits(*body))
+                   && (from.isEmpty() || flying.message->from == server(from).id)
+                   && (to.isEmpty() || flying.message->to == server(to).id);
+        });
+    }
+};
+
+using On = const Stage &;
+
+bool isGeneral(const Found &, On)
+{
+    return true;
+}
+
+const Claims<On> &headlineClaims()
+{
+    static const Claims<On> all{
+        {"(.+) lead term (\\d+) at the same time\\. A term must have one leader at most: [^.]+\\.",
+         [](const Found &m, On s) {
+             const NodeSet leaders = s.in(Role::Leader) & s.inTerm(m.captured(2));
+             return leaders.size() > 1 && leaders == s.named(m.captured(1));
+         }},
+        {"(\\S+) leads term (\\d+), but is paused\\. It sends no heartbeats[^.]+\\.",
+         [](const Found &m, On s) {
+             return s.is(m.captured(1), Role::Leader, m.captured(2)) && s.it.paused;
+         }},
+        {"(\\S+) leads term (\\d+)( without a majority)?\\.",
+         [](const Found &m, On s) {
+             return s.is(m.captured(1), Role::Leader, m.captured(2)) && !s.it.paused
+                    && (!s.isSafe || areMostOf(s.reached(), s.it.members) != m.hasCaptured(3));
+         }},
+        {"(\\S+) is a candidate for term (\\d+)\\.",
+         [](const Found &m, On s) { return s.is(m.captured(1), Role::Candidate, m.captured(2)); }},
+        {"(\\d+) servers are candidates for term (\\d+)\\.",
+         [](const Found &m, On s) {
+             return (s.in(Role::Candidate) & s.inTerm(m.captured(2))).size() == m.captured(1).toUInt();
+         }},
+        {"([^.]+) are candidates for term (\\d+)\\.",
+         [](const Found &m, On s) {
+             return (s.named(m.captured(1)) - (s.in(Role::Candidate) & s.inTerm(m.captured(2))))
+                 .empty();
+         }},
+        {"The first one with enough votes leads\\. If the votes are split[^.]+\\.", isGeneral},
+        {"It has ([^.]+) votes, and needs (?:(\\d+)|both majorities)\\.",
+         [](const Found &m, On s) {
+             return s.isCount(m.captured(1), s.it.status.votesGranted, s.it)
+                    && (!s.isSafe || m.captured(2).toInt() == (s.it.members.isJoint() ? 0 : s.needed(s.it)));
+         }},
+        {"It is not a voter, but its own log says that it is\\.",
+         [](const Found &, On s) {
+             return !s.view.voters.contains(s.it.id) && s.it.members.allVoters().contains(s.it.id);
+         }},
+        {"It can reach only ([^.]+) (?:servers|voters)\\.(?: A decision needs [^.]+\\.)?",
+         [](const Found &m, On s) {
+             return s.isCount(m.captured(1), s.reached(), s.it)
+                    && !areMostOf(s.reached(), s.it.members);
+         }},
+        {"Only ([^.]+) (?:servers|voters) are running\\. A decision needs (?:(\\d+)|both majorities)\\.",
+         [](const Found &m, On s) {
+             return std::ranges::any_of(s.view.servers, [&](const ServerView &by) {
+                 return s.isCount(m.captured(1), s.running(), by)
+                        && !areMostOf(s.running(), by.members)
+                        && (by.members.isJoint() || m.captured(2).toInt() == s.needed(by));
+             });
+         }},
+        {"(\\S+) still acts as leader of the older term (\\d+)\\.",
+         [](const Found &m, On s) {
+             return s.is(m.captured(1), Role::Leader, m.captured(2))
+                    && m.captured(2).toUInt() < s.it.status.currentTerm.value;
+         }},
+        {"Its log is empty\\.", [](const Found &, On s) { return s.it.log.lastIndex() == Index{}; }},
+        {"All its entries are committed\\.",
+         [](const Found &, On s) { return s.it.log.lastIndex() <= s.committed; }},
+        {"Entry (\\d+), .+, is on (\\d+ of [^.]+) (?:servers|voters)\\.",
+         [](const Found &m, On s) {
+             return !s.isSafe
+                    || (m.captured(1).toUInt() == s.next().value && s.next() > s.committed
+                        && s.isCount(m.captured(2), s.copiesOfNext(), s.it));
+         }},
+        {"It is from term (\\d+), so it waits for an entry of term (\\d+)\\.",
+         [](const Found &m, On s) {
+             return s.it.status.currentTerm.value == m.captured(2).toUInt()
+                    && (!s.isSafe || s.it.log.termAt(s.next()).value == m.captured(1).toUInt());
+         }},
+        {"\\S+ can commit it once they have confirmed it\\.",
+         [](const Found &, On s) { return !s.isSafe || areMostOf(s.copiesOfNext(), s.it.members); }},
+        {"It needs both majorities\\.", [](const Found &, On s) { return s.it.members.isJoint(); }},
+        {"(One|\\d+) more, and \\S+ can commit it\\.",
+         [](const Found &m, On s) {
+             const auto copies = static_cast<int>((s.copiesOfNext() & s.it.members.voters).size());
+             return !s.isSafe || copies + std::max(m.captured(1).toInt(), 1) == s.needed(s.it);
+         }},
+        {"\\S+ does not know that yet: its commitIndex is (\\d+)\\.",
+         [](const Found &m, On s) {
+             return s.it.status.commitIndex.value == m.captured(1).toUInt()
+                    && s.it.status.commitIndex < s.it.log.lastIndex();
+         }},
+        {"A change of members is under way\\.",
+         [](const Found &, On s) { return s.it.changesMembers; }},
+        {"It cannot reach (?:(\\d+) servers|(\\S+)), but the others are enough\\.",
+         [](const Found &m, On s) {
+             const NodeSet away = s.it.members.members() - s.reached();
+             return m.hasCaptured(2) ? away == s.named(m.captured(2))
+                                     : away.size() == m.captured(1).toUInt();
+         }},
+        {"Its heartbeats restart the followers' election timers\\.",
+         [](const Found &, On s) { return (s.it.members.members() - s.reached()).empty(); }},
+        {"There is no leader\\.", [](const Found &, On s) { return s.in(Role::Leader).empty(); }},
+        {"No server is running\\.", [](const Found &, On s) { return s.running().empty(); }},
+        {"\\S+ asks whether it could be elected\\. So far, ([^.]+) (?:servers|voters) would vote "
+         "for it\\. Its term stays (\\d+)\\.",
+         [](const Found &m, On s) {
+             return (s.in(Role::PreCandidate) & s.inTerm(m.captured(2))).contains(s.it.id)
+                    && s.isCount(m.captured(1), s.it.status.votesGranted, s.it);
+         }},
+        {"The election timer of (\\S+) expires first\\. Then \\S+ asks for votes\\.",
+         [](const Found &m, On s) {
+             const ServerView &first = s.server(m.captured(1));
+             const NodeSet earlier =
+                 s.where([&](const ServerView &other) { return other.timer.due < first.timer.due; });
+             return s.running().contains(first.id) && (earlier & s.running()).empty();
+         }},
+    };
+    return all;
+}
+
+const Claims<On> &hintClaims()
+{
+    static const auto leads = [](const Found &m, On s) {
+        return s.in(Role::Leader).contains(s.server(m.captured(1)).id);
+    };
+    static const Claims<On> all{
+        {"TimeoutNow: (\\S+) tells (\\S+) to start.*",
+         [](const Found &m, On s) { return s.flies<TimeoutNow>(m.captured(1), m.captured(2)); }},
+        {"Pre-vote: (\\S+) raises its term only.*",
+         [](const Found &m, On s) {
+             return s.in(Role::PreCandidate).contains(s.server(m.captured(1)).id);
+         }},
+        {"The stack is a snapshot: (\\S+) sends (\\S+) .*",
+         [](const Found &m, On s) { return s.flies<InstallSnapshot>(m.captured(1), m.captured(2)); }},
+        {"A diamond is a RequestVote, in the colour of its term: (\\S+) asks for a vote\\.",
+         [](const Found &m, On s) { return s.flies<RequestVote>(m.captured(1), {}); }},
+        {"Hollow shapes are replies\\. ✓ means yes: a vote for (\\S+)\\.",
+         [](const Found &m, On s) {
+             return s.flies<RequestVoteReply>({}, m.captured(1), &RequestVoteReply::voteGranted);
+         }},
+        {"(\\S+) is hollow: it has crashed.*",
+         [](const Found &m, On s) { return !s.server(m.captured(1)).up; }},
+        {"(\\S+) stands outside the circle: it is not a member.*",
+         [](const Found &m, On s) {
+             return !s.view.members.members().contains(s.server(m.captured(1)).id);
+         }},
+        {"The capsule is a client's command, on its way to (\\S+)\\.",
+         [](const Found &m, On s) { return s.flies<ClientRequest>({}, m.captured(1)); }},
+        {"The ring of (\\S+) is its lease.*",
+         [](const Found &m, On s) {
+             return leads(m, s) && s.server(m.captured(1)).lease.due > s.view.now;
+         }},
+        {"(\\S+) is filled and has a crown.*", leads},
+        {"(\\S+) sends heartbeats.*", leads},
+        {"Your turn: click (\\S+) to crash the leader.*", leads},
+        {"A large square is an AppendEntries: (\\S+) sends.*",
+         [](const Found &m, On s) {
+             return s.flies<AppendEntries>(m.captured(1), {}, [](const AppendEntries &append) {
+                 return !append.entries.empty();
+             });
+         }},
+        {"The ring around a follower is its election timer.*",
+         [](const Found &, On s) { return !s.in(Role::Follower).empty(); }},
+        {"(?:Each row is the log of a server|The bar in a row is commitIndex).*",
+         [](const Found &, On s) { return s.committed > Index{}; }},
+        {"leader_logs\\.db is an SQLite file.*",
+         [](const Found &, On s) { return s.view.history.ledger.rowCount() > 0; }},
+    };
+    return all;
+}
+
+/// A step of a story: the state after it, and the state before.
+struct Step : Facts {
+    const ClusterView &before;
+
+    [[nodiscard]] const ServerView &was(const QString &name) const
+    {
+        return Facts{before, options}.server(name);
+    }
+    [[nodiscard]] static bool has(const ServerView &one, const QString &index, const QString &term)
+    {
+        const Index at{index.toUInt()};
+        return one.log.has(at) && one.log.at(at).term.value == term.toUInt();
+    }
+    [[nodiscard]] bool hasVoted(const QString &voter, const QString &vote, const QString &term) const
+    {
+        return inTerm(term).contains(server(voter).id)
+               && server(voter).status.votedFor == server(vote).id;
+    }
+};
+
+const Claims<const Step &> &storyClaims()
+{
+    using At = const Step &;
+    static const Claims<At> all{
+        {"The rule “.*” is off\\.",
+         [](const Found &, At s) {
+             return std::ranges::any_of(s.options,
+                                        [](const RaftOptions &o) { return !o.broken.empty(); });
+         }},
+        {"(\\S+) starts an election in term (\\d+) and votes for itself\\.",
+         [](const Found &m, At s) { return s.hasVoted(m.captured(1), m.captured(1), m.captured(2)); }},
+        {"(\\S+) votes for (\\S+) in term (\\d+)(?:, although its own log is newer)?\\.",
+         [](const Found &m, At s) { return s.hasVoted(m.captured(1), m.captured(2), m.captured(3)); }},
+        {"(\\S+) becomes leader of term (\\d+)\\. Its voters are ([^:]+): (.+)\\.",
+         [](const Found &m, At s) {
+             return s.is(m.captured(1), Role::Leader, m.captured(2))
+                    && m.captured(4) == countOf(s.named(m.captured(3)), s.server(m.captured(1)).members);
+         }},
+        {"(\\S+) crashes\\. Its (?:vote in )?term (\\d+) is not on its disk\\.",
+         [](const Found &m, At s) {
+             return !s.server(m.captured(1)).up
+                    && s.was(m.captured(1)).status.currentTerm.value == m.captured(2).toUInt();
+         }},
+        {"(\\S+) (?:crashes\\. Its|deletes) entry (\\d+) \\(.*, term (\\d+)\\)(?: is not on its disk)?\\.",
+         [](const Found &m, At s) {
+             return Step::has(s.was(m.captured(1)), m.captured(2), m.captured(3))
+                    && s.was(m.captured(1)).log != s.server(m.captured(1)).log;
+         }},
+        {"(\\S+) restarts in term (\\d+) with what is on its disk\\.",
+         [](const Found &m, At s) {
+             return s.is(m.captured(1), Role::Follower, m.captured(2)) && !s.was(m.captured(1)).up;
+         }},
+        {"(\\S+?)(?:, a leader, appends| stores) entry (\\d+) \\(.*, term (\\d+)\\)\\.",
+         [](const Found &m, At s) {
+             return Step::has(s.server(m.captured(1)), m.captured(2), m.captured(3));
+         }},
+        {"(\\S+?)(?:, leader of term \\d+, commits| takes) entry (\\d+) \\(.*, term (\\d+)\\).*",
+         [](const Found &m, At s) {
+             return Step::has(s.server(m.captured(1)), m.captured(2), m.captured(3))
+                    && s.server(m.captured(1)).status.commitIndex.value >= m.captured(2).toUInt();
+         }},
+        {"(\\S+) takes a snapshot that includes entry (\\d+) .*",
+         [](const Found &m, At s) {
+             return s.server(m.captured(1)).status.snapshotIndex.value >= m.captured(2).toUInt();
+         }},
+        {"\\S+ (?:sends|gets the reply to) \".*", [](const Found &, At) { return true; }},
+    };
+    return all;
+}
+
+/// Calls look with the states of a run; of a long random run with every so many.
+QString firstLieOnStage(const PlayedRun &run, const std::function<QString(On, const Headline &)> &look)
+{
+    constexpr std::uint64_t kMostStates = 150;
+    const Timeline timeline = run.engine.timeline();
+    const std::uint64_t every = run.isLesson ? 1 : timeline.end() / kMostStates + 1;
+    Index committed;
+    QString lie;
+    timeline.forEachView(0, timeline.end(), [&](const Moment &moment, const ClusterView &seen) {
+        for (const ServerView &server : seen.servers)
+            committed = std::max(committed, server.status.commitIndex);
+        if (moment.number % every != 0)
+            return true;
+        const Facts facts{seen, timeline.options(moment.number)};
+        const Headline headline = headlineOf(seen, facts.options);
+        const QString subject = QString::fromStdString(headline.title).section(u' ', 0, 0);
+        lie = look({facts, facts.server(subject), committed, run.isSafe}, headline);
+        if (!lie.isEmpty())
+            lie = QStringLiteral("%1 µs: %2 (%3 %4)")
+                      .arg(QString::number(moment.at.micros), lie,
+                           QString::fromStdString(headline.title),
+                           QString::fromStdString(headline.detail));
+        return lie.isEmpty();
+    });
+    return lie;
+}
+
+} // namespace
+
+/// The words on the stage are true in random runs with all features, and in every state of every lesson.
+class TestTrueStage : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theHeadlineIsTrueAndShort()
+    {
+        forEveryRun(kSeeds, [](const PlayedRun &run) {
+            return firstLieOnStage(run, [](On stage, const Headline &headline) {
+                const QString title = QString::fromStdString(headline.title);
+                const QString detail = QString::fromStdString(headline.detail);
+                if (title.isEmpty() || (title.size() > 50 && !headline.isBroken) || detail.size() > 140)
+                    return QStringLiteral("too long");
+                return headlineClaims().firstLie(title + u' ' + detail, stage);
+            });
+        });
+    }
+
+    void everyHintIsTrue()
+    {
+        std::set<std::string> shown;
+        forEveryRun(kSeeds / 2, [&shown](const PlayedRun &run) {
+            return firstLieOnStage(run, [&shown](On stage, const Headline &) {
+                QString lie;
+                for (const std::string &topic : hintTopics())
+                    if (const std::string words = hintOn(topic, stage.view); !words.empty()) {
+                        shown.insert(topic);
+                        lie += hintClaims().firstLie(QString::fromStdString(words), stage);
+                    }
+                return lie;
+            });
+        });
+        QCOMPARE(shown.size(), hintTopics().size());
+    }
+
+    void theTimelineShowsWhoLeads()
+    {
+        forEveryRun(kSeeds, [](const PlayedRun &run) {
+            const Timeline timeline = run.engine.timeline();
+            Tape tape;
+            tape.takeUp(timeline);
+            std::vector<std::pair<Instant, std::optional<NodeId>>> changes;
+            Term term;
+            timeline.forEachView(0, timeline.end(), [&](const Moment &moment, const ClusterView &view) {
+                const ServerView *leader = view.leader();
+                const auto id = leader != nullptr ? std::optional(leader->id) : std::nullopt;
+                const Term led = leader != nullptr ? leader->status.currentTerm : Term{};
+                if (std::exchange(term, led) != led || changes.empty() || changes.back().second != id)
+                    changes.emplace_back(moment.at, id);
+                return true;
+            });
+            const bool isSame = std::ranges::equal(
+                changes, tape.terms(), [](const auto &change, const Tape::Stretch &drawn) {
+                    return change == std::pair(drawn.from, drawn.leader);
+                });
+            return isSame ? QString() : QStringLiteral("the timeline shows other leaders");
+        });
+    }
+
+    void everyStepOfAStoryIsTrue()
+    {
+        int stories = 0;
+        forEveryRun(kSeeds, [&stories](const PlayedRun &run) {
+            const Timeline timeline = run.engine.timeline();
+            const auto &violations = run.engine.violations();
+            for (std::size_t i = 0; i < std::min<std::size_t>(violations.size(), 2); ++i) {
+                ViolationStory story = storyOf(timeline, violations[i]);
+                if (story.steps.empty() || story.steps.size() > ViolationStory::kMostSteps
+                    || story.steps.back().at != violations[i].at)
+                    return QStringLiteral("no story of %1").arg(i);
+                story.steps.pop_back();
+                stories += story.steps.size() > 1 ? 1 : 0;
+                for (const WhyStep &step : story.steps) {
+                    const ClusterView after = timeline.at(step.moment);
+                    const ClusterView before = timeline.at(step.moment - (step.moment > 0 ? 1 : 0));
+                    if (QString lie = storyClaims().firstLie(
+                            QString::fromStdString(step.text),
+                            Step{{after, timeline.options(step.moment)}, before});
+                        !lie.isEmpty())
+                        return lie;
+                }
+            }
+            return QString();
+        });
+        QVERIFY(stories >= 6);
+    }
+
+    /// Each has words of its own, without the options, braces and units of the language.
+    void actionsAreInTheUsersWords()
+    {
+        const QRegularExpression quoted(QStringLiteral("\".*\""));
+        const QRegularExpression language(QStringLiteral("[={}]|\\d(ms|us)|\\.\\.|\\b[a-z]+[A-Z]"));
+        forEveryRun(kSeeds, [&](const PlayedRun &run) {
+            const auto &recording = run.engine.recording();
+            for (std::size_t i = 0; i < recording.size(); ++i) {
+                QString words = QString::fromStdString(
+                    actionWords(actionText(recording[i].action, run.engine.names())));
+                if (words.remove(quoted).contains(language))
+                    return words;
+            }
+            return QString();
+        });
+    }
+
+private:
+    static constexpr std::uint64_t kSeeds = 40;
+};
+
+QTEST_GUILESS_MAIN(TestTrueStage)
+#include "tst_true_stage.moc"
