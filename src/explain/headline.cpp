@@ -1,6 +1,7 @@
 #include "explain/headline.h"
 
 #include "explain/message_words.h"
+#include "explain/story.h"
 #include "explain/tally.h"
 #include "explain/violation_words.h"
 #include "model/committed.h"
@@ -329,15 +330,19 @@ private:
 } // namespace
 
 Headline headlineOf(const ClusterView &view, const std::vector<RaftOptions> &options,
-                    const std::vector<Violation> &violations)
+                    const std::vector<Violation> &violations, const Timeline *timeline)
 {
     if (view.voters.empty() || view.servers.empty())
         return {};
     const auto fresh = std::find_if(violations.begin(), violations.end(),
                                     [&view](const Violation &one) { return one.at == view.now; });
-    if (fresh != violations.end())
-        return {asSentence(violatedWords(*fresh)), asSentence(violationWords(*fresh)), true};
-    return HeadlineWriter(view, options).write();
+    if (fresh == violations.end())
+        return HeadlineWriter(view, options).write();
+    constexpr std::size_t kLongest = 140; // bytes
+    const std::string fact = asSentence(violationWords(*fresh));
+    const std::string both =
+        followedBy(fact, timeline != nullptr ? storyOf(*timeline, *fresh).summary : std::string());
+    return {asSentence(violatedWords(*fresh)), both.size() <= kLongest ? both : fact, true};
 }
 
 } // namespace flotilla

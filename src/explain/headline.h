@@ -9,6 +9,8 @@
 
 namespace flotilla {
 
+class Timeline;
+
 /// The state of a cluster in plain words, in the user's language: who leads, and what it takes to
 /// make progress. Both texts are plain text, and may contain a user's command.
 struct Headline {
@@ -20,9 +22,10 @@ struct Headline {
 };
 
 /// options: by server; empty if they are not known. violations: of the run. A violation is the
-/// headline only at the time at which it happened.
+/// headline only at the time at which it happened; with a timeline, the detail also sums up its story.
 [[nodiscard]] Headline headlineOf(const ClusterView &view,
                                   const std::vector<RaftOptions> &options = {},
-                                  const std::vector<Violation> &violations = {});
+                                  const std::vector<Violation> &violations = {},
+                                  const Timeline *timeline = nullptr);
 
 } // namespace flotilla

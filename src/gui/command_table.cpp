@@ -41,7 +41,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
     {COMMAND(OpenLink), Menu::File, 1, "Ctrl+V", false, SAYS("Open lin&k…"),
      SAYS("Open the run, scenario or lesson that a link leads to")},
     {COMMAND(PreviousRun), Menu::File, 1, "Ctrl+Backspace", false, SAYS("Back to &your run"),
-     SAYS("Return to the run that was open before this one, as you left it")},
+     SAYS("Return to your last run, as you left it")},
     {COMMAND(SaveRun), Menu::File, 2, "Ctrl+S", false, SAYS("&Save run…"),
      SAYS("Save your actions as a scenario that can be played again, or all events as a trace")},
     {COMMAND(CopyLink), Menu::File, 2, "Ctrl+Shift+L", false, SAYS("Copy &link"),

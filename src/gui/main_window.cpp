@@ -267,7 +267,7 @@ void MainWindow::showSnapshot(const Snapshot &snapshot)
     if (m_opener->state() == RunOpener::State::Skipping)
         return;
     if (snapshot.violations.size() > m_present.violations.size() && !isLessonIn(snapshot))
-        m_side->bringUp(CommandId::ShowSafety); // the clock has stopped for it
+        m_side->bringUp(snapshot.can.repeats ? CommandId::ShowWhy : CommandId::ShowSafety);
     if (snapshot.clientPort != 0 && m_present.clientPort == 0)
         m_messages->tell(MessageBar::Tone::Note,
                          tr("External clients can connect now: flotilla-cli client 127.0.0.1:%1")
@@ -293,8 +293,9 @@ void MainWindow::showSeen(Snapshot snapshot)
     m_ui->canvas->setReadOnly(!snapshot.can.takes(act::Crash{}));
     m_ui->canvas->setNext(nextIn(snapshot), snapshot.playing ? QString() : snapshot.nextEvent);
     m_ui->canvas->setHeadline(
-        snapshot.view ? headlineOf(*snapshot.view, snapshot.options, snapshot.violations)
-                      : Headline{});
+        snapshot.view
+            ? headlineOf(*snapshot.view, snapshot.options, snapshot.violations, &snapshot.timeline)
+            : Headline{});
     if (snapshot.playing || (snapshot.view && snapshot.view->now > Instant{}))
         m_start->hide();
     m_opening->show(snapshot, m_hints->isExplaining());

@@ -144,6 +144,8 @@ void StatusLine::showCheck(const Snapshot &snapshot)
     else if (!report.equal)
         m_check->setText(
             tr("Differs from the reference simulation: %1").arg(report.firstDifference));
+    else if (report.turnsCompared == 0) // also where a branch or a stored run continues
+        m_check->setText(tr("New events are checked"));
     else
         m_check->setText(
             report.turnsCompared == 1

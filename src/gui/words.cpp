@@ -2,6 +2,7 @@
 
 #include "core/key_value.h"
 #include "explain/action_words.h"
+#include "model/command_label.h"
 #include "text/plain_text.h"
 
 #include <QCoreApplication>
@@ -31,7 +32,7 @@ QString entriesWords(const std::vector<Entry> &entries)
     if (entries.empty())
         return Phrases::tr("no entries: a heartbeat");
     const Entry &first = entries.front();
-    const QString value = first.command ? u'“' + text(first.value()) + u'”' : Phrases::tr("no-op");
+    const QString value = first.command ? u'“' + text(commandLabel(first.value())) + u'”' : Phrases::tr("no-op");
     return entries.size() == 1
                ? Phrases::tr("1 entry: %1 of term %2").arg(value).arg(first.term.value)
                : Phrases::tr("%n entries, the first %1 of term %2", nullptr,
@@ -122,7 +123,7 @@ QString bodyWords(const ClusterView &view, const Message &message)
             },
             [](const ClientRequest &m) {
                 return Phrases::tr("asks for “%1”")
-                    .arg(m.command ? text(m.command->text) : QString());
+                    .arg(m.command ? text(commandLabel(m.command->text)) : QString());
             },
             [&](const ClientReply &m) { return replyWords(view, message, m); },
         },
@@ -177,7 +178,9 @@ QString nameOf(const ClusterView &view, NodeId id)
 QString roleWords(const ServerView &server)
 {
     if (!server.up)
-        return server.isPolled ? Phrases::tr("no reply") : Phrases::tr("crashed");
+        return server.isPolled ? Phrases::tr("no reply")
+               : server.voter  ? Phrases::tr("crashed")
+                               : Phrases::tr("stopped");
     if (server.paused)
         return Phrases::tr("paused");
     switch (server.status.role) {
@@ -254,7 +257,7 @@ QString inspectClient(const ClusterView &view, const ClientView &client)
         return Phrases::tr("Client %1 has sent no command yet. It would ask %2")
             .arg(name, nameOf(view, client.status.server));
     return client.status.open ? Phrases::tr("Client %1 waits for “%2”: %3")
-                                    .arg(name, text(client.command), outcome)
+                                    .arg(name, text(commandLabel(client.command)), outcome)
                               : Phrases::tr("Client %1: %2").arg(name, outcome);
 }
 

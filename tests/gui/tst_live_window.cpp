@@ -101,7 +101,7 @@ private Q_SLOTS:
         m_window->findChild<QAction *>(QStringLiteral("ShowDisk"))->trigger();
         const auto *model = m_window->findChild<QTableView *>(QStringLiteral("diskView"))->model();
         QTRY_VERIFY_WITH_TIMEOUT(model->rowCount() >= 2, 20'000);
-        QCOMPARE(model->index(0, 2).data().toString(), QStringLiteral("x=3"));
+        QCOMPARE(model->index(0, 2).data().toString(), QStringLiteral("put x 3"));
     }
 
     /// Closing must neither hang nor crash, whatever goes on.

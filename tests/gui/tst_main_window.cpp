@@ -273,7 +273,7 @@ private Q_SLOTS:
         QCOMPARE(m_actions.size(), std::size_t{1});
         const auto *submit = std::get_if<act::Submit>(&m_actions.front());
         QVERIFY(submit);
-        QCOMPARE(submit->text, std::string("x=3"));
+        QCOMPARE(submit->text, std::string("put x 3"));
         QCOMPARE(submit->client, Names::clientId(0));
         QCOMPARE(submit->at, std::optional(NodeId{2}));
         QVERIFY(edit->text().isEmpty());
@@ -489,9 +489,9 @@ private Q_SLOTS:
     {
         QVERIFY(!action("UndoAct")->isEnabled());
         Snapshot snapshot = threeServers();
-        snapshot.lastAct = QStringLiteral("submit C1 a&b");
+        snapshot.lastAct = QStringLiteral("submit C1 \"a&b\"");
         m_window->showSnapshot(snapshot);
-        QCOMPARE(action("UndoAct")->text(), QStringLiteral("&Undo: submit C1 a&&b"));
+        QCOMPARE(action("UndoAct")->text(), QStringLiteral("&Undo: let C1 send \"a&&b\""));
         QSignalSpy undone(m_window.get(), &MainWindow::undoRequested);
         action("UndoAct")->trigger();
         QCOMPARE(undone.size(), 1);

@@ -122,7 +122,10 @@ private Q_SLOTS:
         Q_EMIT m_window->speedRequested(std::numeric_limits<double>::infinity());
         m_window->commands()[CommandId::PlayPause]->trigger();
         auto *list = m_window->findChild<QListView *>(QStringLiteral("safetyView"));
-        QTRY_VERIFY_WITH_TIMEOUT(list->isVisible(), 20'000);  // it comes to the front by itself
+        const auto *story = m_window->findChild<QLabel *>(QStringLiteral("whyTitle"));
+        QTRY_VERIFY_WITH_TIMEOUT(story->isVisible(), 20'000); // it comes to the front by itself
+        QCOMPARE(story->text(), QStringLiteral("Election Safety is violated. Why?"));
+        m_window->commands()[CommandId::ShowSafety]->trigger();
         const QModelIndex first = list->model()->index(0, 0); // what fell stands on top
         QTRY_VERIFY(said(first).startsWith(QStringLiteral("Election Safety, violated")));
         QVERIFY2(said(first).endsWith(QStringLiteral("S3 and S2 both lead term 1")),
@@ -165,7 +168,9 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!cursor.isPast(), 20'000);
         const Instant end = canvas->view()->now;
         const auto *list = m_window->findChild<QListView *>(QStringLiteral("safetyView"));
-        QVERIFY(list->isVisible());
+        const auto *story = m_window->findChild<QLabel *>(QStringLiteral("whyTitle"));
+        QTRY_VERIFY(story->isVisible() && story->text().startsWith(u"Election Safety is violated"));
+        m_window->commands()[CommandId::ShowSafety]->trigger();
         QVERIFY(said(list->model()->index(0, 0))
                     .startsWith(QStringLiteral("Election Safety, violated")));
         bar->findChild<QPushButton *>(QStringLiteral("againButton"))->click();

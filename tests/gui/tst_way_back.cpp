@@ -74,10 +74,38 @@ private Q_SLOTS:
                  qPrintable(said()));
         QCOMPARE(search->text(), QString());
         // Twice by accident: the way back is still that to the run in which something happened.
-        m_window->findChild<QAction *>(QStringLiteral("RemoveServer"))->trigger();
+        m_window->opener().openPlain(3, 1);
         QTRY_VERIFY_WITH_TIMEOUT(isThere(), 20'000);
         press();
         QTRY_VERIFY_WITH_TIMEOUT(isThere() && *view() == *before, 20'000);
+    }
+
+    void leadsToTheOwnRunPastLessons()
+    {
+        const auto own = playAWhile();
+        for (const std::size_t lesson : {0U, 4U}) {
+            m_window->opener().openScenario(shelfLessons().at(lesson).file);
+            QTRY_VERIFY_WITH_TIMEOUT(isThere() && view()->now == Instant{}, 20'000);
+            if (lesson == 0)
+                playAWhile(Duration{1});
+        }
+        m_window->commands()[CommandId::PreviousRun]->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(isThere() && *view() == *own, 20'000);
+    }
+
+    /// The run goes on, and the new server joins when a leader has been elected.
+    void addsAServerWithoutALeader()
+    {
+        playAWhile();
+        m_window->commands()[CommandId::CrashLeader]->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(!view()->leader(), 20'000);
+        const Instant crashed = view()->now;
+        QVERIFY(!m_window->commands()[CommandId::RemoveServer]->isEnabled());
+        m_window->commands()[CommandId::AddServer]->trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(view()->servers.size(), std::size_t{6}, 20'000);
+        QCOMPARE(view()->now, crashed);
+        Q_EMIT m_window->playRequested();
+        QTRY_VERIFY_WITH_TIMEOUT(view()->members.voters.size() == 6, 20'000);
     }
 
     /// With the page that was read, and what its reader did.
@@ -88,7 +116,7 @@ private Q_SLOTS:
                                  20'000);
         const QString title = m_window->windowTitle();
         const auto before = playAWhile(Duration{1}); // a page stops the time
-        m_window->findChild<QAction *>(QStringLiteral("AddServer"))->trigger();
+        m_window->opener().openPlain(3, 1);
         QTRY_VERIFY_WITH_TIMEOUT(isThere() && view()->now == Instant{}, 20'000);
         QVERIFY2(said().contains(QStringLiteral("lesson is kept")), qPrintable(said()));
         press();

@@ -60,9 +60,46 @@ private Q_SLOTS:
         m_selection->choose(S2);
         m_selection->takeUp(EntryHit{S2, Index{3}});
         m_selection->ask();
-        QCOMPARE(title(), QStringLiteral("Why is entry 3 committed on S2?"));
+        QCOMPARE(title(), QStringLiteral("Why is entry 3 of S2 committed?"));
         QVERIFY(row(0).startsWith(QStringLiteral("S2 committed entry")));
         QVERIFY(list()->model()->rowCount() > 4);
+    }
+
+    /// No server knows of the commit any more, but it has happened.
+    void tellsOfACommitAfterAllHaveCrashed()
+    {
+        for (const NodeId id : {S1, S2, S3, S4, S5})
+            perform(*m_run, act::Crash{id});
+        Snapshot snapshot = snapshotOf(*m_run);
+        snapshot.view = std::make_shared<ClusterView>(snapshot.timeline.at(m_run->now()));
+        m_panel->showSnapshot(snapshot);
+        m_selection->takeUp(EntryHit{S3, Index{2}});
+        m_selection->ask();
+        QCOMPARE(title(), QStringLiteral("Why is entry 2 of S3 committed?"));
+        QVERIFY2(row(0).startsWith(QStringLiteral("It is committed, but S3")), qPrintable(row(0)));
+        QVERIFY2(row(1).startsWith(QStringLiteral("S1 committed entry 2")), qPrintable(row(1)));
+    }
+
+    void tellsANewViolationAsAStoryWhoseStepsAreAClickAway()
+    {
+        Recorded run(clusterOf(3));
+        OptionsChange change;
+        change.rulesOff.insert(Rule::OneVote);
+        perform(run, act::Set{{}, change});
+        perform(run, act::Timeout{S1});
+        perform(run, act::Timeout{S2});
+        runFor(run, Duration::millis(100));
+        Snapshot snapshot = snapshotOf(run);
+        snapshot.violations = run.violations();
+        m_panel->showSnapshot(snapshot);
+        QCOMPARE(title(), QStringLiteral("Election Safety is violated. Why?"));
+        QVERIFY2(row(0).contains(QStringLiteral(", and then votes for S")), qPrintable(row(0)));
+        QVERIFY2(row(1).startsWith(QStringLiteral("The rule “One vote per term” is off.")),
+                 qPrintable(row(1)));
+        QSignalSpy looks(m_panel.get(), &Panel::lookRequested);
+        Q_EMIT list()->clicked(list()->model()->index(2, 0));
+        QCOMPARE(looks.size(), 1);
+        QVERIFY(looks[0][0].value<Instant>() < run.violations().front().at);
     }
 
     void doesNotExplainWhatAClientNeverAsked()
@@ -139,7 +176,7 @@ private Q_SLOTS:
         QVERIFY(pressed >= 1 && pressed < 5);
         runFor(*m_run, Duration::millis(300));
         m_panel->showSnapshot(snapshotOf(*m_run));
-        QCOMPARE(title(), QStringLiteral("Why is entry 4 committed on S2?"));
+        QCOMPARE(title(), QStringLiteral("Why is entry 4 of S2 committed?"));
     }
 
     /// The past stays as it is.
@@ -167,7 +204,7 @@ private Q_SLOTS:
         const Moment moment = timeline.moment(*commit);
         m_selection->takeUp(EventHit{moment.who, moment.at, moment.seq});
         m_selection->ask();
-        QVERIFY(title().startsWith(QStringLiteral("Why is entry 1 committed on S1?")));
+        QVERIFY(title().startsWith(QStringLiteral("Why is entry 1 of S1 committed?")));
         // Another thing that is pointed at comes first.
         m_selection->point(S4);
         m_selection->ask();

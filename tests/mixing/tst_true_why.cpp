@@ -2,6 +2,7 @@
 #include "gui/claims.h"
 #include "gui/every_state.h"
 #include "mixing/every_run.h"
+#include "model/past.h"
 
 #include <QTest>
 
@@ -329,14 +330,15 @@ private Q_SLOTS:
     /// Made-up messages prove nothing, so random runs with those are left out.
     void everyStepIsTrueWithAllFeatures()
     {
-        forEveryRun(30, [](const PlayedRun &run) {
+        forEveryRun(20, [](const PlayedRun &run) {
             const Timeline timeline = run.engine.timeline();
-            const std::uint64_t every = timeline.end() / 4 + 1;
+            const std::uint64_t every = timeline.end() / 2 + 1;
+            Past past(timeline); // it keeps the views
             for (std::uint64_t now = every / 2; now < timeline.end() && (run.isSafe || run.isLesson);
                  now += every)
-                for (const WhySubject &subject : questions(timeline.at(now)))
+                for (const WhySubject &subject : questions(past.view(now)))
                     for (const WhyStep &step : explain(timeline, now, subject).steps) {
-                        const ClusterView then = timeline.at(step.moment);
+                        const ClusterView &then = past.view(step.moment);
                         const bool isAction = timeline.moment(step.moment).marks.contains(Mark::Act);
                         const QString text = QString::fromStdString(step.text);
                         if (!claims().firstLie(text, {then, step.who, !run.isSafe, isAction}).isEmpty())

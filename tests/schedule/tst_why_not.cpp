@@ -214,7 +214,7 @@ void TestWhyNot::saysWhoIsMissing()
     perform(engine, act::Propose{S1, "x"});
     runFor(engine, Duration::millis(100));
     const WhyNot told = whyNot(engine.view(), engine.names(), why::Uncommitted{S1, Index{2}});
-    QVERIFY(says(told, "Entry 2 is on 2 of 5 servers; a majority needs 3"));
+    QVERIFY(says(told, "Entry 2 is on 2 of 5 servers; it needs 3"));
     QVERIFY(says(told, "S2 is down"));
     QVERIFY(says(told, "S3 is paused"));
     QVERIFY(says(told, "The link between S1 and S4 is cut"));

@@ -2,6 +2,7 @@
 
 #include "gui/canvas/canvas_accessible.h"
 #include "gui/canvas/cluster_canvas.h"
+#include "model/committed.h"
 
 #include <algorithm>
 #include <chrono>
@@ -19,14 +20,6 @@ void send(QAccessibleInterface *about, QAccessible::Event what)
         return;
     QAccessibleEvent event(about, what);
     QAccessible::updateAccessibility(&event);
-}
-
-Index committedIn(const ClusterView &view)
-{
-    Index last;
-    for (const ServerView &server : view.servers)
-        last = std::max(last, server.status.commitIndex);
-    return last;
 }
 
 } // namespace
@@ -90,7 +83,11 @@ QStringList CanvasAnnouncer::news(const ClusterView &before, const ClusterView &
         const ServerView *was = before.server(server.id);
         const QString name = QString::fromStdString(server.name);
         if (was && was->up != server.up)
-            words << (server.up ? tr("%1 restarted") : tr("%1 crashed")).arg(name);
+            words << (server.isPolled ? (server.up ? tr("%1 replies again") : tr("%1 does not reply"))
+                      : server.up     ? tr("%1 restarted")
+                      : server.voter  ? tr("%1 crashed")
+                                      : tr("%1 stopped"))
+                         .arg(name);
         else if (was && was->paused != server.paused)
             words << (server.paused ? tr("%1 paused") : tr("%1 resumed")).arg(name);
     }
@@ -103,8 +100,8 @@ QStringList CanvasAnnouncer::news(const ClusterView &before, const ClusterView &
                      .arg(leads->status.currentTerm.value);
     else if (led && !leads)
         words << tr("there is no leader");
-    if (committedIn(before) < committedIn(now))
-        words << tr("committed up to %1").arg(committedIn(now).value);
+    if (lastCommitted(before) < lastCommitted(now))
+        words << tr("committed up to %1").arg(lastCommitted(now).value);
     return words;
 }
 

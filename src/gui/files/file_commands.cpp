@@ -142,6 +142,7 @@ void FileCommands::showSnapshot(const Snapshot &snapshot)
           CommandId::ExportFilm, CommandId::Print, CommandId::CompareWithFile})
         (*m_commands)[command]->setEnabled(snapshot.view != nullptr);
     (*m_commands)[CommandId::PreviousRun]->setEnabled(m_opener->canGoBack());
+    (*m_commands)[CommandId::PreviousRun]->setText(m_opener->wayBack());
     m_servers = snapshot.view ? snapshot.view->servers.size() : 0;
     m_timeline = snapshot.timeline;
     m_speed = snapshot.speed;

@@ -152,6 +152,11 @@ bool RunOpener::keep()
     return true;
 }
 
+QString RunOpener::wayBack() const
+{
+    return m_previous && !m_previous->isOwn ? m_previous->wayBack : tr("Back to &your run");
+}
+
 void RunOpener::goBack()
 {
     if (auto previous = std::exchange(m_previous, std::nullopt)) // the current run takes its place

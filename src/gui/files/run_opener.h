@@ -66,8 +66,10 @@ public:
     }
     bool openLink(const QString &link) { return open(loadLink(link)); }
     void openPast(const PastRun &run) { open(loadPast(run)); }
-    /// Returns to the run that was open before this one.
+    /// Returns to the run that is kept.
     void goBack();
+    /// Returns the words for that: "Back to your run", "Back to the lesson".
+    [[nodiscard]] QString wayBack() const;
     [[nodiscard]] bool canGoBack() const { return m_previous.has_value(); }
 
     [[nodiscard]] State state() const { return m_state; }

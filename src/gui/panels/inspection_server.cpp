@@ -1,3 +1,4 @@
+#include "explain/tally.h"
 #include "gui/panels/inspection.h"
 #include "gui/words.h"
 #include "text/plain_text.h"
@@ -51,7 +52,7 @@ QString kindOf(const ServerView &server)
     if (!server.up)
         return roleWords(server);
     QString kind = ServerPhrases::tr("follower in term %1").arg(term);
-    if (!server.voter)
+    if (!server.voter && server.status.role == Role::Follower)
         kind = ServerPhrases::tr("not a voter, in term %1").arg(term);
     else if (server.status.role == Role::Leader)
         kind = ServerPhrases::tr("leader of term %1").arg(term);
@@ -91,14 +92,20 @@ void tellLeader(InspectionMaker &maker, const ClusterView &view, const Status &s
     });
 }
 
-void tellCandidate(InspectionMaker &maker, const ClusterView &view, const Status &status)
+void tellCandidate(InspectionMaker &maker, const Snapshot &snapshot, const ServerView &server)
 {
+    const ClusterView &view = *snapshot.view;
+    const NodeSet votes = server.status.votesGranted;
+    const bool hasOptions = server.id.value < snapshot.options.size();
     maker.heading(ServerPhrases::tr("Candidate's votes"));
-    maker.line(ServerPhrases::tr("votes received from"), namesIn(view, status.votesGranted));
-    maker.line(ServerPhrases::tr("votes"), ServerPhrases::tr("%1 of %2, %3 needed")
-                                               .arg(status.votesGranted.size())
-                                               .arg(view.voters.size())
-                                               .arg(view.voters.size() / 2 + 1));
+    maker.line(ServerPhrases::tr("votes received from"), namesIn(view, votes));
+    for (const Tally &tally :
+         talliesOf(membersFor(view, server), votes,
+                   hasOptions ? snapshot.options[server.id.value].broken : RuleSet{}))
+        maker.line(ServerPhrases::tr("votes"),
+                   ServerPhrases::tr("%1, %2 needed")
+                       .arg(QString::fromStdString(talliesWords({tally})))
+                       .arg(tally.needs));
 }
 
 /// What its state machine remembers, so that a command sent twice is applied once: of each client the
@@ -184,7 +191,7 @@ Inspection inspectionOf(const Snapshot &snapshot, const ServerView &server)
     if (server.status.role == Role::Leader)
         tellLeader(maker, view, server.status);
     if (seeksVotes(server.status.role))
-        tellCandidate(maker, view, server.status);
+        tellCandidate(maker, snapshot, server);
     maker.heading(ServerPhrases::tr("Leader"));
     maker.line(ServerPhrases::tr("known leader"), server.status.role == Role::Leader
                                                       ? ServerPhrases::tr("itself")
