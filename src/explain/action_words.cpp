@@ -172,12 +172,12 @@ std::string matchNoun(const ActionLine &line)
     if (const std::string ids = line.option("id"); !ids.empty())
         return phrase("Action", "message %1").arg(spacedList(ids));
     const std::string types = spacedList(line.option("type"));
-    std::string noun = types.empty() ? phrase("Action", "messages")
-                                     : phrase("Action", "%1 messages").arg(types);
+    std::string noun =
+        types.empty() ? phrase("Action", "messages") : phrase("Action", "%1 messages").arg(types);
     if (const std::string from = line.option("from"); !from.empty())
         noun = phrase("Action", "%1 from %2").arg(noun, spacedList(from));
     if (const std::string to = line.option("to"); !to.empty())
-        noun = phrase("Action", "%1 to %2").arg(noun, spacedList(to));
+        noun = phrase("Action", "%1 addressed to %2").arg(noun, spacedList(to));
     return noun;
 }
 
@@ -251,9 +251,9 @@ std::string memberWords(const ActionLine &line)
         return line.word(0) == "all" ? phrase("Action", "restart all crashed servers")
                                      : phrase("Action", "restart %1").arg(listWords(line.words));
     if (line.verb == "set")
-        return line.words.empty() ? settingsWords(line)
-                                  : phrase("Action", "%1 on %2")
-                                        .arg(settingsWords(line), listWords(line.words));
+        return line.words.empty()
+                   ? settingsWords(line)
+                   : phrase("Action", "%1 on %2").arg(settingsWords(line), listWords(line.words));
     return {};
 }
 
@@ -270,7 +270,8 @@ std::string commandActionWords(const ActionLine &line, std::string_view whole)
         whole.remove_prefix(std::min(whole.size(), line.verb.size() + line.word(0).size() + 2));
         command = whole.substr(0, line.option("at").empty() ? whole.size() : whole.rfind(" at="));
     }
-    return phrase("Action", "let %1 send %2").arg(line.word(0), commandWords(commandLabel(command)));
+    return phrase("Action", "let %1 send %2")
+        .arg(line.word(0), commandWords(commandLabel(command)));
 }
 
 std::string serverActionWords(const ActionLine &line)

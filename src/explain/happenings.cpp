@@ -61,7 +61,8 @@ private:
             return;
         if (hasChanged && now.votedFor == is.id) {
             add(Kind::Stands, view, is, now.currentTerm);
-        } else if (const ServerView *candidate = now.votedFor ? view.server(*now.votedFor) : nullptr;
+        } else if (const ServerView *candidate =
+                       now.votedFor ? view.server(*now.votedFor) : nullptr;
                    hasChanged && candidate != nullptr) {
             Happening &vote = add(Kind::Votes, view, is, now.currentTerm);
             vote.other = candidate->id;
@@ -90,7 +91,8 @@ private:
         return votes;
     }
 
-    void compareEntry(const ClusterView &view, const ServerView &was, const ServerView &is, Index at)
+    void compareEntry(const ClusterView &view, const ServerView &was, const ServerView &is,
+                      Index at)
     {
         const auto addOf = [&](Kind kind, const Log &log) -> Happening & {
             Happening &happening = add(kind, view, is, is.status.currentTerm);

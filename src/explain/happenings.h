@@ -10,18 +10,18 @@ namespace flotilla {
 /// One change of one server that can be a part of a violation's story.
 struct Happening {
     enum class Kind {
-        Stands,    ///< starts an election in `term`
-        Votes,     ///< for `other` in `term`; isOdd: its own log is newer
-        Leads,     ///< `term`, with the votes of `servers`
-        Forgets,   ///< crashes, and loses its vote in `term`; isOdd: the term too
-        Loses,     ///< crashes, and loses the entry
-        Restarts,  ///< after Forgets or Loses
-        Appends,   ///< the entry, as a leader
-        Stores,    ///< the entry, as a follower
-        Deletes,   ///< the entry
-        Commits,   ///< the entry, as a leader; `servers` have it
-        Believes,  ///< that the entry is committed, as a follower
-        Compacts,  ///< takes a snapshot that includes the entry
+        Stands,   ///< starts an election in `term`
+        Votes,    ///< for `other` in `term`; isOdd: its own log is newer
+        Leads,    ///< `term`, with the votes of `servers`
+        Forgets,  ///< crashes, and loses its vote in `term`; isOdd: the term too
+        Loses,    ///< crashes, and loses the entry
+        Restarts, ///< after Forgets or Loses
+        Appends,  ///< the entry, as a leader
+        Stores,   ///< the entry, as a follower
+        Deletes,  ///< the entry
+        Commits,  ///< the entry, as a leader; `servers` have it
+        Believes, ///< that the entry is committed, as a follower
+        Compacts, ///< takes a snapshot that includes the entry
     };
 
     Kind kind = Kind::Stands;

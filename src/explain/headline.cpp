@@ -25,7 +25,8 @@ public:
     HeadlineWriter(const ClusterView &view, const std::vector<RaftOptions> &options)
         : m_view(view), m_options(options), m_leader(view.leader()),
           m_running(where([](const ServerView &s) { return s.up && !s.paused; })),
-          m_leaders(where([](const ServerView &s) { return s.up && s.status.role == Role::Leader; }))
+          m_leaders(
+              where([](const ServerView &s) { return s.up && s.status.role == Role::Leader; }))
     {
     }
 
@@ -34,7 +35,8 @@ public:
         if (const auto rivals = leadersOfOneTerm())
             return *rivals;
         if (m_view.servers.front().isPolled)
-            return {m_leader ? leadsWords() : phrase("Headline", "No member reports that it leads."),
+            return {m_leader ? leadsWords()
+                             : phrase("Headline", "No member reports that it leads."),
                     phrase("Headline", "%1 of %2 members reply to status requests.")
                         .arg(numeral((m_running & m_view.voters).size()),
                              numeral(m_view.voters.size()))};
@@ -180,12 +182,13 @@ private:
     {
         const bool areTooFew = !isEnough(server, m_running);
         const std::vector<Tally> some = count(server, areTooFew ? m_running : reachedBy(server));
-        return followedBy((areTooFew ? phrase("Headline", "Only %1 are running.")
-                                     : phrase("Headline", "It can reach only %1."))
-                              .arg(serversWords(some)),
-                          some.size() > 1 ? phrase("Headline", "A decision needs both majorities.")
-                                          : phrase("Headline", "A decision needs %1.")
-                                                .arg(numeral(some.front().needs)));
+        return followedBy(
+            (areTooFew ? phrase("Headline", "Only %1 are running.")
+                       : phrase("Headline", "It can reach only %1."))
+                .arg(serversWords(some)),
+            some.size() > 1
+                ? phrase("Headline", "A decision needs both majorities.")
+                : phrase("Headline", "A decision needs %1.").arg(numeral(some.front().needs)));
     }
 
     [[nodiscard]] Headline leadership() const
@@ -197,8 +200,9 @@ private:
                     phrase("Headline", "It sends no heartbeats and handles no messages until it is "
                                        "resumed.")};
         if (!isEnough(leader, reachedBy(leader)))
-            return {phrase("Headline", "%1 leads term %2 without a majority.").arg(leader.name, term),
-                    shortageOf(leader)};
+            return {
+                phrase("Headline", "%1 leads term %2 without a majority.").arg(leader.name, term),
+                shortageOf(leader)};
         auto [fact, outlook] = progress();
         NodeSet stale = m_leaders;
         stale.erase(leader.id);
@@ -243,16 +247,18 @@ private:
     {
         const ServerView &leader = *m_leader;
         const Entry &entry = leader.log.at(at);
-        const std::vector<Tally> copies = count(leader, where([&](const ServerView &server) {
-                                                    return server.log.mayHold(at, leader.log.hashAt(at));
-                                                }));
+        const std::vector<Tally> copies =
+            count(leader, where([&](const ServerView &server) {
+                      return server.log.mayHold(at, leader.log.hashAt(at));
+                  }));
         const std::string fact = phrase("Headline", "Entry %1, %2, is on %3.")
                                      .arg(numeral(at), entryNoun(entry), serversWords(copies));
         const std::size_t missing = weakestOf(copies).missing();
         if (entry.term != leader.status.currentTerm
             && !optionsOf(leader).broken.contains(Rule::CurrentTermCommit))
-            return {fact, phrase("Headline", "It is from term %1, so it waits for an entry of term %2.")
-                              .arg(numeral(entry.term), numeral(leader.status.currentTerm))};
+            return {fact,
+                    phrase("Headline", "It is from term %1, so it waits for an entry of term %2.")
+                        .arg(numeral(entry.term), numeral(leader.status.currentTerm))};
         if (missing == 0)
             return {fact, phrase("Headline", "%1 can commit it once they have confirmed it.")
                               .arg(leader.name)};
@@ -294,9 +300,10 @@ private:
         const std::string title = phrase("Headline", "There is no leader.");
         if (m_running.empty())
             return {title, phrase("Headline", "No server is running.")};
-        const NodeSet voting = m_running & where([this](const ServerView &server) {
-                                   return membersFor(m_view, server).allVoters().contains(server.id);
-                               });
+        const NodeSet voting =
+            m_running & where([this](const ServerView &server) {
+                return membersFor(m_view, server).allVoters().contains(server.id);
+            });
         const NodeSet electable =
             voting & where([this](const ServerView &s) { return isEnough(s, m_running); });
         if (electable.empty())
@@ -315,9 +322,9 @@ private:
         if (first == nullptr) // the timers of other programs are not known
             return {title, phrase("Headline", "The first server whose election timer expires asks "
                                               "for votes.")};
-        return {title,
-                phrase("Headline", "The election timer of %1 expires first. Then %1 asks for votes.")
-                    .arg(first->name)};
+        return {title, phrase("Headline",
+                              "The election timer of %1 expires first. Then %1 asks for votes.")
+                           .arg(first->name)};
     }
 
     const ClusterView &m_view;

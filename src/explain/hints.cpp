@@ -64,7 +64,9 @@ constexpr std::array kHintTopics{
               [](HintView view) {
                   return hintAtServer(
                       view,
-                      [](const ServerView &s) { return s.up && s.status.role == Role::PreCandidate; },
+                      [](const ServerView &s) {
+                          return s.up && s.status.role == Role::PreCandidate;
+                      },
                       phrase("Hint", "Pre-vote: %1 raises its term only if a majority would vote "
                                      "for it."));
               }},
@@ -124,8 +126,9 @@ constexpr std::array kHintTopics{
     HintTopic{"crown", nullptr, true,
               [](HintView view) {
                   return hintAtLeader(view, kAnyOne,
-                                      phrase("Hint", "%1 is filled and has a crown: it is a leader. "
-                                                     "Its colour is its term."));
+                                      phrase("Hint",
+                                             "%1 is filled and has a crown: it is a leader. "
+                                             "Its colour is its term."));
               }},
     HintTopic{"newEntry", "crown", true,
               [](HintView view) {
@@ -157,7 +160,8 @@ constexpr std::array kHintTopics{
     HintTopic{"heartbeat", "committedEntry", true,
               [](HintView view) {
                   return hintAtLeader(
-                      view, [](const ServerView &s) { return !s.paused && !s.status.peers.empty(); },
+                      view,
+                      [](const ServerView &s) { return !s.paused && !s.status.peers.empty(); },
                       phrase("Hint", "%1 sends heartbeats, the small squares, so that no election "
                                      "timer expires."));
               }},

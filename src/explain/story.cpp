@@ -36,7 +36,9 @@ StoryFocus focusOf(const Violation &violation, const Names &names)
         std::from_chars(digits.data(), digits.data() + digits.size(), value);
         return value;
     };
-    const auto server = [&](std::size_t place) { return names.find(text(place)).value_or(NodeId{}); };
+    const auto server = [&](std::size_t place) {
+        return names.find(text(place)).value_or(NodeId{});
+    };
     using enum ViolationKind;
     switch (violation.kind) {
     case TwoLeaders:
@@ -135,10 +137,10 @@ public:
                               story.steps.end() - static_cast<std::ptrdiff_t>(room));
         story.steps.insert(story.steps.begin(), rules.begin(), rules.end());
         sortSteps(story.steps);
-        story.steps.push_back(stepAt(m_last, m_focus.server,
-                                     asSentence(phrase("Words", "%1: %2")
-                                                    .arg(violatedWords(m_violation),
-                                                         violationWords(m_violation)))));
+        story.steps.push_back(
+            stepAt(m_last, m_focus.server,
+                   asSentence(phrase("Words", "%1: %2")
+                                  .arg(violatedWords(m_violation), violationWords(m_violation)))));
         return story;
     }
 
@@ -208,11 +210,13 @@ private:
         case Kind::Restarts: {
             const auto last = std::find_if(told.rbegin(), told.rend(),
                                            [&](const Happening &h) { return h.who == one.who; });
-            return last != told.rend() && (last->kind == Kind::Forgets || last->kind == Kind::Loses);
+            return last != told.rend()
+                   && (last->kind == Kind::Forgets || last->kind == Kind::Loses);
         }
         case Kind::Deletes:
             return one.who == culprit || isTold(wasCommitted)
-                   || (m_violation.kind == ViolationKind::LeaderLacksEntries && isLaterCommitted(one));
+                   || (m_violation.kind == ViolationKind::LeaderLacksEntries
+                       && isLaterCommitted(one));
         case Kind::Stores:
         case Kind::Believes:
         case Kind::Compacts:
@@ -263,13 +267,15 @@ private:
             return phrase("Story", "%1 becomes leader of term %2. Its voters are %3: %4.")
                 .arg(who, term, namesOf(one.servers), count);
         case Kind::Forgets:
-            return (one.isOdd ? phrase("Story", "%1 crashes. Its term %2 is not on its disk.")
-                              : phrase("Story", "%1 crashes. Its vote in term %2 is not on its disk."))
+            return (one.isOdd
+                        ? phrase("Story", "%1 crashes. Its term %2 is not on its disk.")
+                        : phrase("Story", "%1 crashes. Its vote in term %2 is not on its disk."))
                 .arg(who, term);
         case Kind::Loses:
             return phrase("Story", "%1 crashes. Its %2 is not on its disk.").arg(who, entry);
         case Kind::Restarts:
-            return phrase("Story", "%1 restarts in term %2 with what is on its disk.").arg(who, term);
+            return phrase("Story", "%1 restarts in term %2 with what is on its disk.")
+                .arg(who, term);
         case Kind::Appends:
             return phrase("Story", "%1, a leader, appends %2.").arg(who, entry);
         case Kind::Stores:
@@ -332,7 +338,8 @@ private:
         std::erase_if(told, [culprit](const Happening &one) { return one.who != culprit; });
         std::vector<std::string> clauses;
         for (std::size_t i = 0; i < told.size(); ++i)
-            if (std::string clause = clauseOf(told[i], i + 1 < told.size() ? &told[i + 1] : nullptr);
+            if (std::string clause =
+                    clauseOf(told[i], i + 1 < told.size() ? &told[i + 1] : nullptr);
                 !clause.empty())
                 clauses.push_back(std::move(clause));
         if (clauses.size() < 2 || clauses.size() > kMostClauses)
@@ -349,7 +356,8 @@ private:
     {
         const Timeline &timeline = m_past.timeline();
         const auto add = [&](Instant at, NodeId client, std::string text) {
-            steps.push_back(stepAt(std::min(timeline.lastUpTo(at), m_last), client, std::move(text)));
+            steps.push_back(
+                stepAt(std::min(timeline.lastUpTo(at), m_last), client, std::move(text)));
         };
         for (const CalledSpan &call : m_violation.calls) {
             const std::string command = commandWords(commandLabel(call.command));

@@ -198,14 +198,43 @@ std::string violationWords(const Violation &violation)
     return shown ? withArguments(*shown, violation.arguments) : violationSentence(violation);
 }
 
+std::string propertyTitle(const std::string &property)
+{
+    const std::vector<std::pair<std::string_view, Phrase>> titles{
+        {"Election Safety", phrase("SafetyWords", "Election Safety")},
+        {"Leader Append-Only", phrase("SafetyWords", "Leader Append-Only")},
+        {"Log Matching", phrase("SafetyWords", "Log Matching")},
+        {"Leader Completeness", phrase("SafetyWords", "Leader Completeness")},
+        {"State Machine Safety", phrase("SafetyWords", "State Machine Safety")},
+        {"One Vote", phrase("SafetyWords", "One vote")},
+        {"Saved Before Sent", phrase("SafetyWords", "Saved before sent")},
+        {"Commit on Majority", phrase("SafetyWords", "Commit on a majority")},
+        {"Commit of Own Term", phrase("SafetyWords", "Commit of its own term")},
+        {"Monotonic Term", phrase("SafetyWords", "Terms never decrease")},
+        {"Monotonic Commit", phrase("SafetyWords", "Commits are never undone")},
+        {"Applied Once", phrase("SafetyWords", "Applied once")},
+        {"Linearizability", phrase("SafetyWords", "Linearizability")},
+        {"Ledger", phrase("SafetyWords", "leader_logs.db never changes")}};
+    for (const auto &[name, title] : titles)
+        if (property == name)
+            return title;
+    return {};
+}
+
 std::string violatedWords(const Violation &violation)
 {
-    const bool isProperty =
-        std::find(kSafetyProperties.begin(), kSafetyProperties.end(), violation.property)
-        != kSafetyProperties.end();
-    return (isProperty ? phrase("Violation", "%1 is violated")
-                       : phrase("Violation", "the rule “%1” is violated"))
-        .arg(violation.property);
+    constexpr std::ptrdiff_t kOfFigure3 = 5;
+    const std::string &property = violation.property;
+    const std::string title = propertyTitle(property);
+    const bool isNoun =
+        property == "Linearizability"
+        || std::count(kSafetyProperties.begin(), kSafetyProperties.begin() + kOfFigure3, property)
+               > 0;
+    if (title.empty())
+        return phrase("Violation", "the rule “%1” is violated").arg(property);
+    return (isNoun ? phrase("Violation", "%1 is violated")
+                   : phrase("Violation", "“%1” is violated"))
+        .arg(title);
 }
 
 std::string calledWords(const CalledSpan &call)

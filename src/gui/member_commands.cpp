@@ -35,7 +35,8 @@ void MemberCommands::joinWaiting()
         const auto server = std::ranges::find(m_view->servers, one->first, &ServerView::name);
         const bool isThere = server != m_view->servers.end();
         const bool wasThere = std::exchange(one->second, isThere);
-        const bool isOver = isThere ? server->voter : wasThere; // it was undone, or its run has ended
+        const bool isOver =
+            isThere ? server->voter : wasThere; // it was undone, or its run has ended
         if (isThere && !isOver)
             joining.insert(server->id);
         one = isOver ? m_joins.erase(one) : std::next(one);

@@ -14,7 +14,8 @@ QString headlineText(const Engine &engine)
 {
     const Timeline timeline = engine.timeline();
     const std::uint64_t now = timeline.end() - 1;
-    const Headline headline = headlineOf(timeline.at(now), timeline.options(now), engine.violations());
+    const Headline headline =
+        headlineOf(timeline.at(now), timeline.options(now), engine.violations());
     return QString::fromStdString(headline.title + " " + headline.detail);
 }
 
@@ -46,7 +47,8 @@ private Q_SLOTS:
         perform(engine, act::Net{true, {}});
         QVERIFY(headlineText(engine).startsWith(u"There is no leader. The election timer of S"));
         perform(engine, act::Timeout{S1});
-        QCOMPARE(headlineText(engine), u"S1 is a candidate for term 1. It has 1 of 5 votes, and needs 3.");
+        QCOMPARE(headlineText(engine),
+                 u"S1 is a candidate for term 1. It has 1 of 5 votes, and needs 3.");
         perform(engine, act::DeliverAll{});
         perform(engine, act::Propose{S1, "y=7"});
         deliver(engine, S1, S2);
@@ -97,22 +99,25 @@ private Q_SLOTS:
         QStringList steps;
         for (const WhyStep &step : story.steps)
             steps << QString::fromStdString(step.text);
-        QCOMPARE(steps.join(u'\n'), u"The rule “The vote is saved” is off.\n"
-                                    u"S1 votes for S3 in term 1.\n"
-                                    u"S3 becomes leader of term 1. Its voters are S1 and S3: 2 of 3.\n"
-                                    u"S1 crashes. Its vote in term 1 is not on its disk.\n"
-                                    u"S1 restarts in term 1 with what is on its disk.\n"
-                                    u"S1 votes for S2 in term 1.\n"
-                                    u"S2 becomes leader of term 1. Its voters are S1 and S2: 2 of 3.\n"
-                                    u"Election Safety is violated: S3 and S2 both lead term 1.");
+        QCOMPARE(steps.join(u'\n'),
+                 u"The rule “The vote is saved” is off.\n"
+                 u"S1 votes for S3 in term 1.\n"
+                 u"S3 becomes leader of term 1. Its voters are S1 and S3: 2 of 3.\n"
+                 u"S1 crashes. Its vote in term 1 is not on its disk.\n"
+                 u"S1 restarts in term 1 with what is on its disk.\n"
+                 u"S1 votes for S2 in term 1.\n"
+                 u"S2 becomes leader of term 1. Its voters are S1 and S2: 2 of 3.\n"
+                 u"Election Safety is violated: S3 and S2 both lead term 1.");
     }
 
     /// Later, the headline tells the state again.
     void showsAViolationAtItsTime()
     {
         const auto run = eventfulRun();
-        Violation broken{"Replies to an older term are ignored", ViolationKind::RuleBroken,
-                         {"S1 counts it"}, run->now()};
+        Violation broken{"Replies to an older term are ignored",
+                         ViolationKind::RuleBroken,
+                         {"S1 counts it"},
+                         run->now()};
         const Headline now = headlineOf(run->view(), {}, {broken});
         QVERIFY(now.isBroken);
         QCOMPARE(QString::fromStdString(now.title),
@@ -123,7 +128,9 @@ private Q_SLOTS:
 
     void saysActionsInTheUsersWords()
     {
-        const auto words = [](const char *line) { return QString::fromStdString(actionWords(line)); };
+        const auto words = [](const char *line) {
+            return QString::fromStdString(actionWords(line));
+        };
         QCOMPARE(words("set rule.persistVote=off"), u"turn off the rule “The vote is saved”");
         QCOMPARE(words("set S1 electionTimeout=150ms..300ms preVote=on"),
                  u"set the election timeout to 150 ms – 300 ms and turn on pre-vote on S1");

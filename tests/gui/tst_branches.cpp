@@ -119,7 +119,8 @@ private Q_SLOTS:
         const Instant left = view().now;
         action(CommandId::UndoAct)->trigger();
         QTRY_COMPARE(rows(), 2);
-        QTest::mouseClick(offer(), Qt::LeftButton); // "Show both side by side"
+        QTRY_VERIFY(beside->isEnabled());
+        beside->trigger();
         QVERIFY(beside->isChecked() && picture->isVisible() && cost->isVisible());
         QVERIFY(!picture->view()->server(leader)->up && view().server(leader)->up);
 

@@ -83,7 +83,7 @@ private Q_SLOTS:
     void leadsToTheOwnRunPastLessons()
     {
         const auto own = playAWhile();
-        for (const std::size_t lesson : {0U, 4U}) {
+        for (const int lesson : {0, 4}) {
             m_window->opener().openScenario(shelfLessons().at(lesson).file);
             QTRY_VERIFY_WITH_TIMEOUT(isThere() && view()->now == Instant{}, 20'000);
             if (lesson == 0)

@@ -93,7 +93,7 @@ private Q_SLOTS:
         snapshot.violations = run.violations();
         m_panel->showSnapshot(snapshot);
         QCOMPARE(title(), QStringLiteral("Election Safety is violated. Why?"));
-        QVERIFY2(row(0).contains(QStringLiteral(", and then votes for S")), qPrintable(row(0)));
+        QVERIFY2(row(0).startsWith(QStringLiteral("S1 votes for itself, votes for S2")), qPrintable(row(0)));
         QVERIFY2(row(1).startsWith(QStringLiteral("The rule “One vote per term” is off.")),
                  qPrintable(row(1)));
         QSignalSpy looks(m_panel.get(), &Panel::lookRequested);

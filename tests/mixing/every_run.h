@@ -7,6 +7,7 @@
 #include <QFile>
 #include <QTest>
 
+#include <algorithm>
 #include <functional>
 
 namespace flotilla::mixing {
@@ -19,13 +20,16 @@ struct PlayedRun {
 };
 
 /// Plays random runs that mix all features, and all lessons of the built-in servers.
+/// FLOTILLA_SEEDS asks for more of the random ones.
 /// look: returns what is false of a run, or "". sink: gets the events of each run; may be null.
 inline void forEveryRun(std::uint64_t seeds, const std::function<QString(const PlayedRun &)> &look,
                         TraceSink *sink = nullptr)
 {
     constexpr int kMoves = 24;
+    QStringList lies;
     const int more = qEnvironmentVariableIntValue("FLOTILLA_SEEDS");
-    for (std::uint64_t seed = 1; seed <= std::max(seeds, static_cast<std::uint64_t>(more)); ++seed) {
+    for (std::uint64_t seed = 1; seed <= std::max(seeds, static_cast<std::uint64_t>(more));
+         ++seed) {
         Generator generator(seed);
         ScenarioWriter writer;
         generator.writeSetUp(writer);
@@ -33,7 +37,8 @@ inline void forEveryRun(std::uint64_t seeds, const std::function<QString(const P
         generator.writeMoves(writer, kMoves);
         generator.writeEnd(writer);
         const QString lie = look({writer.engine(), generator.isSafe(), false});
-        QVERIFY2(lie.isEmpty(), qPrintable(QStringLiteral("seed %1: %2").arg(seed).arg(lie)));
+        if (!lie.isEmpty())
+            lies << QStringLiteral("seed %1: %2").arg(seed).arg(lie);
     }
     const QFileInfoList lessons = QDir(QStringLiteral(FLOTILLA_SOURCE_DIR "/resources/lessons"))
                                       .entryInfoList({QStringLiteral("*.flotilla")});
@@ -51,8 +56,12 @@ inline void forEveryRun(std::uint64_t seeds, const std::function<QString(const P
         const ScriptResult played = playScript(*script, engine);
         QVERIFY2(played.done.ok(), played.done.ok() ? "" : played.done.error().message.c_str());
         const QString lie = look({engine, engine.violations().empty(), true});
-        QVERIFY2(lie.isEmpty(), qPrintable(lesson.fileName() + QStringLiteral(": ") + lie));
+        if (!lie.isEmpty())
+            lies << lesson.fileName() + QStringLiteral(": ") + lie;
     }
+    for (const QString &lie : lies)
+        qWarning().noquote() << lie;
+    QVERIFY(lies.isEmpty());
 }
 
 /// The facts of one state, found by other means than those that the words use.
@@ -77,9 +86,10 @@ struct Facts {
     /// Of "S1, S2 and S3".
     [[nodiscard]] NodeSet named(QString names) const
     {
-        const QStringList all =
-            names.replace(QStringLiteral(" and "), QStringLiteral(", ")).split(QStringLiteral(", "));
-        return where([&](const ServerView &s) { return all.contains(QString::fromStdString(s.name)); });
+        const QStringList all = names.replace(QStringLiteral(" and "), QStringLiteral(", "))
+                                    .split(QStringLiteral(", "));
+        return where(
+            [&](const ServerView &s) { return all.contains(QString::fromStdString(s.name)); });
     }
     [[nodiscard]] NodeSet in(Role role) const
     {
@@ -87,11 +97,12 @@ struct Facts {
     }
     [[nodiscard]] NodeSet inTerm(const QString &term) const
     {
-        return where([&](const ServerView &s) { return s.status.currentTerm.value == term.toUInt(); });
+        return where(
+            [&](const ServerView &s) { return s.status.currentTerm.value == term.toUInt(); });
     }
     [[nodiscard]] bool is(const QString &name, Role role, const QString &term) const
     {
-        return (in(role) & inTerm(term)).contains(server(name).id);
+        return (in(role)&inTerm(term)).contains(server(name).id);
     }
     [[nodiscard]] NodeSet running() const
     {

@@ -292,7 +292,8 @@ private Q_SLOTS:
                 const ClusterView view = timeline.at(number);
                 const Configuration &own = view.server(line.who)->members;
                 ofOtherVoters += own == view.members ? 0 : 1;
-                if (words != countOf(votes, own) && !timeline.moment(number).marks.contains(Mark::Act))
+                if (words != countOf(votes, own)
+                    && !timeline.moment(number).marks.contains(Mark::Act))
                     return QString::fromStdString(line.text);
             }
             return listener.lie();

@@ -77,7 +77,7 @@ const Claims<On> &headlineClaims()
     static const Claims<On> all{
         {"(.+) lead term (\\d+) at the same time\\. A term must have one leader at most: [^.]+\\.",
          [](const Found &m, On s) {
-             const NodeSet leaders = s.in(Role::Leader) & s.inTerm(m.captured(2));
+             const NodeSet leaders = s.in(Role::Leader)&s.inTerm(m.captured(2));
              return leaders.size() > 1 && leaders == s.named(m.captured(1));
          }},
         {"(\\S+) leads term (\\d+), but is paused\\. It sends no heartbeats[^.]+\\.",
@@ -93,18 +93,20 @@ const Claims<On> &headlineClaims()
          [](const Found &m, On s) { return s.is(m.captured(1), Role::Candidate, m.captured(2)); }},
         {"(\\d+) servers are candidates for term (\\d+)\\.",
          [](const Found &m, On s) {
-             return (s.in(Role::Candidate) & s.inTerm(m.captured(2))).size() == m.captured(1).toUInt();
+             return (s.in(Role::Candidate)&s.inTerm(m.captured(2))).size()
+                    == m.captured(1).toUInt();
          }},
         {"([^.]+) are candidates for term (\\d+)\\.",
          [](const Found &m, On s) {
-             return (s.named(m.captured(1)) - (s.in(Role::Candidate) & s.inTerm(m.captured(2))))
+             return (s.named(m.captured(1)) - (s.in(Role::Candidate)&s.inTerm(m.captured(2))))
                  .empty();
          }},
         {"The first one with enough votes leads\\. If the votes are split[^.]+\\.", isGeneral},
         {"It has ([^.]+) votes, and needs (?:(\\d+)|both majorities)\\.",
          [](const Found &m, On s) {
              return s.isCount(m.captured(1), s.it.status.votesGranted, s.it)
-                    && (!s.isSafe || m.captured(2).toInt() == (s.it.members.isJoint() ? 0 : s.needed(s.it)));
+                    && (!s.isSafe
+                        || m.captured(2).toInt() == (s.it.members.isJoint() ? 0 : s.needed(s.it)));
          }},
         {"It is not a voter, but its own log says that it is\\.",
          [](const Found &, On s) {
@@ -115,7 +117,8 @@ const Claims<On> &headlineClaims()
              return s.isCount(m.captured(1), s.reached(), s.it)
                     && !areMostOf(s.reached(), s.it.members);
          }},
-        {"Only ([^.]+) (?:servers|voters) are running\\. A decision needs (?:(\\d+)|both majorities)\\.",
+        {"Only ([^.]+) (?:servers|voters) are running\\. A decision needs (?:(\\d+)|both "
+         "majorities)\\.",
          [](const Found &m, On s) {
              return std::ranges::any_of(s.view.servers, [&](const ServerView &by) {
                  return s.isCount(m.captured(1), s.running(), by)
@@ -128,7 +131,8 @@ const Claims<On> &headlineClaims()
              return s.is(m.captured(1), Role::Leader, m.captured(2))
                     && m.captured(2).toUInt() < s.it.status.currentTerm.value;
          }},
-        {"Its log is empty\\.", [](const Found &, On s) { return s.it.log.lastIndex() == Index{}; }},
+        {"Its log is empty\\.",
+         [](const Found &, On s) { return s.it.log.lastIndex() == Index{}; }},
         {"All its entries are committed\\.",
          [](const Found &, On s) { return s.it.log.lastIndex() <= s.committed; }},
         {"Entry (\\d+), .+, is on (\\d+ of [^.]+) (?:servers|voters)\\.",
@@ -143,7 +147,9 @@ const Claims<On> &headlineClaims()
                     && (!s.isSafe || s.it.log.termAt(s.next()).value == m.captured(1).toUInt());
          }},
         {"\\S+ can commit it once they have confirmed it\\.",
-         [](const Found &, On s) { return !s.isSafe || areMostOf(s.copiesOfNext(), s.it.members); }},
+         [](const Found &, On s) {
+             return !s.isSafe || areMostOf(s.copiesOfNext(), s.it.members);
+         }},
         {"It needs both majorities\\.", [](const Found &, On s) { return s.it.members.isJoint(); }},
         {"(One|\\d+) more, and \\S+ can commit it\\.",
          [](const Found &m, On s) {
@@ -170,14 +176,14 @@ const Claims<On> &headlineClaims()
         {"\\S+ asks whether it could be elected\\. So far, ([^.]+) (?:servers|voters) would vote "
          "for it\\. Its term stays (\\d+)\\.",
          [](const Found &m, On s) {
-             return (s.in(Role::PreCandidate) & s.inTerm(m.captured(2))).contains(s.it.id)
+             return (s.in(Role::PreCandidate)&s.inTerm(m.captured(2))).contains(s.it.id)
                     && s.isCount(m.captured(1), s.it.status.votesGranted, s.it);
          }},
         {"The election timer of (\\S+) expires first\\. Then \\S+ asks for votes\\.",
          [](const Found &m, On s) {
              const ServerView &first = s.server(m.captured(1));
-             const NodeSet earlier =
-                 s.where([&](const ServerView &other) { return other.timer.due < first.timer.due; });
+             const NodeSet earlier = s.where(
+                 [&](const ServerView &other) { return other.timer.due < first.timer.due; });
              return s.running().contains(first.id) && (earlier & s.running()).empty();
          }},
     };
@@ -197,7 +203,9 @@ const Claims<On> &hintClaims()
              return s.in(Role::PreCandidate).contains(s.server(m.captured(1)).id);
          }},
         {"The stack is a snapshot: (\\S+) sends (\\S+) .*",
-         [](const Found &m, On s) { return s.flies<InstallSnapshot>(m.captured(1), m.captured(2)); }},
+         [](const Found &m, On s) {
+             return s.flies<InstallSnapshot>(m.captured(1), m.captured(2));
+         }},
         {"A diamond is a RequestVote, in the colour of its term: (\\S+) asks for a vote\\.",
          [](const Found &m, On s) { return s.flies<RequestVote>(m.captured(1), {}); }},
         {"Hollow shapes are replies\\. ✓ means yes: a vote for (\\S+)\\.",
@@ -248,7 +256,8 @@ struct Step : Facts {
         const Index at{index.toUInt()};
         return one.log.has(at) && one.log.at(at).term.value == term.toUInt();
     }
-    [[nodiscard]] bool hasVoted(const QString &voter, const QString &vote, const QString &term) const
+    [[nodiscard]] bool hasVoted(const QString &voter, const QString &vote,
+                                const QString &term) const
     {
         return inTerm(term).contains(server(voter).id)
                && server(voter).status.votedFor == server(vote).id;
@@ -265,20 +274,26 @@ const Claims<const Step &> &storyClaims()
                                         [](const RaftOptions &o) { return !o.broken.empty(); });
          }},
         {"(\\S+) starts an election in term (\\d+) and votes for itself\\.",
-         [](const Found &m, At s) { return s.hasVoted(m.captured(1), m.captured(1), m.captured(2)); }},
+         [](const Found &m, At s) {
+             return s.hasVoted(m.captured(1), m.captured(1), m.captured(2));
+         }},
         {"(\\S+) votes for (\\S+) in term (\\d+)(?:, although its own log is newer)?\\.",
-         [](const Found &m, At s) { return s.hasVoted(m.captured(1), m.captured(2), m.captured(3)); }},
+         [](const Found &m, At s) {
+             return s.hasVoted(m.captured(1), m.captured(2), m.captured(3));
+         }},
         {"(\\S+) becomes leader of term (\\d+)\\. Its voters are ([^:]+): (.+)\\.",
          [](const Found &m, At s) {
              return s.is(m.captured(1), Role::Leader, m.captured(2))
-                    && m.captured(4) == countOf(s.named(m.captured(3)), s.server(m.captured(1)).members);
+                    && m.captured(4)
+                           == countOf(s.named(m.captured(3)), s.server(m.captured(1)).members);
          }},
         {"(\\S+) crashes\\. Its (?:vote in )?term (\\d+) is not on its disk\\.",
          [](const Found &m, At s) {
              return !s.server(m.captured(1)).up
                     && s.was(m.captured(1)).status.currentTerm.value == m.captured(2).toUInt();
          }},
-        {"(\\S+) (?:crashes\\. Its|deletes) entry (\\d+) \\(.*, term (\\d+)\\)(?: is not on its disk)?\\.",
+        {"(\\S+) (?:crashes\\. Its|deletes) entry (\\d+) \\(.*, term (\\d+)\\)(?: is not on its "
+         "disk)?\\.",
          [](const Found &m, At s) {
              return Step::has(s.was(m.captured(1)), m.captured(2), m.captured(3))
                     && s.was(m.captured(1)).log != s.server(m.captured(1)).log;
@@ -306,7 +321,8 @@ const Claims<const Step &> &storyClaims()
 }
 
 /// Calls look with the states of a run; of a long random run with every so many.
-QString firstLieOnStage(const PlayedRun &run, const std::function<QString(On, const Headline &)> &look)
+QString firstLieOnStage(const PlayedRun &run,
+                        const std::function<QString(On, const Headline &)> &look)
 {
     constexpr std::uint64_t kMostStates = 150;
     const Timeline timeline = run.engine.timeline();
@@ -345,7 +361,8 @@ private Q_SLOTS:
             return firstLieOnStage(run, [](On stage, const Headline &headline) {
                 const QString title = QString::fromStdString(headline.title);
                 const QString detail = QString::fromStdString(headline.detail);
-                if (title.isEmpty() || (title.size() > 50 && !headline.isBroken) || detail.size() > 140)
+                if (title.isEmpty() || (title.size() > 50 && !headline.isBroken)
+                    || detail.size() > 140)
                     return QStringLiteral("too long");
                 return headlineClaims().firstLie(title + u' ' + detail, stage);
             });
@@ -377,14 +394,16 @@ private Q_SLOTS:
             tape.takeUp(timeline);
             std::vector<std::pair<Instant, std::optional<NodeId>>> changes;
             Term term;
-            timeline.forEachView(0, timeline.end(), [&](const Moment &moment, const ClusterView &view) {
-                const ServerView *leader = view.leader();
-                const auto id = leader != nullptr ? std::optional(leader->id) : std::nullopt;
-                const Term led = leader != nullptr ? leader->status.currentTerm : Term{};
-                if (std::exchange(term, led) != led || changes.empty() || changes.back().second != id)
-                    changes.emplace_back(moment.at, id);
-                return true;
-            });
+            timeline.forEachView(
+                0, timeline.end(), [&](const Moment &moment, const ClusterView &view) {
+                    const ServerView *leader = view.leader();
+                    const auto id = leader != nullptr ? std::optional(leader->id) : std::nullopt;
+                    const Term led = leader != nullptr ? leader->status.currentTerm : Term{};
+                    if (std::exchange(term, led) != led || changes.empty()
+                        || changes.back().second != id)
+                        changes.emplace_back(moment.at, id);
+                    return true;
+                });
             const bool isSame = std::ranges::equal(
                 changes, tape.terms(), [](const auto &change, const Tape::Stretch &drawn) {
                     return change == std::pair(drawn.from, drawn.leader);

@@ -153,7 +153,8 @@ const Claims<About> &claims()
          [](const Found &m, About t) { return t.isInTerm(m.captured(1), m.captured(2)); }},
         {"\\S+ told (\\S+) to take over the leadership\\. So .* in term (\\d+)",
          [](const Found &m, About t) {
-             return t.isInTerm(m.captured(1), m.captured(2)) && t.hasVotedFor(m.captured(1), m.captured(1));
+             return t.isInTerm(m.captured(1), m.captured(2))
+                    && t.hasVotedFor(m.captured(1), m.captured(1));
          }},
         {"(\\S+) led term (\\d+) and stepped down: (the configuration)?.*",
          [](const Found &m, About t) {
@@ -161,20 +162,24 @@ const Claims<About> &claims()
              return t.follows(m.captured(1), m.captured(2))
                     && server.members.allVoters().contains(server.id) != m.hasCaptured(3);
          }},
-        {"(\\S+) (?:crashed, and lost what it had not saved.*|was stopped when it was not a member)",
+        {"(\\S+) (?:crashed, and lost what it had not saved.*|was stopped when it was not a "
+         "member)",
          [](const Found &m, About t) { return !t.server(m.captured(1)).up; }},
         {"(\\S+) ignored the request from \\S+: it (?:leads term (\\d+)|had heard from).*",
          [](const Found &m, About t) {
              return !m.hasCaptured(2) || t.leads(m.captured(1), m.captured(2));
          }},
-        {"(\\S+) (?:received the last part of the snapshot of \\S+ It took the place of all entries|"
+        {"(\\S+) (?:received the last part of the snapshot of \\S+ It took the place of all "
+         "entries|"
          "already had all entries|told \\S+ that it has all entries) up to (\\d+).*",
          [](const Found &m, About t) { return t.has(m.captured(1), m.captured(2)); }},
         {"The link from (\\S+) to (\\S+) became slower than the election timeout", isAlways},
         // These speak of a message's content, which the state does not show.
-        {"\\S+ (?:told \\S+ that it|learned (?:that|from) \\S+ (?:would|that it has lost)|ignored the "
+        {"\\S+ (?:told \\S+ that it|learned (?:that|from) \\S+ (?:would|that it has lost)|ignored "
+         "the "
          "(?:term of|TimeoutNow|reply from \\S+, which)|hands its leadership|was handing its|"
-         "(?:received a part of|rejected) the snapshot|received the read|answered ).*|You let \\S+ "
+         "(?:received a part of|rejected) the snapshot|received (?:the read|the value|the reply|no "
+         "reply)|answered ).*|You let \\S+ "
          "hand its leadership.*",
          isAlways},
         {"(\\S+) was the leader of term (\\d+) when the recording began",
@@ -334,14 +339,17 @@ private Q_SLOTS:
             const Timeline timeline = run.engine.timeline();
             const std::uint64_t every = timeline.end() / 2 + 1;
             Past past(timeline); // it keeps the views
-            for (std::uint64_t now = every / 2; now < timeline.end() && (run.isSafe || run.isLesson);
-                 now += every)
+            for (std::uint64_t now = every / 2;
+                 now < timeline.end() && (run.isSafe || run.isLesson); now += every)
                 for (const WhySubject &subject : questions(past.view(now)))
                     for (const WhyStep &step : explain(timeline, now, subject).steps) {
                         const ClusterView &then = past.view(step.moment);
-                        const bool isAction = timeline.moment(step.moment).marks.contains(Mark::Act);
+                        const bool isAction =
+                            timeline.moment(step.moment).marks.contains(Mark::Act);
                         const QString text = QString::fromStdString(step.text);
-                        if (!claims().firstLie(text, {then, step.who, !run.isSafe, isAction}).isEmpty())
+                        if (!claims()
+                                 .firstLie(text, {then, step.who, !run.isSafe, isAction})
+                                 .isEmpty())
                             return text;
                     }
             return QString();

@@ -82,7 +82,7 @@ const std::vector<PageClaim> kPageClaims{
     {10, "several leaders", ">Election Safety is violated; not leaders 1"},
     {10, "there is one leader", "leaders 1; not rule.oneVote=off"},
     {10, "“pay 5” is committed", ">All its entries are committed; inflight 1 type=ClientReply"},
-    {10, "it was applied twice", ">Applied Once is violated"},
+    {10, "it was applied twice", ">“Applied once” is violated"},
     {10, "two commands were committed", ">It cannot reach S5; client C1 done"},
     {10, "The leader has crashed", "leaders 0"},
     {10, "S5 is the leader", "S5 state=Leader; >Leader Completeness is violated"},
@@ -144,7 +144,8 @@ QString firstFalseFact(const char *facts, const Engine &engine)
         const auto line = parser.read(QStringLiteral("expect ") + fact, 2);
         if (!line)
             return QString::fromStdString(line.error().message);
-        const Finding found = look(std::get<line::Expect>((**line).what).condition, stateOf(engine));
+        const Finding found =
+            look(std::get<line::Expect>((**line).what).condition, stateOf(engine));
         if (!found.holds)
             return fact + QStringLiteral(": ") + found.got;
     }
@@ -188,9 +189,10 @@ private Q_SLOTS:
             if (say == nullptr)
                 return;
             const PageClaim *claim = page < claims.size() ? &claims[page] : nullptr;
-            const QString lie = claim != nullptr && say->text.contains(QString::fromUtf8(claim->words))
-                                    ? firstFalseFact(claim->facts, engine)
-                                    : QStringLiteral("its facts are not listed");
+            const QString lie =
+                claim != nullptr && say->text.contains(QString::fromUtf8(claim->words))
+                    ? firstFalseFact(claim->facts, engine)
+                    : QStringLiteral("its facts are not listed");
             ++page;
             if (!lie.isEmpty())
                 lies << QStringLiteral("page %1: %2").arg(page).arg(lie);
