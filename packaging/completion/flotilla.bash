@@ -21,7 +21,7 @@ _flotilla_cli() {
             case ${COMP_WORDS[1]} in
             run | drive) words=$cluster ;;
             serve) words="--nodes --port --speed --data --resume --seed --trace --help" ;;
-            render) words="--at --from --to --out --size --scale --theme --pace --fps --seed --help" ;;
+            render) words="--at --from --to --out --size --scale --theme --view --pace --fps --seed --help" ;;
             check) words="--help" ;;
             explore) words="--seeds --profile --rule --servers --features --hours --out --quiet --help" ;;
             recorder) words="go cpp python --help" ;;

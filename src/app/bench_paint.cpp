@@ -1,5 +1,7 @@
 #include "app/bench_figures.h"
 #include "picture/moving_picture.h"
+#include "picture/stage/stage_painter.h"
+#include "schedule/pure_engine.h"
 
 #include <QImage>
 
@@ -119,6 +121,47 @@ Frames frames(std::size_t servers, std::uint32_t messages, QSize size)
     return least;
 }
 
+/// Returns the CPU time of the stage for one frame, with 15 servers that append to logs of 10,000.
+Result<double> stageMillis(QSize size)
+{
+    constexpr std::uint32_t kEntries = 10'000;
+    RunSetup setup = workload();
+    for (std::size_t i = setup.servers.size(); i < kMaxServers; ++i) {
+        setup.servers.push_back({"S" + std::to_string(i + 1), {}, {}, {}});
+        setup.voters.insert(Names::serverId(i));
+    }
+    PureEngine engine(std::move(setup));
+    engine.keepTimeline();
+    if (auto started = engine.start(); !started)
+        return started.error();
+    for (std::uint32_t i = 0; i < kEntries + 1000; ++i)
+        (void)engine.act(act::Submit{Names::clientId(i % kClients),
+                                     "put k" + std::to_string(i % 7) + ' ' + std::to_string(i), {}});
+    while (engine.ledger().size() < kEntries + 100)
+        if (auto done = engine.run(engine.now() + Duration::millis(100)); !done)
+            return done.error();
+
+    const Timeline timeline = engine.timeline();
+    const Theme theme = Theme::light();
+    QImage image(size, QImage::Format_RGB32);
+    const StageLayout layout = stageLayoutOf(engine.view(), image.rect(), theme);
+    StagePainter stage;
+    Instant at = engine.now() - Duration::millis(2 * kFrames * (kRounds + 1));
+    std::vector<double> rounds;
+    for (int round = 0; round <= kRounds; ++round) {
+        const double before = cpuMillis();
+        for (int frame = 0; frame < kFrames; ++frame, at = at + Duration::millis(2)) {
+            const ClusterView view = timeline.at(at);
+            StageContent content;
+            content.headline = headlineOf(view);
+            QPainter painter(&image);
+            stage.paint(painter, view, theme, layout, content);
+        }
+        rounds.push_back((cpuMillis() - before) / kFrames);
+    }
+    return median(std::move(rounds));
+}
+
 } // namespace
 
 Result<Done> measurePaint(Figures &figures)
@@ -149,6 +192,10 @@ Result<Done> measurePaint(Figures &figures)
         ratio);
     add(name.arg(15).arg(300).arg(QStringLiteral("1920x1080")), frames(15, 300, large).filled, 8,
         unit);
+    const auto stage = stageMillis(large);
+    if (!stage)
+        return stage.error();
+    add(QStringLiteral("paint: the stage, 15 servers, 1920x1080, log of 10,000"), *stage, 8, unit);
     return Done{};
 }
 

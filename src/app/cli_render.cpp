@@ -48,6 +48,11 @@ struct RenderChoices {
         QStringLiteral("theme"),
         QStringLiteral("Colours: light (default), dark, contrast, contrast-dark or print."),
         QStringLiteral("NAME"), QStringLiteral("light")};
+    QCommandLineOption view{
+        QStringLiteral("view"),
+        QStringLiteral("What to draw: servers (default), or stage for the window's picture with "
+                       "headline, logs, leader_logs.db and values."),
+        QStringLiteral("NAME"), QStringLiteral("servers")};
     QCommandLineOption pace{
         QStringLiteral("pace"),
         QStringLiteral("Virtual seconds per second of the animation (default: 0.02)."),
@@ -61,7 +66,7 @@ struct RenderChoices {
 
     [[nodiscard]] QList<QCommandLineOption> all() const
     {
-        return {at, from, to, out, size, scale, theme, pace, fps, seed};
+        return {at, from, to, out, size, scale, theme, view, pace, fps, seed};
     }
 };
 
@@ -70,7 +75,7 @@ CliVerb renderVerb(const RenderChoices &choices)
     CliVerb render(
         QStringLiteral("render"), choices.all(),
         QStringLiteral(
-            "Draws a cluster at one time, or a time range as an animation, as in the window.\n"
+            "Draws a cluster at one time, or a time range as an animation.\n"
             "Exit code: 0 success, 1 an expectation of the scenario failed, 2 wrong usage or an "
             "error in the file,\n"
             "3 a safety property was violated, 4 the output cannot be written."));
@@ -157,6 +162,10 @@ std::optional<Error> readLook(const CliVerb &render, const RenderChoices &choice
     for (const auto *number : {&scale, &pace, &fps})
         if (!*number)
             return number->error();
+    const QString view = render.value(choices.view);
+    if (view != u"servers" && view != u"stage")
+        return usage(QStringLiteral("--view must be servers or stage, not \"%1\"").arg(view));
+    film.isStage = view == u"stage";
     film.theme = *theme;
     film.scale = *scale;
     film.pace = *pace;
@@ -271,7 +280,10 @@ Result<Done> draw(const RenderOptions &options, Timeline timeline)
         if (auto error = still.whyNot())
             return *error;
         const auto view = std::make_shared<const ClusterView>(timeline.at(*options.at));
-        return exportPicture({view, still.theme, still.size, {}}, options.out, still.scale);
+        Picture picture{view, still.theme, still.size, {}};
+        if (still.isStage)
+            picture.headline = headlineOf(*view, timeline.options(timeline.lastUpTo(view->now)));
+        return exportPicture(picture, options.out, still.scale);
     }
     Film film = options.film;
     film.from = options.from.value_or(Instant{});

@@ -351,9 +351,9 @@ void MainWindow::requestAction(const Action &action)
 /// The canvas as it is, in the theme of the window.
 Picture MainWindow::picture() const
 {
-    LayoutWishes wishes = m_ui->canvas->wishes();
-    wishes.keepFree = {};
-    return {m_ui->canvas->view(), m_appearance.theme(), m_ui->canvas->size(), std::move(wishes)};
+    const ClusterCanvas &canvas = *m_ui->canvas;
+    return {canvas.view(), m_appearance.theme(), canvas.size(), canvas.options().wishes,
+            canvas.headline()};
 }
 
 void MainWindow::saveRecording(const RunRecord &run)

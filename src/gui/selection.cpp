@@ -1,6 +1,7 @@
 #include "gui/selection.h"
 
 #include "core/types.h"
+#include "picture/stage/log_table.h"
 
 #include <algorithm>
 
@@ -26,6 +27,10 @@ bool has(const ClusterView &view, const Hit &what)
                 return found != view.inFlight.end() && found->id == message.id;
             },
             [&](const LinkHit &link) { return hasEndpoint(link.from) && hasEndpoint(link.to); },
+            [&](const EntryHit &entry) {
+                return (entry.server == NodeId{} || hasEndpoint(entry.server))
+                       && entry.index <= lastIndexOfRow(view, entry.server);
+            },
         },
         what);
 }
@@ -39,7 +44,8 @@ const Hit &Selection::current() const
 
 std::optional<NodeId> Selection::server() const
 {
-    const NodeId *id = std::get_if<NodeId>(&current());
+    const auto *entry = std::get_if<EntryHit>(&current());
+    const NodeId *id = entry ? &entry->server : std::get_if<NodeId>(&current());
     return id && id->isServer() ? std::optional(*id) : std::nullopt;
 }
 
@@ -124,6 +130,11 @@ WhyHit Selection::asks() const
     return std::visit(Overload{
                           [](NodeId id) { return WhyHit(id); },
                           [](const MessageHit &message) { return WhyHit(message); },
+                          [](const EntryHit &entry) {
+                              return !entry.server.isServer() ? WhyHit()
+                                     : entry.index == Index{} ? WhyHit(entry.server)
+                                                              : WhyHit(entry);
+                          },
                           [](const auto &) { return WhyHit(); },
                       },
                       current());

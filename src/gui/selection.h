@@ -12,12 +12,6 @@
 
 namespace flotilla {
 
-/// An entry of a server's log.
-struct EntryHit {
-    NodeId server;
-    Index index;
-    bool operator==(const EntryHit &) const = default;
-};
 /// An event of the trace, and whose it is.
 struct EventHit {
     NodeId server;
@@ -34,6 +28,7 @@ struct Lit {
     std::vector<std::uint32_t> messages; ///< by id
     std::optional<LinkHit> link;
     std::optional<Rule> rule;
+    bool logs = false; ///< with the leader's nextIndex and matchIndex
     bool operator==(const Lit &) const = default;
 };
 
@@ -49,7 +44,7 @@ public:
     [[nodiscard]] const Hit &chosen() const { return m_chosen; }
     /// What a command acts on: what is pointed at, else what is chosen.
     [[nodiscard]] const Hit &current() const;
-    /// The current one, where it is of that kind.
+    /// The current one, where it is of that kind. An entry counts as its server.
     [[nodiscard]] std::optional<NodeId> server() const;
     [[nodiscard]] std::optional<NodeId> client() const;
     [[nodiscard]] std::optional<std::uint32_t> message() const;

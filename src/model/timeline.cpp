@@ -286,6 +286,7 @@ ClusterView Timeline::Reading::view() const
 ViewHistory Timeline::Reading::history() const
 {
     ViewHistory history;
+    history.firstVoters = m_timeline.m_voters;
     const auto [committed, committedLine] = m_state.highestCommit();
     if (const Log &log = line(committedLine); committed != Index{} && !log.isForgotten(committed))
         history.committed = log.prefix(committed);

@@ -45,6 +45,7 @@ struct ViewHistory {
     /// The longest part of a log that a server has known to be committed.
     Log committed;
     LedgerView ledger;
+    NodeSet firstVoters;               ///< at the start of the run
     std::vector<ClientAnswer> answers; ///< by client
 };
 

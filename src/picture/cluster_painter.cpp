@@ -1,6 +1,7 @@
 #include "picture/cluster_painter.h"
 
 #include "picture/painters.h"
+#include "picture/stage/stage_parts.h"
 
 #include <algorithm>
 
@@ -59,18 +60,19 @@ void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const T
         drawClientWay(drawing, view.clients[i]);
     for (const ServerView &server : view.servers) {
         if (layout.has(server.id))
-            drawServer(drawing, server);
+            (layout.isStage ? drawServerDisc : drawServer)(drawing, server);
     }
     for (const MessagePlace &place : placeMessages(layout, view, at))
         drawMessage(drawing, view.inFlight[place.index], place);
     // Words last: a message passes behind them.
     for (std::size_t i = 0; i < clients; ++i)
-        drawClient(drawing, view.clients[i], layout.clients[i]);
+        (layout.isStage ? drawClientCard : drawClient)(drawing, view.clients[i], layout.clients[i]);
     for (const ServerView &server : view.servers) {
-        if (layout.has(server.id))
+        if (layout.has(server.id) && !layout.isStage)
             drawServerLabel(drawing, server);
     }
-    drawMajorities(drawing);
+    if (!layout.isStage)
+        drawMajorities(drawing);
     drawNext(drawing);
     painter.restore();
 }

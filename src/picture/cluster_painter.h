@@ -10,6 +10,12 @@ namespace flotilla {
 
 class Stamps;
 
+/// An entry or a row of the logs, as in EntryHit.
+struct MarkedEntry {
+    std::optional<NodeId> server; ///< empty if nothing is marked
+    Index index;
+};
+
 /// What of the user's doings shows in a picture.
 struct PaintOptions {
     std::optional<NodeId> lastTouched; ///< who acted last
@@ -21,11 +27,13 @@ struct PaintOptions {
     std::optional<std::uint32_t> focusedMessage;
     std::optional<LinkHit> hoveredLink; ///< one direction
     std::optional<LinkHit> focusedLink;
+    MarkedEntry hoveredEntry;
+    MarkedEntry focusedEntry;
+    bool showsIndexes = false; ///< the leader's nextIndex and matchIndex
     Hit next; ///< what happens next: a message arrives, or an endpoint's timer runs out
     std::vector<NodeId> lit;                ///< endpoints that a chain of causes went through
     std::vector<std::uint32_t> litMessages; ///< by id
     std::optional<LinkHit> litLink;         ///< both of its directions
-    QRectF covered;         ///< by something that stands upon the picture: nothing is read there
     bool background = true; ///< the paper is painted too
 };
 

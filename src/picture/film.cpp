@@ -2,6 +2,7 @@
 
 #include "picture/gif_writer.h"
 #include "picture/moving_picture.h"
+#include "picture/stage/stage_painter.h"
 #include "picture/text.h"
 
 #include <QDir>
@@ -38,29 +39,47 @@ public:
 
     [[nodiscard]] QImage frame(int number)
     {
-        const Instant at = m_film.instantOf(number);
-        const ClusterView view = m_film.timeline.at(at);
-        const QRectF rect(QPointF(), QSizeF(m_film.size));
-        const std::size_t endpoints = view.servers.size() * 100 + view.clients.size();
-        if (!m_layout || endpoints != m_endpoints) {
-            LayoutWishes wishes = m_film.wishes;
-            wishes.keepFree |= clockRect();
-            m_layout = layoutOf(view, rect, m_film.theme, wishes);
-            m_endpoints = endpoints;
-        }
         QImage image((QSizeF(m_film.size) * m_film.scale).toSize(), QImage::Format_RGB32);
         image.setDevicePixelRatio(m_film.scale);
         QPainter painter(&image);
         painter.setRenderHint(QPainter::Antialiasing);
-        m_picture.paint(painter, m_film.size, view, m_film.theme, *m_layout);
-        painter.setFont(m_film.theme.font(m_film.theme.readingSize()));
-        painter.setPen(m_film.theme.ink);
-        painter.drawText(clockRect(), Qt::AlignLeft | Qt::AlignVCenter,
-                         Text::tr("%1 ms").arg(double(at.micros) / 1000, 0, 'f', 1));
+        const ClusterView view = m_film.timeline.at(m_film.instantOf(number));
+        if (m_film.isStage)
+            paintStage(painter, view);
+        else
+            paintServers(painter, view);
         return image;
     }
 
 private:
+    [[nodiscard]] QRectF rect() const { return {QPointF(), QSizeF(m_film.size)}; }
+
+    void paintStage(QPainter &painter, const ClusterView &view)
+    {
+        const Timeline &timeline = m_film.timeline;
+        StageContent content;
+        content.headline = headlineOf(view, timeline.options(timeline.lastUpTo(view.now)));
+        content.corner = Text::tr("%1 s").arg(double(view.now.micros / 1000) / 1000, 0, 'f', 3);
+        m_stage.paint(painter, view, m_film.theme,
+                      stageLayoutOf(view, rect(), m_film.theme, {m_film.wishes}), content);
+    }
+
+    void paintServers(QPainter &painter, const ClusterView &view)
+    {
+        const std::size_t endpoints = view.servers.size() * 100 + view.clients.size();
+        if (!m_layout || endpoints != m_endpoints) {
+            LayoutWishes wishes = m_film.wishes;
+            wishes.keepFree |= clockRect();
+            m_layout = layoutOf(view, rect(), m_film.theme, wishes);
+            m_endpoints = endpoints;
+        }
+        m_picture.paint(painter, m_film.size, view, m_film.theme, *m_layout);
+        painter.setFont(m_film.theme.font(m_film.theme.readingSize()));
+        painter.setPen(m_film.theme.ink);
+        painter.drawText(clockRect(), Qt::AlignLeft | Qt::AlignVCenter,
+                         Text::tr("%1 ms").arg(double(view.now.micros) / 1000, 0, 'f', 1));
+    }
+
     [[nodiscard]] QRectF clockRect() const
     {
         const qreal line = m_film.theme.readingSize() * 1.6;
@@ -70,6 +89,7 @@ private:
     const Film &m_film;
     std::optional<ClusterLayout> m_layout;
     MovingPicture m_picture;
+    StagePainter m_stage;
     std::size_t m_endpoints = 0;
 };
 

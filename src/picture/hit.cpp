@@ -50,7 +50,7 @@ Hit linkAt(const ClusterLayout &layout, QPointF point)
             const NodeId a = Names::serverId(i);
             const NodeId b = Names::serverId(j);
             const QLineF line = layout.linkLine(a, b);
-            if (line.length() < 1)
+            if (line.length() < 1 || layout.servers[i].isOutside || layout.servers[j].isOutside)
                 continue;
             const QPointF off = turned(point - line.p1(), (line.p2() - line.p1()) / line.length());
             if (off.x() < 0 || off.x() > line.length() || std::abs(off.y()) > nearest)
@@ -87,7 +87,7 @@ Hit hit(const ClusterLayout &layout, const ClusterView &view, Instant at, QPoint
 
 QRectF figureOf(const ClusterLayout &layout, const ClusterView &view, Instant at, const Hit &what)
 {
-    const auto nowhere = [](std::monostate) { return QRectF(); };
+    const auto nowhere = [](const auto &) { return QRectF(); };
     const auto endpoint = [&](NodeId id) {
         if (!layout.has(id))
             return QRectF();

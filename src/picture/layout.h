@@ -18,6 +18,7 @@ struct ServerPlace {
     QRectF label;
     Qt::AlignmentFlag align = Qt::AlignLeft;
     QString name; ///< cut where it is too long
+    bool isOutside = false; ///< of the stage's circle; its links are drawn only if they have faults
     bool operator==(const ServerPlace &) const = default;
 };
 
@@ -46,6 +47,7 @@ struct ClusterLayout {
     enum class Detail { Full, Short, NameOnly };
 
     QRectF rect;
+    bool isStage = false; ///< servers have their names inside, and no labels
     qreal discRadius = 0;
     /// Everything that may be drawn around a server lies inside it.
     qreal figureRadius = 0;
@@ -73,6 +75,8 @@ struct LayoutWishes {
     /// Servers and clients that were taken elsewhere: where their middles belong, as a share of
     /// the rectangle (0..1, 0..1), see shareOf. The others stay where they are without.
     std::vector<std::pair<NodeId, QPointF>> moved;
+
+    bool operator==(const LayoutWishes &) const = default;
 };
 
 /// A point as a share of a rectangle, from (0, 0) at its top left to (1, 1); what lies outside

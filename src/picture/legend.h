@@ -1,20 +1,37 @@
 #pragma once
 
-#include "model/view.h"
-#include "picture/theme.h"
+#include "picture/painters.h"
 
-#include <QPainter>
-#include <QSizeF>
+#include <array>
+#include <span>
 
 namespace flotilla {
 
-class Stamps;
+/// A sign of the stage that the legend explains.
+enum class LegendItem {
+    Entries,
+    Heartbeat,
+    Vote,
+    Answers,
+    Timer,
+    Waits,
+    Doomed,
+    Committed,
+    Uncommitted,
+    CommitIndex,
+    MatchIndex,
+    NextIndex,
+};
 
-/// How large paintLegend's box is.
-[[nodiscard]] QSizeF legendSize(const Theme &theme);
-/// How to read the picture: colours of the terms that the view shows, shapes and signs. stamps: see
-/// paintMoving.
-void paintLegend(QPainter &painter, const ClusterView &view, const Theme &theme, QPointF topLeft,
-                 Stamps *stamps = nullptr);
+/// The signs of the circle. Faults are not among them, since they have labels in the picture.
+inline constexpr std::array kMessageLegend{
+    LegendItem::Entries, LegendItem::Heartbeat, LegendItem::Vote,  LegendItem::Answers,
+    LegendItem::Timer,   LegendItem::Waits,     LegendItem::Doomed};
+
+/// Returns the height of the lines that these items take. em: the size of labels.
+[[nodiscard]] qreal legendHeight(std::span<const LegendItem> items, const Theme &theme, qreal em,
+                                 qreal width);
+/// Draws the items that fit into the rectangle, line by line.
+void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect);
 
 } // namespace flotilla

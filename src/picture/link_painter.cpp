@@ -39,6 +39,9 @@ private:
         const ClusterLayout &layout = m_drawing.layout;
         const LinkTrouble there = troubleOf(m_drawing.view.links, a, b);
         const LinkTrouble back = troubleOf(m_drawing.view.links, b, a);
+        if (there.isPlain() && back.isPlain()
+            && (layout.servers[a.value].isOutside || layout.servers[b.value].isOutside))
+            return;
         if (there == back) {
             drawLine(wayOf(layout, a, b, true), there, false);
             return;

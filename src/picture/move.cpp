@@ -148,6 +148,8 @@ private:
     /// The one with the most room and the fewest links behind it; nothing where none is free.
     [[nodiscard]] std::optional<Label> bestLabel(QPointF centre, QSizeF size) const
     {
+        if (size.isNull())
+            return Label{};
         std::optional<Label> best;
         qreal bestScore = 0;
         for (const QPointF &side : kEightWays) {

@@ -1,7 +1,5 @@
 #include "picture/moving_picture.h"
 
-#include "picture/legend.h"
-
 namespace flotilla {
 
 void MovingPicture::paint(QPainter &painter, QSize size, const ClusterView &view,
@@ -23,13 +21,6 @@ void MovingPicture::paint(QPainter &painter, QSize size, const ClusterView &view
     painter.setTransform(camera, true);
     paintMoving(painter, view, view.now, theme, layout, options, &m_stamps);
     painter.restore();
-}
-
-void MovingPicture::paintLegend(QPainter &painter, const ClusterView &view, const Theme &theme,
-                                QPointF topLeft)
-{
-    dress(theme);
-    flotilla::paintLegend(painter, view, theme, topLeft, &m_stamps);
 }
 
 void MovingPicture::dress(const Theme &theme)

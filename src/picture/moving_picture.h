@@ -16,9 +16,8 @@ public:
     void paint(QPainter &painter, QSize size, const ClusterView &view, const Theme &theme,
                const ClusterLayout &layout, const PaintOptions &options = {},
                const QTransform &camera = {});
-    /// The legend upon it.
-    void paintLegend(QPainter &painter, const ClusterView &view, const Theme &theme,
-                     QPointF topLeft);
+    /// Returns the figures that are kept, for further parts of the same frame.
+    [[nodiscard]] Stamps &stamps() { return m_stamps; }
 
 private:
     void dress(const Theme &theme);

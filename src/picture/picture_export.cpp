@@ -1,6 +1,7 @@
 #include "picture/picture_export.h"
 
 #include "picture/cluster_painter.h"
+#include "picture/stage/stage_painter.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -82,6 +83,14 @@ QByteArray pdfOf(const Picture &picture)
 void paintPicture(QPainter &painter, const Picture &picture)
 {
     const QRectF rect(QPointF(), QSizeF(picture.size));
+    if (picture.headline) {
+        StageContent content;
+        content.headline = *picture.headline;
+        StagePainter(StagePainter::Medium::Vectors)
+            .paint(painter, *picture.view, picture.theme,
+                   stageLayoutOf(*picture.view, rect, picture.theme, {picture.wishes}), content);
+        return;
+    }
     const ClusterLayout layout = layoutOf(*picture.view, rect, picture.theme, picture.wishes);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(rect, picture.theme.paper);

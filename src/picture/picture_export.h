@@ -1,12 +1,15 @@
 #pragma once
 
 #include "core/result.h"
+#include "explain/headline.h"
 #include "model/view.h"
 #include "picture/layout.h"
 #include "picture/theme.h"
 
 #include <QImage>
 #include <QString>
+
+#include <optional>
 
 class QMimeData;
 class QPainter;
@@ -19,6 +22,8 @@ struct Picture {
     Theme theme;
     QSize size; ///< in pixels that are not scaled
     LayoutWishes wishes;
+    /// With a headline the picture is the whole stage, without one only the servers with labels.
+    std::optional<Headline> headline = std::nullopt;
 };
 
 /// Draws it from the painter's origin on, paper and all.

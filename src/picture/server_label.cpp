@@ -1,4 +1,4 @@
-#include "picture/log_grid.h"
+#include "model/committed.h"
 #include "picture/painters.h"
 #include "picture/text.h"
 
@@ -157,7 +157,7 @@ private:
         for (std::uint32_t i = 0; i < count; ++i, x += step) {
             const Index at{log.lastIndex().value - count + 1 + i};
             drawEntry(m_drawing, QRectF(x, m_y - side / 2, side, side), log.termAt(at),
-                      isShownCommitted(m_drawing.view, m_server, at));
+                      isCommitted(m_drawing.view, m_server, at));
         }
         m_drawing.lettering.draw({x + (cells > 0 ? gap : 0), m_y}, told.text, told.type,
                                  told.colour, Lettering::Anchor::Left);
@@ -198,6 +198,8 @@ private:
 
 QString roleWord(const ClusterView &view, const ServerView &server)
 {
+    if (!server.up && server.isEtcd && !server.isPolled && server.status.currentTerm == Term{})
+        return Text::tr("not started");
     if (!server.up)
         return server.isPolled ? Text::tr("no reply") : Text::tr("crashed");
     const Configuration &members = view.members;

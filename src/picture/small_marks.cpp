@@ -52,7 +52,7 @@ QRectF placeNext(const Drawing &drawing, const QRectF &figure, QSizeF size)
     };
     for (const QPointF &place : places) {
         sign.moveCenter(place);
-        if (layout.rect.contains(sign) && !sign.intersects(drawing.options.covered)
+        if (layout.rect.contains(sign)
             && std::none_of(layout.servers.begin(), layout.servers.end(), covers))
             return sign;
     }

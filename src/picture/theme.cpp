@@ -23,18 +23,18 @@ struct TermColours {
 };
 using Colours = std::array<TermColours, 8>;
 
-// After Okabe and Ito, who chose them for colour-blind eyes. Vermillion is taken down to brown,
-// since red means broken, and black up to slate, since it must show on dark paper too. Of all
-// orders this one keeps neighbours the farthest apart, for every kind of eye.
+// After Okabe and Ito, who chose their colours for colour-blind eyes. Vermillion is replaced by
+// brown, since red means broken. Terms that are one or two apart are often seen together, so they
+// differ clearly for every kind of eye.
 constexpr Colours kStandard{{
     {0xffe69f00, 0xff3d2a00}, // orange
     {0xff56b4e9, 0xff0b2c42}, // sky
     {0xff2fb08a, 0xff04291d}, // green
-    {0xff0072b2, 0xffffffff}, // blue
-    {0xff96552a, 0xffffffff}, // brown
-    {0xffd48bb3, 0xff3f1530}, // purple
     {0xfff0e442, 0xff3a3600}, // yellow
-    {0xff565f73, 0xffffffff}, // slate
+    {0xff2f4b9a, 0xffffffff}, // navy
+    {0xffe6a3c4, 0xff3f1530}, // rose
+    {0xff96552a, 0xffffffff}, // brown
+    {0xff8a3a6e, 0xffffffff}, // plum
 }};
 
 // Okabe and Ito's own eight (Color Universal Design, 2008), in the order that keeps neighbours the
@@ -207,6 +207,11 @@ const Theme::TermPaint &Theme::paintOf(Term term) const
 QColor Theme::termColour(Term term) const
 {
     return term.value == 0 ? thin : paintOf(term).fill;
+}
+
+QColor Theme::termTint(Term term) const
+{
+    return mixed(termColour(term), panel, isDark ? 0.2 : 0.17);
 }
 
 QColor Theme::termInk(Term term) const

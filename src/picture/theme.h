@@ -44,6 +44,8 @@ struct Theme {
     /// One of eight, in turn; neighbours in time differ most. Term 0, before any election, has
     /// none.
     [[nodiscard]] QColor termColour(Term term) const;
+    /// Returns a pale termColour, on which ink reads.
+    [[nodiscard]] QColor termTint(Term term) const;
     /// Reads on termColour.
     [[nodiscard]] QColor termInk(Term term) const;
     /// The same hue, strong enough for a line on the paper.

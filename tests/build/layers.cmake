@@ -25,7 +25,7 @@ set(may_player ${may_scenario} scenario backend)
 set(may_builtin ${may_backend} backend)
 set(may_etcd ${may_scenario} scenario backend)
 set(may_session ${may_player} storage player)
-set(may_picture core text model)
+set(may_picture core text model explain)
 set(may_gui ${may_session} recording store session picture) # no back end, and nothing of the servers
 set(may_app ${may_gui} link cluster etcd gui)
 set(without_qt core text model explain check trace recording schedule explore)

@@ -1,5 +1,4 @@
 #include "gui/canvas_desk.h"
-#include "picture/legend.h"
 
 using namespace flotilla;
 
@@ -77,7 +76,8 @@ private Q_SLOTS:
         QTRY_COMPARE(m_desk->canvas->height(), 640);
         const QRectF before = m_desk->canvas->rectOf(NodeId{4});
         m_desk->canvas->setLegendShown(true);
-        const QRectF legend(QPointF(12, 12), legendSize(Theme::light()));
+        const QRectF legend = m_desk->canvas->stage().legend;
+        QVERIFY(!legend.isEmpty());
         for (std::uint8_t i = 0; i < 5; ++i)
             QVERIFY(!m_desk->canvas->rectOf(NodeId{i}).intersects(legend));
         m_desk->canvas->setLegendShown(false);

@@ -411,7 +411,6 @@ private Q_SLOTS:
         auto *bar = find<MessageBar>("messageBar");
         QVERIFY(bar->text().startsWith(QStringLiteral("The run cannot start")));
         QVERIFY(!canvas()->view());
-        QVERIFY(!find<QToolButton>("legendButton")->isVisible());
         QVERIFY(!find<QToolButton>("playButton")->isEnabled());
         m_opened->clear();
         bar->findChild<QPushButton *>()->click();

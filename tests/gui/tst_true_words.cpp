@@ -1,6 +1,6 @@
 #include "every_state.h"
 #include "gui/panels/clients_model.h"
-#include "gui/panels/log_words.h"
+#include "gui/canvas/log_words.h"
 #include "gui/panels/why_answer.h"
 #include "gui/words.h"
 
@@ -75,7 +75,8 @@ private Q_SLOTS:
                 const Index last = server.log.lastIndex();
                 if (last.value == 0)
                     continue;
-                QString words = entryWords(view, server, last);
+                AppliedValues values;
+                QString words = logWords(view, {server.id, last}, values);
                 const bool isCommitted =
                     std::any_of(view.servers.begin(), view.servers.end(), [&](const ServerView &s) {
                         return s.status.commitIndex >= last

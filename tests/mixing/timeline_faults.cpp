@@ -2,10 +2,11 @@
 
 #include "explain/why.h"
 #include "explore/adversary.h"
+#include "model/committed.h"
 #include "picture/cluster_painter.h"
-#include "picture/log_grid_painter.h"
 #include "picture/spacetime_painter.h"
 #include "picture/spacetime_reader.h"
+#include "picture/stage/stage_painter.h"
 
 #include <QImage>
 
@@ -20,7 +21,10 @@ void draw(const Timeline &timeline, const ClusterView &view, std::int64_t part)
     QPainter painter(&image);
     const Instant from{std::max<std::int64_t>(0, view.now.micros - 60'000)};
     if (part == 0) {
-        paintLogGrid(painter, view, theme, logGridOf(view, image.size(), theme));
+        StageContent content;
+        content.marks.showsIndexes = true;
+        StagePainter().paint(painter, view, theme, stageLayoutOf(view, image.rect(), theme),
+                             content);
     } else if (part == 1 && from < view.now) {
         const Spacetime diagram = SpacetimeReader().read(timeline, from, view.now);
         paintSpacetime(painter, diagram, theme,
@@ -62,6 +66,7 @@ void lookAt(const Timeline &timeline, std::uint64_t seed)
 std::string viewsThatDiffer(const Timeline &timeline,
                             const std::vector<std::pair<std::uint64_t, ClusterView>> &views)
 {
+    Index highestCommit;
     for (const auto &[moment, view] : views) {
         ClusterView shown = timeline.at(moment);
         shown.now = view.now;
@@ -72,6 +77,10 @@ std::string viewsThatDiffer(const Timeline &timeline,
                 return "it shows another state of " + server.name + when;
         if (shown != view)
             return "it shows other messages, clients or links" + when;
+        for (const ServerView &server : view.servers)
+            highestCommit = std::max(highestCommit, server.status.commitIndex);
+        if (lastCommitted(shown) < highestCommit)
+            return "it has forgotten a commit" + when;
     }
     return {};
 }

@@ -275,7 +275,6 @@ void TestClusterPainter::marksWhatIsFocused()
 void TestClusterPainter::theNextSignCoversNoNameAndNoServer()
 {
     PaintOptions options;
-    options.covered = QRectF(0, 0, 330, 200); // the legend, say
     for (std::size_t from = 1; from <= 5; ++from) {
         for (const double share : {0.0, 0.2, 0.5, 0.8, 1.0}) {
             ViewMaker make(5);
@@ -292,7 +291,6 @@ void TestClusterPainter::theNextSignCoversNoNameAndNoServer()
                         sign += QRect(x, y, 1, 1);
             const QRectF box = QRectF(sign.boundingRect()).adjusted(2, 2, -2, -2); // its halo
             QVERIFY(box.width() > 20);
-            QVERIFY(!box.intersects(options.covered));
             for (const ServerPlace &server : layout.servers) {
                 QVERIFY(!box.intersects(server.label));
                 QVERIFY(distance(box, server.centre) >= layout.discRadius - 1);

@@ -1,6 +1,5 @@
 #include "picture/cluster_painter.h"
 #include "picture/golden.h"
-#include "picture/legend.h"
 #include "picture/stories.h"
 
 #include <QFontInfo>
@@ -24,7 +23,6 @@ struct Scene {
     Ground ground = Ground::Light;
     Palette palette = Palette::Standard;
     qreal scale = 1;
-    bool legend = false;
     LayoutWishes wishes = {};
     PaintOptions options = {};
 };
@@ -36,16 +34,10 @@ QImage painted(const Scene &scene)
     QImage image(kSize, QImage::Format_RGB32);
     QPainter painter(&image);
     const ViewMaker made = scene.make();
-    constexpr QPointF kLegend(10, 10);
-    LayoutWishes wishes = scene.wishes;
-    if (scene.legend)
-        wishes.keepFree = QRectF(kLegend, legendSize(theme));
     const ClusterLayout layout =
-        layoutOf(made.view, QRectF(QPointF(), QSizeF(kSize)), theme, wishes);
+        layoutOf(made.view, QRectF(QPointF(), QSizeF(kSize)), theme, scene.wishes);
     paintGround(painter, made.view, theme, layout, scene.options);
     paintMoving(painter, made.view, made.view.now, theme, layout, scene.options);
-    if (scene.legend)
-        paintLegend(painter, made.view, theme, kLegend);
     return image;
 }
 
@@ -97,7 +89,7 @@ void TestGoldenPictures::isAsItWas_data()
                                      .ground = Ground::Dark,
                                      .palette = Palette::OkabeIto});
     row("replies-15-light", {.make = [] { return replication(15, 2); }});
-    row("legend-3-light", {.make = [] { return held(3); }, .legend = true});
+    row("held-3-light", {.make = [] { return held(3); }});
     row("moved-5-dark",
         {.make = story,
          .ground = Ground::Dark,

@@ -1,6 +1,5 @@
 #include "picture/hit.h"
 #include "picture/layout.h"
-#include "picture/legend.h"
 #include "picture/views.h"
 
 #include <QTest>
@@ -252,10 +251,10 @@ void TestLayout::nothingMovesWhenTheStateChanges()
     }
 }
 
-/// For the legend, in a canvas that docks have left little room; of more servers the size comes first.
+/// For the clock of an animation; of more servers the size comes first.
 void TestLayout::keepsACornerFree()
 {
-    const QRectF corner(QPointF(12, 12), legendSize(theme()));
+    const QRectF corner(QPointF(12, 12), QSizeF(330, 130));
     for (const QSizeF size : {QSizeF(1280, 800), QSizeF(990, 520), QSizeF(1000, 640)}) {
         for (std::size_t servers = 3; servers <= (size.height() > 600 ? 7U : 5U); servers += 2) {
             const ClusterLayout layout = layoutOf(ViewMaker(servers, 1).view,

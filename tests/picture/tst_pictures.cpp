@@ -1,5 +1,4 @@
 #include "picture/cluster_painter.h"
-#include "picture/legend.h"
 #include "picture/stories.h"
 
 #include <QImage>
@@ -14,18 +13,14 @@ using namespace flotilla;
 namespace {
 
 QImage painted(const ClusterView &view, const Theme &theme, QSize size,
-               const PaintOptions &options = {}, bool legend = false)
+               const PaintOptions &options = {})
 {
     QImage image(size, QImage::Format_ARGB32_Premultiplied);
     image.fill(Qt::transparent);
     QPainter painter(&image);
-    const QRectF box(QPointF(12, 12), legendSize(theme));
-    const ClusterLayout layout =
-        layoutOf(view, QRectF(QPointF(), QSizeF(size)), theme, {legend ? box : QRectF(), {}});
+    const ClusterLayout layout = layoutOf(view, QRectF(QPointF(), QSizeF(size)), theme);
     paintGround(painter, view, theme, layout, options);
     paintMoving(painter, view, view.now, theme, layout, options);
-    if (legend)
-        paintLegend(painter, view, theme, {12, 12});
     return image;
 }
 
@@ -100,8 +95,8 @@ void TestPictures::everyStoryIsPaintedTheSameTwice()
         options.hoveredMessage = made.view.inFlight.front().id;
     for (const bool dark : {false, true}) {
         const Theme theme = dark ? Theme::dark(font) : Theme::light(font);
-        const QImage image = painted(made.view, theme, size, options, size.width() >= 1200);
-        QVERIFY(image == painted(made.view, theme, size, options, size.width() >= 1200));
+        const QImage image = painted(made.view, theme, size, options);
+        QVERIFY(image == painted(made.view, theme, size, options));
         const QString folder = qEnvironmentVariable("FLOTILLA_PICTURES");
         if (!folder.isEmpty()) {
             const QString name = QStringLiteral("%1/%2-%3.png")

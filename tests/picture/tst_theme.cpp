@@ -99,6 +99,7 @@ private Q_SLOTS:
     void inkReadsOnEveryTerm();
     void neighboursInTimeDiffer_data() { everyTheme(); }
     void neighboursInTimeDiffer();
+    void termsTwoApartDiffer();
     void noTermLooksLikeAnother();
     void noTermLooksLikeAWarningOrAControl_data() { everyTheme(); }
     void noTermLooksLikeAWarningOrAControl();
@@ -142,6 +143,19 @@ void TestTheme::neighboursInTimeDiffer()
             const double apart =
                 distance(theme.termColour({term}), theme.termColour({term + 1}), eye);
             QVERIFY2(apart >= least, numbered(term, apart));
+        }
+    }
+}
+
+/// After a split vote, the entries of two such terms stand side by side.
+void TestTheme::termsTwoApartDiffer()
+{
+    const Theme theme = Theme::light();
+    for (const Eye &eye : {kCommon, kProtanope, kDeuteranope}) {
+        for (std::uint64_t term = 1; term <= 8; ++term) {
+            const double apart =
+                distance(theme.termColour({term}), theme.termColour({term + 2}), eye);
+            QVERIFY2(apart >= 35, numbered(term, apart));
         }
     }
 }

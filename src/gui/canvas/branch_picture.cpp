@@ -1,8 +1,5 @@
 #include "gui/canvas/branch_picture.h"
 
-#include "explain/headline.h"
-#include "gui/canvas/canvas_strip.h"
-
 #include <QMouseEvent>
 #include <QPainter>
 
@@ -29,21 +26,18 @@ void BranchPicture::setTheme(const Theme &theme)
     layOut();
 }
 
-void BranchPicture::setWishes(const LayoutWishes &wishes)
+void BranchPicture::setOptions(const StageOptions &options)
 {
-    if (m_wishes.keepFree == wishes.keepFree && m_wishes.moved == wishes.moved)
-        return;
-    m_wishes = wishes;
-    layOut();
+    if (std::exchange(m_options, options) != options)
+        layOut();
 }
 
 void BranchPicture::setView(std::shared_ptr<const ClusterView> view, const Changes &differs)
 {
-    const bool sameParties = m_view && view && m_view->servers.size() == view->servers.size()
-                             && m_view->clients.size() == view->clients.size();
+    const bool keepsLayout = m_view && view && haveSameLayout(*m_view, *view);
     m_view = std::move(view);
     m_differs = differs;
-    if (!sameParties)
+    if (!keepsLayout)
         layOut();
     update();
 }
@@ -53,28 +47,10 @@ void BranchPicture::resizeEvent(QResizeEvent *)
     layOut();
 }
 
-QRectF BranchPicture::pictureRect() const
-{
-    return QRectF(rect()).adjusted(0, 0, 0, -stripHeight(m_theme));
-}
-
 void BranchPicture::layOut()
 {
-    m_layout = m_view ? layoutOf(*m_view, pictureRect(), m_theme, m_wishes) : ClusterLayout{};
+    m_stage = m_view ? stageLayoutOf(*m_view, rect(), m_theme, m_options) : StageLayout{};
     update();
-}
-
-PaintOptions BranchPicture::paintOptions() const
-{
-    PaintOptions options;
-    options.differs = m_differs;
-    if (const auto *endpoint = std::get_if<NodeId>(&m_pointed))
-        options.hovered = *endpoint;
-    else if (const auto *message = std::get_if<MessageHit>(&m_pointed))
-        options.hoveredMessage = message->id;
-    else if (const auto *link = std::get_if<LinkHit>(&m_pointed))
-        options.hoveredLink = *link;
-    return options;
 }
 
 void BranchPicture::paintEvent(QPaintEvent *)
@@ -84,22 +60,23 @@ void BranchPicture::paintEvent(QPaintEvent *)
         painter.fillRect(rect(), m_theme.paper);
         return;
     }
-    m_picture.paint(painter, size(), *m_view, m_theme, m_layout, paintOptions());
-    const QString told = inspectionOf(*m_view, m_pointed);
-    StripWords words;
-    words.headline = QString::fromStdString(headlineOf(*m_view).title);
-    words.detail =
-        told.isEmpty() ? tr("This side is a recording. Its servers are not running.") : told;
-    words.detailMatters = !told.isEmpty();
-    paintStrip(painter, {0, pictureRect().bottom(), qreal(width()), stripHeight(m_theme)}, m_theme,
-               std::move(words));
+    StageContent content;
+    content.headline = headlineOf(*m_view);
+    content.marks.differs = m_differs;
+    markHit(content.marks, m_pointed, false);
+    m_painter.paint(painter, *m_view, m_theme, m_stage, content);
+    const QString told = inspectionOf(*m_view, m_pointed, m_painter.values());
+    m_foot.paint(painter, m_stage.foot, m_theme, m_stage.em,
+                 told.isEmpty() ? tr("This side is a recording. Its servers are not running.") : told,
+                 !told.isEmpty(), {});
     painter.setPen(QPen(m_theme.thin, 1));
     painter.drawLine(0, 0, 0, height());
 }
 
 void BranchPicture::mouseMoveEvent(QMouseEvent *event)
 {
-    m_pointed = m_view ? hit(m_layout, *m_view, m_view->now, event->position()) : Hit();
+    m_pointed =
+        m_view ? stageHit(m_stage, {m_stage.table, *m_view}, *m_view, event->position()) : Hit();
     update();
 }
 

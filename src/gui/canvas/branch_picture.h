@@ -1,8 +1,7 @@
 #pragma once
 
 #include "model/view.h"
-#include "picture/moving_picture.h"
-#include "picture/theme.h"
+#include "gui/canvas/canvas_strip.h"
 
 #include <QWidget>
 
@@ -19,7 +18,7 @@ public:
 
     void setTheme(const Theme &theme);
     /// Those of the picture beside it, so that each server stands at the same place.
-    void setWishes(const LayoutWishes &wishes);
+    void setOptions(const StageOptions &options);
     /// differs: what is otherwise there.
     void setView(std::shared_ptr<const ClusterView> view, const Changes &differs);
     [[nodiscard]] const std::shared_ptr<const ClusterView> &view() const { return m_view; }
@@ -32,16 +31,15 @@ protected:
     void leaveEvent(QEvent *event) override;
 
 private:
-    [[nodiscard]] QRectF pictureRect() const;
     void layOut();
-    [[nodiscard]] PaintOptions paintOptions() const;
 
     Theme m_theme;
     std::shared_ptr<const ClusterView> m_view;
     Changes m_differs;
-    LayoutWishes m_wishes;
-    ClusterLayout m_layout;
-    MovingPicture m_picture;
+    StageOptions m_options;
+    StageLayout m_stage;
+    StagePainter m_painter;
+    StageFoot m_foot;
     Hit m_pointed;
 };
 

@@ -24,6 +24,9 @@ std::uint64_t keyOf(const Hit &what)
                               const auto [low, high] = std::minmax(link.from.value, link.to.value);
                               return key(3, std::uint64_t{low} << 8 | high);
                           },
+                          [&](const EntryHit &entry) {
+                              return key(4U + entry.server.value, entry.index.value);
+                          },
                       },
                       what);
 }
@@ -112,6 +115,13 @@ std::vector<Hit> CanvasAccessible::things() const
     }
     for (const MessageView &message : view->inFlight)
         all.emplace_back(MessageHit{message.id});
+    for (const ServerView &server : view->servers)
+        all.emplace_back(EntryHit{server.id, {}});
+    all.emplace_back(EntryHit{});
+    // A log may have thousands of entries. Keys reach each of them.
+    if (const auto *entry = std::get_if<EntryHit>(&canvas()->selection().chosen());
+        entry && entry->index != Index{})
+        all.emplace_back(*entry);
     return all;
 }
 

@@ -29,6 +29,7 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
                           [](NodeId id) { return id.isServer() ? kServer : kClient; },
                           [](MessageHit) { return kMessage; },
                           [](const LinkHit &) { return kLink; },
+                          [](const EntryHit &in) { return in.server.isServer() ? kServer : kCluster; },
                       },
                       what);
 }

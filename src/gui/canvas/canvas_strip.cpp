@@ -1,12 +1,12 @@
 #include "gui/canvas/canvas_strip.h"
 
+#include "gui/canvas/log_words.h"
 #include "gui/words.h"
+#include "picture/lettering.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <cmath>
-#include <optional>
 
 namespace flotilla {
 
@@ -34,7 +34,7 @@ QString messageWords(const ClusterView &view, std::uint32_t id)
 
 } // namespace
 
-QString inspectionOf(const ClusterView &view, const Hit &what)
+QString inspectionOf(const ClusterView &view, const Hit &what, AppliedValues &values)
 {
     return std::visit(
         Overload{
@@ -42,6 +42,7 @@ QString inspectionOf(const ClusterView &view, const Hit &what)
             [&view](NodeId id) { return endpointWords(view, id); },
             [&view](MessageHit message) { return messageWords(view, message.id); },
             [&view](const LinkHit &link) { return inspectLink(view, link.from, link.to); },
+            [&](const EntryHit &entry) { return logWords(view, entry, values); },
         },
         what);
 }
@@ -67,6 +68,11 @@ QString pressWords(const ClusterView &view, const Hit &what)
                           server,
                           [](MessageHit) { return Strip::tr("deliver now"); },
                           link,
+                          [](const EntryHit &entry) {
+                              return entry.server.isServer() || entry.index != Index{}
+                                         ? Strip::tr("ask why")
+                                         : QString();
+                          },
                       },
                       what);
 }
@@ -78,8 +84,9 @@ QStringList actWords(const ClusterView &view, const Hit &what, bool byKeyboard)
     const QString press = pressWords(view, what);
     const auto *endpoint = std::get_if<NodeId>(&what);
     const bool isServer = endpoint && endpoint->isServer();
+    const bool isEntry = std::holds_alternative<EntryHit>(what) && !press.isEmpty();
     if (!byKeyboard)
-        return {isServer ? Strip::tr("Click: %1").arg(press) : Strip::tr("Click: select"),
+        return {isServer || isEntry ? Strip::tr("Click: %1").arg(press) : Strip::tr("Click: select"),
                 Strip::tr("Right click: more")};
     QStringList acts;
     if (!press.isEmpty())
@@ -92,76 +99,30 @@ QStringList actWords(const ClusterView &view, const Hit &what, bool byKeyboard)
     return acts;
 }
 
-qreal stripHeight(const Theme &theme)
+void markHit(PaintOptions &options, const Hit &what, bool isFocus)
 {
-    return std::ceil(theme.nameSize() * 1.5 + theme.readingSize() * 2.1);
+    if (const auto *endpoint = std::get_if<NodeId>(&what))
+        (isFocus ? options.focused : options.hovered) = *endpoint;
+    else if (const auto *message = std::get_if<MessageHit>(&what))
+        (isFocus ? options.focusedMessage : options.hoveredMessage) = message->id;
+    else if (const auto *link = std::get_if<LinkHit>(&what))
+        (isFocus ? options.focusedLink : options.hoveredLink) = *link;
+    else if (const auto *entry = std::get_if<EntryHit>(&what))
+        (isFocus ? options.focusedEntry : options.hoveredEntry) = {entry->server, entry->index};
 }
 
-void paintStrip(QPainter &painter, const QRectF &strip, const Theme &theme, StripWords words)
+void StageFoot::paint(QPainter &painter, const QRectF &rect, const Theme &theme, qreal em,
+                      const QString &text, bool textMatters, QStringList acts)
 {
-    painter.fillRect(strip, theme.paper);
-    const qreal margin = theme.readingSize() * 1.1;
-    const qreal gap = theme.readingSize() * 1.3;
-    QRectF first = strip.adjusted(margin, 0, -margin, 0);
-    first.setHeight(theme.nameSize() * 1.5);
-    first.setRight(first.right() - words.aside);
-    QRectF second(first.left(), first.bottom(), strip.width() - 2 * margin,
-                  theme.readingSize() * 1.6);
-    const QFont reading = theme.font(theme.readingSize());
-    const QFont strong = theme.font(theme.readingSize(), true);
-    const QFont name = theme.font(theme.nameSize(), true);
-    const auto widthOf = [](const QFont &font, const QString &text) {
-        return QFontMetricsF(font).horizontalAdvance(text);
-    };
-    const auto draw = [&](const QRectF &rect, Qt::Alignment side, const QFont &font,
-                          const QColor &colour, const QString &text) {
-        painter.setFont(font);
-        painter.setPen(colour);
-        painter.drawText(rect, static_cast<int>(side | Qt::AlignVCenter),
-                         QFontMetricsF(font).elidedText(text, Qt::ElideRight, rect.width()));
-    };
-
-    draw(first, Qt::AlignLeft, name, theme.ink, words.headline);
-    first.setLeft(first.left() + widthOf(name, words.headline) + gap);
-    if (!words.next.isEmpty() && first.width() > theme.readingSize() * 12)
-        draw(first, Qt::AlignRight, reading, theme.quiet, words.next);
-
+    m_text.set(text, theme.font(em), rect.size());
+    m_text.draw(painter, rect.topLeft(), textMatters ? theme.ink : theme.quiet);
+    Lettering lettering(painter, theme);
     const QString between = QStringLiteral(" · ");
-    const qreal room = second.width() - gap - widthOf(reading, words.detail);
-    while (words.acts.size() > words.least && widthOf(strong, words.acts.join(between)) > room)
-        words.acts.removeLast();
-    if (!words.acts.isEmpty()) {
-        const QString acts = words.acts.join(between);
-        draw(second, Qt::AlignRight, strong, theme.accent, acts);
-        second.setRight(second.right() - widthOf(strong, acts) - gap);
-    }
-    draw(second, Qt::AlignLeft, reading, words.detailMatters ? theme.ink : theme.quiet,
-         words.detail);
-}
-
-std::optional<QRectF> nearestFree(const QRectF &box, const QRectF &within,
-                                  const std::vector<QRectF> &taken)
-{
-    constexpr int kStep = 6;
-    constexpr qreal kApart = 8;
-    std::optional<QRectF> nearest;
-    qreal least = 1e9;
-    const int across = static_cast<int>((within.width() - box.width()) / 2) / kStep;
-    const int down = static_cast<int>((within.height() - box.height()) / 2) / kStep;
-    for (int x = -across; x <= across; ++x) {
-        for (int y = -down; y <= down; ++y) {
-            const qreal far = std::hypot(x, y);
-            const QRectF moved = box.translated(x * kStep, y * kStep);
-            const QRectF wide = moved.adjusted(-kApart, -kApart, kApart, kApart);
-            if (far >= least || std::any_of(taken.begin(), taken.end(), [&](const QRectF &other) {
-                    return other.intersects(wide);
-                }))
-                continue;
-            least = far;
-            nearest = moved;
-        }
-    }
-    return nearest;
+    while (!acts.isEmpty() && lettering.width(acts.join(between), {em}) > rect.width())
+        acts.removeLast();
+    if (m_text.lineCount() < 2)
+        lettering.draw({rect.left(), rect.bottom() - rect.height() / 4}, acts.join(between), {em},
+                       theme.accent, Lettering::Anchor::Left);
 }
 
 } // namespace flotilla

@@ -1,5 +1,7 @@
 #include "gui/canvas/canvas_walk.h"
 
+#include "picture/stage/log_table.h"
+
 #include <algorithm>
 #include <cmath>
 #include <tuple>
@@ -66,14 +68,37 @@ QPointF directionOf(int key)
 Hit nextEndpoint(const ClusterView &view, const Hit &from, bool forward)
 {
     const std::vector<NodeId> all = endpointsOf(view);
+    if (all.empty())
+        return {};
+    if (std::holds_alternative<EntryHit>(from))
+        return forward ? Hit() : Hit(all.back());
     const auto at = standsAt(view, from);
     if (!at)
-        return forward && !all.empty() ? Hit(all.front()) : Hit();
+        return forward ? Hit(all.front()) : Hit();
     const auto place = std::find(all.begin(), all.end(), *at);
-    if (place == all.end() || (forward && place + 1 == all.end())
-        || (!forward && place == all.begin()))
+    if (place == all.end() || (!forward && place == all.begin()))
         return {};
+    if (forward && place + 1 == all.end())
+        return EntryHit{all.front(), {}};
     return *(forward ? place + 1 : place - 1);
+}
+
+Hit entryThatWay(const ClusterView &view, EntryHit from, int key)
+{
+    constexpr std::int64_t kPage = 10;
+    const auto rows = static_cast<std::int64_t>(view.servers.size());
+    const QPointF way = key == Qt::Key_PageUp     ? QPointF(-kPage, 0)
+                        : key == Qt::Key_PageDown ? QPointF(kPage, 0)
+                                                  : directionOf(key);
+    const std::int64_t row = std::clamp<std::int64_t>(
+        (from.server.isServer() ? from.server.value : rows) + qRound(way.y()), 0, rows);
+    const NodeId server = row < rows ? Names::serverId(static_cast<std::size_t>(row)) : NodeId{};
+    const std::int64_t last = lastIndexOfRow(view, server).value;
+    // From a row's label, the left key leads to the end of its log.
+    const std::int64_t at = from.index == Index{} && way.x() < 0
+                                ? last
+                                : std::int64_t{from.index.value} + qRound(way.x());
+    return EntryHit{server, Index{static_cast<std::uint32_t>(std::clamp<std::int64_t>(at, 0, last))}};
 }
 
 Hit endpointThatWay(const ClusterLayout &layout, const ClusterView &view, const Hit &from, int key)

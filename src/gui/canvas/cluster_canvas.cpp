@@ -2,13 +2,11 @@
 
 #include "gui/canvas/canvas_accessible.h"
 #include "gui/canvas/canvas_announcer.h"
-#include "gui/canvas/canvas_strip.h"
 #include "gui/commands.h"
-#include "picture/legend.h"
+#include "picture/stage/stage_faults.h"
 
 #include <QApplication>
 #include <QPainter>
-#include <QToolButton>
 
 #include <algorithm>
 #include <cmath>
@@ -18,8 +16,6 @@ namespace flotilla {
 
 namespace {
 
-/// The legend's distance from the picture's edges.
-constexpr int kLegendMargin = 12;
 /// How long on the wall what changed stays marked while time runs.
 constexpr qint64 kMarkedMillis = 350;
 constexpr qreal kFinger = 20; ///< so far a finger may miss a figure
@@ -27,24 +23,12 @@ constexpr qreal kFinger = 20; ///< so far a finger may miss a figure
 } // namespace
 
 ClusterCanvas::ClusterCanvas(QWidget *parent)
-    : QWidget(parent), m_legendSize(legendSize(m_theme)), m_legendButton(new QToolButton(this)),
-      m_announcer(new CanvasAnnouncer(this))
+    : QWidget(parent), m_announcer(new CanvasAnnouncer(this))
 {
     CanvasAccessible::install();
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_OpaquePaintEvent);
-    m_legendButton->setObjectName(QStringLiteral("legendButton"));
-    m_legendButton->setFocusPolicy(Qt::TabFocus);
-    connect(m_legendButton, &QToolButton::clicked, this, [this] {
-        // Asked for where there is no room for it: shown all the same.
-        if (m_legendShown && !legendIsOpen()) {
-            setLegendShown(true);
-            return;
-        }
-        Q_EMIT legendShownChanged(!m_legendShown);
-    });
-    placeLegendButton();
     qApp->installEventFilter(this);
 }
 
@@ -63,15 +47,12 @@ void ClusterCanvas::setCommands(const Commands *commands)
     connect(on(CommandId::ZoomOut), &QAction::triggered, this, &ClusterCanvas::zoomOut);
     connect(on(CommandId::ZoomToFit), &QAction::triggered, this, &ClusterCanvas::zoomToFit);
     connect(on(CommandId::Legend), &QAction::toggled, this, &ClusterCanvas::setLegendShown);
-    connect(this, &ClusterCanvas::legendShownChanged, on(CommandId::Legend), &QAction::trigger);
 }
 
 void ClusterCanvas::setTheme(const Theme &theme)
 {
     m_theme = theme;
-    m_legendSize = legendSize(theme);
-    updateLayout();
-    update();
+    layOut();
 }
 
 void ClusterCanvas::setView(std::shared_ptr<const ClusterView> view)
@@ -82,12 +63,13 @@ void ClusterCanvas::setView(std::shared_ptr<const ClusterView> view)
         markChanges(*view);
     else
         m_changed = {};
+    const bool keepsLayout = sameParties && haveSameLayout(*m_view, *view);
     m_view = std::move(view);
     m_unpainted = m_view != nullptr;
-    if (!sameParties || !m_view) {
+    if (!sameParties)
         m_press.reset();
-        updateLayout();
-    }
+    if (!keepsLayout)
+        layOut();
     keepPointing();
     m_announcer->lookAt();
     update();
@@ -158,11 +140,8 @@ void ClusterCanvas::setAside(int width)
 
 void ClusterCanvas::setLegendShown(bool shown)
 {
-    m_legendShown = m_legendInsists = shown;
+    m_options.hasLegend = shown;
     layOut();
-    m_legendInsists = shown && !legendFits();
-    placeLegendButton();
-    update();
 }
 
 std::optional<NodeId> ClusterCanvas::chosenServer() const
@@ -179,7 +158,9 @@ QRectF ClusterCanvas::rectOf(const Hit &what) const
 {
     if (!m_view)
         return {};
-    const QRectF figure = figureOf(m_layout, *m_view, m_view->now, what);
+    const auto *entry = std::get_if<EntryHit>(&what);
+    const QRectF figure = entry ? columns().rectOf(*m_view, *entry)
+                                : figureOf(m_stage.circle, *m_view, m_view->now, what);
     return figure.isNull() ? QRectF() : m_camera.toWidget(figure);
 }
 
@@ -188,13 +169,13 @@ Hit ClusterCanvas::hitAt(QPointF point) const
     if (!m_view || !pictureRect().contains(point))
         return {};
     const auto hitNear = [&](QPointF by) {
-        return hit(m_layout, *m_view, m_view->now, m_camera.toPicture(point + by));
+        return stageHit(m_stage, columns(), *m_view, m_camera.toPicture(point + by));
     };
     const auto isFigure = [](const Hit &what) {
         return std::holds_alternative<NodeId>(what) || std::holds_alternative<MessageHit>(what);
     };
     const Hit there = hitNear({});
-    if (!m_isByFinger || isFigure(there))
+    if (!m_isByFinger || isFigure(there) || std::holds_alternative<EntryHit>(there))
         return there;
     for (const qreal reach : {kFinger / 2, kFinger})
         for (const QPointF side :
@@ -205,9 +186,9 @@ Hit ClusterCanvas::hitAt(QPointF point) const
     return there;
 }
 
-QString ClusterCanvas::inspection() const
+QString ClusterCanvas::wordsOf(const Hit &what) const
 {
-    return m_view ? inspectionOf(*m_view, m_selection->current()) : QString();
+    return m_view ? inspectionOf(*m_view, what, m_painter.values()) : QString();
 }
 
 QSize ClusterCanvas::minimumSizeHint() const
@@ -236,112 +217,47 @@ void ClusterCanvas::zoomToFit()
 {
     m_camera.reset();
     m_press.reset();
-    m_wishes.moved.clear();
-    updateLayout();
-    update();
-}
-
-QRectF ClusterCanvas::labelRect(NodeId server) const
-{
-    return server.value < m_layout.servers.size()
-               ? m_camera.toWidget(m_layout.servers[server.value].label)
-               : QRectF();
-}
-
-std::vector<QRectF> ClusterCanvas::standing() const
-{
-    std::vector<QRectF> out{legendIsOpen() ? legendRect() : QRectF(m_legendButton->geometry())};
-    const qreal r = m_layout.figureRadius;
-    for (const ServerPlace &server : m_layout.servers) {
-        out.push_back(m_camera.toWidget({server.centre - QPointF(r, r), QSizeF(2 * r, 2 * r)}));
-        out.push_back(m_camera.toWidget(server.label));
-    }
-    for (const ClientPlace &client : m_layout.clients)
-        out.push_back(m_camera.toWidget(client.box));
-    for (const QToolButton *button : findChildren<QToolButton *>())
-        if (button != m_legendButton && !button->isHidden())
-            out.emplace_back(button->geometry());
-    return out;
-}
-
-std::vector<QLineF> ClusterCanvas::links() const
-{
-    std::vector<QLineF> out;
-    for (std::size_t i = 0; i < m_layout.servers.size(); ++i)
-        for (std::size_t j = 0; j < i; ++j)
-            out.push_back(m_camera.transform().map(
-                QLineF(m_layout.servers[i].centre, m_layout.servers[j].centre)));
-    return out;
+    m_options.wishes.moved.clear();
+    m_anchor.reset();
+    layOut();
 }
 
 QRectF ClusterCanvas::pictureRect() const
 {
-    return QRectF(rect()).adjusted(0, 0, 0, -stripHeight(m_theme));
+    return {0, m_stage.body.top(), qreal(width()), m_stage.body.height()};
 }
 
-void ClusterCanvas::updateLayout()
+QStringList ClusterCanvas::layoutFaults() const
 {
-    m_legendInsists = false;
-    layOut();
-    placeLegendButton();
+    if (!m_view)
+        return {};
+    QStringList faults = stageFaults(m_stage, columns());
+    if (m_painter.hasCutHeadline())
+        faults << QStringLiteral("the headline is cut");
+    return faults;
 }
 
 void ClusterCanvas::layOut()
 {
-    m_wishes.keepFree = m_legendShown ? legendRect() : QRectF();
-    m_layout = m_view ? layoutOf(*m_view, pictureRect(), m_theme, m_wishes) : ClusterLayout{};
-    if (m_view && m_legendShown && !m_legendInsists && !legendFits()) {
-        m_wishes.keepFree = {}; // it stays closed
-        m_layout = layoutOf(*m_view, pictureRect(), m_theme, m_wishes);
-    }
+    m_stage = m_view ? stageLayoutOf(*m_view, rect(), m_theme, m_options) : StageLayout{};
     lookAnew();
 }
 
 /// What stands where on the screen has changed.
 void ClusterCanvas::lookAnew()
 {
-    if (!m_camera.isAtRest() || !m_wishes.moved.empty())
+    if (!m_camera.isAtRest() || !m_options.wishes.moved.empty())
         Q_EMIT rearranged();
     if (!m_press)
         pointAnew();
     update();
 }
 
-QRectF ClusterCanvas::legendRect() const
+/// At the end of the logs, or without an index, the table follows the newest entries again.
+void ClusterCanvas::scrollLogsTo(std::optional<Index> newest)
 {
-    return {QPointF(kLegendMargin, kLegendMargin), m_legendSize};
-}
-
-/// Whether the legend would cover nothing that it explains.
-bool ClusterCanvas::legendFits() const
-{
-    const QRectF legend = legendRect();
-    for (const ServerPlace &place : m_layout.servers) {
-        const qreal r = m_layout.figureRadius;
-        const QRectF figure(place.centre.x() - r, place.centre.y() - r, 2 * r, 2 * r);
-        if (legend.intersects(figure) || legend.intersects(place.label))
-            return false;
-    }
-    return true;
-}
-
-bool ClusterCanvas::legendIsOpen() const
-{
-    return m_legendShown && (m_legendInsists || legendFits());
-}
-
-/// In the legend's corner, or alone in the picture's.
-void ClusterCanvas::placeLegendButton()
-{
-    const bool open = legendIsOpen();
-    m_legendButton->setText(open ? QStringLiteral("✕") : tr("Legend"));
-    m_legendButton->setToolTip(open ? tr("Hide the legend") : tr("Show the legend"));
-    m_legendButton->setAccessibleName(m_legendButton->toolTip());
-    m_legendButton->adjustSize();
-    m_legendButton->setVisible(m_view != nullptr);
-    const int right = kLegendMargin + static_cast<int>(m_legendSize.width());
-    const int x = open ? right - m_legendButton->width() - 5 : kLegendMargin;
-    m_legendButton->move(x, open ? kLegendMargin + 5 : kLegendMargin);
+    m_anchor = newest && m_view && *newest < lastIndexOfTable(*m_view) ? newest : std::nullopt;
+    lookAnew();
 }
 
 bool ClusterCanvas::isByKeyboard() const
@@ -360,67 +276,35 @@ PaintOptions ClusterCanvas::paintOptions() const
     options.changed = m_changed;
     options.differs = m_differs;
     options.next = m_next;
-    if (legendIsOpen())
-        options.covered = QRectF(m_camera.toPicture(legendRect().topLeft()),
-                                 m_camera.toPicture(legendRect().bottomRight()));
     options.lit = m_selection->lit().endpoints;
     options.litMessages = m_selection->lit().messages;
     options.litLink = m_selection->lit().link;
-    const Hit &marked = m_selection->current();
-    if (const auto *endpoint = std::get_if<NodeId>(&marked))
-        options.hovered = *endpoint;
-    else if (const auto *message = std::get_if<MessageHit>(&marked))
-        options.hoveredMessage = message->id;
-    else if (const auto *link = std::get_if<LinkHit>(&marked))
-        options.hoveredLink = *link;
-    if (!hasFocus())
-        return options;
-    const Hit &chosen = m_selection->chosen();
-    if (const auto *endpoint = std::get_if<NodeId>(&chosen))
-        options.focused = *endpoint;
-    else if (const auto *message = std::get_if<MessageHit>(&chosen))
-        options.focusedMessage = message->id;
-    else if (const auto *link = std::get_if<LinkHit>(&chosen))
-        options.focusedLink = *link;
+    options.showsIndexes = m_selection->lit().logs;
+    markHit(options, m_selection->current(), false);
+    if (hasFocus())
+        markHit(options, m_selection->chosen(), true);
     return options;
 }
 
 void ClusterCanvas::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    if (m_view) {
-        m_picture.paint(painter, size(), *m_view, m_theme, m_layout, paintOptions(),
-                        m_camera.transform());
-        painter.setTransform(m_camera.transform(), true);
-        paintDragged(painter);
-        painter.resetTransform();
-        if (legendIsOpen())
-            m_picture.paintLegend(painter, *m_view, m_theme, legendRect().topLeft());
-    } else {
-        painter.fillRect(rect(), m_theme.paper);
+    if (!m_view)
+        return painter.fillRect(rect(), m_theme.paper);
+    m_painter.paint(painter, *m_view, m_theme, m_stage,
+                    {m_headline, m_isPast ? tr("history") : QString(), paintOptions(), m_anchor,
+                     m_camera.transform()});
+    paintFoot(painter);
+    if (m_isPast) {
+        painter.setPen(QPen(m_theme.accent, m_stage.em * 0.5));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRect(rect());
     }
-    paintStripBelow(painter);
-    if (m_isPast)
-        paintPastFrame(painter);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setTransform(m_camera.transform(), true);
+    paintDragged(painter);
     if (std::exchange(m_unpainted, false))
         Q_EMIT viewPainted();
-}
-
-void ClusterCanvas::paintPastFrame(QPainter &painter) const
-{
-    const qreal em = m_theme.readingSize();
-    const qreal width = em * 0.3;
-    painter.setPen(QPen(m_theme.accent, width));
-    painter.setBrush(Qt::NoBrush);
-    painter.drawRect(QRectF(rect()).adjusted(width / 2, width / 2, -width / 2, -width / 2));
-    const QString words = tr("history");
-    painter.setFont(m_theme.font(em, true));
-    const qreal room = QFontMetricsF(painter.font()).horizontalAdvance(words) + em * 1.4;
-    const QRectF sign(this->width() - room, 0, room, em * 1.7);
-    painter.fillRect(sign, m_theme.accent);
-    painter.setPen(m_theme.paper);
-    painter.drawText(sign, Qt::AlignCenter, words);
 }
 
 /// Where the hand holds what is dragged; it stands as near to there as there is room.
@@ -429,7 +313,7 @@ void ClusterCanvas::paintDragged(QPainter &painter) const
     const NodeId *id = m_press && m_press->drags ? std::get_if<NodeId>(&m_press->what) : nullptr;
     if (!id || !m_mouse)
         return;
-    QRectF outline = figureOf(m_layout, *m_view, m_view->now, *id);
+    QRectF outline = figureOf(m_stage.circle, *m_view, m_view->now, *id);
     outline.moveCenter(m_camera.toPicture(*m_mouse) + m_press->fromMiddle);
     painter.setPen(QPen(m_theme.accent, 1.5, Qt::DashLine));
     painter.setBrush(Qt::NoBrush);
@@ -439,41 +323,31 @@ void ClusterCanvas::paintDragged(QPainter &painter) const
         painter.drawRoundedRect(outline, 6, 6);
 }
 
-/// The state of the cluster; below it what is pointed at or chosen, and what can be done.
-void ClusterCanvas::paintStripBelow(QPainter &painter) const
+/// Describes what is pointed at or selected. Otherwise it shows a hint, or the next event.
+void ClusterCanvas::paintFoot(QPainter &painter)
 {
-    const QRectF strip(0, pictureRect().bottom(), width(), stripHeight(m_theme));
-    StripWords words;
-    words.aside = m_aside;
-    words.headline = QString::fromStdString(m_headline.title);
-    words.detail = QString::fromStdString(m_headline.detail);
-    if (!m_hint.isEmpty())
-        words.detail = m_hint;
-    const bool hasBegun = m_view && m_view->now > Instant{};
-    if (hasBegun && !m_nextWords.isEmpty())
-        words.next = tr("Next: %1").arg(m_nextWords);
+    const bool hasBegun = m_view->now > Instant{};
     const QString told = inspection();
-    const bool drags = m_press && m_press->drags && !(m_press->what == Hit());
-    words.detailMatters = drags || !told.isEmpty();
-    if (words.detailMatters) {
-        words.detail = told;
-        words.least = 1;
-    }
-    if (drags)
-        words.acts = QStringList{tr("Release: leave it here"), tr("Esc: put it back")};
+    QString text = told.isEmpty() ? m_hint : told;
+    const bool matters = !text.isEmpty();
+    if (!matters && hasBegun && !m_nextWords.isEmpty())
+        text = tr("Next: %1").arg(m_nextWords);
+    QStringList acts;
+    if (m_press && m_press->drags && !(m_press->what == Hit()))
+        acts = QStringList{tr("Release: leave it here"), tr("Esc: put it back")};
     else if (m_isReadOnly)
-        words.acts = QStringList{tr("Arrow keys select")};
-    else if (words.detailMatters && !m_menu
-             && (isByKeyboard() || !(m_selection->pointed() == Hit())))
-        words.acts = actWords(*m_view, m_selection->current(), isByKeyboard());
-    else if (!words.detailMatters && hasBegun)
-        words.acts = QStringList{tr("Click a server to crash it"), tr("Arrow keys select")};
-    paintStrip(painter, strip, m_theme, std::move(words));
+        acts = QStringList{tr("Arrow keys select")};
+    else if (!told.isEmpty() && !m_menu && (isByKeyboard() || !(m_selection->pointed() == Hit())))
+        acts = actWords(*m_view, m_selection->current(), isByKeyboard());
+    else if (told.isEmpty() && hasBegun)
+        acts = QStringList{tr("Click a server to crash it"), tr("Click an entry to ask about it")};
+    m_foot.paint(painter, m_stage.foot.adjusted(0, 0, -m_aside, 0), m_theme, m_stage.em, text,
+                 matters, acts);
 }
 
 void ClusterCanvas::resizeEvent(QResizeEvent *)
 {
-    updateLayout();
+    layOut();
 }
 
 } // namespace flotilla

@@ -2,9 +2,9 @@
 
 #include "explain/headline.h"
 #include "gui/canvas/canvas_camera.h"
+#include "gui/canvas/canvas_strip.h"
 #include "gui/selection.h"
 #include "model/view.h"
-#include "picture/moving_picture.h"
 
 #include <QElapsedTimer>
 #include <QMenu>
@@ -14,14 +14,12 @@
 #include <memory>
 #include <optional>
 
-class QToolButton;
-
 namespace flotilla {
 
 class CanvasAnnouncer;
 class Commands;
 
-/// The cluster as it is now, to look at and to act on: what the mouse is over and what keys choose go
+/// The stage: the cluster as it is now, to look at and to act on: what the mouse is over and what keys choose go
 /// into the window's selection; a click on a server, or Enter on what is chosen, activates it.
 ///
 /// What is pointed at changes with the mouse alone: a message that is pointed at stays so while it
@@ -55,7 +53,7 @@ public:
     /// Sets a line for newcomers; "" for none.
     void setHint(const QString &hint);
     void setLegendShown(bool shown);
-    /// Leaves so many pixels at the right of the headline to a button.
+    /// Leaves so many pixels at the right of the foot to a button.
     void setAside(int width);
 
     [[nodiscard]] const std::shared_ptr<const ClusterView> &view() const { return m_view; }
@@ -68,24 +66,27 @@ public:
     /// Where a thing is drawn, in the widget's coordinates; empty where it is not in the picture.
     [[nodiscard]] QRectF rectOf(const Hit &what) const;
     [[nodiscard]] QRectF serverRect(NodeId server) const { return rectOf(server); }
-    /// Returns the text beside a server, likewise.
-    [[nodiscard]] QRectF labelRect(NodeId server) const;
-    /// Returns the rectangles of everything that must not be covered: servers, clients, texts, buttons.
-    [[nodiscard]] std::vector<QRectF> standing() const;
-    /// Returns the links between the servers, from middle to middle.
-    [[nodiscard]] std::vector<QLineF> links() const;
-    /// Returns the widget without the lines of text below the picture.
+    /// Returns the widget without the lines of text above and below the picture.
     [[nodiscard]] QRectF pictureRect() const;
+    /// Returns the geometry without zoom.
+    [[nodiscard]] const StageLayout &stage() const { return m_stage; }
+    /// Returns the width of a server without zoom, in pixels.
+    [[nodiscard]] double serverDiameter() const { return 2 * m_stage.circle.discRadius; }
+    /// Returns what overlapped, was clipped or was too small in the last frame.
+    [[nodiscard]] QStringList layoutFaults() const;
     /// What lies at that point of the widget.
     [[nodiscard]] Hit hitAt(QPointF point) const;
     /// What the user has moved, for pictures of the same.
-    [[nodiscard]] const LayoutWishes &wishes() const { return m_wishes; }
+    [[nodiscard]] const StageOptions &options() const { return m_options; }
     /// What is to be said of what is under the mouse or chosen.
-    [[nodiscard]] QString inspection() const;
+    [[nodiscard]] QString inspection() const { return wordsOf(m_selection->current()); }
+    [[nodiscard]] QString wordsOf(const Hit &what) const;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
     /// Chooses it as keys do: the mouse is put aside, and what lies out of sight is shown.
     void takeUp(const Hit &what);
+    /// Does what a click or Enter does: it asks about an entry, and emits activated() otherwise.
+    void activate(const Hit &what);
     /// What can be done to it, or, of nothing, to the cluster; at: on the screen.
     void openMenu(const Hit &what, QPoint at);
 
@@ -97,7 +98,6 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void activated(const flotilla::Hit &what);
-    void legendShownChanged(bool shown);
     /// What was set last is on the screen.
     void viewPainted();
     /// The user looks closer, or has moved something.
@@ -129,20 +129,17 @@ private:
         QPointF fromMiddle; ///< of a server or client, in the picture's coordinates
         bool mayDrag = true;
         bool drags = false;
+        bool isSecond = false; ///< of a double click
         std::vector<std::pair<NodeId, QPointF>> movedBefore;
     };
 
     void markChanges(const ClusterView &next);
-    void updateLayout();
     void layOut();
     void lookAnew();
-    [[nodiscard]] QRectF legendRect() const;
-    [[nodiscard]] bool legendFits() const;
-    [[nodiscard]] bool legendIsOpen() const;
-    void placeLegendButton();
+    [[nodiscard]] LogColumns columns() const { return {m_stage.table, *m_view, m_anchor}; }
+    void scrollLogsTo(std::optional<Index> newest);
     void paintDragged(QPainter &painter) const;
-    void paintStripBelow(QPainter &painter) const;
-    void paintPastFrame(QPainter &painter) const;
+    void paintFoot(QPainter &painter);
     [[nodiscard]] PaintOptions paintOptions() const;
     /// Whether keys act on what is chosen, and show so.
     [[nodiscard]] bool isByKeyboard() const;
@@ -163,15 +160,16 @@ private:
     void openMenuByKey();
 
     Theme m_theme;
-    QSizeF m_legendSize;
     std::shared_ptr<const ClusterView> m_view;
     Changes m_changed;           ///< what changed a moment ago, or with the last step
     QElapsedTimer m_sinceChange; ///< on the wall
     Changes m_differs;
-    ClusterLayout m_layout;
-    LayoutWishes m_wishes;
+    StageLayout m_stage;
+    StageOptions m_options{{}, true, false};
+    std::optional<Index> m_anchor; ///< as in LogColumns
     CanvasCamera m_camera;
-    MovingPicture m_picture;
+    mutable StagePainter m_painter; ///< its caches change in const functions
+    StageFoot m_foot;
     bool m_unpainted = false; ///< a view was set that is not on the screen yet
     bool m_isPast = false;
     bool m_isReadOnly = false;
@@ -180,9 +178,6 @@ private:
     QString m_hint;
     QString m_nextWords;
     int m_aside = 0;
-    bool m_legendShown = false;   ///< the user's wish
-    bool m_legendInsists = false; ///< also where there is no room for it
-    QToolButton *m_legendButton;
     std::optional<QPointF> m_mouse;
     QPointF m_mouseAside;     ///< where the mouse was pointed anew, or put aside
     bool m_keysLead = false;  ///< the ring was moved by keys, and the mouse not since

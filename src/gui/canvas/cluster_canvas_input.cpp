@@ -57,7 +57,9 @@ void ClusterCanvas::updateCursor()
         return;
     }
     const auto *endpoint = std::get_if<NodeId>(&m_selection->pointed());
-    setCursor(endpoint && endpoint->isServer() ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    const bool acts = (endpoint && endpoint->isServer())
+                      || std::holds_alternative<EntryHit>(m_selection->pointed());
+    setCursor(acts ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
 void ClusterCanvas::mouseMoveEvent(QMouseEvent *event)
@@ -96,11 +98,11 @@ void ClusterCanvas::mousePressEvent(QMouseEvent *event)
     if (!std::holds_alternative<MessageHit>(m_selection->pointed())
         || distance(m_mouseAside, *m_mouse) > kHold)
         pointAnew();
-    Press press{event->button(), *m_mouse, {}, {}, true, false, m_wishes.moved};
+    Press press{event->button(), *m_mouse, {}, {}, true, false, false, m_options.wishes.moved};
     if (event->button() == Qt::LeftButton)
         press.what = m_selection->pointed();
     if (const auto *id = std::get_if<NodeId>(&press.what))
-        press.fromMiddle = m_layout.centreOf(*id) - m_camera.toPicture(*m_mouse);
+        press.fromMiddle = m_stage.circle.centreOf(*id) - m_camera.toPicture(*m_mouse);
     // A message or a link stays where it is; Shift is not for moving things.
     press.mayDrag = m_view && !std::holds_alternative<MessageHit>(press.what)
                     && !(event->modifiers() & Qt::ShiftModifier);
@@ -117,8 +119,9 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent *event)
     if (isClick) {
         m_selection->choose(press.what);
         const auto *id = std::get_if<NodeId>(&press.what);
-        if (id && id->isServer())
-            Q_EMIT activated(*id);
+        if (!press.isSecond
+            && ((id && id->isServer()) || std::holds_alternative<EntryHit>(press.what)))
+            activate(press.what);
     }
     if (!isClick || !std::holds_alternative<MessageHit>(press.what))
         pointAnew();
@@ -128,10 +131,34 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent *event)
 void ClusterCanvas::mouseDoubleClickEvent(QMouseEvent *event)
 {
     mousePressEvent(event);
+    if (m_press)
+        m_press->isSecond = true;
     if (event->button() != Qt::LeftButton || !m_press || !(m_press->what == Hit()))
         return;
     m_camera.reset();
     lookAnew();
+}
+
+void ClusterCanvas::activate(const Hit &what)
+{
+    const auto *entry = std::get_if<EntryHit>(&what);
+    if (!entry || !m_view) {
+        Q_EMIT activated(what);
+        return;
+    }
+    const EntryHit asked = *entry; // `what` may be the selection's own
+    m_selection->point({});
+    m_selection->choose(asked);
+    if (asked.index != Index{} && !columns().shows(asked.index))
+        scrollLogsTo(asked.index);
+    // A row of leader_logs.db is explained by a server that has the same entry.
+    const auto row = asked.server.isServer() ? std::nullopt : committedEntry(*m_view, asked.index);
+    const auto holder = std::ranges::find_if(m_view->servers, [&](const ServerView &server) {
+        return row && server.log.has(asked.index) && server.log.at(asked.index) == *row;
+    });
+    if (holder != m_view->servers.end())
+        m_selection->takeUp(EntryHit{holder->id, asked.index});
+    m_selection->ask();
 }
 
 void ClusterCanvas::drag(QPointF to)
@@ -154,15 +181,15 @@ void ClusterCanvas::drag(QPointF to)
 void ClusterCanvas::dragEndpoint(NodeId id, QPointF to)
 {
     const QPointF middle = m_camera.toPicture(to) + m_press->fromMiddle;
-    std::erase_if(m_wishes.moved, [id](const auto &moved) { return moved.first == id; });
-    m_wishes.moved.emplace_back(id, shareOf(pictureRect(), middle));
+    std::erase_if(m_options.wishes.moved, [id](const auto &moved) { return moved.first == id; });
+    m_options.wishes.moved.emplace_back(id, shareOf(m_stage.circle.rect, middle));
     layOut();
 }
 
 /// Back to where it was taken from.
 void ClusterCanvas::letGoOfDrag()
 {
-    m_wishes.moved = m_press->movedBefore;
+    m_options.wishes.moved = m_press->movedBefore;
     m_press.reset();
     layOut();
 }
@@ -171,6 +198,13 @@ void ClusterCanvas::wheelEvent(QWheelEvent *event)
 {
     if (!m_view || event->angleDelta().y() == 0) {
         event->ignore();
+        return;
+    }
+    if (m_camera.isAtRest() && m_stage.table.rect.contains(event->position())
+        && columns().isFolded()) {
+        const Index newest = m_anchor.value_or(lastIndexOfTable(*m_view));
+        scrollLogsTo(event->angleDelta().y() > 0 ? std::max(Index{1}, newest.previous())
+                                                 : newest.next());
         return;
     }
     zoom(std::exp2(event->angleDelta().y() / kWheelToDouble), event->position());
@@ -226,8 +260,11 @@ void ClusterCanvas::takeUp(const Hit &what)
     m_mouseAside = m_mouse.value_or(QPointF());
     m_selection->point({});
     m_selection->choose(what);
+    if (const auto *entry = std::get_if<EntryHit>(&what);
+        entry && entry->index != Index{} && !columns().shows(entry->index))
+        scrollLogsTo(entry->index);
     if (!m_camera.isAtRest()) {
-        m_camera.show(figureOf(m_layout, *m_view, m_view->now, what), pictureRect());
+        m_camera.show(m_camera.transform().inverted().mapRect(rectOf(what)), pictureRect());
         lookAnew();
     }
     updateCursor();
@@ -266,6 +303,8 @@ Hit ClusterCanvas::walk(const QKeyEvent &event) const
     if (!m_view || event.modifiers() & Qt::AltModifier) // with Alt they turn a lesson's pages
         return {};
     const Hit &chosen = m_selection->chosen();
+    if (const auto *entry = std::get_if<EntryHit>(&chosen))
+        return entryThatWay(*m_view, *entry, event.key());
     const bool ctrl = event.modifiers() & Qt::ControlModifier;
     switch (event.key()) {
     case Qt::Key_PageDown:
@@ -273,11 +312,11 @@ Hit ClusterCanvas::walk(const QKeyEvent &event) const
         return nextMessage(*m_view, chosen, event.key() == Qt::Key_PageDown);
     case Qt::Key_Left:
     case Qt::Key_Right:
-        return ctrl ? nextLink(m_layout, *m_view, chosen, event.key() == Qt::Key_Right)
-                    : endpointThatWay(m_layout, *m_view, chosen, event.key());
+        return ctrl ? nextLink(m_stage.circle, *m_view, chosen, event.key() == Qt::Key_Right)
+                    : endpointThatWay(m_stage.circle, *m_view, chosen, event.key());
     case Qt::Key_Up:
     case Qt::Key_Down:
-        return ctrl ? otherWay(chosen) : endpointThatWay(m_layout, *m_view, chosen, event.key());
+        return ctrl ? otherWay(chosen) : endpointThatWay(m_stage.circle, *m_view, chosen, event.key());
     default:
         return {};
     }
@@ -290,7 +329,8 @@ bool ClusterCanvas::letGo()
         letGoOfDrag();
         return true;
     }
-    const bool had = !(m_selection->chosen() == Hit());
+    const bool had = !(m_selection->chosen() == Hit()) || m_anchor;
+    scrollLogsTo({});
     m_keysLead = false;
     m_selection->choose({});
     return had;
@@ -308,7 +348,7 @@ void ClusterCanvas::keyPressEvent(QKeyEvent *event)
     case Qt::Key_Enter:
     case Qt::Key_Space:
         if (!(chosen == Hit()) && !event->isAutoRepeat())
-            Q_EMIT activated(chosen);
+            activate(chosen);
         return;
     case Qt::Key_Escape:
         if (letGo())
@@ -334,10 +374,8 @@ void ClusterCanvas::focusInEvent(QFocusEvent *event)
     if (m_view && m_isTabbing && (forward || event->reason() == Qt::BacktabFocusReason)) {
         if (forward)
             takeUp(nextEndpoint(*m_view, {}, true));
-        else if (!m_view->clients.empty())
-            takeUp(m_view->clients.back().id);
         else if (!m_view->servers.empty())
-            takeUp(m_view->servers.back().id);
+            takeUp(EntryHit{m_view->servers.front().id, {}});
     }
     m_announcer->tellFocus();
     update();
@@ -351,7 +389,7 @@ void ClusterCanvas::focusOutEvent(QFocusEvent *event)
     update();
 }
 
-/// Tab goes from server to server, on to the clients, and to the next widget after the last.
+/// Tab goes from server to server, on to the clients and the logs, and then to the next widget.
 bool ClusterCanvas::focusNextPrevChild(bool next)
 {
     if (hasFocus() && m_view) {

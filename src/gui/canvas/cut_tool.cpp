@@ -1,5 +1,6 @@
 #include "gui/canvas/cut_tool.h"
 
+#include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/words.h"
 
@@ -49,7 +50,7 @@ void CutTool::open()
 {
     if (servers().size() < 2)
         return;
-    setGeometry(m_canvas->pictureRect().toRect());
+    setGeometry(m_canvas->rect());
     propose(0);
     show();
     raise();
@@ -82,7 +83,8 @@ void CutTool::propose(int first)
     QLineF across(middles[0], middles[1]);
     const QPointF middle = across.center();
     const QLineF normal = across.normalVector().unitVector();
-    const QPointF way = (normal.p2() - normal.p1()) * std::min(width(), height()) * 0.45;
+    const QSizeF room = m_canvas->stage().circle.rect.size();
+    const QPointF way = (normal.p2() - normal.p1()) * std::min(room.width(), room.height()) * 0.5;
     m_line = QLineF(middle - way, middle + way);
     setAccessibleDescription(sidesWords());
     update();
@@ -115,23 +117,16 @@ void CutTool::paintEvent(QPaintEvent *)
     painter.setPen(QPen(m_theme.alarm, 3, Qt::DashLine, Qt::RoundCap));
     painter.drawLine(m_line);
 
-    const qreal em = m_theme.readingSize();
     const QString sidesText = sidesWords();
     const QString text =
-        (sidesText.isEmpty() ? tr("The line has all servers on one side.") : sidesText) + u'\n'
+        (sidesText.isEmpty() ? tr("The line has all servers on one side.") : sidesText)
+        + QStringLiteral(" · ")
         + (m_isDrawing ? tr("Release the mouse to cut the links; Esc cancels")
                        : tr("Draw a line through the cluster, or press Enter to "
                             "use this one; ← → turn it, Esc cancels"));
-    painter.setFont(m_theme.font(em));
-    QRectF box = QFontMetricsF(painter.font())
-                     .boundingRect({0, 0, width() - 4 * em, 1000.0},
-                                   Qt::TextWordWrap | Qt::AlignHCenter, text);
-    box.moveCenter({width() / 2.0, height() - box.height() / 2 - em});
-    painter.setPen(QPen(m_theme.alarm, 1.5));
-    painter.setBrush(m_theme.panel);
-    painter.drawRoundedRect(box.adjusted(-em, -em * 0.5, em, em * 0.5), 6, 6);
-    painter.setPen(m_theme.ink);
-    painter.drawText(box.adjusted(-1, -1, 1, 1), Qt::TextWordWrap | Qt::AlignHCenter, text);
+    const StageLayout &stage = m_canvas->stage();
+    painter.fillRect(stage.foot, m_theme.paper);
+    StageFoot().paint(painter, stage.foot, m_theme, stage.em, text, true, {});
 }
 
 void CutTool::mousePressEvent(QMouseEvent *event)

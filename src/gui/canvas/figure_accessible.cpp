@@ -3,6 +3,7 @@
 #include "gui/canvas/canvas_menu.h"
 #include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/canvas/log_words.h"
 #include "gui/words.h"
 
 #include <QCoreApplication>
@@ -101,6 +102,7 @@ QString FigureAccessible::name() const
                               return FigureText::tr("Link %1 – %2")
                                   .arg(nameOf(*view(), link.from), nameOf(*view(), link.to));
                           },
+                          [this](const EntryHit &entry) { return logName(*view(), entry); },
                       },
                       m_what);
 }
@@ -113,7 +115,7 @@ QString FigureAccessible::text(QAccessible::Text kind) const
     case QAccessible::Name:
         return name();
     case QAccessible::Description:
-        return inspectionOf(*view(), m_what);
+        return m_canvas->wordsOf(m_what);
     case QAccessible::Value:
         if (const auto *id = std::get_if<NodeId>(&m_what)) {
             if (const ServerView *server = view()->server(*id))
@@ -146,6 +148,7 @@ QAccessible::Role FigureAccessible::role() const
             [](NodeId id) { return id.isServer() ? QAccessible::Button : QAccessible::Graphic; },
             [](MessageHit) { return QAccessible::ListItem; },
             [](const LinkHit &) { return QAccessible::CheckBox; },
+            [](const EntryHit &) { return QAccessible::ListItem; },
         },
         m_what);
 }
@@ -237,7 +240,7 @@ void FigureAccessible::doAction(const QString &name)
     if (!view() || m_canvas->rectOf(m_what).isNull())
         return;
     if (name == pressAction()) {
-        Q_EMIT m_canvas->activated(m_what);
+        m_canvas->activate(m_what);
     } else if (name == setFocusAction()) {
         m_canvas->setFocus(Qt::OtherFocusReason);
         m_canvas->takeUp(m_what);

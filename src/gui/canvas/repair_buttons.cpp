@@ -2,29 +2,24 @@
 
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/words.h"
+#include "picture/geometry.h"
 
 #include <QEvent>
 #include <QToolButton>
+
+#include <algorithm>
 
 namespace flotilla {
 
 namespace {
 
-/// Returns the middle of all links between servers that are cut; nothing if there are none.
-std::optional<QPointF> middleOfCuts(const ClusterCanvas &canvas)
+bool hasCutLinks(const ClusterView &view)
 {
-    const ClusterView &view = *canvas.view();
-    QPointF sum;
-    int count = 0;
     for (const ServerView &one : view.servers)
-        for (const ServerView &other : view.servers) {
-            if (one.id >= other.id
-                || (view.links.isUp(one.id, other.id) && view.links.isUp(other.id, one.id)))
-                continue;
-            sum += (canvas.serverRect(one.id).center() + canvas.serverRect(other.id).center()) / 2;
-            ++count;
-        }
-    return count == 0 ? std::nullopt : std::optional(sum / count);
+        for (const ServerView &other : view.servers)
+            if (one.id != other.id && !view.links.isUp(one.id, other.id))
+                return true;
+    return false;
 }
 
 } // namespace
@@ -78,22 +73,46 @@ void RepairButtons::update()
             button->setObjectName(QStringLiteral("restartButton"));
         }
         const QRectF disc = m_canvas->serverRect(server.id);
-        place(button, {disc.center().x(), disc.bottom()});
+        const qreal half = button->sizeHint().height() / 2.0;
+        place(button, {{disc.center().x(), disc.bottom() + half - 2},
+                       {disc.center().x(), disc.top() - half + 2}});
     }
-    if (const auto middle = middleOfCuts(*m_canvas))
-        place(m_join, *middle);
-    else
-        m_join->hide();
+    if (!hasCutLinks(*view))
+        return m_join->hide();
+    const QPointF half(m_join->sizeHint().width() / 2.0 + 1, m_join->sizeHint().height() / 2.0 + 1);
+    const QRectF corners =
+        m_canvas->stage().circle.rect.adjusted(half.x(), half.y(), -half.x(), -half.y());
+    place(m_join, {corners.topRight(), corners.topLeft(), corners.bottomRight()});
 }
 
-void RepairButtons::place(QToolButton *button, QPointF centre)
+/// Shows a button at the first of these centres where it covers nothing. Without such a place it
+/// is hidden: a click on the server and the context menu do the same.
+void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> centres)
 {
+    const ClusterView &view = *m_canvas->view();
     QRect rect(QPoint(), button->sizeHint());
-    rect.moveCenter(centre.toPoint());
-    if (button->geometry() != rect)
+    const auto covers = [&](const auto &endpoint) {
+        const QRectF figure = m_canvas->rectOf(endpoint.id);
+        const qreal radius = figure.width() / 2;
+        return endpoint.id.isServer() ? distance(rect, figure.center())
+                                            < (button == m_join ? radius * 1.4 : radius - 3)
+                                      : figure.intersects(rect);
+    };
+    const auto coversButton = [&](const auto &other) {
+        return other.second != button && !other.second->isHidden()
+               && other.second->geometry().intersects(rect);
+    };
+    for (const QPointF &centre : centres) {
+        rect.moveCenter(centre.toPoint());
+        if (!m_canvas->pictureRect().contains(rect) || m_canvas->stage().table.rect.intersects(rect)
+            || std::ranges::any_of(view.servers, covers)
+            || std::ranges::any_of(view.clients, covers)
+            || std::ranges::any_of(m_restart, coversButton))
+            continue;
         button->setGeometry(rect);
-    if (button->isHidden())
-        button->show();
+        return button->show();
+    }
+    button->hide();
 }
 
 } // namespace flotilla

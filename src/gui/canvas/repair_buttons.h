@@ -30,7 +30,7 @@ protected:
 private:
     void update();
     QToolButton *add(const QString &text, const QString &tip, const Action &action);
-    void place(QToolButton *button, QPointF centre);
+    void place(QToolButton *button, std::initializer_list<QPointF> centres);
 
     ClusterCanvas *m_canvas;
     std::map<NodeId, QToolButton *> m_restart; ///< by server

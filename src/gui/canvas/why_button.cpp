@@ -2,6 +2,7 @@
 
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/panels/why_answer.h"
+#include "model/committed.h"
 
 #include <QEvent>
 
@@ -27,7 +28,7 @@ QString stateOf(const ClusterView &view, const WhyHit &about)
             return QStringLiteral("%1 %2").arg(client.status.open).arg(client.status.op);
     const auto *entry = std::get_if<EntryHit>(&about);
     const ServerView *holder = entry ? view.server(entry->server) : nullptr;
-    return holder ? QString::number(holder->status.commitIndex >= entry->index) : QString();
+    return holder ? QString::number(isCommitted(view, *holder, entry->index)) : QString();
 }
 
 } // namespace
@@ -88,6 +89,8 @@ void WhyButton::ask()
         m_selection->choose(*endpoint);
     else if (const auto *message = std::get_if<MessageHit>(&m_about))
         m_selection->choose(*message);
+    else if (const auto *entry = std::get_if<EntryHit>(&m_about))
+        m_selection->choose(*entry);
     else
         m_selection->takeUp(m_about);
     m_selection->point({});
@@ -96,17 +99,17 @@ void WhyButton::ask()
 
 bool WhyButton::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Resize && isVisible())
+    if (event->type() == QEvent::Paint && isVisible())
         place();
     return QToolButton::eventFilter(watched, event);
 }
 
 void WhyButton::place()
 {
-    const QSize size = sizeHint().boundedTo({m_canvas->width() / 2, sizeHint().height()});
+    const QRect foot = m_canvas->stage().foot.toRect();
+    const QSize size = sizeHint().boundedTo({m_canvas->width() / 2, foot.height()});
     const int gap = fontInfo().pixelSize() / 2;
-    const int top = static_cast<int>(m_canvas->pictureRect().bottom());
-    setGeometry(QRect(QPoint(m_canvas->width() - size.width() - 2 * gap, top), size));
+    setGeometry(QRect(foot.bottomRight() - QPoint(size.width(), size.height()), size));
     m_canvas->setAside(size.width() + gap);
 }
 

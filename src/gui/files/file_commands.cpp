@@ -429,6 +429,7 @@ Film FileCommands::wholeFilm() const
     film.theme = picture.theme;
     film.size = picture.size;
     film.wishes = picture.wishes;
+    film.isStage = true;
     if (!m_timeline.isEmpty()) {
         film.from = m_timeline.moment(m_timeline.first()).at;
         film.to = m_timeline.frontier();

@@ -54,6 +54,7 @@ Inspection inspect(const Snapshot &snapshot, const Hit &what)
             [&](NodeId id) { return inspectEndpoint(snapshot, id); },
             [&](const MessageHit &message) { return inspectFlying(view, message.id); },
             [&](const LinkHit &link) { return inspectionOf(view, link); },
+            [&](const EntryHit &entry) { return inspectEndpoint(snapshot, entry.server); },
         },
         what);
 }

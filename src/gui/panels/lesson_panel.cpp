@@ -344,6 +344,10 @@ void LessonPanel::pointAt(const QStringList &looks)
             lit.endpoints.push_back(*endpoint);
         else if (const auto link = linkNamed(*m_snapshot.view, look))
             lit.link = *link;
+        else if (look == u"ledger")
+            lit.endpoints.emplace_back(); // the row of leader_logs.db
+        else if (look == u"log")
+            lit.logs = true;
         else if (look.startsWith(u"rule."))
             lit.rule = ruleNamed(look.mid(5).toStdString());
         if (!panel)

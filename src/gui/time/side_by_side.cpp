@@ -98,7 +98,7 @@ void SideBySide::update()
     const Changes differs =
         m_view->servers.size() == view->servers.size() ? changesBetween(*m_view, *view) : Changes{};
     m_canvas->setDiffering(differs);
-    m_picture->setWishes(m_canvas->wishes());
+    m_picture->setOptions(m_canvas->options());
     m_picture->setView(std::move(view), differs);
     name(here, there);
     if (m_file || !m_repeats)

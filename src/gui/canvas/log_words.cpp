@@ -1,0 +1,177 @@
+#include "gui/canvas/log_words.h"
+
+#include "core/state_machine.h"
+#include "explain/message_words.h"
+#include "gui/words.h"
+#include "model/committed.h"
+#include "picture/stage/log_table.h"
+#include "picture/stage/stage_words.h"
+#include "text/plain_text.h"
+
+#include <QCoreApplication>
+
+namespace flotilla {
+
+namespace {
+
+struct LogPhrases {
+    Q_DECLARE_TR_FUNCTIONS(flotilla::Phrases)
+};
+
+/// Who led that term, where somebody in it still knows; nobody where two did.
+std::optional<NodeId> leaderOf(const ClusterView &view, Term term)
+{
+    std::optional<NodeId> found;
+    for (const ServerView &server : view.servers) {
+        if (!server.up || server.status.currentTerm != term)
+            continue;
+        const auto leader =
+            server.status.role == Role::Leader ? std::optional(server.id) : server.leader;
+        if (leader && found && *leader != *found)
+            return std::nullopt;
+        found = leader ? leader : found;
+    }
+    return found;
+}
+
+QString originWords(const ClusterView &view, const Entry &entry)
+{
+    QString words = entry.fromClient() ? LogPhrases::tr("command %1 of %2")
+                                             .arg(entry.command->op)
+                                             .arg(QString::fromStdString(entry.command->client))
+                    : entry.configuration() ? LogPhrases::tr("in force as soon as it is in a log")
+                    : entry.command         ? LogPhrases::tr("proposed directly to the leader")
+                                    : LogPhrases::tr("empty entry that a new leader appends first");
+    if (const auto leader = leaderOf(view, entry.term))
+        words += LogPhrases::tr(", appended by %1, the leader of term %2")
+                     .arg(nameOf(view, *leader))
+                     .arg(entry.term.value);
+    return words;
+}
+
+QString commitWords(const ClusterView &view, const ServerView &server, Index at)
+{
+    if (server.up && at <= server.status.commitIndex)
+        return at <= server.status.lastApplied ? LogPhrases::tr("committed and applied")
+                                               : LogPhrases::tr("committed, not yet applied");
+    if (!isCommitted(view, server, at))
+        return LogPhrases::tr("not committed");
+    return server.up ? LogPhrases::tr("committed, but %1 does not know it yet")
+                           .arg(QString::fromStdString(server.name))
+                     : LogPhrases::tr("committed");
+}
+
+/// What took the place of a log's beginning: the state that those entries led to.
+QString snapshotWords(const ServerView &server)
+{
+    constexpr int kMost = 8; // values
+    const SnapshotPtr &snapshot = server.log.snapshot();
+    if (!snapshot)
+        return {};
+    QStringList lines{LogPhrases::tr("%1, snapshot of entries 1 to %2, the last one of term %3")
+                          .arg(QString::fromStdString(server.name))
+                          .arg(snapshot->lastIncludedIndex.value)
+                          .arg(snapshot->lastIncludedTerm.value)};
+    const StateMachine &state = stateIn(*snapshot);
+    int left = kMost;
+    for (const auto &[key, value] : state.values.all())
+        if (left-- > 0)
+            lines << QString::fromStdString(plainText(key) + " = "
+                                            + plainText(std::string(value.view())));
+    if (left < 0)
+        lines << LogPhrases::tr("and %1 more values").arg(-left);
+    for (const auto &[client, session] : state.sessions)
+        lines << LogPhrases::tr("last command of %1: number %2")
+                     .arg(QString::fromStdString(client))
+                     .arg(session.op);
+    return lines.join(QStringLiteral(" · "));
+}
+
+QString contentWords(const ClusterView &view, const Entry &entry)
+{
+    if (const auto members = entry.configuration())
+        return LogPhrases::tr("members: %1")
+            .arg(QString::fromStdString(membersWords(*members, namesNow(view))));
+    return entry.command ? u'“' + commandText(entry.value()) + u'”' : LogPhrases::tr("no-op");
+}
+
+QStringList entryWords(const ClusterView &view, const ServerView &server, Index at)
+{
+    if (at < server.log.firstIndex())
+        return {snapshotWords(server)};
+    if (!server.log.has(at))
+        return {};
+    const Entry &entry = server.log.at(at);
+    return {LogPhrases::tr("%1, entry %2, term %3: %4", "server, index, term, committed or not")
+                .arg(QString::fromStdString(server.name), QString::number(at.value),
+                     QString::number(entry.term.value), commitWords(view, server, at)),
+            contentWords(view, entry), originWords(view, entry)};
+}
+
+QStringList rowWords(const ClusterView &view, const ServerView &server, AppliedValues &values)
+{
+    constexpr std::size_t kMostValues = 8;
+    const Status &status = server.status;
+    const QString name = QString::fromStdString(server.name);
+    if (server.isPolled)
+        return {LogPhrases::tr("The log of %1 is unknown").arg(name)};
+    QStringList words{LogPhrases::tr("%1, %2: term %3, log up to %4")
+                          .arg(name, roleWords(server), QString::number(status.currentTerm.value),
+                               QString::number(server.log.lastIndex().value))};
+    if (server.up)
+        words << LogPhrases::tr("commitIndex %1, lastApplied %2")
+                     .arg(status.commitIndex.value)
+                     .arg(status.lastApplied.value);
+    if (const auto known = values.of(view, server); known && !known->store.all().empty())
+        words << valueTexts(*known, kMostValues).join(QStringLiteral(", "));
+    for (const ServerView &leader : view.servers)
+        if (leader.up && leader.status.role == Role::Leader
+            && leader.status.peers.contains(server.id))
+            words << LogPhrases::tr("in the leader %1: matchIndex %2, nextIndex %3")
+                         .arg(QString::fromStdString(leader.name),
+                              QString::number(leader.status.matchIndex[server.id.value].value),
+                              QString::number(leader.status.nextIndex[server.id.value].value));
+    return words;
+}
+
+QStringList ledgerWords(const ClusterView &view, Index at)
+{
+    const QString name = logName(view, {NodeId{}, at});
+    if (at == Index{}) {
+        const Index last = lastIndexOfRow(view, NodeId{});
+        return {name, last == Index{} ? LogPhrases::tr("no entries")
+                                      : LogPhrases::tr("entries up to %1").arg(last.value)};
+    }
+    const auto entry = committedEntry(view, at);
+    if (!entry)
+        return {name, LogPhrases::tr("not here")};
+    QStringList words{name, LogPhrases::tr("term %1").arg(entry->term.value),
+                      contentWords(view, *entry)};
+    if (const auto row = view.history.ledger.row(at); row && !row->leader.empty())
+        words << LogPhrases::tr("written by %1 at %2 s")
+                     .arg(QString::fromStdString(row->leader), clockWords(row->committedAt));
+    return words;
+}
+
+} // namespace
+
+QString logName(const ClusterView &view, EntryHit what)
+{
+    const QString row = what.server.isServer()         ? nameOf(view, what.server)
+                        : view.history.ledger.exists() ? QStringLiteral("leader_logs.db")
+                                                       : LogPhrases::tr("Committed entries");
+    if (what.index != Index{})
+        return LogPhrases::tr("%1, entry %2").arg(row, QString::number(what.index.value));
+    return what.server.isServer() ? LogPhrases::tr("Log of %1").arg(row) : row;
+}
+
+QString logWords(const ClusterView &view, EntryHit what, AppliedValues &values)
+{
+    const ServerView *server = view.server(what.server);
+    return (!server                 ? ledgerWords(view, what.index)
+            : what.index == Index{} ? rowWords(view, *server, values)
+                                    : entryWords(view, *server, what.index))
+        .join(QStringLiteral(" · "));
+}
+
+} // namespace flotilla

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "model/applied_values.h"
+#include "picture/hit.h"
+
+#include <QString>
+
+namespace flotilla {
+
+/// Returns the name of an entry or a row of the logs, such as "S1, entry 3".
+[[nodiscard]] QString logName(const ClusterView &view, EntryHit what);
+/// Returns everything that is known of an entry or a row, in one line.
+[[nodiscard]] QString logWords(const ClusterView &view, EntryHit what, AppliedValues &values);
+
+} // namespace flotilla

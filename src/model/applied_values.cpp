@@ -1,0 +1,75 @@
+#include "model/applied_values.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+constexpr std::size_t kLatestKeys = 8;
+
+} // namespace
+
+std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const ServerView &server)
+{
+    const Index applied = server.status.lastApplied;
+    if (!server.up || !view.history.ledger.exists() || applied > server.log.lastIndex())
+        return std::nullopt;
+    const Log *log = &server.log;
+    std::optional<State> state = startIn(*log, applied);
+    if (const Log &committed = view.history.committed;
+        !state && committed.has(applied) && committed.hashAt(applied) == log->hashAt(applied)) {
+        log = &committed; // a trace does not contain the data of snapshots
+        state = startIn(committed, applied);
+    }
+    if (!state)
+        return std::nullopt;
+    while (state->applied < applied) {
+        state->applied = state->applied.next();
+        apply(*state, log->at(state->applied));
+    }
+    state->hash = log->hashAt(applied);
+    keep(*state);
+    return state->values;
+}
+
+/// Returns the latest state from which this log leads to `applied`.
+std::optional<AppliedValues::State> AppliedValues::startIn(const Log &log, Index applied) const
+{
+    const auto leadsThere = [&](Index from) { return from <= applied && !log.isForgotten(from); };
+    std::optional<State> start;
+    if (const SnapshotPtr &snapshot = log.snapshot();
+        snapshot && !snapshot->data.empty() && leadsThere(snapshot->lastIncludedIndex))
+        start = State{snapshot->lastIncludedIndex, 0, {stateIn(*snapshot).values, {}}};
+    else if (leadsThere(Index{}))
+        start = State{};
+    for (const State &kept : m_states)
+        if (start && kept.applied >= start->applied && leadsThere(kept.applied)
+            && log.hashAt(kept.applied) == kept.hash)
+            start = kept;
+    return start;
+}
+
+void AppliedValues::apply(State &state, const Entry &entry)
+{
+    const auto call = entry.fromClient() ? callIn(entry.value()) : std::nullopt;
+    if (!call || call->kind == Call::Kind::Get
+        || state.values.store.apply(*call, entry.command) != "ok")
+        return;
+    std::vector<std::string> &keys = state.values.latestKeys;
+    std::erase(keys, call->key);
+    keys.insert(keys.begin(), call->key);
+    keys.resize(std::min(keys.size(), kLatestKeys));
+}
+
+void AppliedValues::keep(const State &state)
+{
+    std::erase_if(m_states, [&](const State &kept) {
+        return kept.applied == state.applied && kept.hash == state.hash;
+    });
+    if (m_states.size() > 2 * kMaxServers)
+        m_states.erase(m_states.begin());
+    m_states.push_back(state);
+}
+
+} // namespace flotilla

@@ -1,0 +1,145 @@
+#include "picture/stage/circle_layout.h"
+
+#include "explain/tally.h"
+
+#include <QtMath>
+
+#include <algorithm>
+#include <numbers>
+
+namespace flotilla {
+
+namespace {
+
+constexpr qreal kLargestDisc = 3.5;  ///< radius, in sizes of type
+constexpr qreal kOutsidePitch = 2.5; ///< between servers outside the circle, in radii of a disc
+constexpr std::size_t kClientsWithText = 4;
+
+/// Places on a circle of radius 1, clockwise from its top, and the box around them.
+struct UnitCircle {
+    std::vector<QPointF> places;
+    QPointF low;
+    QPointF high;
+
+    explicit UnitCircle(std::size_t count)
+    {
+        const qreal step =
+            2 * std::numbers::pi / static_cast<qreal>(std::max<std::size_t>(count, 1));
+        for (std::size_t i = 0; i < count; ++i) {
+            const qreal angle = (static_cast<qreal>(i) - (count % 2 == 0 ? 0.5 : 0)) * step;
+            const QPointF place = count == 1 ? QPointF() : QPointF(qSin(angle), -qCos(angle));
+            places.push_back(place);
+            low = {std::min(low.x(), place.x()), std::min(low.y(), place.y())};
+            high = {std::max(high.x(), place.x()), std::max(high.y(), place.y())};
+        }
+    }
+
+    /// Returns the least radius, in radii of a disc, that leaves room for messages between discs.
+    [[nodiscard]] qreal leastRadius() const
+    {
+        const auto count = static_cast<qreal>(std::max<std::size_t>(places.size(), 2));
+        const qreal apart = std::clamp(4.9 - 0.2 * count, 2.5, 4.4);
+        return apart / (2 * qSin(std::numbers::pi / count));
+    }
+};
+
+/// Puts the clients in rows at the bottom. Returns the height that they take.
+qreal placeClientRows(ClusterLayout &layout, const ClusterView &view, qreal em)
+{
+    const std::size_t count = view.clients.size();
+    if (count == 0)
+        return 0;
+    const QRectF &rect = layout.rect;
+    const qreal gap = em * 0.6;
+    const qreal share = (rect.width() + gap) / static_cast<qreal>(count) - gap;
+    layout.clientsTell = count <= kClientsWithText && share >= em * 7;
+    const bool isLow = rect.height() < em * 22;
+    const QSizeF size = layout.clientsTell
+                            ? QSizeF(std::min(share, em * 14), em * (isLow ? 1.9 : 3.4))
+                            : QSizeF(em * 2.9, em * 1.7);
+    const auto perRow = static_cast<std::size_t>(
+        std::max(1, qFloor((rect.width() + gap + 0.01) / (size.width() + gap))));
+    const std::size_t rows = (count + perRow - 1) / perRow;
+    const qreal height = static_cast<qreal>(rows) * (size.height() + gap / 2) - gap / 2;
+    for (std::size_t i = 0; i < count; ++i) {
+        const std::size_t row = i / perRow;
+        const auto inRow = static_cast<qreal>(std::min(perRow, count - row * perRow));
+        const qreal x = rect.center().x() + gap / 2
+                        + (static_cast<qreal>(i % perRow) - inRow / 2) * (size.width() + gap);
+        const qreal y =
+            rect.bottom() - height + static_cast<qreal>(row) * (size.height() + gap / 2);
+        layout.clients.push_back(
+            {QRectF(QPointF(x, y), size), QString::fromStdString(view.clients[i].name)});
+    }
+    return height + em * (isLow ? 0.8 : 2.6);
+}
+
+void setSizes(ClusterLayout &layout, qreal disc, qreal em)
+{
+    layout.discRadius = disc;
+    layout.figureRadius = disc * 1.08 + 1;
+    layout.message.across = std::clamp(disc * 0.29, 4.5, em * 1.1);
+    layout.message.along = layout.message.across * 1.35;
+    layout.message.capsule = QSizeF(em * 4.6, em * 1.6);
+    layout.readingSize = em;
+    layout.nameSize = em * 1.3;
+    if (disc < em * 1.8)
+        layout.detail = ClusterLayout::Detail::NameOnly;
+}
+
+} // namespace
+
+ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal em)
+{
+    ClusterLayout layout;
+    layout.rect = rect;
+    layout.isStage = true;
+    const qreal clients = placeClientRows(layout, view, em);
+    const qreal margin = std::min(em * 0.5, rect.height() / 40); // for selection and badges
+    QRectF room = rect.adjusted(margin, margin, -margin, -std::max(margin, clients));
+    room.setHeight(std::max(room.height(), 1.0));
+
+    const auto outside = static_cast<int>(
+        std::count_if(view.servers.begin(), view.servers.end(),
+                      [&](const ServerView &server) { return !isMember(view, server); }));
+    const UnitCircle circle(view.servers.size() - static_cast<std::size_t>(outside));
+    const QPointF span = circle.high - circle.low;
+    const auto perColumn = [&](qreal disc) {
+        return std::max(1, qFloor((room.height() / disc - 2) / kOutsidePitch) + 1);
+    };
+    const auto besideWidth = [&](qreal disc) {
+        const int columns = (outside + perColumn(disc) - 1) / perColumn(disc);
+        return columns == 0 ? 0 : (columns * kOutsidePitch + 0.5) * disc;
+    };
+    const auto radiusFor = [&](qreal disc) {
+        return std::min((room.width() - besideWidth(disc) - 2 * disc) / std::max(span.x(), 1e-6),
+                        (room.height() - 2 * disc) / std::max(span.y(), 1e-6));
+    };
+    qreal disc = em * kLargestDisc;
+    while (disc > 2 && radiusFor(disc) < circle.leastRadius() * disc)
+        disc *= 0.98;
+    setSizes(layout, disc, em);
+
+    const qreal radius = std::clamp(radiusFor(disc), 0.0, circle.leastRadius() * disc * 1.4);
+    const QPointF middle =
+        room.center() + QPointF(besideWidth(disc) / 2, 0) - (circle.low + circle.high) / 2 * radius;
+    std::size_t members = 0;
+    int others = 0;
+    for (const ServerView &server : view.servers) {
+        ServerPlace &place = layout.servers.emplace_back();
+        place.name = QString::fromStdString(server.name);
+        place.isOutside = !isMember(view, server);
+        if (place.isOutside) {
+            const int column = others / perColumn(disc);
+            const int row = others++ % perColumn(disc);
+            place.centre =
+                room.topLeft() + (QPointF(1, 1) + QPointF(column, row) * kOutsidePitch) * disc;
+        } else {
+            place.centre = middle + circle.places[members++] * radius;
+        }
+        place.label = QRectF(place.centre, QSizeF(0, 0));
+    }
+    return layout;
+}
+
+} // namespace flotilla

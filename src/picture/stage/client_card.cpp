@@ -1,0 +1,46 @@
+#include "picture/stage/stage_parts.h"
+#include "picture/stage/stage_words.h"
+#include "picture/text.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+void drawClientCard(const Drawing &drawing, const ClientView &client, const ClientPlace &place)
+{
+    const Theme &theme = drawing.theme;
+    const PaintOptions &options = drawing.options;
+    const qreal em = drawing.layout.readingSize;
+    const QRectF &box = place.box;
+    drawSelectionPlate(drawing, box.adjusted(-3, -3, 3, 3), options.hovered == client.id,
+                       options.focused == client.id,
+                       std::ranges::count(options.lit, client.id) > 0);
+    drawing.painter.setPen(QPen(client.status.open ? theme.ink : theme.thin, drawing.line(1.2)));
+    drawing.painter.setBrush(theme.panel);
+    drawing.painter.drawRoundedRect(box, em * 0.55, em * 0.55);
+
+    Lettering &lettering = drawing.lettering;
+    const auto write = [&](QPointF at, const QString &text, bool isBold, const QColor &colour) {
+        const qreal room = box.right() - em * 0.5 - at.x();
+        Lettering::Type type{em, isBold};
+        if (lettering.width(text, type) > room)
+            type.pixels = em * 0.85;
+        lettering.draw(at, lettering.fitted(text, type, room), type, colour,
+                       Lettering::Anchor::Left);
+    };
+    if (!drawing.layout.clientsTell) {
+        lettering.draw(box.center(), lettering.fitted(place.name, {em, true}, box.width() - 2),
+                       {em, true}, theme.ink);
+        return;
+    }
+    const QPointF start(box.left() + em * 0.8, box.center().y());
+    const QString text = clientText(drawing.view, client);
+    if (box.height() < em * 3) {
+        write(start, place.name + QStringLiteral(": ") + text, false, theme.ink);
+        return;
+    }
+    write(start - QPointF(0, em * 0.7), Text::tr("Client %1").arg(place.name), true, theme.quiet);
+    write(start + QPointF(0, em * 0.7), text, false, theme.ink);
+}
+
+} // namespace flotilla

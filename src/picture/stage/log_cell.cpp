@@ -1,0 +1,83 @@
+#include "picture/stage/log_cell.h"
+
+#include "picture/marks.h"
+#include "picture/stage/stage_parts.h"
+
+#include <QHash>
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+/// Writes a text in the middle of a box, smaller or cut if it is too long.
+void writeInCell(Lettering &lettering, const QRectF &box, const QString &text, Lettering::Type type,
+                 const QColor &ink)
+{
+    const qreal least = std::max(7.0, type.pixels * 0.78);
+    while (type.pixels - 1 >= least && lettering.width(text, type) > box.width())
+        type.pixels -= 1;
+    lettering.draw(box.center(), lettering.fitted(text, type, box.width() + 1), type, ink);
+}
+
+/// Draws the edges of two more sheets at the left of a stack. Returns the top sheet.
+QRectF drawSheetEdges(const Drawing &drawing, QRectF box, const LogCell &cell, qreal type)
+{
+    const qreal edge = std::max(1.0, std::round(type * 0.14));
+    for (int i = 0; i < 2 && box.width() > type * 1.6; ++i) {
+        const qreal inset = box.height() * 0.09 * (2 - i);
+        drawing.painter.fillRect(
+            QRectF(box.left(), box.top() + inset, edge, box.height() - 2 * inset),
+            drawing.theme.termColour(cell.term));
+        box.setLeft(box.left() + 2 * edge);
+    }
+    return box;
+}
+
+void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal type)
+{
+    const Theme &theme = drawing.theme;
+    if (cell.shape == LogCell::Shape::Free) {
+        const qreal round = std::min(box.width(), box.height()) * 0.14;
+        drawing.painter.setPen(Qt::NoPen);
+        drawing.painter.setBrush(mixed(theme.thin, theme.paper, 0.3));
+        drawing.painter.drawRoundedRect(box, round, round);
+        return;
+    }
+    if (cell.shape == LogCell::Shape::Stack)
+        box = drawSheetEdges(drawing, box, cell, type);
+    drawEntryShape(drawing, box, cell.term, cell.isCommitted);
+
+    Lettering &lettering = drawing.lettering;
+    const QColor ink = cell.isCommitted ? theme.termInk(cell.term) : theme.ink;
+    const QString term = cell.term == Term{} ? QString() : QString::number(cell.term.value);
+    const Lettering::Type termType{std::max(7.0, type * 0.8), true};
+    const qreal pad = std::max(1.5, type * 0.25);
+    const bool isTall = box.height() >= type * 2.2;
+    const qreal termWidth = lettering.width(term, termType);
+    QRectF termBox = box.adjusted(1, 0, -1, 0);
+    if (isTall)
+        termBox.setHeight(type * 1.4);
+    if (!cell.text.isEmpty())
+        termBox = QRectF(box.left() + pad * 1.3, termBox.top(), termWidth, termBox.height());
+    if (termWidth * 0.78 <= termBox.width())
+        writeInCell(lettering, termBox, term, termType, ink);
+    const QRectF rest = isTall ? box.adjusted(pad, type * 0.75, -pad, 0)
+                               : box.adjusted(pad * 2.2 + termWidth, 0, -pad, 0);
+    if (!cell.text.isEmpty() && rest.width() > type)
+        writeInCell(lettering, rest, cell.text, {type}, ink);
+}
+
+} // namespace
+
+void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell, qreal type)
+{
+    drawStamped(drawing,
+                Stamps::look(Stamps::Figure::Cell, cell.shape, cell.term.value, cell.isCommitted,
+                             qHash(cell.text), qRound(box.width() * 8), qRound(box.height() * 8),
+                             qRound(type * 8)),
+                box, [&](const Drawing &on) { paintLogCell(on, box, cell, type); });
+}
+
+} // namespace flotilla

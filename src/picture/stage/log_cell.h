@@ -1,0 +1,20 @@
+#pragma once
+
+#include "picture/painters.h"
+
+namespace flotilla {
+
+/// What one cell of the logs shows.
+struct LogCell {
+    enum class Shape { Free, Entry, Stack };
+
+    Shape shape = Shape::Free; ///< a stack is a snapshot, or entries that are folded
+    Term term;
+    bool isCommitted = false;
+    QString text; ///< "" in a narrow cell
+};
+
+/// type: the size of its text, in pixels.
+void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell, qreal type);
+
+} // namespace flotilla

@@ -1,0 +1,202 @@
+#include "picture/stage/log_table.h"
+
+#include <QtMath>
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+// Lengths in sizes of type.
+constexpr qreal kTableLine = 1.45;
+constexpr qreal kLedgerGap = 0.5;
+constexpr qreal kRoomyPitch = 2.3; ///< from here on, titles and the key get lines of their own
+constexpr qreal kLargestPitch = 4.1;
+constexpr qreal kKeyHeight = 3.9;
+constexpr qreal kWideColumn = 4.5;
+constexpr qreal kNarrowColumn = 1.55;
+constexpr qreal kFoldedColumn = 3.3;
+constexpr int kLeastWideColumns = 3;
+
+} // namespace
+
+QRectF LogTable::row(NodeId server) const
+{
+    const qreal top = server.isServer() ? rowsTop + pitch * server.value : ledgerTop;
+    return {rect.left(), top, rect.width(), cellHeight};
+}
+
+qreal logTableHeight(std::size_t servers, qreal pitch, qreal em)
+{
+    return pitch * static_cast<qreal>(servers + 1) + em * (2 * kTableLine + kLedgerGap);
+}
+
+LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em, qreal nameWidth)
+{
+    const auto rows = static_cast<qreal>(servers + 1);
+    const qreal line = em * kTableLine;
+    const qreal free = rect.height() - logTableHeight(servers, 0, em);
+    const bool hasKey = free - em * kKeyHeight >= rows * em * 1.6;
+    const bool hasTitle = free - em * kKeyHeight - line >= rows * em * kRoomyPitch;
+    const qreal extra = (hasKey ? em * kKeyHeight : 0) + (hasTitle ? line : 0);
+
+    LogTable table;
+    table.servers = servers;
+    table.pitch = std::clamp<qreal>(qFloor((free - extra) / rows), 1, qRound(em * kLargestPitch));
+    table.cellHeight = qRound(table.pitch * (table.pitch >= em * kRoomyPitch ? 0.75 : 0.86));
+    table.type = std::min(em, table.pitch * 0.82);
+    const qreal height = logTableHeight(servers, table.pitch, em) + extra;
+    table.rect = QRectF(rect.left(), qRound(rect.center().y() - height / 2), rect.width(), height);
+    table.titleY = table.rect.top() + line / 2;
+    table.indexY = table.titleY + (hasTitle ? line : 0);
+    table.rowsTop = qRound(table.indexY + line / 2);
+    table.ledgerTitleY = table.rowsTop + table.pitch * (rows - 1) + em * kLedgerGap + line * 0.4;
+    table.ledgerTop = qRound(table.ledgerTitleY + line * 0.6);
+    table.cellsLeft = qRound(rect.left() + (nameWidth / em + 2.1) * table.type);
+    table.cellsRight = rect.right() - std::clamp(rect.width() * 0.21, em * 4.2, em * 11);
+    if (hasKey)
+        table.key = QRectF(rect.left(), table.ledgerTop + table.pitch + em * 0.4, rect.width(),
+                           em * (kKeyHeight - 0.5));
+    return table;
+}
+
+LogColumns::LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor)
+    : m_table(table), m_gap(qRound(std::max(1.0, table.type * 0.24)))
+{
+    using enum LogColumn::Kind;
+    const qreal narrow = qRound(table.type * kNarrowColumn);
+    const qreal folded = qRound(table.type * kFoldedColumn);
+    const Index end = lastIndexOfTable(view);
+    const Index newest = std::min(anchor.value_or(end), end);
+    const qreal whole = table.cellsRight - table.cellsLeft;
+
+    // Short logs are followed by free columns, and these fill the room.
+    const int slots = std::max(1, qFloor(whole / (table.type * kWideColumn)));
+    const qreal wide = std::min<qreal>(qFloor(whole / slots), qRound(table.type * 6));
+    if (end.value < static_cast<std::uint32_t>(slots)) {
+        for (Index at{1}; at.value <= static_cast<std::uint32_t>(slots); at = at.next())
+            add(Wide, at, at, wide);
+        return;
+    }
+
+    const qreal room = whole - (newest < end ? folded : narrow);
+    const auto count = static_cast<qreal>(newest.value);
+    const int leastWide = std::clamp(qFloor((room - folded) / wide), 1, kLeastWideColumns);
+    const int mostWide = qFloor(std::min(count, (room - count * narrow) / (wide - narrow)));
+    const auto wides =
+        std::min(static_cast<std::uint32_t>(std::max(leastWide, mostWide)), newest.value);
+    std::uint32_t narrows = newest.value - wides;
+    if (mostWide < leastWide)
+        narrows = std::min(narrows, static_cast<std::uint32_t>(std::max(
+                                        0, qFloor((room - folded - wides * wide) / narrow))));
+    const Index lastFolded{newest.value - wides - narrows};
+    if (lastFolded != Index{})
+        add(Folded, Index{1}, lastFolded, room - wides * wide - narrows * narrow);
+    for (Index at = lastFolded.next(); at <= newest; at = at.next()) {
+        const bool isWide = at.value > newest.value - wides;
+        add(isWide ? Wide : Narrow, at, at, isWide ? wide : narrow);
+    }
+    if (newest < end)
+        add(Folded, newest.next(), end, folded);
+    else
+        add(Narrow, end.next(), end.next(), narrow);
+}
+
+void LogColumns::add(LogColumn::Kind kind, Index first, Index last, qreal width)
+{
+    const qreal left =
+        m_columns.empty() ? m_table.cellsLeft : m_columns.back().left + m_columns.back().width;
+    m_columns.push_back({kind, first, last, left, std::max<qreal>(qFloor(width), m_gap + 1)});
+}
+
+const LogColumn *LogColumns::find(Index at) const
+{
+    for (const LogColumn &column : m_columns)
+        if (column.first <= at && at <= column.last)
+            return &column;
+    return nullptr;
+}
+
+bool LogColumns::shows(Index at) const
+{
+    const LogColumn *column = find(at);
+    return column != nullptr && column->kind != LogColumn::Kind::Folded;
+}
+
+bool LogColumns::isFolded() const
+{
+    return m_columns.front().kind == LogColumn::Kind::Folded
+           || m_columns.back().kind == LogColumn::Kind::Folded;
+}
+
+QRectF LogColumns::cell(NodeId server, const LogColumn &column) const
+{
+    return {column.left, m_table.row(server).top(), column.width - m_gap, m_table.cellHeight};
+}
+
+qreal LogColumns::edgeAfter(Index at) const
+{
+    if (at == Index{})
+        return m_table.cellsLeft - m_gap / 2;
+    const LogColumn *column = find(at);
+    if (column == nullptr)
+        return m_columns.back().left + m_columns.back().width - m_gap / 2;
+    const qreal share = static_cast<qreal>(at.value - column->first.value + 1)
+                        / (column->last.value - column->first.value + 1);
+    return column->left + column->width * share - m_gap / 2;
+}
+
+Hit LogColumns::hitAt(const ClusterView &view, QPointF point) const
+{
+    const qreal slack = (m_table.pitch - m_table.cellHeight) / 2;
+    for (std::size_t i = 0; i <= m_table.servers; ++i) {
+        const NodeId server = i < m_table.servers ? Names::serverId(i) : NodeId{};
+        if (!m_table.row(server).adjusted(0, -slack, 0, slack).contains(point))
+            continue;
+        const Index last = lastIndexOfRow(view, server);
+        for (const LogColumn &column : m_columns)
+            if (column.first <= last && point.x() >= column.left
+                && point.x() < column.left + column.width)
+                return EntryHit{server, std::min(column.last, last)};
+        return EntryHit{server, {}};
+    }
+    return {};
+}
+
+QRectF LogColumns::rectOf(const ClusterView &view, EntryHit entry) const
+{
+    if ((entry.server.isServer() && entry.server.value >= m_table.servers)
+        || entry.index > lastIndexOfRow(view, entry.server))
+        return {};
+    const LogColumn *column = find(entry.index);
+    return column != nullptr ? cell(entry.server, *column) : m_table.row(entry.server);
+}
+
+Index lastIndexOfRow(const ClusterView &view, NodeId server)
+{
+    if (const ServerView *owner = view.server(server))
+        return owner->log.lastIndex();
+    const ViewHistory &history = view.history;
+    return history.ledger.exists() ? history.ledger.lastIndex() : history.committed.lastIndex();
+}
+
+std::optional<Entry> committedEntry(const ClusterView &view, Index at)
+{
+    const ViewHistory &history = view.history;
+    if (history.ledger.exists()) {
+        const auto row = history.ledger.row(at);
+        return row ? std::optional(row->entry) : std::nullopt;
+    }
+    return history.committed.has(at) ? std::optional(history.committed.at(at)) : std::nullopt;
+}
+
+Index lastIndexOfTable(const ClusterView &view)
+{
+    Index last = lastIndexOfRow(view, NodeId{});
+    for (const ServerView &server : view.servers)
+        last = std::max(last, server.log.lastIndex());
+    return last;
+}
+
+} // namespace flotilla

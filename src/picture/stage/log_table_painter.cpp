@@ -1,0 +1,318 @@
+#include "explain/tally.h"
+#include "model/committed.h"
+#include "picture/legend.h"
+#include "picture/marks.h"
+#include "picture/stage/log_cell.h"
+#include "picture/stage/stage_parts.h"
+#include "picture/stage/stage_words.h"
+#include "picture/text.h"
+
+#include <QtMath>
+
+#include <algorithm>
+#include <array>
+
+namespace flotilla {
+
+namespace {
+
+QString indexRange(Index first, Index last)
+{
+    return first == last ? QString::number(last.value)
+                         : QStringLiteral("%1–%2").arg(first.value).arg(last.value);
+}
+
+class TablePainter {
+public:
+    TablePainter(const Drawing &drawing, const LogTable &table, const LogColumns &columns)
+        : m_drawing(drawing), m_view(drawing.view), m_theme(drawing.theme), m_table(table),
+          m_columns(columns), m_type(table.type), m_em(drawing.layout.readingSize)
+    {
+    }
+
+    void draw(AppliedValues &values)
+    {
+        drawTitles();
+        for (const ServerView &server : m_view.servers) {
+            drawPlate(server.id);
+            drawName(server);
+            drawLog(server);
+            drawValues(server, values.of(m_view, server));
+        }
+        drawPlate(NodeId{});
+        drawLedger();
+        const ServerView *leader = leaderToShow();
+        if (leader != nullptr)
+            drawIndexesOf(*leader);
+        outline(m_drawing.options.hoveredEntry, 1.5);
+        outline(m_drawing.options.focusedEntry, 2.5);
+        using enum LegendItem;
+        constexpr std::array kKey{Committed, Uncommitted, CommitIndex, MatchIndex, NextIndex};
+        if (!m_table.key.isEmpty())
+            drawLegend(m_drawing, std::span(kKey).first(leader != nullptr ? 5 : 3), m_table.key);
+    }
+
+private:
+    void write(QPointF at, const QString &text, Lettering::Type type, const QColor &colour,
+               qreal room) const
+    {
+        Lettering &lettering = m_drawing.lettering;
+        lettering.draw(at, lettering.fitted(text, type, room), type, colour,
+                       Lettering::Anchor::Left);
+    }
+    [[nodiscard]] qreal valuesLeft() const { return m_table.cellsRight + m_type * 0.7; }
+
+    void drawTitles() const
+    {
+        const QRectF &rect = m_table.rect;
+        const Lettering::Type type{m_em, true};
+        const QString logs = Text::tr("Logs");
+        if (m_table.titleY < m_table.indexY
+            || m_drawing.lettering.width(logs, type) < m_table.cellsLeft - rect.left())
+            write({rect.left(), m_table.titleY}, logs, type, m_theme.quiet, rect.width());
+        if (m_view.history.ledger.exists())
+            write({valuesLeft(), m_table.titleY}, Text::tr("Values"), {m_type, true}, m_theme.quiet,
+                  rect.right() - valuesLeft() + m_em * 0.8);
+        const Lettering::Type small{std::max(8.0, m_type * 0.88)};
+        qreal taken = m_table.cellsRight + m_type * 0.4; // from the right, where the newest are
+        for (auto column = m_columns.all().rbegin(); column != m_columns.all().rend(); ++column) {
+            QString text = indexRange(column->first, column->last);
+            if (column->first != column->last
+                && m_drawing.lettering.width(text, small) > column->width)
+                text = QStringLiteral("…");
+            const qreal middle = m_columns.cell({}, *column).center().x();
+            const qreal half = m_drawing.lettering.width(text, small) / 2;
+            if (middle + half > taken || (half * 2 > column->width && column->first.value % 5 != 0))
+                continue;
+            m_drawing.lettering.draw({middle, m_table.indexY}, text, small, m_theme.quiet);
+            taken = middle - half - m_type * 0.25;
+        }
+    }
+
+    void drawPlate(NodeId server) const
+    {
+        const PaintOptions &options = m_drawing.options;
+        const qreal slack = (m_table.pitch - m_table.cellHeight) / 2 - 0.5;
+        const bool isLabel = options.focusedEntry.index == Index{};
+        drawSelectionPlate(m_drawing,
+                           m_table.row(server).adjusted(-m_type * 0.3, -slack, m_type * 0.3, slack),
+                           options.hovered == server || options.hoveredEntry.server == server,
+                           isLabel && options.focusedEntry.server == server,
+                           std::ranges::count(options.lit, server) > 0);
+    }
+
+    void drawName(const ServerView &server) const
+    {
+        const QRectF row = m_table.row(server.id);
+        const QPointF sign(row.left() + m_type * 0.62, row.center().y());
+        if (!server.up)
+            drawCross(m_drawing.painter, sign, m_type * 0.36,
+                      isMember(m_view, server) ? m_theme.alarm : m_theme.quiet);
+        else if (server.status.role == Role::Leader)
+            drawCrown(m_drawing.painter, sign, m_type * 0.55, m_theme.ink);
+        else if (server.paused)
+            drawPauseBars(m_drawing.painter, sign, m_type * 0.36, m_theme.ink);
+        const qreal left = row.left() + m_type * 1.45;
+        write({left, sign.y()}, QString::fromStdString(server.name), {m_type, true},
+              server.up ? m_theme.ink : m_theme.quiet, m_table.cellsLeft - left);
+    }
+
+    [[nodiscard]] LogCell cellOf(const LogColumn &column, const Entry &entry, Index at,
+                                 const Log &log) const
+    {
+        LogCell cell{LogCell::Shape::Entry, entry.term, true, {}};
+        if (column.kind == LogColumn::Kind::Wide) {
+            cell.text = entryText(m_view, entry, at, log);
+        } else if (column.first != column.last) {
+            cell.shape = LogCell::Shape::Stack;
+            cell.text =
+                at < column.last ? QStringLiteral("…%1").arg(at.value) : QStringLiteral("…");
+        }
+        return cell;
+    }
+
+    void drawLog(const ServerView &server) const
+    {
+        const Log &log = server.log;
+        const QRectF row = m_table.row(server.id);
+        if (server.isPolled) {
+            write({m_table.cellsLeft, row.center().y()}, polledText(server), {m_type},
+                  m_theme.quiet, m_table.cellsRight - m_table.cellsLeft);
+            return;
+        }
+        QRectF snapshot;
+        for (const LogColumn &column : m_columns.all()) {
+            const QRectF box = m_columns.cell(server.id, column);
+            const Index at = std::min(column.last, log.lastIndex());
+            LogCell cell;
+            if (at >= column.first && !log.has(at)) {
+                snapshot |= box;
+                continue;
+            }
+            if (at >= column.first) {
+                cell = cellOf(column, log.at(at), at, log);
+                cell.isCommitted = isCommitted(m_view, server, at);
+            }
+            drawLogCell(m_drawing, box, cell, m_type);
+        }
+        if (const Index last = log.firstIndex().previous(); !snapshot.isNull())
+            drawLogCell(m_drawing, snapshot,
+                        {LogCell::Shape::Stack, log.termAt(last), true,
+                         snapshot.width() > m_type * 9
+                             ? Text::tr("snapshot %1").arg(indexRange(Index{1}, last))
+                             : QStringLiteral("…%1").arg(last.value)},
+                        m_type);
+        // A log that ends within a folded column fills that column's cell.
+        Index known = server.status.commitIndex;
+        if (const LogColumn *column = m_columns.find(known);
+            column != nullptr && known == log.lastIndex())
+            known = column->last;
+        if (server.up && known != Index{})
+            drawCommitMark(m_drawing, m_columns.edgeAfter(known), row);
+    }
+
+    /// A watched member tells its commit index, and the leader tells how many entries it lacks.
+    [[nodiscard]] QString polledText(const ServerView &server) const
+    {
+        QStringList parts;
+        if (server.up && server.status.commitIndex != Index{})
+            parts << Text::tr("commit %1").arg(server.status.commitIndex.value);
+        if (const ServerView *leader = m_view.leader();
+            leader != nullptr && leader->status.peers.contains(server.id)) {
+            const Index match = leader->status.matchIndex[server.id.value];
+            if (match != Index{} && match < leader->status.commitIndex)
+                parts << Text::tr("%1 behind").arg(leader->status.commitIndex.value - match.value);
+        }
+        return parts.isEmpty() ? Text::tr("unknown") : parts.join(QStringLiteral(", "));
+    }
+
+    /// Shows as many values as fit, in one line or two. Without values it shows lastApplied.
+    void drawValues(const ServerView &server, const std::optional<ServerValues> &values) const
+    {
+        const QPointF start(valuesLeft(), m_table.row(server.id).center().y());
+        const qreal room = m_table.rect.right() - start.x();
+        if (!values || values->store.all().empty()) {
+            const QString applied = Text::tr("applied %1").arg(server.status.lastApplied.value);
+            const Lettering::Type small{m_type * 0.88};
+            const bool isTold = server.up && server.status.lastApplied != Index{}
+                                && m_drawing.lettering.width(applied, small) <= room;
+            write(start, isTold ? applied : QStringLiteral("–"), small, m_theme.quiet, room);
+            return;
+        }
+        const qsizetype mostLines = m_table.pitch >= m_type * 2.6 ? 2 : 1;
+        QStringList lines;
+        for (std::size_t most = std::min<std::size_t>(values->store.all().size(), 6); most > 0;
+             --most) {
+            lines = wrapped(valueTexts(*values, most), room);
+            if (lines.size() <= mostLines)
+                break;
+        }
+        lines = lines.mid(0, mostLines);
+        Lettering::Type type{m_type};
+        if (m_drawing.lettering.width(lines.front(), type) > room)
+            type.pixels = std::max(8.0, m_type * 0.8);
+        for (qsizetype i = 0; i < lines.size(); ++i)
+            write(start + QPointF(0, static_cast<qreal>(2 * i + 1 - lines.size()) * m_type * 0.62),
+                  lines[i], type, m_theme.ink, room);
+    }
+
+    [[nodiscard]] QStringList wrapped(const QStringList &items, qreal room) const
+    {
+        QStringList lines;
+        for (const QString &item : items) {
+            const QString joined = lines.value(lines.size() - 1) + QStringLiteral("  ") + item;
+            if (!lines.isEmpty() && m_drawing.lettering.width(joined, {m_type}) <= room)
+                lines.back() = joined;
+            else
+                lines << item;
+        }
+        return lines;
+    }
+
+    void drawLedger() const
+    {
+        if (m_view.servers.empty() || m_view.servers.front().isPolled)
+            return;
+        const QRectF &rect = m_table.rect;
+        const qreal y = m_table.ledgerTitleY;
+        m_drawing.painter.fillRect(QRectF(rect.left(), qRound(y - m_em * 1.05), rect.width(), 1),
+                                   m_theme.thin);
+        const bool isFile = m_view.history.ledger.exists();
+        const QString title = isFile ? QStringLiteral("leader_logs.db") : Text::tr("Committed");
+        write({rect.left(), y}, title, {m_em, true}, m_theme.quiet, rect.width());
+        const QString about = Text::tr("what the leaders have committed");
+        const qreal x = rect.left() + m_drawing.lettering.width(title, {m_em, true}) + m_em;
+        if (isFile && m_drawing.lettering.width(about, {m_em * 0.88}) < rect.right() - x)
+            write({x, y}, about, {m_em * 0.88}, m_theme.quiet, rect.width());
+
+        const Index last = lastIndexOfRow(m_view, NodeId{});
+        for (const LogColumn &column : m_columns.all()) {
+            const Index at = std::min(column.last, last);
+            const auto entry = at >= column.first ? committedEntry(m_view, at) : std::nullopt;
+            drawLogCell(m_drawing, m_columns.cell(NodeId{}, column),
+                        entry ? cellOf(column, *entry, at, m_view.history.committed) : LogCell{},
+                        m_type);
+        }
+    }
+
+    /// Returns the leader whose nextIndex and matchIndex the user or a lesson asks for, or nullptr.
+    [[nodiscard]] const ServerView *leaderToShow() const
+    {
+        const PaintOptions &options = m_drawing.options;
+        for (const std::optional<NodeId> id : {options.hovered, options.hoveredEntry.server,
+                                               options.focused, options.focusedEntry.server})
+            if (const ServerView *server = id ? m_view.server(*id) : nullptr;
+                server != nullptr && server->up && server->status.role == Role::Leader)
+                return server;
+        return options.showsIndexes ? m_view.leader() : nullptr;
+    }
+
+    void drawIndexesOf(const ServerView &leader) const
+    {
+        const qreal half = std::clamp(m_table.pitch * 0.1, 2.5, m_type * 0.4);
+        leader.status.peers.forEach([&](NodeId peer) {
+            if (m_view.server(peer) == nullptr || leader.isPolled)
+                return;
+            const qreal y =
+                m_table.row(peer).bottom() + (m_table.pitch - m_table.cellHeight) * 0.45;
+            const Index next = leader.status.nextIndex[peer.value];
+            drawMatchIndexMark(
+                m_drawing, {m_columns.edgeAfter(leader.status.matchIndex[peer.value]), y}, half);
+            if (next != Index{}) // a recording may lack it
+                drawNextIndexMark(
+                    m_drawing,
+                    {(m_columns.edgeAfter(next.previous()) + m_columns.edgeAfter(next)) / 2, y},
+                    half);
+        });
+    }
+
+    void outline(const MarkedEntry &entry, qreal width) const
+    {
+        if (!entry.server || entry.index == Index{})
+            return;
+        const QRectF cell = m_columns.rectOf(m_view, {*entry.server, entry.index});
+        m_drawing.painter.setPen(QPen(m_theme.accent, m_drawing.line(width)));
+        m_drawing.painter.setBrush(Qt::NoBrush);
+        if (!cell.isNull())
+            m_drawing.painter.drawRoundedRect(cell.adjusted(-1, -1, 1, 1), m_type * 0.4,
+                                              m_type * 0.4);
+    }
+
+    const Drawing &m_drawing;
+    const ClusterView &m_view;
+    const Theme &m_theme;
+    const LogTable &m_table;
+    const LogColumns &m_columns;
+    qreal m_type;
+    qreal m_em;
+};
+
+} // namespace
+
+void drawLogTable(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                  AppliedValues &values)
+{
+    TablePainter(drawing, table, columns).draw(values);
+}
+
+} // namespace flotilla

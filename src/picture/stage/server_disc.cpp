@@ -1,0 +1,246 @@
+#include "explain/tally.h"
+#include "picture/marks.h"
+#include "picture/stage/stage_parts.h"
+#include "picture/text.h"
+
+#include <QHash>
+#include <QtMath>
+
+#include <algorithm>
+#include <numbers>
+
+namespace flotilla {
+
+namespace {
+
+/// Returns the word above a server's name; "" for a leader, and for a follower without trouble.
+QString discWord(const ClusterView &view, const ServerView &server)
+{
+    const Role role = server.status.role;
+    if (server.up && role == Role::Leader)
+        return {};
+    if (!isMember(view, server))
+        return Text::tr("no member");
+    if (!server.up)
+        return {};
+    if (server.paused)
+        return Text::tr("paused");
+    if (role == Role::Follower && view.reach(server.id) == Reach::CutOff)
+        return Text::tr("cut off");
+    const QString word = roleWord(view, server);
+    return word == Text::tr("follower") ? QString() : word;
+}
+
+class DiscPainter {
+public:
+    DiscPainter(const Drawing &drawing, const ServerView &server)
+        : m_drawing(drawing), m_painter(drawing.painter), m_theme(drawing.theme), m_server(server),
+          m_place(drawing.layout.servers[server.id.value]), m_radius(drawing.layout.discRadius),
+          m_term(server.status.currentTerm), m_word(discWord(drawing.view, server)),
+          m_leads(server.up && server.status.role == Role::Leader),
+          m_hasWords(m_radius >= kRadiusForWords)
+    {
+    }
+
+    void draw()
+    {
+        const PaintOptions &options = m_drawing.options;
+        const NodeId id = m_server.id;
+        drawSelectionPlate(m_drawing, square(m_drawing.layout.figureRadius),
+                           options.hovered == id || options.hoveredEntry.server == id,
+                           options.focused == id, std::ranges::count(options.lit, id) > 0);
+        drawStamped(m_drawing, look(), square(m_radius * 1.5 + 2),
+                    [this](const Drawing &on) { DiscPainter(on, m_server).drawFigure(); });
+        if (m_server.up) {
+            drawTimer();
+            drawBadges();
+        }
+        if (options.differs.any(id))
+            drawUnequal(m_painter, badge({-1, -1}, m_theme.ink), badgeRadius() * 0.6,
+                        m_theme.paper);
+    }
+
+private:
+    static constexpr qreal kRadiusForWords = 29; ///< in pixels
+
+    [[nodiscard]] QRectF square(qreal half) const
+    {
+        return {m_place.centre - QPointF(half, half), QSizeF(2 * half, 2 * half)};
+    }
+    [[nodiscard]] QPointF at(qreal down) const
+    {
+        return m_place.centre + QPointF(0, m_radius * down);
+    }
+    [[nodiscard]] qreal ringWidth() const { return std::max(m_drawing.line(2), m_radius * 0.085); }
+    [[nodiscard]] qreal badgeRadius() const { return std::max(5.0, m_radius * 0.24); }
+    [[nodiscard]] bool hasChanged() const
+    {
+        return m_drawing.options.changed.state.contains(m_server.id);
+    }
+    /// The servers whose votes count for this one.
+    [[nodiscard]] NodeSet electorate() const
+    {
+        const NodeSet own = m_server.members.allVoters();
+        return own.empty() ? m_drawing.view.voters : own;
+    }
+
+    /// Everything that drawFigure() reads.
+    [[nodiscard]] Stamps::Look look() const
+    {
+        const Status &status = m_server.status;
+        return Stamps::look(Stamps::Figure::Disc, qRound(m_radius * 64),
+                            int{m_server.up} + 2 * int{m_server.isPolled} + 4 * int{hasChanged()}
+                                + 8 * int{m_place.isOutside},
+                            status.role, m_term.value, status.votesGranted.bits(),
+                            electorate().bits(), qHash(m_place.name + u'\n' + m_word));
+    }
+
+    void drawFigure()
+    {
+        drawShape();
+        const QColor ink = m_leads ? m_theme.termInk(m_term) : m_theme.ink;
+        const QColor quiet = m_leads || hasChanged() ? ink : m_theme.quiet;
+        const bool seeks = m_server.up && seeksVotes(m_server.status.role);
+        const qreal small = std::max(8.0, m_radius * (m_hasWords ? 0.27 : 0.42));
+        const qreal lift = seeks ? 0.1 : 0;
+        qreal nameY = m_hasWords ? -0.13 : -0.24;
+        if (m_hasWords && (m_leads || !m_word.isEmpty()))
+            nameY = -0.01;
+        write(nameY - lift, m_place.name,
+              {std::max(9.0, m_radius * (m_hasWords ? 0.48 : 0.56)), true},
+              m_server.up ? ink : m_theme.quiet);
+        const qreal termY = (m_hasWords ? nameY + 0.45 : 0.4) - lift;
+        const QString number = QString::number(m_term.value);
+        if (m_server.up)
+            write(termY, m_hasWords ? Text::tr("term %1").arg(number) : number,
+                  {small, hasChanged()}, quiet);
+        else if (m_place.isOutside)
+            write(termY, m_hasWords ? Text::tr("stopped") : QString(), {small}, m_theme.quiet);
+        else if (m_hasWords)
+            write(termY, roleWord(m_drawing.view, m_server), {small, true}, m_theme.alarm);
+        else
+            drawCross(m_painter, at(0.42), m_radius * 0.22, m_theme.alarm);
+        if (m_hasWords && !m_word.isEmpty())
+            write(-0.45 - lift / 2, m_word, {small * 0.92}, quiet);
+        if (m_leads && m_hasWords)
+            drawCrown(m_painter, at(-0.55), m_radius * 0.26, ink);
+        else if (m_leads)
+            drawCrown(m_painter, at(-1.12), m_radius * 0.42, m_theme.ink);
+        if (seeks)
+            drawVotes();
+    }
+
+    void drawShape()
+    {
+        qreal width = ringWidth();
+        if (!m_server.up) {
+            width = std::max(m_drawing.line(1.2), m_radius * 0.035);
+            QPen dashes(m_theme.quiet, width, Qt::CustomDashLine);
+            dashes.setDashPattern({3.5, 3.5});
+            m_painter.setPen(dashes);
+            m_painter.setBrush(m_theme.paper);
+        } else if (m_leads) {
+            const auto outline = m_theme.termOutline(m_term);
+            width = m_drawing.line(1.2);
+            m_painter.setPen(QPen(outline.value_or(m_theme.termColour(m_term)), width));
+            m_painter.setBrush(m_theme.termColour(m_term));
+        } else {
+            m_painter.setPen(QPen(m_theme.thin, width));
+            m_painter.setBrush(m_theme.termTint(m_term));
+        }
+        m_painter.drawEllipse(square(m_radius - width / 2));
+    }
+
+    /// Writes a line inside the disc, smaller or cut if it is too long. down: in radii.
+    void write(qreal down, const QString &text, Lettering::Type type, const QColor &colour)
+    {
+        Lettering &lettering = m_drawing.lettering;
+        const qreal edge = std::abs(down) + type.pixels * 0.3 / m_radius;
+        const qreal room = 2 * m_radius * std::sqrt(std::max(0.1, 0.88 - edge * edge));
+        const qreal least = std::max(7.0, type.pixels * 0.6);
+        while (type.pixels - 1 >= least && lettering.width(text, type) > room)
+            type.pixels -= 1;
+        lettering.draw(at(down), lettering.fitted(text, type, room + 1), type, colour);
+    }
+
+    /// One dot per voter; it is filled if that server has granted its vote.
+    void drawVotes()
+    {
+        const auto count = static_cast<qreal>(electorate().size());
+        const qreal orbit = m_radius * 0.72;
+        const qreal step = qDegreesToRadians(std::min(22.0, 140.0 / std::max(1.0, count)));
+        const qreal dot = std::min(m_radius * 0.095, orbit * step * 0.38);
+        qreal angle = -step * (count - 1) / 2;
+        m_painter.setPen(QPen(m_theme.ink, std::max(0.7, dot * 0.3)));
+        electorate().forEach([&](NodeId voter) {
+            m_painter.setBrush(m_server.status.votesGranted.contains(voter) ? m_theme.ink
+                                                                            : m_theme.panel);
+            m_painter.drawEllipse(m_place.centre + QPointF(qSin(angle), qCos(angle)) * orbit, dot,
+                                  dot);
+            angle += step;
+        });
+    }
+
+    /// The ring is the rest of the election timer. A leader's ring is its lease.
+    void drawTimer()
+    {
+        const TimerView &timer = m_leads ? m_server.lease : m_server.timer;
+        if (timer.due.isNever() || timer.due <= timer.set)
+            return;
+        const qreal share = std::clamp(static_cast<qreal>((timer.due - m_drawing.at).micros)
+                                           / static_cast<qreal>((timer.due - timer.set).micros),
+                                       0.0, 1.0);
+        QColor colour = m_leads ? m_theme.ink : m_theme.termEdge(m_term);
+        if (m_server.paused)
+            colour = mixed(m_theme.quiet, m_theme.thin, 0.5);
+        m_painter.setPen(QPen(colour, ringWidth(), Qt::SolidLine, Qt::FlatCap));
+        m_painter.setBrush(Qt::NoBrush);
+        m_painter.drawArc(square(m_radius - ringWidth() / 2), 90 * 16, qRound(-share * 360 * 16));
+    }
+
+    [[nodiscard]] QPointF onRim(QPointF corner) const
+    {
+        return m_place.centre + corner * (m_radius / std::numbers::sqrt2);
+    }
+
+    /// Draws a small disc on the rim, and returns its centre.
+    QPointF badge(QPointF corner, const QColor &fill)
+    {
+        m_painter.setPen(QPen(m_theme.ink, m_drawing.line(1)));
+        m_painter.setBrush(fill);
+        m_painter.drawEllipse(onRim(corner), badgeRadius(), badgeRadius());
+        return onRim(corner);
+    }
+
+    void drawBadges()
+    {
+        if (m_server.voter && m_drawing.view.reach(m_server.id) != Reach::Majority)
+            drawCutBadge(m_drawing, onRim({-1.1, 1.1}), badgeRadius());
+        if (m_server.paused)
+            drawPauseBars(m_painter, badge({1.1, 1.1}, m_theme.panel), badgeRadius() * 0.5,
+                          m_theme.ink);
+        if (m_server.status.role == Role::PreCandidate && !m_hasWords)
+            m_drawing.lettering.draw(badge({1, -1}, m_theme.panel), QStringLiteral("?"),
+                                     {badgeRadius() * 1.5, true}, m_theme.ink);
+    }
+
+    const Drawing &m_drawing;
+    QPainter &m_painter;
+    const Theme &m_theme;
+    const ServerView &m_server;
+    const ServerPlace &m_place;
+    qreal m_radius;
+    Term m_term;
+    QString m_word;
+    bool m_leads;
+    bool m_hasWords;
+};
+
+} // namespace
+
+void drawServerDisc(const Drawing &drawing, const ServerView &server)
+{
+    DiscPainter(drawing, server).draw();
+}
+
+} // namespace flotilla

@@ -1,0 +1,152 @@
+#include "picture/stage/stage_layout.h"
+
+#include "explain/tally.h"
+#include "picture/legend.h"
+#include "picture/move.h"
+#include "picture/stage/circle_layout.h"
+
+#include <QFontMetricsF>
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+constexpr QSizeF kUsualStage(980, 540); ///< of a window at 1366x768; labels have 13 pixels there
+constexpr qreal kLineHeight = 1.36;
+
+qreal labelSizeIn(QSizeF size, const Theme &theme)
+{
+    // Two runs side by side are high and narrow, and need no smaller type than one.
+    const qreal growth = std::min(std::max(size.width(), size.height() * 1.4) / kUsualStage.width(),
+                                  size.height() / kUsualStage.height());
+    const qreal fitting = std::clamp(13 * growth, 11.0, std::max(11.0, size.width() / 36));
+    const bool isSmall = size.width() < 560 || size.height() < 400;
+    return qRound(fitting * std::clamp(theme.scale, 0.85, isSmall ? 1.0 : 1.2));
+}
+
+/// Cuts a strip from the top or the bottom of a rectangle, and returns it.
+QRectF takeStrip(QRectF &from, Qt::Edge edge, qreal height)
+{
+    QRectF strip = from;
+    height = std::min(height, from.height());
+    if (edge == Qt::TopEdge) {
+        strip.setHeight(height);
+        from.setTop(strip.bottom());
+    } else {
+        strip.setTop(from.bottom() - height);
+        from.setBottom(strip.top());
+    }
+    return strip;
+}
+
+/// One way to divide the body between the circle and the logs.
+struct Division {
+    ClusterLayout circle;
+    LogTable table;
+    QRectF majorities;
+
+    /// Returns 1 if everything has a comfortable size, and less if the worst part is smaller.
+    [[nodiscard]] qreal comfort(qreal em) const
+    {
+        const qreal disc = circle.servers.size() <= 7 ? 2.9 : 2.1;
+        return std::min({circle.discRadius / (disc * em), table.pitch / (1.9 * em),
+                         table.rect.width() / (36 * em)});
+    }
+};
+
+Division divide(const ClusterView &view, const QRectF &circle, QRectF table, qreal em,
+                qreal nameWidth)
+{
+    Division division;
+    const std::size_t servers = view.servers.size();
+    if (const qreal height = em * 5.2;
+        view.members.isJoint() && table.height() - height >= logTableHeight(servers, em * 1.3, em))
+        division.majorities = takeStrip(table, Qt::BottomEdge, height);
+    division.circle = circleLayoutOf(view, circle, em);
+    division.table = logTableOf(servers, table, em, nameWidth);
+    return division;
+}
+
+/// Tries the logs beside the circle and below it, with several shares of the room.
+Division bestDivision(const ClusterView &view, const QRectF &body, qreal em, qreal nameWidth)
+{
+    std::optional<Division> best;
+    const auto offer = [&](const QRectF &circle, const QRectF &table) {
+        Division division = divide(view, circle, table, em, nameWidth);
+        if (!best || division.comfort(em) > best->comfort(em) * 1.02)
+            best = std::move(division);
+    };
+    const qreal gap = std::min(em * 1.8, body.width() / 40);
+    for (const qreal share : {0.44, 0.38, 0.5, 0.56}) {
+        const qreal width = std::min(body.width() * share, body.height() * 1.15);
+        offer(QRectF(body.topLeft(), QSizeF(width, body.height())),
+              body.adjusted(width + gap, 0, 0, 0));
+    }
+    for (const qreal share : {0.5, 0.44, 0.56, 0.38, 0.62, 0.68}) {
+        const qreal height = body.height() * share;
+        offer(QRectF(body.topLeft(), QSizeF(body.width(), height)),
+              body.adjusted(0, height + em * 0.3, 0, 0));
+    }
+    return best.value_or(Division{});
+}
+
+} // namespace
+
+StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect, const Theme &theme,
+                          const StageOptions &options)
+{
+    StageLayout layout;
+    layout.rect = rect;
+    const qreal em = layout.em = labelSizeIn(rect.size(), theme);
+    const bool isNarrow = rect.width() < em * 50;
+    layout.titleSize = qRound(em * (isNarrow ? 1.45 : 1.7));
+    layout.readingSize = qRound(em * (isNarrow ? 1.08 : 1.16));
+
+    const qreal side = qRound(em * (isNarrow ? 0.9 : 2));
+    QRectF room = rect.adjusted(side, em * (isNarrow ? 0.4 : 1), -side, -em * 0.4);
+    layout.title = takeStrip(room, Qt::TopEdge, layout.titleSize * kLineHeight);
+    const int lines = room.width() < layout.readingSize * 34 ? 3 : 2;
+    layout.detail = takeStrip(room, Qt::TopEdge, layout.readingSize * kLineHeight * lines);
+    if (options.hasFoot)
+        layout.foot = takeStrip(room, Qt::BottomEdge, em * kLineHeight * 2);
+    if (options.hasLegend)
+        layout.legend = takeStrip(room, Qt::BottomEdge,
+                                  legendHeight(kMessageLegend, theme, em, room.width()) + em / 2);
+    layout.body = room.adjusted(0, 0, 0, -em * 0.3);
+
+    const QFontMetricsF metrics(theme.font(em, true));
+    qreal nameWidth = em;
+    for (const ServerView &server : view.servers)
+        nameWidth =
+            std::max(nameWidth, metrics.horizontalAdvance(QString::fromStdString(server.name)));
+    Division division = bestDivision(view, layout.body, em, std::min(nameWidth, em * 6));
+    layout.circle = std::move(division.circle);
+    layout.table = division.table;
+    layout.majorities = division.majorities;
+    moveParties(layout.circle, options.wishes.moved);
+    return layout;
+}
+
+bool haveSameLayout(const ClusterView &one, const ClusterView &other)
+{
+    const auto isSameServer = [&](const ServerView &a, const ServerView &b) {
+        return a.name == b.name && isMember(one, a) == isMember(other, b);
+    };
+    const auto isSameClient = [](const ClientView &a, const ClientView &b) {
+        return a.name == b.name;
+    };
+    return one.members.isJoint() == other.members.isJoint()
+           && std::ranges::equal(one.servers, other.servers, isSameServer)
+           && std::ranges::equal(one.clients, other.clients, isSameClient);
+}
+
+Hit stageHit(const StageLayout &layout, const LogColumns &columns, const ClusterView &view,
+             QPointF point)
+{
+    return layout.table.rect.contains(point) ? columns.hitAt(view, point)
+                                             : hit(layout.circle, view, view.now, point);
+}
+
+} // namespace flotilla

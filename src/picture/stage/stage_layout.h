@@ -1,0 +1,43 @@
+#pragma once
+
+#include "picture/layout.h"
+#include "picture/stage/log_table.h"
+
+namespace flotilla {
+
+struct StageOptions {
+    LayoutWishes wishes;    ///< moved servers and clients, as shares of the circle's rectangle
+    bool hasFoot = false;   ///< the window's lines about the selection
+    bool hasLegend = false; ///< the signs of messages
+
+    bool operator==(const StageOptions &) const = default;
+};
+
+/// The geometry of the stage. It depends on the servers, members and clients, and on the room.
+/// Events do not change it. A part that is not shown has an empty rectangle.
+struct StageLayout {
+    QRectF rect;
+    qreal em = 0; ///< the size of labels, in pixels
+    qreal titleSize = 0;
+    qreal readingSize = 0;
+    QRectF title;
+    QRectF detail;
+    QRectF body; ///< contains the circle, the table and the majorities
+    ClusterLayout circle;
+    LogTable table;
+    QRectF majorities; ///< in joint consensus
+    QRectF legend;
+    QRectF foot;
+};
+
+[[nodiscard]] StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect,
+                                        const Theme &theme, const StageOptions &options = {});
+
+/// True if both views get the same layout.
+[[nodiscard]] bool haveSameLayout(const ClusterView &one, const ClusterView &other);
+
+/// Returns the server, client, message, link or entry at a point.
+[[nodiscard]] Hit stageHit(const StageLayout &layout, const LogColumns &columns,
+                           const ClusterView &view, QPointF point);
+
+} // namespace flotilla

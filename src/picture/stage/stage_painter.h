@@ -1,0 +1,47 @@
+#pragma once
+
+#include "explain/headline.h"
+#include "model/applied_values.h"
+#include "picture/moving_picture.h"
+#include "picture/paragraph.h"
+#include "picture/stage/stage_layout.h"
+
+namespace flotilla {
+
+/// Everything on the stage that does not follow from the cluster state.
+struct StageContent {
+    Headline headline;
+    QString corner; ///< right of the headline, such as the time
+    PaintOptions marks;
+    std::optional<Index> anchor; ///< as in LogColumns
+    QTransform camera;           ///< zooms and moves the body
+};
+
+/// Draws the stage: headline, circle, logs, leader_logs.db and values. It keeps what the next frame
+/// can use again.
+class StagePainter {
+public:
+    /// Pixels are quicker from the second frame on. Vectors are for SVG, PDF and printers.
+    enum class Medium { Pixels, Vectors };
+
+    explicit StagePainter(Medium medium = Medium::Pixels) : m_medium(medium) {}
+
+    void paint(QPainter &painter, const ClusterView &view, const Theme &theme,
+               const StageLayout &layout, const StageContent &content);
+
+    /// True if the headline of the last frame did not fit.
+    [[nodiscard]] bool hasCutHeadline() const { return m_title.isCut() || m_detail.isCut(); }
+    [[nodiscard]] AppliedValues &values() { return m_values; }
+
+private:
+    void paintHeadline(QPainter &painter, const Theme &theme, const StageLayout &layout,
+                       const StageContent &content);
+
+    Medium m_medium;
+    MovingPicture m_circle;
+    AppliedValues m_values;
+    Paragraph m_title;
+    Paragraph m_detail;
+};
+
+} // namespace flotilla

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "model/applied_values.h"
+#include "picture/painters.h"
+#include "picture/stage/log_table.h"
+
+namespace flotilla {
+
+// The parts that StagePainter draws.
+
+/// Draws a server as a disc with its name and term inside.
+void drawServerDisc(const Drawing &drawing, const ServerView &server);
+/// Draws a client with its open command or its last answer.
+void drawClientCard(const Drawing &drawing, const ClientView &client, const ClientPlace &place);
+/// Draws the logs, leader_logs.db and the values.
+void drawLogTable(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                  AppliedValues &values);
+
+/// Draws the background of something that is pointed at, selected or highlighted.
+void drawSelectionPlate(const Drawing &drawing, const QRectF &box, bool isPointed, bool isFocused,
+                        bool isLit);
+/// Draws an entry without text: solid if it is committed, dashed and tinted if not.
+void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool isCommitted);
+void drawCommitMark(const Drawing &drawing, qreal x, const QRectF &row);
+void drawMatchIndexMark(const Drawing &drawing, QPointF centre, qreal half);
+void drawNextIndexMark(const Drawing &drawing, QPointF centre, qreal half);
+
+} // namespace flotilla

@@ -1,0 +1,110 @@
+#include "picture/stage/stage_words.h"
+
+#include "model/command_label.h"
+#include "picture/text.h"
+#include "text/plain_text.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+QString oneShortLine(std::string_view text)
+{
+    constexpr std::size_t kMostBytes = 80;
+    return QString::fromStdString(plainText(text.substr(0, kMostBytes))).simplified();
+}
+
+QString signedNames(const ClusterView &view, NodeSet some, NodeSet without, QChar sign)
+{
+    QString names;
+    some.forEach([&](NodeId id) {
+        if (const ServerView *server = view.server(id); server && !without.contains(id))
+            names += sign + QString::fromStdString(server->name) + u' ';
+    });
+    return names;
+}
+
+QString changeText(const ClusterView &view, const Configuration &now, Index at, const Log &log)
+{
+    const auto votersChange = [&](NodeSet before, NodeSet after) {
+        return (signedNames(view, after, before, u'+') + signedNames(view, before, after, u'−'))
+            .trimmed();
+    };
+    if (now.isJoint())
+        return Text::tr("%1?", "joint consensus").arg(votersChange(now.voters, now.next));
+    const auto earlier = at <= log.lastIndex() ? log.membersAt(at.previous()) : std::nullopt;
+    const Configuration before =
+        earlier ? earlier->configuration : Configuration{view.history.firstVoters};
+    if (before.voters.empty())
+        return Text::tr("members");
+    if (before.voters != now.voters)
+        return votersChange(before.voters, now.voters);
+    const QString learners = votersChange(before.learners, now.learners);
+    return learners.isEmpty() ? Text::tr("members") : u'(' + learners + u')';
+}
+
+QString answerText(const ClientAnswer &answer)
+{
+    const QString command = commandText(answer.command->text);
+    const auto call = callIn(answer.command->text);
+    if (call && call->kind == Call::Kind::Get)
+        return answer.value.empty() ? Text::tr("%1 → no value").arg(command)
+                                    : command + QStringLiteral(" → ") + oneShortLine(answer.value);
+    return call && answer.value == "no" ? Text::tr("%1 had no effect").arg(command)
+                                        : Text::tr("%1 is done").arg(command);
+}
+
+} // namespace
+
+QString commandText(std::string_view command)
+{
+    return oneShortLine(commandLabel(command));
+}
+
+QString entryText(const ClusterView &view, const Entry &entry, Index at, const Log &log)
+{
+    if (const auto members = entry.configuration())
+        return changeText(view, *members, at, log);
+    return entry.command ? commandText(entry.value()) : Text::tr("no-op");
+}
+
+QStringList valueTexts(const ServerValues &values, std::size_t most)
+{
+    const KeyValueStore::Values &all = values.store.all();
+    std::vector<std::string> keys = values.latestKeys;
+    keys.resize(std::min(keys.size(), most));
+    for (auto pair = all.begin(); pair != all.end() && keys.size() < most; ++pair)
+        if (std::ranges::count(keys, pair->first) == 0)
+            keys.push_back(pair->first);
+    std::ranges::sort(keys);
+    QStringList texts;
+    for (const std::string &key : keys)
+        texts << oneShortLine(key) + u'=' + oneShortLine(values.store.value(key).view());
+    if (all.size() > keys.size())
+        texts << QStringLiteral("+%1").arg(all.size() - keys.size());
+    return texts;
+}
+
+QString clientText(const ClusterView &view, const ClientView &client)
+{
+    const ClientStatus &status = client.status;
+    if (status.open) {
+        const ServerView *server = view.server(status.server);
+        const QString name = server != nullptr ? QString::fromStdString(server->name) : QString();
+        const QString text =
+            (status.unknown ? Text::tr("%1 retries at %2") : Text::tr("%1 waits for %2"))
+                .arg(commandText(client.command), name);
+        return status.waiting == 0 ? text : Text::tr("%1, +%2").arg(text).arg(status.waiting);
+    }
+    if (status.unknown)
+        return Text::tr("outcome unknown");
+    const std::vector<ClientAnswer> &answers = view.history.answers;
+    const std::size_t place = client.id.value - NodeId::kFirstClient;
+    if (place < answers.size() && answers[place].command && answers[place].command->op == status.op)
+        return answerText(answers[place]);
+    return Text::tr("idle");
+}
+
+} // namespace flotilla

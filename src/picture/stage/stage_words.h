@@ -1,0 +1,24 @@
+#pragma once
+
+#include "model/applied_values.h"
+#include "model/view.h"
+
+#include <QString>
+#include <QStringList>
+
+namespace flotilla {
+
+// The texts on the stage. Screen readers get the same ones.
+
+/// Returns the beginning of a command in one line, such as "x=3".
+[[nodiscard]] QString commandText(std::string_view command);
+/// Returns what an entry of this server's log says: "x=3", "+S4" or "no-op".
+[[nodiscard]] QString entryText(const ClusterView &view, const Entry &entry, Index at,
+                                const Log &log);
+/// Returns at most `most` values such as "x=3": those written last, sorted by key. A last item
+/// such as "+2" counts the others.
+[[nodiscard]] QStringList valueTexts(const ServerValues &values, std::size_t most);
+/// Returns a client's open command and the server that it asks, or its last answer.
+[[nodiscard]] QString clientText(const ClusterView &view, const ClientView &client);
+
+} // namespace flotilla
