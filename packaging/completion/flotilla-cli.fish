@@ -68,5 +68,7 @@ complete -c flotilla-cli -n $bench -l json
 complete -c flotilla-cli -n $bench -f -a 'pure timeline branch servers guard paint window etcd'
 
 complete -c flotilla-cli -n '__fish_seen_subcommand_from recorder' -a 'go cpp python'
+complete -c flotilla-cli -n '__fish_seen_subcommand_from check' -l together
+complete -c flotilla-cli -n '__fish_seen_subcommand_from check' -l json
 complete -c flotilla-cli -n '__fish_seen_subcommand_from repeat' -l jobs -x
 complete -c flotilla-cli -n '__fish_seen_subcommand_from repeat' -l out -r

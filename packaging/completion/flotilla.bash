@@ -22,7 +22,7 @@ _flotilla_cli() {
             run | drive) words=$cluster ;;
             serve) words="--nodes --port --speed --data --resume --seed --trace --help" ;;
             render) words="--at --from --to --out --size --scale --theme --view --pace --fps --seed --help" ;;
-            check) words="--help" ;;
+            check) words="--together --json --help" ;;
             explore) words="--seeds --profile --rule --servers --features --hours --out --quiet --help" ;;
             recorder) words="go cpp python --help" ;;
             repeat) words="--jobs --out --help" ;;

@@ -9,6 +9,7 @@
 #include <QLocale>
 #include <QTextStream>
 
+#include <algorithm>
 #include <string>
 
 namespace flotilla {
@@ -17,12 +18,16 @@ namespace {
 
 constexpr const char *kHelp =
     "Usage: flotilla-cli check TRACE\n"
-    "       flotilla-cli check RECORDING|FOLDER\n"
+    "       flotilla-cli check [--together] [--json] RECORDING|FOLDER...\n"
     "Checks a trace in the format flotilla-trace/1, written by Flotilla or by another program.\n"
     "It checks the safety properties of Raft and that the client calls are linearizable.\n"
     "Each line of the trace that shows a violation is printed.\n\n"
-    "Of recordings of your own Raft (see flotilla-cli recorder), it prints each rule of the paper's\n"
-    "Figure 2 that is broken, with the line of your source. FOLDER: all recordings in it.\n\n"
+    "Of recordings of your own Raft (see flotilla-cli recorder), it prints what endangers safety,\n"
+    "what costs progress, and how each test ended, with the lines of your source. Hints and\n"
+    "mistakes in the set-up do not change the exit code. FOLDER: all recordings in it.\n\n"
+    "Options:\n"
+    "  --together  The recordings are from the machines of one cluster.\n"
+    "  --json      Print one JSON object per test.\n\n"
     "Exit code: 0 no violation, 2 the file is not a trace, 3 violations found.\n";
 
 QString grouped(std::uint64_t number)
@@ -38,13 +43,18 @@ int runCheck(const QStringList &arguments)
         QTextStream(stdout) << kHelp;
         return 0;
     }
-    if (arguments.size() != 1 || arguments.front().isEmpty() || arguments.front().startsWith(u'-'))
-        return fail(
-            {"check needs the name of one trace, for example: flotilla-cli check run.ndjson",
-             Fault::BadInput});
+    RecordingsCheck check{arguments};
+    check.isTogether = check.names.removeAll(QStringLiteral("--together")) > 0;
+    check.isJson = check.names.removeAll(QStringLiteral("--json")) > 0;
+    const auto isNoName = [](const QString &each) { return each.isEmpty() || each.startsWith(u'-'); };
+    const bool areNames = !check.names.isEmpty() && std::ranges::none_of(check.names, isNoName);
+    if (areNames && std::ranges::any_of(check.names, holdsRecordings))
+        return checkRecordings(check);
+    if (!areNames || arguments.size() != 1)
+        return fail({"check needs the name of one trace, for example: flotilla-cli check "
+                     "run.ndjson. Options and several names are for recordings of your own Raft",
+                     Fault::BadInput});
     const QString &name = arguments.front();
-    if (holdsRecordings(name))
-        return checkRecordings(name);
     const auto checked = checkTraceFile(name);
     if (!checked)
         return fail(checked.error());

@@ -4,38 +4,135 @@
 #include "app/terminal.h"
 #include "input/recorded_test.h"
 #include "input/trace_file.h"
+#include "recording/finding_words.h"
+#include "text/json_writer.h"
 
 #include <QFileInfo>
 #include <QLocale>
 
-#include <algorithm>
-#include <string>
+#include <array>
+#include <cstdio>
+#include <set>
+#include <string_view>
 
 namespace flotilla {
 
 namespace {
 
-std::string secondsText(std::int64_t micros)
+std::string headlineOf(const RecordedTest &test)
 {
-    return QString::number(static_cast<double>(micros) / 1e6, 'f', 3).toStdString() + " s";
+    const Diagnosis &diagnosis = test.diagnosis;
+    const std::string name =
+        test.name.toStdString() + ": " + (diagnosis.result == TestResult::Failed ? "FAILED; " : "");
+    if (!diagnosis.hasFault())
+        return name + "no broken rules in "
+               + QLocale::c().toString(qulonglong{test.lines}).toStdString() + " lines, "
+               + recordedTimeWords(test.micros);
+    const RecordedFinding &first = diagnosis.findings.front();
+    return name + "breaks a rule after " + recordedTimeWords(first.at.micros) + " (" + first.file
+           + ':' + std::to_string(first.line) + ')';
 }
 
-void print(const RecordedTest &test)
+/// explained: the findings whose details have been printed for an earlier test.
+void printTest(const RecordedTest &test, std::set<std::string> &explained)
 {
-    const std::string name = test.name.toStdString();
+    const Diagnosis &diagnosis = test.diagnosis;
     if (!test.problem.isEmpty())
-        return say(stdout, name + ": cannot be read: " + test.problem.toStdString());
+        return say(stdout,
+                   test.name.toStdString() + ": cannot be read: " + test.problem.toStdString());
     if (test.isCutOff)
         say(stdout, test.file.toStdString() + ": the last line is incomplete and was ignored");
-    if (test.broken.empty())
-        return say(stdout, name + ": no broken rules in "
-                               + QLocale::c().toString(qulonglong{test.lines}).toStdString()
-                               + " lines, " + secondsText(test.micros));
-    say(stdout, name + ": breaks a rule after " + secondsText(test.brokenAt) + " ("
-                    + test.file.toStdString() + ':' + std::to_string(test.broken.front().line)
-                    + ')');
-    for (const BrokenRule &broken : test.broken)
-        say(stdout, broken.words());
+    const bool hasFailed = diagnosis.result == TestResult::Failed;
+    const std::set<std::string> earlier = explained;
+    say(stdout, headlineOf(test));
+    for (const RecordedFinding &finding : diagnosis.findings) {
+        say(stdout, findingLine(finding));
+        explained.insert(finding.id + finding.place.at);
+        if (!hasFailed && earlier.contains(finding.id + finding.place.at))
+            continue;
+        if (finding.kind != RecordedFinding::Kind::Setup)
+            say(stdout,
+                "    At " + recordedTimeWords(finding.at.micros)
+                    + (finding.place.function.empty() ? "" : " in " + finding.place.function)
+                    + (finding.count > 1 ? ", " + std::to_string(finding.count) + " times in all."
+                                         : "."));
+        for (const FindingDetail &detail : finding.details)
+            say(stdout, "      " + recordedTimeWords(detail.at.micros) + "  " + detail.text);
+        if (!finding.advice.empty())
+            say(stdout, "    " + adviceWords(finding));
+    }
+    if (const std::string rules = leftOutWords(diagnosis);
+        !rules.empty() && explained.insert(rules).second)
+        say(stdout, "  Not checked, because the recording lacks what they need: " + rules);
+    if (const std::string line = failureLine(diagnosis.output); !line.empty())
+        say(stdout, "  The test printed: " + line);
+    if (!diagnosis.ending.empty())
+        say(stdout, "  " + diagnosis.ending);
+}
+
+void writeFinding(JsonWriter &json, const RecordedFinding &finding)
+{
+    constexpr std::array<std::string_view, 4> kKinds{"safety", "progress", "setup", "hint"};
+    json.field("kind", kKinds.at(static_cast<std::size_t>(finding.kind)))
+        .field("id", finding.id)
+        .field("rule", finding.rule)
+        .field("section", finding.section)
+        .field("text", finding.text)
+        .field("source", finding.place.at)
+        .field("lock", finding.place.lock)
+        .field("function", finding.place.function)
+        .field("t", finding.at.micros)
+        .field("file", finding.file)
+        .field("line", finding.line)
+        .field("server", finding.server)
+        .field("count", finding.count)
+        .field("advice", finding.advice);
+    json.key("details").array([&] {
+        for (const FindingDetail &detail : finding.details)
+            json.object([&] { json.field("t", detail.at.micros).field("text", detail.text); });
+    });
+}
+
+void printTestAsJson(const RecordedTest &test)
+{
+    constexpr std::array<std::string_view, 3> kResults{"unknown", "passed", "failed"};
+    const Diagnosis &diagnosis = test.diagnosis;
+    std::string line;
+    JsonWriter json(line);
+    json.object([&] {
+        json.field("test", test.name.toStdString()).field("file", test.file.toStdString());
+        if (!test.problem.isEmpty()) {
+            json.field("error", test.problem.toStdString());
+            return;
+        }
+        json.field("result", kResults.at(static_cast<std::size_t>(diagnosis.result)))
+            .field("output", diagnosis.output)
+            .field("ending", diagnosis.ending);
+        json.key("findings").array([&] {
+            for (const RecordedFinding &finding : diagnosis.findings)
+                json.object([&] { writeFinding(json, finding); });
+        });
+        json.key("leftOut").array([&] {
+            for (const Diagnosis::LeftOut &rule : diagnosis.leftOut)
+                json.value(rule.id);
+        });
+    });
+    std::puts(line.c_str());
+}
+
+Result<QStringList> recordingsNamed(const QStringList &names)
+{
+    QStringList all;
+    for (const QString &name : names) {
+        const QStringList files = QFileInfo(name).isDir() ? recordingsIn(name) : QStringList{name};
+        if (files.isEmpty())
+            return Error{name.toStdString()
+                             + ": there are no recordings (*.raft) in this folder. To make some: "
+                               "flotilla-cli recorder --help",
+                         Fault::BadInput};
+        all += files;
+    }
+    return all;
 }
 
 } // namespace
@@ -45,35 +142,34 @@ bool holdsRecordings(const QString &name)
     return QFileInfo(name).isDir() || isRecordingFile(name);
 }
 
-int checkRecordings(const QString &name)
+int checkRecordings(const RecordingsCheck &check)
 {
-    const bool isFolder = QFileInfo(name).isDir();
-    const QStringList files = isFolder ? recordingsIn(name) : QStringList{name};
-    if (files.isEmpty())
-        return fail({name.toStdString()
-                         + ": there are no recordings (*.raft) in this folder. To make some: "
-                           "flotilla-cli recorder --help",
-                     Fault::BadInput});
+    const auto files = recordingsNamed(check.names);
+    if (!files)
+        return fail(files.error());
     QList<RecordedTest> tests;
-    for (const QString &file : files)
-        tests.append(checkRecording(file));
-    if (!isFolder && !tests.front().problem.isEmpty())
+    for (qsizetype at = 0; at < (check.isTogether ? 1 : files->size()); ++at)
+        tests += checkRecording(check.isTogether ? *files : files->mid(at, 1));
+    const bool isOneFile = check.isTogether || (files->size() == 1 && *files == check.names);
+    if (isOneFile && !check.isJson && !tests.front().problem.isEmpty())
         return fail({tests.front().problem.toStdString(), Fault::BadInput});
     sortByVerdict(tests);
-    for (const RecordedTest &test : tests)
-        print(test);
-    const auto broken = std::count_if(
-        tests.begin(), tests.end(), [](const RecordedTest &test) { return !test.broken.empty(); });
-    if (isFolder)
+    std::set<std::string> explained;
+    int broken = 0;
+    int failed = 0;
+    bool isRead = true;
+    for (const RecordedTest &test : tests) {
+        check.isJson ? printTestAsJson(test) : printTest(test, explained);
+        broken += test.diagnosis.hasFault() ? 1 : 0;
+        failed += test.diagnosis.result == TestResult::Failed ? 1 : 0;
+        isRead = isRead && test.problem.isEmpty();
+    }
+    if (!check.isJson && (!isOneFile || tests.size() > 1))
         say(stdout, std::to_string(tests.size()) + (tests.size() == 1 ? " test, " : " tests, ")
+                        + (failed > 0 ? std::to_string(failed) + " failed, " : "")
                         + std::to_string(broken) + (broken == 1 ? " breaks" : " break")
-                        + " a rule of Figure 2");
-    if (broken > 0)
-        return 3;
-    const bool isRead = std::all_of(tests.begin(), tests.end(), [](const RecordedTest &test) {
-        return test.problem.isEmpty();
-    });
-    return isRead ? 0 : 2;
+                        + " a rule");
+    return broken > 0 ? 3 : isRead ? 0 : 2;
 }
 
 } // namespace flotilla

@@ -3,10 +3,15 @@
 #include "app/cli_verb.h"
 #include "app/terminal.h"
 #include "input/recorded_test.h"
+#include "recording/finding_words.h"
+#include "text/json_writer.h"
 
 #include <QDir>
 #include <QEventLoop>
+#include <QFile>
+#include <QFileInfo>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QThread>
 
 #include <algorithm>
@@ -15,12 +20,15 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace flotilla {
 
 namespace {
 
 constexpr int kMostRuns = 100'000;
+/// Of the output of a failed run, this many bytes at its end go into the recording.
+constexpr qint64 kKeptOutput = 12'000;
 
 struct RepeatOptions {
     QCommandLineOption jobs{
@@ -31,6 +39,97 @@ struct RepeatOptions {
                            QStringLiteral("Folder for the recordings. Default: runs."),
                            QStringLiteral("FOLDER"), QStringLiteral("runs")};
 };
+
+QString endOfOutput(const QDir &folder)
+{
+    QFile file(folder.filePath(QStringLiteral("output.txt")));
+    if (!file.open(QIODevice::ReadOnly)
+        || !file.seek(std::max<qint64>(0, file.size() - kKeptOutput)))
+        return {};
+    return QString::fromUtf8(file.readAll());
+}
+
+/// Returns the recordings of the tests that made a command fail, if their recorder did not know: those
+/// that the output names as failed, or else the one that was written last.
+QStringList failedRecordings(const QList<RecordedTest> &tests, const QString &output)
+{
+    QStringList named;
+    QString last;
+    for (const RecordedTest &test : tests) {
+        if (test.diagnosis.result == TestResult::Failed)
+            return {};
+        if (test.diagnosis.result == TestResult::Passed || !test.problem.isEmpty())
+            continue;
+        const QRegularExpression failure(QStringLiteral("(?:FAIL|ERROR)\\w*\\W.*\\b%1\\b")
+                                             .arg(QRegularExpression::escape(test.name)));
+        if (output.contains(failure))
+            named += test.file;
+        if (last.isEmpty() || QFileInfo(test.file).lastModified() >= QFileInfo(last).lastModified())
+            last = test.file;
+    }
+    return named.isEmpty() && !last.isEmpty() ? QStringList{last} : named;
+}
+
+/// Appends the result of its test to a recording, so that `check` and the window know it too.
+void appendResult(const QString &recording, bool hasFailed, const QString &output)
+{
+    std::string line = "\n";
+    JsonWriter json(line);
+    json.object([&] {
+        json.field("ev", "end").field("failed", hasFailed);
+        if (hasFailed)
+            json.field("output", output.toStdString());
+    });
+    line += '\n';
+    QFile file(recording);
+    if (!file.open(QIODevice::Append) || file.write(line.c_str()) < 0)
+        complain(recording.toStdString()
+                 + ": the result of the test cannot be added: " + file.errorString().toStdString());
+}
+
+/// Checks the recordings of a run, with the result of its command. Returns the worst test first.
+QList<RecordedTest> checkRun(const QDir &folder, bool hasFailed)
+{
+    const QStringList files = recordingsIn(folder.path());
+    const auto checkAll = [&files] {
+        QList<RecordedTest> tests;
+        for (const QString &file : files)
+            tests += checkRecording({file});
+        sortByVerdict(tests);
+        return tests;
+    };
+    QList<RecordedTest> tests = checkAll();
+    const QString output = hasFailed ? endOfOutput(folder) : QString();
+    QStringList unknown = hasFailed ? failedRecordings(tests, output) : QStringList();
+    for (const RecordedTest &test : tests)
+        if (!hasFailed && test.diagnosis.result == TestResult::Unknown
+            && !test.diagnosis.findings.empty())
+            unknown += test.file;
+    unknown.removeDuplicates();
+    for (const QString &file : unknown)
+        appendResult(file, hasFailed, output);
+    return unknown.isEmpty() ? tests : checkAll();
+}
+
+std::string ruleAndPlace(const RecordedFinding &finding)
+{
+    return joinedWords({finding.rule, placeWords(finding.place)}) + " ("
+           + findingKindWords(finding.kind) + ')';
+}
+
+/// Returns the same text for runs that fail for the same reason.
+std::string causeOf(const Diagnosis &worst, const std::string &printed)
+{
+    for (const RecordedFinding &finding : worst.findings)
+        if (finding.kind != RecordedFinding::Kind::Setup)
+            return ruleAndPlace(finding);
+    static const QRegularExpression number(QStringLiteral("(?<![\\w:])\\d[\\d.:/]*"));
+    return printed.empty() ? "no finding and no output"
+                           : "no finding; printed: "
+                                 + QString::fromStdString(printed)
+                                       .replace(number, QStringLiteral("N"))
+                                       .toStdString();
+}
 
 /// Runs of one command, some side by side, each with a folder of its own for its recordings.
 class Repeater {
@@ -57,7 +156,8 @@ private:
     int m_broken = 0;
     int m_failed = 0;
     int m_recorded = 0;
-    std::map<std::string, int> m_rules; ///< runs, by broken rule with its source line
+    std::map<std::string, int> m_rules;               ///< runs, by broken rule with its source line
+    std::map<std::string, std::vector<int>> m_causes; ///< the runs that have failed
 };
 
 void Repeater::start(int number)
@@ -87,17 +187,13 @@ void Repeater::end(int number, const QProcess &process)
     ++m_runs;
     QDir folder(m_folder.filePath(QString::number(number)));
     const bool hasFailed = process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0;
+    const QList<RecordedTest> tests = checkRun(folder, hasFailed);
+    m_recorded += tests.isEmpty() ? 0 : 1;
     std::set<std::string> rules;
-    std::string first;
-    const QStringList files = recordingsIn(folder.path());
-    m_recorded += files.isEmpty() ? 0 : 1;
-    for (const QString &file : files) {
-        const RecordedTest test = checkRecording(file);
-        for (const BrokenRule &broken : test.broken)
-            rules.insert(broken.rule + (broken.source.empty() ? "" : ", " + broken.source));
-        if (first.empty() && !test.broken.empty())
-            first = test.name.toStdString() + ": " + test.broken.front().words();
-    }
+    for (const RecordedTest &test : tests)
+        for (const RecordedFinding &finding : test.diagnosis.findings)
+            if (finding.isFault())
+                rules.insert(ruleAndPlace(finding));
     for (const std::string &rule : rules)
         ++m_rules[rule];
     m_broken += rules.empty() ? 0 : 1;
@@ -106,9 +202,21 @@ void Repeater::end(int number, const QProcess &process)
         folder.removeRecursively();
         return;
     }
+    const RecordedTest worst = tests.value(0);
+    const Diagnosis &diagnosis = worst.diagnosis;
+    const bool isBlamed = diagnosis.result == TestResult::Failed;
+    const std::string printed =
+        !hasFailed ? std::string()
+                   : failureLine(isBlamed ? diagnosis.output : endOfOutput(folder).toStdString());
+    if (hasFailed)
+        m_causes[causeOf(isBlamed ? diagnosis : Diagnosis(), printed)].push_back(number);
     say(stdout, folder.path().toStdString() + ": "
                     + (hasFailed ? "the command failed" : "the command succeeded")
-                    + (first.empty() ? std::string() : "; " + first));
+                    + (diagnosis.findings.empty() ? std::string()
+                                                  : "; " + worst.name.toStdString() + ": "
+                                                        + findingLine(diagnosis.findings.front())));
+    if (!printed.empty())
+        say(stdout, "    It printed: " + printed);
     std::fflush(stdout);
 }
 
@@ -141,6 +249,13 @@ Result<Done> Repeater::run(int runs, int jobs)
 
 void Repeater::printSummary() const
 {
+    std::vector<std::pair<std::string, std::vector<int>>> causes(m_causes.begin(), m_causes.end());
+    std::ranges::stable_sort(
+        causes, [](const auto &a, const auto &b) { return a.second.size() > b.second.size(); });
+    for (const auto &[cause, runs] : causes)
+        say(stdout, "failed in " + std::to_string(runs.size()) + " of " + std::to_string(m_runs)
+                        + " runs: " + cause + "; see "
+                        + m_folder.filePath(QString::number(std::ranges::min(runs))).toStdString());
     std::vector<std::pair<int, std::string>> byCount;
     byCount.reserve(m_rules.size());
     for (const auto &[rule, count] : m_rules)
@@ -182,7 +297,8 @@ int runRepeat(const QStringList &arguments)
         QStringLiteral("repeat"), {options.jobs, options.out},
         QStringLiteral("Runs a command many times, some side by side, and checks what it "
                        "records of its own Raft.\nRuns that fail or break a rule are kept, "
-                       "with their output.\n\nExit code: 0 all is well, 1 a run failed, 2 "
+                       "with their output. Failures are grouped by cause.\n\nExit code: 0 all is "
+                       "well, 1 a run failed, 2 "
                        "invalid usage, 3 a rule was broken."));
     const qsizetype end = arguments.indexOf(QStringLiteral("--"));
     const QStringList own = end < 0 ? arguments : arguments.first(end);

@@ -266,7 +266,9 @@ void MainWindow::showSnapshot(const Snapshot &snapshot)
 {
     if (m_opener->state() == RunOpener::State::Skipping)
         return;
-    if (snapshot.violations.size() > m_present.violations.size() && !isLessonIn(snapshot))
+    const bool hasNews = snapshot.violations.size() > m_present.violations.size()
+                         || (snapshot.diagnosis && snapshot.diagnosis != m_present.diagnosis);
+    if (hasNews && !isLessonIn(snapshot))
         m_side->bringUp(snapshot.can.repeats ? CommandId::ShowWhy : CommandId::ShowSafety);
     if (snapshot.clientPort != 0 && m_present.clientPort == 0)
         m_messages->tell(MessageBar::Tone::Note,

@@ -2,6 +2,7 @@
 
 #include "input/natural_order.h"
 #include "input/trace_file.h"
+#include "recording/diagnose.h"
 
 #include <QDirIterator>
 #include <QFileInfo>
@@ -22,35 +23,39 @@ QStringList recordingsIn(const QString &folder)
     return files;
 }
 
-RecordedTest checkRecording(const QString &file)
+QList<RecordedTest> checkRecording(const QStringList &files)
 {
-    RecordedTest test;
-    test.file = file;
-    test.name = QFileInfo(file).completeBaseName();
-    const auto recording = loadRecording(file);
-    if (!recording) {
-        test.problem = QString::fromStdString(recording.error().message);
-        return test;
+    RecordedTest blank;
+    blank.file = files.front();
+    blank.name = QFileInfo(blank.file).completeBaseName();
+    const auto recordings = loadRecordings(files);
+    if (!recordings) {
+        blank.problem = QString::fromStdString(recordings.error().message);
+        return {blank};
     }
-    if (!recording->test.empty())
-        test.name = QString::fromStdString(recording->test);
-    test.broken = checkRules(*recording);
-    test.servers = recording->servers;
-    test.lines = recording->lines;
-    test.isCutOff = recording->isCutOff;
-    test.micros = recording->steps.empty() ? 0 : recording->steps.back().micros;
-    test.brokenAt =
-        test.broken.empty() ? test.micros : recording->steps[test.broken.front().step].micros;
-    return test;
+    QList<RecordedTest> tests;
+    for (const RaftRecording &recording : *recordings) {
+        RecordedTest &test = tests.emplace_back(blank);
+        if (!recording.test.empty())
+            test.name = QString::fromStdString(recording.test);
+        if (!recording.steps.empty())
+            test.file = QString::fromStdString(recording.files[recording.steps.front().file]);
+        if (tests.size() > 1 && test.name == tests.front().name)
+            test.name += QStringLiteral("#%1").arg(tests.size());
+        test.diagnosis = diagnose(recording);
+        test.lines = recording.lines;
+        test.isCutOff = recording.isCutOff;
+        test.micros = recording.endMicros;
+    }
+    return tests;
 }
 
 void sortByVerdict(QList<RecordedTest> &tests)
 {
-    const auto rank = [](const RecordedTest &test) {
-        return !test.broken.empty() ? 0 : !test.problem.isEmpty() ? 1 : 2;
-    };
-    std::stable_sort(tests.begin(), tests.end(), [&](const RecordedTest &a, const RecordedTest &b) {
-        return rank(a) < rank(b);
+    std::stable_sort(tests.begin(), tests.end(), [](const RecordedTest &a, const RecordedTest &b) {
+        return isWorse(a.diagnosis, b.diagnosis)
+               || (!isWorse(b.diagnosis, a.diagnosis) && !a.problem.isEmpty()
+                   && b.problem.isEmpty());
     });
 }
 

@@ -2,6 +2,7 @@
 
 #include "input/file_kind.h"
 #include "input/text_input.h"
+#include "recording/diagnose.h"
 #include "recording/recording_import.h"
 #include "recording/recording_reader.h"
 #include "text/trace_lines.h"
@@ -133,7 +134,7 @@ auto withLines(const QString &fileName, Use &&use) -> decltype(use(std::declval<
     if (auto opened = lines.open(); !opened)
         return opened.error();
     auto used = use(lines);
-    if (!used && used.error().fault == Fault::BadInput)
+    if (!used && used.error().fault == Fault::BadInput && !isRecordingFile(fileName))
         if (const QString why = whyNotTrace(fileName, kindOf(lines.beginning())); !why.isEmpty())
             return Error{why.toStdString(), Fault::BadInput};
     return used;
@@ -163,19 +164,30 @@ bool isRecordingFile(const QString &fileName)
            && header.match(QString::fromUtf8(TextInput().decode(file.read(kSniffedBytes)))).hasMatch();
 }
 
-Result<RaftRecording> loadRecording(const QString &fileName)
+Result<std::vector<RaftRecording>> loadRecordings(const QStringList &fileNames)
 {
-    return withLines(fileName, [&](TraceLines &lines) {
-        return readRecording(lines, fileName.toStdString());
-    });
+    RecordingReader reader;
+    for (const QString &fileName : fileNames) {
+        const auto read = withLines(
+            fileName, [&](TraceLines &lines) { return reader.read(lines, fileName.toStdString()); });
+        if (!read)
+            return read.error();
+    }
+    return reader.finish();
 }
 
 Result<ImportedTrace> loadTrace(const QString &fileName, const std::function<bool(double)> &goOn)
 {
     if (isRecordingFile(fileName)) {
-        const auto recording = loadRecording(fileName);
-        return recording ? importRecording(*recording, checkRules(*recording), goOn)
-                         : Result<ImportedTrace>(recording.error());
+        const auto recordings = loadRecordings({fileName});
+        if (!recordings)
+            return recordings.error();
+        std::vector<Diagnosis> diagnoses;
+        for (const RaftRecording &recording : *recordings)
+            diagnoses.push_back(diagnose(recording));
+        const auto worst = std::ranges::min_element(diagnoses, isWorse);
+        return importRecording((*recordings)[static_cast<std::size_t>(worst - diagnoses.begin())],
+                               std::move(*worst), goOn);
     }
     return withLines(fileName, [&](TraceLines &lines) {
         return importTrace(lines, goOn, fileName.toStdString());

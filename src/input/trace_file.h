@@ -6,8 +6,10 @@
 #include "trace/trace_import.h"
 
 #include <QString>
+#include <QStringList>
 
 #include <functional>
+#include <vector>
 
 namespace flotilla {
 
@@ -18,10 +20,11 @@ namespace flotilla {
 /// True if it is a recording of somebody's own Raft (flotilla-raft/1), and no trace.
 [[nodiscard]] bool isRecordingFile(const QString &fileName);
 
-/// Reads a recording; an error names FILE:LINE.
-[[nodiscard]] Result<RaftRecording> loadRecording(const QString &fileName);
+/// Reads the recordings in some files; those of different servers become one. An error names FILE:LINE.
+[[nodiscard]] Result<std::vector<RaftRecording>> loadRecordings(const QStringList &fileNames);
 
 /// Reads a trace (importTrace) in any encoding; an error names FILE:LINE, or what the file is instead.
+/// Of several recorded tests in one file it returns the worst.
 [[nodiscard]] Result<ImportedTrace> loadTrace(const QString &fileName,
                                               const std::function<bool(double)> &goOn = {});
 

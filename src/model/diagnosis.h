@@ -68,10 +68,10 @@ struct Diagnosis {
     };
 
     TestResult result = TestResult::Unknown;
-    std::string output;            ///< of a failed test
-    std::string ending;            ///< the state of the cluster at the end, in sentences
+    std::string output;                    ///< of a failed test
+    std::string ending;                    ///< the state of the cluster at the end, in sentences
     std::vector<RecordedFinding> findings; ///< the worst first
-    std::vector<LeftOut> leftOut;  ///< rules that need something that the recording lacks
+    std::vector<LeftOut> leftOut;          ///< rules that need something that the recording lacks
 
     [[nodiscard]] bool hasFault() const { return !findings.empty() && findings.front().isFault(); }
 };

@@ -43,6 +43,8 @@ void RecordedCluster::take(const RecordedStep &step)
     server.commit = step.commit.value_or(server.commit);
     server.applied = step.applied.value_or(server.applied);
     server.snapshot = step.snapshot.value_or(server.snapshot);
+    if (step.saved)
+        server.saved = step.saved;
     if (isInstalled) {
         const Index first = Index{static_cast<std::uint32_t>(*step.snapshot)}.next();
         const std::vector<Entry> kept = server.log.slice(first, server.log.lastIndex().value);

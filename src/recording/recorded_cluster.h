@@ -5,6 +5,7 @@
 
 #include <array>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace flotilla {
@@ -19,7 +20,8 @@ struct RecordedServer {
     Role role = Role::Follower;
     std::int64_t commit = 0;
     std::int64_t applied = 0;
-    std::int64_t snapshot = 0; ///< the last entry that is in its snapshot
+    std::int64_t snapshot = 0;        ///< the last entry that is in its snapshot
+    std::optional<std::string> saved; ///< as in RecordedStep
     Log log;
     std::array<std::int64_t, kMaxServers> next{};
     std::array<std::int64_t, kMaxServers> match{};

@@ -23,12 +23,12 @@ Index recordedIndex(std::int64_t value)
     return {static_cast<std::uint32_t>(std::clamp<std::int64_t>(value, 0, 0x7fffffff))};
 }
 
-RecordedView::RecordedView(std::size_t servers)
+RecordedView::RecordedView(const std::vector<std::string> &names)
 {
-    for (std::size_t i = 0; i < servers; ++i) {
+    for (std::size_t i = 0; i < names.size(); ++i) {
         ServerView &server = m_servers.emplace_back();
         server.id = recordedId(i);
-        server.name = 'S' + std::to_string(i);
+        server.name = names[i];
     }
 }
 
@@ -111,9 +111,16 @@ MessagePtr requestOf(const RecordedStep &call, const Log &log)
     return std::make_shared<const Message>(std::move(message));
 }
 
+bool seemsAccepted(const RecordedStep &got)
+{
+    if (got.request.kind == RequestKind::Vote)
+        return got.yes().value_or(got.vote && got.vote == got.request.from);
+    return got.yes().value_or(!got.reply || got.reply->term <= got.request.term);
+}
+
 MessagePtr replyOf(const RecordedStep &got, std::uint8_t to, Term term)
 {
-    const bool yes = got.reply && got.reply->yes.value_or(false);
+    const bool yes = seemsAccepted(got);
     Message message{recordedId(got.server), recordedId(to), term, RequestVoteReply{yes}};
     if (got.request.kind == RequestKind::Append) {
         message.body =

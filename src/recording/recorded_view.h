@@ -3,6 +3,7 @@
 #include "model/view.h"
 #include "recording/recorded_cluster.h"
 
+#include <string>
 #include <vector>
 
 namespace flotilla {
@@ -10,7 +11,7 @@ namespace flotilla {
 /// The servers of a recording as the window draws them.
 class RecordedView {
 public:
-    explicit RecordedView(std::size_t servers);
+    explicit RecordedView(const std::vector<std::string> &names);
 
     /// Brings a server up to date with its state after a step.
     void take(const RecordedStep &step, const RecordedServer &now);
@@ -26,6 +27,8 @@ private:
 
 /// The request of a step as Flotilla's own message. log: of the sender.
 [[nodiscard]] MessagePtr requestOf(const RecordedStep &call, const Log &log);
+/// Returns what the reply to a request says, or what the section suggests if that is unknown.
+[[nodiscard]] bool seemsAccepted(const RecordedStep &got);
 /// The reply that a server gives to a request of another.
 [[nodiscard]] MessagePtr replyOf(const RecordedStep &got, std::uint8_t to, Term term);
 

@@ -1,5 +1,6 @@
 #include "recording/recorded_words.h"
 
+#include "recording/recorded_view.h"
 #include "trace/trace_import.h"
 
 #include <utility>
@@ -27,11 +28,23 @@ void RecordedWords::tell(std::uint64_t seq, Instant at, NodeId who, Term term, F
     add({seq, at, who, term, kind, m_names.of(who), std::move(text)}, source);
 }
 
+std::vector<FeedLine> RecordedWords::before(NodeId who, std::size_t count) const
+{
+    std::vector<FeedLine> lines;
+    for (auto line = m_feed.rbegin(); line != m_feed.rend() && lines.size() < count; ++line) {
+        const bool isNews =
+            line->kind != FeedKind::Heartbeat && line->kind != FeedKind::Confirmation;
+        if (isNews && (line->who == who || line->kind == FeedKind::Election))
+            lines.insert(lines.begin(), *line);
+    }
+    return lines;
+}
+
 Verdict verdictOf(const RecordedStep &got, const Status &before, const Status &after,
-                  const Log &log)
+                  const Log &log, bool isVoteOfTerm)
 {
     const RecordedRequest &request = got.request;
-    const bool yes = got.reply && got.reply->yes.value_or(false);
+    const bool yes = seemsAccepted(got);
     const std::int64_t term = request.term.value_or(0);
     const bool isOld = term < static_cast<std::int64_t>(before.currentTerm.value);
     if (request.kind == RequestKind::Vote) {
@@ -40,7 +53,13 @@ Verdict verdictOf(const RecordedStep &got, const Status &before, const Status &a
         if (isOld)
             return Verdict::StaleTerm;
         const bool hasVoted = after.votedFor && after.votedFor->value != request.from.value_or(-1);
-        return hasVoted ? Verdict::AlreadyVoted : Verdict::LogBehind;
+        const bool isBehind = request.lastTerm
+                              && std::pair(*request.lastTerm, request.lastIndex)
+                                     < std::pair<std::int64_t, std::int64_t>(log.lastTerm().value,
+                                                                             log.lastIndex().value);
+        return hasVoted && isVoteOfTerm ? Verdict::AlreadyVoted
+               : isBehind               ? Verdict::LogBehind
+                                        : Verdict::Plain;
     }
     if (isOld)
         return Verdict::StaleTerm;

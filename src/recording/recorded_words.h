@@ -21,6 +21,8 @@ public:
     /// A line in the program's own words, or in Flotilla's.
     void tell(std::uint64_t seq, Instant at, NodeId who, Term term, FeedKind kind, std::string text,
               const std::string &source);
+    /// Returns the last lines so far that are news about a server or the cluster, oldest first.
+    [[nodiscard]] std::vector<FeedLine> before(NodeId who, std::size_t count) const;
     [[nodiscard]] std::vector<FeedLine> finish() { return std::move(m_feed); }
 
 private:
@@ -31,8 +33,9 @@ private:
     std::vector<FeedLine> m_feed;
 };
 
-/// How a server has answered a request, by its state before and after it.
+/// How a server has answered a request, by its state before and after it. isVoteOfTerm: votedFor
+/// was set in the current term.
 [[nodiscard]] Verdict verdictOf(const RecordedStep &got, const Status &before, const Status &after,
-                                const Log &log);
+                                const Log &log, bool isVoteOfTerm);
 
 } // namespace flotilla

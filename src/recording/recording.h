@@ -2,9 +2,11 @@
 
 #include "core/entry.h"
 #include "core/status.h"
+#include "model/diagnosis.h"
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,7 +16,7 @@ namespace flotilla {
 /// A request of Figure 2, by what it asks for. Other: a message that the paper does not have.
 enum class RequestKind { Vote, Append, Snapshot, Other };
 
-/// A request as the recorded program fills it in. A missing field is one that its program does not have.
+/// A request as the recorded program fills it in. A missing field is unknown.
 struct RecordedRequest {
     RequestKind kind = RequestKind::Other;
     std::string type; ///< the name of the RPC
@@ -26,11 +28,15 @@ struct RecordedRequest {
     std::optional<std::int64_t> prevTerm;
     std::int64_t count = 0; ///< of entries
     std::optional<std::int64_t> commit;
+    bool hasIndex = false; ///< lastIndex or prevIndex is known
+    bool hasCount = false;
     /// Empty if they are those of the sender's log.
     std::optional<std::vector<Entry>> entries;
 
     /// The index of the last entry that it has.
     [[nodiscard]] std::int64_t lastNew() const { return prevIndex + count; }
+    /// True if it is known where in the log the entries of an AppendEntries belong.
+    [[nodiscard]] bool isPlaced() const { return hasIndex && hasCount && prevTerm; }
 };
 
 struct RecordedReply {
@@ -46,6 +52,20 @@ struct RecordedLog {
     std::vector<Entry> entries;
 };
 
+/// A lock that has been held for a long time.
+struct HeldLock {
+    struct Waiting {
+        SourcePlace place;
+        std::int64_t count = 1;
+    };
+
+    std::int64_t micros = 0; ///< for how long
+    std::string blocked;     ///< why the holder does not go on, as in "chan send"; "" if unknown
+    std::string inFunction;  ///< where the holder is now
+    bool isShared = false;   ///< it is a read lock
+    std::vector<Waiting> waiting;
+};
+
 /// One line of a recording. Fields of a server's state are there only if they have changed.
 struct RecordedStep {
     enum class Kind {
@@ -56,44 +76,77 @@ struct RecordedStep {
         State, ///< any other locked section
         Kill,  ///< the server is down from now on
         Note,  ///< a text from the program
+        Apply, ///< an entry or a snapshot goes to the service
+        Held,  ///< its lock has been held for a long time
+        Alive, ///< its process still runs
     };
     static constexpr std::size_t kNone = ~std::size_t{0};
 
     Kind kind = Kind::State;
+    std::size_t file = 0;   ///< in RaftRecording::files
     std::uint64_t line = 0; ///< from 1
     std::int64_t micros = 0;
     std::uint8_t server = 0;
-    std::string source; ///< file and line of the program, as in "raft.go:212"; "" if unknown
+    SourcePlace place;
     std::optional<std::int64_t> term;
-    std::optional<std::int64_t> vote;
+    std::optional<std::int64_t> vote; ///< -1: none
     std::optional<Role> role;
     std::optional<std::int64_t> commit;
     std::optional<std::int64_t> applied;
     std::optional<std::int64_t> snapshot;
+    std::optional<std::string> saved; ///< stands for the snapshot on the disk; "": there is none
     std::optional<RecordedLog> log;
     std::map<std::uint8_t, std::int64_t> next;
     std::map<std::uint8_t, std::int64_t> match;
-    bool timer = false;      ///< the election timer was set
-    std::int64_t call = 0;   ///< number of the call of Call, Back, and of what handles its reply
-    std::uint8_t to = 0;     ///< of Call
-    RecordedRequest request; ///< of Call and Got
-    std::optional<RecordedReply> reply; ///< of Got and Back
-    std::string text;                   ///< of Note
+    bool timer = false;       ///< the election timer was set
+    bool hasProcess = false;  ///< of Make: the process writes Alive for as long as it runs
+    bool endsHold = false;    ///< of a section that Held was written for
+    bool isSnapshot = false;  ///< of Apply
+    std::int64_t index = 0;   ///< of Apply
+    std::int64_t call = 0;    ///< number of the call of Call, Back, and of what handles its reply
+    std::int64_t handler = 0; ///< the same for all sections that handle one request; 0: unknown
+    std::uint8_t to = 0;      ///< of Call
+    RecordedRequest request;  ///< of Call and Got
+    std::optional<RecordedReply> reply;   ///< of Back; of Got, as the handler has finished it
+    std::string text;                     ///< of Note
+    std::shared_ptr<const HeldLock> held; ///< of Held
 
-    /// The step that a call, its handling and its return belong to; kNone: not recorded.
+    // The steps that belong together; kNone: not recorded.
     std::size_t callStep = kNone; ///< of Got, Back, and of a section that handles a reply
-    std::size_t gotStep = kNone;  ///< of Call
+    std::size_t gotStep = kNone;  ///< of Call, and of the later sections of a handler
     std::size_t backStep = kNone; ///< of Call
+    std::size_t lastStep = kNone; ///< of Got: the last of the later sections of its handler
+    std::size_t nextOwn = kNone;  ///< the next step of the same server
+
+    [[nodiscard]] bool isSection() const { return kind == Kind::Got || kind == Kind::State; }
+    /// Returns what the reply says; nothing if that is unknown.
+    [[nodiscard]] std::optional<bool> yes() const { return reply ? reply->yes : std::nullopt; }
 };
 
-/// What a program recorded of its own Raft, in the format flotilla-raft/1.
+/// A mistake in the set-up that the recorder has seen.
+struct SetupNote {
+    std::string what; ///< the part of the recording that cannot be trusted, as in "log"
+    std::string text;
+    std::string source;
+};
+
+/// What a program recorded of one cluster, in the format flotilla-raft/1.
 struct RaftRecording {
     std::string test; ///< "" if the header does not name one
-    std::size_t servers = 0;
-    bool hasTimers = false; ///< it says when election timers are set
+    std::vector<std::string> files;
+    std::vector<std::string> names; ///< of the servers
     std::vector<RecordedStep> steps;
+    std::vector<SetupNote> setupNotes;
+    TestResult result = TestResult::Unknown;
+    std::string output;         ///< of a failed test
+    std::int64_t endMicros = 0; ///< of the last line
     std::uint64_t lines = 0;
-    bool isCutOff = false; ///< the last line lacks its end and was left out
+    bool hasTimers = false;        ///< it says when election timers are set
+    bool isCutOff = false;         ///< the last line lacks its end and was left out
+    bool hasSplitHandlers = false; ///< handlers go on after the section that has Got
+    bool hasCopiedReplies = false; ///< Got was given a copy of the reply
+
+    [[nodiscard]] std::size_t servers() const { return names.size(); }
 };
 
 } // namespace flotilla

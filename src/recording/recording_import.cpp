@@ -1,12 +1,15 @@
 #include "recording/recording_import.h"
 
 #include "model/timeline_recorder.h"
+#include "recording/finding_words.h"
 #include "recording/recorded_view.h"
 #include "recording/recorded_words.h"
 #include "text/phrases.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -17,11 +20,12 @@ namespace {
 constexpr std::size_t kStepsBetweenQuestions = 4096;
 /// A lost message is drawn this long; when its sender notices is no matter of the network.
 constexpr Duration kLostAfter{1000};
+constexpr std::size_t kLeadingEvents = 5;
 
 /// Parts a recording into moments, and has them recorded like those of a run.
 class RecordingImport {
 public:
-    RecordingImport(const RaftRecording &recording, const std::vector<BrokenRule> &broken);
+    RecordingImport(const RaftRecording &recording, Diagnosis diagnosis);
 
     void take(std::size_t at);
     [[nodiscard]] ImportedTrace finish();
@@ -30,7 +34,8 @@ private:
     using Kind = RecordedStep::Kind;
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
-    void begin();
+    void show(std::size_t at);
+    void tellAside(const RecordedStep &step, FeedKind kind, std::string text);
     void upOrDown(std::size_t at);
     void section(std::size_t at);
     void send(std::size_t at);
@@ -40,7 +45,7 @@ private:
     void post(const MessagePtr &message, std::uint32_t id, Instant arrives, bool isLost);
     void openTurn(const RecordedStep &step, std::uint32_t messageId, bool logChanged);
     void closeTurn();
-    void tellBroken(std::size_t at);
+    void tellFindings(std::size_t at);
     void tellReply(const RecordedStep &step, const what::Receive &receive,
                    const ServerView &before);
     void tellState(const RecordedStep &step, const ServerView &before);
@@ -50,7 +55,10 @@ private:
     [[nodiscard]] Event event(const RecordedStep &step, EventBody body) const;
 
     const RaftRecording &m_recording;
-    const std::vector<BrokenRule> &m_broken;
+    Diagnosis m_diagnosis;
+    std::multimap<std::size_t, RecordedFinding *> m_untold; ///< by step
+    std::vector<std::uint64_t> m_seqs;                      ///< of the last event, by step
+    std::array<std::int64_t, kMaxServers> m_voteTerms{};    ///< in which votedFor was set
     RecordedCluster m_cluster;
     RecordedView m_view;
     TraceHeader m_header;
@@ -65,7 +73,6 @@ private:
     std::map<std::size_t, std::uint32_t> m_requests; ///< ids, by step of the call
     std::map<std::size_t, std::uint32_t> m_replies;
     std::vector<Violation> m_violations;
-    std::size_t m_nextBroken = 0;
     std::optional<std::uint8_t> m_turn; ///< whose turn is open
     Instant m_now;
     std::uint64_t m_seq = 0;
@@ -80,13 +87,12 @@ NodeSet allOf(std::size_t servers)
     return all;
 }
 
-RecordingImport::RecordingImport(const RaftRecording &recording,
-                                 const std::vector<BrokenRule> &broken)
-    : m_recording(recording), m_broken(broken), m_cluster(recording.servers),
-      m_view(recording.servers), m_recorder(allOf(recording.servers)),
-      m_options(recording.servers, RaftOptions{})
+RecordingImport::RecordingImport(const RaftRecording &recording, Diagnosis diagnosis)
+    : m_recording(recording), m_diagnosis(std::move(diagnosis)), m_cluster(recording.servers()),
+      m_view(recording.names), m_recorder(allOf(recording.servers())),
+      m_options(recording.servers(), RaftOptions{})
 {
-    m_header.voters = allOf(recording.servers);
+    m_header.voters = allOf(recording.servers());
     for (const ServerView &server : m_view.servers()) {
         m_header.names.servers.push_back(server.name);
         m_header.servers.push_back({server.id, server.status, server.log});
@@ -96,6 +102,9 @@ RecordingImport::RecordingImport(const RaftRecording &recording,
         if (const RecordedStep &step = recording.steps[at];
             step.kind == Kind::State && step.callStep != kNone)
             m_handlers.emplace(step.callStep, at);
+    for (RecordedFinding &finding : m_diagnosis.findings)
+        if (finding.kind != RecordedFinding::Kind::Setup)
+            m_untold.emplace(finding.step, &finding);
     m_recorder.begin(facts(), {});
 }
 
@@ -179,7 +188,7 @@ void RecordingImport::send(std::size_t at)
                       FeedKind::Confirmation,
                       phrase("Recording", "→ %1: %2 gets lost")
                           .arg(m_view.at(call.to).name, call.request.type),
-                      call.source);
+                      call.place.at);
 }
 
 void RecordingImport::answer(const RecordedStep &got)
@@ -223,12 +232,13 @@ void RecordingImport::upOrDown(std::size_t at)
     const bool isFirst = step.kind == Kind::Make && !m_cluster.at(step.server).isMade;
     m_cluster.take(step);
     m_view.take(step, m_cluster.at(step.server));
+    m_voteTerms[step.server] = m_cluster.at(step.server).term;
     ++m_seq;
     if (!isFirst)
         m_words->tell(step.kind == Kind::Kill ? event(step, what::Crash{})
                                               : event(step, what::Restart{}),
-                      step.source);
-    tellBroken(at);
+                      step.place.at);
+    tellFindings(at);
     m_recorder.acted(facts());
 }
 
@@ -238,6 +248,11 @@ void RecordingImport::section(std::size_t at)
     const ServerView before = m_view.at(step.server);
     m_cluster.take(step);
     m_view.take(step, m_cluster.at(step.server));
+    if (step.vote
+        || (step.kind == Kind::Got
+                ? step.request.kind == RequestKind::Vote && step.yes() == true
+                : step.term && m_cluster.at(step.server).role == Role::Candidate))
+        m_voteTerms[step.server] = m_cluster.at(step.server).term;
     std::uint32_t id = 0;
     if (step.callStep != kNone && step.kind == Kind::Got) {
         const auto request = m_requests.find(step.callStep);
@@ -249,12 +264,17 @@ void RecordingImport::section(std::size_t at)
     const MessagePtr message = id == 0 ? nullptr : m_flights.at(id).message;
     openTurn(step, id, step.log.has_value() || step.snapshot.has_value());
     ++m_seq;
-    if (message && step.kind == Kind::Got)
-        m_words->tell(
-            event(step, what::Receive{id, message,
-                                      verdictOf(step, before.status, m_view.at(step.server).status,
-                                                before.log)}),
-            step.source);
+    const Verdict verdict =
+        verdictOf(step, before.status, m_view.at(step.server).status, before.log,
+                  m_voteTerms[step.server] == m_cluster.at(step.server).term);
+    if (message && step.request.kind == RequestKind::Vote && verdict == Verdict::Plain)
+        m_words->tell(m_seq, m_now, {step.server}, m_view.at(step.server).status.currentTerm,
+                      FeedKind::Vote,
+                      phrase("Recording", "refuses the vote request of %1")
+                          .arg(m_view.at(message->from.value).name),
+                      step.place.at);
+    else if (message && step.kind == Kind::Got)
+        m_words->tell(event(step, what::Receive{id, message, verdict}), step.place.at);
     else if (message)
         tellReply(step, {id, message, Verdict::Plain}, before);
     tellState(step, before);
@@ -270,7 +290,7 @@ void RecordingImport::tellReply(const RecordedStep &step, const what::Receive &r
     if (std::holds_alternative<RequestVoteReply>(receive.message->body)
         && before.status.currentTerm == told.status->currentTerm)
         told.status = &before.status;
-    m_words->tell(told, step.source);
+    m_words->tell(told, step.place.at);
 }
 
 void RecordingImport::tellState(const RecordedStep &step, const ServerView &before)
@@ -279,7 +299,7 @@ void RecordingImport::tellState(const RecordedStep &step, const ServerView &befo
     const Status &now = server.status;
     const auto mark = [&](EventBody body, const NoteBody &note) {
         m_recorder.noted(server.id, note);
-        m_words->tell(event(step, std::move(body)), step.source);
+        m_words->tell(event(step, std::move(body)), step.place.at);
     };
     if (now.role == Role::Candidate
         && (before.status.role != Role::Candidate || now.currentTerm > before.status.currentTerm))
@@ -290,28 +310,70 @@ void RecordingImport::tellState(const RecordedStep &step, const ServerView &befo
         mark(what::BecomeLeader{}, NoteBecameLeader{});
     for (Index index = before.status.lastLogIndex.next(); index <= now.lastLogIndex;
          index = index.next())
-        m_words->tell(event(step, what::Propose{index, server.log.at(index)}), step.source);
+        m_words->tell(event(step, what::Propose{index, server.log.at(index)}), step.place.at);
     if (now.commitIndex > before.status.commitIndex)
         mark(what::Commit{before.status.commitIndex}, NoteCommitted{before.status.commitIndex});
 }
 
-void RecordingImport::tellBroken(std::size_t at)
+void RecordingImport::tellFindings(std::size_t at)
 {
-    for (; m_nextBroken < m_broken.size() && m_broken[m_nextBroken].step <= at; ++m_nextBroken) {
-        const BrokenRule &broken = m_broken[m_nextBroken];
-        const NodeId who{m_recording.steps[broken.step].server};
-        const std::string text = broken.text + " (" + broken.rule + ", " + broken.section + ')';
-        ++m_seq;
-        m_recorder.violated();
-        m_violations.push_back(
-            {broken.rule,
-             ViolationKind::RuleBroken,
-             {broken.source.empty() ? broken.text : broken.source + ": " + broken.text},
-             m_now,
-             m_seq});
-        m_words->tell(m_seq, m_now, who, m_view.at(who.value).status.currentTerm, FeedKind::Fault,
-                      text, broken.source);
+    for (; !m_untold.empty() && m_untold.begin()->first <= at; m_untold.erase(m_untold.begin())) {
+        RecordedFinding &finding = *m_untold.begin()->second;
+        const auto server =
+            std::ranges::find(m_recording.names, finding.server) - m_recording.names.begin();
+        const NodeId who{static_cast<std::uint8_t>(server)};
+        const std::string lines = linesWords(finding.place);
+        finding.seq = ++m_seq;
+        finding.events = m_words->before(who, kLeadingEvents);
+        std::erase_if(finding.events, [this](const FeedLine &line) {
+            return std::ranges::count(m_diagnosis.findings, line.seq, &RecordedFinding::seq) > 0;
+        });
+        if (finding.isFault()) {
+            m_recorder.violated();
+            m_violations.push_back({finding.rule,
+                                    ViolationKind::RuleBroken,
+                                    {lines.empty() ? finding.text : lines + ": " + finding.text},
+                                    m_now,
+                                    m_seq});
+        }
+        m_words->tell(m_seq, m_now, who, m_view.at(who.value).status.currentTerm,
+                      finding.isFault() ? FeedKind::Fault : FeedKind::Act,
+                      findingKindWords(finding.kind) + ": " + findingWords(finding), lines);
     }
+}
+
+/// Tells a step that changes nothing in the cluster.
+void RecordingImport::tellAside(const RecordedStep &step, FeedKind kind, std::string text)
+{
+    openTurn(step, 0, false);
+    m_words->tell(++m_seq, m_now, {step.server}, m_view.at(step.server).status.currentTerm, kind,
+                  std::move(text), step.place.at);
+}
+
+void RecordingImport::show(std::size_t at)
+{
+    const RecordedStep &step = m_recording.steps[at];
+    if (step.kind == Kind::Call)
+        return send(at);
+    closeTurn();
+    m_now = std::max(m_now, Instant{step.micros});
+    if (step.kind == Kind::Make || step.kind == Kind::Kill)
+        upOrDown(at);
+    else if (step.kind == Kind::Back)
+        comeBack(step);
+    else if (step.kind == Kind::Note)
+        tellAside(step, FeedKind::Act, step.text);
+    else if (step.kind == Kind::Apply)
+        tellAside(step, FeedKind::Commit,
+                  (step.isSnapshot ? phrase("Recording", "applies the snapshot up to %1")
+                                   : phrase("Recording", "applies entry %1"))
+                      .arg(std::to_string(step.index)));
+    else if (step.kind == Kind::Held)
+        tellAside(
+            step, FeedKind::Act,
+            phrase("Recording", "has held its lock for %1").arg(spanWords(step.held->micros)));
+    else if (step.isSection())
+        section(at);
 }
 
 void RecordingImport::take(std::size_t at)
@@ -322,39 +384,30 @@ void RecordingImport::take(std::size_t at)
         closeTurn();
     if (!m_turn)
         m_now = std::max(m_now, Instant{step.micros});
-    if (step.kind != Kind::Make && !m_cluster.at(step.server).isUp)
-        return;
-    if (step.kind == Kind::Call)
-        return send(at);
-    closeTurn();
-    m_now = std::max(m_now, Instant{step.micros});
-    if (step.kind == Kind::Make || step.kind == Kind::Kill) {
-        upOrDown(at);
-    } else if (step.kind == Kind::Back) {
-        comeBack(step);
-    } else if (step.kind == Kind::Note) {
+    if (step.kind == Kind::Make || m_cluster.at(step.server).isUp)
+        show(at);
+    if (!m_turn && !m_untold.empty() && m_untold.begin()->first <= at)
         openTurn(step, 0, false);
-        m_words->tell(++m_seq, m_now, {step.server}, m_view.at(step.server).status.currentTerm,
-                      FeedKind::Act, step.text, step.source);
-    } else {
-        section(at);
-    }
-    tellBroken(at);
+    tellFindings(at);
+    m_seqs.push_back(m_seq);
 }
 
 ImportedTrace RecordingImport::finish()
 {
     closeTurn();
-    return {m_recorder.timeline(m_now), m_header, m_words->finish(), std::move(m_violations)};
+    for (RecordedFinding &finding : m_diagnosis.findings)
+        for (FindingDetail &detail : finding.details)
+            detail.seq = m_seqs[detail.step];
+    return {m_recorder.timeline(m_now), m_header, m_words->finish(), std::move(m_violations),
+            std::make_shared<const Diagnosis>(std::move(m_diagnosis))};
 }
 
 } // namespace
 
-Result<ImportedTrace> importRecording(const RaftRecording &recording,
-                                      const std::vector<BrokenRule> &broken,
+Result<ImportedTrace> importRecording(const RaftRecording &recording, Diagnosis diagnosis,
                                       const std::function<bool(double)> &goOn)
 {
-    RecordingImport import(recording, broken);
+    RecordingImport import(recording, std::move(diagnosis));
     for (std::size_t at = 0; at < recording.steps.size(); ++at) {
         if (goOn && at % kStepsBetweenQuestions == 0
             && !goOn(static_cast<double>(at) / static_cast<double>(recording.steps.size())))

@@ -1,17 +1,18 @@
 #pragma once
 
-#include "recording/rule_check.h"
+#include "model/diagnosis.h"
+#include "recording/recording.h"
 #include "trace/trace_import.h"
 
 #include <functional>
-#include <vector>
 
 namespace flotilla {
 
-/// Turns a recording into what the window shows of a trace: its events, their words, and the broken rules as
-/// violations. goOn: asked now and then with the share that is done, 0 to 1; false stops, as Refused.
+/// Turns a recording into what the window shows of a trace: its events and their words. Faults become
+/// violations, and each finding gets the events before it.
+/// goOn: asked now and then with the share that is done, 0 to 1; false stops, as Refused.
 [[nodiscard]] Result<ImportedTrace> importRecording(const RaftRecording &recording,
-                                                    const std::vector<BrokenRule> &broken,
+                                                    Diagnosis diagnosis,
                                                     const std::function<bool(double)> &goOn = {});
 
 } // namespace flotilla

@@ -1,137 +1,221 @@
+#include "recording/finding_words.h"
 #include "recording/rule_judge.h"
 #include "text/phrases.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace flotilla {
 
-/// "1. Reply false if term < currentTerm. 2. Reply false if log doesn't contain an entry at prevLogIndex
-/// whose term matches prevLogTerm" (Figure 2).
-void RuleJudge::checkAppend(const Section &section)
+namespace {
+
+/// True unless the log is known to lack the entry before the new ones.
+bool hasPrevious(const RecordedServer &server, const RecordedRequest &request)
+{
+    const std::int64_t term = server.termAt(request.prevIndex);
+    return request.prevIndex <= server.snapshot
+           || (request.prevIndex <= server.lastIndex() && (term == 0 || term == request.prevTerm));
+}
+
+} // namespace
+
+std::vector<FindingDetail> RuleJudge::sending(const RecordedStep &got) const
+{
+    if (got.callStep == kNone)
+        return {};
+    const RecordedStep &call = m_evidence.step(got.callStep);
+    return {m_evidence.detail(
+        got.callStep, phrase("Recording", "%1 sends %2 to %3")
+                          .arg(name(call.server), requestWords(call.request), name(call.to)))};
+}
+
+/// "1. Reply false if term < currentTerm" (Figure 2, Figure 13).
+void RuleJudge::checkAppend(const JudgedStep &section)
 {
     const auto &[at, step, before, after] = section;
     const RecordedRequest &request = step.request;
-    const std::string who = name(step.server);
-    const bool accepts = saysYes(step);
-    if (request.term.value_or(before.term) < before.term) {
-        if (accepts || after.log != before.log || after.commit != before.commit)
-            broken(at, {"AppendEntries 1", "§5.1"},
-                   phrase("Recording", "%1 accepts a request of term %2, and is in term %3")
-                       .arg(who, ruleText(*request.term), ruleText(before.term)));
+    const std::int64_t term = request.term.value_or(before.term);
+    const bool isAppend = request.kind == RequestKind::Append;
+    if (term < before.term) {
+        if ((isAppend && step.yes() == true) || after.log != before.log
+            || after.commit != before.commit)
+            m_evidence.report(
+                RuleId::AppendEntries1, at,
+                phrase("Recording", "%1 accepts a request of term %2, and is in term %3")
+                    .arg(name(step.server), ruleText(term), ruleText(before.term)),
+                {sending(step)});
         return;
     }
+    Known &known = m_known[step.server];
+    if (std::exchange(known.leaderTerm, term) != term)
+        known.verified = 0;
+    known.leaderStep = at;
+    if (!isAppend)
+        return;
     if (request.term == before.term && before.role == Role::Candidate
-        && after.role == Role::Candidate && after.term == before.term)
-        broken(
-            at, {phrase("Recording", "Rules for Candidates"), "§5.2"},
+        && !m_evidence.mayHoldInHandler(at, [term](const RecordedServer &server) {
+               return server.role != Role::Candidate || server.term > term;
+           }))
+        m_evidence.report(
+            RuleId::CandidateFollows, at,
             phrase("Recording", "%1 gets a request of the leader of term %2, and stays candidate")
-                .arg(who, ruleText(before.term)));
-    if (request.prevTerm && accepts && request.prevIndex > before.snapshot) {
-        const std::int64_t term = before.termAt(request.prevIndex);
-        const Rule rule{"AppendEntries 2", "§5.3"};
-        if (request.prevIndex > before.lastIndex())
-            return broken(
-                at, rule,
-                phrase("Recording", "%1 accepts what follows entry %2, and its log ends at %3")
-                    .arg(who, ruleText(request.prevIndex), ruleText(before.lastIndex())));
-        if (term > 0 && term != *request.prevTerm)
-            return broken(at, rule,
-                          phrase("Recording",
-                                 "%1 accepts what follows entry %2 of term %3, and its "
-                                 "entry %2 is of term %4")
-                              .arg(who, ruleText(request.prevIndex), ruleText(*request.prevTerm),
-                                   ruleText(term)));
-    }
-    if (request.prevTerm)
-        checkEntries(section);
-    checkFollowerCommit(section);
+                .arg(name(step.server), ruleText(term)),
+            {sending(step)});
+    if (!request.isPlaced() || !checkPrevious(section))
+        return;
+    known.verified = std::max(known.verified, request.lastNew());
+    if (step.yes() == true)
+        checkStored(section);
+}
+
+/// "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm"
+/// (Figure 2). Returns true if it may contain one.
+bool RuleJudge::checkPrevious(const JudgedStep &section)
+{
+    const auto &[at, step, before, after] = section;
+    const RecordedRequest &request = step.request;
+    if (hasPrevious(before, request) || m_evidence.mayBeDisturbed(at))
+        return true;
+    const bool grows = after.lastIndex() > before.lastIndex();
+    if (!step.yes().value_or(grows))
+        return false;
+    const std::string who = name(step.server);
+    m_evidence.report(
+        RuleId::AppendEntries2, at,
+        request.prevIndex > before.lastIndex()
+            ? phrase("Recording", "%1 accepts what follows entry %2, and its log ends at %3")
+                  .arg(who, ruleText(request.prevIndex), ruleText(before.lastIndex()))
+            : phrase("Recording",
+                     "%1 accepts what follows entry %2 of term %3, and its entry %2 is of term %4")
+                  .arg(who, ruleText(request.prevIndex), ruleText(request.prevTerm.value_or(0)),
+                       ruleText(before.termAt(request.prevIndex))),
+        {sending(step)});
+    return false;
+}
+
+/// "4. Append any new entries not already in the log" (Figure 2).
+void RuleJudge::checkStored(const JudgedStep &section)
+{
+    const RecordedStep &step = section.step;
+    const RecordedRequest &request = step.request;
+    const auto firstLacking = [&](const RecordedServer &server) {
+        for (std::int64_t index = std::max(request.prevIndex, server.snapshot) + 1;
+             index <= request.lastNew(); ++index)
+            if (const std::int64_t sent = sentTerm(step, index);
+                index > server.lastIndex() || (sent != 0 && sent != server.termAt(index)))
+                return index;
+        return std::int64_t{0};
+    };
+    // The reply may name the last entry that the server has, and so accept only a part.
+    if (request.prevIndex < section.before.snapshot
+        || m_evidence.mayHoldInHandler(
+            section.at, [&](const RecordedServer &server) { return firstLacking(server) == 0; })
+        || m_evidence.mayBeDisturbed(section.at))
+        return;
+    const std::int64_t index = firstLacking(section.after);
+    m_evidence.report(
+        RuleId::AppendEntries3, section.at,
+        (index > section.after.lastIndex()
+             ? phrase("Recording", "%1 replies success, and has not stored entry %2")
+             : phrase("Recording",
+                      "%1 replies success, and its entry %2 is of term %3 instead of term %4"))
+            .arg(name(step.server), ruleText(index), ruleText(section.after.termAt(index)),
+                 ruleText(sentTerm(step, index))),
+        {sending(step)});
 }
 
 /// "3. If an existing entry conflicts with a new one (same index but different terms), delete the existing
-/// entry and all that follow it. 4. Append any new entries not already in the log" (Figure 2).
-void RuleJudge::checkEntries(const Section &section)
+/// entry and all that follow it" (Figure 2).
+void RuleJudge::checkDeleted(const JudgedStep &section, const RecordedStep &got)
 {
     const auto &[at, step, before, after] = section;
-    const RecordedRequest &request = step.request;
-    const std::string who = name(step.server);
-    const Rule rule{"AppendEntries 3", "§5.3"};
-    if (!saysYes(step)) {
-        // An entry that conflicts with the one before the new ones may go at once.
-        const std::int64_t kept = std::min(before.lastIndex(), request.prevIndex - 1);
-        if (after.lastIndex() < kept)
-            broken(at, rule,
-                   phrase("Recording",
-                          "%1 refuses what follows entry %2, and deletes all entries after %3")
-                       .arg(who, ruleText(request.prevIndex), ruleText(after.lastIndex())));
+    const RecordedRequest &request = got.request;
+    if (!step.log || !request.isPlaced() || request.term < before.term)
         return;
-    }
-    std::int64_t end = std::max(before.lastIndex(), request.lastNew());
-    for (std::int64_t index = request.prevIndex + 1; index <= request.lastNew(); ++index) {
-        const std::int64_t sent = sentTerm(step, index);
-        if (sent == 0)
-            return; // it is not known what was sent
-        if (index <= before.lastIndex() && index > before.snapshot
-            && before.termAt(index) != sent) {
-            end = request.lastNew();
-            break;
-        }
-    }
-    end = std::max(end, after.snapshot);
-    if (after.lastIndex() != end)
-        return broken(at, rule,
-                      phrase("Recording", "%1 has %2 entries after it, and must have %3")
-                          .arg(who, ruleText(after.lastIndex()), ruleText(end)));
-    for (std::int64_t index = std::max(request.prevIndex, after.snapshot) + 1;
-         index <= request.lastNew(); ++index)
-        if (after.termAt(index) != sentTerm(step, index))
-            return broken(at, rule,
-                          phrase("Recording",
-                                 "entry %2 of %1 is of term %3 after it, and must be of "
-                                 "term %4")
-                              .arg(who, ruleText(index), ruleText(after.termAt(index)),
-                                   ruleText(sentTerm(step, index))));
+    const std::string who = name(step.server);
+    const std::int64_t last = std::max({before.lastIndex(), request.lastNew(), after.snapshot});
+    if (after.lastIndex() > last && hasPrevious(before, request))
+        return m_evidence.report(
+            RuleId::AppendEntries3, at,
+            phrase("Recording",
+                   "%1 appends entries that it has already: its log ends at %2 instead of %3")
+                .arg(who, ruleText(after.lastIndex()), ruleText(last)),
+            {sending(got)});
+    std::int64_t deleted = std::max(step.log->from, after.snapshot + 1);
+    while (deleted <= before.lastIndex() && after.termAt(deleted) == before.termAt(deleted))
+        ++deleted;
+    if (deleted > before.lastIndex())
+        return;
+    const bool isRefused = !hasPrevious(before, request);
+    if (isRefused && deleted >= request.prevIndex)
+        return; // the entry before the new ones conflicts
+    for (std::int64_t index = request.prevIndex + 1;
+         !isRefused && index <= std::min(deleted, request.lastNew()); ++index)
+        if (index > before.snapshot && sentTerm(got, index) != before.termAt(index))
+            return; // a conflict, or it is not known what was sent
+    // Entries that the leader lacks can never be committed.
+    const RecordedServer *leader =
+        request.from ? &m_cluster.at(static_cast<std::size_t>(*request.from)) : nullptr;
+    const bool isHarmless = leader && leader->isMade && before.termAt(deleted) != request.term
+                            && leader->termAt(deleted) != before.termAt(deleted);
+    std::vector<FindingDetail> details = sending(got);
+    if (isHarmless)
+        details.push_back(
+            {at, phrase("Recording",
+                        "The leader does not have these entries, so no harm is done this time")});
+    m_evidence.report(RuleId::AppendEntries3, at,
+                      phrase("Recording", "%1 deletes %2 without a conflict with the request")
+                          .arg(who, indexRangeWords(deleted, before.lastIndex())),
+                      {details, isHarmless ? kHint : RecordedFinding::Kind::Safety});
 }
 
 std::int64_t RuleJudge::sentTerm(const RecordedStep &got, std::int64_t index) const
 {
-    if (got.callStep == RecordedStep::kNone)
+    if (got.callStep == kNone)
         return 0;
-    const auto &entries = m_recording.steps[got.callStep].request.entries;
+    const auto &entries = m_evidence.step(got.callStep).request.entries;
     const auto place = static_cast<std::size_t>(index - got.request.prevIndex - 1);
     if (entries)
         return place < entries->size() ? static_cast<std::int64_t>((*entries)[place].term.value)
                                        : 0;
     const auto log = m_sentFrom.find(got.callStep);
-    return log == m_sentFrom.end()
-               ? 0
-               : static_cast<std::int64_t>(
-                   log->second
-                       .termAt({static_cast<std::uint32_t>(std::max<std::int64_t>(index, 0))})
-                       .value);
+    const Index at{static_cast<std::uint32_t>(std::max<std::int64_t>(index, 0))};
+    return log == m_sentFrom.end() ? 0 : static_cast<std::int64_t>(log->second.termAt(at).value);
 }
 
 /// "5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)"
-/// (Figure 2).
-void RuleJudge::checkFollowerCommit(const Section &section)
+/// (Figure 2). Entries that an earlier request of this leader has confirmed are as good.
+void RuleJudge::checkFollowerCommit(const JudgedStep &section, const RecordedStep &got)
 {
     const auto &[at, step, before, after] = section;
-    const RecordedRequest &request = step.request;
-    if (!request.commit || after.commit <= std::max(before.commit, after.snapshot))
+    const RecordedRequest &request = got.request;
+    if (!request.commit || after.commit <= std::max(before.commit, after.snapshot)
+        || request.term < before.term)
         return;
-    const Rule rule{"AppendEntries 5", "§5.3"};
     const std::string who = name(step.server);
     if (after.commit > *request.commit)
-        return broken(at, rule,
-                      phrase("Recording", "%1 sets commitIndex to %2, and its leader's is %3")
-                          .arg(who, ruleText(after.commit), ruleText(*request.commit)));
-    if (!saysYes(step))
-        return broken(at, rule,
-                      phrase("Recording", "%1 refuses the entries, and sets commitIndex to %2")
-                          .arg(who, ruleText(after.commit)));
-    if (request.prevTerm && after.commit > request.lastNew())
-        broken(at, rule,
-               phrase("Recording", "%1 sets commitIndex to %2, and the last new entry is %3")
-                   .arg(who, ruleText(after.commit), ruleText(request.lastNew())));
+        return m_evidence.report(
+            RuleId::AppendEntries5, at,
+            phrase("Recording", "%1 sets commitIndex to %2, and its leader's is %3")
+                .arg(who, ruleText(after.commit), ruleText(*request.commit)),
+            {sending(got)});
+    if (after.commit > after.lastIndex() && got.lastStep == kNone
+        && !m_evidence.recording.hasSplitHandlers)
+        return m_evidence.report(RuleId::AppendEntries5, at,
+                                 phrase("Recording", "%1 commits entry %2, and its log ends at %3")
+                                     .arg(who, ruleText(after.commit), ruleText(after.lastIndex())),
+                                 {sending(got)});
+    if (!request.isPlaced() || after.commit <= m_known[step.server].verified
+        || after.termAt(after.commit) == request.term)
+        return;
+    m_evidence.report(
+        RuleId::AppendEntries5, at,
+        (hasPrevious(before, request)
+             ? phrase("Recording", "%1 sets commitIndex to %2, and the last new entry is %3")
+             : phrase("Recording",
+                      "%1 sets commitIndex to %2, although its log does not match the request"))
+            .arg(who, ruleText(after.commit), ruleText(request.lastNew())),
+        {sending(got)});
 }
 
 } // namespace flotilla

@@ -5,15 +5,7 @@
 
 namespace flotilla {
 
-namespace {
-
-/// A busy computer may take this long from a reply to the section that handles it.
-constexpr std::int64_t kHandlingMicros = 2'000'000;
-constexpr int kMostOldCalls = 5;
-
-} // namespace
-
-void RuleJudge::checkLeader(const Section &section)
+void RuleJudge::checkLeader(const JudgedStep &section)
 {
     const auto &[at, step, before, after] = section;
     if (after.role != Role::Leader)
@@ -22,165 +14,172 @@ void RuleJudge::checkLeader(const Section &section)
     if (before.role != Role::Leader || before.term != after.term)
         return;
     const Index last = before.log.lastIndex();
-    if (after.log.lastIndex() < last || after.log.hashAt(last) != before.log.hash())
-        broken(at, {phrase("Recording", "Leader Append-Only"), "§5.3"},
-               phrase("Recording",
-                      "%1 leads term %2 and changes its own log: it had %3 entries and has %4")
-                   .arg(name(step.server), ruleText(after.term), ruleText(before.lastIndex()),
-                        ruleText(after.lastIndex())));
-    if (after.commit > before.commit)
+    if (after.log.lastIndex() < last
+        || (last.value > after.snapshot && after.log.termAt(last) != before.log.termAt(last)))
+        m_evidence.report(
+            RuleId::LeaderAppendOnly, at,
+            phrase("Recording",
+                   "%1 leads term %2 and changes its own log: it had %3 entries and has %4")
+                .arg(name(step.server), ruleText(after.term), ruleText(before.lastIndex()),
+                     ruleText(after.lastIndex())));
+    if (after.commit > std::max(before.commit, after.snapshot))
         checkLeaderCommit(section);
+}
+
+/// True unless a server is known to lack an entry of the leader.
+bool RuleJudge::mayHave(const JudgedStep &leader, std::size_t peer, std::int64_t index)
+{
+    const RecordedServer &other = m_cluster.at(peer);
+    const std::int64_t term = leader.after.termAt(index);
+    return !other.isMade || index <= other.snapshot
+           || index <= m_replies[{leader.step.server, leader.after.term}].acknowledged[peer]
+           || (index <= other.lastIndex() && (term == 0 || other.termAt(index) == term));
 }
 
 /// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and
 /// log[N].term == currentTerm: set commitIndex = N" (Figure 2).
-void RuleJudge::checkLeaderCommit(const Section &section)
+void RuleJudge::checkLeaderCommit(const JudgedStep &section)
 {
     const auto &[at, step, before, after] = section;
     const std::string who = name(step.server);
     const std::int64_t index = after.commit;
-    const std::int64_t term = after.termAt(index);
     if (index > after.lastIndex())
-        return broken(at, {phrase("Recording", "Commit on a majority"), "§5.3"},
-                      phrase("Recording", "%1 commits entry %2, and its log ends at %3")
-                          .arg(who, ruleText(index), ruleText(after.lastIndex())));
-    std::int64_t holders = 0;
-    for (std::size_t other = 0; other < m_cluster.size(); ++other)
-        holders +=
-            m_cluster.at(other).lastIndex() >= index && m_cluster.at(other).termAt(index) == term
-                ? 1
-                : 0;
-    if (holders < static_cast<std::int64_t>(m_cluster.majority()))
-        return broken(at, {phrase("Recording", "Commit on a majority"), "§5.3"},
-                      phrase("Recording", "%1 commits entry %2, which %3 of %4 servers have")
-                          .arg(who, ruleText(index), ruleText(holders),
-                               ruleText(static_cast<std::int64_t>(m_cluster.size()))));
-    if (term > 0 && term != after.term)
-        broken(at, {phrase("Recording", "Commit of its own term"), "§5.4.2"},
-               phrase("Recording", "%1 leads term %2 and commits entry %3 of term %4 by counting")
-                   .arg(who, ruleText(after.term), ruleText(index), ruleText(term)));
+        return m_evidence.report(RuleId::CommitMajority, at,
+                                 phrase("Recording", "%1 commits entry %2, and its log ends at %3")
+                                     .arg(who, ruleText(index), ruleText(after.lastIndex())));
+    const auto holdersOf = [&](std::int64_t entry) {
+        std::size_t holders = 0;
+        for (std::size_t other = 0; other < m_cluster.size(); ++other)
+            holders += mayHave(section, other, entry) ? 1U : 0U;
+        return holders;
+    };
+    const std::size_t holders = holdersOf(index);
+    if (holders < m_cluster.majority())
+        return m_evidence.report(
+            RuleId::CommitMajority, at,
+            phrase("Recording", "%1 commits entry %2, which %3 of %4 servers have")
+                .arg(who, ruleText(index), ruleText(holders), ruleText(m_cluster.size())));
+    const std::int64_t term = after.termAt(index);
+    if (term == 0 || term == after.term)
+        return;
+    // A program may go up to a committed entry of its own term one entry at a time.
+    std::int64_t own = index;
+    while (own <= after.lastIndex() && after.termAt(own) != after.term)
+        ++own;
+    if (own > after.lastIndex() || holdersOf(own) < m_cluster.majority())
+        m_evidence.report(
+            RuleId::CommitOwnTerm, at,
+            phrase("Recording", "%1 leads term %2 and commits entry %3 of term %4 by counting")
+                .arg(who, ruleText(after.term), ruleText(index), ruleText(term)));
 }
 
-/// "matchIndex[]: for each server, index of highest log entry known to be replicated on server" (Figure 2).
-void RuleJudge::checkMatch(const Section &section)
+/// "matchIndex[]: for each server, index of highest log entry known to be replicated on server
+/// (initialized to 0)" (Figure 2). A reply may tell more of a log than its request did.
+void RuleJudge::checkMatch(const JudgedStep &section)
 {
     const auto &[at, step, before, after] = section;
     const bool isNew = before.role != Role::Leader || before.term != after.term;
-    for (const auto &[peer, index] : step.match) {
-        const std::int64_t acknowledged = m_known[step.server].acknowledged[peer];
-        if (peer == step.server || peer >= m_cluster.size() || index <= acknowledged
-            || (!isNew && index <= before.match[peer]))
+    for (const auto &match : step.match) {
+        const std::uint8_t peer = match.first;
+        const std::int64_t index = match.second;
+        const std::int64_t acknowledged = m_replies[{step.server, after.term}].acknowledged[peer];
+        if (peer == step.server || index <= acknowledged)
             continue;
-        broken(at, {phrase("Recording", "matchIndex"), "§5.3"},
-               phrase("Recording",
-                      "%1 sets matchIndex of %2 to %3, and %2 has acknowledged %4 in this term")
-                   .arg(name(step.server), name(peer), ruleText(index), ruleText(acknowledged)));
+        const auto isReset = [peer](const RecordedServer &server) {
+            return server.match[peer] == 0;
+        };
+        if (isNew ? m_evidence.holdsSoon(at, 4, isReset) || step.nextOwn == kNone
+                  : index <= before.match[peer] || mayHave(section, peer, index))
+            continue;
+        const bool isHarmless = index <= std::max(after.commit, after.snapshot);
+        std::vector<FindingDetail> details;
+        if (isHarmless)
+            details.push_back(
+                {at, phrase("Recording",
+                            "These entries are committed already, so no harm is done this time")});
+        m_evidence.report(
+            RuleId::MatchIndex, at,
+            (isNew ? phrase("Recording", "%1 becomes leader with matchIndex %3 for %2 instead of 0")
+                   : phrase(
+                       "Recording",
+                       "%1 sets matchIndex of %2 to %3, and %2 has acknowledged %4 in this term"))
+                .arg(name(step.server), name(peer), ruleText(index), ruleText(acknowledged)),
+            {details, isHarmless ? kHint : RecordedFinding::Kind::Safety});
     }
 }
 
 /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower"
 /// (Figure 2).
-void RuleJudge::checkNewerRequest(const Section &section)
+void RuleJudge::checkNewerRequest(const JudgedStep &section)
 {
     const auto &[at, step, before, after] = section;
     const std::int64_t term = step.request.term.value_or(0);
-    if (term <= before.term || step.request.kind == RequestKind::Other)
+    if (term <= before.term || step.request.kind == RequestKind::Other
+        || m_evidence.mayHoldInHandler(at, [term](const RecordedServer &server) {
+               return server.term > term || (server.term == term && server.role == Role::Follower);
+           }))
         return;
-    const Rule rule{phrase("Recording", "A newer term makes a follower"), "§5.1"};
-    if (after.term < term)
-        broken(at, rule,
-               phrase("Recording", "%1 gets a request of term %2, and stays in term %3")
-                   .arg(name(step.server), ruleText(term), ruleText(after.term)));
-    else if (after.role != Role::Follower && before.role == after.role)
-        broken(at, rule,
-               phrase("Recording", "%1 gets a request of the newer term %2, and stays %3")
-                   .arg(name(step.server), ruleText(term), std::string(roleName(after.role))));
+    const std::string who = name(step.server);
+    const Known &known = m_known[step.server];
+    // "Servers disregard RequestVote RPCs when they believe a current leader exists" (§6).
+    const bool hasLeader =
+        before.role == Role::Leader
+        || (known.leaderTerm == before.term
+            && step.micros - m_evidence.step(known.leaderStep).micros < m_evidence.usualTimeout());
+    const bool mayDisregard =
+        step.request.kind == RequestKind::Vote && hasLeader && after.term < term;
+    const bool endangers = step.yes() == true && (after.term < term || after.role == Role::Leader);
+    std::vector<FindingDetail> details = sending(step);
+    if (mayDisregard && !endangers)
+        details.push_back(
+            {at,
+             phrase("Recording",
+                    "§6 allows this while a server has a leader, but the labs do not expect it")});
+    m_evidence.report(
+        RuleId::NewerTerm, at,
+        after.term < term
+            ? phrase("Recording", "%1 gets a request of term %2, and stays in term %3")
+                  .arg(who, ruleText(term), ruleText(after.term))
+            : phrase("Recording", "%1 gets a request of the newer term %2, and stays %3")
+                  .arg(who, ruleText(term), std::string(roleName(after.role))),
+        {details, endangers      ? RecordedFinding::Kind::Safety
+                  : mayDisregard ? kHint
+                                 : RecordedFinding::Kind::Progress});
 }
 
-/// The section that handles the reply to a call.
-void RuleJudge::checkReply(const Section &section)
+/// Adds to a finding of this section that it has counted a reply to a request of an older term.
+void RuleJudge::checkOldReply(const JudgedStep &section)
 {
     const auto &[at, step, before, after] = section;
-    if (step.callStep == RecordedStep::kNone)
+    if (step.kind != Kind::State || step.callStep == kNone || after.role != Role::Leader)
         return;
-    const RecordedStep &call = m_recording.steps[step.callStep];
-    if (call.backStep == RecordedStep::kNone || !call.request.term
-        || call.request.kind == RequestKind::Other)
-        return;
-    const auto &reply = m_recording.steps[call.backStep].reply;
-    const std::int64_t newer = reply ? reply->term.value_or(0) : 0;
-    const std::string who = name(step.server);
-    const Role asked = call.request.kind == RequestKind::Vote ? Role::Candidate : Role::Leader;
-    if (*call.request.term == before.term && before.role == asked && newer > before.term) {
-        if (after.term < newer || after.role != Role::Follower)
-            broken(at, {phrase("Recording", "A newer term makes a follower"), "§5.1"},
-                   phrase("Recording", "%1 gets a reply of term %2, and is %3 in term %4 after it")
-                       .arg(who, ruleText(newer), std::string(roleName(after.role)),
-                            ruleText(after.term)));
-        return;
-    }
-    if (*call.request.term >= before.term)
-        return;
-    const bool counts =
-        before.role == Role::Leader && after.role == Role::Leader
-        && std::any_of(step.match.begin(), step.match.end(), [&](const auto &match) {
-               return match.second > section.before.match[match.first];
-           });
-    const bool wins = before.role == Role::Candidate && after.role == Role::Leader;
-    if (counts || wins)
-        broken(at, {phrase("Recording", "Replies to an older term are ignored"), "§5.1"},
-               (wins ? phrase("Recording", "%1 counts a reply of %2 to its request of term %3, and "
-                                           "becomes leader of term %4")
-                     : phrase("Recording", "%1 counts a reply of %2 to its request of term %3, and "
-                                           "leads term %4"))
-                   .arg(who, name(call.to), ruleText(*call.request.term), ruleText(after.term)));
+    const RecordedStep &call = m_evidence.step(step.callStep);
+    if (call.request.term.value_or(before.term) < before.term)
+        m_evidence.addDetail(
+            at, m_evidence.detail(
+                    step.callStep,
+                    phrase("Recording", "%1 sends the request to %2 in the older term %3; this "
+                                        "section handles its reply")
+                        .arg(name(step.server), name(call.to), ruleText(*call.request.term))));
 }
 
-/// Notes what a reply tells the caller, before the caller handles it.
-void RuleJudge::noteReply(const RecordedStep &back)
+/// Notes what a reply may tell the caller.
+void RuleJudge::noteReply(std::int64_t caller, std::uint8_t peer, const RecordedRequest &request,
+                          const RecordedReply &reply)
 {
-    if (back.callStep == RecordedStep::kNone || !back.reply)
+    const RecordedServer &server = m_cluster.at(static_cast<std::size_t>(caller));
+    Replies &replies = m_replies[{caller, request.term.value_or(server.term)}];
+    if (reply.yes == false)
         return;
-    const RecordedStep &call = m_recording.steps[back.callStep];
-    if (call.gotStep != RecordedStep::kNone)
-        seen(call.to, call.gotStep);
-    const RecordedServer &server = m_cluster.at(back.server);
-    Known &known = m_known[back.server];
-    const RecordedRequest &request = call.request;
-    if (request.kind == RequestKind::Vote && back.reply->yes.value_or(true))
-        known.voters[request.term.value_or(server.term)].insert(call.to);
-    const bool isCurrent = request.term.value_or(server.term) == server.term;
-    std::int64_t &acknowledged = known.acknowledged[call.to];
-    if (isCurrent && request.kind == RequestKind::Append && back.reply->yes.value_or(true))
-        acknowledged = std::max(acknowledged, request.lastNew());
-    if (isCurrent && request.kind == RequestKind::Snapshot)
-        acknowledged = std::max(acknowledged, request.lastIndex);
-    const std::int64_t term = back.reply->term.value_or(0);
-    if (request.kind != RequestKind::Other && term > std::max(server.term, known.newerTerm)) {
-        known.newerTerm = term;
-        known.newerSince = back.micros;
-        known.oldCalls = 0;
-    }
-}
-
-/// A leader or candidate that ignores a reply of a newer term goes on to send in its old one. Most
-/// recordings have the section that ignores it; programs that hand replies on may have none.
-void RuleJudge::checkCall(std::size_t at)
-{
-    const RecordedStep &call = m_recording.steps[at];
-    if (call.request.kind == RequestKind::Append && !call.request.entries && call.request.count > 0)
-        m_sentFrom.emplace(at, m_cluster.at(call.server).log);
-    Known &known = m_known[call.server];
-    const std::int64_t term = call.request.term.value_or(known.newerTerm);
-    if (term >= known.newerTerm || m_cluster.at(call.server).term >= known.newerTerm
-        || call.micros - known.newerSince < kHandlingMicros)
-        return;
-    if (++known.oldCalls > kMostOldCalls)
-        broken(
-            at, {phrase("Recording", "A newer term makes a follower"), "§5.1"},
-            phrase("Recording", "%1 sends in term %2, and has got a reply of term %3 %4 ms before")
-                .arg(name(call.server), ruleText(term), ruleText(known.newerTerm),
-                     ruleText((call.micros - known.newerSince) / 1000)));
+    const bool isKnown =
+        request.hasIndex && (request.hasCount || request.kind != RequestKind::Append);
+    const std::int64_t index = !isKnown                                ? server.lastIndex()
+                               : request.kind == RequestKind::Snapshot ? request.lastIndex
+                                                                       : request.lastNew();
+    if (request.kind == RequestKind::Vote || request.kind == RequestKind::Other) // of any name
+        replies.voters.insert(peer);
+    else
+        replies.acknowledged[peer] = std::max(replies.acknowledged[peer], index);
 }
 
 } // namespace flotilla

@@ -13,6 +13,7 @@ namespace flotilla {
 namespace {
 
 constexpr int kMostJsonDepth = 32;
+constexpr int kMostTolerantDepth = 512;
 constexpr std::size_t kUnicodeEscapeLength = 6;
 
 /// Returns the UTF-16 unit of the \uXXXX that the text begins with.
@@ -92,7 +93,7 @@ bool JsonReader::enter(char bracket)
     if (peek() != bracket)
         failAtColumn(
             phrase("Json", "expected %1").arg(std::string(isObject ? "an object" : "a list")));
-    else if (m_depth == kMostJsonDepth)
+    else if (m_depth == (m_isStrict ? kMostJsonDepth : kMostTolerantDepth))
         failHere(phrase("Json", "objects and lists are nested too deeply"));
     if (!take(bracket) || take(isObject ? '}' : ']'))
         return false;
@@ -273,6 +274,8 @@ void JsonReader::skip()
         rawText();
     else if (next == 't' || next == 'f')
         flag();
+    else if (!m_isStrict && std::string_view("-0123456789NI").find(next) != std::string_view::npos)
+        m_at = std::min(m_line.find_first_of(",]} \t", m_at), m_line.size()); // also NaN, Infinity
     else
         number();
 }

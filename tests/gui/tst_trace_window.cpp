@@ -6,6 +6,7 @@
 #include "gui/time/tape_view.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
+#include "recording/recording_script.h"
 #include "schedule/pure_engine.h"
 #include "trace/trace_writer.h"
 
@@ -19,6 +20,7 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTextBrowser>
 
 using namespace flotilla;
 
@@ -88,13 +90,12 @@ private Q_SLOTS:
         QVERIFY(!action("AddServer")->isVisible());
     }
 
-    /// A folder opens on its first broken rule, and a good run can stand beside it.
+    /// A folder opens on its worst finding, and a good run can stand beside it.
     void showsRecordingsSideBySide()
     {
         const QString runs = QStringLiteral(FLOTILLA_SOURCE_DIR "/tests/recording/runs");
         open({runs, {}, false});
-        QTRY_VERIFY(bar()->text().contains(QStringLiteral("electionHandler.go:39")));
-        QCOMPARE(view()->now.micros / 10'000, 116);
+        QTRY_VERIFY(bar()->text().contains(QStringLiteral("appendEntriesHandler.go:103: endangers")));
         action("CompareWithFile")->trigger();
         auto *dialog = m_window->findChild<QFileDialog *>();
         Q_EMIT dialog->fileSelected(runs + QStringLiteral("/right-2.raft"));
@@ -102,6 +103,30 @@ private Q_SLOTS:
         auto *beside = m_window->findChild<QWidget *>(QStringLiteral("branchPicture"));
         QTRY_VERIFY_WITH_TIMEOUT(beside->isVisible(), 20'000);
         QVERIFY(beside->accessibleName().contains(QStringLiteral("right-2.raft")));
+    }
+
+    /// The window opens where the trouble begins, and shows what a program printed as text.
+    void tellsWhyATestFailed()
+    {
+        RecordingScript run;
+        for (int term = 1; term <= 5; ++term) {
+            run.wait(300);
+            run.call(0, 1, "RequestVote", run.stand(0, term));
+        }
+        run.end(true, "Fatal: <b>no leader</b>");
+        QFile file(m_folder.filePath(QStringLiteral("failed.raft")));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(run.text.c_str()) > 0);
+        file.close();
+        open({file.fileName(), {}, false});
+        auto *findings = m_window->findChild<QTextBrowser *>(QStringLiteral("diagnosisView"));
+        QTRY_VERIFY(findings->isVisible());
+        QTRY_COMPARE(view()->now.micros / 1000, 300);
+        for (const char *words : {"The test failed.", "Fatal: <b>no leader</b>", "? Hint",
+                                  "S0 gets 1 of 3 votes in term 3: S1 does not answer"})
+            QVERIFY2(findings->toPlainText().contains(QLatin1String(words)), words);
+        const QTextCursor third = findings->document()->find(QStringLiteral("0.900"));
+        Q_EMIT findings->anchorClicked(QUrl(third.charFormat().anchorHref()));
+        QTRY_COMPARE(view()->servers[0].status.currentTerm, Term{3});
     }
 
     /// Each page shows the state that its text speaks of.

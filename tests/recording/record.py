@@ -61,7 +61,7 @@ def other_languages(cli: str, folder: str) -> list[str]:
         for command in commands:
             subprocess.run(command, cwd=folder, env=os.environ | {"FLOTILLA": language}, check=True)
         first = verdicts(cli, folder, language).get("Vote", "")
-        if not re.match(r"vote\.\w+:\d+: S1 votes for S0, .*\(RequestVote 2, ", first):
+        if not re.match(r"vote\.\w+:\d+: endangers safety: S1 votes for S0, .*\(RequestVote 2, ", first):
             faults.append(f"the recorder for {language} does not show the wrong vote: {first}")
     return faults
 

@@ -1,4 +1,5 @@
 #include "explain/why.h"
+#include "recording/diagnose.h"
 #include "recording/recording_import.h"
 #include "recording/recording_reader.h"
 #include "text/trace_lines.h"
@@ -19,8 +20,8 @@ ImportedTrace imported(const QString &name)
     const std::string text =
         file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string();
     TextLines lines(text);
-    const auto recording = readRecording(lines, name.toStdString());
-    return *importRecording(*recording, checkRules(*recording));
+    const RaftRecording recording = readRecordings(lines, name.toStdString())->front();
+    return *importRecording(recording, diagnose(recording));
 }
 
 bool tells(const ImportedTrace &trace, const std::string &text)

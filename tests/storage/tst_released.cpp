@@ -1,7 +1,7 @@
 #include "builtin/replay.h"
 #include "cluster/real_run.h"
 #include "input/trace_file.h"
-#include "recording/rule_check.h"
+#include "recording/diagnose.h"
 #include "released/released.h"
 #include "scenario/play.h"
 #include "storage/run_directory.h"
@@ -116,9 +116,9 @@ private Q_SLOTS:
             QDir(releasedRoot() + QStringLiteral("/ec0b1de/recordings")).entryInfoList(QDir::Files);
         QCOMPARE(files.size(), 3);
         for (const QFileInfo &file : files) {
-            const auto recording = loadRecording(file.filePath());
+            const auto recording = loadRecordings({file.filePath()});
             QVERIFY2(recording, recording ? "" : recording.error().message.c_str());
-            const auto broken = checkRules(*recording);
+            const auto broken = diagnose(recording->front()).findings;
             QVERIFY(!broken.empty() && broken.front().text.starts_with("S1 votes for"));
             QVERIFY(loadTrace(file.filePath()));
         }

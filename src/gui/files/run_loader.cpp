@@ -1,14 +1,14 @@
 #include "gui/files/run_loader.h"
 
-#include "explain/violation_words.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/run_book.h"
 #include "gui/words.h"
 #include "input/run_link.h"
-#include "input/trace_file.h"
+#include "recording/finding_words.h"
 #include "scenario/parser.h"
 #include "session/backend_list.h"
 #include "text/plain_text.h"
+#include "trace/trace_import.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -157,11 +157,13 @@ LoadedRun loadReadTrace(const QString &file, const std::shared_ptr<const Importe
                   plainSetup(trace->header.servers.size(), trace->header.seed),
                   LoadedRun::Storage::AsGiven,
                   QFileInfo(file).fileName()};
-    if (!trace->violations.empty() && isRecordingFile(file)) {
-        const Violation &first = trace->violations.front();
+    if (trace->diagnosis && !trace->diagnosis->findings.empty()) {
+        const RecordedFinding &first = trace->diagnosis->findings.front();
         run.look = first.at;
-        run.notice = {MessageBar::Tone::Problem,
-                      QString::fromStdString(plainText(violationWords(first)))};
+        run.notice = {first.isFault() ? MessageBar::Tone::Problem : MessageBar::Tone::Note,
+                      QString::fromStdString(plainText(findingLine(first)))};
+    } else if (trace->diagnosis && trace->diagnosis->result == TestResult::Failed) {
+        run.look = trace->timeline.frontier();
     }
     return run;
 }

@@ -2,6 +2,7 @@
 
 #include "gui/files/errand.h"
 #include "gui/widgets/plain_tip.h"
+#include "recording/finding_words.h"
 #include "text/plain_text.h"
 
 #include <QDir>
@@ -35,7 +36,7 @@ TestList::TestList(QWidget *window)
     m_summary->setWordWrap(true);
     m_tests->setObjectName(QStringLiteral("recordedTests"));
     m_tests->setAccessibleName(tr("Recorded tests"));
-    m_tests->setHeaderLabels({tr("Test"), tr("Source"), tr("Broken rule")});
+    m_tests->setHeaderLabels({tr("Test"), tr("Result"), tr("Source"), tr("Worst finding")});
     m_tests->setRootIsDecorated(false);
     m_tests->setUniformRowHeights(true);
     m_tests->setAllColumnsShowFocus(true);
@@ -59,7 +60,7 @@ void TestList::openFolder(const QString &folder)
             for (const QString &file : files) {
                 if (!goOn(static_cast<double>(tests->size()) / static_cast<double>(files.size())))
                     return Error{};
-                tests->append(checkRecording(file));
+                tests->append(checkRecording({file}));
             }
             sortByVerdict(*tests);
             return Done{};
@@ -79,29 +80,37 @@ void TestList::show(const QString &folder, const QList<RecordedTest> &tests)
     setWindowTitle(tr("Tests in %1").arg(QDir(folder).dirName()));
     m_tests->clear();
     int broken = 0;
+    int failed = 0;
     for (const RecordedTest &test : tests) {
         auto *item = new QTreeWidgetItem(m_tests);
         item->setText(0, plainLine(test.name.toStdString()));
         item->setData(0, kFileRole, test.file);
         item->setToolTip(0, plainTip(QDir::toNativeSeparators(test.file)));
+        const Diagnosis &diagnosis = test.diagnosis;
+        const bool hasFailed = diagnosis.result == TestResult::Failed;
+        failed += hasFailed ? 1 : 0;
+        broken += diagnosis.hasFault() ? 1 : 0;
+        if (diagnosis.result != TestResult::Unknown)
+            item->setText(1, hasFailed ? tr("failed") : tr("passed"));
+        item->setToolTip(1, plainTip(plainLine(failureLine(diagnosis.output))));
         if (!test.problem.isEmpty()) {
-            item->setText(2, tr("cannot be read"));
-            item->setToolTip(2, plainTip(test.problem));
-        } else if (test.broken.empty()) {
-            item->setText(2, tr("none"));
+            item->setText(3, tr("cannot be read"));
+            item->setToolTip(3, plainTip(test.problem));
+        } else if (diagnosis.findings.empty()) {
+            item->setText(3, tr("none"));
         } else {
-            const BrokenRule &first = test.broken.front();
-            ++broken;
-            item->setText(2, plainLine(first.rule + ": " + first.text));
-            item->setToolTip(2, plainTip(item->text(2)));
-            item->setText(1, plainLine(first.source));
+            const RecordedFinding &first = diagnosis.findings.front();
+            item->setText(2, plainLine(linesWords(first.place)));
+            item->setText(3, plainLine(findingKindWords(first.kind) + ": " + findingWords(first)));
+            item->setToolTip(3, plainTip(item->text(3)));
         }
     }
-    m_summary->setText(broken == 0
-                           ? tr("%1 tests were recorded. None broke a rule.").arg(tests.size())
-                           : tr("%1 tests were recorded. %2 broke a rule of the paper's Figure 2.")
-                                 .arg(tests.size())
-                                 .arg(broken));
+    QString summary =
+        broken == 0 ? tr("%1 tests were recorded. None broke a rule.").arg(tests.size())
+                    : tr("%1 tests were recorded. %2 broke a rule.").arg(tests.size()).arg(broken);
+    if (failed > 0)
+        summary += u' ' + tr("%1 failed.").arg(failed);
+    m_summary->setText(summary);
     m_tests->header()->resizeSections(QHeaderView::ResizeToContents);
     m_tests->setCurrentItem(m_tests->topLevelItem(0));
     QDialog::show();

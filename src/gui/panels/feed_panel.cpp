@@ -158,9 +158,14 @@ void FeedPanel::showSnapshot(const Snapshot &snapshot)
     m_model->setSeenUntil(seen);
     m_ui->feedView->viewport()->update();
     const int row = seen ? m_model->rowUpTo(*seen) : m_model->rowCount() > 0 ? 0 : -1;
-    if (row >= 0)
-        m_ui->feedView->scrollTo(m_filter->mapFromSource(m_model->index(row)),
-                                 seen ? QTableView::EnsureVisible : QTableView::PositionAtTop);
+    if (row < 0)
+        return;
+    // After a jump, the rows below it are the events that led there.
+    const QModelIndex line = m_filter->mapFromSource(m_model->index(row));
+    const bool isInView =
+        m_ui->feedView->viewport()->rect().intersects(m_ui->feedView->visualRect(line));
+    m_ui->feedView->scrollTo(line, seen && isInView ? QTableView::EnsureVisible
+                                                    : QTableView::PositionAtTop);
 }
 
 /// Who is chosen stays chosen, as long as there is one of that name.

@@ -3,6 +3,7 @@
 #include "explain/violation_words.h"
 #include "gui/panels/claim_delegate.h"
 #include "gui/panels/claim_model.h"
+#include "gui/panels/diagnosis_view.h"
 #include "gui/panels/safety_words.h"
 #include "gui/words.h"
 #include "schedule/broken_rules.h"
@@ -18,7 +19,8 @@ namespace flotilla {
 
 SafetyPanel::SafetyPanel(Selection *selection, Commands *commands, QWidget *parent)
     : Panel(selection, commands, parent), m_summary(new QLabel(this)), m_list(new QListView(this)),
-      m_model(new ClaimModel(this)), m_delegate(new ClaimDelegate(this))
+      m_model(new ClaimModel(this)), m_delegate(new ClaimDelegate(this)),
+      m_diagnosis(new DiagnosisView(this))
 {
     m_summary->setObjectName(QStringLiteral("safetySummary"));
     m_summary->setTextFormat(Qt::PlainText);
@@ -38,6 +40,8 @@ SafetyPanel::SafetyPanel(Selection *selection, Commands *commands, QWidget *pare
     column->setSpacing(0);
     column->addWidget(m_summary);
     column->addWidget(m_list, 1);
+    column->addWidget(m_diagnosis, 1);
+    connect(m_diagnosis, &DiagnosisView::lookRequested, this, &Panel::lookRequested);
     beginRun();
 }
 
@@ -46,12 +50,24 @@ void SafetyPanel::beginRun()
     m_first.clear();
     m_model->show({});
     m_summary->clear();
+    showDiagnosis(nullptr);
+}
+
+void SafetyPanel::showDiagnosis(const std::shared_ptr<const Diagnosis> &diagnosis)
+{
+    m_diagnosis->setDiagnosis(diagnosis);
+    m_diagnosis->setVisible(diagnosis != nullptr);
+    m_summary->setVisible(!diagnosis);
+    m_list->setVisible(!diagnosis);
 }
 
 void SafetyPanel::showSnapshot(const Snapshot &snapshot)
 {
     if (!snapshot.view)
         return beginRun();
+    showDiagnosis(snapshot.diagnosis);
+    if (snapshot.diagnosis)
+        return;
     const bool isTrace = !snapshot.traceFile.isEmpty();
     const Capabilities::Safety safety = snapshot.can.safety;
     const RuleSet broken = brokenIn(snapshot.options);
@@ -100,7 +116,7 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
         m_first.append(Violation{});
         lines.append(line);
     }
-    // A recording of another Raft names broken rules of Figure 2.
+    // A trace may name other properties.
     for (const Violation &violation : snapshot.violations) {
         const auto isKnown = [&](const auto &known) { return known.property == violation.property; };
         if (std::any_of(m_first.begin(), m_first.end(), isKnown))
@@ -143,6 +159,7 @@ void SafetyPanel::goTo(const QModelIndex &index)
 void SafetyPanel::setTheme(const Theme &theme)
 {
     m_delegate->setTheme(theme);
+    m_diagnosis->setTheme(theme);
     m_summary->setFont(theme.font(theme.readingSize()));
     m_list->doItemsLayout();
 }

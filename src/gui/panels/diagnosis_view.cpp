@@ -1,0 +1,156 @@
+#include "gui/panels/diagnosis_view.h"
+
+#include "model/diagnosis.h"
+#include "recording/finding_words.h"
+#include "text/plain_text.h"
+
+#include <QUrl>
+
+#include <string>
+#include <vector>
+
+namespace flotilla {
+
+namespace {
+
+/// Returns what a program has written as text, never as markup.
+QString recordedHtml(const std::string &text)
+{
+    return QString::fromStdString(plainText(text)).toHtmlEscaped();
+}
+
+QString diagnosisParagraph(const char *style, const QString &html)
+{
+    return html.isEmpty() ? html
+                          : QStringLiteral("<p class='%1'>%2</p>").arg(QLatin1String(style), html);
+}
+
+QString timeLink(Instant at, std::uint64_t seq)
+{
+    return QStringLiteral("<a href='#%1,%2'>%3</a>")
+        .arg(QString::number(at.micros), QString::number(seq),
+             recordedHtml(recordedTimeWords(at.micros)).replace(u' ', QChar::Nbsp));
+}
+
+QString timedRows(const std::vector<FindingDetail> &rows)
+{
+    QString html;
+    for (const FindingDetail &row : rows)
+        html += QStringLiteral(
+                    "<tr><td class='time' align='right'>%1</td><td class='event'>%2</td></tr>")
+                    .arg(timeLink(row.at, row.seq), recordedHtml(row.text));
+    return html.isEmpty() ? html : QStringLiteral("<table cellspacing='0'>%1</table>").arg(html);
+}
+
+} // namespace
+
+DiagnosisView::DiagnosisView(QWidget *parent) : QTextBrowser(parent)
+{
+    setObjectName(QStringLiteral("diagnosisView"));
+    setAccessibleName(tr("Findings"));
+    setFrameShape(QFrame::NoFrame);
+    setOpenLinks(false);
+    connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl &link) {
+        const QStringList numbers = link.fragment().split(u',');
+        Q_EMIT lookRequested({numbers.value(0).toLongLong()}, numbers.value(1).toULongLong());
+    });
+}
+
+void DiagnosisView::setDiagnosis(std::shared_ptr<const Diagnosis> diagnosis)
+{
+    if (diagnosis == m_diagnosis)
+        return;
+    m_diagnosis = std::move(diagnosis);
+    fill();
+}
+
+void DiagnosisView::setTheme(const Theme &theme)
+{
+    m_theme = theme;
+    setFont(theme.font(theme.readingSize()));
+    fill();
+}
+
+QString DiagnosisView::resultHtml() const
+{
+    const Diagnosis &diagnosis = *m_diagnosis;
+    QStringList words;
+    if (diagnosis.result != TestResult::Unknown)
+        words << (diagnosis.result == TestResult::Failed ? tr("The test failed.")
+                                                         : tr("The test passed."));
+    if (!diagnosis.hasFault())
+        words << tr("No broken rule was found.");
+    return diagnosisParagraph("result", words.join(u' '))
+           + diagnosisParagraph("aside", recordedHtml(failureLine(diagnosis.output)));
+}
+
+/// Each kind has a sign and a word, so that colour is not needed to tell them apart.
+QString DiagnosisView::findingHtml(const RecordedFinding &finding) const
+{
+    using Kind = RecordedFinding::Kind;
+    const QString sign = finding.kind == Kind::Safety     ? QStringLiteral("✗")
+                         : finding.kind == Kind::Progress ? QStringLiteral("▲")
+                         : finding.kind == Kind::Setup    ? QStringLiteral("◆")
+                                                          : QStringLiteral("?");
+    QString kind = recordedHtml(findingKindWords(finding.kind));
+    kind = kind.left(1).toUpper() + kind.mid(1);
+    QStringList facts;
+    if (finding.kind != Kind::Setup)
+        facts << timeLink(finding.at, finding.seq)
+              << recordedHtml(joinedWords({finding.rule, finding.section}));
+    if (finding.count > 1)
+        facts << tr("%1 times").arg(finding.count);
+    std::vector<FindingDetail> events;
+    events.reserve(finding.events.size());
+    for (const FeedLine &line : finding.events)
+        events.push_back({0, line.subject + ' ' + line.text, line.at, line.seq});
+    return diagnosisParagraph(finding.kind == Kind::Safety ? "safety"
+                              : finding.isFault()          ? "progress"
+                                                           : "hint",
+                              sign + u' ' + kind)
+           + diagnosisParagraph("text", recordedHtml(finding.text))
+           + diagnosisParagraph("place", recordedHtml(placeWords(finding.place)))
+           + diagnosisParagraph("aside", facts.join(QStringLiteral(" · ")))
+           + timedRows(finding.details)
+           + diagnosisParagraph("text", recordedHtml(adviceWords(finding)))
+           + diagnosisParagraph("aside", events.empty() ? QString() : tr("Events before it"))
+           + timedRows(events);
+}
+
+void DiagnosisView::fill()
+{
+    if (!m_diagnosis)
+        return clear();
+    const qreal em = m_theme.readingSize();
+    document()->setDocumentMargin(em * 0.9);
+    document()->setDefaultStyleSheet(
+        QStringLiteral("p { margin-top: 4px; margin-bottom: 4px; color: %1; }"
+                       "a { color: %2; text-decoration: none; }"
+                       "td { font-size: %5px; color: %1; padding-bottom: 3px; }"
+                       ".time { padding-right: 8px; }"
+                       ".aside { font-size: %5px; color: %3; }"
+                       ".result, .place, .safety, .progress, .hint { font-weight: bold; }"
+                       ".place { font-size: %5px; }"
+                       ".safety, .progress, .hint { margin-top: 16px; }"
+                       ".safety, .progress { color: %4; } .hint { color: %3; }")
+            .arg(m_theme.ink.name(), m_theme.accent.name(), m_theme.quiet.name(),
+                 m_theme.alarm.name(), QString::number(qRound(em * 0.92))));
+    QString html = resultHtml();
+    for (const RecordedFinding &finding : m_diagnosis->findings)
+        html += findingHtml(finding);
+    const auto add = [&html](const QString &heading, const QString &text) {
+        if (!text.isEmpty())
+            html += diagnosisParagraph("hint", heading) + diagnosisParagraph("aside", text);
+    };
+    add(tr("How it ended"), recordedHtml(m_diagnosis->ending));
+    add(tr("Not checked, because the recording lacks what they need"),
+        recordedHtml(leftOutWords(*m_diagnosis)));
+    QStringList output;
+    for (const QString &line :
+         QString::fromStdString(m_diagnosis->output).split(u'\n', Qt::SkipEmptyParts))
+        output << recordedHtml(line.simplified().toStdString());
+    add(tr("Output of the test"), output.join(QStringLiteral("<br>")));
+    setHtml(html);
+}
+
+} // namespace flotilla

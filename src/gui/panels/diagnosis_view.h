@@ -1,0 +1,42 @@
+#pragma once
+
+#include <utility>
+
+#include "core/types.h"
+#include "picture/theme.h"
+
+#include <QTextBrowser>
+
+#include <cstdint>
+#include <memory>
+
+namespace flotilla {
+
+struct Diagnosis;
+struct RecordedFinding;
+
+/// The findings of a recorded test, the worst first, each with the events that led to it.
+class DiagnosisView : public QTextBrowser {
+    Q_OBJECT
+
+public:
+    explicit DiagnosisView(QWidget *parent);
+
+    /// Shows nothing for nullptr.
+    void setDiagnosis(std::shared_ptr<const Diagnosis> diagnosis);
+    void setTheme(const Theme &theme);
+
+Q_SIGNALS:
+    /// Emitted when the user clicks a time.
+    void lookRequested(flotilla::Instant at, std::uint64_t seq);
+
+private:
+    void fill();
+    [[nodiscard]] QString resultHtml() const;
+    [[nodiscard]] QString findingHtml(const RecordedFinding &finding) const;
+
+    std::shared_ptr<const Diagnosis> m_diagnosis;
+    Theme m_theme;
+};
+
+} // namespace flotilla
