@@ -139,8 +139,8 @@ bool Evidence::mayBeDisturbed(std::size_t got) const
     const RecordedStep &first = step(got);
     const std::size_t back =
         first.callStep == RecordedStep::kNone ? first.callStep : step(first.callStep).backStep;
-    const std::size_t last = first.handler != 0 ? first.lastStep : back;
-    if (!recording.hasSplitHandlers || (first.handler != 0 && last == RecordedStep::kNone))
+    const std::size_t last = first.lastStep != RecordedStep::kNone ? first.lastStep : back;
+    if (!recording.hasSplitHandlers)
         return false;
     for (std::size_t next = first.nextOwn; next < last; next = step(next).nextOwn) {
         const RecordedStep &other = step(next);

@@ -115,6 +115,7 @@ void RuleJudge::checkNewerRequest(const JudgedStep &section)
     const auto &[at, step, before, after] = section;
     const std::int64_t term = step.request.term.value_or(0);
     if (term <= before.term || step.request.kind == RequestKind::Other
+        || m_evidence.mayBeDisturbed(at)
         || m_evidence.mayHoldInHandler(at, [term](const RecordedServer &server) {
                return server.term > term || (server.term == term && server.role == Role::Follower);
            }))

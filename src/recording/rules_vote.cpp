@@ -50,6 +50,10 @@ void RuleJudge::checkVoteKept(const JudgedStep &section, const RecordedStep *got
 {
     const auto &[at, step, before, after] = section;
     const bool isChanged = after.vote != before.vote;
+    const bool isAsked = got && got->request.kind == RequestKind::Vote
+                         && got->request.from == after.vote && got->yes() != false;
+    if (isAsked) // it may have voted for the same server as in an earlier term
+        m_known[step.server].voteStep = at;
     const bool starts = !got && after.role == Role::Candidate && after.term > before.term;
     if (!isChanged && !starts)
         return;
@@ -59,8 +63,6 @@ void RuleJudge::checkVoteKept(const JudgedStep &section, const RecordedStep *got
         && m_evidence.holdsSoon(at, 1,
                                 [term](const RecordedServer &next) { return next.term > term; }))
         return;
-    const bool isAsked = got && got->request.kind == RequestKind::Vote
-                         && got->request.from == after.vote && got->yes() != false;
     if (isAsked || (!got && after.vote == step.server))
         cast(section, term, after.vote);
     else if (earlier && before.vote == earlier->candidate && !m_cluster.isServer(after.vote))

@@ -17,6 +17,11 @@ private Q_SLOTS:
         run.elect(0, 1);
         const std::string request = run.stand(1, 2);
         Script right = run;
+        Script unknown = run; // S2 may have voted for S0 again, in a reply that is lost
+        unknown.line("got", 2,
+                     unknown.call(0, 2, "RequestVote", unknown.stand(0, 2)) + ",'term':2");
+        unknown.exchange(1, 2, "RequestVote", request, 2, false);
+        QCOMPARE(unknown.found(), "");
         run.exchange(1, 2, "RequestVote", request, 2, false,
                      "'term':2,'fn':'RequestVote','lock':'r.go:5','at':'r.go:19'");
         QVERIFY2(run.words().startsWith("r.go:5-19: costs progress: S2 refuses S1 its vote in "

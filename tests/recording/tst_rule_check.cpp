@@ -139,6 +139,18 @@ private Q_SLOTS:
         QCOMPARE(run.found(), "");
     }
 
+    /// Between the two sections of its handler, S1 starts an election in the term of the request.
+    void letsOtherSectionsComeBetween()
+    {
+        RecordingScript run;
+        const std::string refusal = "'reply':{'term':1,'yes':false}";
+        run.line("got", 1, run.call(0, 1, "RequestVote", run.stand(0, 1)) + ",'h':1");
+        run.stand(1, 1);
+        run.line("st", 1, "'h':1," + refusal);
+        run.line("back", 0, "'id':1," + refusal);
+        QCOMPARE(run.found(), "");
+    }
+
     /// The finding that is worst comes first, not the one that is earliest.
     void putsSafetyFirst()
     {
