@@ -12,7 +12,7 @@ system+='|lib(GL|GLX|GLdispatch|EGL|OpenGL|drm|gbm|X11|X11-xcb|xcb|wayland-clien
 # Loaded at run time, so no program asks for them.
 plugins='platforms/libq(xcb|offscreen|wayland-.*)|wayland-shell-integration/.*|sqldrivers/libqsqlite'
 plugins+='|iconengines/libqsvgicon|imageformats/libq(svg|gif)|platforminputcontexts/.*'
-plugins+='|platformthemes/libqxdgdesktopportal'
+plugins+='|platformthemes/libqxdgdesktopportal|tls/libqopensslbackend' # which loads the system's OpenSSL
 
 for tool in patchelf qtpaths6; do
     if ! command -v "$tool" >/dev/null; then

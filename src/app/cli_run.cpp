@@ -9,6 +9,7 @@
 #include "session/drive.h"
 
 #include <QTemporaryDir>
+#include <QTimer>
 
 #include <cstdio>
 #include <cstdlib>
@@ -121,6 +122,15 @@ int runScenario(const CliOptions &options)
         QObject::connect(&session, &Session::printed,
                          [](const QString &line) { say(stdout, line.toStdString()); });
     }
+    QTimer looking;
+    QObject::connect(&looking, &QTimer::timeout, [&session] {
+        if (interruption() != 0)
+            Q_EMIT session.failed(QStringLiteral("interrupted"));
+    });
+    if (can.isRealTime()) { // its processes and files are to end in order
+        catchInterruption();
+        looking.start(20);
+    }
     if (const auto started = session.start(source); !started)
         return fail(started.error());
 
@@ -133,6 +143,8 @@ int runScenario(const CliOptions &options)
         say(stdout, summary(*session.backend()->engine()));
     const int code = cli.finish(
         exitCode(cli.hadDiskError() && ending != Ending::Violated ? Ending::Broken : ending));
+    if (interruption() != 0)
+        return 128 + interruption();
     if (!can.isRealTime() || code == exitCode(Ending::Broken))
         return code;
     const int verdict = checkRunTrace(isKept ? options.traceFile : checked);

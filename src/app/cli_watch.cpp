@@ -4,9 +4,11 @@
 #include "etcd/cluster_watch.h"
 
 #include <QCoreApplication>
+#include <QProcessEnvironment>
 #include <QTextStream>
 #include <QTime>
 
+#include <algorithm>
 #include <iostream>
 #include <string>
 
@@ -18,7 +20,7 @@ struct WatchChoices {
     QCommandLineOption endpoints{
         QStringLiteral("endpoints"),
         QStringLiteral("Client addresses of the members, with commas between them: "
-                       "https://10.0.0.1:2379,https://10.0.0.2:2379"),
+                       "https://10.0.0.1:2379,https://10.0.0.2:2379. May be given several times."),
         QStringLiteral("URL,..")};
     QCommandLineOption cacert{
         QStringLiteral("cacert"),
@@ -36,11 +38,33 @@ struct WatchChoices {
                             QStringLiteral("Print the state once, and end.")};
 };
 
+/// As with etcdctl, ETCDCTL_CACERT stands for --cacert. The option overrides it.
+QString givenOrInherited(const CliVerb &verb, const QCommandLineOption &option)
+{
+    const QString variable = QStringLiteral("ETCDCTL_") + option.names().front().toUpper();
+    if (!verb.isSet(option))
+        return qEnvironmentVariable(qPrintable(variable));
+    return option.names().front() == u"endpoints" ? verb.values(option).join(u',')
+                                                  : verb.value(option);
+}
+
+void tellUnusedVariables()
+{
+    const QStringList known{QStringLiteral("ENDPOINTS"), QStringLiteral("CACERT"),
+                            QStringLiteral("CERT"), QStringLiteral("KEY"), QStringLiteral("API")};
+    for (const QString &name : QProcessEnvironment::systemEnvironment().keys())
+        if (name.startsWith(u"ETCDCTL_") && !known.contains(name.section(u'_', 1)))
+            complain(name.toStdString()
+                     + " is not used; watch reads ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT "
+                       "and ETCDCTL_KEY");
+}
+
 bool isConfirmed(const QList<QUrl> &endpoints)
 {
     say(stderr, "Flotilla will send one status request per second (GET /debug/vars) to each of:");
     for (const QUrl &endpoint : endpoints)
         say(stderr, "  " + endpoint.toString().toStdString());
+    say(stderr, "One of them is asked for the list of members every 10 s.");
     std::fputs("Continue? [y/N] ", stderr);
     std::string answer;
     std::getline(std::cin, answer);
@@ -56,12 +80,15 @@ int runWatch(const QStringList &arguments)
         QStringLiteral("watch"),
         {choices.endpoints, choices.cacert, choices.cert, choices.key, choices.yes, choices.once},
         QStringLiteral("Shows the roles, terms, votes and commit indexes of a running etcd "
-                       "cluster, and how far each member is behind. It prints a line for "
-                       "each change, until it is interrupted (Ctrl+C).\n"
-                       "It only reads: it sends one status request per second to each "
-                       "member.\n"
-                       "Exit code: 0 success, 1 not confirmed, 2 wrong usage, 4 with "
-                       "--once, a member did not reply."));
+                       "cluster, and how far each member is behind. It prints a line when a "
+                       "role, term or leader changes or a member falls behind, until it is "
+                       "interrupted (Ctrl+C).\n"
+                       "It only reads: it sends one status request per second to each member, "
+                       "and asks one of them for the list of members.\n"
+                       "As with etcdctl, ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT and "
+                       "ETCDCTL_KEY stand for the options.\n"
+                       "Exit code: 0 success, 1 not confirmed, 2 wrong usage, 4 with --once, a "
+                       "member did not reply or none knows a leader."));
     if (asksForHelp(arguments)) {
         QTextStream(stdout) << verb.help({QStringLiteral("watch --endpoints URL,.. [options]")});
         return 0;
@@ -71,12 +98,15 @@ int runWatch(const QStringList &arguments)
     if (!verb.files().isEmpty())
         return fail(
             verb.wrong(QStringLiteral("unexpected argument \"%1\"").arg(verb.files().front())));
-    const auto security = readCertificates(
-        {verb.value(choices.cacert), verb.value(choices.cert), verb.value(choices.key)});
+    tellUnusedVariables();
+    const CertificateFiles files{givenOrInherited(verb, choices.cacert),
+                                 givenOrInherited(verb, choices.cert),
+                                 givenOrInherited(verb, choices.key)};
+    const auto security = readCertificates(files);
     if (!security)
         return fail(security.error());
-    const bool isSecure = verb.isSet(choices.cacert) || verb.isSet(choices.cert);
-    const auto endpoints = readEndpoints(verb.value(choices.endpoints), isSecure);
+    const bool isSecure = !files.authority.isEmpty() || !files.certificate.isEmpty();
+    const auto endpoints = readEndpoints(givenOrInherited(verb, choices.endpoints), isSecure);
     if (!endpoints)
         return fail(verb.wrong(QString::fromStdString(endpoints.error().message)));
     if (!verb.isSet(choices.yes) && !isConfirmed(*endpoints)) {
@@ -86,20 +116,23 @@ int runWatch(const QStringList &arguments)
 
     ClusterWatch watch(*endpoints, *security);
     const bool once = verb.isSet(choices.once);
-    int code = 0;
-    qsizetype answers = 0;
-    QObject::connect(
-        &watch, &ClusterWatch::changed, [&](const QString &member, const QString &words) {
-            const QString time =
-                once ? QString() : QTime::currentTime().toString() + QStringLiteral("  ");
-            say(stdout, (time + member + QStringLiteral("  ") + words).toStdString());
-            std::fflush(stdout);
-        });
-    QObject::connect(&watch, &ClusterWatch::answered, [&](bool isReached) {
-        if (!isReached)
-            code = 4;
-        if (once && ++answers == endpoints->size())
-            QCoreApplication::exit(code);
+    const auto print = [once](const QString &member, const QString &words) {
+        const QString time =
+            once ? QString() : QTime::currentTime().toString() + QStringLiteral("  ");
+        say(stdout, (time + member + QStringLiteral("  ") + words).toStdString());
+        std::fflush(stdout);
+    };
+    QObject::connect(&watch, &ClusterWatch::changed, print);
+    QObject::connect(&watch, &ClusterWatch::noted, print);
+    QObject::connect(&watch, &ClusterWatch::answered, [&] {
+        if (!once)
+            return;
+        const bool haveReplied = std::ranges::all_of(
+            watch.members(), [](const auto &member) { return member.status.has_value(); });
+        if (haveReplied && !watch.knowsLeader())
+            complain("none of these members knows a leader");
+        watch.disconnect();
+        QCoreApplication::exit(haveReplied && watch.knowsLeader() ? 0 : 4);
     });
     watch.start();
     return QCoreApplication::exec();

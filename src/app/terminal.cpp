@@ -4,6 +4,7 @@
 
 #include <QByteArray>
 
+#include <csignal>
 #include <string>
 
 #ifdef Q_OS_WIN
@@ -17,6 +18,33 @@
 #endif
 
 namespace flotilla {
+
+namespace {
+
+volatile std::sig_atomic_t caughtSignal = 0;
+
+void keepSignal(int number)
+{
+    caughtSignal = number;
+    std::signal(number, SIG_DFL);
+}
+
+} // namespace
+
+void catchInterruption()
+{
+    std::signal(SIGINT, keepSignal);
+    std::signal(SIGTERM, keepSignal);
+#ifdef SIGHUP
+    if (std::signal(SIGHUP, keepSignal) == SIG_IGN) // as under nohup
+        std::signal(SIGHUP, SIG_IGN);
+#endif
+}
+
+int interruption()
+{
+    return caughtSignal;
+}
 
 void say(std::FILE *to, std::string_view line)
 {

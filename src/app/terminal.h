@@ -14,6 +14,11 @@ void complain(std::string_view why);
 /// words in the terminal that it was started from. Only Windows has to be told.
 void joinTerminal();
 
+/// From now on, the first Ctrl+C, SIGTERM or SIGHUP does not end the program, but is kept for interruption().
+void catchInterruption();
+/// Returns the number of the signal that was caught; 0 if there was none.
+[[nodiscard]] int interruption();
+
 /// Raises this program's limit of open files, as far as the system allows. macOS starts programs with 256, and
 /// each pair of servers has two sockets.
 void raiseFileLimit();

@@ -10,7 +10,25 @@ namespace flotilla {
 
 namespace {
 
-enum class WalRecord : std::uint8_t { Entry = 2, HardState = 3 };
+enum class WalRecord : std::uint8_t { Entry = 2, HardState = 3, Snapshot = 5 };
+
+/// A log that is being read.
+struct WalState : DiskState {
+    WireSnapshot snapshot; ///< the last that was saved; it counts once it is committed
+
+    /// A member's own snapshot is of entries that it has. One of a leader replaces the log.
+    void takeSnapshot()
+    {
+        const WireSnapshot last = std::exchange(snapshot, {});
+        const bool isInLog = last.index <= before.index
+                             || (last.index <= lastIndex()
+                                 && entries[last.index - before.index - 1].term == last.term);
+        if (isInLog)
+            return;
+        before = last;
+        entries.clear();
+    }
+};
 
 /// A number of 8 bytes, the lowest first.
 std::uint64_t littleEndian(std::string_view bytes)
@@ -22,34 +40,43 @@ std::uint64_t littleEndian(std::string_view bytes)
 }
 
 /// Returns false if the entry does not follow those before it.
-bool addEntry(DiskState &state, WireEntry entry)
+bool addEntry(WalState &state, WireEntry entry)
 {
-    if (entry.index == 0 || entry.index > state.entries.size() + 1)
+    if (entry.index > state.lastIndex() + 1)
+        state.takeSnapshot();
+    if (entry.index <= state.before.index || entry.index > state.lastIndex() + 1)
         return false;
-    state.entries.resize(entry.index - 1); // a later entry of an index replaces all from there on
+    // A later entry of an index replaces all from there on.
+    state.entries.resize(entry.index - state.before.index - 1);
     state.entries.push_back(std::move(entry));
     return true;
 }
 
-bool takeRecord(DiskState &state, std::uint64_t type, std::string_view data)
+bool takeRecord(WalState &state, std::uint64_t type, std::string_view data)
 {
     if (type == static_cast<std::uint64_t>(WalRecord::Entry)) {
         auto entry = readWireEntry(data);
         return std::holds_alternative<WireEntry>(entry)
                && addEntry(state, std::get<WireEntry>(std::move(entry)));
     }
-    if (type != static_cast<std::uint64_t>(WalRecord::HardState))
-        return true;
     WireFields fields(data);
-    while (const auto field = fields.next())
-        (field->number == 1   ? state.term
-         : field->number == 2 ? state.vote
-                              : state.commit) = field->value;
+    if (type == static_cast<std::uint64_t>(WalRecord::Snapshot)) {
+        while (const auto field = fields.next())
+            if (field->number <= 2)
+                (field->number == 1 ? state.snapshot.index : state.snapshot.term) = field->value;
+    } else if (type == static_cast<std::uint64_t>(WalRecord::HardState)) {
+        while (const auto field = fields.next())
+            (field->number == 1   ? state.term
+             : field->number == 2 ? state.vote
+                                  : state.commit) = field->value;
+    }
+    if (state.snapshot.index <= state.commit)
+        state.takeSnapshot();
     return true;
 }
 
 /// Takes the records up to the first that is not whole.
-bool takeFile(DiskState &state, std::string_view bytes)
+bool takeFile(WalState &state, std::string_view bytes)
 {
     constexpr std::size_t kWord = 8;
     constexpr unsigned kLengthBits = 56;
@@ -83,7 +110,7 @@ bool takeFile(DiskState &state, std::string_view bytes)
 Result<DiskState> readDiskState(const QString &dataFolder)
 {
     const QDir folder(dataFolder + QStringLiteral("/member/wal"));
-    DiskState state;
+    WalState state;
     for (const QString &name :
          folder.entryList({QStringLiteral("*.wal")}, QDir::Files, QDir::Name)) {
         QFile file(folder.filePath(name));
@@ -92,6 +119,10 @@ Result<DiskState> readDiskState(const QString &dataFolder)
                              + "\": " + file.errorString().toStdString(),
                          Fault::Environment};
         const uchar *bytes = file.size() == 0 ? nullptr : file.map(0, file.size());
+        if (!bytes && file.size() != 0)
+            return Error{"cannot read \"" + file.fileName().toStdString()
+                             + "\": " + file.errorString().toStdString(),
+                         Fault::Environment};
         const std::string_view text(reinterpret_cast<const char *>(bytes),
                                     bytes ? static_cast<std::size_t>(file.size()) : 0);
         if (!takeFile(state, text))
@@ -99,7 +130,7 @@ Result<DiskState> readDiskState(const QString &dataFolder)
                              + "\": an entry does not follow the one before it",
                          Fault::Environment};
     }
-    return state;
+    return DiskState(std::move(state));
 }
 
 } // namespace flotilla

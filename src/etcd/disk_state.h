@@ -15,10 +15,14 @@ struct DiskState {
     std::uint64_t term = 0;
     std::uint64_t vote = 0; ///< a member's id; 0: none
     std::uint64_t commit = 0;
-    std::vector<WireEntry> entries; ///< from index 1 on
+    std::vector<WireEntry> entries;
+    WireSnapshot before = {}; ///< the entry before the first, which came with a leader's snapshot
+
+    [[nodiscard]] std::uint64_t lastIndex() const { return before.index + entries.size(); }
 };
 
 /// Reads the write-ahead log of a member that is down, stopped, or at rest. dataFolder: its --data-dir.
+/// The state is empty if there is no log, and an error if there is one that cannot be read.
 [[nodiscard]] Result<DiskState> readDiskState(const QString &dataFolder);
 
 } // namespace flotilla

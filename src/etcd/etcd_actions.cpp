@@ -15,10 +15,41 @@ Error refused(const std::string &why)
     return {why, Fault::Refused};
 }
 
-LinkTraits changed(LinkTraits traits, const TraitsChange &change)
+LinkTraits changedTraits(LinkTraits traits, const TraitsChange &change)
 {
     change.applyTo(traits);
     return traits;
+}
+
+NodeSet serverSetOf(const std::vector<NodeId> &ids)
+{
+    NodeSet set;
+    for (const NodeId id : ids)
+        set.insert(id);
+    return set;
+}
+
+/// Returns the members that an action asks for; nothing if a learner is named that is none.
+std::optional<Configuration> membersAfter(Configuration members, const act::Learner &learner)
+{
+    if (learner.how != act::Learner::How::Add && !members.learners.contains(learner.server))
+        return std::nullopt;
+    members.learners.erase(learner.server);
+    if (learner.how == act::Learner::How::Add)
+        members.learners.insert(learner.server);
+    if (learner.how == act::Learner::How::Promote)
+        members.voters.insert(learner.server);
+    return members;
+}
+
+/// True of an action that needs a member's process, or its proxy.
+bool needsOwnMember(const Action &action)
+{
+    return std::holds_alternative<act::Crash>(action) || std::holds_alternative<act::Pause>(action)
+           || std::holds_alternative<act::Isolate>(action)
+           || std::holds_alternative<act::SetLink>(action)
+           || std::holds_alternative<act::NetLink>(action)
+           || std::holds_alternative<act::Partition>(action);
 }
 
 } // namespace
@@ -27,6 +58,14 @@ Result<Done> EtcdCluster::apply(const Action &action)
 {
     if (const auto why = whyNot(action))
         return refused(*why);
+    for (const NodeId id : namedIn(action)) {
+        if (id.isServer() && id.value >= m_members.size())
+            return refused(phrase("Etcd", "there is no such server"));
+        if (needsOwnMember(action) && m_recorder.isOutside(id))
+            return refused(phrase("Etcd", "%1 was not started by Flotilla, which therefore cannot "
+                                          "stop it or change its links")
+                               .arg(member(id).name));
+    }
     return carryOut(action);
 }
 
@@ -71,7 +110,7 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                 tell();
                 LinkTable &links = m_traffic.links();
                 links.setManual(net.manual);
-                links.setTraits(changed(links.commonTraits(), net.change));
+                links.setTraits(changedTraits(links.commonTraits(), net.change));
                 if (!net.manual)
                     m_traffic.releaseAll();
                 return Done{};
@@ -80,7 +119,7 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                 tell();
                 LinkTable &links = m_traffic.links();
                 const auto change = [&](NodeId from, NodeId to) {
-                    links.setTraits(from, to, changed(links.traits(from, to), net.change));
+                    links.setTraits(from, to, changedTraits(links.traits(from, to), net.change));
                 };
                 change(net.from, net.to);
                 if (!net.oneWay)
@@ -112,24 +151,23 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                 if (!isUp(crash.server))
                     return refused(phrase("Etcd", "%1 is down already").arg(name(crash.server)));
                 tell();
-                m_killed.insert(crash.server);
-                member(crash.server).process->kill();
+                killProcess(crash.server);
                 return Done{};
             },
-            [&](const act::Restart &restarts) -> Result<Done> {
-                std::vector<NodeId> down = restarts.servers;
-                for (const ServerView &server : state().servers())
-                    if (restarts.servers.empty() && !server.up)
-                        down.push_back(server.id);
-                for (const NodeId id : down)
-                    if (isUp(id))
-                        return refused(phrase("Etcd", "%1 is up").arg(name(id)));
-                tell();
-                for (const NodeId id : down) {
-                    m_starting.insert(id);
-                    startProcess(id.value);
-                }
-                return Done{};
+            [&](const act::Restart &restarts) { return restart(restarts); },
+            [&](const act::Wipe &wiped) { return wipe(wiped.server); },
+            [&](const act::Rebuild &rebuilt) { return rebuild(rebuilt.server); },
+            [&](const act::CreateServer &server) { return create(server); },
+            [&](const act::Reconfig &change) {
+                const NodeSet voters = serverSetOf(change.voters);
+                const NodeSet learners =
+                    change.learners ? serverSetOf(*change.learners) : configuration().learners;
+                return changeMembers(action, {voters, {}, learners - voters});
+            },
+            [&](const act::Learner &learner) -> Result<Done> {
+                if (const auto wanted = membersAfter(configuration(), learner))
+                    return changeMembers(action, *wanted);
+                return refused(phrase("Etcd", "%1 is not a learner").arg(name(learner.server)));
             },
             [&](const act::Pause &pause) -> Result<Done> {
                 if (!isUp(pause.server))
@@ -148,17 +186,7 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                 return Done{};
             },
             [&](const act::Submit &submission) { return submit(submission); },
-            [&](const act::Transfer &transfer) -> Result<Done> {
-                if (transfer.from == transfer.to)
-                    return Done{};
-                tell();
-                m_requests.transfer(endpoint(transfer.from), member(transfer.to).id,
-                                    [this](const Result<Done> &done) {
-                                        if (!done && m_hasBegun)
-                                            m_recorder.noted(done.error().message);
-                                    });
-                return Done{};
-            },
+            [&](const act::Transfer &handed) { return transfer(handed); },
             [&](const act::Set &set) { return renew(set); },
             [&](const act::SetLink &) { return changeLinks(); },
             [&](const act::Isolate &) { return changeLinks(); },
@@ -166,6 +194,48 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
             [&](const act::Partition &) { return changeLinks(); },
             [](const auto &) -> Result<Done> { return refused("members cannot do that"); }},
         action);
+}
+
+/// "All" are the members; a server that is removed would end at once.
+Result<Done> EtcdCluster::restart(const act::Restart &restarts)
+{
+    std::vector<NodeId> down = restarts.servers;
+    for (const ServerView &server : state().servers())
+        if (restarts.servers.empty() && !server.up && configuration().members().contains(server.id))
+            down.push_back(server.id);
+    for (const NodeId id : down) {
+        if (state().servers()[id.value].up)
+            return refused(phrase("Etcd", "%1 is up").arg(member(id).name));
+        if (memberId(id) == 0)
+            return refused(phrase("Etcd", "%1 starts when it is added to the cluster; use "
+                                          "\"learner add %1\" or \"reconfig\"")
+                               .arg(member(id).name));
+        if (auto connected = member(id).proxy ? Done{} : connectMember(id); !connected)
+            return connected;
+    }
+    m_recorder.acted(actionText(restarts, state().names()));
+    for (const NodeId id : down)
+        startProcess(id);
+    return Done{};
+}
+
+Result<Done> EtcdCluster::transfer(const act::Transfer &transfer)
+{
+    if (transfer.from == transfer.to)
+        return Done{};
+    m_recorder.acted(actionText(transfer, state().names()));
+    m_requests.post(clientPort(transfer.from), "maintenance/transfer-leadership",
+                    {{QStringLiteral("targetID"), QString::number(memberId(transfer.to))}},
+                    [this, from = transfer.from, run = m_run](const MemberReply &reply) {
+                        if (reply.isOk() || run != m_run)
+                            return;
+                        const std::string text =
+                            phrase("Etcd", "%1 has not confirmed the transfer: %2")
+                                .arg(member(from).name, reply.reason().toStdString());
+                        m_recorder.noted(text);
+                        Q_EMIT refusedLater(QString::fromStdString(text));
+                    });
+    return Done{};
 }
 
 Result<Done> EtcdCluster::submit(const act::Submit &submit)
@@ -191,43 +261,48 @@ void EtcdCluster::askNext(NodeId id)
     if (request.at)
         client.at = request.at;
     const NodeId to = client.at.value_or(memberToAsk());
-    const std::uint32_t message = m_recorder.asked(id, request.command, to);
-    m_requests.call(
-        endpoint(to), *callIn(request.command->text),
-        [this, id, request, message, run = m_run](Outcome outcome, const QString &value) {
-            if (run != m_run || !m_hasBegun)
-                return; // of a time before a mark was gone back to
-            m_recorder.answered(id, request.command, message, outcome, value.toStdString());
-            askNext(id);
-        });
+    m_recorder.asked(id, request.command, to);
+    m_requests.call(clientPort(to), *callIn(request.command->text),
+                    [this, id, run = m_run](const CallResult &result) {
+                        if (run != m_run)
+                            return; // of a time before a mark was gone back to
+                        m_recorder.answered(id, result);
+                        askNext(id);
+                    });
+}
+
+bool EtcdCluster::isBetweenCalls() const
+{
+    return std::ranges::any_of(m_clients, [this](const auto &each) {
+        return !each.second.waiting.empty() && !state().openCommand(each.first);
+    });
 }
 
 NodeId EtcdCluster::memberToAsk() const
 {
     const auto &servers = state().servers();
-    const ServerView *leader = leaderAmong(servers);
-    const auto up = std::find_if(servers.begin(), servers.end(),
-                                 [](const ServerView &server) { return server.up; });
-    return leader ? leader->id : up != servers.end() ? up->id : servers.front().id;
+    const auto isAskable = [this](const ServerView &server) {
+        return server.up && server.voter && clientPort(server.id) != 0;
+    };
+    if (const ServerView *leader = leaderAmong(servers); leader && isAskable(*leader))
+        return leader->id;
+    const auto up = std::ranges::find_if(servers, isAskable);
+    return up != servers.end() ? up->id : servers.front().id;
 }
 
 /// etcd reads its options when it starts, so all members are restarted.
 Result<Done> EtcdCluster::renew(const act::Set &set)
 {
-    EtcdOptions options = m_options;
-    options.heartbeat = set.change.heartbeat.value_or(options.heartbeat);
-    options.preVote = set.change.preVote.value_or(options.preVote);
-    if (set.change.electionTimeout)
-        options.electionTimeout = set.change.electionTimeout->first;
-    if (auto checked = checkTimers(options); !checked)
-        return checked;
+    const EtcdOptions options = changed(m_options, set.change);
+    if (const auto flags = m_program.flagsFor(options); !flags)
+        return flags.error();
     m_options = options;
+    m_recorder.setHeartbeat(options.heartbeat);
     m_recorder.acted(actionText(set, state().names()));
     for (const ServerView &server : state().servers())
-        if (server.up) {
-            m_killed.insert(server.id);
+        if (member(server.id).process.isRunning()) {
             m_renewed.insert(server.id);
-            member(server.id).process->kill();
+            killProcess(server.id);
         }
     return Done{};
 }

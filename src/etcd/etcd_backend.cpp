@@ -2,8 +2,7 @@
 
 #include "backend/run_source.h"
 #include "etcd/etcd_script.h"
-
-#include <QStandardPaths>
+#include "model/command_label.h"
 
 namespace flotilla {
 
@@ -19,12 +18,7 @@ struct EtcdMark : BackendCheckpoint {
 Action forKeyValueStore(const Action &action)
 {
     const auto *submit = std::get_if<act::Submit>(&action);
-    const std::size_t sign = submit && !callIn(submit->text) ? submit->text.find('=') : 0;
-    if (sign == 0 || sign == std::string::npos)
-        return action;
-    const Call put{
-        Call::Kind::Put, submit->text.substr(0, sign), submit->text.substr(sign + 1), {}};
-    return act::Submit{submit->client, callText(put), submit->at};
+    return submit ? act::Submit{submit->client, typedCommand(submit->text), submit->at} : action;
 }
 
 Result<EtcdOptions> optionsOf(const RunSource &source)
@@ -51,7 +45,10 @@ QString whyNoEtcd(const QString &program)
         return EtcdBackend::tr(
             "etcd members can be started on Linux and macOS only, because Windows "
             "cannot pause them. You can watch a cluster that runs elsewhere.");
-    if (QStandardPaths::findExecutable(program).isEmpty())
+    const auto found = findEtcd(program);
+    if (!found && (program.contains(u'/') || qEnvironmentVariableIsSet("FLATPAK_ID")))
+        return QString::fromStdString(found.error().message);
+    if (!found)
         return EtcdBackend::tr("There is no program “%1”. Install etcd with “apt install "
                                "etcd-server” (Debian, Ubuntu) or “brew install etcd” (macOS), or "
                                "choose its file in File > New etcd cluster.")
@@ -73,7 +70,7 @@ Result<std::unique_ptr<Backend>> EtcdBackend::make(const RunSource &source)
     options->dataFolder = source.options.dataFolder;
     if (const QString why = whyNoEtcd(options->program); !why.isEmpty() && source.isInteractive)
         return Error{why.toStdString(), Fault::Environment};
-    if (const auto checked = EtcdCluster::checkTimers(*options); !checked)
+    if (const auto checked = checkEtcdTimers(*options); !checked)
         return checked.error();
     return {std::make_unique<EtcdBackend>(*std::move(options), std::get<NewRun>(source.run).setup,
                                           source.isInteractive)};
@@ -144,13 +141,18 @@ void EtcdBackend::connectCluster()
             tr("A message was not understood. It was passed on, but is not shown: %1").arg(what));
     });
     connect(cluster, &EtcdCluster::memberLost, this,
-            [this](const QString &name, const QString &lastWords) {
-                Q_EMIT logged(name + QStringLiteral(" has ended unexpectedly: ") + lastWords);
-                Q_EMIT warned(
-                    tr("%1 has ended unexpectedly. Its last output is in the terminal.").arg(name));
-                if (m_isInteractive)
-                    Q_EMIT printed(lastWords);
+            [this](const QString &name, const QString &reason) {
+                Q_EMIT logged(name + QStringLiteral(" has ended unexpectedly: ") + reason);
+                Q_EMIT warned(tr("%1 has ended: %2").arg(name, reason));
             });
+    connect(cluster, &EtcdCluster::refusedLater, this, [this](const QString &text) {
+        Q_EMIT logged(text);
+        Q_EMIT warned(text);
+    });
+    connect(cluster, &EtcdCluster::wrote, this, [this](const OutputLine &line) {
+        if (m_history)
+            m_history->addOutput(line);
+    });
 }
 
 void EtcdBackend::begin(const TraceHeader &header)
@@ -161,8 +163,10 @@ void EtcdBackend::begin(const TraceHeader &header)
 
 void EtcdBackend::finishStart()
 {
-    if (!m_isInteractive)
+    if (!m_isInteractive) {
         Q_EMIT printed(QStringLiteral("clients can connect: ") + m_cluster->clientCommand());
+        Q_EMIT printed(m_cluster->settingWords());
+    }
     std::vector<Action> first = std::exchange(m_clients, {});
     first.insert(first.end(), m_links.begin(), m_links.end());
     m_links.clear();
@@ -248,7 +252,7 @@ Result<Done> EtcdBackend::handle(const BackendRequest &request)
     } else if (const auto *typed = std::get_if<request::Type>(&request)) {
         if (m_speed == 0)
             Q_EMIT printed(tr("(The members are paused. Press Play or Step to get a reply.)"));
-        m_terminal.type(typed->line, m_cluster->endpoint(m_cluster->memberToAsk()));
+        m_terminal.type(typed->line, m_cluster->clientPort(m_cluster->memberToAsk()));
     } else if (const auto *save = std::get_if<request::SaveTrace>(&request)) {
         if (const auto done = m_history->saveTrace(save->file); !done)
             return Error{tr("%1 cannot be written: %2. Choose another place.")
@@ -291,7 +295,8 @@ void EtcdBackend::report(BackendReport &report)
     report.turns = m_hasRun ? report.timeline.end() : 0;
     report.dataFolder = m_cluster->dataFolder();
     report.options.assign(report.view->servers.size(), m_cluster->raftOptions());
-    report.engineWords = tr("Real etcd members: every run is different");
+    report.engineWords = m_cluster->settingWords();
+    report.output = m_history->output();
     report.clientCommand = m_cluster->clientCommand();
     const auto &held = m_cluster->traffic().heldLinks();
     report.heldLinks.assign(held.begin(), held.end());

@@ -1,12 +1,12 @@
 #include "etcd/etcd_cluster.h"
 
+#include "etcd/socket_owner.h"
 #include "text/phrases.h"
 #include "trace/cmd_links.h"
 
 #include <QCryptographicHash>
 #include <QDir>
 #include <QRandomGenerator>
-#include <QStandardPaths>
 
 #include <algorithm>
 #include <chrono>
@@ -17,7 +17,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr auto kAskEvery = 250ms;
+constexpr auto kPollEvery = 50ms;
 constexpr auto kLookEvery = 10ms;
 constexpr qint64 kStartPatience = 60'000;
 /// What a killed member sent last is read within this time.
@@ -60,24 +60,7 @@ Result<std::vector<quint16>> freePorts(std::size_t count, QObject *owner)
     return ports;
 }
 
-Error badTimers(const std::string &what)
-{
-    return {"etcd does not accept these timers: " + what + ". Change heartbeat or electionTimeout",
-            Fault::BadInput};
-}
-
 } // namespace
-
-Result<Done> EtcdCluster::checkTimers(const EtcdOptions &options)
-{
-    if (options.heartbeat < Duration::millis(1))
-        return badTimers("the heartbeat interval must be at least 1 ms");
-    if (options.electionTimeout < options.heartbeat * 5)
-        return badTimers("the election timeout must be at least 5 heartbeat intervals");
-    if (options.electionTimeout > Duration::seconds(50))
-        return badTimers("the election timeout must be at most 50 s");
-    return Done{};
-}
 
 Result<std::unique_ptr<EtcdCluster>> EtcdCluster::make(EtcdOptions options)
 {
@@ -85,38 +68,47 @@ Result<std::unique_ptr<EtcdCluster>> EtcdCluster::make(EtcdOptions options)
     if (count != 1 && count != 3 && count != 5 && count != 7)
         return Error{"an etcd cluster has 1, 3, 5 or 7 members, not " + std::to_string(count),
                      Fault::BadInput};
-    if (const auto checked = checkTimers(options); !checked)
+    if (const auto checked = checkEtcdTimers(options); !checked)
         return checked.error();
     if (!kCanRunMembers)
         return Error{"etcd members can be started on Linux and macOS only: on this system they "
                      "could not be stopped, nor ended with Flotilla",
                      Fault::Environment};
-    const QString found = QStandardPaths::findExecutable(options.program);
-    if (found.isEmpty())
-        return Error{
-            phrase("Etcd",
-                   "there is no program \"%1\"; install etcd (Debian and Ubuntu: apt install "
-                   "etcd-server; macOS: brew install etcd), or name its file")
-                .arg(options.program.toStdString()),
-            Fault::Environment};
-    options.program = found;
+    auto program = EtcdProgram::inspect(options.program);
+    if (!program)
+        return program.error();
+    if (const auto flags = program->flagsFor(options); !flags)
+        return flags.error();
     auto files = RunFiles::make(options.dataFolder);
     if (!files)
         return files.error();
-    std::unique_ptr<EtcdCluster> cluster(new EtcdCluster(std::move(options), *std::move(files)));
-    if (const auto prepared = cluster->prepare(); !prepared)
-        return prepared.error();
+    std::unique_ptr<EtcdCluster> cluster(
+        new EtcdCluster(std::move(options), *std::move(program), *std::move(files)));
+    std::vector<LogBook::Identity> founders;
+    for (const std::string &name : cluster->m_options.names) {
+        Member &member = cluster->addMember(name);
+        if (const auto done = cluster->connectMember(Names::serverId(founders.size())); !done)
+            return done.error();
+        member.identity = {memberIdOf(member.proxy->port()), true};
+        founders.push_back({member.identity.id, member.peerUrl.toStdString()});
+    }
+    cluster->m_firstBook = LogBook(founders);
     return cluster;
 }
 
-EtcdCluster::EtcdCluster(EtcdOptions options, std::unique_ptr<RunFiles> files)
-    : m_options(std::move(options)), m_files(std::move(files)),
+EtcdCluster::EtcdCluster(EtcdOptions options, EtcdProgram program, std::unique_ptr<RunFiles> files)
+    : m_options(std::move(options)), m_program(std::move(program)), m_files(std::move(files)),
       m_recorder({[this] { return m_clock.now(); },
                   [this](NodeId id) { return readDiskState(member(id).folder); },
-                  [this] { Q_EMIT told(); }}),
+                  [this] {
+                      if (!isBetweenCalls())
+                          Q_EMIT told();
+                  },
+                  [this](const LogBook::Identity &identity) { return place(identity); }}),
       m_traffic(m_clock,
                 {[this](std::uint32_t id) { m_recorder.passed(id); },
-                 [this](std::uint32_t id, DropReason why) { m_recorder.dropped(id, why); }})
+                 [this](std::uint32_t id, DropReason why) { m_recorder.dropped(id, why); }},
+                m_options.seed)
 {
     m_traffic.links().setTraits({m_options.delay, m_options.delay});
     for (QTimer *timer : {&m_ticking, &m_resting}) {
@@ -125,7 +117,7 @@ EtcdCluster::EtcdCluster(EtcdOptions options, std::unique_ptr<RunFiles> files)
     }
     connect(&m_ticking, &QTimer::timeout, this, &EtcdCluster::tick);
     connect(&m_resting, &QTimer::timeout, this, [this] { wake({}); });
-    connect(&m_asking, &QTimer::timeout, this, &EtcdCluster::ask);
+    connect(&m_asking, &QTimer::timeout, this, &EtcdCluster::poll);
     connect(&m_awaiting, &QTimer::timeout, this, &EtcdCluster::awaitMembers);
 }
 
@@ -134,94 +126,117 @@ EtcdCluster::~EtcdCluster()
 {
     m_asking.stop();
     m_awaiting.stop();
-    for (Member &member : m_members)
-        if (member.process)
-            disconnect(member.process.get(), nullptr, this, nullptr);
     m_members.clear();
 }
 
-Result<Done> EtcdCluster::prepare()
+Member &EtcdCluster::addMember(const std::string &name)
 {
-    const std::size_t count = m_options.names.size();
-    const auto ports = freePorts(2 * count, this);
-    if (!ports)
-        return ports.error();
-    const ParcelTaker taker{[this](Parcel parcel) { take(std::move(parcel)); },
-                            [this](const std::string &text) {
-                                if (m_hasBegun)
-                                    m_recorder.noted(text);
-                                Q_EMIT misfitMet(QString::fromStdString(text));
-                            }};
-    for (std::size_t i = 0; i < count; ++i) {
-        Member &member = m_members.emplace_back();
-        member.clientPort = (*ports)[2 * i];
-        member.peerPort = (*ports)[2 * i + 1];
-        member.folder = m_files->path() + QStringLiteral("/member%1").arg(i + 1);
-        member.proxy = std::make_unique<PeerProxy>(taker);
-        if (auto listens = member.proxy->listen(member.peerPort); !listens)
-            return listens;
-        member.id = memberIdOf(member.proxy->port());
-    }
-    return Done{};
-}
-
-QStringList EtcdCluster::argumentsOf(std::size_t place) const
-{
-    QStringList cluster;
-    for (std::size_t i = 0; i < m_members.size(); ++i)
-        cluster.append(QStringLiteral("%1=%2").arg(QString::fromStdString(m_options.names[i]),
-                                                   local(m_members[i].proxy->port())));
-    const Member &member = m_members[place];
-    const auto millis = [](Duration time) { return QString::number(time.micros / 1000); };
-    return {QStringLiteral("--name"), QString::fromStdString(m_options.names[place]),
-            QStringLiteral("--data-dir"), member.folder, QStringLiteral("--listen-client-urls"),
-            local(member.clientPort), QStringLiteral("--advertise-client-urls"),
-            local(member.clientPort), QStringLiteral("--listen-peer-urls"), local(member.peerPort),
-            QStringLiteral("--initial-advertise-peer-urls"), local(member.proxy->port()),
-            QStringLiteral("--initial-cluster"), cluster.join(u','),
-            QStringLiteral("--heartbeat-interval"), millis(m_options.heartbeat),
-            QStringLiteral("--election-timeout"), millis(m_options.electionTimeout),
-            QStringLiteral("--pre-vote=%1")
-                .arg(m_options.preVote ? QStringLiteral("true") : QStringLiteral("false")),
-            // The whole log stays, so that it can be shown and gone back to.
-            QStringLiteral("--snapshot-count=10000000")};
-}
-
-void EtcdCluster::startProcess(std::size_t place)
-{
-    const NodeId id = Names::serverId(place);
-    m_members[place].process = std::make_unique<MemberProcess>(
-        m_options.program, argumentsOf(place), m_members[place].folder + QStringLiteral(".log"));
-    MemberProcess *process = m_members[place].process.get();
-    connect(process, &MemberProcess::began, this, [this, id] {
+    const NodeId id = Names::serverId(m_members.size());
+    Member &added = m_members.emplace_back(
+        name, m_files->path() + QStringLiteral("/member%1").arg(id.value + 1));
+    connect(&added.process, &MemberProcess::began, this, [this, id] {
         if (!m_hasBegun)
             return;
         m_recorder.restarted(id);
         m_starting.erase(id);
         signalMembers();
     });
-    connect(process, &MemberProcess::ended, this, [this, id] { hasEnded(id); });
-    process->start();
+    connect(&added.process, &MemberProcess::ended, this, [this, id] { hasEnded(id); });
+    return added;
+}
+
+Result<Done> EtcdCluster::connectMember(NodeId id)
+{
+    Member &own = member(id);
+    const QUrl given(own.peerUrl);
+    const bool isLocal = given.scheme() == u"http" && given.port() > 0
+                         && (given.host() == u"127.0.0.1" || given.host() == u"localhost");
+    if (!own.peerUrl.isEmpty() && !isLocal)
+        return Error{phrase("Etcd", "%1 was added with the peer address %2; Flotilla starts only "
+                                    "members with http://127.0.0.1:PORT")
+                         .arg(own.name, own.peerUrl.toStdString())};
+    const auto ports = freePorts(2, this);
+    if (!ports)
+        return ports.error();
+    auto proxy = std::make_unique<PeerProxy>(ParcelTaker{
+        [this](Parcel parcel) { take(std::move(parcel)); },
+        [this](const std::string &text) {
+            if (m_hasBegun)
+                m_recorder.noted(text);
+            Q_EMIT misfitMet(QString::fromStdString(text));
+        },
+        [this, id](Dialler &dialler, bool isStream) { return isCut(id, dialler, isStream); }});
+    if (auto listens = proxy->listen((*ports)[1], static_cast<quint16>(given.port(0))); !listens)
+        return listens;
+    own.clientPort = (*ports)[0];
+    own.peerPort = (*ports)[1];
+    if (own.peerUrl.isEmpty())
+        own.peerUrl = local(proxy->port());
+    own.proxy = std::move(proxy);
+    return Done{};
+}
+
+/// etcd uses the initial cluster only if it finds no data.
+QStringList EtcdCluster::argumentsOf(NodeId id) const
+{
+    const Member &own = m_members[id.value];
+    const NodeSet members = m_hasBegun ? configuration().members() : NodeSet();
+    QStringList cluster;
+    for (std::size_t i = 0; i < m_members.size(); ++i)
+        if (own.identity.isFounder ? i < m_options.names.size()
+                                   : i == id.value || members.contains(Names::serverId(i)))
+            cluster.append(QString::fromStdString(m_members[i].name) + u'=' + m_members[i].peerUrl);
+    return QStringList{QStringLiteral("--name=") + QString::fromStdString(own.name),
+                       QStringLiteral("--data-dir=") + own.folder,
+                       QStringLiteral("--listen-client-urls=") + local(own.clientPort),
+                       QStringLiteral("--advertise-client-urls=") + local(own.clientPort),
+                       QStringLiteral("--listen-peer-urls=") + local(own.peerPort),
+                       QStringLiteral("--initial-advertise-peer-urls=") + own.peerUrl,
+                       QStringLiteral("--initial-cluster=") + cluster.join(u','),
+                       own.identity.isFounder ? QStringLiteral("--initial-cluster-state=new")
+                                              : QStringLiteral("--initial-cluster-state=existing")}
+           + *m_program.flagsFor(m_options);
+}
+
+void EtcdCluster::startProcess(NodeId id)
+{
+    Member &own = member(id);
+    if (m_hasBegun) {
+        if (m_recorder.hasLostData(id)) // by the user's own hand
+            m_recorder.acted(actionText(act::Wipe{id}, state().names()));
+        m_starting.insert(id);
+    }
+    own.output.restart();
+    own.process.start(m_program.path, argumentsOf(id), own.output.file());
+}
+
+void EtcdCluster::killProcess(NodeId id)
+{
+    m_killed.insert(id);
+    member(id).process.kill();
 }
 
 void EtcdCluster::start()
 {
-    for (std::size_t i = 0; i < m_members.size(); ++i)
-        startProcess(i);
     m_startClock.start();
     m_awaiting.start(kLookEvery);
+    for (std::size_t i = 0; i < m_members.size(); ++i)
+        if (!m_unstarted.contains(Names::serverId(i)))
+            startProcess(Names::serverId(i));
 }
 
-/// The run begins when each member has saved its first state; until then no message arrives.
+/// The run begins when each founder has saved its first state; until then no message arrives.
 void EtcdCluster::awaitMembers()
 {
     std::vector<DiskState> disks;
     for (const Member &member : m_members) {
         auto disk = readDiskState(member.folder);
-        const bool isReady = disk && disk->entries.size() >= m_members.size()
-                             && disk->commit >= m_members.size() && member.process->isRunning();
-        if (isReady)
-            disks.push_back(*std::move(disk));
+        const bool isWanted = !m_unstarted.contains(Names::serverId(disks.size()));
+        const std::size_t first =
+            isWanted && member.identity.isFounder ? m_options.names.size() : 0;
+        if (!disk || disk->commit < first || (isWanted && !member.process.isRunning()))
+            break;
+        disks.push_back(*std::move(disk));
     }
     if (disks.size() == m_members.size()) {
         m_awaiting.stop();
@@ -234,33 +249,57 @@ void EtcdCluster::awaitMembers()
     }
 }
 
+/// etcd counts its election timeout in whole heartbeat intervals.
 RaftOptions EtcdCluster::raftOptions() const
 {
     RaftOptions options;
     options.heartbeat = m_options.heartbeat;
-    options.electionTimeoutMin = m_options.electionTimeout;
-    options.electionTimeoutMax = m_options.electionTimeout * 2;
+    options.electionTimeoutMin =
+        options.heartbeat * (m_options.electionTimeout.micros / options.heartbeat.micros);
+    options.electionTimeoutMax = options.electionTimeoutMin * 2;
     options.preVote = m_options.preVote;
     options.checkQuorum = true;
+    options.read = ReadBy::Index;
+    options.membership = Membership::Single;
     return options;
+}
+
+QString EtcdCluster::settingWords() const
+{
+    const RaftOptions options = raftOptions();
+    const auto millis = [](Duration time) { return std::to_string(time.micros / 1000); };
+    QString words = QString::fromStdString(
+        (options.preVote
+             ? phrase("Etcd", "etcd %1, heartbeat %2 ms, election timeout %3 ms, with pre-vote")
+             : phrase("Etcd", "etcd %1, heartbeat %2 ms, election timeout %3 ms, without pre-vote"))
+            .arg(m_program.version.toStdString(), millis(options.heartbeat),
+                 millis(options.electionTimeoutMin)));
+    for (const QString &flag : m_program.flagsFor(m_options)->filter(QStringLiteral("snapshot")))
+        words += QStringLiteral(", ") + flag;
+    return words;
 }
 
 void EtcdCluster::begin(const std::vector<DiskState> &disks)
 {
-    std::vector<std::uint64_t> ids;
-    ids.reserve(m_members.size());
+    TraceHeader header;
     for (const Member &member : m_members)
-        ids.push_back(member.id);
+        header.names.servers.push_back(member.name);
+    for (std::size_t i = 0; i < m_options.names.size(); ++i)
+        header.voters.insert(Names::serverId(i));
+    header.options = raftOptions();
+    header.seed = m_options.seed;
+    header.etcdVersion = m_program.version.toStdString();
     m_clock.set(m_beginsAt);
     m_nextTick = m_beginsAt;
-    m_recorder.begin({m_options.names, {}}, std::move(ids), raftOptions(), disks);
+    m_recorder.begin(std::move(header), m_firstBook, disks);
     m_hasBegun = true;
+    m_unstarted.forEach([this](NodeId id) { m_recorder.crashed(id); });
     signalMembers();
     tellLinks();
+    m_asking.start(kPollEvery);
+    Q_EMIT began();
     for (Parcel &parcel : std::exchange(m_early, {}))
         take(std::move(parcel));
-    m_asking.start(kAskEvery);
-    Q_EMIT began();
 }
 
 /// After a mark was gone back to, links may be cut from the beginning.
@@ -288,68 +327,78 @@ void EtcdCluster::take(Parcel parcel)
         (void)parcel.pass();
         return;
     }
+    if (!member(*to).proxy) // it has opened a stream
+        m_recorder.runsOutside(*to);
     const std::uint32_t id = m_recorder.sent(parcel.message);
     m_traffic.take(id, *from, *to, std::move(parcel));
 }
 
+/// Requests such as a lease's keep-alive do not name their sender, but their connection belongs to its process.
+bool EtcdCluster::isCut(NodeId dialled, Dialler &dialler, bool isStream) const
+{
+    const LinkTable &links = m_traffic.links();
+    const auto isCutFrom = [&](NodeId other) {
+        return other.isServer()
+               && (!links.isUp(dialled, other) || (!isStream && !links.isUp(other, dialled)));
+    };
+    if (!m_hasBegun || std::ranges::none_of(state().names().serverIds(), isCutFrom))
+        return false;
+    if (!dialler.server)
+        dialler.server = m_recorder.memberOf(dialler.id);
+    if (!dialler.server) {
+        QList<qint64> pids;
+        for (const Member &member : m_members)
+            pids << member.process.pid();
+        const qint64 owner = socketOwner(dialler.fromPort, dialler.toPort, pids);
+        dialler.server =
+            owner == 0 ? NodeId{} : Names::serverId(static_cast<std::size_t>(pids.indexOf(owner)));
+    }
+    return isCutFrom(*dialler.server);
+}
+
 void EtcdCluster::hasEnded(NodeId id)
 {
+    const auto reason = [this, id] {
+        const QString error = member(id).process.startError();
+        return error.isEmpty() ? member(id).output.reason() : error;
+    };
+    const QString name = QString::fromStdString(member(id).name);
     if (!m_hasBegun) {
+        (void)member(id).output.read();
         if (m_awaiting.isActive()) {
             m_awaiting.stop();
-            Q_EMIT failed(QStringLiteral("the etcd member %1 has ended: %2")
-                              .arg(QString::fromStdString(m_options.names[id.value]),
-                                   member(id).process->lastWords()));
+            Q_EMIT failed(QStringLiteral("the etcd member %1 has ended: %2").arg(name, reason()));
         }
         return;
     }
-    QTimer::singleShot(kLastMessages, this, [this, id, run = m_run] {
+    QTimer::singleShot(kLastMessages, this, [=, this, run = m_run] {
         if (run != m_run)
             return;
+        readOutput(id);
         m_starting.erase(id);
-        if (m_killed.erase(id) == 0)
-            Q_EMIT memberLost(QString::fromStdString(m_options.names[id.value]),
-                              member(id).process->lastWords());
-        if (!state().servers()[id.value].up)
-            return;
-        const auto disk = readDiskState(member(id).folder);
-        m_recorder.crashed(id, disk ? *disk : DiskState{});
-        if (m_renewed.erase(id) > 0) {
-            m_starting.insert(id);
-            startProcess(id.value);
+        if (m_killed.erase(id) == 0) {
+            m_recorder.noted(
+                phrase("Etcd", "%1 has ended: %2").arg(member(id).name, reason().toStdString()));
+            if (configuration().members().contains(id)
+                && !reason().contains(u"permanently removed"))
+                Q_EMIT memberLost(name, reason());
         }
+        if (state().servers()[id.value].up)
+            m_recorder.crashed(id);
+        if (m_renewed.erase(id) > 0)
+            startProcess(id);
     });
-}
-
-/// Some of what members do, no message shows.
-void EtcdCluster::ask()
-{
-    m_recorder.tick();
-    for (const ServerView &server : state().servers()) {
-        const NodeId id = server.id;
-        if (!server.up || server.paused || m_clock.isStopped() || !member(id).process->isRunning()
-            || !m_asked.insert(id).second)
-            continue;
-        m_requests.askStatus(endpoint(id),
-                             [this, id, asked = now(), run = m_run](const auto &status) {
-                                 m_asked.erase(id);
-                                 if (status && run == m_run)
-                                     m_recorder.observed(id, *status, asked);
-                             });
-    }
 }
 
 QString EtcdCluster::clientCommand() const
 {
+    const NodeSet members = configuration().members();
     QStringList addresses;
-    for (const Member &member : m_members)
-        addresses.append(local(member.clientPort));
+    members.forEach([&](NodeId id) {
+        if (clientPort(id) != 0)
+            addresses.append(local(clientPort(id)));
+    });
     return QStringLiteral("etcdctl --endpoints ") + addresses.join(u',');
-}
-
-QUrl EtcdCluster::endpoint(NodeId member) const
-{
-    return QUrl(local(m_members[member.value].clientPort));
 }
 
 } // namespace flotilla

@@ -4,6 +4,8 @@
 
 #include <QSaveFile>
 
+#include <algorithm>
+
 namespace flotilla {
 
 EtcdHistory::EtcdHistory(const EtcdCluster &cluster, int branch)
@@ -55,6 +57,23 @@ std::optional<Instant> EtcdHistory::arrivalOf(std::uint32_t id) const
     if (found == waiting.end())
         return m_cluster.now();
     return found->second.due.isNever() ? std::nullopt : std::optional(found->second.due);
+}
+
+void EtcdHistory::addOutput(const OutputLine &line)
+{
+    constexpr std::ptrdiff_t kKeptOutputLines = 20'000;
+    if (std::ssize(m_output) > kKeptOutputLines + kKeptOutputLines / 10)
+        m_output.erase(m_output.begin(), m_output.end() - kKeptOutputLines);
+    m_output.insert(std::ranges::upper_bound(m_output, line.at, {}, &OutputLine::at),
+                    std::make_shared<const OutputLine>(line));
+    m_shownOutput.reset();
+}
+
+std::shared_ptr<const std::vector<std::shared_ptr<const OutputLine>>> EtcdHistory::output()
+{
+    if (!m_shownOutput)
+        m_shownOutput = std::make_shared<const decltype(m_output)>(m_output);
+    return m_shownOutput;
 }
 
 Timeline EtcdHistory::timeline()

@@ -23,7 +23,11 @@ public:
     /// Checks the state after the last event.
     void look() { m_checker.look(); }
 
+    void addOutput(const OutputLine &line);
+
     [[nodiscard]] Timeline timeline();
+    /// Returns the last lines of the members' output, by their time.
+    [[nodiscard]] std::shared_ptr<const std::vector<std::shared_ptr<const OutputLine>>> output();
     Result<Done> saveTrace(const QString &fileName);
 
     Feed feed;
@@ -38,6 +42,8 @@ private:
     QFile m_file;
     QString m_writeError; ///< "": the file has all events
     TraceWriter m_writer;
+    std::vector<std::shared_ptr<const OutputLine>> m_output;
+    std::shared_ptr<const decltype(m_output)> m_shownOutput; ///< a copy; null after a change
 };
 
 } // namespace flotilla

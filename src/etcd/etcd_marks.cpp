@@ -12,14 +12,24 @@ QString EtcdCluster::markFolder(const QString &name) const
 
 Result<Done> EtcdCluster::keepMark(const QString &name)
 {
-    if (isBusy())
+    if (isBusy() || changesMembers())
         return Error{
             phrase("Etcd", "a mark can be kept when all members have started or ended").arg()};
+    Kept kept{m_traffic.links(), m_options, now(), m_recorder.book(), {}, {}};
+    for (const ServerView &server : state().servers()) {
+        if (m_recorder.isOutside(server.id))
+            return Error{phrase("Etcd", "a mark cannot keep the data of %1, which was not started "
+                                        "by Flotilla")
+                             .arg(server.name)};
+        kept.identities.push_back(member(server.id).identity);
+        if (server.log.lastIndex() == Index{} || !configuration().members().contains(server.id))
+            kept.outside.insert(server.id);
+    }
     std::vector<MemberProcess *> stopped;
-    for (const Member &member : m_members)
-        if (member.process->isRunning() && !member.process->isStopped()) {
-            member.process->stop();
-            stopped.push_back(member.process.get());
+    for (Member &member : m_members)
+        if (member.process.isRunning() && !member.process.isStopped()) {
+            member.process.stop();
+            stopped.push_back(&member.process);
         }
     Result<Done> copied = Done{};
     for (std::size_t i = 0; i < m_members.size() && copied; ++i)
@@ -28,7 +38,7 @@ Result<Done> EtcdCluster::keepMark(const QString &name)
     for (MemberProcess *process : stopped)
         process->goOn();
     if (copied)
-        m_marks[name] = {m_traffic.links(), m_options, now()};
+        m_marks[name] = std::move(kept);
     return copied;
 }
 
@@ -47,9 +57,16 @@ Result<Done> EtcdCluster::goBack(const QString &name)
     ++m_run;
     m_asking.stop();
     m_early.clear();
-    for (Member &member : m_members) {
-        disconnect(member.process.get(), nullptr, this, nullptr);
-        member.process.reset(); // which ends it
+    m_change = {};
+    m_firstBook = mark->book;
+    m_unstarted = mark->outside;
+    for (std::size_t i = 0; i < m_members.size(); ++i) {
+        Member &member = m_members[i];
+        member.process.end();
+        member.isAskedStatus = member.isAskedApplied = false;
+        member.identity = i < mark->identities.size() ? mark->identities[i] : Member::Identity();
+        if (i >= mark->identities.size()) // it was created later
+            m_unstarted.insert(Names::serverId(i));
     }
     m_traffic.forget();
     m_traffic.links() = mark->links;

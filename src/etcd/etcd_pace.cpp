@@ -49,7 +49,7 @@ void EtcdCluster::signalMembers()
     if (!m_hasBegun)
         return;
     for (const ServerView &server : state().servers()) {
-        MemberProcess &process = *member(server.id).process;
+        MemberProcess &process = member(server.id).process;
         if (server.paused || (m_clock.speed() < 1 && !m_awake.contains(server.id)))
             process.stop();
         else if (process.isStopped())

@@ -21,17 +21,7 @@ struct ReasonAgainst {
     {
         if (!set.servers.empty())
             return "all members are started with the same options";
-        act::Set others = set;
-        others.change.heartbeat.reset();
-        others.change.electionTimeout.reset();
-        others.change.preVote.reset();
-        if (actionText(others, {}) != actionText(act::Set{}, {}))
-            return "etcd has the options heartbeat, electionTimeout and preVote only";
-        return std::nullopt;
-    }
-    Reason operator()(const act::CreateServer &) const
-    {
-        return "all members start together; start a larger cluster";
+        return EtcdCluster::whyNot(set.change);
     }
     Reason operator()(const act::Advance &) const
     {
@@ -66,6 +56,10 @@ struct ReasonAgainst {
     {
         return "members get only messages of other members";
     }
+    Reason operator()(const act::Compact &) const
+    {
+        return "etcd has no command that compacts its log; use the option compactAfter";
+    }
     Reason operator()(const act::Persist &) const { return "etcd saves its state itself"; }
     Reason operator()(const act::Propose &) const
     {
@@ -93,7 +87,8 @@ struct ReasonAgainst {
     {
         if constexpr (kIsOneOf<Act, act::Isolate, act::Heal, act::Partition, act::DeliverRound,
                                act::Deliver, act::Drop, act::Delay, act::Crash, act::Restart,
-                               act::Pause, act::Resume, act::Transfer>)
+                               act::Pause, act::Resume, act::Transfer, act::CreateServer,
+                               act::Reconfig, act::Learner, act::Rebuild, act::Wipe>)
             return std::nullopt;
         else
             return "etcd has no such command";
@@ -119,6 +114,49 @@ private:
 std::optional<std::string> EtcdCluster::whyNot(const Action &action)
 {
     return std::visit(ReasonAgainst{}, static_cast<const AnyAct &>(action));
+}
+
+/// An option that says what etcd does anyway is accepted.
+std::optional<std::string> EtcdCluster::whyNot(const OptionsChange &change)
+{
+    const auto &timeout = change.electionTimeout;
+    const std::pair<bool, const char *> reasons[] = {
+        {timeout && timeout->second != timeout->first * 2,
+         "etcd chooses a time between T and 2T: write electionTimeout=200..400, for example"},
+        {change.noop == false, "a new etcd leader always appends an empty entry"},
+        {change.replicate == Replicate::Heartbeat, "etcd sends new entries at once"},
+        {change.maxEntries || change.splitTerms == true,
+         "etcd decides how many entries a message has"},
+        {change.persist == Persist::Explicit, "etcd saves its state itself"},
+        {change.checkQuorum == false, "an etcd leader always checks its quorum"},
+        {change.pipeline == false, "etcd always sends entries before earlier ones are answered"},
+        {change.inflight.has_value(), "etcd has a limit of its own"},
+        {change.read && change.read != ReadBy::Index, "etcd reads by index, as with read=index"},
+        {change.compactAfter == 0U || change.keepEntries == 0U,
+         "etcd takes 0 for its default; write a number from 1 on"},
+        {change.chunk || change.snapshotCatchUp, "etcd sends a snapshot in one piece"},
+        {change.membership == Membership::Joint, "etcd changes one member at a time"},
+        {change.joinTimeout.has_value(), "etcd does not wait for a new member"},
+        {change.quietWhenRemoved == false, "a removed etcd member ends"},
+        {change.invariants == false, "the safety properties are always checked"},
+        {!change.rulesOff.empty(), "etcd's rules cannot be disabled"}};
+    for (const auto &[applies, why] : reasons)
+        if (applies)
+            return why;
+    return std::nullopt;
+}
+
+EtcdOptions EtcdCluster::changed(EtcdOptions options, const OptionsChange &change)
+{
+    options.heartbeat = change.heartbeat.value_or(options.heartbeat);
+    options.preVote = change.preVote.value_or(options.preVote);
+    if (change.electionTimeout)
+        options.electionTimeout = change.electionTimeout->first;
+    if (change.compactAfter)
+        options.snapshotCount = change.compactAfter;
+    if (change.keepEntries)
+        options.catchUpEntries = change.keepEntries;
+    return options;
 }
 
 } // namespace flotilla

@@ -16,27 +16,14 @@ struct Unfit {
 
 std::vector<Unfit> unfitIn(const RunSetup &setup)
 {
-    const RaftOptions usual;
     const RaftOptions &options = setup.options;
     const bool votersAreAll = setup.voters.size() == setup.servers.size();
-    const bool isTwice = options.electionTimeoutMax == options.electionTimeoutMin * 2;
     const bool isOwn =
         std::any_of(setup.servers.begin(), setup.servers.end(),
                     [&](const ServerSetup &server) { return server.options != options; });
     return {
-        {"voters", !votersAreAll, "all members of a new etcd cluster vote"},
+        {"voters", !votersAreAll, "all members of a new etcd cluster vote; add others with create"},
         {"ledger", !setup.ledger.empty(), "a new etcd cluster has no earlier entries"},
-        {"noop", !options.noop, "a new etcd leader always appends an empty entry"},
-        {"replicate", options.replicate != usual.replicate, "etcd sends new entries at once"},
-        {"maxEntries", options.maxEntries != usual.maxEntries,
-         "etcd decides how many entries a message has"},
-        {"splitTerms", options.splitTerms, "etcd decides how many entries a message has"},
-        {"persist", options.persist != usual.persist, "etcd saves its state itself"},
-        {"inflight", options.inflight != usual.inflight, "etcd has a limit of its own"},
-        {"read", options.read == ReadBy::Lease, "etcd reads by index, as with read=index"},
-        {"rule.", !options.broken.empty(), "etcd's rules cannot be disabled"},
-        {"electionTimeout", !isTwice,
-         "etcd chooses a time between T and 2T: write electionTimeout=200..400, for example"},
         {"set", isOwn, "all members are started with the same options"},
     };
 }
@@ -74,7 +61,8 @@ std::optional<std::string> whyNot(const line::Do &act)
 std::optional<std::string> whyNot(const Statement &statement)
 {
     return std::visit(
-        Overload{[](const line::Do &act) { return whyNot(act); },
+        Overload{[](const line::SetUp &setUp) { return EtcdCluster::whyNot(setUp.options); },
+                 [](const line::Do &act) { return whyNot(act); },
                  [](const line::Answer &answer) { return whyNot(answer.act); },
                  [](const line::RunUntil &until) { return whyNot(until.condition); },
                  [](const line::Try &task) { return whyNot(task.until.condition); },
@@ -111,15 +99,13 @@ Result<EtcdOptions> etcdOptionsOf(const Script &script)
     for (const Statement &statement : script.statements)
         if (const auto why = whyNot(statement))
             return wrongLine(script, statement, *why);
-    const RaftOptions usual;
+    // The paper's timers are too short for etcd; a scenario without timers gets etcd's own.
     EtcdOptions options;
     options.names = setup.names().servers;
-    options.preVote = setup.options.preVote;
-    // The paper's timers are too short for etcd; a scenario without timers gets etcd's own.
-    if (setup.options.heartbeat != usual.heartbeat)
-        options.heartbeat = setup.options.heartbeat;
-    if (setup.options.electionTimeoutMin != usual.electionTimeoutMin)
-        options.electionTimeout = setup.options.electionTimeoutMin;
+    options.seed = setup.seed;
+    for (const Statement &statement : script.statements)
+        if (const auto *setUp = std::get_if<line::SetUp>(&statement.what))
+            options = EtcdCluster::changed(std::move(options), setUp->options);
     return options;
 }
 

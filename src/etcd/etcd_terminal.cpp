@@ -45,9 +45,9 @@ QString leaseId(const QString &id, int from, int to)
 
 } // namespace
 
-void EtcdTerminal::type(const QString &line, const QUrl &member)
+void EtcdTerminal::type(const QString &line, quint16 port)
 {
-    m_member = member;
+    m_port = port;
     QStringList words;
     QStringList options;
     for (const QString &word :
@@ -145,15 +145,8 @@ bool EtcdTerminal::useLease(const QStringList &words)
 
 void EtcdTerminal::ask(const char *path, const QJsonObject &body, const Words &words)
 {
-    QNetworkReply *reply =
-        m_requests.post(m_member, QStringLiteral("/v3/") + QLatin1StringView(path), body);
-    connect(reply, &QNetworkReply::finished, this, [this, reply, words] {
-        const QJsonObject answer =
-            QJsonDocument::fromJson(reply->isOpen() ? reply->readAll() : QByteArray()).object();
-        Q_EMIT printed(
-            reply->error() == QNetworkReply::NoError
-                ? words(answer)
-                : tr("Error: %1").arg(answer[u"message"].toString(reply->errorString())));
+    m_requests.post(m_port, path, body, [this, words](const MemberReply &reply) {
+        Q_EMIT printed(reply.isOk() ? words(reply.json()) : tr("Error: %1").arg(reply.reason()));
     });
 }
 
@@ -161,12 +154,11 @@ void EtcdTerminal::watch(const QString &key, const QJsonObject &range)
 {
     if (m_watch)
         m_watch->abort();
-    QNetworkReply *reply = m_requests.post(m_member, QStringLiteral("/v3/watch"),
-                                           {{QStringLiteral("create_request"), range}}, true);
-    m_watch = reply;
-    connect(reply, &QNetworkReply::readyRead, this,
-            [this, reply, key, bytes = QByteArray()]() mutable {
-                bytes += reply->readAll();
+    m_watch = new MemberCall(m_port, "/v3/watch",
+                             QJsonObject{{QStringLiteral("create_request"), range}}, {}, this);
+    connect(m_watch, &MemberCall::received, this,
+            [this, key, bytes = QByteArray()](const QByteArray &more) mutable {
+                bytes += more;
                 QByteArrayList lines = bytes.split('\n');
                 bytes = lines.takeLast();
                 for (const QByteArray &line : std::as_const(lines)) {
@@ -178,7 +170,7 @@ void EtcdTerminal::watch(const QString &key, const QJsonObject &range)
                                        + pairWords(event[u"kv"]));
                 }
             });
-    connect(reply, &QNetworkReply::finished, this,
+    connect(m_watch, &MemberCall::finished, this,
             [this, key] { Q_EMIT printed(tr("The watch of %1 has ended").arg(key)); });
 }
 

@@ -13,8 +13,8 @@ class EtcdTerminal : public QObject {
     Q_OBJECT
 
 public:
-    /// Sends a command to a member. Its reply, or what is wrong with the line, is printed.
-    void type(const QString &line, const QUrl &member);
+    /// Sends a command to a member's client port. Its reply, or what is wrong with the line, is printed.
+    void type(const QString &line, quint16 port);
 
 Q_SIGNALS:
     void printed(const QString &text);
@@ -28,8 +28,8 @@ private:
     void watch(const QString &key, const QJsonObject &range);
 
     MemberRequests m_requests;
-    QUrl m_member;
-    QPointer<QNetworkReply> m_watch; ///< a new watch ends it
+    quint16 m_port = 0;
+    QPointer<MemberCall> m_watch; ///< a new watch ends it
 };
 
 } // namespace flotilla

@@ -1,9 +1,12 @@
 #include "etcd/member_process.h"
 
-#include <QFile>
+#include "etcd/etcd_program.h"
+
+#include <QFileInfo>
 
 #ifdef Q_OS_UNIX
 #include <csignal>
+#include <unistd.h>
 #endif
 
 namespace flotilla {
@@ -27,10 +30,16 @@ constexpr int kPatienceMillis = 5000;
 
 } // namespace
 
-MemberProcess::MemberProcess(QString program, QStringList arguments, QString logFile)
-    : m_program(std::move(program)), m_arguments(std::move(arguments)),
-      m_logFile(std::move(logFile))
+MemberProcess::MemberProcess()
 {
+    m_shell.setProcessEnvironment(memberEnvironment());
+#ifdef Q_OS_UNIX
+    m_shell.setChildProcessModifier([] { ::setsid(); }); // Ctrl+C is for Flotilla alone
+#endif
+    connect(&m_shell, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+        if (error == QProcess::FailedToStart)
+            Q_EMIT ended();
+    });
     connect(&m_shell, &QProcess::readyReadStandardOutput, this, [this] {
         if (m_shell.canReadLine()) {
             m_pid = m_shell.readLine().trimmed().toLongLong();
@@ -46,18 +55,26 @@ MemberProcess::MemberProcess(QString program, QStringList arguments, QString log
 
 MemberProcess::~MemberProcess()
 {
+    end();
     disconnect(&m_shell, nullptr, this, nullptr);
+}
+
+void MemberProcess::end()
+{
+    const QSignalBlocker silence(this);
     m_shell.closeWriteChannel(); // which kills the server
     if (m_shell.state() != QProcess::NotRunning)
         m_shell.waitForFinished(kPatienceMillis);
 }
 
-void MemberProcess::start()
+void MemberProcess::start(const QString &program, const QStringList &arguments,
+                          const QString &logFile)
 {
+    m_shell.setWorkingDirectory(QFileInfo(logFile).path());
     m_shell.start(QStringLiteral("/bin/sh"),
                   QStringList{QStringLiteral("-c"), QString::fromLatin1(kShell),
-                              QStringLiteral("sh"), m_logFile, m_program}
-                      + m_arguments);
+                              QStringLiteral("sh"), logFile, program}
+                      + arguments);
 }
 
 void MemberProcess::signal([[maybe_unused]] int number) const
@@ -91,14 +108,9 @@ void MemberProcess::goOn()
 #endif
 }
 
-QString MemberProcess::lastWords() const
+QString MemberProcess::startError() const
 {
-    constexpr qint64 kMostBytes = 2000;
-    QFile log(m_logFile);
-    if (!log.open(QIODevice::ReadOnly))
-        return {};
-    log.seek(std::max<qint64>(0, log.size() - kMostBytes));
-    return QString::fromUtf8(log.readAll()).trimmed();
+    return m_shell.error() == QProcess::FailedToStart ? m_shell.errorString() : QString();
 }
 
 } // namespace flotilla

@@ -22,11 +22,15 @@ class MemberProcess : public QObject {
     Q_OBJECT
 
 public:
-    /// logFile: gets what the server writes.
-    MemberProcess(QString program, QStringList arguments, QString logFile);
+    MemberProcess();
     ~MemberProcess() override;
 
-    void start();
+    /// logFile: gets what the server writes; the server runs in its folder. Emits began() or ended().
+    void start(const QString &program, const QStringList &arguments, const QString &logFile);
+    /// Kills it and waits for its end, without a signal.
+    void end();
+    /// Returns 0 if it does not run.
+    [[nodiscard]] qint64 pid() const { return m_pid; }
     [[nodiscard]] bool isRunning() const { return m_pid != 0; }
     [[nodiscard]] bool isStopped() const { return m_isStopped; }
     /// Ends it at once, also if it is stopped. Emits ended().
@@ -34,8 +38,8 @@ public:
     /// Stops all its threads, until goOn().
     void stop();
     void goOn();
-    /// Returns the last lines that the server has written.
-    [[nodiscard]] QString lastWords() const;
+    /// Returns why it could not be started at all; else "".
+    [[nodiscard]] QString startError() const;
 
 Q_SIGNALS:
     /// Emitted when the server has begun, and could be stopped or killed.
@@ -45,9 +49,6 @@ Q_SIGNALS:
 private:
     void signal(int number) const;
 
-    QString m_program;
-    QStringList m_arguments;
-    QString m_logFile;
     QProcess m_shell; ///< the server's parent
     qint64 m_pid = 0; ///< of the server; 0: it does not run
     bool m_isStopped = false;

@@ -1,19 +1,17 @@
 #include "etcd/member_requests.h"
 
-#include "text/phrases.h"
-
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QNetworkProxy>
+
+#include <chrono>
 
 namespace flotilla {
 
 namespace {
 
-constexpr int kStatusPatienceMillis = 5000;
+constexpr std::chrono::seconds kStatusPatience{5};
 /// Longer than any member's own: what it answers is known, what we give up is not.
-constexpr int kCallPatienceMillis = 30'000;
-constexpr qint64 kMostStatusBytes = 4LL * 1024 * 1024;
+constexpr std::chrono::seconds kCallPatience{120};
 
 std::uint64_t idIn(const QJsonValue &hex)
 {
@@ -65,22 +63,12 @@ QString valueIn(const Call &call, const QJsonObject &answer)
         QByteArray::fromBase64(found[QStringLiteral("value")].toString().toLatin1()));
 }
 
-QString causeIn(QNetworkReply &reply)
+/// True of gRPC's InvalidArgument, PermissionDenied and Unauthenticated. After any other error, also "database space
+/// exceeded", the write may have been applied.
+bool isRefused(const MemberReply &reply)
 {
-    const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
-    if (status != 0)
-        return QStringLiteral("HTTP status %1").arg(status);
-    const bool isSilent = reply.error() == QNetworkReply::OperationCanceledError
-                          || reply.error() == QNetworkReply::TimeoutError;
-    std::string cause =
-        isSilent ? phrase("Etcd", "no reply in time").arg() : reply.errorString().toStdString();
-    // TLS 1.3 refuses a client after the handshake, which looks like a broken connection.
-    const bool isReached = reply.error() != QNetworkReply::ConnectionRefusedError
-                           && reply.error() != QNetworkReply::HostNotFoundError;
-    if (isReached && reply.url().scheme() == u"https"
-        && reply.request().sslConfiguration().localCertificate().isNull())
-        cause = phrase("Etcd", "%1; the member may need a client certificate").arg(cause);
-    return QString::fromStdString(cause);
+    const int code = reply.status == 0 ? 0 : reply.json().value(u"code").toInt();
+    return code == 3 || code == 7 || code == 16;
 }
 
 } // namespace
@@ -104,89 +92,65 @@ Result<MemberStatus> readMemberStatus(const QByteArray &vars)
                   : role == u"StatePreCandidate" ? Role::PreCandidate
                                                  : Role::Follower;
     const QJsonObject progress = raft[QStringLiteral("progress")].toObject();
-    for (auto each = progress.begin(); each != progress.end(); ++each)
-        status.match[each.key().toULongLong(nullptr, 16)] =
-            numberOf(each.value().toObject()[QStringLiteral("match")]);
+    for (auto each = progress.begin(); each != progress.end(); ++each) {
+        const std::uint64_t id = each.key().toULongLong(nullptr, 16);
+        status.match[id] = numberOf(each.value().toObject().value(u"match"));
+        status.next[id] = numberOf(each.value().toObject().value(u"next"));
+    }
     return status;
 }
 
-MemberRequests::MemberRequests(const QSslConfiguration &security) : m_security(security)
+void MemberRequests::get(quint16 port, const char *path, const Replied &done)
 {
-    m_network.setProxy(QNetworkProxy::NoProxy);
-    m_network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
+    connect(new MemberCall(port, path, std::nullopt, kStatusPatience, this), &MemberCall::finished,
+            this, done);
 }
 
-void MemberRequests::askStatus(const QUrl &endpoint,
-                               const std::function<void(Result<MemberStatus>)> &done)
+void MemberRequests::post(quint16 port, const char *path, const QJsonObject &body,
+                          const Replied &done)
 {
-    QUrl url = endpoint;
-    url.setPath(QStringLiteral("/debug/vars"));
-    QNetworkRequest request(url);
-    request.setSslConfiguration(m_security);
-    request.setTransferTimeout(kStatusPatienceMillis);
-    QNetworkReply *reply = m_network.get(request);
-    connect(reply, &QNetworkReply::downloadProgress, reply, [reply](qint64 received) {
-        if (received > kMostStatusBytes)
-            reply->abort();
-    });
-    connect(reply, &QNetworkReply::finished, this, [reply, done] {
-        reply->deleteLater();
-        if (reply->error() == QNetworkReply::NoError)
-            done(readMemberStatus(reply->readAll()));
-        else
-            done(Error{causeIn(*reply).toStdString(), Fault::Environment});
-    });
+    connect(new MemberCall(port, QByteArray("/v3/") + path, body, kCallPatience, this),
+            &MemberCall::finished, this, done);
 }
 
-QNetworkReply *MemberRequests::post(const QUrl &endpoint, const QString &path,
-                                    const QJsonObject &body, bool isStream)
+void MemberRequests::askStatus(quint16 port, const Replied &done)
 {
-    QUrl url = endpoint;
-    url.setPath(path);
-    QNetworkRequest request(url);
-    request.setSslConfiguration(m_security);
-    request.setHeader(QNetworkRequest::ContentTypeHeader, QStringLiteral("application/json"));
-    request.setTransferTimeout(isStream ? 0 : kCallPatienceMillis);
-    QNetworkReply *reply =
-        m_network.post(request, QJsonDocument(body).toJson(QJsonDocument::Compact));
-    connect(reply, &QNetworkReply::finished, reply, &QObject::deleteLater);
-    return reply;
+    get(port, "/debug/vars", done);
 }
 
-void MemberRequests::call(const QUrl &endpoint, const Call &call,
-                          const std::function<void(Outcome, const QString &)> &done)
+/// "applied" of /debug/vars counts entries that were only handed to the store. The metrics are larger than the
+/// status, but need no login.
+void MemberRequests::askApplied(quint16 port, const std::function<void(std::uint64_t)> &done)
 {
-    const bool reads = call.kind == Call::Kind::Get;
-    const bool compares = call.kind == Call::Kind::Cas;
-    QNetworkReply *reply = post(endpoint,
-                                reads      ? QStringLiteral("/v3/kv/range")
-                                : compares ? QStringLiteral("/v3/kv/txn")
-                                           : QStringLiteral("/v3/kv/put"),
-                                compares ? casOf(call)
-                                : reads  ? QJsonObject{{QStringLiteral("key"), base64(call.key)}}
-                                         : putOf(call));
-    connect(reply, &QNetworkReply::finished, this, [reply, call, done] {
-        const auto answer = QJsonDocument::fromJson(reply->readAll()).object();
-        if (reply->error() == QNetworkReply::NoError)
-            done(Outcome::Ok, valueIn(call, answer));
-        else if (reply->error() == QNetworkReply::ConnectionRefusedError)
-            done(Outcome::Fail, {}); // it has not been sent
-        else
-            done(Outcome::Unknown, {});
+    const auto inMetrics = [done](const MemberReply &reply) {
+        const QByteArray name = "\netcd_server_proposals_applied_total ";
+        const qsizetype at = reply.body.indexOf(name);
+        const QByteArray value = reply.body.mid(at + name.size(), 40).split('\n').front();
+        done(at < 0 ? 0 : static_cast<std::uint64_t>(value.toDouble()));
+    };
+    post(port, "maintenance/status", {}, [this, port, done, inMetrics](const MemberReply &reply) {
+        if (reply.status != 0 && !reply.isOk())
+            return get(port, "/metrics", inMetrics);
+        done(reply.json().value(u"raftAppliedIndex").toString().toULongLong());
     });
 }
 
-void MemberRequests::transfer(const QUrl &leader, std::uint64_t to,
-                              const std::function<void(Result<Done>)> &done)
+void MemberRequests::call(quint16 port, const Call &call,
+                          const std::function<void(const CallResult &)> &done)
 {
-    QNetworkReply *reply = post(leader, QStringLiteral("/v3/maintenance/transfer-leadership"),
-                                {{QStringLiteral("targetID"), QString::number(to)}});
-    connect(reply, &QNetworkReply::finished, this, [reply, done] {
-        if (reply->error() == QNetworkReply::NoError)
-            done(Done{});
-        else
-            done(Error{"the leader did not hand over: " + causeIn(*reply).toStdString()});
-    });
+    const auto replied = [call, done](const MemberReply &reply) {
+        if (reply.isOk())
+            return done({Outcome::Ok, valueIn(call, reply.json()).toStdString(), true, true});
+        const bool hasNoEffect = !reply.wasSent || isRefused(reply) || call.kind == Call::Kind::Get;
+        done({hasNoEffect ? Outcome::Fail : Outcome::Unknown, reply.reason().toStdString(),
+              reply.status != 0, reply.wasSent});
+    };
+    if (call.kind == Call::Kind::Get)
+        post(port, "kv/range", {{QStringLiteral("key"), base64(call.key)}}, replied);
+    else if (call.kind == Call::Kind::Cas)
+        post(port, "kv/txn", casOf(call), replied);
+    else
+        post(port, "kv/put", putOf(call), replied);
 }
 
 } // namespace flotilla

@@ -5,46 +5,46 @@
 #include "core/key_value.h"
 #include "core/message.h"
 #include "core/result.h"
+#include "etcd/member_call.h"
 #include "etcd/member_status.h"
 
 #include <QByteArray>
 #include <QJsonObject>
-#include <QNetworkAccessManager>
-#include <QNetworkReply>
 #include <QObject>
-#include <QSslConfiguration>
-#include <QUrl>
 
 #include <functional>
+#include <string>
 
 namespace flotilla {
 
 /// Returns what `/debug/vars` says of Raft; an error if it says nothing of it.
 [[nodiscard]] Result<MemberStatus> readMemberStatus(const QByteArray &vars);
 
-/// Requests to the client ports of members.
+/// What became of a put, get or cas.
+struct CallResult {
+    Outcome outcome = Outcome::Unknown; ///< Fail only if it has certainly had no effect
+    std::string value;       ///< the value, or "ok" and "no" as Flotilla's store; else the reason
+    bool isAnswered = false; ///< by the member, be it with an error
+    bool wasSent = false;
+};
+
+/// Requests to the client ports of members on this computer. Each is sent at most once.
 class MemberRequests : public QObject {
     Q_OBJECT
 
 public:
-    explicit MemberRequests(
-        const QSslConfiguration &security = QSslConfiguration::defaultConfiguration());
+    using Replied = std::function<void(const MemberReply &)>;
 
-    /// Asks for a member's status with `GET /debug/vars`. An error names the cause.
-    void askStatus(const QUrl &endpoint, const std::function<void(Result<MemberStatus>)> &done);
-    /// Sends a put, get or cas. done: gets the value, or "ok" and "no" as Flotilla's key-value store.
-    void call(const QUrl &endpoint, const Call &call,
-              const std::function<void(Outcome, const QString &)> &done);
-    /// Has the leader hand its leadership over. to: a member's id.
-    void transfer(const QUrl &leader, std::uint64_t to,
-                  const std::function<void(Result<Done>)> &done);
-    /// Sends any request of etcd's JSON gateway. The reply deletes itself. isStream: it may stay silent for ever.
-    QNetworkReply *post(const QUrl &endpoint, const QString &path, const QJsonObject &body,
-                        bool isStream = false);
+    /// Sends `GET /debug/vars`, for readMemberStatus().
+    void askStatus(quint16 port, const Replied &done);
+    /// done: gets the last entry that the member has applied to its store; 0 if it does not say.
+    void askApplied(quint16 port, const std::function<void(std::uint64_t)> &done);
+    void call(quint16 port, const Call &call, const std::function<void(const CallResult &)> &done);
+    /// Sends any request of etcd's JSON gateway. path: what follows /v3/.
+    void post(quint16 port, const char *path, const QJsonObject &body, const Replied &done);
 
 private:
-    QNetworkAccessManager m_network;
-    QSslConfiguration m_security;
+    void get(quint16 port, const char *path, const Replied &done);
 };
 
 } // namespace flotilla

@@ -18,6 +18,7 @@ struct MemberStatus {
     Role role = Role::Follower;
     std::map<std::uint64_t, std::uint64_t>
         match; ///< of a leader: the last entry that each member has
+    std::map<std::uint64_t, std::uint64_t> next; ///< of a leader: nextIndex of each member
 };
 
 } // namespace flotilla

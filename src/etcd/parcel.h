@@ -3,6 +3,7 @@
 #include "etcd/wire_message.h"
 
 #include <functional>
+#include <optional>
 
 namespace flotilla {
 
@@ -11,8 +12,17 @@ struct Parcel {
     WireMessage message;
     /// Sends it on, as it came. Returns false if its connection is gone.
     std::function<bool()> pass;
-    /// Is called if it will never be passed on, and gives the sender the answer that it waits for.
-    std::function<void()> refuse;
+    /// Is called if it will never be passed on, and gives the sender the answer that it waits for. isCut: the
+    /// sender sees a broken connection instead.
+    std::function<void(bool isCut)> refuse;
+};
+
+/// Who has opened a connection to a member.
+struct Dialler {
+    std::uint16_t fromPort = 0;
+    std::uint16_t toPort = 0;
+    std::uint64_t id = 0;         ///< as its request says; 0: it does not
+    std::optional<NodeId> server; ///< once it was looked up; no server's id: it is no member
 };
 
 /// Gets what a proxy receives.
@@ -20,6 +30,9 @@ struct ParcelTaker {
     std::function<void(Parcel)> take;
     /// Bytes that cannot be read and are passed on untouched: where they were, and why.
     std::function<void(const std::string &)> misfit;
+    /// Returns true if a cut link keeps bytes other than Raft messages from passing. isStream: they only flow to the
+    /// dialler.
+    std::function<bool(Dialler &, bool isStream)> isCut;
 };
 
 } // namespace flotilla

@@ -10,6 +10,7 @@ namespace flotilla {
 
 namespace {
 
+constexpr int kCutLookMillis = 25;
 constexpr std::string_view kPost = "/raft";
 constexpr std::string_view kSnapshot = "/raft/snapshot";
 constexpr std::string_view kStreams = "/raft/stream/";
@@ -40,6 +41,11 @@ PeerConnection::PeerConnection(QTcpSocket *dialler, quint16 port, const ParcelTa
     : QObject(parent), m_taker(taker), m_dialler(dialler), m_dialled(new QTcpSocket(this))
 {
     m_dialler->setParent(this);
+    m_who.fromPort = m_dialler->peerPort();
+    m_who.toPort = m_dialler->localPort();
+    m_retry.setSingleShot(true);
+    m_retry.setInterval(kCutLookMillis);
+    connect(&m_retry, &QTimer::timeout, this, &PeerConnection::passRequest);
     for (QTcpSocket *socket : {m_dialler, m_dialled}) {
         socket->setProxy(QNetworkProxy::NoProxy);
         connect(socket, &QTcpSocket::disconnected, this, &PeerConnection::closeWhenDone);
@@ -84,15 +90,21 @@ void PeerConnection::takeRequest(HttpReader::Piece piece)
                     : path == kPost && m_request.method() == "POST"     ? Purpose::Message
                     : path == kSnapshot && m_request.method() == "POST" ? Purpose::Snapshot
                                                                         : Purpose::Other;
-        m_flows = m_refused = false;
+        m_flows = m_awaitsSnapshot = false;
+        if (m_who.id == 0)
+            m_who.id = memberId(m_request.field("X-Server-From"));
     }
-    if (m_refused)
-        return;
-    if (m_flows || m_purpose == Purpose::Other || m_purpose == Purpose::Stream) {
+    if (m_flows) {
         write(m_dialled, piece.raw);
         return;
     }
+    if (m_purpose == Purpose::Other || m_purpose == Purpose::Stream) {
+        m_held += piece.raw;
+        return passRequest();
+    }
     m_raw += piece.raw;
+    if (m_awaitsSnapshot)
+        return;
     m_body += piece.body;
     if (m_purpose == Purpose::Snapshot)
         takeSnapshot();
@@ -100,9 +112,18 @@ void PeerConnection::takeRequest(HttpReader::Piece piece)
         takePost();
 }
 
+/// As with TCP, a request over a cut link waits until the link is healed or its sender gives up.
+void PeerConnection::passRequest()
+{
+    if (m_taker.isCut(m_who, m_purpose == Purpose::Stream))
+        m_retry.start();
+    else
+        write(m_dialled, std::exchange(m_held, {}));
+}
+
 /// Has the message decided on. What is passed on or refused later than its connection lives is lost.
 void PeerConnection::hand(WireMessage message, std::function<bool()> pass,
-                          std::function<void()> refuse)
+                          std::function<void(bool)> refuse)
 {
     ++m_waiting;
     const auto done = [self = QPointer(this)](const auto &act) {
@@ -114,12 +135,13 @@ void PeerConnection::hand(WireMessage message, std::function<bool()> pass,
             self->closeWhenDone();
         return true;
     };
-    m_taker.take({std::move(message),
-                  [done, pass = std::move(pass)] {
-                      bool isPassed = false;
-                      return done([&] { isPassed = pass(); }) && isPassed;
-                  },
-                  [done, refuse = std::move(refuse)] { done(refuse); }});
+    m_taker.take(
+        {std::move(message),
+         [done, pass = std::move(pass)] {
+             bool isPassed = false;
+             return done([&] { isPassed = pass(); }) && isPassed;
+         },
+         [done, refuse = std::move(refuse)](bool isCut) { done([&] { refuse(isCut); }); }});
 }
 
 void PeerConnection::takePost()
@@ -137,8 +159,12 @@ void PeerConnection::takePost()
         (void)pass();
         return;
     }
-    hand(std::get<WireMessage>(read), pass,
-         [this] { write(m_dialler, "HTTP/1.1 204 No Content\r\n\r\n"); });
+    hand(std::get<WireMessage>(read), pass, [this](bool isCut) {
+        if (isCut)
+            m_dialler->abort();
+        else
+            write(m_dialler, "HTTP/1.1 204 No Content\r\n\r\n");
+    });
 }
 
 /// The message is at the beginning, the database follows.
@@ -162,6 +188,7 @@ void PeerConnection::takeSnapshot()
         write(m_dialled, std::exchange(m_raw, {}));
         return;
     }
+    m_awaitsSnapshot = true;
     // Nothing more is read until it is decided; then the sender sees a broken connection, or goes on.
     disconnect(m_dialler, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
     m_dialler->setReadBufferSize(HttpReader::kMostHeadBytes);
@@ -170,7 +197,7 @@ void PeerConnection::takeSnapshot()
         connect(m_dialler, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
         return pass();
     };
-    hand(std::get<WireMessage>(read), goOn, [this] { m_dialler->abort(); });
+    hand(std::get<WireMessage>(read), goOn, [this](bool) { m_dialler->abort(); });
 }
 
 void PeerConnection::readResponses()
@@ -206,7 +233,7 @@ void PeerConnection::readStream(const std::string &bytes)
     m_reader->add(bytes);
     while (auto frame = m_reader->next()) {
         if (!frame->message) {
-            writeChunk(frame->bytes); // without them the members take the stream for broken
+            passStreamHeartbeat(frame->bytes);
             continue;
         }
         WireMessage message = *frame->message;
@@ -218,13 +245,23 @@ void PeerConnection::readStream(const std::string &bytes)
                 writeChunk(m_writer->write(frame));
                 return true;
             },
-            [] {});
+            [](bool) {});
     }
     if (!m_reader->misfit())
         return;
     if (couldRead)
         tellMisfit(*m_reader->misfit(), m_request.start);
     writeChunk(m_reader->takeRest());
+}
+
+/// A stream has three heartbeats within etcd's read timeout of 5 s. Not every version ends a silent stream itself.
+void PeerConnection::passStreamHeartbeat(const std::string &bytes)
+{
+    m_missed = m_taker.isCut(m_who, true) ? m_missed + 1 : 0;
+    if (m_missed == 0)
+        writeChunk(bytes);
+    else if (m_missed >= 3)
+        m_dialler->abort();
 }
 
 void PeerConnection::tellMisfit(const Misfit &misfit, const std::string &where) const

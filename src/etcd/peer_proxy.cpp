@@ -7,7 +7,7 @@
 
 namespace flotilla {
 
-Result<Done> PeerProxy::listen(quint16 memberPort)
+Result<Done> PeerProxy::listen(quint16 memberPort, quint16 port)
 {
     m_memberPort = memberPort;
     m_server.setProxy(QNetworkProxy::NoProxy);
@@ -15,7 +15,7 @@ Result<Done> PeerProxy::listen(quint16 memberPort)
         while (QTcpSocket *dialler = m_server.nextPendingConnection())
             new PeerConnection(dialler, m_memberPort, m_taker, this);
     });
-    if (!m_server.listen(QHostAddress::LocalHost, 0))
+    if (!m_server.listen(QHostAddress::LocalHost, port))
         return Error{"cannot listen on 127.0.0.1: " + m_server.errorString().toStdString(),
                      Fault::Environment};
     return Done{};

@@ -18,8 +18,8 @@ public:
     /// taker: must not be called before all that it uses exists.
     explicit PeerProxy(ParcelTaker taker) : m_taker(std::move(taker)) {}
 
-    /// Listens on a free port of 127.0.0.1, and passes on to the member's port.
-    Result<Done> listen(quint16 memberPort);
+    /// Listens on a port of 127.0.0.1, and passes on to the member's port. port: 0 for a free one.
+    Result<Done> listen(quint16 memberPort, quint16 port = 0);
     [[nodiscard]] quint16 port() const { return m_server.serverPort(); }
 
 private:

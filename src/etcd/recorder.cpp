@@ -1,7 +1,9 @@
 #include "etcd/recorder.h"
 
 #include "etcd/request_words.h"
+#include "explain/message_words.h"
 #include "text/json_writer.h"
+#include "text/phrases.h"
 #include "trace/trace_writer.h"
 
 #include <algorithm>
@@ -11,11 +13,6 @@ namespace flotilla {
 
 namespace {
 
-Index indexOf(std::uint64_t index)
-{
-    return {static_cast<std::uint32_t>(index)};
-}
-
 what::Remark noteOf(const std::string &text)
 {
     what::Remark note{"note", text, ",\"text\":"};
@@ -23,39 +20,38 @@ what::Remark noteOf(const std::string &text)
     return note;
 }
 
-} // namespace
-
-Log Recorder::logOf(const DiskState &disk)
+/// Returns why a log has rejected entries that follow on one. etcd's own hint does not say it.
+Conflict conflictAt(const Log &log, Index previous)
 {
-    Log log;
-    for (const WireEntry &entry : disk.entries)
-        log.append(entryOf(entry));
-    return log;
+    return log.has(previous) ? Conflict{log.firstIndexOfTermAt(previous), log.termAt(previous)}
+                             : Conflict{log.lastIndex().next(), {}};
 }
 
-void Recorder::begin(Names names, std::vector<std::uint64_t> memberIds, const RaftOptions &options,
-                     const std::vector<DiskState> &disks)
+} // namespace
+
+void Recorder::begin(TraceHeader header, LogBook book, const std::vector<DiskState> &disks)
 {
-    m_memberIds = std::move(memberIds);
-    m_pending.assign(disks.size(), {});
-    m_changed.assign(disks.size(), {});
+    m_fold.reset();
+    m_book = std::move(book);
+    m_pending.assign(kMaxServers, {});
+    m_changed.assign(kMaxServers, {});
     m_onTheWay.clear();
+    m_leaders.clear();
+    m_asked.clear();
+    m_observed = {};
+    m_rounds = {};
+    m_outside = {};
+    m_founders = header.voters;
     m_seq = 0;
     m_now = {};
-    m_heartbeat = options.heartbeat;
-    TraceHeader header;
-    header.names = std::move(names);
-    header.options = options;
-    for (std::size_t i = 0; i < disks.size(); ++i) {
-        const NodeId id = Names::serverId(i);
-        header.voters.insert(id);
-        TraceHeader::Server server{id, {}, logOf(disks[i])};
-        server.status.currentTerm = {disks[i].term};
-        server.status.votedFor = memberOf(disks[i].vote);
-        server.status.lastLogIndex = server.log.lastIndex();
-        server.status.lastLogTerm = server.log.lastTerm();
-        server.status.commitIndex = std::min(indexOf(disks[i].commit), server.log.lastIndex());
-        server.status.lastApplied = server.status.commitIndex;
+    m_heartbeat = header.options.heartbeat;
+    for (const DiskState &disk : disks) {
+        TraceHeader::Server server{
+            Names::serverId(header.servers.size()), {}, logOf(disk).value_or(Log())};
+        server.status.currentTerm = {disk.term};
+        server.status.votedFor = memberOf(disk.vote);
+        server.status.mirror(server.log);
+        server.status.commitIndex = std::min(indexOf(disk.commit), server.log.lastIndex());
         header.servers.push_back(std::move(server));
     }
     m_fold.emplace();
@@ -66,10 +62,19 @@ void Recorder::begin(Names names, std::vector<std::uint64_t> memberIds, const Ra
 
 std::optional<NodeId> Recorder::memberOf(std::uint64_t memberId) const
 {
-    const auto found = std::find(m_memberIds.begin(), m_memberIds.end(), memberId);
-    if (found == m_memberIds.end() || memberId == 0)
-        return std::nullopt;
-    return Names::serverId(static_cast<std::size_t>(found - m_memberIds.begin()));
+    const auto found = m_book.servers().find(memberId);
+    return found == m_book.servers().end() ? std::nullopt : std::optional(found->second);
+}
+
+/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2).
+void Recorder::learnTerm(Status &status, std::uint64_t term)
+{
+    if (term <= status.currentTerm.value)
+        return;
+    status.currentTerm = {term};
+    status.role = Role::Follower;
+    status.votedFor.reset();
+    status.votesGranted = {};
 }
 
 bool Recorder::tell(NodeId node, const Status *status, EventBody body)
@@ -115,10 +120,21 @@ std::optional<Message> Recorder::messageOf(const WireMessage &wire, NodeId from,
         message.body = ClientRequest{
             makeCommand(wire.entries.empty() ? "" : requestWords(wire.entries.front().data))};
         return message;
+    case WireType::ReadIndex:
+        message.term = server(from).status.currentTerm;
+        message.body = ClientRequest{makeCommand(std::string(kReadIndexCommand))};
+        return message;
+    case WireType::ReadIndexResp:
+        message.body = ClientReply{0, Outcome::Ok, std::to_string(wire.index), {}};
+        return message;
+    case WireType::Snap:
+        message.body =
+            InstallSnapshot{indexOf(wire.snapshot.index), {wire.snapshot.term}, 0, true, 0, {}};
+        return message;
     case WireType::App: {
         AppendEntries append{index, {wire.logTerm}, {}, indexOf(wire.commit)};
         for (const WireEntry &entry : wire.entries)
-            append.entries.push_back(entryOf(entry));
+            append.entries.push_back(m_book.entryOf(entry));
         message.body = std::move(append);
         return message;
     }
@@ -130,10 +146,9 @@ std::optional<Message> Recorder::messageOf(const WireMessage &wire, NodeId from,
     }
     case WireType::AppResp:
         if (wire.reject)
-            message.body =
-                AppendEntriesReply{false, {}, Conflict{indexOf(wire.rejectHint + 1), {}}};
-        else
-            message.body = AppendEntriesReply{true, index, {}};
+            message.body = AppendEntriesReply{false, {}, conflictAt(server(from).log, index)};
+        else // index 0 tells a leader that its term is over
+            message.body = AppendEntriesReply{index.value != 0, index, {}};
         return message;
     case WireType::HeartbeatResp:
         message.body = AppendEntriesReply{true, server(from).status.commitIndex, {}};
@@ -152,10 +167,7 @@ std::optional<Message> Recorder::messageOf(const WireMessage &wire, NodeId from,
     case WireType::TimeoutNow:
         message.body = TimeoutNow{};
         return message;
-    case WireType::Snap:
     case WireType::TransferLeader:
-    case WireType::ReadIndex:
-    case WireType::ReadIndexResp:
         break;
     }
     return std::nullopt;
@@ -168,20 +180,32 @@ std::uint32_t Recorder::sent(const WireMessage &wire)
     if (!from || !to)
         return m_untold++;
     const auto step = oneStep();
-    if (server(*from).up) { // its last messages may come out after its end
-        const bool namesNextTerm = wire.type == WireType::Vote || wire.type == WireType::PreVote;
-        if (wire.type != WireType::PreVoteResp)
-            showTerm(*from, wire.term - (namesNextTerm ? 1 : 0));
-        showHandled(*from, *to, wire);
-        showSender(*from, wire);
-    }
-    auto message = messageOf(wire, *from, *to);
-    const std::uint32_t id = m_fold->lastId() + 1;
-    if (!message || !server(*from).up) {
-        noted(server(*from).name + " sends " + wireTypeName(wire.type) + " to " + server(*to).name);
+    if (wire.type == WireType::App
+        && !m_book.add({wire.index, wire.logTerm}, wire.entries, m_sources.place)
+        && savedLog(*from))
+        m_book.add({wire.index, wire.logTerm}, wire.entries, m_sources.place);
+    if (!server(*from).up || isOutside(*from)) // its last messages may come out after its end
         return m_untold++;
-    }
-    const Status status = server(*from).status;
+    const bool namesNextTerm = wire.type == WireType::Vote || wire.type == WireType::PreVote;
+    const bool isPromise = wire.type == WireType::PreVoteResp && !wire.reject;
+    const std::uint64_t term = isPromise ? 0 : wire.term - (namesNextTerm ? 1 : 0);
+    if (!isPromise)
+        showTerm(*from, term);
+    const bool answersSnapshot = showHandled(*from, *to, wire);
+    showSender(*from, wire);
+    auto message = messageOf(wire, *from, *to);
+    if (!message || isOutside(*to))
+        return m_untold++;
+    if (answersSnapshot)
+        message->body = InstallSnapshotReply{true, 0, indexOf(wire.index)};
+    if (const auto *request = std::get_if<ClientRequest>(&message->body);
+        request && request->command)
+        showRequest(*from, request->command->text);
+    Status status = server(*from).status;
+    learnTerm(status, term);
+    if (wire.type == WireType::VoteResp && !wire.reject && wire.term == status.currentTerm.value)
+        status.votedFor = *to;
+    const std::uint32_t id = m_fold->lastId() + 1;
     if (!tell(*from, &status, what::Send{id, std::make_shared<const Message>(*std::move(message))}))
         return m_untold++;
     m_onTheWay[id] = wire;
@@ -203,9 +227,9 @@ void Recorder::showSender(NodeId from, const WireMessage &wire)
     Status status = server(from).status;
     switch (wire.type) {
     case WireType::PreVote:
-        if (status.role == Role::PreCandidate)
+        if (!beginsRound(from, wire) || status.role == Role::PreCandidate)
             return;
-        status.currentTerm = std::max(status.currentTerm, Term{wire.term - 1});
+        learnTerm(status, wire.term - 1);
         status.role = Role::PreCandidate;
         status.votesGranted = {};
         status.votesGranted.insert(from);
@@ -226,7 +250,8 @@ void Recorder::showSender(NodeId from, const WireMessage &wire)
         showLeader(from, wire.term, indexOf(wire.commit));
         if (wire.type == WireType::App)
             showEntries(from, wire);
-        commit(from, indexOf(wire.commit));
+        showDisk(from, indexOf(std::max(wire.commit, wire.snapshot.index)));
+        commit(from, indexOf(std::max(wire.commit, wire.snapshot.index)));
         return;
     case WireType::Prop:
     case WireType::AppResp:
@@ -238,6 +263,18 @@ void Recorder::showSender(NodeId from, const WireMessage &wire)
     case WireType::PreVoteResp:
         return;
     }
+}
+
+bool Recorder::beginsRound(NodeId from, const WireMessage &preVote)
+{
+    PreVoteRound &round = m_rounds[from.value];
+    const NodeId to = *memberOf(preVote.to);
+    const bool isNew = round.term != preVote.term || round.asked.contains(to)
+                       || m_now - round.since > m_heartbeat * 5;
+    if (isNew)
+        round = {preVote.term, m_now, {}};
+    round.asked.insert(to);
+    return isNew;
 }
 
 /// known: what it knew to be committed when it came to lead.
@@ -258,71 +295,75 @@ void Recorder::showLeader(NodeId leader, std::uint64_t term, Index known)
     status.role = Role::Leader;
     status.votesGranted = {};
     status.commitIndex = std::max(status.commitIndex, std::min(known, status.lastLogIndex));
-    for (const ServerView &other : m_fold->servers())
-        if (other.id != leader) {
-            status.peers.insert(other.id);
-            status.nextIndex[other.id.value] = status.lastLogIndex.next();
-            status.matchIndex[other.id.value] = {};
-        }
+    status.peers = {};
+    followMembers(leader, status);
+    m_leaders[{term}] = leader;
     tell(leader, &status, what::BecomeLeader{});
-    apply(leader);
 }
 
-void Recorder::propose(NodeId leader, const Entry &entry)
+/// A leader's peers are the other members of its committed configuration.
+void Recorder::followMembers(NodeId leader, Status &status) const
 {
-    Status status = server(leader).status;
-    status.lastLogIndex = status.lastLogIndex.next();
-    status.lastLogTerm = entry.term;
-    tell(leader, &status, what::Propose{status.lastLogIndex, entry});
+    const auto members = server(leader).log.membersAt(status.commitIndex);
+    NodeSet peers = members ? members->configuration.members() : m_founders;
+    peers.erase(leader);
+    (peers - status.peers).forEach([&](NodeId peer) {
+        status.nextIndex[peer.value] = status.lastLogIndex.next();
+        status.matchIndex[peer.value] = {};
+    });
+    status.peers = peers;
 }
 
 /// The leader has what it sends. What it did not send is on its disk.
 void Recorder::showEntries(NodeId leader, const WireMessage &wire)
 {
-    if (indexOf(wire.index) > server(leader).log.lastIndex())
-        showDisk(leader, indexOf(wire.index));
+    showDisk(leader, indexOf(wire.index));
     for (const WireEntry &entry : wire.entries)
         if (indexOf(entry.index) == server(leader).log.lastIndex().next())
-            propose(leader, entryOf(entry));
-}
-
-void Recorder::showDisk(NodeId leader, Index upTo)
-{
-    const auto disk = m_sources.disk(leader);
-    if (!disk)
-        return;
-    for (Index next = server(leader).log.lastIndex().next();
-         next <= upTo && next.value <= disk->entries.size(); next = next.next())
-        propose(leader, entryOf(disk->entries[next.value - 1]));
+            propose(leader, m_book.entryOf(entry));
 }
 
 /// A leader commits only entries of its own term (§5.4.2), and all before them.
-void Recorder::commit(NodeId member, Index upTo)
+void Recorder::commit(NodeId leader, Index upTo)
 {
-    Status status = server(member).status;
+    Status status = server(leader).status;
     upTo = std::min(upTo, status.lastLogIndex);
-    if (upTo <= status.commitIndex || server(member).log.termAt(upTo) != status.currentTerm)
+    if (upTo <= status.commitIndex || server(leader).log.termAt(upTo) != status.currentTerm
+        || !showMajority(server(leader).log, upTo, status.currentTerm))
         return;
     const Index from = std::exchange(status.commitIndex, upTo);
-    tell(member, &status, what::Commit{from});
-    apply(member);
+    followMembers(leader, status);
+    (status.peers & m_outside).forEach([&](NodeId peer) {
+        if (server(peer).log.termAt(upTo) == status.currentTerm)
+            status.matchIndex[peer.value] = std::max(status.matchIndex[peer.value], upTo);
+    });
+    tell(leader, &status, what::Commit{from});
 }
 
-/// etcd applies what is committed.
-void Recorder::apply(NodeId member)
+std::optional<NodeId> Recorder::created(const std::string &name)
 {
-    Status status = server(member).status;
-    while (status.lastApplied < status.commitIndex) {
-        status.lastApplied = status.lastApplied.next();
-        const Entry entry = server(member).log.at(status.lastApplied);
-        if (!tell(member, &status, what::Apply{status.lastApplied, entry}))
-            return;
-    }
+    const auto id = m_fold ? m_fold->create(name) : std::nullopt;
+    const Status status;
+    if (id)
+        tell(*id, &status, what::Create{});
+    return id;
+}
+
+void Recorder::runsOutside(NodeId member)
+{
+    if (server(member).up)
+        return;
+    restarted(member);
+    m_outside.insert(member);
+    noted(phrase("Etcd", "%1 was not started by Flotilla, so its messages are not shown")
+              .arg(server(member).name));
 }
 
 void Recorder::restarted(NodeId member)
 {
     const Status status = server(member).status;
+    m_observed[member.value] = {};
+    m_outside.erase(member);
     tell(member, &status, what::Restart{});
 }
 
@@ -349,80 +390,6 @@ void Recorder::acted(const std::string &text)
 void Recorder::noted(const std::string &text)
 {
     tell({}, nullptr, noteOf(text));
-}
-
-/// Only what its messages do not show: a role that it took or gave up in silence, and all of a member without peers.
-void Recorder::observed(NodeId member, const MemberStatus &status, Instant asked)
-{
-    const ServerView &known = server(member);
-    if (known.up && asked > known.downSince)
-        showTerm(member, status.term - (status.role == Role::Candidate ? 1 : 0));
-    if (!known.up || known.paused || m_changed[member.value] >= asked
-        || status.term < known.status.currentTerm.value)
-        return;
-    if (status.role == Role::Leader && m_fold->servers().size() == 1) {
-        showLeader(member, status.term, {});
-        if (indexOf(status.commit) > known.log.lastIndex())
-            showDisk(member, indexOf(status.commit));
-        commit(member, indexOf(status.commit));
-    }
-    if (status.role == known.status.role || status.role == Role::Leader)
-        return;
-    if (seeksVotes(status.role)) // its requests may not show
-        if (const auto disk = m_sources.disk(member))
-            if (const Log saved = logOf(*disk); saved.lastTerm().value < status.term)
-                showSaved(member, saved);
-    Status now = known.status;
-    const bool steppedDown = now.role == Role::Leader && status.role == Role::Follower
-                             && now.currentTerm.value == status.term;
-    now.currentTerm = {status.term};
-    now.votedFor = memberOf(status.vote);
-    now.role = status.role;
-    now.votesGranted = {};
-    if (seeksVotes(now.role))
-        now.votesGranted.insert(member);
-    if (steppedDown)
-        tell(member, &now, what::StepDown{});
-    else if (now.role == Role::Candidate)
-        tell(member, &now, what::Timeout{});
-    else if (now.role == Role::PreCandidate)
-        tell(member, &now, what::PreTimeout{});
-    else
-        tell(member, &now, what::Remark{"stepDown", {}, {}});
-}
-
-std::uint32_t Recorder::asked(NodeId client, const CommandPtr &command, NodeId member)
-{
-    const auto step = oneStep();
-    tell(client, nullptr, what::Invoke{command});
-    const std::uint32_t id = m_fold->lastId() + 1;
-    tell(client, nullptr,
-         what::Send{id, std::make_shared<const Message>(
-                            Message{client, member, {}, ClientRequest{command}})});
-    return id;
-}
-
-/// The answer shows that the request arrived, but not when: it is told together with the answer.
-void Recorder::answered(NodeId client, const CommandPtr &command, std::uint32_t request,
-                        Outcome outcome, const std::string &value)
-{
-    const auto step = oneStep();
-    const MessagePtr asked = m_fold->message(request);
-    if (asked && (outcome != Outcome::Ok || !server(asked->to).up)) {
-        dropped(request, DropReason::Crash);
-    } else if (asked) {
-        const NodeId member = asked->to;
-        const Status status = server(member).status;
-        receive(member, request, status);
-        const std::uint32_t id = m_fold->lastId() + 1;
-        tell(member, &status,
-             what::Send{id, std::make_shared<const Message>(
-                                Message{member, client, status.currentTerm,
-                                        ClientReply{command->op, outcome, value, {}}})});
-        if (MessagePtr reply = m_fold->message(id))
-            tell(client, nullptr, what::Receive{id, std::move(reply), Verdict::Plain});
-    }
-    tell(client, nullptr, what::Return{command, outcome, value});
 }
 
 } // namespace flotilla

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "etcd/disk_state.h"
+#include "etcd/log_book.h"
+#include "etcd/member_requests.h"
 #include "etcd/member_status.h"
 #include "etcd/wire_message.h"
 #include "model/event.h"
@@ -8,6 +10,7 @@
 
 #include <QScopedValueRollback>
 
+#include <array>
 #include <functional>
 #include <map>
 #include <optional>
@@ -29,15 +32,17 @@ public:
         std::function<Instant()> now;
         std::function<Result<DiskState>(NodeId)> disk;
         std::function<void()> told; ///< is called after each event
+        LogBook::Place place = {};  ///< may call created()
     };
 
     explicit Recorder(Sources sources) : m_sources(std::move(sources)) {}
 
     /// It must outlive the recorder.
     void addSink(TraceSink *sink) { m_sinks.push_back(sink); }
-    /// memberIds: as etcd has them, in the order of the names. disks: the state in which the members begin.
-    void begin(Names names, std::vector<std::uint64_t> memberIds, const RaftOptions &options,
-               const std::vector<DiskState> &disks);
+    /// header: without servers. disks: the state in which the servers begin, in the order of their names.
+    void begin(TraceHeader header, LogBook book, const std::vector<DiskState> &disks);
+    void setHeartbeat(Duration interval) { m_heartbeat = interval; }
+    [[nodiscard]] const LogBook &book() const { return m_book; }
 
     /// Returns the time of the last event.
     [[nodiscard]] Instant now() const { return m_now; }
@@ -58,7 +63,15 @@ public:
     void passed(std::uint32_t id);
     void dropped(std::uint32_t id, DropReason reason);
 
-    void crashed(NodeId member, const DiskState &disk);
+    /// Adds a server that is down. Returns nothing if there is no room.
+    std::optional<NodeId> created(const std::string &name);
+    /// The member has ended. If its disk cannot be read, it keeps the state that was known.
+    void crashed(NodeId member);
+    /// True if a member that is down has less on its disk than when it ended.
+    [[nodiscard]] bool hasLostData(NodeId member) const;
+    /// A member runs that Flotilla has not started: its disk and the messages that it sends are not known.
+    void runsOutside(NodeId member);
+    [[nodiscard]] bool isOutside(NodeId member) const { return m_outside.contains(member); }
     void restarted(NodeId member);
     void paused(NodeId member);
     void resumed(NodeId member);
@@ -67,15 +80,18 @@ public:
     void noted(const std::string &text);
     /// asked: when the member was asked.
     void observed(NodeId member, const MemberStatus &status, Instant asked);
+    /// The member has said that it has applied all entries up to one.
+    void applied(NodeId member, Index upTo);
+    /// The member has written a line of output, which may say that it ignored a message.
+    void wrote(NodeId member, const QString &line);
     /// Tells of messages that their receivers have passed over in silence. To be called several times a second.
     void tick();
 
     /// Returns a client's id; it is none if there are too many.
     NodeId addClient(const std::string &name) { return m_fold->client(name); }
-    /// A client sends a command to a member. Returns the id of its message.
-    std::uint32_t asked(NodeId client, const CommandPtr &command, NodeId member);
-    void answered(NodeId client, const CommandPtr &command, std::uint32_t request, Outcome outcome,
-                  const std::string &value);
+    /// A client sends a command to a member.
+    void asked(NodeId client, const CommandPtr &command, NodeId member);
+    void answered(NodeId client, const CallResult &result);
 
 private:
     /// A message that was passed on, and whose handling does not show yet.
@@ -86,9 +102,24 @@ private:
         Instant since;
     };
     using PendingList = std::vector<Pending>;
+    /// A client's command without an answer.
+    struct Asked {
+        std::uint32_t id = 0; ///< of its message
+        NodeId member;
+        std::string words; ///< as its entry has them; kReadIndexCommand for a read
+        Index committed;   ///< when it was sent
+    };
+
+    /// The requests of a pre-candidate, one to each other member.
+    struct PreVoteRound {
+        std::uint64_t term = 0;
+        Instant since;
+        NodeSet asked;
+    };
+
+    static void learnTerm(Status &status, std::uint64_t term);
 
     [[nodiscard]] static bool isAnswered(WireType type);
-    [[nodiscard]] static Log logOf(const DiskState &disk);
     /// While the result lives, events get the same time: they are one step of a member.
     [[nodiscard]] QScopedValueRollback<bool> oneStep();
     bool tell(NodeId node, const Status *status, EventBody body);
@@ -98,37 +129,66 @@ private:
 
     // What a message shows of its sender.
     void showSender(NodeId from, const WireMessage &wire);
+    /// Returns false for a request of the round before, which may come out after the round has ended.
+    bool beginsRound(NodeId from, const WireMessage &preVote);
     void showLeader(NodeId leader, std::uint64_t term, Index known);
     void showEntries(NodeId leader, const WireMessage &wire);
-    void showDisk(NodeId leader, Index upTo);
-    void propose(NodeId leader, const Entry &entry);
-    void commit(NodeId member, Index upTo);
-    void apply(NodeId member);
+    void commit(NodeId leader, Index upTo);
+    void followMembers(NodeId leader, Status &status) const;
 
-    // What an answer shows of the message that it answers.
-    void showHandled(NodeId member, NodeId asker, const WireMessage &answer);
-    [[nodiscard]] PendingList::iterator answeredBy(PendingList &pending, NodeId asker,
-                                                   const WireMessage &answer) const;
+    // recorder_answers.cpp: what an answer shows of the message that it answers.
+    /// Returns true if it answers a snapshot.
+    bool showHandled(NodeId member, NodeId asker, const WireMessage &answer);
+    [[nodiscard]] PendingList::iterator answeredBy(NodeId member, NodeId asker,
+                                                   const WireMessage &answer);
     void handled(NodeId member, const Pending &request, const WireMessage &answer);
     void stored(NodeId member, const Pending &request, Status status);
+    void installed(NodeId member, const Pending &request, Status status);
     void handledSilently(NodeId member, const Pending &message);
+    /// Tells a message as handled if its entries are in the log on the member's disk. Returns false otherwise.
+    bool showIfSaved(NodeId member, const Pending &message, const Log &saved);
     [[nodiscard]] bool bringsNewTerm(NodeId member, const WireMessage &wire) const;
     void showTerm(NodeId member, std::uint64_t term);
+
+    // recorder_logs.cpp: what a disk shows.
+    [[nodiscard]] std::optional<Log> logOf(const DiskState &disk);
+    /// Returns nothing if the member's log is not known.
+    [[nodiscard]] std::optional<Log> savedLog(NodeId member);
+    void propose(NodeId leader, const Entry &entry);
+    void showDisk(NodeId leader, Index upTo);
     void showLog(NodeId member, Index upTo, NodeId leader, Term term);
     void showLastEntry(NodeId member, const WireMessage &request);
     void showSaved(NodeId member, const Log &saved);
     void catchUp(NodeId member, Index upTo, const Log &source, NodeId from, Term term);
-    void matchDisk(NodeId member, const DiskState &disk);
+    /// Returns false if it is not known which majority has these committed entries.
+    bool showMajority(const Log &log, Index committed, Term term);
+
+    // recorder_status.cpp: what a status shows.
+    void showRole(NodeId member, const MemberStatus &status);
+    void showLeading(NodeId leader, const MemberStatus &status, const MemberStatus &earlier);
+    void showFollowing(NodeId member, const MemberStatus &status, const MemberStatus &earlier);
+
+    // recorder_clients.cpp
+    /// The member does something that a request with these words asks for, so it has received that.
+    void showRequest(NodeId member, std::string_view words);
+    void showWritten(const Asked &request);
+
     void receive(NodeId member, std::uint32_t id, const Status &status,
                  Verdict verdict = Verdict::Plain);
 
     Sources m_sources;
     std::vector<TraceSink *> m_sinks;
     std::optional<TraceFold> m_fold;
-    std::vector<std::uint64_t> m_memberIds;
-    std::map<std::uint32_t, WireMessage> m_onTheWay; ///< sent and not passed on yet
-    std::vector<PendingList> m_pending;              ///< by receiver
-    std::vector<Instant> m_changed;                  ///< by member: its last event
+    LogBook m_book;
+    std::map<Term, NodeId> m_leaders;
+    NodeSet m_founders;
+    NodeSet m_outside;
+    std::map<NodeId, Asked> m_asked;                  ///< by client
+    std::array<MemberStatus, kMaxServers> m_observed; ///< the last of each member since its start
+    std::map<std::uint32_t, WireMessage> m_onTheWay;  ///< sent and not passed on yet
+    std::vector<PendingList> m_pending;               ///< by receiver
+    std::vector<Instant> m_changed;                   ///< by member: its last event
+    std::array<PreVoteRound, kMaxServers> m_rounds;
     std::uint64_t m_seq = 0;
     std::uint32_t m_untold = kUntold;
     Instant m_now;

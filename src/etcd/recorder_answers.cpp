@@ -1,5 +1,7 @@
 #include "etcd/recorder.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <utility>
 
@@ -7,8 +9,10 @@ namespace flotilla {
 
 namespace {
 
-/// A vote is answered at once, or not at all while a leader is heard.
-constexpr Duration kVotePatience = Duration::millis(200);
+/// A member has saved what it got within this time.
+constexpr Duration kSavePatience = Duration::millis(200);
+/// A request for a vote is answered at once, or not at all.
+constexpr Duration kVotePatience = Duration::seconds(2);
 /// A member that runs answers within this time, or its connection has lost the message.
 constexpr Duration kAnswerPatience = Duration::seconds(10);
 
@@ -21,19 +25,14 @@ Index lastIn(const WireMessage &append)
 bool hasEntries(const Log &log, const WireMessage &append)
 {
     return std::all_of(append.entries.begin(), append.entries.end(), [&](const WireEntry &entry) {
-        return log.termAt({static_cast<std::uint32_t>(entry.index)}).value == entry.term;
+        return log.isForgotten(indexOf(entry.index))
+               || log.termAt(indexOf(entry.index)).value == entry.term;
     });
 }
 
-/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2).
-void learnTerm(Status &status, std::uint64_t term)
+bool asksForVote(WireType type)
 {
-    if (term <= status.currentTerm.value)
-        return;
-    status.currentTerm = {term};
-    status.role = Role::Follower;
-    status.votedFor.reset();
-    status.votesGranted = {};
+    return type == WireType::Vote || type == WireType::PreVote;
 }
 
 } // namespace
@@ -62,7 +61,7 @@ void Recorder::showTerm(NodeId member, std::uint64_t term)
 bool Recorder::isAnswered(WireType type)
 {
     return type == WireType::App || type == WireType::Heartbeat || type == WireType::Vote
-           || type == WireType::PreVote || type == WireType::TimeoutNow;
+           || type == WireType::PreVote || type == WireType::TimeoutNow || type == WireType::Snap;
 }
 
 void Recorder::passed(std::uint32_t id)
@@ -86,8 +85,12 @@ void Recorder::passed(std::uint32_t id)
 void Recorder::dropped(std::uint32_t id, DropReason reason)
 {
     m_onTheWay.erase(id);
-    if (MessagePtr message = m_fold->message(id))
-        tell({}, nullptr, what::Drop{id, std::move(message), reason});
+    MessagePtr message = m_fold->message(id);
+    if (!message)
+        return;
+    if (reason == DropReason::Closed && !server(message->to).up)
+        reason = DropReason::Crash;
+    tell({}, nullptr, what::Drop{id, std::move(message), reason});
 }
 
 void Recorder::tick()
@@ -96,24 +99,47 @@ void Recorder::tick()
     for (const ServerView &member : m_fold->servers()) {
         PendingList &pending = m_pending[member.id.value];
         for (const Pending &message : std::exchange(pending, {})) {
-            const bool isVote =
-                message.wire.type == WireType::Vote || message.wire.type == WireType::PreVote;
-            const Duration age = now - message.since;
-            const Status status = member.status;
             // An answer to a member that has ended never shows.
             const bool isOrphan =
                 m_fold->inFlight().at(message.id).sent < server(message.from).downSince;
-            if (member.paused
-                || age < (isVote || isOrphan ? kVotePatience + m_heartbeat * 3 : kAnswerPatience))
+            const Duration patience = isOrphan                         ? kSavePatience
+                                      : asksForVote(message.wire.type) ? kVotePatience
+                                                                       : kAnswerPatience;
+            if (member.paused || now - message.since < patience + m_heartbeat * 3) {
                 pending.push_back(message);
-            else if (isOrphan && !bringsNewTerm(member.id, message.wire))
-                handledSilently(member.id, message);
-            else if (isVote)
-                receive(member.id, message.id, status, Verdict::HearsLeader);
-            else
-                dropped(message.id, DropReason::Loss);
+                continue;
+            }
+            const auto saved = message.wire.entries.empty() ? std::nullopt : savedLog(member.id);
+            if (!saved || !showIfSaved(member.id, message, *saved))
+                dropped(message.id, DropReason::Unanswered);
         }
     }
+}
+
+/// etcd's Raft says in its log when it ignores a request for a vote, and why.
+void Recorder::wrote(NodeId member, const QString &line)
+{
+    static const QRegularExpression kLease(
+        QStringLiteral("ignored (Msg\\w+) from ([0-9a-f]+) .* lease is not expired"));
+    static const QRegularExpression kOld(
+        QStringLiteral("ignored a (Msg\\w+) message with lower term from ([0-9a-f]+) "));
+    const bool hasLease = line.contains(kLease);
+    const auto ignored = (hasLease ? kLease : kOld).match(line);
+    if (!ignored.hasMatch())
+        return;
+    const Status status = server(member).status;
+    PendingList &pending = m_pending[member.value];
+    const auto found = std::ranges::find_if(pending, [&](const Pending &message) {
+        return asksForVote(message.wire.type)
+               && ignored.captured(1) == QLatin1StringView(wireTypeName(message.wire.type))
+               && ignored.captured(2).toULongLong(nullptr, 16) == message.wire.from
+               && (hasLease || message.wire.term < status.currentTerm.value);
+    });
+    if (found == pending.end())
+        return;
+    const std::uint32_t id = found->id;
+    pending.erase(found);
+    receive(member, id, status, hasLease ? Verdict::HearsLeader : Verdict::Plain);
 }
 
 void Recorder::handledSilently(NodeId member, const Pending &message)
@@ -132,19 +158,15 @@ void Recorder::handledSilently(NodeId member, const Pending &message)
         Index &match = status.matchIndex[message.from.value];
         if (!wire.reject)
             match = std::max(match, lastIn(wire));
-        status.nextIndex[message.from.value] = std::max(
-            match.next(),
-            wire.reject ? Index{static_cast<std::uint32_t>(wire.rejectHint)}.next() : match.next());
+        const Index hinted = indexOf(wire.reject ? std::min(wire.index, wire.rejectHint + 1) : 0);
+        status.nextIndex[message.from.value] = std::max(match.next(), hinted);
     }
     receive(member, message.id, status);
 }
 
-/// Messages of a link are handled in their order, so those before it have been handled too.
-void Recorder::showHandled(NodeId member, NodeId asker, const WireMessage &answer)
+/// Messages of a stream are handled in their order, so those before it have been handled too, or were lost.
+bool Recorder::showHandled(NodeId member, NodeId asker, const WireMessage &answer)
 {
-    const bool isAnswer = answer.type == WireType::AppResp || answer.type == WireType::HeartbeatResp
-                          || answer.type == WireType::VoteResp
-                          || answer.type == WireType::PreVoteResp;
     PendingList &pending = m_pending[member.value];
     if (answer.type == WireType::Vote && answer.context == "CampaignTransfer")
         std::erase_if(pending, [&](const Pending &message) {
@@ -152,16 +174,17 @@ void Recorder::showHandled(NodeId member, NodeId asker, const WireMessage &answe
                 handledSilently(member, message);
             return message.wire.type == WireType::TimeoutNow;
         });
-    if (!isAnswer)
-        return;
-    const auto found = answeredBy(pending, asker, answer);
+    const auto found = answeredBy(member, asker, answer);
+    const bool isSnapshot = found != pending.end() && found->wire.type == WireType::Snap;
     if (found != pending.end()) {
-        const auto isOther = [&, type = found->wire.type](const Pending &other) {
+        const auto isOther = [&, id = found->id, type = found->wire.type](const Pending &other) {
             // etcd sends one answer to AppendEntries that it handles together, so one without news may get none.
             const Log &log = server(member).log;
             const bool isNoNews = type == WireType::Heartbeat && other.wire.type == WireType::App
                                   && log.termAt(lastIn(other.wire)).value == other.wire.term;
-            return other.from != asker || (other.wire.type != type && !isNoNews);
+            return other.id != id
+                   && (other.from != asker || asksForVote(type)
+                       || (other.wire.type != type && !isNoNews));
         };
         const auto first = std::stable_partition(pending.begin(), found + 1, isOther);
         const PendingList requests(first, found + 1);
@@ -171,74 +194,87 @@ void Recorder::showHandled(NodeId member, NodeId asker, const WireMessage &answe
     }
     // Entries that it acknowledges it has, however they came.
     if (answer.type == WireType::AppResp && !answer.reject)
-        showLog(member, {static_cast<std::uint32_t>(answer.index)}, asker, {answer.term});
+        showLog(member, indexOf(answer.index), asker, {answer.term});
+    return isSnapshot;
 }
 
-Recorder::PendingList::iterator Recorder::answeredBy(PendingList &pending, NodeId asker,
-                                                     const WireMessage &answer) const
+Recorder::PendingList::iterator Recorder::answeredBy(NodeId member, NodeId asker,
+                                                     const WireMessage &answer)
 {
-    const auto first = [&](auto fits) {
-        return std::find_if(pending.begin(), pending.end(), [&](const Pending &request) {
-            return request.from == asker && fits(request.wire);
-        });
-    };
-    const auto ofType = [&](WireType type) {
-        return first([&](const WireMessage &wire) { return wire.type == type; });
-    };
-    switch (answer.type) {
-    case WireType::VoteResp:
-        return ofType(WireType::Vote);
-    case WireType::PreVoteResp:
-        return ofType(WireType::PreVote);
-    case WireType::HeartbeatResp: { // it names none; the answers to old ones were lost
-        const auto recent =
-            std::find_if(pending.begin(), pending.end(), [&](const Pending &request) {
-                return request.from == asker && request.wire.type == WireType::Heartbeat
-                       && m_now - request.since < m_heartbeat * 2;
+    PendingList &pending = m_pending[member.value];
+    auto found = pending.end();
+    const auto consider = [&](WireType type, auto fits) {
+        if (found == pending.end())
+            found = std::ranges::find_if(pending, [&](const Pending &request) {
+                return request.from == asker && request.wire.type == type && fits(request);
             });
-        return recent != pending.end() ? recent : ofType(WireType::Heartbeat);
+    };
+    const auto any = [](const Pending &) { return true; };
+    const auto ofTerm = [&](const Pending &request) { return request.wire.term == answer.term; };
+    const auto older = [&](const Pending &request) { return request.wire.term < answer.term; };
+    if (answer.type == WireType::VoteResp) {
+        consider(WireType::Vote, ofTerm);
+    } else if (answer.type == WireType::PreVoteResp) { // a rejection has its sender's term
+        consider(WireType::PreVote,
+                 [&](const Pending &request) { return answer.reject || ofTerm(request); });
+    } else if (answer.type == WireType::HeartbeatResp) { // the answers to old ones were lost
+        consider(WireType::Heartbeat,
+                 [&](const Pending &request) { return m_now - request.since < m_heartbeat * 2; });
+        consider(WireType::Heartbeat, any);
+    } else if (answer.type == WireType::AppResp) {
+        consider(WireType::Snap, [&](const Pending &request) {
+            return ofTerm(request) && !answer.reject && request.wire.snapshot.index <= answer.index;
+        });
+        consider(WireType::App, [&](const Pending &request) {
+            return ofTerm(request)
+                   && (answer.reject ? request.wire.index : lastIn(request.wire).value)
+                          == answer.index;
+        });
+        consider(WireType::App, [&](const Pending &request) { // it begins before the commit index
+            return ofTerm(request) && !answer.reject && request.wire.index < answer.index
+                   && indexOf(answer.index) == server(member).status.commitIndex;
+        });
+        consider(WireType::App, older);
+        consider(WireType::Heartbeat, older);
     }
-    default:
-        break;
-    }
-    const auto exact = first([&](const WireMessage &wire) {
-        return wire.type == WireType::App
-               && (answer.reject ? wire.index : lastIn(wire).value) == answer.index;
-    });
-    if (exact != pending.end())
-        return exact;
-    return first([&](const WireMessage &wire) { // one of an earlier term is answered with this one
-        return wire.term < answer.term
-               && (wire.type == WireType::App || wire.type == WireType::Heartbeat);
-    });
+    return found;
 }
 
-/// The answer shows the member's term, and whether it agreed.
+/// The answer shows the member's term, and whether it agreed. It may be the answer to a later request.
 void Recorder::handled(NodeId member, const Pending &request, const WireMessage &answer)
 {
+    const WireMessage &wire = request.wire;
+    if (wire.type == WireType::Heartbeat && wire.term == answer.term)
+        showLog(member, indexOf(wire.commit), request.from, {wire.term});
     Status status = server(member).status;
-    const bool isPromise = answer.type == WireType::PreVoteResp && !answer.reject;
-    if (!isPromise)
+    if (answer.type != WireType::PreVoteResp || answer.reject)
         learnTerm(status, answer.term);
-    const bool isCurrent = request.wire.term == status.currentTerm.value;
+    const bool isCurrent = wire.term == status.currentTerm.value;
     if (answer.type == WireType::VoteResp && !answer.reject && isCurrent)
         status.votedFor = request.from;
-    if (!isCurrent || request.wire.type == WireType::Vote || request.wire.type == WireType::PreVote)
+    if (!isCurrent || asksForVote(wire.type))
         return receive(member, request.id, status);
     status.role = Role::Follower;
     status.votesGranted = {};
-    // The answer may be to a later request: this one was then stored only if it fitted the log.
-    const Index previous{static_cast<std::uint32_t>(request.wire.index)};
-    const bool fits = server(member).log.termAt(previous).value == request.wire.logTerm;
-    const bool isAcknowledged = !answer.reject && answer.index == lastIn(request.wire).value;
-    if (request.wire.type == WireType::App && (isAcknowledged || (fits && !answer.reject)))
-        return stored(member, request, status);
-    if (request.wire.type == WireType::Heartbeat)
-        status.commitIndex = std::max(
-            status.commitIndex,
-            std::min(Index{static_cast<std::uint32_t>(request.wire.commit)}, status.lastLogIndex));
-    receive(member, request.id, status);
-    apply(member);
+    if (wire.type == WireType::Snap)
+        return installed(member, request, status);
+    const Log &log = server(member).log;
+    if (wire.type == WireType::Heartbeat) {
+        const Index committed = std::min(indexOf(wire.commit), status.lastLogIndex);
+        status.commitIndex = std::max(status.commitIndex, committed);
+        return receive(member, request.id, status);
+    }
+    const bool isIgnored = indexOf(wire.index) < status.commitIndex;
+    const bool isRejected = answer.reject && answer.index == wire.index;
+    const bool isAcknowledged = !answer.reject && answer.index == lastIn(wire).value;
+    const bool fits = log.termAt(indexOf(wire.index)).value == wire.logTerm;
+    const bool isCovered = !answer.reject && answer.index >= lastIn(wire).value;
+    if (isRejected || (isIgnored && !isAcknowledged))
+        receive(member, request.id, status);
+    else if (isAcknowledged || (fits && (isCovered || hasEntries(log, wire))))
+        stored(member, request, status);
+    else
+        dropped(request.id, DropReason::Unanswered);
 }
 
 /// "4. Append any new entries not already in the log. 5. .. set commitIndex = min(leaderCommit, index of last new
@@ -246,117 +282,56 @@ void Recorder::handled(NodeId member, const Pending &request, const WireMessage 
 void Recorder::stored(NodeId member, const Pending &request, Status status)
 {
     const WireMessage &wire = request.wire;
-    const Index previous{static_cast<std::uint32_t>(wire.index)};
-    if (server(member).log.termAt(previous).value != wire.logTerm) {
-        showLog(member, previous, request.from, {wire.term});
-        status.lastLogIndex = server(member).log.lastIndex();
-        status.lastLogTerm = server(member).log.lastTerm();
+    const Log &log = server(member).log;
+    if (log.termAt(indexOf(wire.index)).value != wire.logTerm) {
+        showLog(member, indexOf(wire.index), request.from, {wire.term});
+        status.mirror(log);
     }
-    if (!hasEntries(server(member).log, wire)) {
+    if (!hasEntries(log, wire)) {
         status.lastLogIndex = lastIn(wire);
         status.lastLogTerm = {wire.entries.back().term};
     }
-    const Index known = std::min(Index{static_cast<std::uint32_t>(wire.commit)}, lastIn(wire));
-    status.commitIndex = std::max(status.commitIndex, std::min(known, status.lastLogIndex));
+    const Index known = std::min({indexOf(wire.commit), lastIn(wire), status.lastLogIndex});
+    status.commitIndex = std::max(status.commitIndex, known);
     receive(member, request.id, status);
-    apply(member);
 }
 
-/// The member's log equals that of a term's leader up to an entry. One that leads no more may have lost entries since.
-void Recorder::showLog(NodeId member, Index upTo, NodeId leader, Term term)
+/// "If existing log entry has same index and term as snapshot's last included entry, retain log entries following it";
+/// else "discard the entire log" (Figure 13).
+void Recorder::installed(NodeId member, const Pending &request, Status status)
 {
-    const ServerView &source = server(leader);
-    if (upTo <= server(member).status.commitIndex || term < server(member).status.currentTerm
-        || server(member).log.termAt(upTo) == term)
-        return;
-    if (source.status.role == Role::Leader && source.status.currentTerm == term)
-        catchUp(member, upTo, source.log, leader, term);
-    else if (const auto disk = m_sources.disk(member))
-        catchUp(member, upTo, logOf(*disk), leader, term);
+    const Index last = indexOf(request.wire.snapshot.index);
+    const Term term{request.wire.snapshot.term};
+    if (last > status.commitIndex) {
+        if (server(member).log.termAt(last) != term) {
+            status.lastLogIndex = last;
+            status.lastLogTerm = term;
+        }
+        status.commitIndex = status.lastApplied = last;
+    }
+    receive(member, request.id, status);
 }
 
-/// A request for votes names its sender's last entry.
-void Recorder::showLastEntry(NodeId member, const WireMessage &request)
+bool Recorder::showIfSaved(NodeId member, const Pending &message, const Log &saved)
 {
-    const Index last{static_cast<std::uint32_t>(request.index)};
-    if (server(member).log.termAt(last).value != request.logTerm)
-        if (const auto disk = m_sources.disk(member))
-            if (const Log saved = logOf(*disk); saved.has(last))
-                showSaved(member, saved.prefix(last));
-}
-
-/// Entries on a member's disk that no message has shown: a leader's own, or those of a sender that is not known.
-void Recorder::showSaved(NodeId member, const Log &saved)
-{
-    const ServerView &known = server(member);
-    if (known.status.role != Role::Leader || saved.lastTerm() > known.status.currentTerm)
-        return catchUp(member, saved.lastIndex(), saved,
-                       Names::serverId((member.value + 1U) % m_memberIds.size()), saved.lastTerm());
-    for (Index next = known.log.lastIndex().next(); saved.has(next); next = next.next())
-        propose(member, saved.at(next));
-}
-
-/// Entries whose way was not seen: they came with a snapshot, or were on the disk. The trace has a made-up message for
-/// them.
-void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from, Term term)
-{
-    const Log &log = server(member).log;
-    Index same = std::min(log.lastIndex(), source.lastIndex());
-    while (same.value > 0 && log.hashAt(same) != source.hashAt(same))
-        same = same.previous();
-    if (upTo <= same || !source.has(upTo))
-        return;
+    const WireMessage &wire = message.wire;
     Status status = server(member).status;
-    AppendEntries append{same, source.termAt(same),
-                         source.slice(same.next(), upTo.value - same.value), status.commitIndex};
-    learnTerm(status, term.value);
+    const auto hasIt = [&](const Log &log) {
+        return wire.type == WireType::Snap
+                   ? log.termAt(indexOf(wire.snapshot.index)).value == wire.snapshot.term
+                   : hasEntries(log, wire);
+    };
+    if ((wire.type != WireType::App && wire.type != WireType::Snap)
+        || wire.term < status.currentTerm.value || !hasIt(saved) || hasIt(server(member).log))
+        return false;
+    learnTerm(status, wire.term);
     status.role = Role::Follower;
     status.votesGranted = {};
-    status.lastLogIndex = upTo;
-    status.lastLogTerm = source.termAt(upTo);
-    const std::uint32_t id = m_fold->lastId() + 1;
-    const auto message = std::make_shared<const Message>(
-        Message{from, member, status.currentTerm, std::move(append)});
-    const auto step = oneStep(); // it is received when it is made up
-    if (tell(member, nullptr, what::Inject{id, message}))
-        receive(member, id, status);
-}
-
-/// What was on its way when it went down has been handled if it is on the disk.
-void Recorder::matchDisk(NodeId member, const DiskState &disk)
-{
-    const Log saved = logOf(disk);
-    for (const Pending &message : std::exchange(m_pending[member.value], {})) {
-        const bool isStored = message.wire.type == WireType::App && message.wire.term <= disk.term
-                              && message.wire.term >= server(member).status.currentTerm.value
-                              && !message.wire.entries.empty() && hasEntries(saved, message.wire)
-                              && !hasEntries(server(member).log, message.wire);
-        Status status = server(member).status;
-        learnTerm(status, message.wire.term);
-        status.role = Role::Follower;
-        if (isStored)
-            stored(member, message, status);
-        else
-            dropped(message.id, DropReason::Crash);
-    }
-    showSaved(member, saved);
-}
-
-void Recorder::crashed(NodeId member, const DiskState &disk)
-{
-    if (!disk.entries.empty()) // a member begins with some
-        matchDisk(member, disk);
-    Status status;
-    const Log &log = server(member).log;
-    const Index last{static_cast<std::uint32_t>(disk.entries.size())};
-    status.currentTerm = {disk.term};
-    status.votedFor = memberOf(disk.vote);
-    status.lastLogIndex = std::min(last, log.lastIndex());
-    status.lastLogTerm = log.termAt(status.lastLogIndex);
-    status.commitIndex =
-        std::min(Index{static_cast<std::uint32_t>(disk.commit)}, status.lastLogIndex);
-    status.lastApplied = status.commitIndex;
-    tell(member, &status, what::Crash{});
+    if (wire.type == WireType::Snap)
+        installed(member, message, status);
+    else
+        stored(member, message, status);
+    return true;
 }
 
 } // namespace flotilla

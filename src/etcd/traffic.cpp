@@ -5,8 +5,8 @@
 
 namespace flotilla {
 
-Traffic::Traffic(const MemberClock &clock, Listener listener)
-    : m_clock(clock), m_listener(std::move(listener))
+Traffic::Traffic(const MemberClock &clock, Listener listener, std::uint64_t seed)
+    : m_clock(clock), m_listener(std::move(listener)), m_random(seed)
 {
     LinkTraits traits;
     traits.delayMin = traits.delayMax = Duration{};
@@ -84,7 +84,7 @@ void Traffic::release(std::uint32_t id)
     if (parcel.pass())
         m_listener.passed(id);
     else
-        m_listener.dropped(id, DropReason::Crash);
+        m_listener.dropped(id, DropReason::Closed);
 }
 
 void Traffic::drop(std::uint32_t id, DropReason reason)
@@ -94,7 +94,7 @@ void Traffic::drop(std::uint32_t id, DropReason reason)
         return;
     const Parcel parcel = std::move(found->second.parcel);
     m_waiting.erase(found);
-    parcel.refuse();
+    parcel.refuse(reason == DropReason::Partition);
     m_listener.dropped(id, reason);
 }
 

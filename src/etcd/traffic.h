@@ -36,7 +36,7 @@ public:
         std::function<void(std::uint32_t id, DropReason)> dropped;
     };
 
-    Traffic(const MemberClock &clock, Listener listener);
+    Traffic(const MemberClock &clock, Listener listener, std::uint64_t seed);
 
     /// A message has come. id: higher than those before.
     void take(std::uint32_t id, NodeId from, NodeId to, Parcel parcel);
@@ -74,7 +74,7 @@ private:
     std::map<Link, Instant> m_last; ///< due time of each link's last message
     std::set<Link> m_held;
     QTimer m_timer;
-    std::mt19937_64 m_random{std::random_device{}()};
+    std::mt19937_64 m_random;
 };
 
 } // namespace flotilla

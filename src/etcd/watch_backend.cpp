@@ -73,6 +73,16 @@ WatchBackend::WatchBackend(const QList<QUrl> &endpoints, const QSslConfiguration
                           tr("is %1").arg(endpoint.authority()).toStdString()});
     }
     connect(&m_watch, &ClusterWatch::answered, this, &WatchBackend::update);
+    connect(&m_watch, &ClusterWatch::noted, this,
+            [this](const QString &subject, const QString &words) {
+                addLine({m_seq,
+                         m_view.now,
+                         {},
+                         {},
+                         FeedKind::Fault,
+                         subject.toStdString(),
+                         words.toStdString()});
+            });
 }
 
 Result<Done> WatchBackend::start()
@@ -101,8 +111,6 @@ void WatchBackend::update()
         const ClusterWatch::Watched &member = m_watch.members()[server.id.value];
         if (member.status)
             m_ids[member.status->id] = server.id;
-        else if (member.failure.isEmpty())
-            return;
     }
     if (!m_recorder)
         return begin();
@@ -121,12 +129,13 @@ void WatchBackend::begin()
         m_watch.stop();
         const ClusterWatch::Watched &first = m_watch.members().front();
         return Q_EMIT failed(
-            tr("no member replied (%1: %2). Check the addresses and the certificates.")
-                .arg(first.endpoint.authority(), first.failure));
+            tr("no member replied (%1: %2)").arg(first.endpoint.authority(), first.failure));
     }
     m_clock.start();
     for (ServerView &server : m_view.servers) {
         server = viewOf(server);
+        if (!server.voter)
+            m_view.voters.erase(server.id);
         list(server);
     }
     m_recorder.emplace(m_view.voters);
@@ -154,6 +163,7 @@ ServerView WatchBackend::viewOf(ServerView server) const
     status.commitIndex = shownIndex(told->commit);
     status.lastApplied = shownIndex(told->applied);
     server.leader = memberOf(told->lead);
+    server.voter = !m_watch.isLearner(told->id);
     for (const auto &[id, match] : told->match)
         if (const auto peer = memberOf(id); peer && *peer != server.id) {
             status.peers.insert(*peer);
@@ -168,7 +178,8 @@ void WatchBackend::record(const ServerView &now)
     const bool isNewRole = before.status.role != now.status.role
                            || before.status.currentTerm != now.status.currentTerm;
     ++m_seq;
-    if (isNewRole || before.up != now.up || before.status.votedFor != now.status.votedFor)
+    if (isNewRole || before.up != now.up || before.voter != now.voter
+        || before.status.votedFor != now.status.votedFor)
         list(now);
     if (isNewRole && now.status.role == Role::Leader)
         m_recorder->noted(now.id, NoteBecameLeader{});
@@ -184,7 +195,9 @@ void WatchBackend::record(const ServerView &now)
 void WatchBackend::list(const ServerView &server)
 {
     const Status &status = server.status;
+    const auto &told = m_watch.members()[server.id.value].status;
     QString words = (status.role == Role::Leader      ? tr("leads term %1")
+                     : !server.voter                  ? tr("is a learner in term %1")
                      : status.role == Role::Follower  ? tr("is a follower in term %1")
                      : status.role == Role::Candidate ? tr("is a candidate in term %1")
                                                       : tr("is a pre-candidate in term %1"))
@@ -194,10 +207,17 @@ void WatchBackend::list(const ServerView &server)
     else if (status.votedFor && status.votedFor != server.id)
         words = tr("%1, and voted for %2")
                     .arg(words, QString::fromStdString(m_names.of(*status.votedFor)));
+    if (told && told->lead != 0 && !server.leader)
+        words =
+            tr("%1; its leader is %2, which is not watched").arg(words, m_watch.nameOf(told->lead));
     words += QStringLiteral(" (%1)").arg(QTime::currentTime().toString());
-    m_feed.push_back({m_seq, m_view.now, server.id, status.currentTerm,
-                      server.up ? FeedKind::Election : FeedKind::Fault, server.name,
-                      words.toStdString()});
+    addLine({m_seq, m_view.now, server.id, status.currentTerm,
+             server.up ? FeedKind::Election : FeedKind::Fault, server.name, words.toStdString()});
+}
+
+void WatchBackend::addLine(FeedLine line)
+{
+    m_feed.push_back(std::move(line));
     if (m_feed.size() > kMostChanges)
         m_feed.pop_front();
     m_newLines = std::min(m_newLines + 1, m_feed.size());

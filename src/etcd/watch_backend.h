@@ -45,6 +45,7 @@ private:
     void update();
     void record(const ServerView &now);
     void list(const ServerView &server);
+    void addLine(FeedLine line);
     [[nodiscard]] ServerView viewOf(ServerView server) const;
     [[nodiscard]] std::optional<NodeId> memberOf(std::uint64_t id) const;
     [[nodiscard]] RunFacts facts() const;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/types.h"
 #include "etcd/wire_fields.h"
 
 #include <cstdint>
@@ -29,6 +30,12 @@ enum class WireType : std::uint8_t {
 };
 /// Returns etcd's name of it: "MsgApp", "MsgHeartbeatResp" …
 [[nodiscard]] const char *wireTypeName(WireType type);
+
+/// Returns an index of a cluster that Flotilla has started, whose logs are short.
+[[nodiscard]] inline Index indexOf(std::uint64_t index)
+{
+    return {static_cast<std::uint32_t>(index)};
+}
 
 struct WireEntry {
     std::uint64_t type = 0; ///< 0 normal, 1 and 2: a change of the configuration

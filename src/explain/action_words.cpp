@@ -281,6 +281,7 @@ std::string serverActionWords(const ActionLine &line)
         {"pause", phrase("Action", "pause %1")},
         {"resume", phrase("Action", "resume %1")},
         {"rebuild", phrase("Action", "rebuild %1 from the leader")},
+        {"wipe", phrase("Action", "delete the data of %1")},
         {"persist", phrase("Action", "let %1 save its state")},
         {"compact", phrase("Action", "let %1 take a snapshot")},
         {"timeout", phrase("Action", "let the election timer of %1 expire")},

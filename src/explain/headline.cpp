@@ -36,7 +36,7 @@ public:
             return *rivals;
         if (m_view.servers.front().isPolled)
             return {m_leader ? leadsWords()
-                             : phrase("Headline", "No member reports that it leads."),
+                             : phrase("Headline", "None of the watched members leads."),
                     phrase("Headline", "%1 of %2 members reply to status requests.")
                         .arg(numeral((m_running & m_view.voters).size()),
                              numeral(m_view.voters.size()))};

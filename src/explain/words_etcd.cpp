@@ -41,6 +41,14 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
             return tell(FeedKind::Client,
                         phrase("Words", "learns from %1 that the read needs all entries up to %2")
                             .arg(name(message.from), reply->value));
+        const auto *append = std::get_if<AppendEntries>(&message.body);
+        const bool fits =
+            receive.verdict == Verdict::Appended || receive.verdict == Verdict::Replaced;
+        if (append != nullptr && fits && m_now->lastLogIndex == m_before->lastLogIndex
+            && m_now->lastLogTerm == m_before->lastLogTerm)
+            return tell(FeedKind::Replication,
+                        phrase("Words", "answers AppendEntries from %1, but stores no entry")
+                            .arg(name(message.from)));
         return std::holds_alternative<ClientRequest>(message.body); // what it does with it is told
     };
     const auto ofReturn = [&](const what::Return &answer) {
@@ -68,6 +76,9 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
         m_before = &m_known[m_node.value].status;
         return tell(FeedKind::Fault, remark.text.substr(blank + 1));
     };
+    const auto ofAct = [](const what::Act &act) { // it starts nothing, and the new server is told
+        return act.text.starts_with("create ");
+    };
     const auto ofCreate = [&](const what::Create &) {
         return tell(FeedKind::Network, phrase("Words", "is new, and has not started yet"));
     };
@@ -75,9 +86,17 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
         return m_now->lastLogIndex == Index{}
                && tell(FeedKind::Network, phrase("Words", "starts without data"));
     };
+    const auto ofCrash = [&](const what::Crash &) { // it was killed, or has ended by itself
+        return tell(FeedKind::Fault, phrase("Words", "is down"));
+    };
+    const auto ofStatus = [&](const what::Persisted &) {
+        return tell(FeedKind::Confirmation,
+                    phrase("Words", "reports term %1 and commitIndex %2 in its status")
+                        .arg(numeral(m_now->currentTerm), numeral(m_now->commitIndex)));
+    };
     rememberEtcdVoters(event);
-    return std::visit(Overload{ofSend, ofReceive, ofReturn, ofPropose, ofRemark, ofCreate,
-                               ofRestart, [](const auto &) { return false; }},
+    return std::visit(Overload{ofSend, ofReceive, ofReturn, ofPropose, ofRemark, ofAct, ofCreate,
+                               ofRestart, ofCrash, ofStatus, [](const auto &) { return false; }},
                       static_cast<const AnyEvent &>(event.body));
 }
 

@@ -50,6 +50,7 @@ void TraceFold::begin(const TraceHeader &header)
 {
     m_names = header.names;
     m_voters = header.voters;
+    m_servers.reserve(kMaxServers); // references stay valid when a server is created
     for (const TraceHeader::Server &server : header.servers) {
         ServerView &view = m_servers.emplace_back();
         view.id = server.id;

@@ -1,3 +1,5 @@
+#include "etcd/fake_member.h"
+
 #include <QDir>
 #include <QFile>
 #include <QProcess>
@@ -8,6 +10,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <csignal>
 
 namespace {
 
@@ -51,7 +54,10 @@ private Q_SLOTS:
     void refusesBadAddresses_data();
     void refusesBadAddresses();
     void watchesOverTls();
+    void watchesAsEtcdctlDoes();
     void playsAScenario();
+    void runsTheProgramAndTimersThatAreNamed();
+    void endsInOrderWhenItIsInterrupted();
     void tellsTheLineThatFails();
     void endsMembersWhenItIsKilled();
 
@@ -90,6 +96,10 @@ void TestEtcdCli::refusesWhatDoesNotApply_data()
                             << ":3: heartbeat leader: etcd has no command";
     QTest::newRow("four") << "cluster 4\nrun 1s\n"
                           << "1, 3, 5 or 7 members, not 4";
+    QTest::newRow("usual") << "cluster 3 checkQuorum=off\nrun 1s\n"
+                           << ":1: cluster 3 checkQuorum=off: an etcd leader always checks";
+    QTest::newRow("later") << "cluster 3\nrun 1s\nset electionTimeout=500..700\n"
+                           << ":3: set electionTimeout=500..700: etcd chooses a time";
     QTest::newRow("timers") << "cluster 3 heartbeat=300 electionTimeout=1000..2000\nrun 1s\n"
                             << "must be at least 5 heartbeat intervals";
 }
@@ -132,7 +142,7 @@ void TestEtcdCli::refusesBadAddresses_data()
     QTest::newRow("half") << "--endpoints a:1 --cert x"
                           << "give both";
     QTest::newRow("file") << "--endpoints a:1 --cacert /nowhere"
-                          << "cannot use \"/nowhere\"";
+                          << "cannot use \"/nowhere\": No such file";
 }
 
 /// Before anything is sent.
@@ -187,7 +197,113 @@ void TestEtcdCli::watchesOverTls()
     const QString trusted = QStringLiteral("--cacert %1/member.crt");
     QTRY_VERIFY_WITH_TIMEOUT(watch(trusted + own).contains(u"Leader  term 2"), 20'000);
     QVERIFY(watch(trusted).contains(u"may need a client certificate"));
-    QVERIFY(watch(QStringLiteral("--cacert %1/client.crt") + own).contains(u"no status"));
+    QVERIFY(watch(QStringLiteral("--cacert %1/client.crt") + own).contains(u"is not trusted"));
+    const auto other = [&](const QString &endpoint) {
+        return cli({QStringLiteral("watch"), QStringLiteral("--yes"), QStringLiteral("--once"),
+                    QStringLiteral("--endpoints"), endpoint})
+            .out;
+    };
+    QVERIFY(other(peer).contains(u"peer or metrics port"));
+    QVERIFY(other(QString(peer).replace(QStringLiteral("http"), QStringLiteral("https")))
+                .contains(u"write http://"));
+    QVERIFY(other(address).contains(u"write https://"));
+}
+
+/// Two of three members are given, and commits are no news.
+void TestEtcdCli::watchesAsEtcdctlDoes()
+{
+    flotilla::test::FakeMember one(1);
+    flotilla::test::FakeMember two(2);
+    one.list =
+        "{'ID':'1'},{'ID':'2','isLearner':true},{'ID':'3','name':'third','clientURLs':['x']}";
+    one.status = "'term':7,'vote':'3','lead':'3','commit':40,'raftState':'StateFollower'";
+    two.status = "'term':7,'vote':'0','lead':'3','commit':40,'raftState':'StateFollower'";
+    QProcess process;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("ETCDCTL_USER"), QStringLiteral("root"));
+    const QString first = QStringLiteral("127.0.0.1:%1").arg(one.serverPort());
+    const QString second = QStringLiteral("127.0.0.1:%1").arg(two.serverPort());
+    environment.insert(QStringLiteral("ETCDCTL_ENDPOINTS"), first);
+    process.setProcessEnvironment(environment);
+    process.setProcessChannelMode(QProcess::MergedChannels);
+    QString out;
+    const auto says = [&](const char *words) {
+        return (out += QString::fromUtf8(process.readAll())).contains(QLatin1StringView(words));
+    };
+    process.start(QStringLiteral(FLOTILLA_CLI),
+                  {QStringLiteral("watch"), QStringLiteral("--yes"), QStringLiteral("--endpoints"),
+                   first, QStringLiteral("--endpoints"), second});
+    QTRY_VERIFY_WITH_TIMEOUT(says("third  is a member that is not watched"), 20'000);
+    QVERIFY(says("Follower  term 7  vote third  commit 40  leader third"));
+    QVERIFY(says("Learner  term 7") && says("ETCDCTL_USER is not used"));
+    one.status.replace("40", "41");
+    two.status.replace("7", "8");
+    QTRY_VERIFY_WITH_TIMEOUT(says("Learner  term 8"), 20'000);
+    process.kill();
+    process.waitForFinished();
+    QVERIFY(!says("commit 41"));
+
+    one.status.replace("'lead':'3'", "'lead':'0'");
+    process.start(QStringLiteral(FLOTILLA_CLI),
+                  {QStringLiteral("watch"), QStringLiteral("--yes"), QStringLiteral("--once")});
+    QTRY_VERIFY_WITH_TIMEOUT(process.state() == QProcess::NotRunning, 20'000);
+    QVERIFY(says("none of these members knows a leader"));
+    QCOMPARE(process.exitCode(), 4);
+}
+
+/// 50 ms is the default of the built-in servers.
+void TestEtcdCli::runsTheProgramAndTimersThatAreNamed()
+{
+    if (!hasEtcd())
+        QSKIP("there is no etcd in PATH");
+    QFile program(m_folder.filePath(QStringLiteral("etcd")));
+    QVERIFY(program.open(QIODevice::WriteOnly));
+    program.write("#!/bin/sh\n[ $1 = --version ] && echo etcd Version: 3.9.1 && exit\n"
+                  "echo \"$@\"; exit 2\n");
+    program.close();
+    program.setPermissions(program.permissions() | QFile::ExeOwner);
+    QProcess process;
+    process.setWorkingDirectory(m_folder.path());
+    process.start(
+        QStringLiteral(FLOTILLA_CLI),
+        {QStringLiteral("etcd"),
+         write(QStringLiteral("cluster 1 heartbeat=50 electionTimeout=250..500\nrun 1s\n")),
+         QStringLiteral("--program"), QStringLiteral("./etcd")});
+    QVERIFY(process.waitForFinished());
+    const QByteArray said = process.readAllStandardError();
+    QVERIFY2(said.contains("--heartbeat-interval=50 --election-timeout=250")
+                 && said.contains("(exit status 2)"),
+             said.constData());
+    QCOMPARE(process.exitCode(), 4);
+}
+
+void TestEtcdCli::endsInOrderWhenItIsInterrupted()
+{
+    if (!hasEtcd())
+        QSKIP("there is no etcd in PATH");
+#ifdef Q_OS_UNIX
+    const QTemporaryDir temporary;
+    const QString trace = m_folder.filePath(QStringLiteral("interrupted.ndjson"));
+    QProcess process;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("TMPDIR"), temporary.path());
+    process.setProcessEnvironment(environment);
+    process.start(QStringLiteral(FLOTILLA_CLI),
+                  {QStringLiteral("etcd"),
+                   write(QStringLiteral("cluster 1\nrun until leader\nsay \"ready\"\nrun 600s\n")),
+                   QStringLiteral("--trace"), trace});
+    QByteArray out;
+    QTRY_VERIFY_WITH_TIMEOUT((out += process.readAll()).contains("ready"), 60'000);
+    QVERIFY(out.contains(", heartbeat 100 ms, election timeout 1000 ms, without pre-vote"));
+    ::kill(static_cast<pid_t>(process.processId()), SIGINT);
+    QVERIFY(process.waitForFinished());
+    QCOMPARE(process.exitCode(), 130);
+    QVERIFY(QDir(temporary.path()).isEmpty() && processesIn(temporary.path()).isEmpty());
+    QFile file(trace);
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QByteArray lines = file.readAll();
+    QVERIFY(lines.contains("becomeLeader") && lines.endsWith("}\n"));
+#endif
 }
 
 /// The scenario of the manual, and its trace.

@@ -6,7 +6,7 @@
 
 namespace flotilla::test {
 
-/// Answers every request as the member with this id would answer GET /debug/vars.
+/// Answers as the member with this id would answer GET /debug/vars, and a request for the list of members.
 class FakeMember : public QTcpServer {
 public:
     explicit FakeMember(int id)
@@ -15,9 +15,15 @@ public:
         connect(this, &QTcpServer::newConnection, this, [this, id] {
             QTcpSocket *socket = nextPendingConnection();
             connect(socket, &QIODevice::readyRead, this, [this, id, socket] {
-                requests << socket->readAll().split('\r').front();
-                const QByteArray body = "{\"raft.status\":{\"id\":\"" + QByteArray::number(id)
-                                        + "\"," + QByteArray(status).replace('\'', '"') + "}}";
+                const QByteArray request = socket->readAll().split('\r').front();
+                if (request == "{}") // the body of the one before
+                    return;
+                requests << request;
+                QByteArray body =
+                    request.startsWith("POST")
+                        ? "{'members':[" + list + "]}"
+                        : "{'raft.status':{'id':'" + QByteArray::number(id) + "'," + status + "}}";
+                body.replace('\'', '"');
                 socket->write("HTTP/1.1 200 OK\r\nContent-Length: "
                               + QByteArray::number(body.size()) + "\r\n\r\n" + body);
             });
@@ -25,6 +31,7 @@ public:
     }
 
     QByteArray status;
+    QByteArray list;
     QByteArrayList requests;
 };
 

@@ -1,143 +1,21 @@
-#include "core/key_value.h"
-#include "etcd/etcd_cluster.h"
-#include "explain/violation_words.h"
-#include "trace/trace_check.h"
-#include "trace/trace_import.h"
-#include "trace/trace_writer.h"
+#include "etcd/real_run.h"
 
-#include <QDir>
 #include <QElapsedTimer>
-#include <QStandardPaths>
-#include <QTemporaryFile>
 #include <QTest>
 #include <QTimer>
 
 #include <algorithm>
-#include <deque>
-#include <map>
-#include <memory>
 #include <random>
 #include <string>
 
 using namespace flotilla;
+using namespace flotilla::test;
 
 namespace {
 
-constexpr int kPatience = 20'000;
+constexpr int kPatience = kEtcdPatience;
 
-/// A cluster whose traces are kept: one for the beginning, and one for each mark that is gone back to.
-class RealRun : public TraceSink {
-public:
-    explicit RealRun(int members, Duration heartbeat = Duration::millis(20))
-    {
-        EtcdOptions options;
-        for (int i = 1; i <= members; ++i)
-            options.names.push_back("S" + std::to_string(i));
-        options.heartbeat = heartbeat;
-        options.electionTimeout = heartbeat * 10;
-        auto made = EtcdCluster::make(options);
-        if (!made)
-            qFatal("%s", made.error().message.c_str());
-        cluster = *std::move(made);
-        cluster->addSink(this);
-        QObject::connect(cluster.get(), &EtcdCluster::failed, cluster.get(),
-                         [](const QString &why) { qFatal("%s", qPrintable(why)); });
-        QObject::connect(cluster.get(), &EtcdCluster::misfitMet, cluster.get(),
-                         [](const QString &what) { qFatal("%s", qPrintable(what)); });
-        QObject::connect(cluster.get(), &EtcdCluster::memberLost, cluster.get(),
-                         [](const QString &name, const QString &lastWords) {
-                             qFatal("%s ended: %s", qPrintable(name), qPrintable(lastWords));
-                         });
-        cluster->start();
-    }
-
-    /// A run does not repeat, so the trace of a failure is kept.
-    ~RealRun() override
-    {
-        QTemporaryFile file(QDir::temp().filePath(QStringLiteral("etcd-XXXXXX.ndjson")));
-        if (!QTest::currentTestFailed() || !m_writer || !file.open())
-            return;
-        m_writer->flush();
-        file.write(QByteArray::fromStdString(traces.back()));
-        file.setAutoRemove(false);
-        qInfo("the trace is in %s", qPrintable(file.fileName()));
-    }
-
-    void begin(const TraceHeader &header) override
-    {
-        traces.emplace_back();
-        m_writer = std::make_unique<TraceWriter>(
-            [&trace = traces.back()](std::string_view piece) { trace += piece; });
-        m_writer->begin(header);
-    }
-    void take(const Event &event, const Names &names) override
-    {
-        m_writer->take(event, names);
-        const auto *answer = std::get_if<what::Return>(&event.body);
-        const auto call = answer ? callIn(answer->command->text) : std::nullopt;
-        if (!call || answer->outcome != Outcome::Ok)
-            return;
-        if (call->kind == Call::Kind::Put)
-            written[call->key] = call->value;
-        else if (call->kind == Call::Kind::Get)
-            read[call->key] = answer->value;
-    }
-
-    [[nodiscard]] const ServerView *leader() const
-    {
-        return cluster->isBusy() ? nullptr : leaderAmong(cluster->state().servers());
-    }
-    [[nodiscard]] const ServerView &server(std::size_t place) const
-    {
-        return cluster->state().servers()[place];
-    }
-    /// All members have the same log.
-    [[nodiscard]] bool areAlike() const
-    {
-        const auto &servers = cluster->state().servers();
-        return leader() && std::all_of(servers.begin(), servers.end(), [&](const ServerView &each) {
-                   return each.up && each.log == leader()->log
-                          && each.status.commitIndex == each.log.lastIndex();
-               });
-    }
-    /// The leader has an entry with this command.
-    [[nodiscard]] bool has(std::string_view command) const
-    {
-        const Log &log = leader()->log;
-        const auto entries = log.slice(Index{1}, log.lastIndex().value);
-        return std::any_of(entries.begin(), entries.end(),
-                           [&](const Entry &entry) { return entry.value() == command; });
-    }
-    void does(const Action &action) const
-    {
-        const auto done = cluster->apply(action);
-        QVERIFY2(done, done ? "" : done.error().message.c_str());
-    }
-    /// All that was told is a trace without violations, which the window can open too.
-    void ends()
-    {
-        m_writer->flush();
-        QCOMPARE(cluster->contradiction().value_or("").c_str(), "");
-        for (const std::string &trace : traces) {
-            const auto checked = checkTrace(trace);
-            QVERIFY2(checked, checked ? "" : checked.error().message.c_str());
-            for (const Proof &proof : checked->proofs)
-                QFAIL((violationSentence(proof.violation) + '\n' + proof.text).c_str());
-            const auto imported = importTrace(trace);
-            QVERIFY2(imported, imported ? "" : imported.error().message.c_str());
-        }
-    }
-
-    std::unique_ptr<EtcdCluster> cluster;
-    std::deque<std::string> traces;
-    std::map<std::string, std::string> written; ///< and acknowledged
-    std::map<std::string, std::string> read;
-
-private:
-    std::unique_ptr<TraceWriter> m_writer;
-};
-
-/// Kills, stops, cuts, delays and loses at random; a majority stays up.
+/// Kills, stops, cuts, delays, loses and changes members at random.
 class Faults {
 public:
     Faults(RealRun &run, unsigned seed) : m_run(run), m_random(seed) {}
@@ -145,10 +23,13 @@ public:
     void next()
     {
         const auto &servers = m_run.cluster->state().servers();
-        const ServerView &one = servers[m_random() % servers.size()];
-        const ServerView &other = servers[(one.id.value + 1 + m_random() % 4) % servers.size()];
+        const ServerView *leader = m_run.leader();
+        const ServerView &one =
+            leader && m_random() % 3 == 0 ? *leader : servers[m_random() % servers.size()];
+        const ServerView &other =
+            servers[(one.id.value + 1 + m_random() % (servers.size() - 1)) % servers.size()];
         const auto out = std::count_if(servers.begin(), servers.end(), [](const ServerView &each) {
-            return !each.up || each.paused;
+            return each.voter && (!each.up || each.paused);
         });
         switch (m_random() % 10) {
         case 0:
@@ -183,11 +64,30 @@ public:
     {
         m_run.does(act::Net{false, delay(0, 0)});
         m_run.does(act::Heal{});
+        m_run.does(act::Restart{});
         for (const ServerView &server : m_run.cluster->state().servers())
-            if (!server.up)
-                m_run.does(act::Restart{{server.id}});
-            else if (server.paused)
+            if (server.paused)
                 m_run.does(act::Resume{server.id});
+    }
+    /// Adds a learner or a voter, promotes the learner, or removes a voter, which may be the leader.
+    void changeMembers()
+    {
+        const ServerView &leader = *m_run.leader();
+        const NodeId fresh = Names::serverId(m_run.cluster->state().servers().size());
+        std::vector<NodeId> voters;
+        leader.members.voters.forEach([&](NodeId id) { voters.push_back(id); });
+        const auto choice = m_random() % 3;
+        if (!leader.members.learners.empty()) {
+            leader.members.learners.forEach([&](NodeId id) { voters.push_back(id); });
+        } else if (choice == 0 && voters.size() > 2) {
+            voters.erase(voters.begin() + static_cast<std::ptrdiff_t>(m_random() % voters.size()));
+        } else {
+            m_run.does(act::CreateServer{"S" + std::to_string(fresh.value + 1), {}});
+            if (choice == 1)
+                return m_run.does(act::Learner{act::Learner::How::Add, fresh});
+            voters.push_back(fresh);
+        }
+        m_run.does(act::Reconfig{leader.id, voters, {}});
     }
 
 private:
@@ -211,7 +111,7 @@ class TestEtcdCluster : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (!kCanRunMembers || QStandardPaths::findExecutable(QStringLiteral("etcd")).isEmpty())
+        if (!hasEtcdMembers())
             QSKIP("there is no etcd in PATH");
     }
     void doesWhatItIsTold();
@@ -222,7 +122,7 @@ private Q_SLOTS:
 /// Each step of a demonstration, on three members.
 void TestEtcdCluster::doesWhatItIsTold()
 {
-    RealRun run(3);
+    RealRun run(etcdOptionsFor(3));
     QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isBusy(), kPatience);
     QTRY_VERIFY_WITH_TIMEOUT(run.leader(), kPatience);
     const NodeId client = Names::clientId(0);
@@ -291,7 +191,7 @@ void TestEtcdCluster::doesWhatItIsTold()
 /// A member without peers sends no messages.
 void TestEtcdCluster::runsAlone()
 {
-    RealRun run(1);
+    RealRun run(etcdOptionsFor(1));
     QTRY_VERIFY_WITH_TIMEOUT(run.leader(), kPatience);
     const NodeId client = Names::clientId(0);
     run.does(act::AddClient{"C1", {}, false});
@@ -308,35 +208,59 @@ void TestEtcdCluster::runsAlone()
     run.ends();
 }
 
-/// 16 random faults, or faults for FLOTILLA_ETCD_SECONDS: no message that is not understood, no member that ends
-/// by itself, and every acknowledged write is read back.
+/// 16 random faults while three clients write and read; with FLOTILLA_ETCD_SECONDS for that long, and with changes of
+/// members. Every acknowledged write is read back, and at rest etcd's own status agrees with the cluster state.
 void TestEtcdCluster::survivesFaults()
 {
     const int seconds = qEnvironmentVariableIntValue("FLOTILLA_ETCD_SECONDS");
     const auto seed = static_cast<unsigned>(qEnvironmentVariableIntValue("FLOTILLA_ETCD_SEED"));
-    RealRun run(5, Duration::millis(seconds > 60 ? 100 : 20));
+    EtcdOptions options =
+        etcdOptionsFor(seed % 4 == 0 ? 5 : 3, Duration::millis(seconds > 0 ? 50 : 20));
+    options.preVote = seed % 2 == 1;
+    options.snapshotCount = 20;
+    options.catchUpEntries = 5;
+    if (!EtcdProgram::inspect(options.program)->flagsFor(options))
+        options.catchUpEntries.reset(); // then only new members need a snapshot
+    RealRun run(options);
     QTRY_VERIFY_WITH_TIMEOUT(run.leader(), kPatience);
     const NodeId client = Names::clientId(0);
-    run.does(act::AddClient{"C1", {}, false});
+    for (const char *name : {"C1", "C2", "C3"})
+        run.does(act::AddClient{name, {}, false});
     int keys = 0;
+    int calls = 0;
     QTimer writing;
     QObject::connect(&writing, &QTimer::timeout, [&] {
         if (!run.cluster->isClientBusy(client))
             run.does(act::Submit{client, "put k" + std::to_string(++keys) + " v", {}});
+        const NodeId other = Names::clientId(1 + static_cast<std::size_t>(++calls % 2));
+        const std::string call = calls % 2 == 0 ? "get x" : "put x " + std::to_string(calls);
+        if (!run.cluster->isClientBusy(other))
+            run.does(
+                act::Submit{other, call, Names::serverId(static_cast<std::size_t>(calls % 3))});
     });
-    writing.start(30);
+    writing.start(60);
 
     Faults faults(run, seed);
     QElapsedTimer clock;
     clock.start();
     for (int i = 0; seconds == 0 ? i < 16 : !clock.hasExpired(1000LL * seconds); ++i) {
         QCOMPARE(run.cluster->contradiction().value_or("").c_str(), "");
-        faults.next();
+        if (seconds > 0 && i % 16 == 8 && run.cluster->state().servers().size() < 8) {
+            faults.repair();
+            QTRY_VERIFY_WITH_TIMEOUT(run.leader() && !run.cluster->changesMembers(), 5 * kPatience);
+            faults.changeMembers();
+            QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->changesMembers(), 5 * kPatience);
+        } else {
+            faults.next();
+        }
         QTest::qWait(300);
         QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isBusy(), kPatience);
     }
     faults.repair();
     QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isBusy(), kPatience);
+    // A new member ends if it reaches no other one at its first start.
+    run.lost.removeIf(
+        [](const QString &why) { return why.contains(u"cannot fetch cluster info"); });
     QTRY_VERIFY_WITH_TIMEOUT(run.written.size() > 10, 2 * kPatience);
     writing.stop();
     QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isClientBusy(client), 2 * kPatience);
@@ -347,9 +271,15 @@ void TestEtcdCluster::survivesFaults()
                 run.does(act::Submit{client, "get " + key, {}});
         QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isClientBusy(client), 60 * kPatience);
     }
+    run.written.erase("x");
+    run.read.erase("x");
     QCOMPARE(run.read == run.written, true);
-    qInfo("%zu of %d writes were acknowledged, and read back; %u messages", run.written.size(),
-          keys, run.cluster->sentCount());
+    QTRY_COMPARE_WITH_TIMEOUT(run.differenceFromEtcd(), QString(), kPatience);
+    qInfo("%zu of %d writes were acknowledged, and read back; %u messages, %lld snapshots, %lld "
+          "changes of members",
+          run.written.size(), keys, run.cluster->sentCount(),
+          run.said.filter(QStringLiteral("installs the snapshot")).size(),
+          run.said.filter(QStringLiteral("appends new members")).size());
     run.ends();
 }
 

@@ -26,10 +26,12 @@ DiskState diskWith(std::uint64_t term, const Terms &entries)
 struct MadeUpMembers {
     MadeUpMembers()
     {
-        Names names;
-        names.servers = {"S1", "S2", "S3"};
+        TraceHeader header;
+        header.names.servers = {"S1", "S2", "S3"};
+        header.voters = NodeSet::ofBits(7);
+        header.etcdVersion = "3.4.0";
         recorder.addSink(&writer);
-        recorder.begin(names, {1, 2, 3}, {}, disks);
+        recorder.begin(header, LogBook({{1, "a"}, {2, "b"}, {3, "c"}}), disks);
     }
 
     void send(WireType type, std::uint64_t from, std::uint64_t to, std::uint64_t term,
@@ -52,9 +54,9 @@ struct MadeUpMembers {
         send(WireType::Vote, 2, 3, 3, {1, 1});
         send(WireType::VoteResp, 3, 2, 3, {});
         send(WireType::App, 2, 1, 3, {1, 1}, {3});
-        disks[0] = diskWith(3, {1, 3});
         now = now + Duration::seconds(60);
         recorder.tick();
+        disks[0] = diskWith(3, {1, 3});
     }
     /// S1 has entries of these terms, and the trace is whole and right.
     void expect(const Terms &terms)
@@ -73,11 +75,17 @@ struct MadeUpMembers {
     }
 
     std::vector<DiskState> disks{diskWith(2, {1, 2}), diskWith(2, {1}), diskWith(2, {1})};
+    bool isReadable = true;
     Instant now;
     std::string trace;
     TraceWriter writer{[this](std::string_view piece) { trace += piece; }};
     Recorder recorder{{[this] { return now; },
-                       [this](NodeId id) -> Result<DiskState> { return disks[id.value]; }, [] {}}};
+                       [this](NodeId id) -> Result<DiskState> {
+                           if (!isReadable)
+                               return Error{"unreadable"};
+                           return disks[id.value];
+                       },
+                       [] {}}};
 };
 
 } // namespace
@@ -90,7 +98,7 @@ private Q_SLOTS:
     {
         MadeUpMembers members;
         members.replaceUnseen();
-        members.recorder.crashed(Names::serverId(0), members.disks[0]);
+        members.recorder.crashed(Names::serverId(0));
         members.expect({1, 3});
     }
     static void candidacyShowsReplacedEntries()
@@ -114,7 +122,7 @@ private Q_SLOTS:
         members.replaceUnseen();
         members.disks[1] = diskWith(3, {1});
         members.disks[1].vote = 2;
-        members.recorder.crashed(Names::serverId(1), members.disks[1]);
+        members.recorder.crashed(Names::serverId(1));
         members.send(WireType::AppResp, 1, 2, 3, {2, 0});
         members.expect({1, 3});
     }
@@ -124,13 +132,55 @@ private Q_SLOTS:
         MadeUpMembers members;
         members.replaceUnseen();
         members.send(WireType::Vote, 3, 1, 4, {1, 1});
-        members.recorder.crashed(Names::serverId(2), {4, 3, 1, members.disks[2].entries});
+        members.disks[2] = {4, 3, 1, members.disks[2].entries};
+        members.recorder.crashed(Names::serverId(2));
         members.now = members.now + Duration::seconds(60);
         members.recorder.tick();
         QCOMPARE(members.recorder.state().servers()[0].status.currentTerm.value, 2U);
         members.send(WireType::App, 2, 1, 3, {1, 1}, {3, 3});
         members.send(WireType::AppResp, 1, 2, 3, {3, 0});
         members.expect({1, 3, 3});
+    }
+    static void unreadableDiskIsNotEmpty()
+    {
+        MadeUpMembers members;
+        members.replaceUnseen();
+        members.send(WireType::AppResp, 1, 2, 3, {2, 0});
+        members.isReadable = false;
+        members.recorder.crashed(Names::serverId(0));
+        members.expect({1, 3});
+    }
+    static void reasonOfAnIgnoredVoteComesFromTheLog()
+    {
+        MadeUpMembers members;
+        members.send(WireType::Vote, 2, 1, 3, {1, 1});
+        members.now = members.now + Duration::seconds(60);
+        members.recorder.tick();
+        members.writer.flush();
+        QVERIFY(members.trace.find("\"cause\":\"unanswered\"") != std::string::npos);
+        QVERIFY(members.trace.find("lease") == std::string::npos);
+        members.send(WireType::Vote, 2, 1, 4, {1, 1});
+        members.recorder.wrote(Names::serverId(0),
+                               QStringLiteral("1 [logterm: 2, index: 2, vote: 3] ignored MsgVote "
+                                              "from 2 [logterm: 1, index: 1] at term 2: lease is "
+                                              "not expired (remaining ticks: 9)"));
+        members.expect({1, 2});
+        QVERIFY(members.trace.find("\"ignored\":\"lease\"") != std::string::npos);
+    }
+    /// Their leader has ended, so no answer shows.
+    static void entriesAreStoredOnlyIfTheDiskHasThem()
+    {
+        for (const Terms &saved : {Terms{1, 2}, Terms{1, 3}}) {
+            MadeUpMembers members;
+            members.send(WireType::App, 2, 1, 3, {1, 1}, {3});
+            members.disks[0] = diskWith(3, saved);
+            members.disks[1] = diskWith(3, {1, 3});
+            members.recorder.crashed(Names::serverId(1));
+            members.now = members.now + Duration::seconds(1);
+            members.recorder.tick();
+            members.expect(saved);
+            QCOMPARE(members.trace.find("\"recv\"") != std::string::npos, saved.back() == 3);
+        }
     }
     static void oneAnswerToTwoMessagesLosesNeither()
     {

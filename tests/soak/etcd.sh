@@ -1,14 +1,22 @@
 #!/usr/bin/env bash
-# Random faults over five real etcd members, while a client writes. Every acknowledged write has to be read back, every
-# message understood, and no member may end by itself. Then the cost of having Flotilla between the members.
-# Usage: tests/soak/etcd.sh BUILD [SECONDS]
+# Real etcd members, those of PATH:
+# - The leader is killed during a write, RUNS / 2 times. No run may show a violation.
+# - RUNS random scenarios with clients, faults, snapshots and changes of members. Every acknowledged write has to be read
+#   back, every message understood, and at rest etcd's status has to agree with the cluster state.
+# - The cost of having Flotilla between the members.
+# Usage: tests/soak/etcd.sh BUILD [RUNS]
 set -euo pipefail
 
 build=$1
-seconds=${2:-1800}
-seed=$((RANDOM))
+runs=${2:-100}
+here=$(dirname "${BASH_SOURCE[0]}")
+first=$((RANDOM))
 
-echo "seed $seed, $seconds s"
-FLOTILLA_ETCD_SECONDS=$seconds FLOTILLA_ETCD_SEED=$seed QTEST_FUNCTION_TIMEOUT=$(((seconds + 1800) * 1000)) \
-    "$build/tests/etcd/tst_etcd_cluster" survivesFaults
-python3 "$(dirname "${BASH_SOURCE[0]}")/etcd_cost.py" "$build/bin/flotilla-cli"
+for _ in $(seq $((runs / 2))); do
+    "$build/bin/flotilla-cli" etcd "$here/killed-during-put.flotilla" --quiet
+done
+for seed in $(seq "$first" $((first + runs - 1))); do
+    echo "seed $seed"
+    FLOTILLA_ETCD_SECONDS=12 FLOTILLA_ETCD_SEED=$seed "$build/tests/etcd/tst_etcd_cluster" survivesFaults
+done
+python3 "$here/etcd_cost.py" "$build/bin/flotilla-cli"

@@ -1,0 +1,93 @@
+#include "etcd/etcd_cluster.h"
+
+#include "text/phrases.h"
+
+#include <QJsonArray>
+
+namespace flotilla {
+
+/// Some of what members do, no message shows.
+void EtcdCluster::poll()
+{
+    constexpr unsigned kPollsPerStatus = 4;
+    const bool asksStatus = ++m_polls % kPollsPerStatus == 0;
+    for (const NodeId id : state().names().serverIds())
+        readOutput(id);
+    m_recorder.tick();
+    continueChange();
+    if (m_clock.isStopped())
+        return;
+    for (const ServerView &server : state().servers()) {
+        Member &own = member(server.id);
+        if (!server.up || server.paused || (own.proxy && !own.process.isRunning()))
+            continue;
+        if (asksStatus && !std::exchange(own.isAskedStatus, true))
+            own.clientPort == 0 ? askClientPort(server.id) : askStatus(server.id);
+        if (server.status.lastApplied >= server.status.commitIndex || own.clientPort == 0
+            || std::exchange(own.isAskedApplied, true))
+            continue;
+        m_requests.askApplied(own.clientPort, [this, id = server.id, asked = now(),
+                                               run = m_run](std::uint64_t index) {
+            if (run != m_run)
+                return;
+            member(id).isAskedApplied = false;
+            if (asked > state().servers()[id.value].downSince)
+                m_recorder.applied(id, indexOf(index));
+        });
+    }
+}
+
+void EtcdCluster::askStatus(NodeId id)
+{
+    const auto take = [this, id, asked = now(), run = m_run](const MemberReply &reply) {
+        if (run != m_run)
+            return;
+        member(id).isAskedStatus = false;
+        const auto status = readMemberStatus(reply.body);
+        if (status && m_recorder.memberOf(status->id) == id) {
+            m_recorder.observed(id, *status, asked);
+        } else if (!reply.wasSent && !member(id).proxy && state().servers()[id.value].up) {
+            m_recorder.noted(phrase("Etcd", "%1 refuses connections").arg(member(id).name));
+            m_recorder.crashed(id);
+            member(id).clientPort = 0;
+        }
+    };
+    m_requests.askStatus(clientPort(id), take);
+}
+
+/// A member that Flotilla has not started tells the others its client address.
+void EtcdCluster::askClientPort(NodeId id)
+{
+    const auto take = [this, id, run = m_run](const MemberReply &reply) {
+        if (run != m_run)
+            return;
+        member(id).isAskedStatus = false;
+        for (const QJsonValue listed : reply.json().value(u"members").toArray()) {
+            const QUrl url(listed[u"clientURLs"][0].toString());
+            if (listed[u"ID"].toString().toULongLong() == memberId(id) && !member(id).proxy
+                && url.scheme() == u"http"
+                && (url.host() == u"127.0.0.1" || url.host() == u"localhost"))
+                member(id).clientPort = static_cast<quint16>(url.port(0));
+        }
+    };
+    m_requests.post(clientPort(memberToAsk()), "cluster/member/list", {}, take);
+}
+
+void EtcdCluster::readOutput(NodeId id)
+{
+    for (MemberLine &line : member(id).output.read()) {
+        m_recorder.wrote(id, line.text);
+        for (const auto &[memberId, server] : m_recorder.book().servers())
+            line.text.replace(QString::number(memberId, 16),
+                              QString::fromStdString(member(server).name));
+        const qint64 age =
+            line.time.isValid() ? line.time.msecsTo(QDateTime::currentDateTime()) : 0;
+        const Instant at = now()
+                           - Duration{std::llround(static_cast<double>(std::max(age, 0LL)) * 1000
+                                                   * m_clock.speed())};
+        Q_EMIT wrote({std::max(at, m_beginsAt), id, line.level, line.text.toStdString(),
+                      line.raw.toStdString()});
+    }
+}
+
+} // namespace flotilla

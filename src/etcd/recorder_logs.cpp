@@ -1,0 +1,197 @@
+#include "etcd/recorder.h"
+
+#include "text/phrases.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace flotilla {
+
+std::optional<Log> Recorder::logOf(const DiskState &disk)
+{
+    m_book.add(disk.before, disk.entries, m_sources.place);
+    auto log = m_book.logUpTo(disk.before);
+    if (log)
+        for (const WireEntry &entry : disk.entries)
+            log->append(m_book.entryOf(entry));
+    return log;
+}
+
+/// Of a member that Flotilla has not started: the entries that its status says it has.
+std::optional<Log> Recorder::savedLog(NodeId member)
+{
+    if (!isOutside(member)) {
+        const auto disk = m_sources.disk(member);
+        return disk ? logOf(*disk) : std::nullopt;
+    }
+    const MemberStatus &status = m_observed[member.value];
+    const Log *ofTerm = m_book.logOfTerm({status.term});
+    if (ofTerm == nullptr)
+        return std::nullopt;
+    if (status.role == Role::Leader)
+        return *ofTerm;
+    return ofTerm->prefix(std::min(indexOf(status.commit), ofTerm->lastIndex()));
+}
+
+void Recorder::propose(NodeId leader, const Entry &entry)
+{
+    showRequest(leader, entry.value());
+    Status status = server(leader).status;
+    status.lastLogIndex = status.lastLogIndex.next();
+    status.lastLogTerm = entry.term;
+    tell(leader, &status, what::Propose{status.lastLogIndex, entry});
+}
+
+void Recorder::showDisk(NodeId leader, Index upTo)
+{
+    const ServerView &known = server(leader);
+    const auto saved = upTo > known.log.lastIndex() ? savedLog(leader) : std::nullopt;
+    if (!saved || saved->hashAt(known.log.lastIndex()) != known.log.hash())
+        return;
+    for (Index next = known.log.lastIndex().next();
+         next <= upTo && saved->has(next) && saved->termAt(next) <= known.status.currentTerm;
+         next = next.next())
+        propose(leader, saved->at(next));
+}
+
+/// The member's log equals that of a term's leader up to an entry.
+void Recorder::showLog(NodeId member, Index upTo, NodeId leader, Term term)
+{
+    const ServerView &known = server(member);
+    if (!known.up || upTo <= known.status.commitIndex || term < known.status.currentTerm
+        || known.log.termAt(upTo) == term)
+        return;
+    if (const Log *ofTerm = m_book.logOfTerm(term); ofTerm != nullptr && ofTerm->has(upTo))
+        catchUp(member, upTo, *ofTerm, leader, term);
+    else if (const auto saved = savedLog(member))
+        catchUp(member, upTo, *saved, leader, term);
+}
+
+/// A request for votes names its sender's last entry.
+void Recorder::showLastEntry(NodeId member, const WireMessage &request)
+{
+    const Index last = indexOf(request.index);
+    if (server(member).log.termAt(last).value != request.logTerm)
+        if (const auto saved = savedLog(member); saved && saved->has(last))
+            showSaved(member, saved->prefix(last));
+}
+
+/// Entries on a member's disk that no message has shown: a leader's own, or those of the leader of their term.
+void Recorder::showSaved(NodeId member, const Log &saved)
+{
+    const ServerView &known = server(member);
+    if (known.status.role == Role::Leader && saved.lastTerm() <= known.status.currentTerm) {
+        for (Index next = known.log.lastIndex().next(); saved.has(next); next = next.next())
+            propose(member, saved.at(next));
+        return;
+    }
+    // Their leader is unknown only if the member is a founder that has made its first entries again.
+    NodeId from = Names::serverId((member.value + 1U) % m_fold->servers().size());
+    const Term term = std::max(saved.lastTerm(), known.status.currentTerm);
+    for (const auto &[ofTerm, leader] : m_leaders)
+        if (ofTerm <= term && leader != member)
+            from = leader;
+    if (const MemberStatus &status = m_observed[member.value]; status.term == term.value)
+        if (const auto lead = memberOf(status.lead); lead && lead != member)
+            from = *lead;
+    catchUp(member, saved.lastIndex(), saved, from, saved.lastTerm());
+}
+
+/// Entries whose message was not seen. The trace has a made-up message for them.
+void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from, Term term)
+{
+    const Log &log = server(member).log;
+    Index same = std::min(log.lastIndex(), source.lastIndex());
+    while (same >= log.firstIndex() && log.hashAt(same) != source.hashAt(same))
+        same = same.previous();
+    if (upTo <= same || !source.has(upTo) || from == member)
+        return;
+    Status status = server(member).status;
+    AppendEntries append{same, source.termAt(same),
+                         source.slice(same.next(), upTo.value - same.value), status.commitIndex};
+    learnTerm(status, term.value);
+    status.role = Role::Follower;
+    status.votesGranted = {};
+    status.lastLogIndex = upTo;
+    status.lastLogTerm = source.termAt(upTo);
+    const std::uint32_t id = m_fold->lastId() + 1;
+    const auto step = oneStep(); // it is received when it is made up
+    if (tell(member, nullptr,
+             what::Inject{id, makeMessage(from, member, status.currentTerm, std::move(append))}))
+        receive(member, id, status);
+}
+
+/// The answers of members that Flotilla has not started are not seen. If a majority needs all of them, all have the
+/// entries.
+bool Recorder::showMajority(const Log &log, Index committed, Term term)
+{
+    if (m_outside.empty())
+        return true;
+    const auto members = log.membersAt(committed.previous());
+    const NodeSet voters = members ? members->configuration.voters : m_founders;
+    NodeSet holders;
+    voters.forEach([&](NodeId id) {
+        if (server(id).log.mayHold(committed, log.hashAt(committed)))
+            holders.insert(id);
+    });
+    const NodeSet unknown = (voters & m_outside) - holders;
+    const std::size_t majority = voters.size() / 2 + 1;
+    const auto leader = m_leaders.find(term);
+    if (holders.size() >= majority || unknown.empty())
+        return true;
+    if (holders.size() + unknown.size() != majority || leader == m_leaders.end())
+        return false;
+    bool isShown = true;
+    unknown.forEach([&](NodeId id) {
+        if (id == leader->second)
+            showDisk(id, committed);
+        else
+            showLog(id, committed, leader->second, term);
+        isShown = isShown && server(id).log.mayHold(committed, log.hashAt(committed));
+    });
+    return isShown;
+}
+
+void Recorder::crashed(NodeId member)
+{
+    const ServerView &known = server(member);
+    const auto disk = m_sources.disk(member);
+    // A folder that was deleted under a running member does not show what that had saved.
+    const bool isThere = disk && (disk->lastIndex() > 0 || known.log.lastIndex() == Index{});
+    const auto saved = isThere && !isOutside(member) ? logOf(*disk) : std::nullopt;
+    for (const Pending &message : std::exchange(m_pending[member.value], {}))
+        if (!saved || message.wire.term > disk->term || !showIfSaved(member, message, *saved))
+            dropped(message.id, DropReason::Crash);
+    Status status;
+    if (saved) {
+        showSaved(member, *saved);
+        status.currentTerm = {disk->term};
+        status.votedFor = memberOf(disk->vote);
+        status.lastLogIndex = std::min(saved->lastIndex(), known.log.lastIndex());
+        status.commitIndex = std::min(std::max(indexOf(disk->commit), known.status.snapshotIndex),
+                                      status.lastLogIndex);
+    } else {
+        if (!isOutside(member))
+            noted(phrase("Etcd", "%1 keeps its last known state here, because its log on the disk "
+                                 "cannot be read")
+                      .arg(known.name));
+        status.currentTerm = known.status.currentTerm;
+        status.votedFor = known.status.votedFor;
+        status.lastLogIndex = known.log.lastIndex();
+        status.commitIndex = known.status.commitIndex;
+    }
+    status.lastLogTerm = known.log.termAt(status.lastLogIndex);
+    status.lastApplied = known.status.snapshotIndex;
+    tell(member, &status, what::Crash{});
+}
+
+bool Recorder::hasLostData(NodeId member) const
+{
+    const auto disk = m_sources.disk(member);
+    const Status &known = server(member).status;
+    return disk
+           && (indexOf(disk->lastIndex()) < known.commitIndex
+               || disk->term < known.currentTerm.value);
+}
+
+} // namespace flotilla
