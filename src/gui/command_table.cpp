@@ -227,6 +227,8 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("List the branches of this run and switch between them")},
     {COMMAND(ShowTerminal), Menu::Panels, 1, "Alt+6", true, SAYS("Ter&minal"),
      SAYS("Send put, get, watch and lease commands to etcd, and go back to marks")},
+    {COMMAND(ShowOutput), Menu::Panels, 1, "Alt+7", true, SAYS("etcd lo&g"),
+     SAYS("Show the log output of the etcd members, up to the time that the window shows")},
     {COMMAND(HidePanel), Menu::View, 1, "F9", true, SAYS("&Hide the side panel"),
      SAYS("Give the stage the whole window")},
     {COMMAND(Legend), Menu::View, 1, "G", true, SAYS("&Legend"),

@@ -117,6 +117,7 @@ enum class CommandId {
     ShowClients,
     ShowBranches,
     ShowTerminal,
+    ShowOutput,
     HidePanel,
     Legend,
     Everything,

@@ -22,7 +22,8 @@ MemberCommands::MemberCommands(Commands *commands, Selection *selection, QObject
 void MemberCommands::showSnapshot(const Snapshot &snapshot)
 {
     m_view = snapshot.view;
-    m_hasBegun = snapshot.turns > 0 || (m_view && m_view->now > Instant{});
+    m_hasBegun =
+        snapshot.turns > 0 || snapshot.can.isRealTime() || (m_view && m_view->now > Instant{});
     update();
     if (m_view && !snapshot.past && !m_joins.empty())
         joinWaiting();

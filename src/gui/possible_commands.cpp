@@ -29,7 +29,7 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(can.ports, {TakeClients});
     show(can.holds, {Hold});
     show(can.marks, {KeepMark, BackToMark});
-    show(can.terminal, {ShowTerminal});
+    show(can.terminal, {ShowTerminal, ShowOutput});
 }
 
 } // namespace flotilla

@@ -9,6 +9,7 @@
 #include "gui/panels/inspector_panel.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/panels/network_panel.h"
+#include "gui/panels/output_panel.h"
 #include "gui/panels/rules_panel.h"
 #include "gui/panels/safety_panel.h"
 #include "gui/panels/spacetime_panel.h"
@@ -69,6 +70,7 @@ SidePanel::SidePanel(Selection *selection, Commands *commands, QStackedWidget *s
     using enum CommandId;
     add(new LessonPanel(selection, commands, this), ShowLessons, Offer::Tab);
     add(new FeedPanel(selection, commands, this), ShowFeed, Offer::Tab);
+    add(new OutputPanel(selection, commands, this), ShowOutput, Offer::Tab);
     add(new WhyPanel(selection, commands, this), ShowWhy, Offer::Tab);
     m_faults = addTab(m_tabs, ShowFaults);
     m_faults->setObjectName(QStringLiteral("faultsTab"));

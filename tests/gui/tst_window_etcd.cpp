@@ -175,6 +175,31 @@ private Q_SLOTS:
         EVENTUALLY(output().contains(u"put KEY VALUE"));
     }
 
+    void showsTheLogOutputUpToTheTimeThatIsShown()
+    {
+        if (!start())
+            return;
+        run("ShowOutput");
+        const auto output = [this] { return find<QPlainTextEdit>("outputText")->toPlainText(); };
+        const QString elected =
+            QStringLiteral("%1 became leader at term").arg(QString::fromStdString(view()->leader()->name));
+        EVENTUALLY(output().contains(elected));
+        m_window->cursor().toBeginning();
+        EVENTUALLY(!output().contains(elected));
+        QVERIFY(output().contains(u"starting an etcd server"));
+    }
+
+    void addsAndRemovesAMember()
+    {
+        if (!start())
+            return;
+        run("AddServer");
+        EVENTUALLY(view()->voters.size() == 4 && view()->servers[3].status.commitIndex > Index{4});
+        EVENTUALLY(view()->leader() && find<QAction>("RemoveServer")->text().contains(u"S4"));
+        run("RemoveServer");
+        EVENTUALLY(view()->voters.size() == 3);
+    }
+
     /// The first one; with FLOTILLA_SOAK all of them.
     void playsLessons()
     {
@@ -200,7 +225,7 @@ private Q_SLOTS:
         }
     }
 
-    void watchesWithStatusRequestsOnly()
+    void watchesWithReadRequestsOnly()
     {
         FakeMember one(1);
         FakeMember two(2);
@@ -229,6 +254,7 @@ private Q_SLOTS:
         QVERIFY(rowsOf("feedView").contains(u"leads term 8"));
         m_window->cursor().toBeginning();
         QCOMPARE(view()->leader()->status.currentTerm, Term{7});
+        QVERIFY(one.requests.removeAll("POST /v3/cluster/member/list HTTP/1.1") > 0);
         QCOMPARE(one.requests.count("GET /debug/vars HTTP/1.1"), one.requests.size());
         QVERIFY(one.requests.size() <= confirmed.elapsed() / 1000 + 1);
     }

@@ -149,6 +149,7 @@ void askForNewEtcd(QWidget *window, const SourceChosen &chosen)
     auto *delay =
         dialog->addMillis(EtcdDialog::tr("Delay of each message"), "delayBox", 0, 10'000, 40);
     auto *preVote = dialog->add<QCheckBox>(EtcdDialog::tr("Pre-vote"), "preVoteBox");
+    preVote->setText(EtcdDialog::tr("etcd's own default is on since version 3.5"));
     auto *program = dialog->addPath(EtcdDialog::tr("Program"), "programEdit", Path::File, {});
     auto *folder = dialog->addPath(EtcdDialog::tr("Keep the data in"), "folderEdit", Path::Folder,
                                    EtcdDialog::tr("deleted with the cluster"));
@@ -182,7 +183,8 @@ void askForWatchedEtcd(QWidget *window, const SourceChosen &chosen)
         window, EtcdDialog::tr("Watch an etcd cluster"),
         EtcdDialog::tr(
             "Enter the client address of each member. After you confirm, Flotilla sends one status "
-            "request per second (GET /debug/vars) to each address, and nothing else."));
+            "request per second (GET /debug/vars) to each address, and asks one for the list of "
+            "members. It changes nothing."));
     auto *endpoints = dialog->add<QLineEdit>(EtcdDialog::tr("Addresses"), "endpointsEdit");
     endpoints->setPlaceholderText(QStringLiteral("https://host1:2379, https://host2:2379"));
     const auto addFile = [dialog](const QString &label, const char *name) {
@@ -191,6 +193,10 @@ void askForWatchedEtcd(QWidget *window, const SourceChosen &chosen)
     auto *authority = addFile(EtcdDialog::tr("CA certificate"), "authorityEdit");
     auto *certificate = addFile(EtcdDialog::tr("Client certificate"), "certificateEdit");
     auto *key = addFile(EtcdDialog::tr("Client key"), "keyEdit");
+    endpoints->setText(qEnvironmentVariable("ETCDCTL_ENDPOINTS"));
+    authority->setText(qEnvironmentVariable("ETCDCTL_CACERT"));
+    certificate->setText(qEnvironmentVariable("ETCDCTL_CERT"));
+    key->setText(qEnvironmentVariable("ETCDCTL_KEY"));
     const auto make = [=] {
         return RunSource{NewRun{},
                          kWatchEngine,

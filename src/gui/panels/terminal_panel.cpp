@@ -81,8 +81,14 @@ bool TerminalPanel::eventFilter(QObject *watched, QEvent *event)
 
 void TerminalPanel::showSnapshot(const Snapshot &snapshot)
 {
+    if (std::exchange(m_folder, snapshot.dataFolder) != snapshot.dataFolder) { // another cluster
+        m_output->clear();
+        m_setting = m_clientCommand = QString();
+    }
+    if (snapshot.can.terminal && std::exchange(m_setting, snapshot.engineWords) != snapshot.engineWords)
+        print(m_setting + u'\n');
     if (std::exchange(m_clientCommand, snapshot.clientCommand) != snapshot.clientCommand)
-        m_output->setPlainText(tr("Other clients connect with:") + u'\n' + m_clientCommand + u'\n');
+        print(tr("Other clients connect with:") + u'\n' + m_clientCommand + u'\n');
     if (std::exchange(m_marks, snapshot.marks) != snapshot.marks)
         showMarks();
 }

@@ -37,6 +37,8 @@ private:
     QPlainTextEdit *m_output;
     QLineEdit *m_input;
     QToolButton *m_back;
+    QString m_folder;
+    QString m_setting;
     QString m_clientCommand;
     std::vector<Instant> m_marks;
 };
