@@ -149,7 +149,8 @@ private Q_SLOTS:
         QCOMPARE(text(), QStringLiteral("get x → one"));
         run.act(act::Submit{Names::clientId(0), "get y", run.leader()});
         QVERIFY(text().startsWith(u"get y waits for S"));
-        run.act(act::DeliverAll{});
+        while (run.view().clients.front().status.open)
+            run.act(act::DeliverRound{});
         QCOMPARE(text(), QStringLiteral("get y → no value"));
     }
 
@@ -207,7 +208,7 @@ private Q_SLOTS:
             run.commit("put x " + std::to_string(last));
             const LogColumns columns(table, run.view());
             QCOMPARE(columns.find(Index{last})->kind, Wide);
-            QCOMPARE(columns.find(Index{last - 1})->kind, Wide);
+            QVERIFY(last > 12 || !columns.isFolded()); // the paper's Figure 7 has 12 indexes
             QVERIFY(columns.shows(Index{last + 1}));
             QVERIFY(columns.all().back().left + columns.all().back().width <= table.cellsRight);
         }

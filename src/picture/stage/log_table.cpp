@@ -17,7 +17,7 @@ constexpr qreal kKeyHeight = 3.9;
 constexpr qreal kWideColumn = 4.5;
 constexpr qreal kNarrowColumn = 1.55;
 constexpr qreal kFoldedColumn = 3.3;
-constexpr int kLeastWideColumns = 3;
+constexpr int kWideColumnsAfterFold = 3;
 
 } // namespace
 
@@ -82,12 +82,13 @@ LogColumns::LogColumns(const LogTable &table, const ClusterView &view, std::opti
 
     const qreal room = whole - (newest < end ? folded : narrow);
     const auto count = static_cast<qreal>(newest.value);
-    const int leastWide = std::clamp(qFloor((room - folded) / wide), 1, kLeastWideColumns);
-    const int mostWide = qFloor(std::min(count, (room - count * narrow) / (wide - narrow)));
-    const auto wides =
-        std::min(static_cast<std::uint32_t>(std::max(leastWide, mostWide)), newest.value);
+    const int fitting = qFloor(std::min(count, (room - count * narrow) / (wide - narrow)));
+    const bool folds = fitting < 1;
+    const int wanted =
+        folds ? std::clamp(qFloor((room - folded) / wide), 1, kWideColumnsAfterFold) : fitting;
+    const auto wides = std::min(static_cast<std::uint32_t>(wanted), newest.value);
     std::uint32_t narrows = newest.value - wides;
-    if (mostWide < leastWide)
+    if (folds)
         narrows = std::min(narrows, static_cast<std::uint32_t>(std::max(
                                         0, qFloor((room - folded - wides * wide) / narrow))));
     const Index lastFolded{newest.value - wides - narrows};

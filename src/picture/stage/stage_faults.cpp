@@ -6,8 +6,6 @@ namespace flotilla {
 
 QStringList stageFaults(const StageLayout &layout, const LogColumns &columns)
 {
-    constexpr qreal kSmallestDisc = 11; // radius, in pixels
-    constexpr qreal kSmallestRow = 10;
     QStringList faults;
     const auto check = [&](bool isGood, const char *fault, const QString &who = {}) {
         if (!isGood)

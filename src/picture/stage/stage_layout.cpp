@@ -51,8 +51,10 @@ struct Division {
     [[nodiscard]] qreal comfort(qreal em) const
     {
         const qreal disc = circle.servers.size() <= 7 ? 2.9 : 2.1;
+        const bool isLegible = circle.discRadius >= kSmallestDisc && table.pitch >= kSmallestRow;
         return std::min({circle.discRadius / (disc * em), table.pitch / (1.9 * em),
-                         table.rect.width() / (36 * em)});
+                         table.rect.width() / (36 * em)})
+               / (isLegible ? 1 : 4);
     }
 };
 

@@ -5,6 +5,9 @@
 
 namespace flotilla {
 
+inline constexpr qreal kSmallestDisc = 11; ///< legible radius of a server, in pixels
+inline constexpr qreal kSmallestRow = 10;  ///< legible pitch of the logs, in pixels
+
 struct StageOptions {
     LayoutWishes wishes;    ///< moved servers and clients, as shares of the circle's rectangle
     bool hasFoot = false;   ///< the window's lines about the selection
