@@ -236,16 +236,18 @@ private Q_SLOTS:
 
     void looksAsItDid()
     {
-        StageContent content;
-        content.headline = {"S1 leads term 2.", "A second line says what happens.", false};
-        mustBeAsItWas(painted(sketch(), content), QStringLiteral("stage-5-light"));
-        content.marks.showsIndexes = true;
-        mustBeAsItWas(
-            painted(sketch(), content, kStage, themeOn(Theme::Ground::Dark), {{}, false, true}),
-            QStringLiteral("stage-5-dark"));
-        mustBeAsItWas(painted(troubles().view, content, {390, 520}),
-                      QStringLiteral("stage-5-phone"));
-        mustBeAsItWas(painted(election(15).view, content), QStringLiteral("stage-15-light"));
+        const auto check = [](const char *name, const ClusterView &view, QSize size, bool isDark) {
+            StageContent content;
+            content.headline = {"A headline.", "A second line says what happens.", false};
+            content.marks.showsIndexes = isDark;
+            const Theme theme = themeOn(isDark ? Theme::Ground::Dark : Theme::Ground::Light);
+            mustBeAsItWas(painted(view, content, size, theme, {{}, false, isDark}),
+                          QString::fromLatin1(name));
+        };
+        check("stage-5-light", sketch(), kStage, false);
+        check("stage-5-dark", sketch(), kStage, true);
+        check("stage-5-phone", troubles().view, {390, 520}, false);
+        check("stage-15-light", election(15).view, kStage, false);
     }
 };
 

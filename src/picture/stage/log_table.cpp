@@ -72,11 +72,11 @@ LogColumns::LogColumns(const LogTable &table, const ClusterView &view, std::opti
     const qreal whole = table.cellsRight - table.cellsLeft;
 
     // Short logs are followed by free columns, and these fill the room.
-    const int slots = std::max(1, qFloor(whole / (table.type * kWideColumn)));
-    const qreal wide = std::min<qreal>(qFloor(whole / slots), qRound(table.type * 6));
+    const qreal wide = qRound(table.type * kWideColumn);
+    const int slots = std::max(1, qFloor(whole / wide));
     if (end.value < static_cast<std::uint32_t>(slots)) {
         for (Index at{1}; at.value <= static_cast<std::uint32_t>(slots); at = at.next())
-            add(Wide, at, at, wide);
+            add(Wide, at, at, std::min(whole / slots, wide * 1.3));
         return;
     }
 
