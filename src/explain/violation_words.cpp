@@ -225,6 +225,8 @@ std::string violatedWords(const Violation &violation)
 {
     constexpr std::ptrdiff_t kOfFigure3 = 5;
     const std::string &property = violation.property;
+    if (violation.kind == ViolationKind::RuleBroken && violation.arguments.size() > 1)
+        return violation.arguments[1] + ": " + property;
     const std::string title = propertyTitle(property);
     const bool isNoun =
         property == "Linearizability"

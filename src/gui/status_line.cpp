@@ -161,11 +161,11 @@ void StatusLine::showViolation(const std::vector<Violation> &violations)
     if (violations.empty())
         return;
     const Violation &first = violations.front();
+    const bool isFinding = first.kind == ViolationKind::RuleBroken;
     const QString words =
-        (first.kind == ViolationKind::RuleBroken ? tr("The rule “%1” was broken at %2 s: %3")
-                                                 : tr("%1 was violated at %2 s: %3"))
-            .arg(QString::fromStdString(first.property), clockWords(first.at),
-                 QString::fromStdString(violationWords(first)));
+        (isFinding ? tr("At %2 s, %1: %3") : tr("%1 was violated at %2 s: %3"))
+            .arg(QString::fromStdString(isFinding ? first.arguments.back() : first.property),
+                 clockWords(first.at), QString::fromStdString(violationWords(first)));
     m_violation->setText(words);
     m_violation->setToolTip(plainTip(words));
 }

@@ -4,6 +4,7 @@
 #include "recording/progress_watch.h"
 #include "recording/rule_judge.h"
 #include "recording/setup_check.h"
+#include "text/phrases.h"
 
 #include <algorithm>
 #include <optional>
@@ -42,8 +43,13 @@ std::size_t lastStepOfTest(const RaftRecording &recording)
 Diagnosis diagnose(const RaftRecording &recording)
 {
     Evidence evidence(recording);
-    if (recording.steps.empty())
-        return evidence.finish();
+    if (recording.steps.empty()) {
+        Diagnosis blank = evidence.finish();
+        blank.ending = phrase("Recording", "The recording has no events.");
+        for (const SetupNote &note : recording.setupNotes)
+            blank.ending += ' ' + note.text;
+        return blank;
+    }
     checkSetup(evidence);
     RuleJudge judge(evidence);
     ProgressWatch progress(evidence);

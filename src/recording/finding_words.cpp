@@ -136,7 +136,7 @@ std::string spanWords(std::int64_t micros)
 
 std::string recordedTimeWords(std::int64_t micros)
 {
-    const std::int64_t millis = (micros + 500) / 1000;
+    const std::int64_t millis = micros / 1000;
     return std::to_string(millis / 1000) + '.' + std::to_string(1000 + millis % 1000).substr(1)
            + " s";
 }

@@ -14,7 +14,7 @@ namespace {
 
 /// Far more than a test can have; a wrong number must not take all memory.
 constexpr std::int64_t kMostRecordedIndex = 1'000'000;
-constexpr std::int64_t kMostMicros = 1'000'000'000'000'000'000 / 4;
+constexpr std::int64_t kMostMicros = 1'000'000'000'000'000;
 
 RequestKind kindOfRequest(const RecordedRequest &request)
 {

@@ -72,7 +72,6 @@ private:
     std::multimap<Instant, std::uint32_t> m_lost;    ///< still drawn until then
     std::map<std::size_t, std::uint32_t> m_requests; ///< ids, by step of the call
     std::map<std::size_t, std::uint32_t> m_replies;
-    std::vector<Violation> m_violations;
     std::optional<std::uint8_t> m_turn; ///< whose turn is open
     Instant m_now;
     std::uint64_t m_seq = 0;
@@ -323,19 +322,14 @@ void RecordingImport::tellFindings(std::size_t at)
             std::ranges::find(m_recording.names, finding.server) - m_recording.names.begin();
         const NodeId who{static_cast<std::uint8_t>(server)};
         const std::string lines = linesWords(finding.place);
+        finding.at = m_now;
         finding.seq = ++m_seq;
         finding.events = m_words->before(who, kLeadingEvents);
         std::erase_if(finding.events, [this](const FeedLine &line) {
             return std::ranges::count(m_diagnosis.findings, line.seq, &RecordedFinding::seq) > 0;
         });
-        if (finding.isFault()) {
+        if (finding.isFault())
             m_recorder.violated();
-            m_violations.push_back({finding.rule,
-                                    ViolationKind::RuleBroken,
-                                    {lines.empty() ? finding.text : lines + ": " + finding.text},
-                                    m_now,
-                                    m_seq});
-        }
         m_words->tell(m_seq, m_now, who, m_view.at(who.value).status.currentTerm,
                       finding.isFault() ? FeedKind::Fault : FeedKind::Act,
                       findingKindWords(finding.kind) + ": " + findingWords(finding), lines);
@@ -395,10 +389,19 @@ void RecordingImport::take(std::size_t at)
 ImportedTrace RecordingImport::finish()
 {
     closeTurn();
-    for (RecordedFinding &finding : m_diagnosis.findings)
+    std::vector<Violation> violations;
+    for (RecordedFinding &finding : m_diagnosis.findings) {
         for (FindingDetail &detail : finding.details)
             detail.seq = m_seqs[detail.step];
-    return {m_recorder.timeline(m_now), m_header, m_words->finish(), std::move(m_violations),
+        if (finding.isFault())
+            violations.push_back({finding.rule,
+                                  ViolationKind::RuleBroken,
+                                  {joinedWords({linesWords(finding.place), finding.text}, ": "),
+                                   findingKindWords(finding.kind)},
+                                  finding.at,
+                                  finding.seq});
+    }
+    return {m_recorder.timeline(m_now), m_header, m_words->finish(), std::move(violations),
             std::make_shared<const Diagnosis>(std::move(m_diagnosis))};
 }
 

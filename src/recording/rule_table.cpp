@@ -191,8 +191,7 @@ std::vector<RuleRow> ruleTable()
         {RuleId::SetupWatch, "setup-watch", Kind::Setup, 0, "", phrase("Recording", "Set-up"),
          phrase("Recording", "Move rf.mu.Watch below readPersist.")},
         {RuleId::SetupApply, "setup-apply", Kind::Setup, 0, "", phrase("Recording", "Set-up"),
-         phrase("Recording",
-                "Record each send on applyCh, as the manual shows in “Debug your own Raft”.")},
+         phrase("Recording", "Send entries and snapshots with: rf.mu.Apply(rf.applyCh, msg)")},
     };
 }
 

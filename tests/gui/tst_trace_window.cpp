@@ -95,7 +95,8 @@ private Q_SLOTS:
     {
         const QString runs = QStringLiteral(FLOTILLA_SOURCE_DIR "/tests/recording/runs");
         open({runs, {}, false});
-        QTRY_VERIFY(bar()->text().contains(QStringLiteral("appendEntriesHandler.go:103: endangers")));
+        auto *findings = m_window->findChild<QTextBrowser *>(QStringLiteral("diagnosisView"));
+        QTRY_VERIFY(findings->toPlainText().startsWith(u"✗ Endangers safety\nS2 deletes entry 3"));
         action("CompareWithFile")->trigger();
         auto *dialog = m_window->findChild<QFileDialog *>();
         Q_EMIT dialog->fileSelected(runs + QStringLiteral("/right-2.raft"));

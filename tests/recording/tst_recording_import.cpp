@@ -1,3 +1,4 @@
+#include "explain/violation_words.h"
 #include "explain/why.h"
 #include "recording/diagnose.h"
 #include "recording/recording_import.h"
@@ -52,6 +53,7 @@ private Q_SLOTS:
         QCOMPARE(trace.violations.size(), std::size_t{1});
         const Violation &violation = trace.violations.front();
         QCOMPARE(violation.property, std::string("RequestVote 2"));
+        QCOMPARE(violatedWords(violation), std::string("endangers safety: RequestVote 2"));
         const std::uint64_t number = trace.timeline.lastUpTo(violation.at);
         QVERIFY(trace.timeline.moment(number).marks.contains(Mark::Violation));
         const ClusterView view = trace.timeline.at(number);

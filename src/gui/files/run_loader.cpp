@@ -4,10 +4,9 @@
 #include "gui/files/run_book.h"
 #include "gui/words.h"
 #include "input/run_link.h"
-#include "recording/finding_words.h"
+#include "model/diagnosis.h"
 #include "scenario/parser.h"
 #include "session/backend_list.h"
-#include "text/plain_text.h"
 #include "trace/trace_import.h"
 
 #include <QCoreApplication>
@@ -157,14 +156,10 @@ LoadedRun loadReadTrace(const QString &file, const std::shared_ptr<const Importe
                   plainSetup(trace->header.servers.size(), trace->header.seed),
                   LoadedRun::Storage::AsGiven,
                   QFileInfo(file).fileName()};
-    if (trace->diagnosis && !trace->diagnosis->findings.empty()) {
-        const RecordedFinding &first = trace->diagnosis->findings.front();
-        run.look = first.at;
-        run.notice = {first.isFault() ? MessageBar::Tone::Problem : MessageBar::Tone::Note,
-                      QString::fromStdString(plainText(findingLine(first)))};
-    } else if (trace->diagnosis && trace->diagnosis->result == TestResult::Failed) {
+    if (trace->diagnosis && !trace->diagnosis->findings.empty())
+        run.look = trace->diagnosis->findings.front().at;
+    else if (trace->diagnosis && trace->diagnosis->result == TestResult::Failed)
         run.look = trace->timeline.frontier();
-    }
     return run;
 }
 

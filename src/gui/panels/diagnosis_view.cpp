@@ -124,14 +124,14 @@ void DiagnosisView::fill()
     const qreal em = m_theme.readingSize();
     document()->setDocumentMargin(em * 0.9);
     document()->setDefaultStyleSheet(
-        QStringLiteral("p { margin-top: 4px; margin-bottom: 4px; color: %1; }"
+        QStringLiteral("p { margin-top: 6px; margin-bottom: 6px; color: %1; }"
                        "a { color: %2; text-decoration: none; }"
                        "td { font-size: %5px; color: %1; padding-bottom: 3px; }"
                        ".time { padding-right: 8px; }"
                        ".aside { font-size: %5px; color: %3; }"
                        ".result, .place, .safety, .progress, .hint { font-weight: bold; }"
                        ".place { font-size: %5px; }"
-                       ".safety, .progress, .hint { margin-top: 16px; }"
+                       ".safety, .progress, .hint { margin-top: 20px; }"
                        ".safety, .progress { color: %4; } .hint { color: %3; }")
             .arg(m_theme.ink.name(), m_theme.accent.name(), m_theme.quiet.name(),
                  m_theme.alarm.name(), QString::number(qRound(em * 0.92))));
