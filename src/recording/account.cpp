@@ -102,6 +102,8 @@ FindingDetail Account::lagWords(std::uint8_t leader, std::size_t peer, std::int6
     if (server.lastIndex() >= index && server.termAt(index) == m_cluster.at(leader).termAt(index))
         return {since, phrase("Recording", "%1 has the entry; its commitIndex is %2")
                            .arg(who, ruleText(server.commit))};
+    if (server.term > m_cluster.at(leader).term)
+        return {since, phrase("Recording", "%1 is in term %2").arg(who, ruleText(server.term))};
     if (feed.lastCall == kNone || feed.lastCall < since)
         return {since, phrase("Recording", "%1 sends nothing to %2").arg(name(leader), who)};
     if (feed.answered.empty() || feed.answered.back() < since)

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 namespace flotilla {
 
@@ -33,6 +34,7 @@ void ProgressWatch::sent(const JudgedStep &call)
     Watched &watched = m_watched[call.step.server];
     Link &link = watched.links[call.step.to];
     link.lastCall = call.at;
+    ++link.callsSinceRefusal;
     m_watched[call.step.to].unanswered.push_back(call.at);
     if (request.kind == RequestKind::Other)
         watched.lastPreVote = call.at;
@@ -97,9 +99,10 @@ void ProgressWatch::refused(const JudgedStep &back, const RecordedStep &call)
     link.refused.add(sending, back.at, link.refused.rounds > 0 ? link.refused.value : prev);
     link.lastRefusal = sending;
     Streak &backing = link.backing;
+    const std::int64_t calls = std::exchange(link.callsSinceRefusal, 0);
     if (backing.rounds > 0 && prev == backing.due)
         return;
-    if (backing.rounds > 0 && prev != backing.due - 1)
+    if (backing.rounds > 0 && (prev > backing.due || prev < backing.due - calls))
         endBacking(call.server, call.to, true);
     backing.add(sending, back.at, backing.rounds > 0 ? backing.value : prev);
     backing.due = prev;

@@ -41,6 +41,7 @@ private:
     /// What a leader has to do with one of its followers.
     struct Link {
         std::size_t lastCall = 0;
+        std::int64_t callsSinceRefusal = 0;
         std::int64_t acknowledged = 0;
         Streak refused;
         Streak oldCommit;

@@ -110,8 +110,12 @@ private Q_SLOTS:
         Script run;
         run.replicate(40);
         run.line("st", 0, "'commit':40,'applied':40");
-        for (int prev = 40; prev > 28; --prev)
-            run.heartbeats(1, 2, Script::append(prev, 40 - prev, 40), 1, false);
+        for (int prev = 40; prev > 28; --prev) {
+            if (prev == 34) // its reply comes late
+                run.call(0, 2, "AppendEntries", Script::append(prev, 40 - prev, 40));
+            else
+                run.heartbeats(1, 2, Script::append(prev, 40 - prev, 40), 1, false);
+        }
         QCOMPARE(run.found(), "");
         run.end(true);
         QCOMPARE(run.found(), "progress slow-backtracking, hint entry-stuck");
