@@ -226,7 +226,7 @@ std::string violatedWords(const Violation &violation)
     constexpr std::ptrdiff_t kOfFigure3 = 5;
     const std::string &property = violation.property;
     if (violation.kind == ViolationKind::RuleBroken && violation.arguments.size() > 1)
-        return violation.arguments[1] + ": " + property;
+        return phrase("Violation", "This %1").arg(violation.arguments[1]); // "costs progress"
     const std::string title = propertyTitle(property);
     const bool isNoun =
         property == "Linearizability"

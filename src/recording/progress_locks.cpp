@@ -57,7 +57,7 @@ bool ProgressWatch::checkHeld(std::size_t held, bool isReleased)
                                      .arg(ruleText(waiting.count), placeWords(waiting.place))});
     const std::string text =
         (isReleased ? phrase("Recording", "%1 holds its lock for more than %2")
-                    : phrase("Recording", "%1 has held its lock for %2, and does not release it"))
+                    : phrase("Recording", "%1 takes its lock and still holds it %2 later"))
             .arg(who, spanWords(lock.micros));
     m_evidence.report(RuleId::LockHeld, begin, why.empty() ? text : text + ": " + why,
                       {details,

@@ -47,7 +47,10 @@ std::vector<RecordedPart> testsIn(RecordedPart part)
         }
         first = made.empty() ? at : first;
         made.insert(line.server);
-        if (made.size() == servers && first > 0 && std::exchange(hasTerms, false))
+        if (made.size() < servers)
+            continue;
+        made.clear();
+        if (first > 0 && std::exchange(hasTerms, false))
             begins.push_back(first);
     }
     std::vector<RecordedPart> tests(begins.size() + 1);
@@ -72,21 +75,21 @@ std::vector<RecordedPart> testsIn(RecordedPart part)
 
 void RecordingReader::take(LineScan scan, std::uint64_t number)
 {
-    using Kind = ScannedLine::Kind;
+    using Scanned = ScannedLine::Kind;
     ScannedLine &line = scan.line;
-    if (line.kind == Kind::Header)
+    if (line.kind == Scanned::Header)
         m_parts.push_back({std::move(scan.extras), {}, {}});
     RaftRecording &facts = m_parts.back().facts;
     ++facts.lines;
     if (facts.result != TestResult::Unknown)
         return; // servers may go on after their test
-    if (line.kind == Kind::Setup) {
+    if (line.kind == Scanned::Setup) {
         facts.setupNotes.push_back({scan.extras.what, line.step.text, line.step.place.at});
-    } else if (line.kind == Kind::End) {
+    } else if (line.kind == Scanned::End) {
         facts.result = scan.extras.failed == true ? TestResult::Failed : TestResult::Passed;
         facts.output = std::move(scan.extras.output);
         facts.endMicros = line.step.micros;
-    } else if (line.kind == Kind::Step) {
+    } else if (line.kind == Scanned::Step) {
         line.step.file = m_files.size() - 1;
         line.step.line = number;
         m_parts.back().lines.push_back(std::move(line));

@@ -61,16 +61,16 @@ void SetupCheck::mistake(RuleId rule, std::size_t at, std::string text, unsigned
 
 void SetupCheck::checkNotes()
 {
-    using namespace premise;
     static constexpr std::array<std::pair<std::string_view, unsigned>, 8> kSubjects{
-        {{"log", kLog},
-         {"entryTerm", kLog},
-         {"match", kMatch},
-         {"timer", kTimer},
-         {"msg", kVoteCalls | kAppendCalls | kSnapshotCalls | kVoteGots | kAppendGots},
-         {"apply", kApplies},
-         {"saved", kSaved},
-         {"state", kState}}};
+        {{"log", premise::kLog},
+         {"entryTerm", premise::kLog},
+         {"match", premise::kMatch},
+         {"timer", premise::kTimer},
+         {"msg", premise::kVoteCalls | premise::kAppendCalls | premise::kSnapshotCalls
+                     | premise::kVoteGots | premise::kAppendGots},
+         {"apply", premise::kApplies},
+         {"saved", premise::kSaved},
+         {"state", premise::kState}}};
     bool hasReplyNote = false;
     for (const SetupNote &note : m_evidence.recording.setupNotes) {
         m_evidence.report(RuleId::SetupRecorder, 0, note.text,
@@ -281,14 +281,13 @@ void SetupCheck::checkBegin()
 
 void checkSetup(Evidence &evidence)
 {
-    using namespace premise;
     SetupCheck check(evidence);
     check.checkNotes();
     check.checkVariables();
     check.checkEntries();
-    check.checkRequests(RequestKind::Vote, kVoteCalls, kVoteGots);
-    check.checkRequests(RequestKind::Append, kAppendCalls, kAppendGots);
-    check.checkRequests(RequestKind::Snapshot, kSnapshotCalls, 0);
+    check.checkRequests(RequestKind::Vote, premise::kVoteCalls, premise::kVoteGots);
+    check.checkRequests(RequestKind::Append, premise::kAppendCalls, premise::kAppendGots);
+    check.checkRequests(RequestKind::Snapshot, premise::kSnapshotCalls, 0);
     check.checkSections();
     check.checkBegin();
 }

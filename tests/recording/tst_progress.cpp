@@ -152,7 +152,7 @@ private Q_SLOTS:
         run.line("held", 1, held + "'chan send'");
         QCOMPARE(
             run.words(),
-            "r.go:40: costs progress: S1 has held its lock for 500 ms, and does not release it: it "
+            "r.go:40: costs progress: S1 takes its lock and still holds it 500 ms later: it "
             "waits to send on a channel, such as applyCh (Lock held)\n"
             "The holder is at r.go:48 in applier\nWaiting for the lock: 2 × r.go:13 in Snapshot");
         run.line("st", 1, "'heldFor':600000");

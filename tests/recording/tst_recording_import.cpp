@@ -53,7 +53,7 @@ private Q_SLOTS:
         QCOMPARE(trace.violations.size(), std::size_t{1});
         const Violation &violation = trace.violations.front();
         QCOMPARE(violation.property, std::string("RequestVote 2"));
-        QCOMPARE(violatedWords(violation), std::string("endangers safety: RequestVote 2"));
+        QCOMPARE(violatedWords(violation), std::string("This endangers safety"));
         const std::uint64_t number = trace.timeline.lastUpTo(violation.at);
         QVERIFY(trace.timeline.moment(number).marks.contains(Mark::Violation));
         const ClusterView view = trace.timeline.at(number);
