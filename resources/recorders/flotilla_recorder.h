@@ -3,57 +3,100 @@
 //     FLOTILLA=runs ./my-tests     records each cluster into the folder runs
 //     flotilla-cli check runs      names the broken rules, with the lines of your source
 //
-// Without FLOTILLA it is a plain mutex. Standard library only, C++17. All servers have to run in one process.
+// Without FLOTILLA it is a plain mutex. Standard library only, C++17. Servers may be separate processes.
 //
 //     flotilla::Watched mutex;                           // in place of std::mutex
 //     mutex.watch(me, servers, [this] {                  // when the state has been read from the disk
 //         flotilla::Seen now;
-//         now.term = currentTerm; now.vote = votedFor;   // any number that is no server: no vote
+//         now.term = currentTerm; now.vote = votedFor;   // any value that is no server: no vote
 //         now.role = "Follower";                         // "Candidate", "Leader"
 //         now.commit = commitIndex; now.applied = lastApplied;
 //         for (const auto &entry : log) now.log.push_back({entry.term, entry.command});
-//         now.next = nextIndex; now.match = matchIndex;  // of a leader, by server
+//         now.next = nextIndex; now.match = matchIndex;  // of a leader, by server; or nextOf[id] and matchOf[id]
 //         now.timer = whenTheTimerWasSet;                // any number that changes with it; may be left out
+//         now.fromZero = false;                          // true if your first entry has the index 0
 //         return now;
 //     });
 //
 //     flotilla::Section section(mutex);                  // in place of std::lock_guard: it knows its source line
-//     mutex.got("RequestVote", {{"term", args.term}, {"from", args.candidateId}, {"lastIndex", args.lastLogIndex},
-//                               {"lastTerm", args.lastLogTerm}},
-//               [&] { return flotilla::Reply{reply.term, reply.voteGranted}; });     // in a handler
+//     flotilla::Handler handler(mutex, "RequestVote",    // at the top of a handler, before it locks
+//         {{"term", args.term}, {"from", args.candidateId}, {"lastIndex", args.lastLogIndex},
+//          {"lastTerm", args.lastLogTerm}}, [&] { return flotilla::Reply{reply.term, reply.voteGranted}; });
 //     const long id = mutex.call(to, "AppendEntries", {{"term", term}, {"from", me}, {"prevIndex", prevLogIndex},
 //                               {"prevTerm", prevLogTerm}, {"count", entries}, {"commit", leaderCommit}});
-//     mutex.back(id, {reply.term, reply.success});       // in the section that handles the reply
+//     mutex.back(id, {reply.term, reply.success});       // in the section that handles the reply, or before it
 //     mutex.lost(id);                                    // the call has failed
-//     mutex.killed();                                    // when the server stops
+//     mutex.killed();                                    // when the server stops, and its process does not
+//     mutex.apply(index);                                // optional: before an entry goes to the state machine
 //     mutex.note("my own words");
+//
+// me and to are numbers or names. std::condition_variable has to become std::condition_variable_any, which can wait on
+// a Section. Other mutexes: flotilla::WatchedAs<std::recursive_mutex>, flotilla::WatchedAs<std::shared_mutex>.
 
 #pragma once
 
+#include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <functional>
+#include <limits>
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
+#include <set>
 #include <string>
+#include <thread>
+#include <tuple>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
+#ifdef _WIN32
+#include <process.h>
+#else
+#include <signal.h>
+#include <unistd.h>
+#endif
+
 namespace flotilla {
+
+/// A number, or the name of a server.
+struct Id {
+    template<class Number, std::enable_if_t<std::is_convertible_v<const Number &, long>, int> = 0>
+    Id(const Number &value) : number(static_cast<long>(value))
+    {}
+    Id(std::string text) : name(std::move(text)) {}
+    Id(const char *text) : name(text) {}
+    operator long() const { return number; }
+    friend bool operator<(const Id &a, const Id &b)
+    {
+        return std::tie(a.name, a.number) < std::tie(b.name, b.number);
+    }
+
+    long number = -1;
+    std::string name;
+};
 
 /// The state of a server (Figure 2).
 struct Seen {
-    long term = 0, vote = -1;
+    static constexpr long kUnknown = std::numeric_limits<long>::min();
+
+    long term = 0;
+    Id vote = -1;
     std::string role = "Follower";
-    long commit = 0, applied = 0;
+    long commit = kUnknown, applied = kUnknown;
     std::vector<std::pair<long, std::string>> log; ///< term and command
-    long first = 1; ///< index of the first entry in log; below is a snapshot
+    long first = 1; ///< index of the first entry in log; below is a snapshot. Always counts from 1
     std::vector<long> next, match;
     long long timer = 0;
+    std::map<Id, long> nextOf, matchOf; ///< in place of next and match, if ids are not 0, 1, 2
+    std::optional<std::string> saved;   ///< the snapshot on the disk
+    bool fromZero = false;              ///< your first entry has the index 0, in the state and in messages
 };
 
 struct Reply {
@@ -61,223 +104,343 @@ struct Reply {
     bool yes = false; ///< voteGranted, or success
 };
 
-using Fields = std::vector<std::pair<const char *, long>>;
+using Fields = std::vector<std::pair<const char *, Id>>;
 
-/// The recording of one cluster.
-class Run {
-public:
-    Run(const std::string &name, int servers) : m_begun(std::chrono::steady_clock::now())
-    {
-        const std::filesystem::path folder(std::getenv("FLOTILLA"));
-        std::error_code ignored;
-        std::filesystem::create_directories(folder, ignored);
-        m_file.open(folder / (name + ".raft"));
-        m_file << "{\"schema\":\"flotilla-raft/1\",\"test\":" << quoted(name)
-               << ",\"servers\":" << servers << "}" << std::endl;
-    }
+namespace recorder {
 
-    static std::string quoted(const std::string &text)
-    {
-        std::string out = "\"";
-        for (const char c : text) {
-            char code[8];
-            if (c == '"' || c == '\\')
-                (out += '\\') += c;
-            else if (static_cast<unsigned char>(c) < 0x20)
-                std::snprintf(code, sizeof code, "\\u%04x", static_cast<unsigned>(c)), out += code;
-            else
-                out += c;
+using Clock = std::chrono::steady_clock;
+using Guard = std::lock_guard<std::mutex>;
+
+/// A section is reported at this age, and whenever its age has doubled.
+constexpr std::chrono::milliseconds kLong{500};
+/// A server that has written nothing for so long says that it is alive.
+constexpr std::chrono::milliseconds kSilent{200};
+
+inline std::string environment(const char *name)
+{
+    const char *value = std::getenv(name);
+    return value ? value : "";
+}
+
+inline std::atomic<bool> isOn{!environment("FLOTILLA").empty()};
+
+template<class Duration> long long micros(Duration duration)
+{
+    return std::chrono::duration_cast<std::chrono::microseconds>(duration).count();
+}
+
+inline std::string json(const std::string &text)
+{
+    std::string out = "\"";
+    for (const char c : text) {
+        char code[8];
+        if (c == '"' || c == '\\') {
+            (out += '\\') += c;
+        } else if (static_cast<unsigned char>(c) < 0x20) {
+            std::snprintf(code, sizeof code, "\\u%04x", static_cast<unsigned>(c));
+            out += code;
+        } else {
+            out += c;
         }
-        return out + '"';
     }
+    return out + '"';
+}
 
-    /// Every line is written at once, since the program may end at any time.
-    void write(int server, const void *who, const std::string &line)
+inline std::string json(const Id &id)
+{
+    return id.name.empty() ? std::to_string(id.number) : json(id.name);
+}
+
+inline std::string json(const Reply &reply)
+{
+    return "{\"term\":" + std::to_string(reply.term) + ",\"yes\":" + (reply.yes ? "true}" : "false}");
+}
+
+/// Returns a key and its value, to be appended to a line.
+inline std::string field(const std::string &key, const std::string &value)
+{
+    return ",\"" + key + "\":" + value;
+}
+
+inline std::string field(const std::string &key, long long value)
+{
+    return field(key, std::to_string(value));
+}
+
+inline std::string object(const std::string &fields)
+{
+    return fields.empty() ? "{}" : '{' + fields.substr(1) + '}';
+}
+
+/// Returns a short text that is the same for the same bytes, on all machines.
+inline std::string digest(const std::string &bytes)
+{
+    unsigned hash = 2166136261U;
+    for (const char c : bytes)
+        hash = (hash ^ static_cast<unsigned char>(c)) * 16777619U;
+    return std::to_string(bytes.size()) + ':' + std::to_string(hash);
+}
+
+/// A line of your source. file: null if it is unknown.
+struct Place {
+    const char *file = nullptr;
+    int line = 0;
+    const char *function = "";
+
+    std::string as(const char *key) const
     {
-        const std::lock_guard<std::mutex> lock(mutex);
-        if (current[server] != who)
-            return; // a server that was killed may go on for a while
-        const auto micros = std::chrono::duration_cast<std::chrono::microseconds>(
-            std::chrono::steady_clock::now() - m_begun);
-        m_file << "{\"n\":" << server << ",\"t\":" << micros.count() << line << "}" << std::endl;
+        if (!file)
+            return {};
+        return field(key, json(std::filesystem::path(file).filename().string() + ':' + std::to_string(line)));
     }
-
-    std::mutex mutex;
-    std::map<int, const void *> current;
-    long calls = 0;
-
-private:
-    std::ofstream m_file;
-    std::chrono::steady_clock::time_point m_begun;
+    std::string named(const char *key) const
+    {
+        return (*function ? field("fn", json(std::string(function))) : "") + as(key);
+    }
 };
 
-/// A mutex that records what has changed when it is unlocked.
-class Watched {
+#ifdef _WIN32
+inline long process() { return _getpid(); }
+inline std::string host() { return environment("COMPUTERNAME"); }
+#else
+inline long process() { return getpid(); }
+inline std::string host()
+{
+    char name[256] = {};
+    return gethostname(name, sizeof name - 1) == 0 ? name : "";
+}
+#endif
+
+/// What an existing recording says of itself.
+struct OldFile {
+    explicit OldFile(const std::filesystem::path &file) : path(file)
+    {
+        std::ifstream lines(path);
+        std::getline(lines, header);
+        if (const auto at = header.find("\"began\":"); at != std::string::npos)
+            began = std::atoll(header.c_str() + at + 8);
+        const std::string join = "{\"ev\":\"join\",\"n\":";
+        for (std::string line; std::getline(lines, line);)
+            if (const auto at = line.find(",\"pid\":"); line.rfind(join, 0) == 0 && at != std::string::npos)
+                processes[line.substr(join.size(), at - join.size())] = std::atol(line.c_str() + at + 7);
+    }
+
+    /// Returns the servers whose process is running.
+    std::set<std::string> running([[maybe_unused]] const std::string &me) const
+    {
+        std::set<std::string> all;
+        for (const auto &[server, pid] : processes) {
+#ifdef _WIN32
+            std::error_code ignored;
+            const bool isRunning = server != me
+                                   && std::filesystem::file_time_type::clock::now()
+                                              - std::filesystem::last_write_time(path, ignored)
+                                          < std::chrono::seconds(1);
+#else
+            std::string status; // Z: ended, but its parent has not asked yet
+            std::getline(std::ifstream("/proc/" + std::to_string(pid) + "/stat"), status);
+            const bool isRunning = pid > 0 && ::kill(static_cast<pid_t>(pid), 0) == 0
+                                   && status.find(") Z ") == std::string::npos;
+#endif
+            if (isRunning && pid != process())
+                all.insert(server);
+        }
+        return all;
+    }
+
+    /// True if one process has run the whole cluster.
+    bool isWhole() const
+    {
+        return processes.size() > 1 && std::all_of(processes.begin(), processes.end(), [&](const auto &one) {
+                   return one.second == processes.begin()->second;
+               });
+    }
+
+    std::filesystem::path path;
+    std::string header;
+    long long began = 0;                   ///< Unix time in microseconds; 0: it cannot be joined
+    std::map<std::string, long> processes; ///< the last one of each server
+};
+
+/// The recording of one cluster. Its servers may be in several processes, which append to one file.
+class Run {
 public:
-    /// Begins to record. name: of the test; a cluster whose server is still alive gets a new recording.
-    void watch(int me, int servers, std::function<Seen()> look, const std::string &name = "run",
-               const char *file = __builtin_FILE(), int line = __builtin_LINE())
+    /// Adds a server to the recording of its cluster. isFresh: it has no state from an earlier start.
+    static std::shared_ptr<Run> join(const std::string &me, int servers, const std::string &name, bool isFresh)
     {
-        const char *folder = std::getenv("FLOTILLA");
-        if (!folder || !*folder)
-            return;
         static std::mutex guard;
-        static std::map<std::string, std::shared_ptr<Run>> runs;
-        std::shared_ptr<Run> found;
+        static std::map<std::string, std::vector<std::shared_ptr<Run>>> byTest; // the newest first
+        const Guard lock(guard);
+        const std::filesystem::path folder(environment("FLOTILLA"));
+        std::error_code error;
+        std::filesystem::create_directories(folder, error);
+        // No other process may choose a file now. The wait has an end: the lock's owner may have been killed.
+        for (int tries = 0; !std::filesystem::create_directory(folder / ".lock", error) && !error && tries < 500; ++tries)
+            std::this_thread::sleep_for(std::chrono::milliseconds(2));
+        auto &runs = byTest[name];
+        auto found = std::find_if(runs.begin(), runs.end(), [&](const auto &run) {
+            const Guard inside(run->m_guard);
+            return run->m_running.count(me) == 0 && (!run->m_running.empty() || !isFresh);
+        });
+        if (found == runs.end())
+            found = runs.insert(runs.begin(), open(folder, name, servers, me, isFresh, runs));
         {
-            const std::lock_guard<std::mutex> lock(guard);
-            for (int number = 1; !found; ++number) {
-                const std::string title = number == 1 ? name : name + '-' + std::to_string(number);
-                std::shared_ptr<Run> &run = runs[title];
-                if (!run)
-                    run = std::make_shared<Run>(title, servers);
-                const std::lock_guard<std::mutex> inside(run->mutex);
-                if (!run->current[me]) {
-                    run->current[me] = this;
-                    found = run;
-                }
-            }
+            const Guard inside((*found)->m_guard);
+            (*found)->m_running.insert(me);
         }
-        const std::lock_guard<std::mutex> lock(m_mutex);
-        m_me = me;
-        m_look = std::move(look);
-        m_run = found;
-        m_source = source(file, line);
-        record("make");
+        (*found)->write("join", me, field("pid", process()));
+        std::filesystem::remove(folder / ".lock", error);
+        return *found;
     }
 
-    void lock() { m_mutex.lock(); }
-    bool try_lock() { return m_mutex.try_lock(); }
-    void unlock()
+    Run(const std::filesystem::path &path, long long began)
+        : m_path(path), m_begun(Clock::now() - std::chrono::microseconds(unixMicros() - began))
     {
-        if (m_run)
-            record("st");
-        m_mutex.unlock();
-    }
-    /// Where the section begins; Section calls it.
-    void at(const char *file, int line)
-    {
-        if (m_run)
-            m_source = source(file, line);
+        m_file.rdbuf()->pubsetbuf(nullptr, 0);
+        m_file.open(path, std::ios::app | std::ios::binary);
+        if (!m_file)
+            std::fprintf(stderr, "Flotilla cannot record the test: %s cannot be written\n", path.string().c_str());
     }
 
-    /// Tells that this locked section handles a request. reply is called when the section ends.
-    void got(const char *method, const Fields &request, std::function<Reply()> reply)
+    long long time(Clock::time_point when) const { return micros(when - m_begun); }
+
+    void write(const std::string &event, const std::string &server, const std::string &fields)
     {
-        if (!m_run)
-            return;
-        m_got = ",\"type\":\"" + std::string(method) + "\",\"msg\":" + object(request);
-        m_reply = std::move(reply);
-    }
-    /// Records a request, and returns its number.
-    long call(int to, const char *method, const Fields &request,
-              const char *file = __builtin_FILE(), int line = __builtin_LINE())
-    {
-        if (!m_run)
-            return 0;
-        long id = 0;
-        {
-            const std::lock_guard<std::mutex> lock(m_run->mutex);
-            id = ++m_run->calls;
-        }
-        write(",\"ev\":\"call\",\"id\":" + std::to_string(id) + ",\"to\":" + std::to_string(to)
-              + ",\"type\":\"" + method + "\",\"msg\":" + object(request)
-              + ",\"at\":" + Run::quoted(source(file, line)));
-        return id;
-    }
-    /// Records the reply to a request, which this locked section handles.
-    void back(long id, const Reply &reply)
-    {
-        if (!m_run)
-            return;
-        write(",\"ev\":\"back\",\"id\":" + std::to_string(id) + ",\"reply\":" + text(reply));
-        m_call = id;
-    }
-    void lost(long id) { write(",\"ev\":\"back\",\"id\":" + std::to_string(id)); }
-    void killed()
-    {
-        if (!m_run)
-            return;
-        write(",\"ev\":\"kill\"");
-        const std::lock_guard<std::mutex> lock(m_run->mutex);
-        if (m_run->current[m_me] == this)
-            m_run->current[m_me] = nullptr;
-    }
-    void note(const std::string &words)
-    {
-        write(",\"ev\":\"note\",\"text\":" + Run::quoted(words));
+        const Guard lock(m_guard);
+        put("{\"ev\":\"" + event + '"' + field("n", server) + fields + field("t", time(Clock::now())) + '}');
+        if (event == "kill")
+            m_running.erase(server);
     }
 
 private:
-    static std::string source(const char *file, int line)
+    static long long unixMicros() { return micros(std::chrono::system_clock::now().time_since_epoch()); }
+
+    /// Goes through NAME.raft, NAME-2.raft and so on, up to a file that it can join, replace or create. A whole
+    /// cluster in one process that has ended is replaced. A server joins if it is not running there, and others
+    /// are or it continues.
+    static std::shared_ptr<Run> open(const std::filesystem::path &folder, const std::string &name, int servers,
+                                     const std::string &me, bool isFresh,
+                                     const std::vector<std::shared_ptr<Run>> &opened)
     {
-        return std::filesystem::path(file).filename().string() + ':' + std::to_string(line);
-    }
-    static std::string text(const Reply &reply)
-    {
-        return "{\"term\":" + std::to_string(reply.term)
-               + ",\"yes\":" + (reply.yes ? "true}" : "false}");
-    }
-    static std::string object(const Fields &fields)
-    {
-        std::string out;
-        for (const auto &[name, value] : fields)
-            out +=
-                (out.empty() ? "{\"" : ",\"") + std::string(name) + "\":" + std::to_string(value);
-        return out.empty() ? "{}" : out + '}';
-    }
-    static std::string object(const std::vector<long> &indexes)
-    {
-        std::string out = "{";
-        for (std::size_t i = 0; i < indexes.size(); ++i)
-            out += (i > 0 ? ",\"" : "\"") + std::to_string(i) + "\":" + std::to_string(indexes[i]);
-        return out + '}';
-    }
-    void write(const std::string &line)
-    {
-        if (m_run)
-            m_run->write(m_me, this, line);
+        const auto title = [&](int number) { return number == 1 ? name : name + '-' + std::to_string(number); };
+        const std::string here = field("host", json(host()));
+        for (int number = 1;; ++number) {
+            const std::filesystem::path path = folder / (title(number) + ".raft");
+            if (std::any_of(opened.begin(), opened.end(), [&](const auto &run) { return run->m_path == path; }))
+                continue;
+            if (const OldFile old(path); old.began != 0) {
+                if (old.header.find(here) == std::string::npos)
+                    continue;
+                const std::set<std::string> running = old.running(me);
+                const bool continues = !isFresh && OldFile(folder / (title(number + 1) + ".raft")).began < old.began;
+                if (!old.isWhole() && running.count(me) == 0 && (!running.empty() || continues)) {
+                    auto run = std::make_shared<Run>(path, old.began);
+                    run->put({}); // a process that was killed may have left half a line
+                    return run;
+                }
+                if (!running.empty() || !old.isWhole())
+                    continue;
+            }
+            std::error_code ignored;
+            std::filesystem::remove(path, ignored);
+            const long long began = unixMicros();
+            auto run = std::make_shared<Run>(path, began);
+            run->put("{\"schema\":\"flotilla-raft/1\"" + field("test", json(title(number))) + field("servers", servers)
+                     + field("began", began) + here + '}');
+            return run;
+        }
     }
 
-    void record(const std::string &event)
+    /// Writes a line at once and in one piece: the program may end at any time, and other processes write too.
+    void put(std::string line)
     {
-        const Seen now = m_look();
-        const bool all = event == "make";
+        line += '\n';
+        m_file.write(line.data(), static_cast<std::streamsize>(line.size())).flush();
+    }
+
+    std::mutex m_guard;
+    std::filesystem::path m_path;
+    std::ofstream m_file;
+    Clock::time_point m_begun;
+    std::set<std::string> m_running; ///< the servers of this process
+};
+
+/// The state of a server as it was written last.
+class State {
+public:
+    /// Returns the fields that have changed.
+    std::string change(Seen now)
+    {
+        const bool all = !m_isBegun;
+        if (now.fromZero)
+            countFromOne(now);
         std::string line;
         const auto number = [&](const char *name, long value, long before) {
-            if (all || value != before)
-                line += ",\"" + std::string(name) + "\":" + std::to_string(value);
+            if ((all || value != before) && value != Seen::kUnknown)
+                line += field(name, value);
         };
         number("term", now.term, m_last.term);
-        number("vote", now.vote, m_last.vote);
+        if (all || json(now.vote) != json(m_last.vote))
+            line += field("vote", json(now.vote));
         number("commit", now.commit, m_last.commit);
         number("applied", now.applied, m_last.applied);
         number("snap", now.first - 1, m_last.first - 1);
-        if (all || now.role != m_last.role)
-            line += ",\"role\":" + Run::quoted(now.role);
-        if (now.role == "Leader" && (now.next != m_last.next || m_last.role != now.role))
-            line += ",\"next\":" + object(now.next);
-        if (now.role == "Leader" && (now.match != m_last.match || m_last.role != now.role))
-            line += ",\"match\":" + object(now.match);
+        const bool isNewRole = all || now.role != m_last.role;
+        if (isNewRole)
+            line += field("role", json(now.role));
+        const auto indexes = [&](const char *name, const std::string &text, const std::string &before) {
+            if (now.role == "Leader" && !text.empty() && (isNewRole || text != before))
+                line += field(name, object(text));
+        };
+        indexes("next", byServer(now.next, now.nextOf), byServer(m_last.next, m_last.nextOf));
+        indexes("match", byServer(now.match, now.matchOf), byServer(m_last.match, m_last.matchOf));
         line += changedLog(now, all);
+        if (now.saved && now.saved != m_last.saved)
+            line += field("saved", json(now.saved->empty() ? std::string() : digest(*now.saved)));
         if (now.timer != m_last.timer)
-            line += ",\"timer\":true";
-        m_last = now;
-        const bool isEmpty = line.empty() && m_call == 0;
-        if (!m_got.empty())
-            line += m_got + ",\"reply\":" + text(m_reply());
-        if (m_call != 0)
-            line += ",\"re\":" + std::to_string(m_call);
-        if (!isEmpty || !m_got.empty())
-            write(",\"ev\":\"" + (m_got.empty() ? event : "got") + '"' + line
-                  + (m_source.empty() ? "" : ",\"at\":" + Run::quoted(m_source)));
-        m_got.clear();
-        m_source.clear();
-        m_reply = nullptr;
-        m_call = 0;
+            line += field("timer", "true");
+        m_last = std::move(now);
+        m_isBegun = true;
+        return line;
     }
 
-    /// The log from its first entry that has changed.
+    std::string request(const char *method, const Fields &fields) const
+    {
+        std::string all;
+        for (const auto &[name, value] : fields) {
+            const std::string key = name;
+            const bool isIndex = key == "prevIndex" || key == "lastIndex" || key == "commit";
+            all += isIndex ? field(key, index(value)) : field(key, json(value));
+        }
+        return field("type", json(std::string(method))) + field("msg", object(all));
+    }
+
+    long index(long yours) const { return yours + (m_last.fromZero ? 1 : 0); }
+
+private:
+    static void countFromOne(Seen &now)
+    {
+        for (long *index : {&now.commit, &now.applied})
+            *index += *index == Seen::kUnknown ? 0 : 1;
+        for (auto *indexes : {&now.next, &now.match})
+            for (long &index : *indexes)
+                ++index;
+        for (auto *indexes : {&now.nextOf, &now.matchOf})
+            for (auto &one : *indexes)
+                ++one.second;
+    }
+
+    static std::string byServer(const std::vector<long> &byPlace, const std::map<Id, long> &byId)
+    {
+        std::string out;
+        for (std::size_t i = 0; i < byPlace.size(); ++i)
+            out += field(std::to_string(i), byPlace[i]);
+        for (const auto &[id, index] : byId)
+            out += ',' + json(id.name.empty() ? std::to_string(id.number) : id.name) + ':' + std::to_string(index);
+        return out;
+    }
+
+    /// The log from its first entry that has changed. A long command is replaced by its digest.
     std::string changedLog(const Seen &now, bool all) const
     {
         const long end = now.first + static_cast<long>(now.log.size());
@@ -289,42 +452,380 @@ private:
             ++same;
         if (!all && same == end && end == lastEnd)
             return {};
-        std::string out = ",\"log\":[" + std::to_string(same) + ",[";
+        std::string out = '[' + std::to_string(same) + ",[";
         for (long at = same; at < end; ++at) {
             const auto &[term, command] = now.log[static_cast<std::size_t>(at - now.first)];
-            out +=
-                (at > same ? ",[" : "[") + std::to_string(term) + ',' + Run::quoted(command) + ']';
+            const std::string text = command.size() > 200 ? ".." + digest(command) : command;
+            out += (at > same ? ",[" : "[") + std::to_string(term) + ',' + json(text) + ']';
         }
-        return out + "]]";
+        return field("log", out + "]]");
+    }
+
+    Seen m_last;
+    bool m_isBegun = false;
+};
+
+/// What a thread has done that belongs to its next section.
+struct Pending {
+    std::string request; ///< of a handler that is not written yet
+    std::function<Reply()> reply;
+    long handler = 0;
+    bool hasEnd = false; ///< the handler goes on after a section
+    long call = 0;
+};
+
+/// All that a Watched shares with the thread that reports long sections. guard protects the other fields.
+struct Server {
+    void write(const std::string &event, const std::string &fields)
+    {
+        if (!run)
+            return;
+        run->write(event, me, fields);
+        wroteAt = Clock::now();
+    }
+
+    /// Tells a server that is blocked from a process that has ended. Returns false when the server is killed.
+    bool patrol()
+    {
+        const Guard lock(guard);
+        const auto age = Clock::now() - since;
+        if (run && depth > 0 && age >= kLong && age >= 2 * reported) {
+            reported = age;
+            std::map<std::string, long> counts;
+            for (const auto &one : waiting)
+                ++counts[one.second.named("lock")];
+            std::string all;
+            for (const auto &[where, count] : counts)
+                all += (all.empty() ? "" : ",") + object(where + field("count", count));
+            write("held", field("since", run->time(since)) + place.named("lock") + field("waiting", '[' + all + ']')
+                              + (waiting.count(holder) > 0 ? field("blocked", "\"lock\"") : ""));
+        }
+        if (Clock::now() - wroteAt >= kSilent)
+            write("alive", {});
+        return run != nullptr;
+    }
+
+    std::mutex guard;
+    std::shared_ptr<Run> run; ///< null: nothing is recorded
+    std::string me;           ///< as JSON
+    long lastId = 0;
+    Clock::time_point wroteAt;
+    State state;
+    std::map<std::thread::id, Pending> pending;
+    std::map<std::thread::id, Place> waiting;
+    std::set<std::thread::id> users; ///< the threads that have locked before watch
+
+    std::thread::id holder;
+    int depth = 0; ///< 0: the mutex is free
+    Place place;
+    Clock::time_point since;
+    Clock::duration reported{}; ///< the section's age when it was last reported as long
+};
+
+} // namespace recorder
+
+/// A mutex that records what has changed when it is unlocked.
+class Watched {
+public:
+    Watched() = default;
+    Watched(const Watched &) = delete;
+    Watched &operator=(const Watched &) = delete;
+    virtual ~Watched() { killed(); }
+
+    /// Begins to record. name: of the test; by default from the environment variable FLOTILLA_TEST.
+    void watch(const Id &me, int servers, std::function<Seen()> look, std::string name = {},
+               const char *file = __builtin_FILE(), int line = __builtin_LINE())
+    {
+        using namespace recorder;
+        if (environment("FLOTILLA").empty())
+            return;
+        isOn = true;
+        name = name.empty() ? environment("FLOTILLA_TEST") : name;
+        std::replace(name.begin(), name.end(), '/', '_');
+        const bool isLocked = isHolder();
+        if (!isLocked)
+            plainLock();
+        m_look = std::move(look);
+        Seen now = m_look();
+        const bool hasDummy = now.term == 0 && now.first == 1 && !now.log.empty() && now.log[0].first == 0;
+        {
+            Server &s = *m_server;
+            const Guard lock(s.guard);
+            s.me = json(me);
+            s.run = Run::join(s.me, servers, name.empty() ? "run" : name, now.term == 0);
+            s.lastId = static_cast<long>(s.run->time(Clock::now())); // above all numbers from before a restart
+            s.state = {};
+            s.users.erase(std::this_thread::get_id());
+            s.write("make", field("pid", process()) + s.state.change(std::move(now)) + Place{file, line}.as("at")
+                                + (s.users.empty() ? "" : field("late", "true")));
+            if (hasDummy) {
+                const std::string text = "log begins with your dummy entry. Leave it out";
+                s.write("setup", field("what", "\"log\"") + field("text", json(text)) + Place{file, line}.as("at"));
+                std::fprintf(stderr, "Flotilla: %s.\n", text.c_str());
+            }
+        }
+        if (!isLocked)
+            plainUnlock();
+        std::thread([server = m_server] {
+            while (server->patrol())
+                std::this_thread::sleep_for(kSilent / 2);
+        }).detach();
+    }
+
+    void lock() { lockAt({}); }
+    bool try_lock()
+    {
+        const bool isLocked = plainTryLock();
+        if (isLocked && recorder::isOn)
+            begin({});
+        return isLocked;
+    }
+    void unlock()
+    {
+        if (recorder::isOn)
+            end();
+        plainUnlock();
+    }
+    /// Locks, with the place where the section begins. Section calls it.
+    void lockAt(const recorder::Place &place)
+    {
+        if (!recorder::isOn)
+            return plainLock();
+        {
+            const recorder::Guard lock(m_server->guard);
+            m_server->waiting[std::this_thread::get_id()] = place;
+        }
+        plainLock();
+        begin(place);
+    }
+    /// Sets the place of a section that was not begun by a Section.
+    void at(const char *file, int line)
+    {
+        record([&](recorder::Server &s) { s.place = {file, line}; });
+    }
+    /// Records what has changed, for a state that one thread owns without a mutex. Call it after each event.
+    void step(const char *file = __builtin_FILE(), int line = __builtin_LINE(), const char *function = __builtin_FUNCTION())
+    {
+        if (!recorder::isOn)
+            return;
+        lockAt({file, line, function});
+        unlock();
+    }
+
+    /// Tells that this section alone handles a request. reply is called when the section ends.
+    void got(const char *method, const Fields &request, std::function<Reply()> reply)
+    {
+        record([&](recorder::Server &s) {
+            s.pending[std::this_thread::get_id()] = {s.state.request(method, request), std::move(reply), ++s.lastId};
+        });
+    }
+    /// Records a request, and returns its number.
+    long call(const Id &to, const char *method, const Fields &request, const char *file = __builtin_FILE(),
+              int line = __builtin_LINE())
+    {
+        using namespace recorder;
+        long id = 0;
+        record([&](Server &s) {
+            id = ++s.lastId;
+            s.write("call", field("id", id) + field("to", json(to)) + s.state.request(method, request)
+                                + Place{file, line}.as("at"));
+        });
+        return id;
+    }
+    /// Records the reply to a request, which this thread's present or next section handles.
+    void back(long id, const Reply &reply)
+    {
+        using namespace recorder;
+        record([&](Server &s) {
+            s.write("back", field("id", id) + field("reply", json(reply)));
+            s.pending[std::this_thread::get_id()].call = id;
+        });
+    }
+    void lost(long id)
+    {
+        record([&](recorder::Server &s) { s.write("back", recorder::field("id", id)); });
+    }
+    /// Tells that the entry of this index, or a snapshot up to it, goes to the state machine next.
+    void apply(long index, bool isSnapshot = false, const char *file = __builtin_FILE(), int line = __builtin_LINE())
+    {
+        using namespace recorder;
+        record([&](Server &s) {
+            s.write("apply", field("index", s.state.index(index)) + (isSnapshot ? field("snapshot", "true") : "") + Place{file, line}.as("at"));
+        });
+    }
+    /// Tells that the server is down from now on.
+    void killed()
+    {
+        record([](recorder::Server &s) {
+            s.write("kill", {});
+            s.run = nullptr; // the server may go on for a while
+        });
+    }
+    void note(const std::string &words)
+    {
+        record([&](recorder::Server &s) { s.write("note", recorder::field("text", recorder::json(words))); });
+    }
+
+protected:
+    virtual void plainLock() { m_mutex.lock(); }
+    virtual bool plainTryLock() { return m_mutex.try_lock(); }
+    virtual void plainUnlock() { m_mutex.unlock(); }
+
+private:
+    friend class Handler;
+
+    /// Calls write if the server is being recorded.
+    template<class Write> void record(const Write &write)
+    {
+        if (!recorder::isOn)
+            return;
+        const recorder::Guard lock(m_server->guard);
+        if (m_server->run)
+            write(*m_server);
+    }
+
+    bool isHolder()
+    {
+        const recorder::Guard lock(m_server->guard);
+        return m_server->depth > 0 && m_server->holder == std::this_thread::get_id();
+    }
+
+    void begin(const recorder::Place &place)
+    {
+        recorder::Server &s = *m_server;
+        const recorder::Guard lock(s.guard);
+        s.holder = std::this_thread::get_id();
+        s.waiting.erase(s.holder);
+        if (s.me.empty())
+            s.users.insert(s.holder);
+        if (s.depth++ > 0)
+            return;
+        s.place = place;
+        s.since = recorder::Clock::now();
+        s.reported = {};
+    }
+
+    void end()
+    {
+        using namespace recorder;
+        Server &s = *m_server;
+        std::unique_lock<std::mutex> lock(s.guard);
+        if (s.depth != 1 || !s.run) {
+            s.depth = std::max(s.depth - 1, 0);
+            return;
+        }
+        const Pending done = std::exchange(s.pending[s.holder], {});
+        if (done.hasEnd)
+            s.pending[s.holder] = {{}, {}, done.handler, true};
+        else
+            s.pending.erase(s.holder);
+        lock.unlock(); // your functions may lock a recursive mutex again
+        Seen now = m_look();
+        const std::string reply = done.reply ? field("reply", json(done.reply())) : "";
+        lock.lock();
+        std::string line = s.state.change(std::move(now)) + done.request + reply;
+        if (done.call != 0)
+            line += field("re", done.call);
+        if (s.reported > Clock::duration::zero())
+            line += field("heldFor", micros(Clock::now() - s.since));
+        if (!line.empty() || done.handler != 0)
+            s.write(done.request.empty() ? "st" : "got",
+                    line + (done.handler != 0 ? field("h", done.handler) : "") + s.place.named("lock") + s.place.as("at"));
+        s.depth = 0;
     }
 
     std::mutex m_mutex;
-    std::shared_ptr<Run> m_run; ///< null: nothing is recorded
-    int m_me = 0;
     std::function<Seen()> m_look;
-    Seen m_last;
-    std::string m_got;
-    std::function<Reply()> m_reply;
-    long m_call = 0;
-    std::string m_source;
+    std::shared_ptr<recorder::Server> m_server = std::make_shared<recorder::Server>();
 };
 
-/// A locked section, recorded with the line where it begins.
+/// Watched for another kind of mutex. Changes under a shared lock are recorded with the next section.
+template<class Mutex> class WatchedAs : public Watched {
+public:
+    void lock_shared() { m_other.lock_shared(); }
+    bool try_lock_shared() { return m_other.try_lock_shared(); }
+    void unlock_shared() { m_other.unlock_shared(); }
+
+private:
+    void plainLock() override { m_other.lock(); }
+    bool plainTryLock() override { return m_other.try_lock(); }
+    void plainUnlock() override { m_other.unlock(); }
+
+    Mutex m_other;
+};
+
+/// A locked section, recorded with the function and the line where it begins.
 class Section {
 public:
-    explicit Section(Watched &mutex, const char *file = __builtin_FILE(),
-                     int line = __builtin_LINE())
-        : m_mutex(mutex)
+    explicit Section(Watched &mutex, const char *file = __builtin_FILE(), int line = __builtin_LINE(),
+                     const char *function = __builtin_FUNCTION())
+        : m_mutex(mutex), m_place{file, line, function}
     {
-        m_mutex.lock();
-        m_mutex.at(file, line);
+        lock();
     }
-    ~Section() { m_mutex.unlock(); }
+    ~Section()
+    {
+        if (m_isLocked)
+            m_mutex.unlock();
+    }
     Section(const Section &) = delete;
     Section &operator=(const Section &) = delete;
 
+    void lock()
+    {
+        m_mutex.lockAt(m_place);
+        m_isLocked = true;
+    }
+    void unlock()
+    {
+        m_isLocked = false;
+        m_mutex.unlock();
+    }
+
 private:
     Watched &m_mutex;
+    recorder::Place m_place;
+    bool m_isLocked = false;
+};
+
+/// The handling of a request, with all sections of this thread until it is destroyed. reply is called then.
+class Handler {
+public:
+    Handler(Watched &mutex, const char *method, const Fields &request, std::function<Reply()> reply,
+            const char *file = __builtin_FILE(), int line = __builtin_LINE(), const char *function = __builtin_FUNCTION())
+        : m_mutex(mutex), m_reply(std::move(reply)), m_place{file, line, function}
+    {
+        m_mutex.record([&](recorder::Server &s) {
+            m_number = ++s.lastId;
+            s.pending[std::this_thread::get_id()] = {s.state.request(method, request), {}, m_number, true};
+        });
+    }
+    ~Handler()
+    {
+        using namespace recorder;
+        if (m_number == 0)
+            return;
+        const Reply reply = m_reply();
+        const bool isLocked = m_mutex.isHolder();
+        m_mutex.record([&](Server &s) {
+            Pending &pending = s.pending[std::this_thread::get_id()];
+            pending.hasEnd = false;
+            pending.reply = [reply] { return reply; };
+            if (isLocked) // the section goes on, and its end writes the reply
+                return;
+            s.write(pending.request.empty() ? "st" : "got",
+                    pending.request + field("reply", json(reply)) + field("h", m_number) + m_place.named("at"));
+            s.pending.erase(std::this_thread::get_id());
+        });
+    }
+    Handler(const Handler &) = delete;
+    Handler &operator=(const Handler &) = delete;
+
+private:
+    Watched &m_mutex;
+    std::function<Reply()> m_reply;
+    recorder::Place m_place;
+    long m_number = 0;
 };
 
 } // namespace flotilla

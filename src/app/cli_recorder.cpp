@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 namespace flotilla {
 
@@ -22,8 +23,8 @@ constexpr const char *kRecorderHelp =
     "  go      flotilla.go, for the MIT 6.5840 labs and other programs\n"
     "  cpp     flotilla_recorder.h\n"
     "  python  flotilla_recorder.py\n\n"
-    "  flotilla-cli recorder go src/raft\n"
-    "  FLOTILLA=runs go test -run 2B\n"
+    "  flotilla-cli recorder go src/raft1\n"
+    "  FLOTILLA=runs go test -run 3B\n"
     "  flotilla-cli check runs\n\n"
     "Exit code: 0 written, 2 invalid usage, 4 the file cannot be written.\n";
 
@@ -38,6 +39,30 @@ QByteArray contentOf(const QString &name)
 {
     QFile file(name);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+/// Returns the recorder's Go files as one: the head of the first, all imports, and all code.
+QByteArray joinedGoFiles()
+{
+    const QDir parts(QStringLiteral(":/flotilla/recorders/go"));
+    const QByteArray open = "import (\n";
+    const QByteArray close = ")\n";
+    QByteArray head;
+    QByteArray code;
+    std::map<QByteArray, QByteArray> imports; // by path, as gofmt sorts them
+    for (const QString &name : parts.entryList(QDir::Files, QDir::Name)) {
+        const QByteArray part = contentOf(parts.filePath(name)).replace("\r\n", "\n");
+        const qsizetype begin = part.indexOf(open) + open.size();
+        const qsizetype end = part.indexOf(close, begin);
+        if (head.isEmpty())
+            head = part.left(begin);
+        for (const QByteArray &line : part.mid(begin, end - begin).chopped(1).split('\n'))
+            imports[line.mid(line.indexOf('"'))] = line + '\n';
+        code += part.mid(end + close.size());
+    }
+    for (const auto &[path, line] : imports)
+        head += line;
+    return head + close + code;
 }
 
 /// All files of a folder belong to one package, and so has the recorder to.
@@ -57,9 +82,9 @@ QByteArray inPackageOf(const QDir &folder, QByteArray recorder)
 Result<Done> writeRecorder(const Language &language, const QDir &folder)
 {
     const QString name = QString::fromLatin1(language.file);
-    QByteArray recorder = contentOf(QStringLiteral(":/flotilla/recorders/") + name);
-    if (name.endsWith(u".go"))
-        recorder = inPackageOf(folder, recorder);
+    const QByteArray recorder = name.endsWith(u".go")
+                                    ? inPackageOf(folder, joinedGoFiles())
+                                    : contentOf(QStringLiteral(":/flotilla/recorders/") + name);
     QFile file(folder.filePath(name));
     if (file.exists() && !contentOf(file.fileName()).left(2000).contains("Flotilla's recorder"))
         return Error{
