@@ -1,104 +1,166 @@
 #!/usr/bin/env python3
 """Records a small Raft in Go that has switchable mistakes, and asks flotilla-cli about it: every mistake is named, and
-the right program gets no complaint. The recorders for Python and C++ show a wrong vote.
+the right program gets no finding. Smaller programs try the three recorders in other set-ups.
 
 Usage: record.py FLOTILLA_CLI"""
 
 import os
-import re
 import shutil
 import subprocess
 import sys
 import tempfile
+import time
+from pathlib import Path
 
-# The rule that each test's mistake breaks first.
-MISTAKES = {
-    "TestForgetsVote": "State is persistent",
-    "TestVotesTwice": "One vote a term",
-    "TestVotesForAll": "RequestVote 2",
-    "TestWins": "Votes from a majority",
-    "TestObeysOldLeader": "AppendEntries 1",
-    "TestLeavesHoles": "AppendEntries 2",
-    "TestTruncates": "AppendEntries 3",
-    "TestCommitsTooMuch": "AppendEntries 5",
-    "TestCommitsOld": "Commit of its own term",
-    "TestSetsTimerTooOften": "Election timer",
-    "TestIgnoresNewerTerm": "A newer term makes a follower",
+from recorded import Folder, accusations, right_runs
+
+# Mistakes that tests rarely notice, and the rule that each breaks first.
+HIDDEN = {
+    "TestForgetsVote": ["persistent"],
+    "TestVotesTwice": ["one-vote"],
+    "TestVotesForAll": ["request-vote-2"],
+    "TestWins": ["majority-votes"],
+    "TestObeysOldLeader": ["append-entries-1", "election-timer"],  # a request that does not fit only sets the timer
+    "TestLeavesHoles": ["append-entries-2"],
+    "TestTruncates": ["append-entries-3"],
+    "TestCommitsTooMuch": ["append-entries-5"],
+    "TestCommitsOld": ["commit-own-term"],
+    "TestSetsTimerTooOften": ["election-timer"],
+    "TestIgnoresNewerTerm": ["newer-term"],
+    "TestProcessesForgetSnapshot": ["snapshot-saved"],
 }
-# An old leader's request that does not fit the log is refused, so only the timer shows that it was obeyed.
-SIDE_EFFECTS = {"TestObeysOldLeader": "Election timer"}
-RIGHT_RUNS = 50
+# Mistakes that make their test fail, the finding that has to come first, and the function that it names.
+FAILING = {
+    "TestKeepsVote": ("vote-cleared", ""),
+    "TestStaysCandidate": ("candidate-restarts", ""),
+    "TestNeverApplies": ("apply-progress", ""),
+    "TestNeverGoesBack": ("next-index", ""),
+    "TestSendsNoCommit": ("leader-commit-sent", ""),
+    "TestGoesBackSlowly": ("slow-backtracking", ""),
+    "TestAppliesLocked": ("lock-held", "takeCommitted"),
+    "TestCallsLocked": ("lock-held", "call"),
+    "TestForgetsUnlock": ("lock-held", "Start"),
+    "TestFloods": ("flood", ""),
+    "TestTimesOutEarly": ("short-timeout", ""),
+    "TestAppliesFromZero": ("applied-after-restart", ""),
+    "TestAppliesInParallel": ("apply-order", "applier"),
+    "TestOvertakesSnapshot": ("apply-order", "applier"),
+    "TestForgetsSnapshot": ("snapshot-saved", "Snapshot"),
+    "TestDropsNewerTerm": ("newer-term", ""),
+}
 TRIES = 10  # a mistake shows only if the network has given it an occasion
 SKIPPED = 77
-HERE = os.path.dirname(os.path.abspath(__file__))
+COMPILER = ["c++", "-std=c++17", "-Wall", "-Wextra", "-Wshadow", "-Werror", "-pthread"]
 
 
-def record(folder: str, tests: list[str]) -> None:
-    """Runs these tests, which fills the folder runs."""
-    shutil.rmtree(f"{folder}/runs", ignore_errors=True)
-    environment = os.environ | {"FLOTILLA": "runs", "CLUSTERS": str(RIGHT_RUNS), "GOFLAGS": "-mod=mod", "GOPROXY": "off"}
-    subprocess.run(["go", "test", "-count=1", "-parallel=24", "-run", f"^({'|'.join(tests)})$", "."],
-                   cwd=folder, env=environment, check=True)
-
-
-def verdicts(cli: str, folder: str, runs: str = "runs") -> dict[str, str]:
-    """Returns the rule that each recording breaks first, "" if none."""
-    checked = subprocess.run([cli, "check", f"{folder}/{runs}"], text=True, stdout=subprocess.PIPE).stdout
-    found = {}
-    for name, first in re.findall(r"^(\w+(?:-\d+)?): (?:breaks.*\n(.*)|no broken rules)", checked, re.MULTILINE):
-        found[name] = first
-    return found
-
-
-def other_languages(cli: str, folder: str) -> list[str]:
-    """Returns what the recorders for Python and C++ do not show of a wrong vote."""
-    shutil.copytree(os.path.join(HERE, "vote"), folder, dirs_exist_ok=True)
+def mistakes(raft: Folder) -> list[str]:
+    """Returns the mistakes that are not named, or for which something else is blamed."""
+    missing = {*HIDDEN, *FAILING}
+    seen: dict[str, str] = {}
     faults = []
-    for language, commands in {
-            "python": [["python3", "vote.py"]],
-            "cpp": [["c++", "-std=c++17", "-Wall", "-Wextra", "-Werror", "vote.cpp", "-o", "vote"], ["./vote"]]}.items():
-        subprocess.run([cli, "recorder", language, folder], check=True)
-        for command in commands:
-            subprocess.run(command, cwd=folder, env=os.environ | {"FLOTILLA": language}, check=True)
-        first = verdicts(cli, folder, language).get("Vote", "")
-        if not re.match(r"vote\.\w+:\d+: endangers safety: S1 votes for S0, .*\(RequestVote 2, ", first):
-            faults.append(f"the recorder for {language} does not show the wrong vote: {first}")
+    for _ in range(TRIES):
+        raft.go_test("|".join(missing), "-parallel=16")
+        for verdict in raft.verdicts():
+            test, found = verdict["test"].split("-")[0], accusations(verdict)
+            if not found:
+                continue
+            first = found[0]
+            seen[test] = f"{verdict['result']}, {first['id']}: {first['text']}"
+            if test in HIDDEN and first["id"] not in HIDDEN[test]:
+                faults.append(f"{test} breaks {HIDDEN[test][0]} first, but: {seen[test]}")
+            elif first["id"] == (HIDDEN.get(test) or FAILING[test])[0] and (
+                    test in HIDDEN or verdict["result"] == "failed" and "_test.go" in verdict["output"]
+                    and first.get("function", "").startswith(FAILING[test][1])):
+                missing.discard(test)
+        if faults or not missing:
+            break
+    print("\n".join(f"{test}: {text}" for test, text in sorted(seen.items())))
+    return faults + [f"{test}: its mistake is not named; {seen.get(test, 'no finding')}" for test in missing]
+
+
+def go_setups(setups: Folder) -> list[str]:
+    """Runs the recorder's own tests, and lets a test end in the ways that skip all cleanup."""
+    tests = setups.go_test("Test.*")
+    faults = [tests.stdout] if tests.returncode else []
+    for ending in ("log.Fatal", "panic"):
+        tests = setups.go_test("TestEndsBadly", ENDING=ending)
+        results = [(verdict["result"], "last words" in verdict["output"]) for verdict in setups.verdicts()]
+        if results != [("failed", True)] or not tests.returncode or "last words" not in tests.stdout or "=== RUN" in tests.stdout:
+            faults.append(f"a test that ends by {ending} is recorded as {results}, and prints: {tests.stdout}")
     return faults
+
+
+def processes(folder: Folder, command: list[str]) -> list[str]:
+    """Servers with names, each in a process: a wrong vote, SIGKILL, a lock that stays held; then another test."""
+    servers: list["subprocess.Popen[str]"] = []
+
+    def ask(server: "subprocess.Popen[str]", line: str) -> str:
+        assert server.stdin and server.stdout
+        print(line, file=server.stdin, flush=True)
+        return str(server.stdout.readline().strip())
+
+    def start(name: str, term: int, entries: int, runs: str = "runs") -> "subprocess.Popen[str]":
+        server = subprocess.Popen([*command, name, str(term), str(entries)], cwd=folder.path, text=True,
+                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                  env=folder.environment | {"FLOTILLA": runs, "FLOTILLA_TEST": "Vote"})
+        servers.append(server)
+        assert server.stdout and server.stdout.readline() == "ready\n"
+        return server
+
+    def kill() -> None:
+        for server in servers:
+            server.kill()
+            server.communicate()
+        servers.clear()
+
+    def vote(candidate: "subprocess.Popen[str]", voter: "subprocess.Popen[str]") -> None:
+        ask(candidate, ask(voter, "vote " + ask(candidate, "elect bob").rsplit(" ", 1)[0]))
+
+    recording = Path(folder.runs, "Vote.raft")
+    try:
+        vote(start("ann", 1, 1), start("bob", 1, 2))
+        kill()
+        print("hang", file=start("cyd", 1, 1).stdin, flush=True)
+        end = time.monotonic() + 30
+        while '"held"' not in recording.read_text() and time.monotonic() < end:
+            time.sleep(0.05)
+        kill()
+        start("ann", 0, 0)
+        start("bob", 0, 0)
+        vote(start("ann", 1, 1, "here"), start("bob", 1, 2, "there"))
+    finally:
+        kill()
+    found = [[finding["id"] for finding in accusations(verdict) if finding["kind"] != "progress"] for verdict in
+             folder.verdicts() + folder.verdicts("--together", *(f"{folder.path}/{runs}/Vote.raft" for runs in ("here", "there")))]
+    text = recording.read_text()
+    if found != [["request-vote-2"], [], ["request-vote-2"]] or '"held"' not in text or '"lastIndex":1' not in text:
+        return [f"{command} in processes: {found}\n{text}"]
+    return []
+
+
+def released(folder: Folder, *commands: list[str]) -> list[str]:
+    """A program that was written for the recorders of a released version shows its wrong vote."""
+    printed = "".join(folder.run(*command).stdout for command in commands)
+    found = [(finding["id"], finding["source"][:4]) for verdict in folder.verdicts() for finding in accusations(verdict)[:1]]
+    return [] if found == [("request-vote-2", "vote")] else [f"{commands[-1]} shows {found}: {printed}"]
 
 
 def main() -> int:
     if not shutil.which("go"):
         print("Go is not installed (golang-go).")
         return SKIPPED
-    cli = os.path.abspath(sys.argv[1])
-    with tempfile.TemporaryDirectory() as folder:
-        shutil.copytree(os.path.join(HERE, "raft"), folder, dirs_exist_ok=True)
-        subprocess.run([cli, "recorder", "go", folder], check=True)
-        missing = dict(MISTAKES)
-        faults = []
-        record(folder, ["TestRight", *missing])
-        for attempt in range(TRIES):
-            found = verdicts(cli, folder)
-            right = [name for name in found if name.startswith("TestRight")]
-            if attempt == 0 and len(right) != RIGHT_RUNS:
-                faults.append(f"{len(right)} right runs were recorded, not {RIGHT_RUNS}")
-            for name, first in found.items():
-                test = name.split("-")[0]
-                if test == "TestRight" and first:
-                    faults.append(f"{name} is right, but: {first}")
-                elif test in SIDE_EFFECTS and f"({SIDE_EFFECTS[test]}, " in first:
-                    continue
-                elif first and f"({MISTAKES[test]}, " not in first:
-                    faults.append(f"{name} breaks {MISTAKES[test]} first, but: {first}")
-                elif first:
-                    print(f"{test}: {first}")
-                    missing.pop(test, None)
-            if faults or not missing:
-                break
-            record(folder, list(missing))
-        faults += [f"{test}: {rule} is not named" for test, rule in missing.items()]
-    with tempfile.TemporaryDirectory() as folder:
-        faults += other_languages(cli, folder)
+    with tempfile.TemporaryDirectory() as top:
+        def folder(source: str, language: str) -> Folder:
+            return Folder(os.path.abspath(sys.argv[1]), os.path.join(top, os.path.basename(source) + language), source, language)
+
+        raft, cpp, old = folder("raft", "go"), folder("setups", "cpp"), "../released/ec0b1de/programs"
+        faults = right_runs(raft, 10, 2) + mistakes(raft) + go_setups(folder("setups", "go"))
+        faults += processes(folder("setups", "python"), [sys.executable, "server.py"])
+        compiled = cpp.run(*COMPILER, "server.cpp", "-o", "server")
+        faults += [compiled.stdout] if compiled.returncode else processes(cpp, ["./server"])
+        faults += released(folder(old, "go"), ["go", "test", "-vet=off"])
+        faults += released(folder(old, "python"), [sys.executable, "vote.py"])
+        faults += released(folder(old, "cpp"), [*COMPILER[:4], "-Werror", "vote.cpp", "-o", "vote"], ["./vote"])
     print("\n".join(faults))
     return 1 if faults else 0
 

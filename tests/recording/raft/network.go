@@ -14,9 +14,12 @@ import (
 type Network struct {
 	mu       sync.Mutex
 	random   *rand.Rand
-	servers  []interface{} // nil: it is down
+	servers  []*Raft // nil: it is down
 	cut      map[[2]int]bool
 	unstable bool
+	muted    int           // the server whose requests are lost, while its replies arrive; -1: none
+	patience time.Duration // until a call over a cut link fails
+	calls    int
 }
 
 // End is one server's way to another.
@@ -26,19 +29,21 @@ type End struct {
 }
 
 func newNetwork(servers int, seed int64) *Network {
-	return &Network{random: rand.New(rand.NewSource(seed)), servers: make([]interface{}, servers), cut: map[[2]int]bool{}}
+	return &Network{random: rand.New(rand.NewSource(seed)), servers: make([]*Raft, servers), cut: map[[2]int]bool{},
+		muted: -1}
 }
 
-func (n *Network) ends(from int) []*End {
-	var ends []*End
+// ends returns the same ends twice: for the Raft, and with their type, in which the recorder finds the network.
+func (n *Network) ends(from int) (peers []Peer, ends []*End) {
 	for to := range n.servers {
 		ends = append(ends, &End{n, from, to})
+		peers = append(peers, ends[to])
 	}
-	return ends
+	return peers, ends
 }
 
 // connect gives a server to the network, or takes it away with nil.
-func (n *Network) connect(number int, server interface{}) {
+func (n *Network) connect(number int, server *Raft) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.servers[number] = server
@@ -55,14 +60,15 @@ func (n *Network) split(group func(server int) int) {
 	}
 }
 
-func (n *Network) setUnstable(unstable bool) {
+// set changes or reads the network's fields.
+func (n *Network) set(change func()) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.unstable = unstable
+	change()
 }
 
 // way returns the receiver, if a message gets there, and how long it takes.
-func (n *Network) way(from, to int) (interface{}, time.Duration) {
+func (n *Network) way(from, to int, isRequest bool) (*Raft, time.Duration) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	delay := time.Duration(n.random.Intn(500)) * time.Microsecond
@@ -72,15 +78,18 @@ func (n *Network) way(from, to int) (interface{}, time.Duration) {
 			return nil, delay
 		}
 	}
-	if n.cut[[2]int{from, to}] || n.servers[from] == nil {
-		return nil, delay
+	if isRequest {
+		n.calls++
+	}
+	if n.cut[[2]int{from, to}] || n.servers[from] == nil || isRequest && from == n.muted {
+		return nil, delay + n.patience
 	}
 	return n.servers[to], delay
 }
 
 // Call sends a request and waits for the reply. It returns false if one of them is lost.
 func (e *End) Call(method string, args, reply interface{}) bool {
-	server, delay := e.network.way(e.from, e.to)
+	server, delay := e.network.way(e.from, e.to, true)
 	time.Sleep(delay)
 	if server == nil {
 		return false
@@ -88,18 +97,32 @@ func (e *End) Call(method string, args, reply interface{}) bool {
 	request := reflect.New(reflect.TypeOf(args).Elem())
 	answer := reflect.New(reflect.TypeOf(reply).Elem())
 	carry(args, request.Interface())
-	name := method[strings.LastIndex(method, ".")+1:]
-	reflect.ValueOf(server).MethodByName(name).Call([]reflect.Value{request, answer})
-	_, delay = e.network.way(e.to, e.from)
+	if !dispatch(server, method, request, answer) {
+		return false
+	}
+	_, delay = e.network.way(e.to, e.from, false)
 	time.Sleep(delay)
-	if back, _ := e.network.way(e.to, e.from); back == nil || !e.network.isConnected(e.to, server) {
+	if back, _ := e.network.way(e.to, e.from, false); back == nil || !e.network.isConnected(e.to, server) {
 		return false
 	}
 	carry(answer.Interface(), reply)
 	return true
 }
 
-func (n *Network) isConnected(number int, server interface{}) bool {
+// dispatch calls a handler. It returns false if the server has not run it.
+func dispatch(server *Raft, method string, request, answer reflect.Value) (isHandled bool) {
+	server.run(func() {
+		handlerOf(server, method).Call([]reflect.Value{request, answer})
+		isHandled = true
+	})
+	return isHandled
+}
+
+func handlerOf(server *Raft, method string) reflect.Value {
+	return reflect.ValueOf(server).MethodByName(strings.TrimPrefix(method, "Raft."))
+}
+
+func (n *Network) isConnected(number int, server *Raft) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.servers[number] == server
@@ -108,10 +131,6 @@ func (n *Network) isConnected(number int, server interface{}) bool {
 // carry copies a message by way of bytes, so that no two servers share memory.
 func carry(from, to interface{}) {
 	var wire bytes.Buffer
-	if err := gob.NewEncoder(&wire).Encode(from); err != nil {
-		panic(err)
-	}
-	if err := gob.NewDecoder(&wire).Decode(to); err != nil {
-		panic(err)
-	}
+	must(gob.NewEncoder(&wire).Encode(from))
+	must(gob.NewDecoder(&wire).Decode(to))
 }

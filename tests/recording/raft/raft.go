@@ -2,30 +2,10 @@ package raft
 
 import (
 	"math/rand"
-	"sync/atomic"
 	"time"
 )
 
-// Mistakes that students make. Each is a switch, so that a test can prove that it is named.
-const (
-	right             = ""
-	forgetsVote       = "votedFor is not persistent"
-	votesTwice        = "votedFor is not looked at"
-	votesForAll       = "logs are not compared before a vote"
-	wins              = "half of the votes are enough"
-	obeysOldLeader    = "the term of AppendEntries is not looked at"
-	leavesHoles       = "the entry before the new ones is not looked at"
-	truncates         = "the log is cut although nothing conflicts"
-	commitsTooMuch    = "commitIndex is leaderCommit"
-	commitsOld        = "entries of older terms are committed by counting"
-	setsTimerTooOften = "every RequestVote sets the election timer"
-	ignoresNewerTerm  = "the term of replies is not looked at"
-)
-
-const (
-	heartbeat   = 10 * time.Millisecond
-	mostEntries = 3 // in a message
-)
+const heartbeat = 10 * time.Millisecond
 
 type Role int
 
@@ -40,20 +20,23 @@ type Entry struct {
 	Command interface{}
 }
 
-// Disk is what survives a crash.
-type Disk struct {
-	term, vote int
-	log        []Entry
-	snapshot   int
+// Peer is one server's way to another.
+type Peer interface {
+	Call(method string, args, reply interface{}) bool
 }
 
 type Raft struct {
-	mu    Watched
-	peers []*End
-	me    int
-	dead  int32
-	bug   string
-	disk  *Disk
+	Options
+	mu      Watched
+	peers   []Peer
+	me      int
+	disk    *Disk
+	applyCh chan ApplyMsg
+	events  chan func()
+	killed  chan bool
+
+	hasNewSnapshot bool
+	sentAt         time.Time
 
 	role        Role
 	currentTerm int
@@ -86,62 +69,77 @@ type AppendEntriesReply struct {
 type InstallSnapshotArgs struct{ Term, LeaderId, LastIncludedIndex, LastIncludedTerm int }
 type InstallSnapshotReply struct{ Term int }
 
-func Make(peers []*End, me int, disk *Disk, bug string) *Raft {
-	rf := &Raft{peers: peers, me: me, disk: disk, bug: bug, votedFor: -1, log: []Entry{{}}}
-	if disk.log != nil {
-		rf.currentTerm, rf.votedFor, rf.snapshot = disk.term, disk.vote, disk.snapshot
-		rf.log = append([]Entry{}, disk.log...)
-		rf.commitIndex, rf.lastApplied = rf.snapshot, rf.snapshot
+// Make starts a server. ends: peers as Watch gets them.
+func Make(peers []Peer, ends interface{}, me int, disk *Disk, applyCh chan ApplyMsg, options Options) *Raft {
+	rf := &Raft{Options: options, peers: peers, me: me, disk: disk, applyCh: applyCh, votedFor: -1, log: []Entry{{}},
+		events: make(chan func()), killed: make(chan bool)}
+	if stored := disk.read(); stored.Log != nil {
+		rf.currentTerm, rf.votedFor, rf.snapshot = stored.Term, stored.Vote, stored.Snapshot
+		rf.log = append([]Entry{}, stored.Log...)
+		rf.commitIndex = rf.snapshot
+		if rf.Bug != appliesFromZero {
+			rf.lastApplied = rf.snapshot
+		}
 	}
 	rf.setTimer()
-	rf.mu.Watch(me, peers, func() Seen {
+	begin := func() {
+		go rf.loop()
+		go rf.ticker()
+		go rf.applier()
+	}
+	if rf.Style == readers {
+		begin()
+		time.Sleep(time.Duration(rand.Intn(8)) * heartbeat) // as on a busy machine: an election may begin now
+	} else {
+		defer begin()
+	}
+	rf.mu.Watch(me, ends, func() Seen {
 		return Seen{Term: rf.currentTerm, Vote: rf.votedFor, Leader: rf.role == Leader, Candidate: rf.role == Candidate,
 			Commit: rf.commitIndex, Applied: rf.lastApplied, Log: rf.log[1:], First: rf.snapshot + 1,
-			Next: rf.nextIndex, Match: rf.matchIndex, Timer: rf.heard}
+			Next: rf.nextIndex, Match: rf.matchIndex, Timer: rf.heard, Saved: rf.disk.read().Data}
 	})
-	go rf.ticker()
 	return rf
 }
 
 func (rf *Raft) Kill() {
-	atomic.StoreInt32(&rf.dead, 1)
 	rf.mu.Killed()
+	close(rf.killed)
 }
 
-// Start appends a command, if this server is the leader.
-func (rf *Raft) Start(command interface{}) bool {
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	if rf.role != Leader {
+// sleep returns false if the server is killed.
+func (rf *Raft) sleep(duration time.Duration) bool {
+	select {
+	case <-rf.killed:
 		return false
-	}
-	rf.log = append(rf.log, Entry{rf.currentTerm, command})
-	rf.persist()
-	return true
-}
-
-// Snapshot replaces all applied entries but the last few.
-func (rf *Raft) Snapshot() {
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	if last := rf.lastApplied - 2; last > rf.snapshot && last <= rf.lastIndex() {
-		rf.log = append([]Entry{}, rf.log[last-rf.snapshot:]...)
-		rf.snapshot = last
-		rf.persist()
+	case <-time.After(duration):
+		return true
 	}
 }
 
-func (rf *Raft) persist() {
-	vote := rf.votedFor
-	if rf.bug == forgetsVote {
-		vote = -1
-	}
-	*rf.disk = Disk{rf.currentTerm, vote, append([]Entry{}, rf.log...), rf.snapshot}
+// Start appends commands, if this server is the leader.
+func (rf *Raft) Start(commands ...string) (isLeader bool) {
+	rf.run(func() {
+		rf.lock()
+		if isLeader = rf.role == Leader; isLeader {
+			for _, command := range commands {
+				rf.log = append(rf.log, Entry{rf.currentTerm, command})
+			}
+			rf.persist()
+		} else if rf.Bug == forgetsUnlock && len(rf.log) > 1 {
+			return
+		}
+		rf.unlock()
+	})
+	return isLeader
 }
 
 func (rf *Raft) setTimer() {
+	shortest := 5 * heartbeat
+	if rf.Bug == floods {
+		shortest = 40 * heartbeat
+	}
 	rf.heard = time.Now()
-	rf.timeout = heartbeat*5 + time.Duration(rand.Int63n(int64(heartbeat*5)))
+	rf.timeout = shortest + time.Duration(rand.Int63n(int64(shortest)))
 }
 
 func (rf *Raft) lastIndex() int { return rf.snapshot + len(rf.log) - 1 }
@@ -150,7 +148,10 @@ func (rf *Raft) termAt(index int) int { return rf.log[index-rf.snapshot].Term }
 
 func (rf *Raft) follow(term int) {
 	if term > rf.currentTerm {
-		rf.currentTerm, rf.votedFor = term, -1
+		rf.currentTerm = term
+		if rf.Bug != keepsVote {
+			rf.votedFor = -1
+		}
 		rf.persist()
 	}
 	if rf.role == Leader {
@@ -160,22 +161,32 @@ func (rf *Raft) follow(term int) {
 }
 
 func (rf *Raft) ticker() {
-	for atomic.LoadInt32(&rf.dead) == 0 {
-		rf.mu.Lock()
-		if rf.role == Leader {
-			for peer := range rf.peers {
-				if peer != rf.me {
-					rf.replicate(peer)
-				}
-			}
-		} else if time.Since(rf.heard) > rf.timeout {
+	interval := heartbeat
+	if rf.Bug == floods {
+		interval = heartbeat / 4
+	}
+	for rf.sleep(interval) {
+		rf.run(rf.tick)
+	}
+}
+
+func (rf *Raft) tick() {
+	rf.lock()
+	defer rf.unlock()
+	if rf.role != Leader {
+		if time.Since(rf.heard) > rf.timeout && !(rf.role == Candidate && rf.Bug == staysCandidate) {
 			rf.elect()
 		}
-		if rf.lastApplied < rf.commitIndex {
-			rf.lastApplied = rf.commitIndex
+		return
+	}
+	if rf.Bug == timesOutEarly && time.Since(rf.sentAt) < 15*heartbeat {
+		return
+	}
+	rf.sentAt = time.Now()
+	for peer := range rf.peers {
+		if peer != rf.me {
+			rf.replicate(peer)
 		}
-		rf.mu.Unlock()
-		time.Sleep(heartbeat)
 	}
 }
 
@@ -194,20 +205,17 @@ func (rf *Raft) elect() {
 
 func (rf *Raft) requestVote(peer int, args RequestVoteArgs) {
 	reply := RequestVoteReply{}
-	if !rf.mu.Call(rf.peers[peer], peer, "Raft.RequestVote", &args, &reply) {
-		return
-	}
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	if reply.Term > rf.currentTerm && rf.bug != ignoresNewerTerm {
-		rf.follow(reply.Term)
-	}
-	if rf.role != Candidate || rf.currentTerm != args.Term || !reply.VoteGranted {
-		return
-	}
+	rf.call(peer, "Raft.RequestVote", &args, &reply, args.Term, &reply.Term, func() {
+		if rf.role == Candidate && reply.VoteGranted {
+			rf.countVote()
+		}
+	})
+}
+
+func (rf *Raft) countVote() {
 	rf.votes++
-	if rf.votes > len(rf.peers)/2 || rf.bug == wins && rf.votes == len(rf.peers)/2 {
-		rf.role = Leader
+	if rf.votes > len(rf.peers)/2 || rf.Bug == wins && rf.votes == len(rf.peers)/2 {
+		rf.role, rf.sentAt = Leader, time.Time{}
 		rf.nextIndex, rf.matchIndex = make([]int, len(rf.peers)), make([]int, len(rf.peers))
 		for i := range rf.peers {
 			rf.nextIndex[i] = rf.lastIndex() + 1
@@ -216,9 +224,12 @@ func (rf *Raft) requestVote(peer int, args RequestVoteArgs) {
 }
 
 func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	rf.mu.Got(args, reply)
+	rf.mu.Got(args, rf.ownReply(reply))
+	if rf.isOutdated(args.Term, &reply.Term) {
+		return
+	}
+	rf.lock()
+	defer rf.unlock()
 	if args.Term > rf.currentTerm {
 		rf.follow(args.Term)
 	}
@@ -226,10 +237,10 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 	last := rf.lastIndex()
 	isUpToDate := args.LastLogTerm > rf.termAt(last) || args.LastLogTerm == rf.termAt(last) && args.LastLogIndex >= last
 	isFree := rf.votedFor == -1 || rf.votedFor == args.CandidateId
-	if rf.bug == setsTimerTooOften {
+	if rf.Bug == setsTimerTooOften {
 		rf.setTimer()
 	}
-	if args.Term < rf.currentTerm || !(isFree || rf.bug == votesTwice) || !(isUpToDate || rf.bug == votesForAll) {
+	if args.Term < rf.currentTerm || !(isFree || rf.Bug == votesTwice) || !(isUpToDate || rf.Bug == votesForAll) {
 		return
 	}
 	reply.VoteGranted = true
@@ -246,32 +257,30 @@ func (rf *Raft) replicate(peer int) {
 	}
 	prev := rf.nextIndex[peer] - 1
 	entries := append([]Entry{}, rf.log[prev-rf.snapshot+1:]...)
-	if len(entries) > mostEntries {
-		entries = entries[:mostEntries]
+	if len(entries) > rf.MostEntries {
+		entries = entries[:rf.MostEntries]
 	}
-	go rf.appendEntries(peer, AppendEntriesArgs{rf.currentTerm, rf.me, prev, rf.termAt(prev), entries, rf.commitIndex})
+	args := AppendEntriesArgs{rf.currentTerm, rf.me, prev, rf.termAt(prev), entries, rf.commitIndex}
+	if rf.Bug == sendsNoCommit {
+		args.LeaderCommit = 0
+	}
+	go rf.appendEntries(peer, args)
 }
 
 func (rf *Raft) appendEntries(peer int, args AppendEntriesArgs) {
 	reply := AppendEntriesReply{}
-	if !rf.mu.Call(rf.peers[peer], peer, "Raft.AppendEntries", &args, &reply) {
-		return
-	}
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	if reply.Term > rf.currentTerm && rf.bug != ignoresNewerTerm {
-		rf.follow(reply.Term)
-	}
-	if rf.role != Leader || rf.currentTerm != args.Term {
-		return
-	}
-	if !reply.Success {
-		if reply.NextIndex > rf.matchIndex[peer] && reply.NextIndex < rf.nextIndex[peer] {
+	rf.call(peer, "Raft.AppendEntries", &args, &reply, args.Term, &reply.Term, func() {
+		if rf.Bug == goesBackSlowly {
+			reply.NextIndex = args.PrevLogIndex
+		}
+		switch {
+		case rf.role != Leader:
+		case reply.Success:
+			rf.acknowledged(peer, args.PrevLogIndex+len(args.Entries))
+		case reply.NextIndex > rf.matchIndex[peer] && reply.NextIndex < rf.nextIndex[peer] && rf.Bug != neverGoesBack:
 			rf.nextIndex[peer] = reply.NextIndex
 		}
-		return
-	}
-	rf.acknowledged(peer, args.PrevLogIndex+len(args.Entries))
+	})
 }
 
 func (rf *Raft) acknowledged(peer, index int) {
@@ -286,7 +295,7 @@ func (rf *Raft) acknowledged(peer, index int) {
 				copies++
 			}
 		}
-		if copies > len(rf.peers)/2 && (rf.termAt(last) == rf.currentTerm || rf.bug == commitsOld) {
+		if copies > len(rf.peers)/2 && (rf.termAt(last) == rf.currentTerm || rf.Bug == commitsOld) {
 			rf.commitIndex = last
 			rf.mu.Note("entries up to %d are safe", last)
 			return
@@ -295,11 +304,14 @@ func (rf *Raft) acknowledged(peer, index int) {
 }
 
 func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply) {
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	rf.mu.Got(args, reply)
+	rf.mu.Got(args, rf.ownReply(reply))
+	if rf.isOutdated(args.Term, &reply.Term) {
+		return
+	}
+	rf.lock()
+	defer rf.unlock()
 	reply.Term = rf.currentTerm
-	if args.Term < rf.currentTerm && rf.bug != obeysOldLeader {
+	if args.Term < rf.currentTerm && rf.Bug != obeysOldLeader {
 		return
 	}
 	rf.follow(args.Term)
@@ -321,7 +333,7 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
 		if prev > rf.lastIndex() {
 			reply.NextIndex = rf.lastIndex() + 1
 		}
-		if rf.bug != leavesHoles || len(entries) == 0 {
+		if rf.Bug != leavesHoles || len(entries) == 0 {
 			return
 		}
 		if prev > rf.lastIndex() {
@@ -331,14 +343,14 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
 	reply.Success = true
 	for i, entry := range entries {
 		at := prev + 1 + i
-		if at > rf.lastIndex() || rf.termAt(at) != entry.Term || rf.bug == truncates {
+		if at > rf.lastIndex() || rf.termAt(at) != entry.Term || rf.Bug == truncates {
 			rf.log = append(append([]Entry{}, rf.log[:at-rf.snapshot]...), entries[i:]...)
 			rf.persist()
 			break
 		}
 	}
 	commit := args.LeaderCommit
-	if last := prev + len(entries); commit > last && rf.bug != commitsTooMuch {
+	if last := prev + len(entries); commit > last && rf.Bug != commitsTooMuch {
 		commit = last
 	}
 	if commit > rf.commitIndex {
@@ -348,23 +360,20 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
 
 func (rf *Raft) installSnapshot(peer int, args InstallSnapshotArgs) {
 	reply := InstallSnapshotReply{}
-	if !rf.mu.Call(rf.peers[peer], peer, "Raft.InstallSnapshot", &args, &reply) {
-		return
-	}
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	if reply.Term > rf.currentTerm && rf.bug != ignoresNewerTerm {
-		rf.follow(reply.Term)
-	}
-	if rf.role == Leader && rf.currentTerm == args.Term {
-		rf.acknowledged(peer, args.LastIncludedIndex)
-	}
+	rf.call(peer, "Raft.InstallSnapshot", &args, &reply, args.Term, &reply.Term, func() {
+		if rf.role == Leader {
+			rf.acknowledged(peer, args.LastIncludedIndex)
+		}
+	})
 }
 
 func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapshotReply) {
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	rf.mu.Got(args, reply)
+	rf.mu.Got(args, rf.ownReply(reply))
+	if rf.isOutdated(args.Term, &reply.Term) {
+		return
+	}
+	rf.lock()
+	defer rf.unlock()
 	reply.Term = rf.currentTerm
 	if args.Term < rf.currentTerm {
 		return
@@ -381,6 +390,6 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 		rest = append(rest, rf.log[last-rf.snapshot+1:]...)
 	}
 	rf.log, rf.snapshot = rest, last
-	rf.commitIndex, rf.lastApplied = last, last
+	rf.commitIndex, rf.hasNewSnapshot = last, true
 	rf.persist()
 }
