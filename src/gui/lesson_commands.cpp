@@ -25,6 +25,9 @@ LessonCommands::LessonCommands(Commands *commands, SidePanel *side, RunOpener *o
         side->choose(CommandId::ShowLessons);
         panel->choose();
     });
+    for (const CommandId turn : {CommandId::LessonNext, CommandId::LessonBack})
+        connect((*commands)[turn], &QAction::triggered, side,
+                [side] { side->turnTo(CommandId::ShowLessons); });
     int number = 0;
     for (const ShelfLesson &lesson : shelfLessons()) {
         const QString title = QString(lesson.title).replace(u'&', QStringLiteral("&&"));

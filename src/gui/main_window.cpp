@@ -113,6 +113,7 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     restoreSettings();
     dress();
     updateActions();
+    focusStage();
     // A click leaves the keys where they are: Space goes on playing.
     for (QAbstractButton *button : findChildren<QAbstractButton *>())
         if (button->focusPolicy() == Qt::StrongFocus)

@@ -242,8 +242,8 @@ void MainWindow::connectLook()
     });
     when(CommandId::Why, [this] { m_selection->ask(); });
     connect(m_selection, &Selection::asked, this,
-            [this] { m_side->bringUp(CommandId::ShowWhy); });
-    when(CommandId::Inspect, [this] { m_side->bringUp(CommandId::ShowInspector); });
+            [this] { m_side->turnTo(CommandId::ShowWhy); });
+    when(CommandId::Inspect, [this] { m_side->turnTo(CommandId::ShowInspector); });
     connect(&on(CommandId::FullScreen), &QAction::toggled, this, [this](bool full) {
         setWindowState(full ? windowState() | Qt::WindowFullScreen
                             : windowState() & ~Qt::WindowFullScreen);

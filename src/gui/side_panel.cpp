@@ -98,7 +98,7 @@ SidePanel::SidePanel(Selection *selection, Commands *commands, QStackedWidget *s
     m_more->setPopupMode(QToolButton::InstantPopup);
     connect((*commands)[HidePanel], &QAction::triggered, this,
             [this](bool hides) { choose(hides ? std::nullopt : std::optional(ShowFeed)); });
-    connect(static_cast<LessonPanel *>(panel(ShowLessons)), &LessonPanel::panelRequested, this,
+    connect(qobject_cast<LessonPanel *>(panel(ShowLessons)), &LessonPanel::panelRequested, this,
             &SidePanel::choose);
     turnTo(m_chosen);
 }
@@ -161,11 +161,17 @@ void SidePanel::bringUp(CommandId name)
         turnTo(name);
 }
 
+bool SidePanel::isLessonOpen() const
+{
+    return qobject_cast<LessonPanel *>(panel(CommandId::ShowLessons))->isOpen();
+}
+
 void SidePanel::leaveUnavailable()
 {
     if (QAction *spacetime = (*m_commands)[CommandId::ShowSpacetime]; !spacetime->isVisible())
         spacetime->setChecked(false);
-    if (!m_shown || !(*m_commands)[*m_shown]->isVisible())
+    const bool isLessonOver = m_shown == CommandId::ShowLessons && !isLessonOpen();
+    if (!m_shown || isLessonOver || !(*m_commands)[*m_shown]->isVisible())
         turnTo(m_chosen);
 }
 
@@ -173,7 +179,7 @@ void SidePanel::turnTo(std::optional<CommandId> name)
 {
     if (name && (panel(*name) == nullptr || !(*m_commands)[*name]->isVisible()))
         name = CommandId::ShowFeed;
-    if (!name && static_cast<LessonPanel *>(panel(CommandId::ShowLessons))->isOpen())
+    if (!name && isLessonOpen())
         name = CommandId::ShowLessons;
     if (name != m_shown && isAncestorOf(window()->focusWidget()))
         m_stage->setFocus(Qt::OtherFocusReason); // or any button would get it
@@ -217,7 +223,7 @@ QSize SidePanel::minimumSizeHint() const
     const QLayout *page = m_stack->currentWidget()->layout();
     const int least = page->hasHeightForWidth() ? page->totalMinimumHeightForWidth(width())
                                                 : page->totalMinimumSize().height();
-    return {0, m_stack->y() + least + 3 * fontMetrics().height()};
+    return {m_faultTabs->sizeHint().width(), m_stack->y() + least + 3 * fontMetrics().height()};
 }
 
 void SidePanel::feed(Panel *panel) const

@@ -31,9 +31,11 @@ public:
     [[nodiscard]] std::optional<CommandId> chosen() const { return m_chosen; }
     /// Shows the user's choice, or hides the side panel. An open lesson is never hidden.
     void choose(std::optional<CommandId> name);
-    /// Shows a panel that the run calls for, unless the user is typing in the current one.
+    /// As choose(), but only for now.
+    void turnTo(std::optional<CommandId> name);
+    /// Turns to a panel that the run calls for, unless the user is typing in the current one.
     void bringUp(CommandId name);
-    /// Leaves the panels whose commands are hidden in this run.
+    /// Goes back to the chosen panel if the new run has no use for the current one.
     void leaveUnavailable();
 
     void setTheme(const Theme &theme);
@@ -63,7 +65,7 @@ private:
     };
     void add(Panel *panel, CommandId name, Offer offer);
     QToolButton *addTab(QWidget *row, CommandId name);
-    void turnTo(std::optional<CommandId> name);
+    [[nodiscard]] bool isLessonOpen() const;
     void showSpacetime(bool isShown);
     void feed(Panel *panel) const;
 

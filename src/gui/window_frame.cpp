@@ -18,6 +18,8 @@ constexpr int kUsualSide = 28;
 constexpr int kWidestSide = 36;
 /// In an upright window that is narrower, the side panel is below the stage.
 constexpr int kLeastBeside = 66;
+/// Likewise in any window.
+constexpr int kLeastBesideLying = 38;
 
 constexpr int kGripPixels = 4;
 /// Of the height of an upright window, for the tabs and all below them.
@@ -113,7 +115,9 @@ int WindowFrame::sideWidth() const
     const int em = fontInfo().pixelSize();
     const int usual =
         std::clamp(width() * 23 / 100, std::min(em * kUsualSide, width() / 3), em * kWidestSide);
-    return std::min(std::max(m_chosenWidth > 0 ? m_chosenWidth : usual, em * kLeastSide),
+    return std::min(std::max({m_chosenWidth > 0 ? m_chosenWidth : usual, em * kLeastSide,
+                              m_parts.tabs->sizeHint().width(),
+                              m_parts.side->minimumSizeHint().width() + kGripPixels}),
                     width() / 2);
 }
 
@@ -122,7 +126,8 @@ void WindowFrame::place()
     if (m_parts.stage == nullptr)
         return;
     const QRect before = m_parts.stage->geometry();
-    const bool isBelow = width() < height() && width() < fontInfo().pixelSize() * kLeastBeside;
+    const int least = width() < height() ? kLeastBeside : kLeastBesideLying;
+    const bool isBelow = width() < fontInfo().pixelSize() * least;
     const bool isOpen = !m_parts.side->isHidden();
     QRect room = rect();
     QRect head = cutRow(room, Qt::TopEdge, m_parts.head->sizeHint().height(), 1);

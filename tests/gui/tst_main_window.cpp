@@ -94,6 +94,9 @@ private Q_SLOTS:
         QVERIFY(!run.options.resume);
     }
 
+    /// Or the first Space would be typed into the field.
+    void beginsWithTheKeysOnTheStage() { QVERIFY(canvas()->hasFocus()); }
+
     void crashesTheServerThatIsClicked()
     {
         click(NodeId{2});

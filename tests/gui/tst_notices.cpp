@@ -75,7 +75,7 @@ private Q_SLOTS:
         QFETCH(const bool, hidesPanel);
         m_window->resize(size);
         m_window->side().choose(hidesPanel ? std::nullopt : std::optional(CommandId::ShowRules));
-        settle();
+        QVERIFY(test::settleLayouts());
         const QRect before = placeOf(canvas());
         Snapshot snapshot = fiveServers();
         snapshot.autopilot.on = true;
@@ -90,7 +90,7 @@ private Q_SLOTS:
         const QList<QWidget *> cards{
             m_window->findChild<MessageBar *>(), m_window->findChild<BrokenRulesBar *>(),
             m_window->findChild<AutopilotBar *>(), m_window->findChild<UntilBar *>(), finder};
-        settle();
+        QVERIFY(test::settleLayouts());
         QCOMPARE(placeOf(canvas()), before);
         const auto *notices = m_window->findChild<QWidget *>(QStringLiteral("notices"));
         for (const QWidget *card : cards)
@@ -106,27 +106,22 @@ private Q_SLOTS:
     void aNoticeMovesNoButtonThatLedToIt()
     {
         m_window->side().choose(CommandId::ShowRules);
-        settle();
+        QVERIFY(test::settleLayouts());
         const auto *rules = m_window->findChild<QWidget *>(QStringLiteral("rulesView"));
         const QPoint switches = placeOf(rules).topLeft();
         Snapshot snapshot = fiveServers();
         snapshot.options.front().broken.insert(Rule::OneVote);
         m_window->showSnapshot(snapshot);
-        settle();
+        QVERIFY(test::settleLayouts());
         QCOMPARE(placeOf(rules).topLeft(), switches);
         const auto *bar = m_window->findChild<BrokenRulesBar *>();
         const QRect before = placeOf(bar);
         m_window->findChild<FinderBar *>()->showLooking(QStringLiteral("Searching"));
-        settle();
+        QVERIFY(test::settleLayouts());
         QCOMPARE(placeOf(bar), before);
     }
 
 private:
-    static void settle()
-    {
-        for (int round = 0; round < 6; ++round) // a change of size rises one parent at a time
-            QCoreApplication::processEvents();
-    }
     [[nodiscard]] ClusterCanvas *canvas() const { return m_window->findChild<ClusterCanvas *>(); }
     [[nodiscard]] QRect placeOf(const QWidget *widget) const
     {

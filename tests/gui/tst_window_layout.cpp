@@ -234,8 +234,8 @@ private:
 
     void check(const QString &where)
     {
-        for (int round = 0; round < 6; ++round) // a change of size rises one parent at a time
-            QCoreApplication::sendPostedEvents();
+        if (!settleLayouts())
+            note(QStringLiteral("the layout never comes to rest"), where);
         QStringList faults;
         addWidgetFaults(*m_window, faults);
         for (const QString &fault : faults)

@@ -6,10 +6,15 @@
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QComboBox>
+#include <QCoreApplication>
+#include <QEvent>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QStringList>
 #include <QToolButton>
+
+#include <utility>
 
 namespace flotilla::test {
 
@@ -17,6 +22,24 @@ inline QString widgetName(const QWidget &widget)
 {
     return QStringLiteral("%1 %2").arg(QLatin1StringView(widget.metaObject()->className()),
                                        widget.objectName());
+}
+
+/// Lets the layouts finish; a change of size rises one parent at a time. Returns false if they never do.
+inline bool settleLayouts()
+{
+    struct Watch : QObject {
+        bool isMoving = true;
+        bool eventFilter(QObject * /*watched*/, QEvent *event) override
+        {
+            isMoving = isMoving || event->type() == QEvent::LayoutRequest
+                       || event->type() == QEvent::Resize || event->type() == QEvent::MetaCall;
+            return false;
+        }
+    } watch;
+    QCoreApplication::instance()->installEventFilter(&watch);
+    for (int round = 0; round < 50 && std::exchange(watch.isMoving, false); ++round)
+        QCoreApplication::sendPostedEvents();
+    return !watch.isMoving;
 }
 
 /// Returns the size below which a label or a control cuts its text; empty for other widgets.
@@ -28,6 +51,8 @@ inline QSize neededSize(const QWidget &widget)
         return qobject_cast<const ElidedLabel *>(label) != nullptr ? QSize() : label->sizeHint();
     }
     if (const auto *button = qobject_cast<const QAbstractButton *>(&widget)) {
+        if (qobject_cast<const QPushButton *>(button) != nullptr)
+            return button->minimumSizeHint();
         const auto *tool = qobject_cast<const QToolButton *>(button);
         const bool hasText = !button->text().isEmpty()
                              && (tool == nullptr || tool->icon().isNull()

@@ -60,7 +60,7 @@ ClaimDelegate::Places ClaimDelegate::placesOf(const Claim &claim, const QRectF &
 {
     const qreal em = m_theme.readingSize();
     const QFontMetricsF bold(m_theme.font(em, true));
-    const QFontMetricsF small(m_theme.font(em * 0.92));
+    const QFontMetricsF small(m_theme.font(em));
     Places places;
     const qreal top =
         room.top() + em * (claim.standing == Claim::Standing::Heading ? 0.9 : kClaimSpace);
@@ -115,7 +115,7 @@ void ClaimDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                         ? m_theme.alarm
                         : m_theme.ink);
     painter->drawText(places.title, Qt::TextWordWrap, claim.title);
-    painter->setFont(m_theme.font(em * 0.92));
+    painter->setFont(m_theme.font(em));
     painter->setPen(m_theme.quiet);
     painter->drawText(places.says, Qt::TextWordWrap, saysText(claim));
     painter->setFont(m_theme.font(em));
@@ -173,7 +173,7 @@ void ClaimDelegate::paintCalls(QPainter &painter, const QRectF &where, const Cla
     if (claim.calls.isEmpty())
         return;
     const qreal em = m_theme.readingSize();
-    const QFont font = m_theme.font(em * 0.92);
+    const QFont font = m_theme.font(em);
     const QFontMetricsF metrics(font);
     qreal names = 0;
     for (const QString &client : clientsOf(claim))

@@ -51,7 +51,7 @@ QVariant InspectorModel::look(const InspectionLine &line, int column, int role) 
     const qreal em = m_theme.readingSize();
     switch (role) {
     case Qt::FontRole:
-        return line.isHeading ? m_theme.font(em * 0.9, true) : m_theme.font(em);
+        return line.isHeading ? m_theme.font(em, true) : m_theme.font(em);
     case Qt::ForegroundRole:
         return line.isHeading || column == FieldColumn ? m_theme.quiet
                : line.isBroken                         ? m_theme.alarm

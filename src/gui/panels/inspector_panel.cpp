@@ -94,7 +94,7 @@ void InspectorPanel::showSnapshot(const Snapshot &snapshot)
 void InspectorPanel::setTheme(const Theme &theme)
 {
     m_model->setTheme(theme);
-    m_name->setFont(theme.font(theme.nameSize(), true));
+    m_name->setFont(theme.font(theme.readingSize(), true));
     m_kind->setFont(theme.font(theme.readingSize()));
     m_list->header()->resizeSection(InspectorModel::FieldColumn,
                                     static_cast<int>(theme.readingSize() * 11));

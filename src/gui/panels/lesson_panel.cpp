@@ -74,8 +74,6 @@ LessonPanel::LessonPanel(Selection *selection, Commands *commands, QWidget *pare
     };
     when(CommandId::LessonNext, [this] { isAside() ? comeBack() : goNext(); });
     when(CommandId::LessonBack, [this] { isAside() ? comeBack() : turnTo(pageNow() - 1); });
-    when(CommandId::LessonNext, &LessonPanel::turned);
-    when(CommandId::LessonBack, &LessonPanel::turned);
     connect(m_ui->lookButton, &QPushButton::clicked, this,
             [this] { Q_EMIT panelRequested(m_lookedPanel); });
     m_ui->lookButton->hide();
@@ -122,9 +120,10 @@ void LessonPanel::showShelf()
     int first = -1;
     for (const ShelfLesson &lesson : shelfLessons()) {
         const bool isDone = isLessonDone(lesson.file);
-        const QString sign = isDone ? QStringLiteral("✓") : QString::number(list->count() + 1);
-        auto *item =
-            new QListWidgetItem(sign + QString(2, QChar(QChar::Nbsp)) + lesson.title, list);
+        const QString number = QString::number(list->count() + 1).rightJustified(2, u'\u2007');
+        const QString gap(2, QChar(QChar::Nbsp));
+        auto *item = new QListWidgetItem(
+            number + gap + lesson.title + (isDone ? gap + QStringLiteral("✓") : QString()), list);
         item->setData(Qt::UserRole, lesson.file);
         item->setData(Qt::AccessibleTextRole,
                       isDone ? tr("%1, done").arg(lesson.title) : lesson.title);

@@ -50,7 +50,7 @@ Q_SIGNALS:
     void momentRequested(quint64 number);
     /// To the branch that the lesson is told on.
     void returnRequested(int branch);
-    /// Emitted when there is another page to read.
+    /// Emitted when the lesson has reached a new page.
     void turned();
     /// Emitted when the user asks for the panel that the page speaks of.
     void panelRequested(flotilla::CommandId name);

@@ -41,7 +41,7 @@ void UpNextButtons::add(QAction *command, const QString &name, bool ofMessage)
 
 void UpNextButtons::setTheme(const Theme &theme)
 {
-    setFont(theme.font(theme.readingSize() * 0.9));
+    setFont(theme.font(theme.readingSize()));
 }
 
 bool UpNextButtons::suit(const Hit &what)

@@ -42,6 +42,7 @@ void TapeBar::setActions(QAction *stepBack, QAction *toPresent)
     m_back->setDefaultAction(stepBack);
     m_back->setAccessibleName(Commands::nameOf(stepBack));
     m_back->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    toPresent->setIconText(tr("Live"));
     m_present->setDefaultAction(toPresent);
     m_present->setAccessibleName(Commands::nameOf(toPresent));
     m_present->setToolButtonStyle(Qt::ToolButtonTextOnly);

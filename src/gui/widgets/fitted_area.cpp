@@ -25,14 +25,21 @@ int FittedArea::contentHeight(int width) const
 bool FittedArea::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == widget() && event->type() == QEvent::LayoutRequest)
-        setMaximumHeight(contentHeight(width()));
+        fitSoon();
     return QScrollArea::eventFilter(watched, event);
 }
 
 void FittedArea::resizeEvent(QResizeEvent *event)
 {
     QScrollArea::resizeEvent(event);
-    setMaximumHeight(contentHeight(width()));
+    fitSoon();
+}
+
+/// Not at once, since a layout may be at work on this widget.
+void FittedArea::fitSoon()
+{
+    QMetaObject::invokeMethod(
+        this, [this] { setMaximumHeight(contentHeight(width())); }, Qt::QueuedConnection);
 }
 
 } // namespace flotilla

@@ -72,8 +72,7 @@ qreal RowDelegate::lineHeight() const
 
 QFont RowDelegate::fontOf(const RowPart &part) const
 {
-    return m_theme.font(m_theme.readingSize() * (part.ink == RowPart::Ink::Quiet ? 0.9 : 1),
-                        part.isStrong);
+    return m_theme.font(m_theme.readingSize(), part.isStrong);
 }
 
 /// Of a part that is not the last of its line.
@@ -144,7 +143,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     else if (!isHigh)
         line.setRight(line.right() - m_offeredWidth - em * 0.4);
     if (!row.aside.isEmpty()) {
-        painter->setFont(m_theme.font(em * 0.9));
+        painter->setFont(m_theme.font(em));
         painter->setPen(m_theme.quiet);
         painter->drawText(line, Qt::AlignRight | Qt::AlignVCenter, row.aside);
         line.setRight(line.right() - QFontMetricsF(painter->font()).horizontalAdvance(row.aside)
