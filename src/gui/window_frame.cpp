@@ -7,6 +7,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace flotilla {
 
@@ -23,7 +24,7 @@ constexpr int kLeastBesideLying = 38;
 
 constexpr int kGripPixels = 4;
 /// Of the height of an upright window, for the tabs and all below them.
-constexpr int kSidePercent = 45;
+constexpr int kSidePercent = 30;
 
 /// Takes a row off the top or the bottom of the room, and leaves a gap for a line.
 QRect cutRow(QRect &room, Qt::Edge edge, int height, int gap = 0)
@@ -133,9 +134,13 @@ void WindowFrame::place()
     QRect head = cutRow(room, Qt::TopEdge, m_parts.head->sizeHint().height(), 1);
     QRect side = room;
     QRect tabs = head;
+    int timeline = m_parts.timeline->sizeHint().height();
     if (isBelow) {
+        int below = height() * kSidePercent / 100;
+        if (!m_parts.foot->isHidden()) // a lesson needs the row, and has a button to go back
+            below += std::exchange(timeline, 0);
         const int tabsHeight = m_parts.tabs->sizeHint().height();
-        side = cutRow(room, Qt::BottomEdge, isOpen ? height() * kSidePercent / 100 : tabsHeight, 1);
+        side = cutRow(room, Qt::BottomEdge, isOpen ? below : tabsHeight, 1);
         tabs = cutRow(side, Qt::TopEdge, tabsHeight, 1);
     } else {
         side.setLeft(width() - sideWidth());
@@ -149,7 +154,7 @@ void WindowFrame::place()
     m_grip->setVisible(isOpen && !isBelow);
     m_parts.head->setGeometry(head);
     m_parts.tabs->setGeometry(tabs);
-    placeTimeline(cutRow(room, Qt::BottomEdge, m_parts.timeline->sizeHint().height(), 1));
+    placeTimeline(cutRow(room, Qt::BottomEdge, timeline, 1));
     m_parts.stage->setGeometry(room);
     if (isOpen)
         placeSide(side);
@@ -163,7 +168,7 @@ void WindowFrame::placeSide(QRect column)
     m_parts.foot->setGeometry(
         cutRow(column, Qt::BottomEdge, neededHeight(*m_parts.foot, column.width())));
     const int spare = column.height() - m_parts.side->minimumSizeHint().height();
-    const int most = std::clamp(spare, column.height() / 5, column.height() * 2 / 3);
+    const int most = std::clamp(spare, column.height() / 3, column.height() * 2 / 3);
     const int wanted = m_notices->contentHeight(column.width());
     m_notices->setMaximumHeight(wanted);
     m_notices->setGeometry(cutRow(column, Qt::BottomEdge, std::min(wanted, most)));

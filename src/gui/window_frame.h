@@ -13,7 +13,7 @@ class FittedArea;
 ///
 ///     head      | tabs              head         (a phone)
 ///     stage     | side panel        stage
-///               | notices           timeline
+///               | notices           timeline, unless there is a foot
 ///     timeline  | foot              tabs, side panel, notices, foot
 ///
 /// While the side panel is hidden, the stage has its room, and notices share the row of the timeline.

@@ -67,8 +67,8 @@ WindowPlace::WindowPlace(Commands *commands, SidePanel *side, WindowFrame *frame
     connect(side, &SidePanel::choiceMade, this, [this, side, commands] {
         const std::optional<CommandId> chosen = side->chosen();
         if (!m_isHeld)
-            QSettings().setValue(sidePanelKey(), chosen ? (*commands)[*chosen]->objectName()
-                                                        : QStringLiteral(""));
+            QSettings().setValue(sidePanelKey(),
+                                 chosen ? (*commands)[*chosen]->objectName() : QStringLiteral(""));
     });
     const auto saveWidth = [frame] { QSettings().setValue(sideWidthKey(), frame->chosenWidth()); };
     connect(frame, &WindowFrame::widthChosen, this, saveWidth);
@@ -84,7 +84,8 @@ bool WindowPlace::eventFilter(QObject *watched, QEvent *event)
 {
     const QEvent::Type type = event->type();
     if (type == QEvent::Show && !m_hasSettled)
-        QTimer::singleShot(0, this, [this] { m_kept = m_window->saveGeometry(); }); // with its frame
+        QTimer::singleShot(0, this,
+                           [this] { m_kept = m_window->saveGeometry(); }); // with its frame
     const bool isChange = type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show
                           || type == QEvent::WindowStateChange;
     if (isChange && m_window->isVisible())

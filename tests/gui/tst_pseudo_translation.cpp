@@ -1,6 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
 #include "gui/command_table.h"
+#include "gui/language.h"
 #include "gui/main_window.h"
 #include "gui/side_panel.h"
 #include "gui/session_thread.h"
@@ -92,6 +93,7 @@ private Q_SLOTS:
         QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
         QCoreApplication::setApplicationName(QStringLiteral("tst_pseudo_translation"));
         QSettings().clear();
+        installLanguage(QStringLiteral("en")); // also the layers without Qt ask the translator
         QVERIFY(QCoreApplication::installTranslator(&m_pseudo));
         m_window = std::make_unique<MainWindow>(RunBook(m_folder.filePath(QStringLiteral("runs"))),
                                                 MainWindow::Begin{});

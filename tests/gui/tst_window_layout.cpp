@@ -13,6 +13,7 @@
 #include <QFile>
 #include <QMap>
 #include <QScreen>
+#include <QScrollBar>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -48,6 +49,8 @@ public:
         m_session.open(source);
         await([this] { return m_last.view != nullptr; });
     }
+
+    [[nodiscard]] const Snapshot &now() const { return m_last; }
 
     /// Returns the snapshot at the first commit.
     Snapshot firstCommit()
@@ -122,8 +125,9 @@ public:
         QFile file(folder.filePath(QStringLiteral("screens.json")));
         // Relative, since the platform's arguments cannot hold the colon of a drive.
         if (file.open(QIODevice::WriteOnly) && file.write(kScreens) > 0)
-            qputenv("QT_QPA_PLATFORM", "offscreen:configfile="
-                                           + QDir().relativeFilePath(file.fileName()).toLocal8Bit());
+            qputenv("QT_QPA_PLATFORM",
+                    "offscreen:configfile="
+                        + QDir().relativeFilePath(file.fileName()).toLocal8Bit());
     }
 
 private Q_SLOTS:
@@ -134,7 +138,9 @@ private Q_SLOTS:
         QCoreApplication::setApplicationName(QStringLiteral("tst_window_layout"));
         QCOMPARE(QGuiApplication::screens().size(), 3);
         for (const std::size_t servers : {1U, 5U, 15U})
-            m_clusters.push_back(Rehearsal(loadSetup(plainSetup(servers, 12)).source).firstCommit());
+            m_clusters.push_back(
+                Rehearsal(loadSetup(plainSetup(servers, 12)).source).firstCommit());
+        m_start = Rehearsal(loadSetup(plainSetup(5, 12)).source).now();
         for (const ShelfLesson &lesson : shelfLessons()) {
             const auto script = loadScript(lesson.file);
             QVERIFY(script);
@@ -174,6 +180,8 @@ private Q_SLOTS:
             m_window->commands()[CommandId::Present]->setChecked(presents);
             QTRY_COMPARE(m_window->size(), screen.size());
             m_mode = presents ? QStringLiteral("presenting") : QStringLiteral("normal");
+            m_window->showOpened(m_start);
+            check(QStringLiteral("the start"));
             for (const std::vector<Snapshot> &pages : m_lessons)
                 checkLesson(pages);
             for (const Snapshot &cluster : m_clusters)
@@ -189,20 +197,37 @@ private:
         m_window->showOpened(pages.front());
         for (const Snapshot &page : pages) {
             m_window->showSnapshot(page);
-            const QString where =
-                QStringLiteral("%1, page %2").arg(page.lesson->title).arg(page.lesson->pages.size());
+            const QString where = QStringLiteral("%1, page %2")
+                                      .arg(page.lesson->title)
+                                      .arg(page.lesson->pages.size());
             check(where);
+            checkStage(where);
             checkTask(page, where);
             if (const auto *text = part("textLabel"); text->fontInfo().pixelSize() < 15)
                 note(QStringLiteral("the text is small"), where);
             if (part("pageArea")->height() < 2 * part("textLabel")->fontMetrics().height())
                 note(QStringLiteral("the text has no room"), where);
+            const auto *area = qobject_cast<QScrollArea *>(part("pageArea"));
+            if (area->verticalScrollBar()->isVisible() && area->height() == area->maximumHeight())
+                note(QStringLiteral("the text scrolls beside empty room"), where);
             if (!part("lookButton")->isVisible())
                 continue;
             qobject_cast<QAbstractButton *>(part("lookButton"))->click();
             check(where + QStringLiteral(", its panel"));
             checkTask(page, where + QStringLiteral(", its panel"));
         }
+    }
+
+    void checkStage(const QString &where)
+    {
+        auto *canvas = m_window->findChild<ClusterCanvas *>();
+        (void)canvas->grab();
+        for (const QString &fault : canvas->layoutFaults())
+            note(fault, where);
+        if (m_window->width() == 1366 && canvas->view()->servers.size() == 5
+            && canvas->serverDiameter() < 64)
+            note(QStringLiteral("a server is narrower than 64 pixels"),
+                 QStringLiteral("%1 (%2)").arg(where).arg(canvas->serverDiameter()));
     }
 
     void checkTask(const Snapshot &page, const QString &where)
@@ -216,6 +241,9 @@ private:
     void checkPanels(const Snapshot &cluster)
     {
         m_window->showOpened(cluster);
+        const QString servers = QStringLiteral("%1 servers").arg(cluster.view->servers.size());
+        check(servers);
+        checkStage(servers);
         m_window->selection().choose(NodeId{0});
         for (const CommandSpec &spec : commandTable()) {
             if (spec.menu != Menu::Panels)
@@ -224,9 +252,7 @@ private:
             show->setVisible(true); // also the panels of other back ends
             if (!show->isChecked())
                 show->trigger();
-            check(QStringLiteral("%1 servers, %2")
-                      .arg(cluster.view->servers.size())
-                      .arg(show->objectName()));
+            check(servers + QStringLiteral(", ") + show->objectName());
             if (spec.command == CommandId::ShowSpacetime)
                 show->trigger();
         }
@@ -240,10 +266,11 @@ private:
         addWidgetFaults(*m_window, faults);
         for (const QString &fault : faults)
             note(fault, where);
+        // To look at: FLOTILLA_PICTURES=FOLDER gets a picture of each window that is checked.
         if (const QString folder = qEnvironmentVariable("FLOTILLA_PICTURES"); !folder.isEmpty())
-            m_window->grab().save(QStringLiteral("%1/%2 %3 %4.png")
-                                      .arg(folder, QLatin1StringView(QTest::currentDataTag()),
-                                           m_mode, where));
+            m_window->grab().save(
+                QStringLiteral("%1/%2 %3 %4.png")
+                    .arg(folder, QLatin1StringView(QTest::currentDataTag()), m_mode, where));
     }
 
     /// Keeps the first place of each fault.
@@ -259,6 +286,7 @@ private:
     }
 
     QTemporaryDir m_folder;
+    Snapshot m_start;
     std::vector<Snapshot> m_clusters;
     std::vector<std::vector<Snapshot>> m_lessons;
     std::unique_ptr<MainWindow> m_window;

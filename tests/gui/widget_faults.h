@@ -57,8 +57,9 @@ inline QSize neededSize(const QWidget &widget)
         const bool hasText = !button->text().isEmpty()
                              && (tool == nullptr || tool->icon().isNull()
                                  || tool->toolButtonStyle() != Qt::ToolButtonIconOnly);
-        return hasText ? button->fontMetrics().size(Qt::TextShowMnemonic, button->text()) + QSize(4, 0)
-                       : QSize();
+        return hasText
+                   ? button->fontMetrics().size(Qt::TextShowMnemonic, button->text()) + QSize(4, 0)
+                   : QSize();
     }
     const int line = widget.fontMetrics().height();
     if (qobject_cast<const QLineEdit *>(&widget) != nullptr

@@ -13,8 +13,7 @@ StartCard::StartCard(const Commands *commands, QWidget *parent) : QFrame(parent)
     setObjectName(QStringLiteral("startCard"));
     auto *title = new QLabel(tr("Watch Raft at work"), this);
     title->setObjectName(QStringLiteral("startTitle"));
-    auto *words = new QLabel(tr("You can pause, step and go back at any time."), this);
-    words->setObjectName(QStringLiteral("startWords"));
+    title->setWordWrap(true);
     auto *begin = new KeyButton(tr("Begin"), (*commands)[CommandId::PlayPause], this);
     begin->setObjectName(QStringLiteral("beginButton"));
     auto *learn = new QPushButton(tr("Learn Raft step by step"), this);
@@ -22,12 +21,9 @@ StartCard::StartCard(const Commands *commands, QWidget *parent) : QFrame(parent)
     learn->setAccessibleName(learn->text());
     learn->setToolTip(tr("Open the first lesson"));
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(14, 8, 14, 8);
+    column->setContentsMargins(14, 4, 14, 4);
     column->setSpacing(8);
-    for (QLabel *label : {title, words}) {
-        label->setWordWrap(true);
-        column->addWidget(label);
-    }
+    column->addWidget(title);
     column->addWidget(begin);
     column->addWidget(learn);
     connect(learn, &QPushButton::clicked, this, &StartCard::lessonRequested);

@@ -106,7 +106,8 @@ void TransportBar::arrange()
     for (const double speed : {0.001, 1.0, 100.0, std::numeric_limits<double>::infinity()})
         pace = std::max(pace, fontMetrics().horizontalAdvance(paceWords(speed)) + 2);
     DigitsLabel *clock = m_ui->clockLabel;
-    const int digits = std::max(clock->widthOf(clock->text()), clock->widthOf(clockFace(kLatestUsual)));
+    const int digits =
+        std::max(clock->widthOf(clock->text()), clock->widthOf(clockFace(kLatestUsual)));
     clock->setContentsMargins(0, 0, em / 2, 0);
     clock->setFixedSize(digits + em / 2, height);
     const int gap = layout()->spacing();
@@ -116,9 +117,11 @@ void TransportBar::arrange()
     m_ui->speedSlider->setFixedWidth(em * 10);
     m_ui->speedSlider->setVisible(fits(em * 10 + gap));
     const bool hasWords = fits(play + step - 2 * height);
-    for (const auto &[button, full] : {std::pair(m_ui->playButton, play), {m_ui->stepButton, step}}) {
+    for (const auto &[button, full] :
+         {std::pair(m_ui->playButton, play), {m_ui->stepButton, step}}) {
         button->setIconSize(glyphSize(*button));
-        button->setToolButtonStyle(hasWords ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+        button->setToolButtonStyle(hasWords ? Qt::ToolButtonTextBesideIcon
+                                            : Qt::ToolButtonIconOnly);
         button->setFixedSize(hasWords ? full : height, height);
     }
     m_ui->speedLabel->setFixedSize(pace, height);
@@ -148,7 +151,8 @@ void TransportBar::show(const Snapshot &snapshot)
     if (!snapshot.view)
         return;
     m_view = snapshot.view;
-    m_takesCommands = !m_view->clients.empty() && snapshot.can.takes(act::Submit{{}, "put x 1", {}});
+    m_takesCommands =
+        !m_view->clients.empty() && snapshot.can.takes(act::Submit{{}, "put x 1", {}});
     m_ui->stepButton->setAccessibleDescription(snapshot.nextEvent.isEmpty()
                                                    ? tr("No event is scheduled")
                                                    : tr("Next: %1").arg(snapshot.nextEvent));

@@ -38,8 +38,14 @@ void FittedArea::resizeEvent(QResizeEvent *event)
 /// Not at once, since a layout may be at work on this widget.
 void FittedArea::fitSoon()
 {
-    QMetaObject::invokeMethod(
-        this, [this] { setMaximumHeight(contentHeight(width())); }, Qt::QueuedConnection);
+    const auto fit = [this] {
+        const int needed = contentHeight(width());
+        setMaximumHeight(needed);
+        // A bar that is there makes the text longer, and would stay for that reason alone.
+        setVerticalScrollBarPolicy(height() >= needed ? Qt::ScrollBarAlwaysOff
+                                                      : Qt::ScrollBarAsNeeded);
+    };
+    QMetaObject::invokeMethod(this, fit, Qt::QueuedConnection);
 }
 
 } // namespace flotilla
