@@ -63,7 +63,7 @@ SidePanel::SidePanel(Selection *selection, Commands *commands, QStackedWidget *s
     m_title->setObjectName(QStringLiteral("panelTitle"));
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 0);
-    column->setSpacing(4);
+    column->setSpacing(2);
     column->addWidget(m_faultTabs);
     column->addWidget(m_title);
     column->addWidget(m_stack, 1);
