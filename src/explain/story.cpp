@@ -137,6 +137,10 @@ public:
                               story.steps.end() - static_cast<std::ptrdiff_t>(room));
         story.steps.insert(story.steps.begin(), rules.begin(), rules.end());
         sortSteps(story.steps);
+        for (WhyStep &step : story.steps) {
+            step.leadsTo = story.steps.size();
+            step.depth = 1;
+        }
         story.steps.push_back(
             stepAt(m_last, m_focus.server,
                    asSentence(phrase("Words", "%1: %2")

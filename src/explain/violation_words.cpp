@@ -26,7 +26,8 @@ ViolationSentences sentencesOf(ViolationKind kind)
 {
     switch (kind) {
     case ViolationKind::TwoLeaders:
-        return {"%1 and %2 both lead term %3", phrase("Violation", "%1 and %2 both lead term %3")};
+        return {"%1 and %2 both lead term %3", // the first one may have stepped down or crashed
+                phrase("Violation", "%1 and %2 were both elected in term %3")};
     case ViolationKind::SecondVoteSent:
         return {"%1 votes for %2 in term %3, and has voted for %4 in that term",
                 phrase("Violation", "%1 votes for %2 in term %3, but it has already voted for %4")};

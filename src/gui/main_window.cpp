@@ -291,7 +291,6 @@ void MainWindow::showSeen(Snapshot snapshot)
     m_snapshot.feed.clear();
     m_acts->showSnapshot(snapshot);
     m_ui->canvas->setView(snapshot.view);
-    m_hints->setView(snapshot.view);
     m_ui->canvas->setPast(snapshot.past.has_value());
     m_ui->canvas->setReadOnly(!snapshot.can.takes(act::Crash{}));
     m_ui->canvas->setNext(nextIn(snapshot), snapshot.playing ? QString() : snapshot.nextEvent);
@@ -299,6 +298,7 @@ void MainWindow::showSeen(Snapshot snapshot)
         snapshot.view
             ? headlineOf(*snapshot.view, snapshot.options, snapshot.violations, &snapshot.timeline)
             : Headline{});
+    m_hints->setView(m_ui->canvas->headline().isBroken ? nullptr : snapshot.view);
     if (snapshot.playing || (snapshot.view && snapshot.view->now > Instant{}))
         m_start->hide();
     m_opening->show(snapshot, m_hints->isExplaining());

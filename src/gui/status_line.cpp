@@ -163,7 +163,9 @@ void StatusLine::showViolation(const std::vector<Violation> &violations)
     const Violation &first = violations.front();
     const bool isFinding = first.kind == ViolationKind::RuleBroken;
     const QString words =
-        (isFinding ? tr("At %2 s, %1: %3") : tr("%1 was violated at %2 s: %3"))
+        (isFinding                               ? tr("At %2 s, %1: %3")
+         : propertyTitle(first.property).empty() ? tr("The rule “%1” was broken at %2 s: %3")
+                                                 : tr("%1 was violated at %2 s: %3"))
             .arg(QString::fromStdString(isFinding ? first.arguments.back() : first.property),
                  clockWords(first.at), QString::fromStdString(violationWords(first)));
     m_violation->setText(words);

@@ -107,7 +107,7 @@ private Q_SLOTS:
                  u"S1 restarts in term 1 with what is on its disk.\n"
                  u"S1 votes for S2 in term 1.\n"
                  u"S2 becomes leader of term 1. Its voters are S1 and S2: 2 of 3.\n"
-                 u"Election Safety is violated: S3 and S2 both lead term 1.");
+                 u"Election Safety is violated: S3 and S2 were both elected in term 1.");
     }
 
     /// Later, the headline tells the state again.

@@ -260,7 +260,7 @@ private Q_SLOTS:
         QCOMPARE(t.tell({},
                         what::Violated{
                             {"Election Safety", ViolationKind::TwoLeaders, {"S1", "S2", "4"}}}),
-                 u"Safety: Election Safety is violated: S1 and S2 both lead term 4");
+                 u"Safety: Election Safety is violated: S1 and S2 were both elected in term 4");
         QCOMPARE(t.tell(kS2, what::Crash{}), u"S2 crashes");
         QCOMPARE(t.tell(kS2, what::Restart{}),
                  u"S2 restarts with the state on its disk: term 4, log up to entry 6");

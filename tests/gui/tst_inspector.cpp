@@ -152,20 +152,20 @@ private Q_SLOTS:
         };
         QCOMPARE(said(entries(7, 4), 4, "entry 7"), QStringLiteral("term 4, matches"));
         QCOMPARE(said(entries(4, 2), 4, "entry 4"),
-                 QStringLiteral("term 3, not 2: it will reject the message"));
+                 QStringLiteral("term 3, not 2: it must reject the message"));
         QCOMPARE(said(entries(9, 4), 4, "entry 9"),
-                 QStringLiteral("missing: it will reject the message"));
+                 QStringLiteral("missing: it must reject the message"));
         QCOMPARE(said(entries(2, 1), 4, "entry 3"),
-                 QStringLiteral("term 3, conflicts: it will be deleted with all later entries"));
+                 QStringLiteral("term 3, conflicts: it must be deleted with all later entries"));
         QCOMPARE(said(entries(7, 4), 3, "currentTerm"),
-                 QStringLiteral("4, newer: it will reject the message"));
+                 QStringLiteral("4, newer: it must reject the message"));
         QCOMPARE(said(RequestVote{Index{6}, Term{4}}, 5, "last entry"),
                  QStringLiteral("index 7, term 4: the candidate's log is older"));
         QCOMPARE(said(RequestVote{Index{2}, Term{5}}, 6, "last entry"),
                  QStringLiteral("index 7, term 4: the candidate's log is up to date"));
         maker.server(1).status.votedFor = NodeId{1};
         QCOMPARE(said(RequestVote{Index{7}, Term{4}}, 4, "votedFor"),
-                 QStringLiteral("S2: it will reject the candidate"));
+                 QStringLiteral("S2: it must reject the candidate"));
     }
 
     /// "If it receives a command whose serial number has already been executed …" (§8)

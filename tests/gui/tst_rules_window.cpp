@@ -128,7 +128,7 @@ private Q_SLOTS:
         m_window->commands()[CommandId::ShowSafety]->trigger();
         const QModelIndex first = list->model()->index(0, 0); // what fell stands on top
         QTRY_VERIFY(said(first).startsWith(QStringLiteral("Election Safety, violated")));
-        QVERIFY2(said(first).endsWith(QStringLiteral("S3 and S2 both lead term 1")),
+        QVERIFY2(said(first).endsWith(QStringLiteral("S3 and S2 were both elected in term 1")),
                  qPrintable(said(first)));
         QVERIFY(
             said(list->model()->index(2, 0)).startsWith(QStringLiteral("Leader Append-Only, s")));

@@ -64,12 +64,14 @@ void tellFit(InspectionMaker &maker, const Log &log, const AppendEntries &reques
 {
     const Index prev = request.prevLogIndex;
     const auto entry = [](Index at) { return TrafficPhrases::tr("entry %1").arg(at.value); };
-    if (prev.value > 0 && !log.has(prev))
-        return maker.line(entry(prev), TrafficPhrases::tr("missing: it will reject the message"),
+    if (prev > log.lastIndex())
+        return maker.line(entry(prev), TrafficPhrases::tr("missing: it must reject the message"),
                           true);
+    if (log.isForgotten(prev))
+        return maker.line(entry(prev), TrafficPhrases::tr("in its snapshot, so it is committed"));
     if (log.termAt(prev) != request.prevLogTerm)
         return maker.line(entry(prev),
-                          TrafficPhrases::tr("term %1, not %2: it will reject the message")
+                          TrafficPhrases::tr("term %1, not %2: it must reject the message")
                               .arg(log.termAt(prev).value)
                               .arg(request.prevLogTerm.value),
                           true);
@@ -83,7 +85,7 @@ void tellFit(InspectionMaker &maker, const Log &log, const AppendEntries &reques
         if (log.termAt(at) != sent.term)
             return maker.line(
                 entry(at),
-                TrafficPhrases::tr("term %1, conflicts: it will be deleted with all later entries")
+                TrafficPhrases::tr("term %1, conflicts: it must be deleted with all later entries")
                     .arg(log.termAt(at).value),
                 true);
         at = at.next();
@@ -97,7 +99,7 @@ void tellVote(InspectionMaker &maker, const ClusterView &view, const ServerView 
     const Status &status = voter.status;
     if (status.currentTerm == said.term && status.votedFor && *status.votedFor != said.from)
         maker.line(TrafficPhrases::tr("votedFor"),
-                   TrafficPhrases::tr("%1: it will reject the candidate")
+                   TrafficPhrases::tr("%1: it must reject the candidate")
                        .arg(nameOf(view, *status.votedFor)),
                    true);
     const auto last = std::pair(voter.log.lastTerm(), voter.log.lastIndex());
@@ -122,7 +124,7 @@ void tellReceiver(InspectionMaker &maker, const ClusterView &view, const Message
     maker.heading(TrafficPhrases::tr("State of the receiver %1").arg(nameOf(view, said.to)));
     if (said.term < server->status.currentTerm)
         maker.line(TrafficPhrases::tr("currentTerm"),
-                   TrafficPhrases::tr("%1, newer: it will reject the message")
+                   TrafficPhrases::tr("%1, newer: it must reject the message")
                        .arg(server->status.currentTerm.value),
                    true);
     else if (entries)

@@ -7,6 +7,7 @@
 #include <QAbstractItemView>
 #include <QPainter>
 #include <QPainterPath>
+#include <QScrollBar>
 
 #include <algorithm>
 
@@ -31,10 +32,12 @@ const WhyLine &lineOf(const QModelIndex &index)
     return modelOf(index).line(index.row());
 }
 
+/// The scroll bar always has its room: it may appear after the rows have been measured.
 qreal widthOf(const QStyleOptionViewItem &option)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
-    return view ? view->viewport()->width() : option.rect.width();
+    return view ? view->maximumViewportSize().width() - view->verticalScrollBar()->sizeHint().width()
+                : option.rect.width();
 }
 
 } // namespace

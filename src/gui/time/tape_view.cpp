@@ -129,7 +129,6 @@ void TapeView::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     painter.fillRect(rect(), m_theme.paper);
-    painter.fillRect(QRectF(0, 0, width(), 1), m_theme.thin);
     TapeLook look{m_seen, m_isPast, hasFocus(), m_pointed, {}, {}};
     for (const Parting &parting : m_partings)
         look.partings.push_back(parting.at);
