@@ -285,8 +285,18 @@ private:
         if (!away.empty())
             return phrase("Headline", "It cannot reach %1 servers, but the others are enough.")
                 .arg(numeral(away.size()));
+        const NodeSet behind = members & where([&](const ServerView &other) {
+                                   return other.log.lastIndex() < leader.log.lastIndex();
+                               });
+        if (behind.size() == 1)
+            return phrase("Headline", "%1 does not have them all yet.").arg(firstOf(behind).name);
+        if (!behind.empty())
+            return phrase("Headline", "%1 servers do not have them all yet.")
+                .arg(numeral(behind.size()));
+        // The timers and links of other programs are not known.
         const NodeSet following = where([&](const ServerView &other) {
             return other.status.currentTerm <= leader.status.currentTerm
+                   && (!other.voter || !other.timer.due.isNever())
                    && !optionsOf(other).broken.contains(Rule::HeartbeatReset);
         });
         if (members.size() > 1 && (members - following).empty())

@@ -176,7 +176,8 @@ void MemberCommands::update()
     remove->setText(removed ? tr("Remo&ve %1 from the cluster").arg(nameOf(removed))
                             : tr("Remo&ve a server"));
     const bool isVoter = removed && removed->voter;
-    const bool isLast = m_hasBegun ? !removed || (isVoter && m_view->voters.size() < 2) : servers < 2;
+    const bool isLast =
+        m_hasBegun ? !removed || (isVoter && m_view->voters.size() < 2) : servers < 2;
     const bool isBusy = isVoter && leader()->changesMembers;
     m_commands->allow(CommandId::RemoveServer, m_hasBegun && !leader() ? tr("there is no leader")
                                                : isLast ? tr("a cluster needs one voter")

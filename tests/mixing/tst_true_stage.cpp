@@ -171,6 +171,14 @@ const Claims<On> &headlineClaims()
          }},
         {"Its heartbeats restart the followers' election timers\\.",
          [](const Found &, On s) { return (s.it.members.members() - s.reached()).empty(); }},
+        {"(?:(\\d+) servers do|(\\S+) does) not have them all yet\\.",
+         [](const Found &m, On s) {
+             const NodeSet behind = s.it.members.members() & s.where([&](const ServerView &one) {
+                 return one.status.lastLogIndex < s.it.status.lastLogIndex;
+             });
+             return m.hasCaptured(2) ? behind == s.named(m.captured(2))
+                                     : behind.size() == m.captured(1).toUInt();
+         }},
         {"There is no leader\\.", [](const Found &, On s) { return s.in(Role::Leader).empty(); }},
         {"No server is running\\.", [](const Found &, On s) { return s.running().empty(); }},
         {"\\S+ asks whether it could be elected\\. So far, ([^.]+) (?:servers|voters) would vote "

@@ -18,15 +18,15 @@ namespace {
 struct Then {
     const ClusterView &view;
     NodeId who;
-    bool isBroken = true; ///< a rule may be off
-    bool isAction = true; ///< the moment may contain many events
+    bool isBroken = true;  ///< a rule may be off
+    bool isAction = false; ///< the moment may contain many events
 
     [[nodiscard]] const ServerView &server(const QString &name) const
     {
         const auto found =
             std::find_if(view.servers.begin(), view.servers.end(),
                          [&](const ServerView &s) { return s.name == name.toStdString(); });
-        return found == view.servers.end() ? view.servers[who.value] : *found;
+        return found != view.servers.end() ? *found : view.servers[who.isServer() ? who.value : 0];
     }
     [[nodiscard]] bool isInTerm(const QString &name, const QString &term) const
     {
@@ -111,7 +111,7 @@ const Claims<About> &claims()
          [](const Found &m, About t) {
              const QString name = m.captured(1) + m.captured(2);
              return t.isInTerm(name, m.captured(3)) && t.hasVotedFor(name, name)
-                    && t.server(name).status.role != Role::Follower;
+                    && (t.isAction || t.server(name).status.role != Role::Follower);
          }},
         {"(\\S+) was a candidate in term (\\d+) when the recording began",
          [](const Found &m, About t) { return t.isInTerm(m.captured(1), m.captured(2)); }},
@@ -274,7 +274,14 @@ const Claims<About> &claims()
          [](const Found &m, About t) {
              return t.leads(m.captured(2), m.captured(3)) && t.has(m.captured(2), m.captured(4));
          }},
-        {"\\S+ → (\\S+): .*? dropped, \\S+ is down", isAlways},
+        {"(\\S+) → (\\S+): .*? dropped, the link is cut",
+         [](const Found &m, About t) {
+             const bool isOfServers =
+                 t.server(m.captured(1)).name == m.captured(1).toStdString()
+                 && t.server(m.captured(2)).name == m.captured(2).toStdString();
+             return !isOfServers || !t.isUp(m.captured(1), m.captured(2));
+         }},
+        {"\\S+ → (\\S+): .*? dropped, (?:\\S+ is down|random loss)", isAlways},
         {"(?:C\\d+ |.*? dropped |.*?knew no leader|.*?redirected|.*?already had the "
          "command|.*?knows no "
          "leader|\\S+ sent ).*",
