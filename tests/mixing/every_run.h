@@ -20,14 +20,14 @@ struct PlayedRun {
 };
 
 /// Plays random runs that mix all features, and all lessons of the built-in servers.
-/// FLOTILLA_SEEDS asks for more of the random ones.
+/// FLOTILLA_RUNS asks for more of the random ones.
 /// look: returns what is false of a run, or "". sink: gets the events of each run; may be null.
 inline void forEveryRun(std::uint64_t seeds, const std::function<QString(const PlayedRun &)> &look,
                         TraceSink *sink = nullptr)
 {
     constexpr int kMoves = 24;
     QStringList lies;
-    const int more = qEnvironmentVariableIntValue("FLOTILLA_SEEDS");
+    const int more = qEnvironmentVariableIntValue("FLOTILLA_RUNS");
     for (std::uint64_t seed = 1; seed <= std::max(seeds, static_cast<std::uint64_t>(more));
          ++seed) {
         Generator generator(seed);
