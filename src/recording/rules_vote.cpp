@@ -222,7 +222,7 @@ void RuleJudge::checkTimer(const JudgedStep &section)
                              "%1 gets a message of %2 from the old term %3, and sets its timer"))
                 .arg(name(step.server), name(*request.from), ruleText(*request.term)));
     if (counts && !step.timer && after.role == Role::Follower
-        && step.micros - known.timerSet > kClockMicros)
+        && step.micros - known.timerSet > kClockMicros && !m_evidence.mayBeDisturbed(at))
         known.unset = at;
 }
 
