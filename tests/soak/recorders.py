@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Records right runs of the Raft in Go, in all styles of locking and in processes: none may get a finding. The last
+"""Records right runs of the Raft in Go, in all styles of locking and in processes: none may get a finding. A small
 batch and the recorder's own tests run under the race detector. The recordings of a batch with faults are kept.
 
 Usage: recorders.py FLOTILLA_CLI [RUNS]"""
@@ -22,10 +22,13 @@ def main() -> int:
     batches = max(1, (int(sys.argv[2]) if len(sys.argv) > 2 else 500) // BATCH)
     top = tempfile.mkdtemp(prefix="flotilla-recorders-")
     faults = []
-    for batch in range(1, batches + 1):
+    for batch in range(batches + 1):
         raft = Folder(cli, os.path.join(top, str(batch)), "raft", "go")
-        found = right_runs(raft, CLUSTERS, IN_PROCESSES, *(["-race"] if batch == batches else []))
-        print(f"{batch * BATCH} runs", *found, sep="\n", flush=True)
+        if batch == 0:  # one cluster at a time: the race detector makes more of them miss every heartbeat
+            found = right_runs(raft, 5, 2, "-race", "-parallel=1")
+        else:
+            found = right_runs(raft, CLUSTERS, IN_PROCESSES)
+        print(f"batch {batch} of {batches}", *found, sep="\n", flush=True)
         faults += found
         if not found:
             shutil.rmtree(raft.path)
