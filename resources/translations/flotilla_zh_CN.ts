@@ -2,6 +2,341 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>Action</name>
+    <message>
+        <source>the election timeout</source>
+        <translation>选举超时</translation>
+    </message>
+    <message>
+        <source>the heartbeat interval</source>
+        <translation>心跳间隔</translation>
+    </message>
+    <message>
+        <source>the no-op of new leaders</source>
+        <translation>新领导者的 no-op</translation>
+    </message>
+    <message>
+        <source>the most entries per message</source>
+        <translation>每条消息的最大条目数</translation>
+    </message>
+    <message>
+        <source>one message per term</source>
+        <translation>每个任期一条消息</translation>
+    </message>
+    <message>
+        <source>pre-vote</source>
+        <translation>预投票</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s check for a majority</source>
+        <translation>领导者对多数派的检查</translation>
+    </message>
+    <message>
+        <source>pipelining</source>
+        <translation>流水线</translation>
+    </message>
+    <message>
+        <source>the most unanswered messages</source>
+        <translation>未应答消息的最大数量</translation>
+    </message>
+    <message>
+        <source>the entries between two snapshots</source>
+        <translation>两次快照之间的条目数</translation>
+    </message>
+    <message>
+        <source>the entries kept after a snapshot</source>
+        <translation>快照后保留的条目数</translation>
+    </message>
+    <message>
+        <source>the bytes per part of a snapshot</source>
+        <translation>快照每部分的字节数</translation>
+    </message>
+    <message>
+        <source>the wait for a new voter</source>
+        <translation>等待新投票者的时间</translation>
+    </message>
+    <message>
+        <source>catching up after a snapshot</source>
+        <translation>快照之后的追赶</translation>
+    </message>
+    <message>
+        <source>telling servers of their removal</source>
+        <translation>通知服务器已被移除</translation>
+    </message>
+    <message>
+        <source>the safety checks</source>
+        <translation>安全性检查</translation>
+    </message>
+    <message>
+        <source>the delay</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>the share of lost messages</source>
+        <translation>消息丢失的比例</translation>
+    </message>
+    <message>
+        <source>the share of duplicated messages</source>
+        <translation>消息重复的比例</translation>
+    </message>
+    <message>
+        <source>the share of reordered messages</source>
+        <translation>消息乱序的比例</translation>
+    </message>
+    <message>
+        <source>long delays of reordered messages</source>
+        <translation>乱序消息的长延迟</translation>
+    </message>
+    <message>
+        <source>the rule “%1”</source>
+        <translation>规则“%1”</translation>
+    </message>
+    <message>
+        <source>let leaders answer reads by lease</source>
+        <translation>让领导者凭租约应答读请求</translation>
+    </message>
+    <message>
+        <source>let leaders answer reads after a heartbeat</source>
+        <translation>让领导者在一次心跳之后应答读请求</translation>
+    </message>
+    <message>
+        <source>let leaders answer reads through the log</source>
+        <translation>让领导者通过日志应答读请求</translation>
+    </message>
+    <message>
+        <source>let leaders send entries at once</source>
+        <translation>让领导者立即发送条目</translation>
+    </message>
+    <message>
+        <source>let leaders send entries with heartbeats</source>
+        <translation>让领导者随心跳发送条目</translation>
+    </message>
+    <message>
+        <source>let servers save at once</source>
+        <translation>让服务器立即保存</translation>
+    </message>
+    <message>
+        <source>let servers save on request only</source>
+        <translation>让服务器只在被要求时保存</translation>
+    </message>
+    <message>
+        <source>let members change by joint consensus</source>
+        <translation>让成员通过联合共识变更</translation>
+    </message>
+    <message>
+        <source>let members change one at a time</source>
+        <translation>让成员逐个变更</translation>
+    </message>
+    <message>
+        <source>turn on %1</source>
+        <translation>开启%1</translation>
+    </message>
+    <message>
+        <source>turn off %1</source>
+        <translation>关闭%1</translation>
+    </message>
+    <message>
+        <source>set %1 to %2</source>
+        <translation>把%1设为 %2</translation>
+    </message>
+    <message>
+        <source>change nothing</source>
+        <translation>不作更改</translation>
+    </message>
+    <message>
+        <source>the link from %1 to %2</source>
+        <translation>从 %1 到 %2 的链路</translation>
+    </message>
+    <message>
+        <source>the link between %1 and %2</source>
+        <translation>%1 与 %2 之间的链路</translation>
+    </message>
+    <message>
+        <source>message %1</source>
+        <translation>消息 %1</translation>
+    </message>
+    <message>
+        <source>messages</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>%1 messages</source>
+        <translation>%1 消息</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>来自 %2 的%1</translation>
+    </message>
+    <message>
+        <source>%1 addressed to %2</source>
+        <translation>发给 %2 的%1</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>对 %2 %1</translation>
+    </message>
+    <message>
+        <source>hold all messages</source>
+        <translation>扣留所有消息</translation>
+    </message>
+    <message>
+        <source>let messages arrive automatically</source>
+        <translation>让消息自动送达</translation>
+    </message>
+    <message>
+        <source>heal %1</source>
+        <translation>修复%1</translation>
+    </message>
+    <message>
+        <source>cut %1</source>
+        <translation>切断%1</translation>
+    </message>
+    <message>
+        <source>heal all links</source>
+        <translation>修复所有链路</translation>
+    </message>
+    <message>
+        <source>heal the links of %1</source>
+        <translation>修复 %1 的链路</translation>
+    </message>
+    <message>
+        <source>divide the network: %1</source>
+        <translation>分割网络：%1</translation>
+    </message>
+    <message>
+        <source>deliver all messages</source>
+        <translation>送达所有消息</translation>
+    </message>
+    <message>
+        <source>deliver %1</source>
+        <translation>送达%1</translation>
+    </message>
+    <message>
+        <source>drop all messages</source>
+        <translation>丢弃所有消息</translation>
+    </message>
+    <message>
+        <source>drop %1</source>
+        <translation>丢弃%1</translation>
+    </message>
+    <message>
+        <source>duplicate %1</source>
+        <translation>复制%1</translation>
+    </message>
+    <message>
+        <source>delay %1 by %2</source>
+        <translation>把%1推迟 %2</translation>
+    </message>
+    <message>
+        <source>give %1 a %2 in the name of %3</source>
+        <translation>以 %3 的名义给 %1 一条 %2</translation>
+    </message>
+    <message>
+        <source>move all clocks forward by %1</source>
+        <translation>把所有时钟拨快 %1</translation>
+    </message>
+    <message>
+        <source>move the clock of %2 forward by %1</source>
+        <translation>把 %2 的时钟拨快 %1</translation>
+    </message>
+    <message>
+        <source>let election timers expire together</source>
+        <translation>让选举计时器同时到期</translation>
+    </message>
+    <message>
+        <source>let election timers expire one after another</source>
+        <translation>让选举计时器依次到期</translation>
+    </message>
+    <message>
+        <source>let the cluster come to rest</source>
+        <translation>让集群稳定下来</translation>
+    </message>
+    <message>
+        <source>ask %1 to make %2 the voters</source>
+        <translation>请 %1 把投票者改为 %2</translation>
+    </message>
+    <message>
+        <source>add %1 as a learner</source>
+        <translation>把 %1 添加为学习者</translation>
+    </message>
+    <message>
+        <source>make the learner %1 a voter</source>
+        <translation>把学习者 %1 变为投票者</translation>
+    </message>
+    <message>
+        <source>remove the learner %1</source>
+        <translation>移除学习者 %1</translation>
+    </message>
+    <message>
+        <source>restart all crashed servers</source>
+        <translation>重启所有崩溃的服务器</translation>
+    </message>
+    <message>
+        <source>restart %1</source>
+        <translation>重启 %1</translation>
+    </message>
+    <message>
+        <source>give %1 the command %2</source>
+        <translation>把命令 %2 交给 %1</translation>
+    </message>
+    <message>
+        <source>let %1 send %2</source>
+        <translation>让 %1 发送 %2</translation>
+    </message>
+    <message>
+        <source>crash %1</source>
+        <translation>使 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>pause %1</source>
+        <translation>暂停 %1</translation>
+    </message>
+    <message>
+        <source>resume %1</source>
+        <translation>恢复 %1</translation>
+    </message>
+    <message>
+        <source>rebuild %1 from the leader</source>
+        <translation>从领导者重建 %1</translation>
+    </message>
+    <message>
+        <source>delete the data of %1</source>
+        <translation>删除 %1 的数据</translation>
+    </message>
+    <message>
+        <source>let %1 save its state</source>
+        <translation>让 %1 保存状态</translation>
+    </message>
+    <message>
+        <source>let %1 take a snapshot</source>
+        <translation>让 %1 生成快照</translation>
+    </message>
+    <message>
+        <source>let the election timer of %1 expire</source>
+        <translation>让 %1 的选举计时器到期</translation>
+    </message>
+    <message>
+        <source>let %1 send heartbeats</source>
+        <translation>让 %1 发送心跳</translation>
+    </message>
+    <message>
+        <source>cut all links of %1</source>
+        <translation>切断 %1 的所有链路</translation>
+    </message>
+    <message>
+        <source>start the new server %1</source>
+        <translation>启动新服务器 %1</translation>
+    </message>
+    <message>
+        <source>add the client %1</source>
+        <translation>添加客户端 %1</translation>
+    </message>
+    <message>
+        <source>let %1 hand its leadership over to %2</source>
+        <translation>让 %1 把领导权移交给 %2</translation>
+    </message>
+</context>
+<context>
     <name>Backends</name>
     <message>
         <source>A browser cannot start or reach etcd. Use the desktop program.</source>
@@ -311,6 +646,14 @@
         <source>inject: op=%1 needs a client; add for example client=%2</source>
         <translation>inject：op=%1 需要客户端；请添加，例如 client=%2</translation>
     </message>
+    <message>
+        <source>wipe applies to etcd members only; add the line &quot;engine etcd&quot;, or use &quot;preset&quot; with disk=lost</source>
+        <translation>wipe 只适用于 etcd 成员；请添加“engine etcd”这一行，或使用带 disk=lost 的“preset”</translation>
+    </message>
+    <message>
+        <source>%1 is handing its leadership over and changes no members; wait for the next leader</source>
+        <translation>%1 正在移交领导权，不会变更成员；请等待下一个领导者</translation>
+    </message>
 </context>
 <context>
     <name>Etcd</name>
@@ -379,8 +722,200 @@
         <translation>没有及时应答</translation>
     </message>
     <message>
-        <source>%1; the member may need a client certificate</source>
-        <translation>%1；该成员可能需要客户端证书</translation>
+        <source>this installation of Flotilla cannot use TLS; install OpenSSL 3 (Debian and Ubuntu: apt install libssl3)</source>
+        <translation>此 Flotilla 安装无法使用 TLS；请安装 OpenSSL 3（Debian 和 Ubuntu：apt install libssl3）</translation>
+    </message>
+    <message>
+        <source>cannot be read, so a learner is shown as a follower</source>
+        <translation>无法读取，因此学习者会显示为跟随者</translation>
+    </message>
+    <message>
+        <source>a learner</source>
+        <translation>学习者</translation>
+    </message>
+    <message>
+        <source>a member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>is %1 that is not watched</source>
+        <translation>是未被观察的%1</translation>
+    </message>
+    <message>
+        <source>is %1 that has never started</source>
+        <translation>是从未启动过的%1</translation>
+    </message>
+    <message>
+        <source>is %1 that is not watched; its address is %2</source>
+        <translation>是未被观察的%1；它的地址是 %2</translation>
+    </message>
+    <message>
+        <source>The list of members</source>
+        <translation>成员列表</translation>
+    </message>
+    <message>
+        <source>there is no such server</source>
+        <translation>没有这个服务器</translation>
+    </message>
+    <message>
+        <source>%1 was not started by Flotilla, which therefore cannot stop it or change its links</source>
+        <translation>%1 不是由 Flotilla 启动的，因此 Flotilla 无法停止它或更改它的链路</translation>
+    </message>
+    <message>
+        <source>%1 is not a learner</source>
+        <translation>%1 不是学习者</translation>
+    </message>
+    <message>
+        <source>%1 starts when it is added to the cluster; use &quot;learner add %1&quot; or &quot;reconfig&quot;</source>
+        <translation>%1 在加入集群时启动；请使用“learner add %1”或“reconfig”</translation>
+    </message>
+    <message>
+        <source>%1 has not confirmed the transfer: %2</source>
+        <translation>%1 没有确认领导权转移：%2</translation>
+    </message>
+    <message>
+        <source>%1 was added with the peer address %2; Flotilla starts only members with http://127.0.0.1:PORT</source>
+        <translation>%1 添加时的对等地址是 %2；Flotilla 只启动地址为 http://127.0.0.1:PORT 的成员</translation>
+    </message>
+    <message>
+        <source>etcd %1, heartbeat %2 ms, election timeout %3 ms, with pre-vote</source>
+        <translation>etcd %1，心跳 %2 ms，选举超时 %3 ms，启用预投票</translation>
+    </message>
+    <message>
+        <source>etcd %1, heartbeat %2 ms, election timeout %3 ms, without pre-vote</source>
+        <translation>etcd %1，心跳 %2 ms，选举超时 %3 ms，不启用预投票</translation>
+    </message>
+    <message>
+        <source>%1 has ended: %2</source>
+        <translation>%1 已退出：%2</translation>
+    </message>
+    <message>
+        <source>a mark cannot keep the data of %1, which was not started by Flotilla</source>
+        <translation>标记无法保存 %1 的数据，因为它不是由 Flotilla 启动的</translation>
+    </message>
+    <message>
+        <source>%1 cannot be created: its name is taken, or there are %2 servers already</source>
+        <translation>无法创建 %1：名称已被占用，或已有 %2 个服务器</translation>
+    </message>
+    <message>
+        <source>another change of members is under way; let time run</source>
+        <translation>另一个成员变更正在进行；请让时间继续</translation>
+    </message>
+    <message>
+        <source>these are the members already; name others</source>
+        <translation>这些已经是当前的成员；请指定其他成员</translation>
+    </message>
+    <message>
+        <source>etcd cannot make a voter a learner; remove it, and add it again</source>
+        <translation>etcd 无法把投票成员变为学习者；请先移除它，再重新添加</translation>
+    </message>
+    <message>
+        <source>%1 has not confirmed the change of members: %2</source>
+        <translation>%1 没有确认成员变更：%2</translation>
+    </message>
+    <message>
+        <source>%1 refuses the change of members for now: %2</source>
+        <translation>%1 暂时拒绝成员变更：%2</translation>
+    </message>
+    <message>
+        <source>%1 refuses connections</source>
+        <translation>%1 拒绝连接</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not executable; name an etcd server, or use chmod +x</source>
+        <translation>“%1”不可执行；请指定一个 etcd 服务器，或使用 chmod +x</translation>
+    </message>
+    <message>
+        <source>there is no program &quot;%1&quot; in the Flatpak, which cannot start the programs of this computer; use the AppImage or the package of Flotilla to start etcd members</source>
+        <translation>Flatpak 中没有程序“%1”，而 Flatpak 无法启动这台电脑上的程序；要启动 etcd 成员，请使用 Flotilla 的 AppImage 或安装包</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be run: %2. Name another etcd server</source>
+        <translation>无法运行“%1”：%2。请指定另一个 etcd 服务器</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not an etcd server of version 3.4 or later: with --version it says &quot;%2&quot;. Name another program</source>
+        <translation>“%1”不是 3.4 或更高版本的 etcd 服务器：它对 --version 的回答是“%2”。请指定另一个程序</translation>
+    </message>
+    <message>
+        <source>the connection closed before a reply</source>
+        <translation>连接在收到回复前关闭</translation>
+    </message>
+    <message>
+        <source>the connection was refused</source>
+        <translation>连接被拒绝</translation>
+    </message>
+    <message>
+        <source>%1 was not started by Flotilla, so its messages are not shown</source>
+        <translation>%1 不是由 Flotilla 启动的，因此不显示它的消息</translation>
+    </message>
+    <message>
+        <source>%1 keeps its last known state here, because its log on the disk cannot be read</source>
+        <translation>%1 在此保持最后已知的状态，因为无法读取它磁盘上的日志</translation>
+    </message>
+    <message>
+        <source>the member&apos;s certificate is for other addresses; use one of: %1</source>
+        <translation>该成员的证书是为其他地址签发的；请使用其中之一：%1</translation>
+    </message>
+    <message>
+        <source>%1; renew the member&apos;s certificate, or correct this computer&apos;s clock</source>
+        <translation>%1；请更新该成员的证书，或校正这台电脑的时钟</translation>
+    </message>
+    <message>
+        <source>the member&apos;s certificate is not trusted (%1); name the CA certificate that signed it (--cacert)</source>
+        <translation>该成员的证书不受信任（%1）；请指定签发它的 CA 证书（--cacert）</translation>
+    </message>
+    <message>
+        <source>this port needs TLS; write https:// and name the certificates</source>
+        <translation>此端口需要 TLS；请写 https:// 并指定证书</translation>
+    </message>
+    <message>
+        <source>this port serves only gRPC; use the address in the member&apos;s --listen-client-http-urls (RKE2 and K3s: port 2382)</source>
+        <translation>此端口只提供 gRPC；请使用该成员 --listen-client-http-urls 中的地址（RKE2 和 K3s：端口 2382）</translation>
+    </message>
+    <message>
+        <source>this port has no /debug/vars, as a peer or metrics port; use the member&apos;s client port (usually 2379)</source>
+        <translation>此端口没有 /debug/vars，可能是对等端口或指标端口；请使用该成员的客户端端口（通常是 2379）</translation>
+    </message>
+    <message>
+        <source>HTTP status %1 (%2); use a member&apos;s client port, without a proxy</source>
+        <translation>HTTP 状态 %1（%2）；请使用成员的客户端端口，不要经过代理</translation>
+    </message>
+    <message>
+        <source>this port does not speak TLS; write http://</source>
+        <translation>此端口不使用 TLS；请写 http://</translation>
+    </message>
+    <message>
+        <source>the member ended the connection, and may need a client certificate; name one and its key (--cert, --key)</source>
+        <translation>该成员结束了连接，可能需要客户端证书；请指定证书及其密钥（--cert、--key）</translation>
+    </message>
+    <message>
+        <source>the member refuses the client certificate; name one that the CA in its --trusted-ca-file has signed</source>
+        <translation>该成员拒绝客户端证书；请指定由其 --trusted-ca-file 中的 CA 签发的证书</translation>
+    </message>
+    <message>
+        <source>the member ended the connection; check the client certificate, or use the address in its --listen-client-http-urls if it has one</source>
+        <translation>该成员结束了连接；请检查客户端证书；如果它设置了 --listen-client-http-urls，请使用其中的地址</translation>
+    </message>
+    <message>
+        <source>no reply in time; check the address and the firewall. A member that starts replies only once it has reached a majority</source>
+        <translation>没有及时回复；请检查地址和防火墙。正在启动的成员要连上多数成员后才会回复</translation>
+    </message>
+    <message>
+        <source>connection refused; start the member, or use an address in its --listen-client-urls</source>
+        <translation>连接被拒绝；请启动该成员，或使用其 --listen-client-urls 中的地址</translation>
+    </message>
+    <message>
+        <source>there is no such host; correct its name</source>
+        <translation>没有这个主机；请更正它的名称</translation>
+    </message>
+    <message>
+        <source>%1; check the address and the network</source>
+        <translation>%1；请检查地址和网络</translation>
+    </message>
+    <message>
+        <source>the member ended the connection; write https:// if it uses TLS, or use the address in its --listen-client-http-urls if it has one</source>
+        <translation>该成员结束了连接；如果它使用 TLS，请写 https://；如果它设置了 --listen-client-http-urls，请使用其中的地址</translation>
     </message>
 </context>
 <context>
@@ -514,6 +1049,260 @@
     </message>
 </context>
 <context>
+    <name>Headline</name>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>None of the watched members leads.</source>
+        <translation>被观察的成员都不是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 members reply to status requests.</source>
+        <translation>%2 个成员中有 %1 个回复状态请求。</translation>
+    </message>
+    <message>
+        <source>%1 servers</source>
+        <translation>%1 台服务器</translation>
+    </message>
+    <message>
+        <source>%1 voters</source>
+        <translation>%1 个投票者</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2.</source>
+        <translation>%1 是任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 lead term %2 at the same time.</source>
+        <translation>%1 同时领导任期 %2。</translation>
+    </message>
+    <message>
+        <source>A term must have one leader at most: Election Safety is violated.</source>
+        <translation>一个任期最多只能有一个领导者：选举安全性被违反。</translation>
+    </message>
+    <message>
+        <source>%1 is a candidate for term %2.</source>
+        <translation>%1 是任期 %2 的候选者。</translation>
+    </message>
+    <message>
+        <source>%1 servers are candidates for term %2.</source>
+        <translation>%1 台服务器是任期 %2 的候选者。</translation>
+    </message>
+    <message>
+        <source>%1 are candidates for term %2.</source>
+        <translation>%1 是任期 %2 的候选者。</translation>
+    </message>
+    <message>
+        <source>The first one with enough votes leads. If the votes are split, a new election follows.</source>
+        <translation>先得到足够选票的成为领导者。如果选票被瓜分，就会重新选举。</translation>
+    </message>
+    <message>
+        <source>It needs the votes of a majority.</source>
+        <translation>它需要多数派的选票。</translation>
+    </message>
+    <message>
+        <source>It has %1 votes, and needs both majorities.</source>
+        <translation>它有 %1 张选票，需要两个多数派。</translation>
+    </message>
+    <message>
+        <source>It has %1 votes, and needs %2.</source>
+        <translation>它有 %1 张选票，需要 %2 张。</translation>
+    </message>
+    <message>
+        <source>It is not a voter, but its own log says that it is.</source>
+        <translation>它不是投票者，但按它自己的日志仍然是。</translation>
+    </message>
+    <message>
+        <source>It can reach only %1.</source>
+        <translation>它只能联系到 %1。</translation>
+    </message>
+    <message>
+        <source>Only %1 are running.</source>
+        <translation>只有 %1 在运行。</translation>
+    </message>
+    <message>
+        <source>A decision needs both majorities.</source>
+        <translation>每个决定都需要两个多数派。</translation>
+    </message>
+    <message>
+        <source>A decision needs %1.</source>
+        <translation>每个决定需要 %1 个。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, but is paused.</source>
+        <translation>%1 是任期 %2 的领导者，但已暂停。</translation>
+    </message>
+    <message>
+        <source>It sends no heartbeats and handles no messages until it is resumed.</source>
+        <translation>在恢复之前，它不发送心跳，也不处理消息。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 without a majority.</source>
+        <translation>%1 是任期 %2 的领导者，但没有多数派。</translation>
+    </message>
+    <message>
+        <source>%1 still acts as leader of the older term %2.</source>
+        <translation>%1 仍以旧任期 %2 的领导者自居。</translation>
+    </message>
+    <message>
+        <source>Its log is empty.</source>
+        <translation>它的日志是空的。</translation>
+    </message>
+    <message>
+        <source>All its entries are committed.</source>
+        <translation>它的所有条目都已提交。</translation>
+    </message>
+    <message>
+        <source>Entry %1, %2, is on %3.</source>
+        <translation>条目 %1（%2）在 %3上。</translation>
+    </message>
+    <message>
+        <source>It is from term %1, so it waits for an entry of term %2.</source>
+        <translation>它属于任期 %1，所以要等待任期 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>%1 can commit it once they have confirmed it.</source>
+        <translation>它们确认之后，%1 就能提交它。</translation>
+    </message>
+    <message>
+        <source>It needs both majorities.</source>
+        <translation>它需要两个多数派。</translation>
+    </message>
+    <message>
+        <source>One more, and %2 can commit it.</source>
+        <translation>再多一个，%2 就能提交它。</translation>
+    </message>
+    <message>
+        <source>%1 more, and %2 can commit it.</source>
+        <translation>再多 %1 个，%2 就能提交它。</translation>
+    </message>
+    <message>
+        <source>%1 does not know that yet: its commitIndex is %2.</source>
+        <translation>%1 还不知道：它的 commitIndex 是 %2。</translation>
+    </message>
+    <message>
+        <source>A change of members is under way.</source>
+        <translation>成员变更正在进行。</translation>
+    </message>
+    <message>
+        <source>It cannot reach %1, but the others are enough.</source>
+        <translation>它联系不到 %1，但其余的已经足够。</translation>
+    </message>
+    <message>
+        <source>It cannot reach %1 servers, but the others are enough.</source>
+        <translation>它联系不到 %1 台服务器，但其余的已经足够。</translation>
+    </message>
+    <message>
+        <source>%1 does not have them all yet.</source>
+        <translation>%1 还没有全部条目。</translation>
+    </message>
+    <message>
+        <source>%1 servers do not have them all yet.</source>
+        <translation>%1 台服务器还没有全部条目。</translation>
+    </message>
+    <message>
+        <source>Its heartbeats restart the followers&apos; election timers.</source>
+        <translation>它的心跳会重置跟随者的选举计时器。</translation>
+    </message>
+    <message>
+        <source>There is no leader.</source>
+        <translation>没有领导者。</translation>
+    </message>
+    <message>
+        <source>No server is running.</source>
+        <translation>没有服务器在运行。</translation>
+    </message>
+    <message>
+        <source>%1 asks whether it could be elected.</source>
+        <translation>%1 询问自己能否当选。</translation>
+    </message>
+    <message>
+        <source>So far, %1 would vote for it. Its term stays %2.</source>
+        <translation>目前有 %1会投票给它。它的任期仍是 %2。</translation>
+    </message>
+    <message>
+        <source>The first server whose election timer expires asks for votes.</source>
+        <translation>选举计时器最先到期的服务器会请求选票。</translation>
+    </message>
+    <message>
+        <source>The election timer of %1 expires first. Then %1 asks for votes.</source>
+        <translation>%1 的选举计时器最先到期。然后 %1 会请求选票。</translation>
+    </message>
+</context>
+<context>
+    <name>Hint</name>
+    <message>
+        <source>TimeoutNow: %1 tells %2 to start an election at once.</source>
+        <translation>TimeoutNow：%1 让 %2 立即发起选举。</translation>
+    </message>
+    <message>
+        <source>Pre-vote: %1 raises its term only if a majority would vote for it.</source>
+        <translation>预投票：只有多数派愿意投票给 %1 时，它才提高任期。</translation>
+    </message>
+    <message>
+        <source>The stack is a snapshot: %1 sends %2 its values in place of old entries.</source>
+        <translation>这一叠是快照：%1 把自己的值发给 %2，以代替旧条目。</translation>
+    </message>
+    <message>
+        <source>A diamond is a RequestVote, in the colour of its term: %1 asks for a vote.</source>
+        <translation>菱形是 RequestVote，颜色表示其任期：%1 在请求选票。</translation>
+    </message>
+    <message>
+        <source>Hollow shapes are replies. ✓ means yes: a vote for %2.</source>
+        <translation>空心图形是应答。✓ 表示同意：投给 %2 的一票。</translation>
+    </message>
+    <message>
+        <source>%1 is hollow: it has crashed, and keeps only what is on its disk. Click it to restart it.</source>
+        <translation>%1 是空心的：它已崩溃，只保留磁盘上的内容。点击它即可重启。</translation>
+    </message>
+    <message>
+        <source>%1 stands outside the circle: it is not a member. Only a leader can add it.</source>
+        <translation>%1 在圆圈之外：它不是成员。只有领导者能添加它。</translation>
+    </message>
+    <message>
+        <source>The capsule is a client&apos;s command, on its way to %2.</source>
+        <translation>胶囊是客户端的命令，正在发往 %2。</translation>
+    </message>
+    <message>
+        <source>The ring of %1 is its lease. Until it expires, reads need no messages to other servers.</source>
+        <translation>%1 的圆环是它的租约。到期之前，读请求不需要给其他服务器发消息。</translation>
+    </message>
+    <message>
+        <source>%1 is filled and has a crown: it is a leader. Its colour is its term.</source>
+        <translation>%1 是实心的，戴着王冠：它是领导者。它的颜色表示任期。</translation>
+    </message>
+    <message>
+        <source>A large square is an AppendEntries: %1 sends entries of its log.</source>
+        <translation>大方块是 AppendEntries：%1 在发送日志中的条目。</translation>
+    </message>
+    <message>
+        <source>The ring around a follower is its election timer. Each one starts with a random timeout.</source>
+        <translation>跟随者周围的圆环是它的选举计时器。每个计时器都从随机的超时开始。</translation>
+    </message>
+    <message>
+        <source>Each row is the log of a server. A solid entry is committed, a dashed one is not.</source>
+        <translation>每一行是一台服务器的日志。实心的条目已提交，虚线的条目未提交。</translation>
+    </message>
+    <message>
+        <source>%1 sends heartbeats, the small squares, so that no election timer expires.</source>
+        <translation>%1 发送心跳（小方块），使选举计时器不会到期。</translation>
+    </message>
+    <message>
+        <source>Your turn: click %1 to crash the leader. Ctrl+Z takes it back.</source>
+        <translation>轮到您了：点击 %1 让领导者崩溃。Ctrl+Z 可以撤销。</translation>
+    </message>
+    <message>
+        <source>The bar in a row is commitIndex: the server knows that the entries before it are committed.</source>
+        <translation>行中的竖线是 commitIndex：服务器知道它之前的条目已提交。</translation>
+    </message>
+    <message>
+        <source>leader_logs.db is an SQLite file. A leader writes each entry there when it commits it.</source>
+        <translation>leader_logs.db 是一个 SQLite 文件。领导者提交条目时，把它写入其中。</translation>
+    </message>
+</context>
+<context>
     <name>Json</name>
     <message>
         <source>each line must be one JSON object that begins with {</source>
@@ -615,14 +1404,6 @@
         <translation>每台服务器在每个任期有一票，投给第一个请求的候选者。带勾的空心菱形是应答：同意投票。</translation>
     </message>
     <message>
-        <source>S3 has two of three votes, its own and this one. That is a majority, so S3 becomes the leader of term 1. The crown marks the leader.
-
-No other server can win this term: two majorities always share at least one server, and that server has already voted.</source>
-        <translation>S3 有三票中的两票：它自己的和这一票。这是多数，所以 S3 成为任期 1 的领导者。王冠标记领导者。
-
-这个任期里没有别的服务器能赢：两个多数派总有至少一台共同的服务器，而它已经投过票了。</translation>
-    </message>
-    <message>
         <source>The leader immediately sends messages to the other servers. Each message restarts their election timers, so they stay followers.
 
 But what happens if a timer expires?</source>
@@ -655,14 +1436,6 @@ Why does no timer expire? Press Next and watch the rings.</source>
 为什么没有计时器到期？按“下一页”，看着圆环。</translation>
     </message>
     <message>
-        <source>The leader sends a heartbeat to each server every 50 ms: the small filled signs. Each heartbeat restarts the election timer of its receiver. The hollow signs are the replies.
-
-An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.</source>
-        <translation>领导者每 50 ms 向每台服务器发送一次心跳：小的实心符号。每次心跳都会重置接收者的选举计时器。空心符号是应答。
-
-选举超时为 150 到 300 ms。所以丢失一两个心跳也无妨。</translation>
-    </message>
-    <message>
         <source>Pause the leader: point at it and press P. A paused server neither sends nor handles messages, but it keeps its state.</source>
         <translation>暂停领导者：指向它，按 P。暂停的服务器既不发送也不处理消息，但保留自己的状态。</translation>
     </message>
@@ -691,48 +1464,8 @@ So there can be two leaders for a short time, but never two in the same term.</s
         <translation>命令如何被提交</translation>
     </message>
     <message>
-        <source>The cluster has a leader. The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
-
-Press Next and follow the sign with the text x=3.</source>
-        <translation>集群有了领导者。客户端 C1 想让服务器保存一条命令：x=3。只有领导者接受命令。
-
-按“下一页”，跟着带有文字 x=3 的符号。</translation>
-    </message>
-    <message>
-        <source>The leader has appended the command to its log as entry 2. The dashed outline means “not committed”: if this server fails now, the entry can be lost.
-
-So the client gets no reply yet. First the leader sends the entry to all other servers.</source>
-        <translation>领导者把命令作为条目 2 追加到自己的日志。虚线轮廓表示“未提交”：如果这台服务器现在出故障，条目可能丢失。
-
-所以客户端还得不到应答。领导者先把条目发给其他所有服务器。</translation>
-    </message>
-    <message>
         <source>Each server writes the entry to its disk and then replies. The leader counts the copies. Its own copy and two more are three of five: a majority.</source>
         <translation>每台服务器把条目写入磁盘，然后应答。领导者对副本计数。它自己的一份加上另外两份，是五份中的三份：多数。</translation>
-    </message>
-    <message>
-        <source>The entry is on a majority of the disks, so it is committed. Its outline is solid now. Even if any two servers fail, another server still has the entry.
-
-The leader applies the command and writes it to leader_logs.db, the list of all committed entries.</source>
-        <translation>条目在多数磁盘上，所以已提交。它的轮廓现在是实线。即使任意两台服务器出故障，仍有别的服务器拥有该条目。
-
-领导者应用命令，并把它写入 leader_logs.db，即所有已提交条目的列表。</translation>
-    </message>
-    <message>
-        <source>Now the client gets its reply: done. Raft never loses a command that it has confirmed.
-
-In the other logs the entry is still dashed. These servers have it, but they do not know yet that it is committed. They learn this with the next heartbeat.</source>
-        <translation>现在客户端得到应答：完成。Raft 绝不会丢失它已确认的命令。
-
-在其他日志里，条目仍是虚线。这些服务器有它，但还不知道它已提交。它们会从下一次心跳得知。</translation>
-    </message>
-    <message>
-        <source>Now the entry is committed in all logs. All servers apply the same commands in the same order, so all reach the same state.</source>
-        <translation>现在条目在所有日志中都已提交。所有服务器按相同的顺序应用相同的命令，所以都达到相同的状态。</translation>
-    </message>
-    <message>
-        <source>Send a command of your own: press C, or type one at the top right.</source>
-        <translation>发送一条你自己的命令：按 C，或在右上角输入。</translation>
     </message>
     <message>
         <source>Every command takes the same steps: the leader appends it, a majority stores it, the leader commits it, and the client gets its reply.</source>
@@ -749,14 +1482,6 @@ In the other logs the entry is still dashed. These servers have it, but they do 
     <message>
         <source>Crash the leader: click it, or press K.</source>
         <translation>让领导者崩溃：点击它，或按 K。</translation>
-    </message>
-    <message>
-        <source>The leader has lost its memory. Its disk still has its term, its vote and its log.
-
-The other servers do not know about the crash. They just receive no heartbeats, so their election timers run down.</source>
-        <translation>领导者失去了内存中的内容。它的磁盘上仍有任期、选票和日志。
-
-其他服务器不知道它崩溃了。它们只是收不到心跳，所以选举计时器在走完。</translation>
     </message>
     <message>
         <source>There is a new leader in a new term. Could one of the commands be missing in its log?
@@ -777,14 +1502,6 @@ No. A server votes only for a candidate whose log is at least as up-to-date as i
     <message>
         <source>Restart the crashed server: click it, or press B.</source>
         <translation>重启崩溃的服务器：点击它，或按 B。</translation>
-    </message>
-    <message>
-        <source>The server has read its state from disk and follows the new leader, which has sent it the missing entries.
-
-A cluster of five servers works as long as any three are up. Try it: crash other servers and watch.</source>
-        <translation>服务器已从磁盘读取状态，并跟随新领导者，后者已把缺少的条目发给它。
-
-只要五台服务器中有任意三台在运行，集群就能工作。试试看：让别的服务器崩溃，观察会发生什么。</translation>
     </message>
     <message>
         <source>A split vote</source>
@@ -897,14 +1614,6 @@ So there are two different entries at index 2. That is allowed, because neither 
         <translation>S1 崩溃了。S5 以 S3 和 S4 的选票在任期 3 当选，它们没有条目 2。S5 刚从客户端收到条目“three”，它的链路就断了。
 
 所以索引 2 处有两个不同的条目。这是允许的，因为两个都没有提交。</translation>
-    </message>
-    <message>
-        <source>S5 has crashed. S1 was restarted and is the leader of term 4. It has sent entry 2 to S3 too.
-
-Now S1, S2 and S3 have the entry: three of five, a majority. But the leader does not commit it. Look at the colours: the entry is of term 2, the leader of term 4. Why does that matter?</source>
-        <translation>S5 崩溃了。S1 已重启，是任期 4 的领导者。它把条目 2 也发给了 S3。
-
-现在 S1、S2 和 S3 都有该条目：五台中的三台，是多数。但领导者不提交它。看颜色：条目属于任期 2，领导者属于任期 4。为什么这很重要？</translation>
     </message>
     <message>
         <source>S1 crashes again, and S5 is restarted. The last entry of S5 is of term 3, the last entries of the others are older. So S2, S3 and S4 vote for S5, and it replaces their entries with its own.
@@ -1021,14 +1730,6 @@ The second rule: each command of a client has a serial number.</source>
     <message>
         <source>Let the election timer of S5 expire: point at S5 and press E.</source>
         <translation>让 S5 的选举计时器到期：指向 S5，按 E。</translation>
-    </message>
-    <message>
-        <source>S5 is the leader and will overwrite the logs of the other servers. Two confirmed commands of C1 will be lost. The guarantee Leader Completeness is violated.
-
-The panel has fourteen more rules. Disable each of them and find out what it protects.</source>
-        <translation>S5 是领导者，会覆盖其他服务器的日志。C1 的两条已确认的命令将会丢失。保证“领导者完整性”被违反。
-
-面板里还有十四条规则。逐条关闭它们，看看各自保护什么。</translation>
     </message>
     <message>
         <source>Figure 7: a leader repairs its followers&apos; logs</source>
@@ -1227,18 +1928,6 @@ The panel has fourteen more rules. Disable each of them and find out what it pro
         <translation>日志从末条之后继续。没有丢失已提交的条目。</translation>
     </message>
     <message>
-        <source>After several crashes, the logs of the servers differ. This is Figure 7 of the Raft paper: L has just been elected leader of term 8.
-
-Entries are missing on b. There are extra entries on d. Both is true for e and f.</source>
-        <translation>几次崩溃之后，各服务器的日志不同了。这是 Raft 论文的图 7：L 刚当选为任期 8 的领导者。
-
-b 缺少条目，d 有多余的条目，e 和 f 两者都有。</translation>
-    </message>
-    <message>
-        <source>A server rejects the message if its entry 10 is missing or different. The reply says what the server has instead. Only d accepts the message: its log matches up to entry 10.</source>
-        <translation>如果服务器的条目 10 缺失或不同，它就拒绝该消息。应答会说明服务器有什么。只有 d 接受该消息：它的日志到条目 10 为止匹配。</translation>
-    </message>
-    <message>
         <source>The followers have replaced all entries after that one. On f, eight entries were deleted. None of them was committed, so no client had received a reply for them.</source>
         <translation>跟随者替换了该条目之后的所有条目。f 上删除了八个条目。它们都没有提交，所以没有客户端收到过对它们的应答。</translation>
     </message>
@@ -1283,14 +1972,6 @@ Press Next and watch the timers run down.</source>
         <translation>三台服务器刚刚启动。每台都是跟随者，等待领导者的消息。选举计时器最先到期的服务器成为候选者，请求选票。</translation>
     </message>
     <message>
-        <source>The command is committed. The hollow sign with the tick is the reply of the leader to C1. What happens if this reply is lost?</source>
-        <translation>命令已提交。带勾的空心符号是领导者给 C1 的应答。如果这个应答丢失会怎样？</translation>
-    </message>
-    <message>
-        <source>The command “pay 5” is committed. The hollow sign with the tick is the reply of the leader to C1.</source>
-        <translation>命令“pay 5”已提交。带勾的空心符号是领导者给 C1 的应答。</translation>
-    </message>
-    <message>
         <source>A server that returns</source>
         <translation>归来的服务器</translation>
     </message>
@@ -1321,10 +2002,6 @@ This is switched on now.</source>
         <translation>使用预投票时，服务器先询问其他服务器是否会投票给它。它的任期保持不变。只有多数派同意，它才发起选举。
 
 现在已启用预投票。</translation>
-    </message>
-    <message>
-        <source>Isolate S3 again: point at it and press I. Its rim becomes dotted when it asks.</source>
-        <translation>再次隔离 S3：指向它并按 I。它在询问时，边缘会变成点状。</translation>
     </message>
     <message>
         <source>S3 keeps asking, but its term no longer rises.</source>
@@ -1367,14 +2044,6 @@ S1 已更新，作为跟随者归来。</translation>
         <translation>把领导权转移给 S1：指向 S1，按 Shift+E。</translation>
     </message>
     <message>
-        <source>The crown was on its way, and S1 was elected without waiting for any timer. The old leader can be restarted now, and no client notices.
-
-Is such an election safe? S1 still needed three of five votes. Each vote counts once, even if the network delivers it twice.</source>
-        <translation>王冠在路上，S1 不必等任何计时器就当选了。现在可以重启原来的领导者，客户端察觉不到。
-
-这样的选举安全吗？S1 仍然需要五票中的三票。每张选票只计一次，即使网络把它送达两次。</translation>
-    </message>
-    <message>
         <source>Disable “A vote counts once” in the panel “Break a rule”.</source>
         <translation>在面板“打破规则”里关闭“一张选票只计一次”。</translation>
     </message>
@@ -1403,14 +2072,6 @@ The vote of a server counts once, and a transfer is as safe as any other electio
         <translation>又快又正确的读取</translation>
     </message>
     <message>
-        <source>S1 is the leader, and C1 has set x to 1. Now C2 wants to read x.
-
-S1 has the value in memory. Can it just answer?</source>
-        <translation>S1 是领导者，C1 已把 x 设为 1。现在 C2 想读取 x。
-
-S1 的内存里有这个值。它能直接应答吗？</translation>
-    </message>
-    <message>
         <source>S1 did not just answer. It appended the read to its log and committed it, like any other command. This is safe, but each read costs an entry on every server.
 
 There is a cheaper way. It is switched on now.</source>
@@ -1429,10 +2090,6 @@ Why did it need the heartbeat? Leave it out and see.</source>
     <message>
         <source>Disable “A leader checks before it reads” in the panel “Break a rule”.</source>
         <translation>在面板“打破规则”里关闭“领导者读取前先确认”。</translation>
-    </message>
-    <message>
-        <source>The links of S1 are cut. The other two servers have elected a new leader, and x is 2 there. S1 does not know that: it still takes itself for the leader.</source>
-        <translation>S1 的链路被切断。另外两台服务器选出了新的领导者，那里的 x 是 2。S1 不知道这件事：它仍然以为自己是领导者。</translation>
     </message>
     <message>
         <source>Read x at S1: point at S1, press Shift+S, type get x and press Enter.</source>
@@ -1467,24 +2124,8 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>快照</translation>
     </message>
     <message>
-        <source>Every command adds an entry to the logs of S1 and S2. But the values are what counts: that there were 3 apples once matters to nobody.
-
-S1 can keep the values and delete the entries.</source>
-        <translation>每条命令都给 S1 和 S2 的日志增加一个条目。但重要的是值：曾经有过 3 个苹果，没有人关心。
-
-S1 可以保留值，删除条目。</translation>
-    </message>
-    <message>
         <source>Let S1 take a snapshot: point at S1 and press Shift+C.</source>
         <translation>让 S1 生成快照：指向 S1，按 Shift+C。</translation>
-    </message>
-    <message>
-        <source>The beginning of the log of S1 is folded: a snapshot has taken its place. Point at it in the panel “Logs” to read it.
-
-A restarted server begins with its snapshot, so it is ready sooner.</source>
-        <translation>S1 的日志开头折叠了起来：快照取代了它。在面板“日志”里指向它就能读到内容。
-
-重启的服务器从快照开始，所以能更快就绪。</translation>
     </message>
     <message>
         <source>S3 was cut off all the time and needs the entries that S1 has deleted. What does S1 do when S3 returns?</source>
@@ -1527,14 +2168,6 @@ A restarted server begins with its snapshot, so it is ready sooner.</source>
         <translation>增加一台服务器：按 Ctrl+Shift+A。</translation>
     </message>
     <message>
-        <source>S4 first got the log. Then S3 appended an entry with the old and the new voters. As long as it is in force, every decision needs two majorities: one of the old voters and one of the new ones. A corner of the picture shows both.
-
-Press Next and see how the change ends.</source>
-        <translation>S4 先得到了日志。然后 S3 追加了一个包含新旧投票者的条目。只要它有效，每个决定都需要两个多数派：旧投票者的多数和新投票者的多数。图的一角显示这两者。
-
-按“下一页”，看看变更如何结束。</translation>
-    </message>
-    <message>
         <source>The next entry names only the new voters. Now S4 votes too, and three of four servers are a majority.</source>
         <translation>下一个条目只列出新的投票者。现在 S4 也投票了，四台服务器中的三台是多数派。</translation>
     </message>
@@ -1543,16 +2176,8 @@ Press Next and see how the change ends.</source>
         <translation>再把 S4 移除：指向它，按 Ctrl+Shift+R。</translation>
     </message>
     <message>
-        <source>That took two majorities again. Why? The servers learn of a change one after the other. Leave out the old majority and see.</source>
-        <translation>这又用了两个多数派。为什么？各台服务器是先后得知变更的。省掉旧的多数派试试看。</translation>
-    </message>
-    <message>
         <source>Disable “Joint consensus needs two majorities” in the panel “Break a rule”.</source>
         <translation>在面板“打破规则”里关闭“联合共识需要两个多数派”。</translation>
-    </message>
-    <message>
-        <source>S4 and S5 are to join, but the network is divided before S1 and S2 learn of it. For S3, S4 and S5 the cluster has five servers, and three are a majority. For S1 and S2 it still has three servers, and two are a majority.</source>
-        <translation>S4 和 S5 要加入，但在 S1 和 S2 得知之前，网络被分割了。对 S3、S4 和 S5 来说，集群有五台服务器，三台就是多数派。对 S1 和 S2 来说，集群仍是三台服务器，两台就是多数派。</translation>
     </message>
     <message>
         <source>S1 leads with the votes of two of three servers. But on the other side, S3 has committed entries with three of five, and S1 does not have them. The two majorities have no server in common, so neither knows of the other. The guarantee Leader Completeness is violated.
@@ -1754,6 +2379,262 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
 
 要记录你自己的 Raft，请按 F1 并阅读“Debug your own Raft”。</translation>
     </message>
+    <message>
+        <source>S3 has two of three votes, its own and this one. That is a majority, so S3 becomes the leader of term 1. The leader is filled with the colour of its term and has a crown.
+
+No other server can win this term: two majorities always share at least one server, and that server has already voted.</source>
+        <translation>S3 有三票中的两票：它自己的和这一票。这是多数，所以 S3 成为任期 1 的领导者。领导者用其任期的颜色填满，并戴着王冠。
+
+这个任期里没有别的服务器能赢：两个多数派总有至少一台共同的服务器，而它已经投过票了。</translation>
+    </message>
+    <message>
+        <source>The leader sends a heartbeat to each server every 50 ms: the small filled squares. Each heartbeat restarts the election timer of its receiver. The hollow ones are the replies.
+
+An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.</source>
+        <translation>领导者每 50 ms 向每台服务器发送一次心跳：小的实心方块。每次心跳都会重置接收者的选举计时器。空心的是应答。
+
+选举超时为 150 到 300 ms。所以丢失一两个心跳也无妨。</translation>
+    </message>
+    <message>
+        <source>The cluster has a leader. The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
+
+Press Next and follow the capsule with the text x=3.</source>
+        <translation>集群有了领导者。客户端 C1 想让服务器保存一条命令：x=3。只有领导者接受命令。
+
+按“下一页”，跟着带有文字 x=3 的胶囊。</translation>
+    </message>
+    <message>
+        <source>The leader has appended the command to its log, the row with the crown, as entry 2. The dashed outline means “not committed”: if this server fails now, the entry can be lost.
+
+So the client gets no reply yet. First the leader sends the entry to all other servers.</source>
+        <translation>领导者把命令作为条目 2 追加到自己的日志，即带王冠的那一行。虚线轮廓表示“未提交”：如果这台服务器现在出故障，条目可能丢失。
+
+所以客户端还得不到应答。领导者先把条目发给其他所有服务器。</translation>
+    </message>
+    <message>
+        <source>The entry is on a majority of the disks, so it is committed. It is solid now, in every log that has it. Even if any two servers fail, another server still has the entry.
+
+The leader applies the command: its value of x is 3. It also writes the entry to leader_logs.db, below the logs.</source>
+        <translation>条目在多数磁盘上，所以已提交。在每个拥有它的日志里，它现在都是实心的。即使任意两台服务器出故障，仍有别的服务器拥有该条目。
+
+领导者应用命令：它的 x 值是 3。它还把条目写入日志下方的 leader_logs.db。</translation>
+    </message>
+    <message>
+        <source>Now the client gets its reply: done. Raft never loses a command that it has confirmed.
+
+The followers do not know yet that the entry is committed. The bar in each row shows how far that server knows: its commitIndex. The next heartbeat moves the bars.</source>
+        <translation>现在客户端得到应答：完成。Raft 绝不会丢失它已确认的命令。
+
+跟随者还不知道条目已提交。每一行的竖线表示该服务器知道到哪里：它的 commitIndex。下一次心跳会移动这些竖线。</translation>
+    </message>
+    <message>
+        <source>Now all bars are behind entry 2, and every server has applied it: x is 3 everywhere. All servers apply the same commands in the same order, so all reach the same values.</source>
+        <translation>现在所有竖线都在条目 2 之后，每台服务器都应用了它：x 处处都是 3。所有服务器按相同的顺序应用相同的命令，所以都得到相同的值。</translation>
+    </message>
+    <message>
+        <source>Send a command of your own: press C, or type one in the field at the top.</source>
+        <translation>发送一条你自己的命令：按 C，或在顶部的输入框中输入。</translation>
+    </message>
+    <message>
+        <source>The crashed server is hollow. It has lost its memory, and with it its values. Its disk still has its term, its vote and its log.
+
+The other servers do not know about the crash. They just receive no heartbeats, so their election timers run down.</source>
+        <translation>崩溃的服务器是空心的。它失去了内存中的内容，也就失去了它的值。它的磁盘上仍有任期、选票和日志。
+
+其他服务器不知道它崩溃了。它们只是收不到心跳，所以选举计时器在走完。</translation>
+    </message>
+    <message>
+        <source>The server has read its state from disk and follows the new leader, which has sent it the missing entries. It has applied its log again, so its values are back.
+
+A cluster of five servers works as long as any three are up. Try it: crash other servers and watch.</source>
+        <translation>服务器已从磁盘读取状态，并跟随新领导者，后者已把缺少的条目发给它。它重新应用了日志，所以值又回来了。
+
+只要五台服务器中有任意三台在运行，集群就能工作。试试看：让别的服务器崩溃，观察会发生什么。</translation>
+    </message>
+    <message>
+        <source>After several crashes, the logs of the servers differ. This is Figure 7 of the Raft paper: L has just been elected leader of term 8.
+
+Entries are missing on b. There are extra entries on d. On e and f, some entries are missing and others are wrong.</source>
+        <translation>几次崩溃之后，各服务器的日志不同了。这是 Raft 论文的图 7：L 刚当选为任期 8 的领导者。
+
+b 缺少条目，d 有多余的条目。e 和 f 既缺少一些条目，又有一些错误的条目。</translation>
+    </message>
+    <message>
+        <source>A server rejects the message if its entry 10 is missing or different. The reply says what the server has instead. Only d can accept the message: its log matches up to entry 10.</source>
+        <translation>如果服务器的条目 10 缺失或不同，它就拒绝该消息。应答会说明服务器有什么。只有 d 能接受该消息：它的日志到条目 10 为止匹配。</translation>
+    </message>
+    <message>
+        <source>S5 has crashed. S1 was restarted and is the leader of term 4. It has sent entry 2 to S3 too.
+
+Now S1, S2 and S3 have the entry: three of five, a majority. But it stays dashed, because the leader does not commit it. The entry is of term 2, as its number and colour show, and S1 leads term 4. Why does that matter?</source>
+        <translation>S5 崩溃了。S1 已重启，是任期 4 的领导者。它把条目 2 也发给了 S3。
+
+现在 S1、S2 和 S3 都有该条目：五台中的三台，是多数。但它仍是虚线，因为领导者不提交它。从数字和颜色可以看出，条目属于任期 2，而 S1 是任期 4 的领导者。为什么这很重要？</translation>
+    </message>
+    <message>
+        <source>The command is committed. The hollow shape with the tick is the reply of the leader to C1. What happens if this reply is lost?</source>
+        <translation>命令已提交。带勾的空心图形是领导者给 C1 的应答。如果这个应答丢失会怎样？</translation>
+    </message>
+    <message>
+        <source>The command “pay 5” is committed. The hollow shape with the tick is the reply of the leader to C1.</source>
+        <translation>命令“pay 5”已提交。带勾的空心图形是领导者给 C1 的应答。</translation>
+    </message>
+    <message>
+        <source>S5 is the leader and will overwrite the logs of the other servers. Two confirmed commands of C1 will be lost. The guarantee Leader Completeness is violated.
+
+The panel “Break a rule” has more rules. Disable each of them and find out what it protects.</source>
+        <translation>S5 是领导者，会覆盖其他服务器的日志。C1 的两条已确认的命令将会丢失。保证“领导者完整性”被违反。
+
+面板“打破规则”里还有更多规则。逐条关闭它们，看看各自保护什么。</translation>
+    </message>
+    <message>
+        <source>Isolate S3 again: point at it and press I.</source>
+        <translation>再次隔离 S3：指向它，按 I。</translation>
+    </message>
+    <message>
+        <source>S1 was elected without waiting for any timer. The old leader can be restarted now, while clients go on.
+
+Is such an election safe? S1 still needed three of five votes. Each vote counts once, even if the network delivers it twice.</source>
+        <translation>S1 不必等任何计时器就当选了。现在可以重启原来的领导者，客户端照常工作。
+
+这样的选举安全吗？S1 仍然需要五票中的三票。每张选票只计一次，即使网络把它送达两次。</translation>
+    </message>
+    <message>
+        <source>S1 is the leader, and C1 has set x to 1. Now C2 wants to read x.
+
+S1 has the value in memory, as the column “Values” shows. Can it just answer?</source>
+        <translation>S1 是领导者，C1 已把 x 设为 1。现在 C2 想读取 x。
+
+S1 的内存里有这个值，见“值”一列。它能直接应答吗？</translation>
+    </message>
+    <message>
+        <source>The links of S1 are cut. The other two servers have elected a new leader, and x is 2 there. S1 does not know that: it still takes itself for the leader, and its value of x is still 1.</source>
+        <translation>S1 的链路被切断。另外两台服务器选出了新的领导者，那里的 x 是 2。S1 不知道这件事：它仍然以为自己是领导者，它的 x 值仍是 1。</translation>
+    </message>
+    <message>
+        <source>Every command adds an entry to the logs of S1 and S2. But only the values beside the logs count: that there were 3 apples once matters to nobody.
+
+S1 can keep the values and delete the entries.</source>
+        <translation>每条命令都给 S1 和 S2 的日志增加一个条目。但重要的只是日志旁边的值：曾经有过 3 个苹果，没有人关心。
+
+S1 可以保留值，删除条目。</translation>
+    </message>
+    <message>
+        <source>The beginning of the log of S1 is folded: a snapshot has taken its place. The values of S1 are the same as before.
+
+A restarted server begins with its snapshot, so it is ready sooner.</source>
+        <translation>S1 的日志开头折叠了起来：快照取代了它。S1 的值和之前一样。
+
+重启的服务器从快照开始，所以能更快就绪。</translation>
+    </message>
+    <message>
+        <source>S4 first got the log. Then S3 appended an entry with the old and the new voters. As long as it is in force, every decision needs two majorities: one of the old voters and one of the new ones. The line above the picture counts both.
+
+Press Next and see how the change ends.</source>
+        <translation>S4 先得到了日志。然后 S3 追加了一个包含新旧投票者的条目。只要它有效，每个决定都需要两个多数派：旧投票者的多数和新投票者的多数。图上方的那行字统计这两者。
+
+按“下一页”，看看变更如何结束。</translation>
+    </message>
+    <message>
+        <source>S4 is outside the circle, and it was stopped. A removed server gets no more heartbeats. If it kept running, it would start one election after another and depose each leader.</source>
+        <translation>S4 在圆圈之外，并且已被停止。被移除的服务器不再收到心跳。如果它继续运行，就会一次又一次地发起选举，迫使每个领导者退位。</translation>
+    </message>
+    <message>
+        <source>The removal took two majorities again. Why? The servers learn of a change one after the other. Leave out the old majority and see.</source>
+        <translation>移除又用了两个多数派。为什么？各台服务器是先后得知变更的。省掉旧的多数派试试看。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 are to join, but the network is divided before S1 and S2 learn of it. Each server counts by its own log. For S3, S4 and S5 the voters are all five, and three are a majority. For S1 and S2 they are still S1, S2 and S3, and two are a majority.</source>
+        <translation>S4 和 S5 要加入，但在 S1 和 S2 得知之前，网络被分割了。每台服务器都按自己的日志计数。对 S3、S4 和 S5 来说，五台都是投票者，三台就是多数派。对 S1 和 S2 来说，投票者仍是 S1、S2 和 S3，两台就是多数派。</translation>
+    </message>
+    <message>
+        <source>etcd: adding a member loses the quorum</source>
+        <translation>etcd：添加成员导致失去法定人数</translation>
+    </message>
+    <message>
+        <source>Three real etcd members need two votes, so one of them may fail.
+
+Next, a fourth member is added, as with “etcdctl member add”. A firewall keeps it from reaching the others. etcd takes the change once its members have been connected for 5 s.</source>
+        <translation>三个真实的 etcd 成员需要两票，因此可以有一个发生故障。
+
+接下来添加第四个成员，如同“etcdctl member add”。防火墙使它无法连上其他成员。各成员连接满 5 秒后，etcd 才接受这个变更。</translation>
+    </message>
+    <message>
+        <source>S4 has never reached the cluster, but it counts: a majority is now three of four. All three old members are needed.</source>
+        <translation>S4 从未连上集群，但它被计算在内：现在多数是四个中的三个。原来的三个成员缺一不可。</translation>
+    </message>
+    <message>
+        <source>Kill S3: click it.</source>
+        <translation>杀死 S3：点击它。</translation>
+    </message>
+    <message>
+        <source>Two of four are no majority, so the leader has stepped down and nothing can be written. “etcdctl member remove” cannot help, because it needs a majority too.</source>
+        <translation>四个中的两个不是多数，因此领导者已退位，无法写入任何内容。“etcdctl member remove”也无济于事，因为它同样需要多数。</translation>
+    </message>
+    <message>
+        <source>Restart S3: click it.</source>
+        <translation>重启 S3：点击它。</translation>
+    </message>
+    <message>
+        <source>There is a leader again.
+
+Next, S4 is removed. Then the same mistake is made with “etcdctl member add --learner”, and S3 is killed again.</source>
+        <translation>又有领导者了。
+
+接下来移除 S4。然后用“etcdctl member add --learner”犯同样的错误，并再次杀死 S3。</translation>
+    </message>
+    <message>
+        <source>A learner has no vote, so two of three are still a majority, and the cluster has a leader.
+
+Add a member as a learner, and promote it when it has caught up. To replace a dead member, remove it first.</source>
+        <translation>学习者没有投票权，因此三个中的两个仍是多数，集群有领导者。
+
+请把新成员添加为学习者，等它追上后再提升。要替换已损坏的成员，请先移除它。</translation>
+    </message>
+    <message>
+        <source>etcd: a member returns without its data</source>
+        <translation>etcd：成员丢失数据后返回</translation>
+    </message>
+    <message>
+        <source>Raft relies on each member to remember its votes and its entries.
+
+Next, three real etcd members store a write. Then S3 is killed, and its data folder is deleted, as when a pod loses its volume.</source>
+        <translation>Raft 依赖每个成员记住自己的投票和条目。
+
+接下来，三个真实的 etcd 成员保存一次写入。然后 S3 被杀死，它的数据目录被删除，就像 pod 丢失了存储卷。</translation>
+    </message>
+    <message>
+        <source>The leader still counts the entries that S3 has acknowledged. S3 has forgotten them, and also whom it voted for.</source>
+        <translation>领导者仍然计入 S3 确认过的条目。S3 已经忘了这些条目，也忘了自己投票给了谁。</translation>
+    </message>
+    <message>
+        <source>Restart S3 with its old options: click it.</source>
+        <translation>用原来的选项重启 S3：点击它。</translation>
+    </message>
+    <message>
+        <source>S3 has ended at once: “member has already been bootstrapped”. The panel “etcd log” has the line. With --initial-cluster-state=existing it would panic instead: “tocommit is out of range”.
+
+Both protect the cluster: a member without its memory could vote twice in one term.
+
+Next, S3 is removed and added again with a new id, as with “etcdctl member remove” and “member add”.</source>
+        <translation>S3 立即退出了：“member has already been bootstrapped”。“etcd 日志”面板中有这一行。如果使用 --initial-cluster-state=existing，它会 panic：“tocommit is out of range”。
+
+两者都在保护集群：失去记忆的成员可能在一个任期内投两次票。
+
+接下来移除 S3，再以新的 id 重新添加，如同“etcdctl member remove”和“member add”。</translation>
+    </message>
+    <message>
+        <source>The new S3 has got the log from the leader, and C1 has read the balance 100 from it.
+
+Never restart a member whose data is lost. Remove it, add it again, and start it with an empty folder and --initial-cluster-state=existing.</source>
+        <translation>新的 S3 已从领导者获得日志，C1 从它那里读到了余额 100。
+
+不要重启数据已丢失的成员。请移除它、重新添加，再用空目录和 --initial-cluster-state=existing 启动它。</translation>
+    </message>
+    <message>
+        <source>Another server takes over</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>Picture</name>
@@ -1850,10 +2731,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>已暂停</translation>
     </message>
     <message>
-        <source>colour = term</source>
-        <translation>颜色 = 任期</translation>
-    </message>
-    <message>
         <source>%1–%2 ms</source>
         <translation>%1–%2 ms</translation>
     </message>
@@ -1878,24 +2755,12 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>断开 %1→%2</translation>
     </message>
     <message>
-        <source>commit</source>
-        <translation>提交</translation>
-    </message>
-    <message>
-        <source>applied</source>
-        <translation>应用</translation>
-    </message>
-    <message>
         <source>no-op</source>
         <translation>no-op</translation>
     </message>
     <message>
         <source>committed</source>
         <translation>已提交</translation>
-    </message>
-    <message>
-        <source>not yet</source>
-        <translation>尚未</translation>
     </message>
     <message>
         <source>matchIndex</source>
@@ -1962,16 +2827,8 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>任期 %1</translation>
     </message>
     <message>
-        <source>no term yet</source>
-        <translation>尚无任期</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>log: committed, not yet</source>
-        <translation>日志：已提交、未提交</translation>
     </message>
     <message>
         <source>on disk</source>
@@ -1980,10 +2837,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>next</source>
         <translation>下一个</translation>
-    </message>
-    <message>
-        <source>commit: kept for good · applied: carried out</source>
-        <translation>已提交：永久保留 · 已应用：已执行</translation>
     </message>
     <message>
         <source>nothing on disk</source>
@@ -2073,6 +2926,87 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <source>no reply</source>
         <translation>无回复</translation>
     </message>
+    <message>
+        <source>not committed</source>
+        <translation>未提交</translation>
+    </message>
+    <message>
+        <source>commitIndex: the server knows of commits up to here</source>
+        <translation>commitIndex：该服务器知道到此为止的条目已提交</translation>
+    </message>
+    <message>
+        <source>commitIndex</source>
+        <translation>commitIndex</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>未启动</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation>客户端 %1</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>what the leaders have committed</source>
+        <translation>各领导者已提交的条目</translation>
+    </message>
+    <message>
+        <source>no member</source>
+        <translation>非成员</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>%1?</source>
+        <comment>joint consensus</comment>
+        <translation>%1？</translation>
+    </message>
+    <message>
+        <source>members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>%1 → no value</source>
+        <translation>%1 → 无值</translation>
+    </message>
+    <message>
+        <source>%1 had no effect</source>
+        <translation>%1 未生效</translation>
+    </message>
+    <message>
+        <source>%1 is done</source>
+        <translation>%1 已完成</translation>
+    </message>
+    <message>
+        <source>%1 retries at %2</source>
+        <translation>%1 正在向 %2 重试</translation>
+    </message>
+    <message>
+        <source>%1 waits for %2</source>
+        <translation>%1 正在等待 %2</translation>
+    </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>无领导者</translation>
+    </message>
 </context>
 <context>
     <name>PictureExport</name>
@@ -2101,10 +3035,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>the index %1 is too large</source>
         <translation>索引 %1 过大</translation>
-    </message>
-    <message>
-        <source>there is no server %1; servers are numbered from 0 to %2</source>
-        <translation>没有服务器 %1；服务器的编号为 0 到 %2</translation>
     </message>
     <message>
         <source>the number of the server, &quot;n&quot;, is missing</source>
@@ -2139,24 +3069,8 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>%1 接受了任期 %3 的条目 %2 之后的内容，但它的条目 %2 属于任期 %4</translation>
     </message>
     <message>
-        <source>%1 refuses what follows entry %2, and deletes all entries after %3</source>
-        <translation>%1 拒绝了条目 %2 之后的内容，却删除了 %3 之后的所有条目</translation>
-    </message>
-    <message>
-        <source>%1 has %2 entries after it, and must have %3</source>
-        <translation>此后 %1 有 %2 个条目，应有 %3 个</translation>
-    </message>
-    <message>
-        <source>entry %2 of %1 is of term %3 after it, and must be of term %4</source>
-        <translation>此后 %1 的条目 %2 属于任期 %3，应属于任期 %4</translation>
-    </message>
-    <message>
         <source>%1 sets commitIndex to %2, and its leader&apos;s is %3</source>
         <translation>%1 将 commitIndex 设为 %2，但领导者的是 %3</translation>
-    </message>
-    <message>
-        <source>%1 refuses the entries, and sets commitIndex to %2</source>
-        <translation>%1 拒绝了条目，却将 commitIndex 设为 %2</translation>
     </message>
     <message>
         <source>%1 sets commitIndex to %2, and the last new entry is %3</source>
@@ -2191,10 +3105,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>%1 是任期 %2 的领导者，却通过计数提交了任期 %4 的条目 %3</translation>
     </message>
     <message>
-        <source>matchIndex</source>
-        <translation>matchIndex</translation>
-    </message>
-    <message>
         <source>%1 sets matchIndex of %2 to %3, and %2 has acknowledged %4 in this term</source>
         <translation>%1 将 %2 的 matchIndex 设为 %3，但 %2 在本任期内只确认到 %4</translation>
     </message>
@@ -2209,26 +3119,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>%1 gets a request of the newer term %2, and stays %3</source>
         <translation>%1 收到更新的任期 %2 的请求，却仍是 %3</translation>
-    </message>
-    <message>
-        <source>%1 gets a reply of term %2, and is %3 in term %4 after it</source>
-        <translation>%1 收到任期 %2 的回复，此后却是任期 %4 的 %3</translation>
-    </message>
-    <message>
-        <source>Replies to an older term are ignored</source>
-        <translation>忽略对旧任期请求的回复</translation>
-    </message>
-    <message>
-        <source>%1 counts a reply of %2 to its request of term %3, and becomes leader of term %4</source>
-        <translation>%1 计入了 %2 对任期 %3 请求的回复，并成为任期 %4 的领导者</translation>
-    </message>
-    <message>
-        <source>%1 counts a reply of %2 to its request of term %3, and leads term %4</source>
-        <translation>%1 计入了 %2 对任期 %3 请求的回复，但它是任期 %4 的领导者</translation>
-    </message>
-    <message>
-        <source>%1 sends in term %2, and has got a reply of term %3 %4 ms before</source>
-        <translation>%1 仍以任期 %2 发送消息，但它在 %4 毫秒前已收到任期 %3 的回复</translation>
     </message>
     <message>
         <source>State is persistent</source>
@@ -2255,24 +3145,8 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>任期只会增加</translation>
     </message>
     <message>
-        <source>currentTerm of %1 falls from %2 to %3</source>
-        <translation>%1 的 currentTerm 从 %2 降到 %3</translation>
-    </message>
-    <message>
-        <source>Indexes of the recording</source>
-        <translation>记录中的索引</translation>
-    </message>
-    <message>
-        <source>commitIndex of %1 falls from %2 to %3 as it takes a snapshot. If your program numbers entries from the snapshot on, give Watch the indexes of the whole log</source>
-        <translation>%1 生成快照时，commitIndex 从 %2 降到 %3。如果您的程序从快照开始为条目编号，请向 Watch 提供整个日志的索引</translation>
-    </message>
-    <message>
         <source>commitIndex only increases</source>
         <translation>commitIndex 只会增加</translation>
-    </message>
-    <message>
-        <source>commitIndex of %1 falls from %2 to %3</source>
-        <translation>%1 的 commitIndex 从 %2 降到 %3</translation>
     </message>
     <message>
         <source>Apply what is committed</source>
@@ -2289,10 +3163,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>%1 votes for %2 in term %3, and has voted for %4 in that term</source>
         <translation>%1 在任期 %3 投票给 %2，但它在该任期已投票给 %4</translation>
-    </message>
-    <message>
-        <source>%1 forgets in term %3 that it has voted for %4 in that term</source>
-        <translation>%1 在任期 %3 忘记了它在该任期已投票给 %4</translation>
     </message>
     <message>
         <source>%1 votes for %2 in term %3, and is in term %4</source>
@@ -2327,12 +3197,788 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>%1 收到 %2 来自旧任期 %3 的消息，却重置了定时器</translation>
     </message>
     <message>
-        <source>%1 votes for %2 and does not set its timer; %3 ms later it starts an election</source>
-        <translation>%1 投票给 %2，却没有重置定时器；%3 毫秒后它发起了选举</translation>
+        <source>%1 is down</source>
+        <translation>%1 已宕机</translation>
     </message>
     <message>
-        <source>%1 gets a message of its leader %2 and does not set its timer; %3 ms later it starts an election</source>
-        <translation>%1 收到领导者 %2 的消息，却没有重置定时器；%3 毫秒后它发起了选举</translation>
+        <source>%1 is not recorded</source>
+        <translation>%1 未被记录</translation>
+    </message>
+    <message>
+        <source>%1 has the entry; its commitIndex is %2</source>
+        <translation>%1 有该条目；其 commitIndex 为 %2</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2</source>
+        <translation>%1 处于任期 %2</translation>
+    </message>
+    <message>
+        <source>%1 sends nothing to %2</source>
+        <translation>%1 没有向 %2 发送任何内容</translation>
+    </message>
+    <message>
+        <source>%1 does not answer</source>
+        <translation>%1 没有应答</translation>
+    </message>
+    <message>
+        <source>%1 last refuses %2; its log ends at %3</source>
+        <translation>%1 最后一次拒绝了 %2；它的日志止于 %3</translation>
+    </message>
+    <message>
+        <source>%1 last answers %2; its log ends at %3</source>
+        <translation>%1 最后一次应答了 %2；它的日志止于 %3</translation>
+    </message>
+    <message>
+        <source>%1 has no entry of its own term %2, and can commit older ones only with it (§5.4.2)</source>
+        <translation>%1 没有本任期 %2 的条目，而较旧的条目只能随这样的条目一起提交（§5.4.2）</translation>
+    </message>
+    <message>
+        <source>The leader %1 has had entry %2 for %3, and it is not committed</source>
+        <translation>领导者 %1 持有条目 %2 已有 %3，该条目仍未提交</translation>
+    </message>
+    <message>
+        <source>The leader %1 has had entry %2 for %3 and has committed it, but other servers have not</source>
+        <translation>领导者 %1 持有条目 %2 已有 %3 并已提交，但其他服务器尚未提交</translation>
+    </message>
+    <message>
+        <source>It ends at %1 without a leader, in term %2.</source>
+        <translation>结束于 %1，任期 %2，没有领导者。</translation>
+    </message>
+    <message>
+        <source>It ends at %1 with %2 as leader of term %3.</source>
+        <translation>结束于 %1，%2 是任期 %3 的领导者。</translation>
+    </message>
+    <message>
+        <source>It ends at %1. %2 is leader of term %3, but reaches no majority.</source>
+        <translation>结束于 %1。%2 是任期 %3 的领导者，但联系不到多数派。</translation>
+    </message>
+    <message>
+        <source>Down: %1.</source>
+        <translation>宕机：%1。</translation>
+    </message>
+    <message>
+        <source>%1 is a candidate too</source>
+        <translation>%1 也是候选人</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2</source>
+        <translation>%1 已投票给 %2</translation>
+    </message>
+    <message>
+        <source>%1 has a more up-to-date log</source>
+        <translation>%1 的日志更新</translation>
+    </message>
+    <message>
+        <source>%1 refuses, with votedFor from an earlier term</source>
+        <translation>%1 拒绝，其 votedFor 来自更早的任期</translation>
+    </message>
+    <message>
+        <source>%1 refuses</source>
+        <translation>%1 拒绝</translation>
+    </message>
+    <message>
+        <source>%1 does not grant its vote</source>
+        <translation>%1 没有投票</translation>
+    </message>
+    <message>
+        <source>the reply of %1 does not arrive</source>
+        <translation>%1 的回复没有到达</translation>
+    </message>
+    <message>
+        <source>no request to %1 is recorded</source>
+        <translation>没有记录到发给 %1 的请求</translation>
+    </message>
+    <message>
+        <source>it does not become leader nevertheless</source>
+        <translation>但它仍未成为领导者</translation>
+    </message>
+    <message>
+        <source>%1 gets %2 of %3 votes in term %4: %5</source>
+        <translation>%1 在任期 %4 获得 %3 票中的 %2 票：%5</translation>
+    </message>
+    <message>
+        <source>%1 more elections fail</source>
+        <translation>另有 %1 次选举失败</translation>
+    </message>
+    <message>
+        <source>%1 is still leader of term %2, and reaches no majority</source>
+        <translation>%1 仍是任期 %2 的领导者，但联系不到多数派</translation>
+    </message>
+    <message>
+        <source>%1 starts no election</source>
+        <translation>%1 没有发起选举</translation>
+    </message>
+    <message>
+        <source>No leader has reached a majority since %1, for %2. Failed elections: %3</source>
+        <translation>自 %1 起的 %2 内，没有领导者联系到多数派。失败的选举：%3 次</translation>
+    </message>
+    <message>
+        <source>%1 starts an election %2 after the last message of its leader %3</source>
+        <translation>%1 在收到领导者 %3 的最后一条消息 %2 后发起选举</translation>
+    </message>
+    <message>
+        <source>%1 of %2 leaders lose their term although no message is lost: they pause their heartbeats for %3</source>
+        <translation>没有消息丢失，但 %2 个领导者中有 %1 个失去了任期：它们的心跳中断了 %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2 leaders lose their term before their next heartbeat: the election timeout is about %3</source>
+        <translation>%2 个领导者中有 %1 个在下一次心跳之前就失去了任期：选举超时约为 %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2 leaders lose their term before their next heartbeat: the election timeout is about %3, and heartbeats are %4 apart</source>
+        <translation>%2 个领导者中有 %1 个在下一次心跳之前就失去了任期：选举超时约为 %3，心跳间隔为 %4</translation>
+    </message>
+    <message>
+        <source>%1 sends a heartbeat to each follower every %2, and election timeouts are about %3</source>
+        <translation>%1 每 %2 向每个跟随者发送一次心跳，而选举超时约为 %3</translation>
+    </message>
+    <message>
+        <source>The test complains about RPCs. They carry %1 entries in all, for a log of %2</source>
+        <translation>测试报告了 RPC 问题。这些 RPC 共携带 %1 个条目，而日志只有 %2 个</translation>
+    </message>
+    <message>
+        <source>The recording has no events.</source>
+        <translation>记录中没有事件。</translation>
+    </message>
+    <message>
+        <source>endangers safety</source>
+        <translation>危及安全性</translation>
+    </message>
+    <message>
+        <source>costs progress</source>
+        <translation>妨碍进展</translation>
+    </message>
+    <message>
+        <source>mistake in the set-up</source>
+        <translation>配置错误</translation>
+    </message>
+    <message>
+        <source>hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%2 中的 %1</translation>
+    </message>
+    <message>
+        <source>Usual cause: %1</source>
+        <translation>常见原因：%1</translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>entries %1 to %2</source>
+        <translation>条目 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>expected a whole number, not %1</source>
+        <translation>应为整数，而不是 %1</translation>
+    </message>
+    <message>
+        <source>it waits to send on a channel, such as applyCh</source>
+        <translation>它在等待向通道（如 applyCh）发送</translation>
+    </message>
+    <message>
+        <source>it waits for the reply to an RPC</source>
+        <translation>它在等待 RPC 的回复</translation>
+    </message>
+    <message>
+        <source>it locks the same mutex again</source>
+        <translation>它再次锁定同一个互斥锁</translation>
+    </message>
+    <message>
+        <source>the function has returned without Unlock</source>
+        <translation>函数没有 Unlock 就返回了</translation>
+    </message>
+    <message>
+        <source>The holder is at %1</source>
+        <translation>持有者位于 %1</translation>
+    </message>
+    <message>
+        <source>Waiting for the lock: %1 × %2</source>
+        <translation>正在等待该锁：%1 × %2</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock for more than %2</source>
+        <translation>%1 持有锁超过 %2</translation>
+    </message>
+    <message>
+        <source>%1 takes its lock and still holds it %2 later</source>
+        <translation>%1 获取了锁，%2 后仍未释放</translation>
+    </message>
+    <message>
+        <source>%1 has been silent since %2: for %3 it handles and sends nothing, and %4 calls to it wait</source>
+        <translation>%1 自 %2 起没有动静：%3 内它没有处理或发送任何内容，有 %4 个对它的调用在等待</translation>
+    </message>
+    <message>
+        <source>The last step of %1</source>
+        <translation>%1 的最后一步</translation>
+    </message>
+    <message>
+        <source>%1 sends %2 to %3, and the call never returns</source>
+        <translation>%1 向 %3 发送 %2，该调用始终没有返回</translation>
+    </message>
+    <message>
+        <source>%1 refuses: its snapshot reaches up to %4, so nextIndex has to go forward</source>
+        <translation>%1 拒绝：它的快照截至 %4，因此 nextIndex 必须前进</translation>
+    </message>
+    <message>
+        <source>%1 refuses, although it has entry %2 of term %3</source>
+        <translation>%1 拒绝，尽管它有任期 %3 的条目 %2</translation>
+    </message>
+    <message>
+        <source>%1 refuses: its log ends at %5</source>
+        <translation>%1 拒绝：它的日志止于 %5</translation>
+    </message>
+    <message>
+        <source>%1 refuses: its entry %2 is of term %3</source>
+        <translation>%1 拒绝：它的条目 %2 属于任期 %3</translation>
+    </message>
+    <message>
+        <source>%1 does not lower nextIndex for %2, which refuses prevLogIndex %3 again and again: %4 times in %5</source>
+        <translation>%1 没有降低 %2 的 nextIndex，而 %2 反复拒绝 prevLogIndex %3：%5 内 %4 次</translation>
+    </message>
+    <message>
+        <source>%1 lowers nextIndex for %2 by one entry per request: from %3 to %4 in %5</source>
+        <translation>%1 每个请求只将 %2 的 nextIndex 降低一个条目：%5 内从 %3 降到 %4</translation>
+    </message>
+    <message>
+        <source>%1 sends leaderCommit %3 to %2 for %4, and its commitIndex is %5</source>
+        <translation>%1 在 %4 内一直向 %2 发送 leaderCommit %3，而它的 commitIndex 为 %5</translation>
+    </message>
+    <message>
+        <source>%1 does not commit entry %2 for %3, although a majority has acknowledged it</source>
+        <translation>%1 在 %3 内没有提交条目 %2，尽管多数派已确认该条目</translation>
+    </message>
+    <message>
+        <source>%1 does not commit entry %2 for %3, although it has the entry and leaderCommit covers it</source>
+        <translation>%1 在 %3 内没有提交条目 %2，尽管它有该条目且 leaderCommit 已涵盖</translation>
+    </message>
+    <message>
+        <source>%1 sends %2 to %3</source>
+        <translation>%1 向 %3 发送 %2</translation>
+    </message>
+    <message>
+        <source>%1 has ignored %2 such replies in a row</source>
+        <translation>%1 已连续忽略 %2 个这样的回复</translation>
+    </message>
+    <message>
+        <source>%1 gets a reply of term %2 from %3, and goes on in term %4</source>
+        <translation>%1 收到 %3 的任期 %2 的回复，却继续停留在任期 %4</translation>
+    </message>
+    <message>
+        <source>%1 restarts with lastApplied %2 and a snapshot up to %3, and applies entries that the snapshot has replaced</source>
+        <translation>%1 重启时 lastApplied 为 %2，快照截至 %3，却应用了已被快照取代的条目</translation>
+    </message>
+    <message>
+        <source>%1 applies entry %2</source>
+        <translation>%1 应用条目 %2</translation>
+    </message>
+    <message>
+        <source>%1 restarts with lastApplied %2 and a snapshot up to %3, and applies nothing after that</source>
+        <translation>%1 重启时 lastApplied 为 %2，快照截至 %3，此后没有应用任何内容</translation>
+    </message>
+    <message>
+        <source>%1 commits entry %2</source>
+        <translation>%1 提交条目 %2</translation>
+    </message>
+    <message>
+        <source>lastApplied never changes on any server; perhaps Watch is not given it</source>
+        <translation>所有服务器的 lastApplied 都从未改变；也许没有把它传给 Watch</translation>
+    </message>
+    <message>
+        <source>%1 does not apply entry %2 for %3: commitIndex is %4, and lastApplied stays %5</source>
+        <translation>%1 在 %3 内没有应用条目 %2：commitIndex 为 %4，而 lastApplied 停留在 %5</translation>
+    </message>
+    <message>
+        <source>%1 stays candidate in term %2 for %3, and starts no new election</source>
+        <translation>%1 在任期 %2 中保持候选人身份达 %3，没有发起新的选举</translation>
+    </message>
+    <message>
+        <source>%1: the recording has %2 servers; Flotilla reads at most %3. Check the ids that you give to the recorder</source>
+        <translation>%1：记录中有 %2 个服务器；Flotilla 最多读取 %3 个。请检查传给记录器的 ID</translation>
+    </message>
+    <message>
+        <source>refuses the vote request of %1</source>
+        <translation>拒绝 %1 的投票请求</translation>
+    </message>
+    <message>
+        <source>applies the snapshot up to %1</source>
+        <translation>应用截至 %1 的快照</translation>
+    </message>
+    <message>
+        <source>applies entry %1</source>
+        <translation>应用条目 %1</translation>
+    </message>
+    <message>
+        <source>has held its lock for %1</source>
+        <translation>持有锁已有 %1</translation>
+    </message>
+    <message>
+        <source>several processes have written over each other in this file. Get the current recorder (flotilla-cli recorder), which lets them share it, and record again</source>
+        <translation>多个进程在此文件中相互覆盖了内容。请获取最新的记录器（flotilla-cli recorder），它允许多个进程共用文件，然后重新记录</translation>
+    </message>
+    <message>
+        <source>persist() is missing after a change of currentTerm, votedFor or the log, or readPersist does not restore it.</source>
+        <translation>修改 currentTerm、votedFor 或日志之后缺少 persist()，或者 readPersist 没有恢复它。</translation>
+    </message>
+    <message>
+        <source>The term of a message is copied to currentTerm without comparing the two.</source>
+        <translation>未经比较就把消息的任期赋给了 currentTerm。</translation>
+    </message>
+    <message>
+        <source>An old request or snapshot sets commitIndex. Set it only if the new value is higher.</source>
+        <translation>旧的请求或快照设置了 commitIndex。只在新值更大时才设置它。</translation>
+    </message>
+    <message>
+        <source>votedFor is reset with every change of role. Reset it only when currentTerm increases, and check it before each vote.</source>
+        <translation>每次角色变化都重置了 votedFor。只在 currentTerm 增大时重置它，并在每次投票前检查它。</translation>
+    </message>
+    <message>
+        <source>Votes of an earlier election are counted, or half of the votes are taken as a majority.</source>
+        <translation>统计了先前选举的选票，或者把半数选票当成了多数。</translation>
+    </message>
+    <message>
+        <source>Election Safety</source>
+        <translation>选举安全性</translation>
+    </message>
+    <message>
+        <source>A server has voted twice in this term, or a candidate has miscounted.</source>
+        <translation>某个服务器在本任期内投了两次票，或者候选人计票有误。</translation>
+    </message>
+    <message>
+        <source>State Machine Safety</source>
+        <translation>状态机安全性</translation>
+    </message>
+    <message>
+        <source>An entry was committed too early, or a server with an outdated log became leader.</source>
+        <translation>某个条目提交得过早，或者日志过旧的服务器成为了领导者。</translation>
+    </message>
+    <message>
+        <source>The handler does not return when args.Term &lt; currentTerm.</source>
+        <translation>args.Term &lt; currentTerm 时，处理函数没有返回。</translation>
+    </message>
+    <message>
+        <source>The logs are compared wrongly. Compare the terms of the last entries first, and the lengths only if these are equal.</source>
+        <translation>日志比较有误。先比较最后一个条目的任期，仅当任期相同时才比较长度。</translation>
+    </message>
+    <message>
+        <source>The check of prevLogIndex and prevLogTerm is missing or off by one. Heartbeats need it too.</source>
+        <translation>缺少对 prevLogIndex 和 prevLogTerm 的检查，或者差了一。心跳也需要这项检查。</translation>
+    </message>
+    <message>
+        <source>The log is cut after prevLogIndex for every request, even a late one. Cut it only at an entry with a different term.</source>
+        <translation>每个请求（即使是迟到的）都在 prevLogIndex 之后截断日志。只应在任期不同的条目处截断。</translation>
+    </message>
+    <message>
+        <source>Set commitIndex only after accepting the request, to min(leaderCommit, prevLogIndex + len(entries)).</source>
+        <translation>只在接受请求之后设置 commitIndex，取值为 min(leaderCommit, prevLogIndex + len(entries))。</translation>
+    </message>
+    <message>
+        <source>matchIndex is too high, or the leader counts itself twice.</source>
+        <translation>matchIndex 过高，或者领导者把自己算了两次。</translation>
+    </message>
+    <message>
+        <source>The condition log[N].term == currentTerm is missing (Figure 8).</source>
+        <translation>缺少条件 log[N].term == currentTerm（图 8）。</translation>
+    </message>
+    <message>
+        <source>A handler changes the log before the server has become a follower.</source>
+        <translation>处理函数在服务器成为跟随者之前修改了日志。</translation>
+    </message>
+    <message>
+        <source>Set matchIndex to 0 after an election, and to prevLogIndex + len(entries) of the request that was accepted.</source>
+        <translation>当选后将 matchIndex 设为 0，之后设为被接受请求的 prevLogIndex + len(entries)。</translation>
+    </message>
+    <message>
+        <source>The loop that applies entries runs to the end of the log, or one past commitIndex.</source>
+        <translation>应用条目的循环一直运行到日志末尾，或者比 commitIndex 多了一个。</translation>
+    </message>
+    <message>
+        <source>Apply in order</source>
+        <translation>按顺序应用</translation>
+    </message>
+    <message>
+        <source>Several goroutines send on applyCh. Let a single one send both entries and snapshots, in order.</source>
+        <translation>多个 goroutine 向 applyCh 发送。请让同一个 goroutine 按顺序发送条目和快照。</translation>
+    </message>
+    <message>
+        <source>The snapshot is persistent</source>
+        <translation>快照是持久的</translation>
+    </message>
+    <message>
+        <source>persist() saves the state without the snapshot. Pass the current snapshot every time.</source>
+        <translation>persist() 保存状态时没有带上快照。每次都要传入当前快照。</translation>
+    </message>
+    <message>
+        <source>Lock held</source>
+        <translation>锁未释放</translation>
+    </message>
+    <message>
+        <source>Unlock before you send on applyCh or call another server, and on every path that returns.</source>
+        <translation>向 applyCh 发送或调用其他服务器之前先解锁，每条返回路径上也要解锁。</translation>
+    </message>
+    <message>
+        <source>The term is compared too late or not at all. Compare it first, in every request and every reply.</source>
+        <translation>任期比较得太晚或根本没有比较。对每个请求和回复都先比较任期。</translation>
+    </message>
+    <message>
+        <source>A new term clears the vote</source>
+        <translation>新任期清除投票</translation>
+    </message>
+    <message>
+        <source>votedFor is not reset where currentTerm increases.</source>
+        <translation>currentTerm 增大的地方没有重置 votedFor。</translation>
+    </message>
+    <message>
+        <source>A free vote is granted</source>
+        <translation>未投出的票应当投出</translation>
+    </message>
+    <message>
+        <source>The logs are compared wrongly. A log that is as up to date as the own one is enough.</source>
+        <translation>日志比较有误。对方的日志与自己的一样新就足够了。</translation>
+    </message>
+    <message>
+        <source>A candidate starts again</source>
+        <translation>候选人重新发起选举</translation>
+    </message>
+    <message>
+        <source>The election timeout is checked for followers only, or the election waits for all replies.</source>
+        <translation>只对跟随者检查了选举超时，或者选举在等待所有回复。</translation>
+    </message>
+    <message>
+        <source>Committed entries are applied</source>
+        <translation>已提交的条目要应用</translation>
+    </message>
+    <message>
+        <source>The goroutine that applies entries is not woken where commitIndex increases, or it is blocked.</source>
+        <translation>commitIndex 增大的地方没有唤醒应用条目的 goroutine，或者它被阻塞了。</translation>
+    </message>
+    <message>
+        <source>lastApplied after a restart</source>
+        <translation>重启后的 lastApplied</translation>
+    </message>
+    <message>
+        <source>Set lastApplied and commitIndex to the last index of the snapshot when you read the saved state.</source>
+        <translation>读取已保存的状态时，将 lastApplied 和 commitIndex 设为快照的最后一个索引。</translation>
+    </message>
+    <message>
+        <source>nextIndex goes back</source>
+        <translation>nextIndex 回退</translation>
+    </message>
+    <message>
+        <source>A refusal does not lower nextIndex, or the follower&apos;s hint leads to the same index again.</source>
+        <translation>拒绝没有使 nextIndex 降低，或者跟随者的提示又指向同一个索引。</translation>
+    </message>
+    <message>
+        <source>leaderCommit is sent</source>
+        <translation>发送 leaderCommit</translation>
+    </message>
+    <message>
+        <source>LeaderCommit is not filled in, or its name begins with a small letter.</source>
+        <translation>没有填写 LeaderCommit，或者它的名称以小写字母开头。</translation>
+    </message>
+    <message>
+        <source>Followers commit</source>
+        <translation>跟随者提交</translation>
+    </message>
+    <message>
+        <source>The handler returns early for heartbeats, before it looks at leaderCommit.</source>
+        <translation>处理函数对心跳提前返回，没有查看 leaderCommit。</translation>
+    </message>
+    <message>
+        <source>The leader commits</source>
+        <translation>领导者提交</translation>
+    </message>
+    <message>
+        <source>matchIndex is not updated, or the leader does not count itself.</source>
+        <translation>没有更新 matchIndex，或者领导者没有把自己算进去。</translation>
+    </message>
+    <message>
+        <source>Silent server</source>
+        <translation>无响应的服务器</translation>
+    </message>
+    <message>
+        <source>Its lock is never released: it sends on applyCh or calls another server with the lock, or an Unlock is missing.</source>
+        <translation>它的锁始终没有释放：持锁向 applyCh 发送或调用其他服务器，或者缺少 Unlock。</translation>
+    </message>
+    <message>
+        <source>Timeouts and heartbeats</source>
+        <translation>超时与心跳</translation>
+    </message>
+    <message>
+        <source>The election timeout is too short, or heartbeats are sent too rarely. The timeout has to last several heartbeats.</source>
+        <translation>选举超时太短，或者心跳发送得太少。超时必须长达数个心跳间隔。</translation>
+    </message>
+    <message>
+        <source>Many messages</source>
+        <translation>消息过多</translation>
+    </message>
+    <message>
+        <source>The heartbeat loop sleeps too little. The labs allow ten heartbeats per second.</source>
+        <translation>心跳循环休眠得太短。实验允许每秒十次心跳。</translation>
+    </message>
+    <message>
+        <source>Slow backtracking</source>
+        <translation>回退缓慢</translation>
+    </message>
+    <message>
+        <source>Figure 2 allows this, but it is too slow for the labs. Let the follower name the conflicting term and its first index.</source>
+        <translation>图 2 允许这样做，但对实验来说太慢。请让跟随者告知冲突的任期及其第一个索引。</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>If a majority is connected: timeouts that are not random, or votes that are refused or not counted.</source>
+        <translation>如果多数派是连通的：超时不随机，或者选票被拒绝或未被统计。</translation>
+    </message>
+    <message>
+        <source>Entry not committed</source>
+        <translation>条目未提交</translation>
+    </message>
+    <message>
+        <source>If these servers are connected: the leader does not send them the entries that they lack.</source>
+        <translation>如果这些服务器是连通的：领导者没有向它们发送所缺的条目。</translation>
+    </message>
+    <message>
+        <source>The handler changes the role only for a newer term. An equal term has to end the candidacy too.</source>
+        <translation>处理函数只在任期更新时才改变角色。任期相同也必须结束候选人身份。</translation>
+    </message>
+    <message>
+        <source>Set the timer only for a request of the current leader, a granted vote, and the start of an election.</source>
+        <translation>只在收到当前领导者的请求、投出选票和发起选举时设置计时器。</translation>
+    </message>
+    <message>
+        <source>Set-up</source>
+        <translation>配置</translation>
+    </message>
+    <message>
+        <source>Leave out the dummy entry: Log: rf.log[1:]</source>
+        <translation>去掉占位条目：Log: rf.log[1:]</translation>
+    </message>
+    <message>
+        <source>Give the index of the first entry in Log: First: rf.lastIncludedIndex + 1</source>
+        <translation>给出 Log 中第一个条目的索引：First: rf.lastIncludedIndex + 1</translation>
+    </message>
+    <message>
+        <source>Give the slice of your entries, not a struct around it: Log: rf.log.entries[1:]</source>
+        <translation>传入条目的切片，而不是包装它的结构体：Log: rf.log.entries[1:]</translation>
+    </message>
+    <message>
+        <source>Name the field of an entry Term, or get the current recorder (flotilla-cli recorder), which finds other names.</source>
+        <translation>将条目的字段命名为 Term，或者获取最新的记录器（flotilla-cli recorder），它能识别其他名称。</translation>
+    </message>
+    <message>
+        <source>Give indexes of the whole log: Commit: rf.lastIncludedIndex + rf.commitIndex</source>
+        <translation>给出整个日志的索引：Commit: rf.lastIncludedIndex + rf.commitIndex</translation>
+    </message>
+    <message>
+        <source>Send it with: rf.mu.Call(rf.peers[server], server, method, args, reply)</source>
+        <translation>这样发送：rf.mu.Call(rf.peers[server], server, method, args, reply)</translation>
+    </message>
+    <message>
+        <source>Add this line to its handler, after Lock: rf.mu.Got(args, reply)</source>
+        <translation>在它的处理函数中，于 Lock 之后加上这一行：rf.mu.Got(args, reply)</translation>
+    </message>
+    <message>
+        <source>Give Got the pointer to the reply, not a copy: rf.mu.Got(args, reply)</source>
+        <translation>向 Got 传入回复的指针，而不是副本：rf.mu.Got(args, reply)</translation>
+    </message>
+    <message>
+        <source>Add this line to Kill: rf.mu.Killed()</source>
+        <translation>在 Kill 中加上这一行：rf.mu.Killed()</translation>
+    </message>
+    <message>
+        <source>Move rf.mu.Watch below readPersist.</source>
+        <translation>将 rf.mu.Watch 移到 readPersist 之后。</translation>
+    </message>
+    <message>
+        <source>Send entries and snapshots with: rf.mu.Apply(rf.applyCh, msg)</source>
+        <translation>这样发送条目和快照：rf.mu.Apply(rf.applyCh, msg)</translation>
+    </message>
+    <message>
+        <source>%1 replies success, and has not stored entry %2</source>
+        <translation>%1 回复成功，却没有存储条目 %2</translation>
+    </message>
+    <message>
+        <source>%1 replies success, and its entry %2 is of term %3 instead of term %4</source>
+        <translation>%1 回复成功，但它的条目 %2 属于任期 %3 而不是任期 %4</translation>
+    </message>
+    <message>
+        <source>%1 appends entries that it has already: its log ends at %2 instead of %3</source>
+        <translation>%1 追加了已有的条目：它的日志止于 %2 而不是 %3</translation>
+    </message>
+    <message>
+        <source>The leader does not have these entries, so no harm is done this time</source>
+        <translation>领导者没有这些条目，所以这次没有造成损害</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2 without a conflict with the request</source>
+        <translation>%1 删除了%2，但与请求并无冲突</translation>
+    </message>
+    <message>
+        <source>%1 sets commitIndex to %2, although its log does not match the request</source>
+        <translation>%1 将 commitIndex 设为 %2，尽管它的日志与请求不匹配</translation>
+    </message>
+    <message>
+        <source>%1 applies the snapshot up to %2</source>
+        <translation>%1 应用截至 %2 的快照</translation>
+    </message>
+    <message>
+        <source>%1 applies a snapshot up to %2 after entry %3</source>
+        <translation>%1 在条目 %3 之后应用了截至 %2 的快照</translation>
+    </message>
+    <message>
+        <source>%1 applies entry %2 after entry %3</source>
+        <translation>%1 在条目 %3 之后应用了条目 %2</translation>
+    </message>
+    <message>
+        <source>%1 applies entry %2 before the snapshot up to %3</source>
+        <translation>%1 在截至 %3 的快照之前应用了条目 %2</translation>
+    </message>
+    <message>
+        <source>%1 applies entry %2 before entry %3</source>
+        <translation>%1 在条目 %3 之前应用了条目 %2</translation>
+    </message>
+    <message>
+        <source>%1 restarts without its snapshot up to %2</source>
+        <translation>%1 重启后没有截至 %2 的快照</translation>
+    </message>
+    <message>
+        <source>%1 saves its state and erases the saved snapshot up to %2</source>
+        <translation>%1 保存状态时抹掉了已保存的截至 %2 的快照</translation>
+    </message>
+    <message>
+        <source>%1 drops the entries up to %2, and does not save the snapshot</source>
+        <translation>%1 丢弃了截至 %2 的条目，却没有保存快照</translation>
+    </message>
+    <message>
+        <source>These entries are committed already, so no harm is done this time</source>
+        <translation>这些条目已经提交，所以这次没有造成损害</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader with matchIndex %3 for %2 instead of 0</source>
+        <translation>%1 成为领导者时，%2 的 matchIndex 为 %3 而不是 0</translation>
+    </message>
+    <message>
+        <source>§6 allows this while a server has a leader, but the labs do not expect it</source>
+        <translation>服务器有领导者时 §6 允许这样做，但实验不期望如此</translation>
+    </message>
+    <message>
+        <source>%1 sends the request to %2 in the older term %3; this section handles its reply</source>
+        <translation>%1 在较旧的任期 %3 向 %2 发送请求；此临界区处理的是它的回复</translation>
+    </message>
+    <message>
+        <source>%1 reaches this state, and other servers rely on it</source>
+        <translation>%1 到达此状态，其他服务器依赖于它</translation>
+    </message>
+    <message>
+        <source>%1 lowers currentTerm from %2 to %3</source>
+        <translation>%1 将 currentTerm 从 %2 降到 %3</translation>
+    </message>
+    <message>
+        <source>%1 lowers commitIndex from %2 to %3</source>
+        <translation>%1 将 commitIndex 从 %2 降到 %3</translation>
+    </message>
+    <message>
+        <source>%1 commits entry %2 of term %3, and %4 has committed one of term %5 at that index</source>
+        <translation>%1 提交了任期 %3 的条目 %2，而 %4 已在该索引提交了任期 %5 的条目</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2</source>
+        <translation>%1 投票给 %2</translation>
+    </message>
+    <message>
+        <source>%1 clears votedFor in term %2, so it could vote again: it has voted for %3 in that term</source>
+        <translation>%1 在任期 %2 清除了 votedFor，因而可能再次投票：它在该任期已投票给 %3</translation>
+    </message>
+    <message>
+        <source>%1 refuses %2 its vote in term %3, in which it has not voted: votedFor is still %4 from an earlier term</source>
+        <translation>%1 在任期 %3 拒绝投票给 %2，但它在该任期并未投票：votedFor 仍是更早任期的 %4</translation>
+    </message>
+    <message>
+        <source>%1 sets votedFor to %2</source>
+        <translation>%1 将 votedFor 设为 %2</translation>
+    </message>
+    <message>
+        <source>%1 enters term %2 and keeps votedFor</source>
+        <translation>%1 进入任期 %2，却保留了 votedFor</translation>
+    </message>
+    <message>
+        <source>%1 refuses %2 its vote in term %3, although it has not voted and the log of %2 is up to date</source>
+        <translation>%1 在任期 %3 拒绝投票给 %2，尽管它尚未投票且 %2 的日志足够新</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader of term %2, which %3 has won already</source>
+        <translation>%1 成为任期 %2 的领导者，而 %3 已赢得该任期</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader</source>
+        <translation>%1 成为领导者</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 and does not set its timer; %3 later it starts an election</source>
+        <translation>%1 投票给 %2，却没有设置计时器；%3 后它发起了选举</translation>
+    </message>
+    <message>
+        <source>%1 gets a message of its leader %2 and does not set its timer; %3 later it starts an election</source>
+        <translation>%1 收到领导者 %2 的消息，却没有设置计时器；%3 后它发起了选举</translation>
+    </message>
+    <message>
+        <source>%1 starts an election</source>
+        <translation>%1 发起选举</translation>
+    </message>
+    <message>
+        <source>All replies are empty where Got records them, and filled in where they arrive</source>
+        <translation>所有回复在 Got 记录时都是空的，到达时却有内容</translation>
+    </message>
+    <message>
+        <source>The test complains about the order on applyCh, which is not recorded</source>
+        <translation>测试报告 applyCh 的顺序有误，但 applyCh 未被记录</translation>
+    </message>
+    <message>
+        <source>A new server has an entry in term 0, so Log includes the dummy entry</source>
+        <translation>新服务器在任期 0 就有条目，可见 Log 包含了占位条目</translation>
+    </message>
+    <message>
+        <source>Entries are sent, but the recorded Log is always empty</source>
+        <translation>有条目被发送，但记录的 Log 始终为空</translation>
+    </message>
+    <message>
+        <source>Every entry is recorded with term 0</source>
+        <translation>所有条目记录的任期都是 0</translation>
+    </message>
+    <message>
+        <source>%1 is handled, but Call never records that it is sent</source>
+        <translation>%1 被处理了，但 Call 从未记录它的发送</translation>
+    </message>
+    <message>
+        <source>%1 is answered, but Got never records that it is handled</source>
+        <translation>%1 得到了应答，但 Got 从未记录它的处理</translation>
+    </message>
+    <message>
+        <source>The log of %1 shrinks at its front, as after a snapshot, but First is not given</source>
+        <translation>%1 的日志像创建快照后那样从前端缩短，但没有给出 First</translation>
+    </message>
+    <message>
+        <source>The entries of %1 move by one index as it takes a snapshot, so First is off by one</source>
+        <translation>%1 创建快照时条目移动了一个索引，可见 First 差了一</translation>
+    </message>
+    <message>
+        <source>commitIndex of %1 goes from %2 to %3 as it takes a snapshot, so it counts from the snapshot</source>
+        <translation>%1 创建快照时 commitIndex 从 %2 变为 %3，可见它是从快照起计数的</translation>
+    </message>
+    <message>
+        <source>%1 restarts with an empty state and has its old one in the next section, so Watch comes before readPersist</source>
+        <translation>%1 以空状态重启，在下一个临界区又有了原来的状态，可见 Watch 位于 readPersist 之前</translation>
+    </message>
+    <message>
+        <source>The recording begins in term %1: without Killed, each restart begins a new file</source>
+        <translation>记录从任期 %1 开始：没有 Killed 时，每次重启都会开始一个新文件</translation>
     </message>
 </context>
 <context>
@@ -2497,10 +4143,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>领导者读取前先确认</translation>
     </message>
     <message>
-        <source>With read=index, a leader first makes sure that a majority still follows it. So a deposed leader does not answer with old values.</source>
-        <translation>使用 read=index 时，领导者先确认多数派仍在跟随它。因此被取代的领导者不会用旧值回答。</translation>
-    </message>
-    <message>
         <source>Snapshots hold applied entries</source>
         <translation>快照只含已应用的条目</translation>
     </message>
@@ -2523,6 +4165,10 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>A leader changes members only after it has committed an entry of its own term.</source>
         <translation>领导者只有在提交了自己任期的条目之后才变更成员。</translation>
+    </message>
+    <message>
+        <source>Before it answers a read, a leader makes sure that a majority still follows it. So a deposed leader does not answer with old values.</source>
+        <translation>领导者在应答读请求之前，先确认多数派仍然跟随它。所以已被取代的领导者不会用旧值应答。</translation>
     </message>
 </context>
 <context>
@@ -2702,6 +4348,10 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <source>Commands Answered</source>
         <translation>命令得到应答</translation>
     </message>
+    <message>
+        <source>leader_logs.db never changes</source>
+        <translation>leader_logs.db 永不改变</translation>
+    </message>
 </context>
 <context>
     <name>StopWords</name>
@@ -2732,6 +4382,153 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>The condition “%1” was not met within %2 s of virtual time.</source>
         <translation>在 %2 s 虚拟时间内条件“%1”没有满足。</translation>
+    </message>
+</context>
+<context>
+    <name>Story</name>
+    <message>
+        <source>entry %1 (%2, term %3)</source>
+        <translation>条目 %1（%2，任期 %3）</translation>
+    </message>
+    <message>
+        <source>%1 starts an election in term %2 and votes for itself.</source>
+        <translation>%1 在任期 %2 发起选举，并投票给自己。</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 in term %3, although its own log is newer.</source>
+        <translation>%1 在任期 %3 投票给 %2，尽管它自己的日志更新。</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 in term %3.</source>
+        <translation>%1 在任期 %3 投票给 %2。</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader of term %2. Its voters are %3: %4.</source>
+        <translation>%1 成为任期 %2 的领导者。投票给它的是 %3：%4。</translation>
+    </message>
+    <message>
+        <source>%1 crashes. Its term %2 is not on its disk.</source>
+        <translation>%1 崩溃。它的任期 %2 不在磁盘上。</translation>
+    </message>
+    <message>
+        <source>%1 crashes. Its vote in term %2 is not on its disk.</source>
+        <translation>%1 崩溃。它在任期 %2 的选票不在磁盘上。</translation>
+    </message>
+    <message>
+        <source>%1 crashes. Its %2 is not on its disk.</source>
+        <translation>%1 崩溃。它的%2不在磁盘上。</translation>
+    </message>
+    <message>
+        <source>%1 restarts in term %2 with what is on its disk.</source>
+        <translation>%1 以磁盘上的内容重启，处于任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1, a leader, appends %2.</source>
+        <translation>领导者 %1 追加%2。</translation>
+    </message>
+    <message>
+        <source>%1 stores %2.</source>
+        <translation>%1 保存%2。</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2.</source>
+        <translation>%1 删除%2。</translation>
+    </message>
+    <message>
+        <source>%1, leader of term %2, commits %3. It is on %4: %5.</source>
+        <translation>任期 %2 的领导者 %1 提交%3。它在 %4 上：%5。</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 for committed.</source>
+        <translation>%1 认为%2已提交。</translation>
+    </message>
+    <message>
+        <source>%1 takes a snapshot that includes %2.</source>
+        <translation>%1 生成了包含%2的快照。</translation>
+    </message>
+    <message>
+        <source>votes for itself</source>
+        <translation>投票给自己</translation>
+    </message>
+    <message>
+        <source>votes for %1</source>
+        <translation>投票给 %1</translation>
+    </message>
+    <message>
+        <source>becomes leader of term %1</source>
+        <translation>成为任期 %1 的领导者</translation>
+    </message>
+    <message>
+        <source>restarts without its term</source>
+        <translation>重启后丢失了任期</translation>
+    </message>
+    <message>
+        <source>crashes before its term is saved</source>
+        <translation>在任期保存之前崩溃</translation>
+    </message>
+    <message>
+        <source>restarts without its vote</source>
+        <translation>重启后丢失了选票</translation>
+    </message>
+    <message>
+        <source>crashes before its vote is saved</source>
+        <translation>在选票保存之前崩溃</translation>
+    </message>
+    <message>
+        <source>restarts without entry %1</source>
+        <translation>重启后丢失了条目 %1</translation>
+    </message>
+    <message>
+        <source>crashes before entry %1 is saved</source>
+        <translation>在条目 %1 保存之前崩溃</translation>
+    </message>
+    <message>
+        <source>appends entry %1</source>
+        <translation>追加条目 %1</translation>
+    </message>
+    <message>
+        <source>stores entry %1</source>
+        <translation>保存条目 %1</translation>
+    </message>
+    <message>
+        <source>deletes entry %1</source>
+        <translation>删除条目 %1</translation>
+    </message>
+    <message>
+        <source>commits entry %1</source>
+        <translation>提交条目 %1</translation>
+    </message>
+    <message>
+        <source>takes entry %1 for committed</source>
+        <translation>认为条目 %1 已提交</translation>
+    </message>
+    <message>
+        <source>takes a snapshot that includes entry %1</source>
+        <translation>生成包含条目 %1 的快照</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1、%2</translation>
+    </message>
+    <message>
+        <source>%1, and then %2</source>
+        <translation>%1，然后%2</translation>
+    </message>
+    <message>
+        <source>%1 %2.</source>
+        <translation>%1 %2。</translation>
+    </message>
+    <message>
+        <source>%1 sends %2.</source>
+        <translation>%1 发送 %2。</translation>
+    </message>
+    <message>
+        <source>%1 gets the reply to %2: %3.</source>
+        <translation>%1 得到对 %2 的应答：%3。</translation>
+    </message>
+    <message>
+        <source>The rule “%1” is off.</source>
+        <translation>规则“%1”已关闭。</translation>
     </message>
 </context>
 <context>
@@ -2979,10 +4776,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
 <context>
     <name>Violation</name>
     <message>
-        <source>%1 and %2 both lead term %3</source>
-        <translation>%1 和 %2 都领导任期 %3</translation>
-    </message>
-    <message>
         <source>%1 votes for %2 in term %3, but it has already voted for %4</source>
         <translation>%1 在任期 %3 投票给 %2，但它已投票给 %4</translation>
     </message>
@@ -3049,6 +4842,26 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>the committed entry %2 is not on a majority, but on 0 of %3 servers: no voter</source>
         <translation>已提交的条目 %2 不在多数派上：%3 台投票服务器中没有一台有它</translation>
+    </message>
+    <message>
+        <source>%1 and %2 were both elected in term %3</source>
+        <translation>%1 和 %2 都在任期 %3 当选</translation>
+    </message>
+    <message>
+        <source>This %1</source>
+        <translation>这会%1</translation>
+    </message>
+    <message>
+        <source>the rule “%1” is violated</source>
+        <translation>规则“%1”被违反</translation>
+    </message>
+    <message>
+        <source>%1 is violated</source>
+        <translation>%1 被违反</translation>
+    </message>
+    <message>
+        <source>“%1” is violated</source>
+        <translation>“%1”被违反</translation>
     </message>
 </context>
 <context>
@@ -3210,10 +5023,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>自己</translation>
     </message>
     <message>
-        <source>%1 committed entry %3: it is of the current term %6 and on a majority, %4 of %5 servers (%2)</source>
-        <translation>%1 提交了条目 %3：它属于当前任期 %6，并在多数派上，即 %5 台服务器中的 %4 台（%2）</translation>
-    </message>
-    <message>
         <source>%1. Entry %2 of the earlier term %3 is committed with it</source>
         <translation>%1。较早任期 %3 的条目 %2 随它一起提交</translation>
     </message>
@@ -3278,14 +5087,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>%1 崩溃了。它的任期、选票和日志仍在磁盘上</translation>
     </message>
     <message>
-        <source>%1, %2</source>
-        <translation>%1、%2</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
     </message>
@@ -3334,10 +5135,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>%1 在任期 %3 没有得到 %2 的选票</translation>
     </message>
     <message>
-        <source>%1 got the vote of %2: %3 of %4, %5 needed</source>
-        <translation>%1 得到 %2 的选票：%4 票中的 %3 票，需要 %5 票</translation>
-    </message>
-    <message>
         <source>%1 voted for %2 in term %3</source>
         <translation>%1 在任期 %3 投票给 %2</translation>
     </message>
@@ -3370,20 +5167,8 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>记录开始时 %1 是任期 %2 的领导者</translation>
     </message>
     <message>
-        <source>%1 got the votes of %2. %3 of %4 is a majority, so it became leader of term %5</source>
-        <translation>%1 得到 %2 的选票。%4 票中的 %3 票是多数派，所以它成为任期 %5 的领导者</translation>
-    </message>
-    <message>
         <source>%3 knew no leader. So %1 waited and sent its command to the next server, %2</source>
         <translation>%3 不知道领导者。所以 %1 等待片刻，把命令发给下一台服务器 %2</translation>
-    </message>
-    <message>
-        <source>%1 committed entry %3 although it is on %4 of %5 servers only, not a majority: %2. This breaks a rule</source>
-        <translation>%1 提交了条目 %3，尽管它只在 %5 台服务器中的 %4 台上，不是多数派：%2。这违反了规则</translation>
-    </message>
-    <message>
-        <source>%1 committed entry %3, which is on a majority (%4 of %5 servers: %2), although it is not of the current term %6. This breaks a rule</source>
-        <translation>%1 提交了条目 %3，它在多数派上（%5 台服务器中的 %4 台：%2），但不属于当前任期 %6。这违反了规则</translation>
     </message>
     <message>
         <source>%1 voted for %2 in term %3 although it had voted for %4 in the same term. This breaks the rule “One vote per term”</source>
@@ -3396,10 +5181,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>some time</source>
         <translation>一段时间</translation>
-    </message>
-    <message>
-        <source>%1 got the votes of %2. %3 of %4 is not a majority, but it became leader of term %5. This breaks a rule</source>
-        <translation>%1 得到 %2 的选票。%4 票中的 %3 票不是多数派，它却成为任期 %5 的领导者。这违反了规则</translation>
     </message>
     <message>
         <source>%1 received the read %3 from %2. It needs no entry in the log: the leader answers it as soon as it is sure that it still leads and has applied what was committed by then</source>
@@ -3537,6 +5318,70 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <source>%1 learned from %2 that it has lost its vote</source>
         <translation>%1 从 %2 得知自己已失去投票权</translation>
     </message>
+    <message>
+        <source>%1 → %3: %2 was lost or not answered</source>
+        <translation>%1 → %3：%2 丢失或没有得到应答</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %3 although it is on %4 servers only, not a majority: %2. This breaks a rule</source>
+        <translation>%1 提交了条目 %3，尽管它只在 %4 台服务器上，不是多数：%2。这违反了一条规则</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %3, which is on a majority (%4 servers: %2), although it is not of the current term %5. This breaks a rule</source>
+        <translation>%1 提交了条目 %3。它在多数派上（%4 台服务器：%2），但不属于当前任期 %5。这违反了一条规则</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %3: it is of the current term %5 and on a majority, %4 servers (%2)</source>
+        <translation>%1 提交了条目 %3：它属于当前任期 %5，并且在多数派上，即 %4 台服务器（%2）</translation>
+    </message>
+    <message>
+        <source>%1 has a read to answer, and asked %2 for its commit index. %1 answers once it has applied all entries up to there</source>
+        <translation>%1 有一个读请求要回答，于是向 %2 询问提交索引。%1 应用完到该索引为止的所有条目后才回答</translation>
+    </message>
+    <message>
+        <source>%1 is not the leader, so it forwarded %3 to %2, which it follows</source>
+        <translation>%1 不是领导者，因此把 %3 转发给它跟随的 %2</translation>
+    </message>
+    <message>
+        <source>%1 sent %3 to %2. Every etcd member takes requests, and a follower forwards them to its leader</source>
+        <translation>%1 把 %3 发送给 %2。每个 etcd 成员都接受请求，跟随者会把请求转发给它的领导者</translation>
+    </message>
+    <message>
+        <source>%1 made sure that it still leads, and sent its commit index %3 to %2</source>
+        <translation>%1 确认自己仍是领导者，并把提交索引 %3 发送给 %2</translation>
+    </message>
+    <message>
+        <source>%1 answered %2 after it had applied the entries that the request needs. The result is %3</source>
+        <translation>%1 应用了该请求所需的条目后回答了 %2。结果是 %3</translation>
+    </message>
+    <message>
+        <source>%1 answered %2 with an error: %3</source>
+        <translation>%1 以错误回答了 %2：%3</translation>
+    </message>
+    <message>
+        <source>%1 was stopped when it was not a member</source>
+        <translation>%1 在不是成员时被停止</translation>
+    </message>
+    <message>
+        <source>%1 crashed, and lost what it had not saved on its disk</source>
+        <translation>%1 崩溃了，丢失了尚未写入磁盘的内容</translation>
+    </message>
+    <message>
+        <source>%1 got the vote of %2: %3, both majorities needed</source>
+        <translation>%1 得到了 %2 的选票：%3，需要两个多数派</translation>
+    </message>
+    <message>
+        <source>%1 got the vote of %2: %3, %4 needed</source>
+        <translation>%1 得到了 %2 的选票：%3，需要 %4 张</translation>
+    </message>
+    <message>
+        <source>%1 got the votes of %2. %3 is a majority, so it became leader of term %4</source>
+        <translation>%1 得到了 %2 的选票。%3 是多数，所以它成为任期 %4 的领导者</translation>
+    </message>
+    <message>
+        <source>%1 got the votes of %2. %3 is not a majority, but it became leader of term %4. This breaks a rule</source>
+        <translation>%1 得到了 %2 的选票。%3 不是多数，但它成为了任期 %4 的领导者。这违反了一条规则</translation>
+    </message>
 </context>
 <context>
     <name>WhyNot</name>
@@ -3601,14 +5446,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>索引 %1 处已提交了另一个条目：%2 上任期 %3 的条目。所以这个条目将被删除</translation>
     </message>
     <message>
-        <source>Entry %1 is on %2 of %3 servers; a majority needs %4</source>
-        <translation>条目 %1 在 %3 台服务器中的 %2 台上；多数派需要 %4 台</translation>
-    </message>
-    <message>
-        <source>Entry %1 is on a majority (%2 of %3 servers), but no running server knows that it is committed</source>
-        <translation>条目 %1 在多数派上（%3 台服务器中的 %2 台），但没有运行中的服务器知道它已提交</translation>
-    </message>
-    <message>
         <source>There is no leader that could commit it</source>
         <translation>没有可以提交它的领导者</translation>
     </message>
@@ -3633,10 +5470,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>%1 收到任期 %3 的领导者 %2 的心跳。每次心跳都会重置它的选举计时器</translation>
     </message>
     <message>
-        <source>%1 is a candidate in term %2 and has %3 of %4 votes; it needs %5</source>
-        <translation>%1 是任期 %2 的候选者，有 %4 票中的 %3 票；需要 %5 票</translation>
-    </message>
-    <message>
         <source>The election timer of %1 has not expired yet</source>
         <translation>%1 的选举计时器尚未到期</translation>
     </message>
@@ -3653,20 +5486,40 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>%1 不是领导者；%2 才是</translation>
     </message>
     <message>
-        <source>The leader %1 replies when the entry is applied, after %2 of %3 servers have stored it</source>
-        <translation>%3 台服务器中有 %2 台存储该条目并应用之后，领导者 %1 才应答</translation>
-    </message>
-    <message>
-        <source>%1 is asking whether it could win: %2 of %3 servers would vote for it; it needs %4</source>
-        <translation>%1 正在询问自己能否获胜：%3 个服务器中有 %2 个会投票给它；需要 %4 个</translation>
-    </message>
-    <message>
         <source>The leader %1 replies when it has committed an entry of its own term and a majority has answered its heartbeat</source>
         <translation>领导者 %1 在提交了自己任期的条目、且多数派回复了它的心跳后才回答</translation>
     </message>
     <message>
         <source>The members are changing. So the entry needs a majority of the old voters and one of the new voters</source>
         <translation>成员正在变更。因此该条目既需要旧投票成员的多数，也需要新投票成员的多数</translation>
+    </message>
+    <message>
+        <source>both majorities</source>
+        <translation>两个多数派</translation>
+    </message>
+    <message>
+        <source>Entry %1 is on %2 servers; it needs %3</source>
+        <translation>条目 %1 在 %2 台服务器上；需要 %3</translation>
+    </message>
+    <message>
+        <source>Entry %1 is on a majority (%2 servers), but no leader has committed it yet</source>
+        <translation>条目 %1 在多数派上（%2 台服务器），但还没有领导者提交它</translation>
+    </message>
+    <message>
+        <source>%1 still acts as leader of term %2, but %3 leads the newer term %4</source>
+        <translation>%1 仍以任期 %2 的领导者自居，但 %3 是较新的任期 %4 的领导者</translation>
+    </message>
+    <message>
+        <source>%1 is asking whether it could win: %2 servers would vote for it; it needs %3</source>
+        <translation>%1 正在询问自己能否获胜：%2 台服务器会投票给它；需要 %3</translation>
+    </message>
+    <message>
+        <source>%1 is a candidate in term %2 and has %3 votes; it needs %4</source>
+        <translation>%1 是任期 %2 的候选者，有 %3 张选票；需要 %4</translation>
+    </message>
+    <message>
+        <source>The leader %1 replies when the entry is applied, after a majority has stored it</source>
+        <translation>多数派保存条目之后，领导者 %1 应用它，然后应答</translation>
     </message>
 </context>
 <context>
@@ -3760,10 +5613,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>条目 %1 到 %2</translation>
     </message>
     <message>
-        <source>you</source>
-        <translation>您</translation>
-    </message>
-    <message>
         <source>Safety:</source>
         <translation>安全性：</translation>
     </message>
@@ -3814,10 +5663,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>gets no vote from %1</source>
         <translation>没有得到 %1 的选票</translation>
-    </message>
-    <message>
-        <source>gets the vote of %1: %2 of %3</source>
-        <translation>获得 %1 的选票，现有 %2 票（共 %3 票）</translation>
     </message>
     <message>
         <source>ignores AppendEntries from %1: it contradicts the log of term %2</source>
@@ -3928,10 +5773,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>被 %1 重定向到 %2</translation>
     </message>
     <message>
-        <source>becomes leader of term %1 with %2 of %3 votes</source>
-        <translation>以 %3 票中的 %2 票成为任期 %1 的领导者</translation>
-    </message>
-    <message>
         <source>a no-op</source>
         <translation>no-op</translation>
     </message>
@@ -3966,10 +5807,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>restarts with the state on its disk: term %1, log up to entry %2</source>
         <translation>以磁盘上的状态重启：任期 %1，日志到条目 %2</translation>
-    </message>
-    <message>
-        <source>is added as a non-voting server</source>
-        <translation>作为无投票权的服务器加入</translation>
     </message>
     <message>
         <source>is paused</source>
@@ -4018,10 +5855,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>does not know the result of %1</source>
         <translation>不知道 %1 的结果</translation>
-    </message>
-    <message>
-        <source>%1 is violated: %2</source>
-        <translation>%1 被违反：%2</translation>
     </message>
     <message>
         <source>steps down</source>
@@ -4086,10 +5919,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>ignores %1: it has heard from a leader just now</source>
         <translation>忽略 %1：它刚刚收到过领导者的消息</translation>
-    </message>
-    <message>
-        <source>would get the vote of %1: %2 of %3</source>
-        <translation>会得到 %1 的选票：%3 票中的 %2 票</translation>
     </message>
     <message>
         <source>would get no vote from %1</source>
@@ -4186,6 +6015,114 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>learns from %1 that it has lost its vote, and starts no more elections</source>
         <translation>从 %1 得知自己已失去投票权，不再发起选举</translation>
+    </message>
+    <message>
+        <source>a change of members</source>
+        <translation>成员变更</translation>
+    </message>
+    <message>
+        <source>an empty command</source>
+        <translation>空命令</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1、%2</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>ReadIndex reply</source>
+        <translation>ReadIndex 回复</translation>
+    </message>
+    <message>
+        <source>ReadIndex</source>
+        <translation>ReadIndex</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 old</source>
+        <translation>旧的 %1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 new</source>
+        <translation>新的 %1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>You</source>
+        <translation>您</translation>
+    </message>
+    <message>
+        <source>would get the vote of %1: %2</source>
+        <translation>会得到 %1 的选票：%2</translation>
+    </message>
+    <message>
+        <source>gets the vote of %1: %2</source>
+        <translation>得到 %1 的选票：%2</translation>
+    </message>
+    <message>
+        <source>becomes leader of term %1 with %2 votes</source>
+        <translation>以 %2 张选票成为任期 %1 的领导者</translation>
+    </message>
+    <message>
+        <source>starts, and is not a member yet</source>
+        <translation>启动，还不是成员</translation>
+    </message>
+    <message>
+        <source>→ %2: %1 dropped, the connection is closed</source>
+        <translation>→ %2：%1 被丢弃，连接已关闭</translation>
+    </message>
+    <message>
+        <source>→ %2: %1 is not answered</source>
+        <translation>→ %2：%1 没有得到应答</translation>
+    </message>
+    <message>
+        <source>asks %1 for its commit index, to answer a read</source>
+        <translation>向 %1 询问提交索引，以回答读请求</translation>
+    </message>
+    <message>
+        <source>forwards %1 to %2</source>
+        <translation>把 %1 转发给 %2</translation>
+    </message>
+    <message>
+        <source>learns from %1 that the read needs all entries up to %2</source>
+        <translation>从 %1 得知该读请求需要到 %2 为止的所有条目</translation>
+    </message>
+    <message>
+        <source>answers AppendEntries from %1, but stores no entry</source>
+        <translation>应答了 %1 的 AppendEntries，但没有保存条目</translation>
+    </message>
+    <message>
+        <source>learns that %1 failed: %2</source>
+        <translation>得知 %1 失败：%2</translation>
+    </message>
+    <message>
+        <source>does not know the result of %1: %2</source>
+        <translation>不知道 %1 的结果：%2</translation>
+    </message>
+    <message>
+        <source>is new, and has not started yet</source>
+        <translation>是新服务器，尚未启动</translation>
+    </message>
+    <message>
+        <source>starts without data</source>
+        <translation>在没有数据的情况下启动</translation>
+    </message>
+    <message>
+        <source>is down</source>
+        <translation>已停机</translation>
+    </message>
+    <message>
+        <source>reports term %1 and commitIndex %2 in its status</source>
+        <translation>在状态中报告任期 %1 和 commitIndex %2</translation>
     </message>
 </context>
 <context>
@@ -4507,10 +6444,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>运行直到(&amp;U)…</translation>
     </message>
     <message>
-        <source>&amp;Step back</source>
-        <translation>后退一步(&amp;S)</translation>
-    </message>
-    <message>
         <source>Back to the last &amp;message</source>
         <translation>回到上一条消息(&amp;M)</translation>
     </message>
@@ -4537,10 +6470,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>&amp;Find a run that breaks it</source>
         <translation>寻找能打破它的运行(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Lessons</source>
-        <translation>课程(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;All lessons</source>
@@ -4585,10 +6514,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>Back to &amp;your run</source>
         <translation>回到您的运行(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>Return to the run that was open before this one, as you left it</source>
-        <translation>回到此前打开的运行，一切如您离开时那样</translation>
     </message>
     <message>
         <source>Save your actions as a scenario that can be played again, or all events as a trace</source>
@@ -4911,10 +6836,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>停止运行到某个事件或条件</translation>
     </message>
     <message>
-        <source>&amp;What happened</source>
-        <translation>发生了什么(&amp;W)</translation>
-    </message>
-    <message>
         <source>List the events, newest first</source>
         <translation>列出事件，最新的在前</translation>
     </message>
@@ -4925,14 +6846,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>Show how something came about, step by step</source>
         <translation>逐步显示某件事的来龙去脉</translation>
-    </message>
-    <message>
-        <source>L&amp;ogs</source>
-        <translation>日志(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Compare the logs of all servers, entry by entry</source>
-        <translation>逐条比较所有服务器的日志</translation>
     </message>
     <message>
         <source>&amp;Space-time</source>
@@ -5043,16 +6956,8 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>让窗口占满屏幕</translation>
     </message>
     <message>
-        <source>Pre&amp;sent to a class</source>
-        <translation>课堂演示(&amp;S)</translation>
-    </message>
-    <message>
         <source>Large type on the full screen. Page Down goes on, Page Up goes back, B slows down</source>
         <translation>全屏大字。Page Down 继续，Page Up 返回，B 放慢</translation>
-    </message>
-    <message>
-        <source>Close and place all panels as at the first start</source>
-        <translation>把所有面板关闭并放回首次启动时的位置</translation>
     </message>
     <message>
         <source>Go to the next page of the lesson</source>
@@ -5127,14 +7032,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
         <translation>在真实的服务器上，用简短的课程学习 Raft</translation>
     </message>
     <message>
-        <source>The leader adds a server. Without a leader, a new run starts with one more; this run is kept</source>
-        <translation>领导者增加一台服务器。没有领导者时，会开始多一台服务器的新运行；当前运行会保留</translation>
-    </message>
-    <message>
-        <source>The leader removes the selected server. Without a leader, a new run starts with one less; this run is kept</source>
-        <translation>领导者移除所选服务器。没有领导者时，会开始少一台服务器的新运行；当前运行会保留</translation>
-    </message>
-    <message>
         <source>New etc&amp;d cluster…</source>
         <translation>新建 etcd 集群(&amp;D)…</translation>
     </message>
@@ -5157,10 +7054,6 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>Hold the selected message, or all messages of the selected link; or release them</source>
         <translation>扣留所选消息或所选链路上的所有消息，或将其放行</translation>
-    </message>
-    <message>
-        <source>Compare with a &amp;file…</source>
-        <translation>与文件比较(&amp;F)…</translation>
     </message>
     <message>
         <source>Show a recording or a trace beside this run, at the same time</source>
@@ -5189,6 +7082,74 @@ To record your own Raft, press F1 and read “Debug your own Raft”.</source>
     <message>
         <source>Send put, get, watch and lease commands to etcd, and go back to marks</source>
         <translation>向 etcd 发送 put、get、watch 和 lease 命令，或回到标记</translation>
+    </message>
+    <message>
+        <source>&amp;Learn</source>
+        <translation>学习(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Return to your last run, as you left it</source>
+        <translation>回到您上一次的运行，保持您离开时的样子</translation>
+    </message>
+    <message>
+        <source>Start a new server. It joins the cluster as soon as there is a leader</source>
+        <translation>启动一台新服务器。一旦有了领导者，它就加入集群</translation>
+    </message>
+    <message>
+        <source>The leader removes the selected server, which is then stopped</source>
+        <translation>领导者移除所选的服务器，随后它被停止</translation>
+    </message>
+    <message>
+        <source>Red&amp;o</source>
+        <translation>重做(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Return to the run as it was before you took the action back</source>
+        <translation>回到您撤销该操作之前的运行</translation>
+    </message>
+    <message>
+        <source>Step &amp;back</source>
+        <translation>后退一步(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Com&amp;pare with a file…</source>
+        <translation>与文件比较(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>&amp;Events</source>
+        <translation>事件(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Faults</source>
+        <translation>故障(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Crash servers, cut the network, change the timing or break a rule</source>
+        <translation>让服务器崩溃、切断网络、修改时序或破坏规则</translation>
+    </message>
+    <message>
+        <source>etcd lo&amp;g</source>
+        <translation>etcd 日志(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Show the log output of the etcd members, up to the time that the window shows</source>
+        <translation>显示 etcd 成员的日志输出，直到窗口所示的时刻</translation>
+    </message>
+    <message>
+        <source>&amp;Hide the side panel</source>
+        <translation>隐藏侧边面板(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Give the stage the whole window</source>
+        <translation>让画面占满整个窗口</translation>
+    </message>
+    <message>
+        <source>&amp;Present to a class</source>
+        <translation>课堂演示(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Show the side panel as at the first start</source>
+        <translation>把侧边面板恢复到首次启动时的样子</translation>
     </message>
 </context>
 <context>
@@ -5257,6 +7218,14 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>Let the &amp;timer expire</source>
         <translation>让计时器到期(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Red&amp;o</source>
+        <translation>重做(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Red&amp;o: %1</source>
+        <translation>重做：%1(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -5481,6 +7450,18 @@ Double-click: continue this branch</source>
     <message>
         <source>there is no leader</source>
         <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>%1 replies again</source>
+        <translation>%1 恢复应答</translation>
+    </message>
+    <message>
+        <source>%1 does not reply</source>
+        <translation>%1 没有应答</translation>
+    </message>
+    <message>
+        <source>%1 stopped</source>
+        <translation>%1 已停止</translation>
     </message>
 </context>
 <context>
@@ -5723,18 +7704,6 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::ClusterCanvas</name>
     <message>
-        <source>Legend</source>
-        <translation>图例</translation>
-    </message>
-    <message>
-        <source>Hide the legend</source>
-        <translation>隐藏图例</translation>
-    </message>
-    <message>
-        <source>Show the legend</source>
-        <translation>显示图例</translation>
-    </message>
-    <message>
         <source>Click a server to crash it</source>
         <translation>单击服务器使其崩溃</translation>
     </message>
@@ -5757,6 +7726,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Arrow keys select</source>
         <translation>用方向键选择</translation>
+    </message>
+    <message>
+        <source>Click an entry to ask about it</source>
+        <translation>单击条目可询问其原因</translation>
     </message>
 </context>
 <context>
@@ -5814,6 +7787,45 @@ Double-click: continue this branch</source>
     <message>
         <source>Draw a line through the cluster, or press Enter to use this one; ← → turn it, Esc cancels</source>
         <translation>画一条线穿过集群，或按回车键使用这一条；← → 转动它，Esc 取消</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::DiagnosisView</name>
+    <message>
+        <source>Findings</source>
+        <translation>检查结果</translation>
+    </message>
+    <message>
+        <source>The test failed.</source>
+        <translation>测试失败。</translation>
+    </message>
+    <message>
+        <source>The test passed.</source>
+        <translation>测试通过。</translation>
+    </message>
+    <message>
+        <source>No broken rule was found.</source>
+        <translation>未发现被违反的规则。</translation>
+    </message>
+    <message>
+        <source>%1 times</source>
+        <translation>%1 次</translation>
+    </message>
+    <message>
+        <source>Events before it</source>
+        <translation>此前的事件</translation>
+    </message>
+    <message>
+        <source>How it ended</source>
+        <translation>结束时的情况</translation>
+    </message>
+    <message>
+        <source>Not checked, because the recording lacks what they need</source>
+        <translation>因记录缺少所需内容而未检查</translation>
+    </message>
+    <message>
+        <source>Output of the test</source>
+        <translation>测试的输出</translation>
     </message>
 </context>
 <context>
@@ -5988,13 +8000,6 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
-    <name>flotilla::Docks</name>
-    <message>
-        <source>Panels in the same place</source>
-        <translation>同一位置的面板</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::EtcdBackend</name>
     <message>
         <source>etcd members can be started on Linux and macOS only, because Windows cannot pause them. You can watch a cluster that runs elsewhere.</source>
@@ -6007,10 +8012,6 @@ Double-click: continue this branch</source>
     <message>
         <source>A message was not understood. It was passed on, but is not shown: %1</source>
         <translation>有一条消息无法解析。它已被转发，但不会显示：%1</translation>
-    </message>
-    <message>
-        <source>%1 has ended unexpectedly. Its last output is in the terminal.</source>
-        <translation>%1 意外结束。它最后的输出在终端中。</translation>
     </message>
     <message>
         <source>etcd stores keys and values. Write x=1, put x 1 or get x.</source>
@@ -6037,8 +8038,8 @@ Double-click: continue this branch</source>
         <translation>各成员运行一个心跳间隔</translation>
     </message>
     <message>
-        <source>Real etcd members: every run is different</source>
-        <translation>真实的 etcd 成员：每次运行都不同</translation>
+        <source>%1 has ended: %2</source>
+        <translation>%1 已退出：%2</translation>
     </message>
 </context>
 <context>
@@ -6123,10 +8124,6 @@ Double-click: continue this branch</source>
         <translation>观察 etcd 集群</translation>
     </message>
     <message>
-        <source>Enter the client address of each member. After you confirm, Flotilla sends one status request per second (GET /debug/vars) to each address, and nothing else.</source>
-        <translation>请输入每个成员的客户端地址。你确认后，Flotilla 每秒向每个地址发送一次状态请求（GET /debug/vars），不发送其他内容。</translation>
-    </message>
-    <message>
         <source>Addresses</source>
         <translation>地址</translation>
     </message>
@@ -6149,6 +8146,14 @@ Double-click: continue this branch</source>
     <message>
         <source>Watch these addresses</source>
         <translation>观察这些地址</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s own default is on since version 3.5</source>
+        <translation>etcd 自 3.5 版起默认启用</translation>
+    </message>
+    <message>
+        <source>Enter the client address of each member. After you confirm, Flotilla sends one status request per second (GET /debug/vars) to each address, and asks one for the list of members. It changes nothing.</source>
+        <translation>请输入每个成员的客户端地址。确认后，Flotilla 每秒向每个地址发送一个状态请求（GET /debug/vars），并向其中一个询问成员列表。它不会更改任何内容。</translation>
     </message>
 </context>
 <context>
@@ -6259,6 +8264,25 @@ Double-click: continue this branch</source>
     <message>
         <source>Snapshot &amp;after</source>
         <translation>快照间隔(&amp;A)</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::FaultsPanel</name>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>Election timers</source>
+        <translation>选举计时器</translation>
+    </message>
+    <message>
+        <source>Random faults</source>
+        <translation>随机故障</translation>
     </message>
 </context>
 <context>
@@ -6775,10 +8799,6 @@ Double-click: continue this branch</source>
         <translation>跳到下一页</translation>
     </message>
     <message>
-        <source>Back to the lesson</source>
-        <translation>回到课程</translation>
-    </message>
-    <message>
         <source>Begin again</source>
         <translation>重新开始</translation>
     </message>
@@ -6813,6 +8833,14 @@ Double-click: continue this branch</source>
     <message>
         <source>Your last action led to a different result than this lesson expects. Undo it, or begin again.</source>
         <translation>您最后的操作导致的结果与本课预期不同。请撤销它，或重新开始。</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Open “%1”</source>
+        <translation>打开“%1”</translation>
     </message>
 </context>
 <context>
@@ -6988,10 +9016,6 @@ Double-click: continue this branch</source>
         <translation>消息在接收者处等待，直到您在“接下来”面板中送达它们</translation>
     </message>
     <message>
-        <source>&amp;Hold all messages until you deliver them</source>
-        <translation>扣住所有消息，直到您送达(&amp;H)</translation>
-    </message>
-    <message>
         <source>%1 → %2</source>
         <translation>%1 → %2</translation>
     </message>
@@ -7014,6 +9038,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Restore the link, with the same settings as all links</source>
         <translation>恢复链路，设置与所有链路相同</translation>
+    </message>
+    <message>
+        <source>&amp;Hold all messages</source>
+        <translation>扣住所有消息(&amp;H)</translation>
     </message>
 </context>
 <context>
@@ -7118,21 +9146,10 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
-    <name>flotilla::LogGridView</name>
-    <message>
-        <source>Logs of all servers</source>
-        <translation>所有服务器的日志</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::MainWindow</name>
     <message>
         <source>Cluster</source>
         <translation>集群</translation>
-    </message>
-    <message>
-        <source>Time and commands</source>
-        <translation>时间和命令</translation>
     </message>
     <message>
         <source>Flotilla</source>
@@ -7253,6 +9270,14 @@ Double-click: continue this branch</source>
     <message>
         <source>Remo&amp;ve a server</source>
         <translation>移除一台服务器(&amp;V)</translation>
+    </message>
+    <message>
+        <source>a cluster needs one voter</source>
+        <translation>集群至少需要一个投票者</translation>
+    </message>
+    <message>
+        <source>another change is under way</source>
+        <translation>另一项变更正在进行</translation>
     </message>
 </context>
 <context>
@@ -7410,6 +9435,41 @@ Double-click: continue this branch</source>
     <message>
         <source>The same seed and the same actions give the same run. Your current run is kept, so you can return to it.</source>
         <translation>同样的种子和同样的操作产生同样的运行。您当前的运行会保留，可以随时返回。</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::OutputPanel</name>
+    <message>
+        <source>Warnings only</source>
+        <translation>只看警告</translation>
+    </message>
+    <message>
+        <source>As written</source>
+        <translation>原始格式</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>筛选</translation>
+    </message>
+    <message>
+        <source>Show the lines as etcd writes them, with the ids of members</source>
+        <translation>按 etcd 写出的原样显示各行，保留成员 id</translation>
+    </message>
+    <message>
+        <source>Log output of the members</source>
+        <translation>成员的日志输出</translation>
+    </message>
+    <message>
+        <source>No line up to this time.</source>
+        <translation>到此时刻还没有输出。</translation>
     </message>
 </context>
 <context>
@@ -7654,10 +9714,6 @@ Double-click: continue this branch</source>
     <message>
         <source>votes</source>
         <translation>选票</translation>
-    </message>
-    <message>
-        <source>%1 of %2, %3 needed</source>
-        <translation>%2 票中的 %1 票，需要 %3 票</translation>
     </message>
     <message>
         <source>Timer and clock</source>
@@ -7916,10 +9972,6 @@ Double-click: continue this branch</source>
         <translation>已提交</translation>
     </message>
     <message>
-        <source>%1, index %2: free, the next entry is appended here</source>
-        <translation>%1，索引 %2：空，下一个条目追加在这里</translation>
-    </message>
-    <message>
         <source>%1, entry %2, term %3: %4</source>
         <comment>server, index, term, committed or not</comment>
         <translation>%1，条目 %2，任期 %3：%4</translation>
@@ -7927,18 +9979,6 @@ Double-click: continue this branch</source>
     <message>
         <source>%1, %2: term %3, log up to %4</source>
         <translation>%1，%2：任期 %3，日志到 %4</translation>
-    </message>
-    <message>
-        <source>
-commitIndex %1, lastApplied %2</source>
-        <translation>
-commitIndex %1，lastApplied %2</translation>
-    </message>
-    <message>
-        <source>
-In the leader %1: matchIndex %2, nextIndex %3</source>
-        <translation>
-领导者 %1 中：matchIndex %2，nextIndex %3</translation>
     </message>
     <message>
         <source>sent at %1, arrived at %2 (latency %3)</source>
@@ -8005,28 +10045,12 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>条目 %1</translation>
     </message>
     <message>
-        <source>missing: it will reject the message</source>
-        <translation>缺失：它会拒绝该消息</translation>
-    </message>
-    <message>
-        <source>term %1, not %2: it will reject the message</source>
-        <translation>任期 %1，不是 %2：它会拒绝该消息</translation>
-    </message>
-    <message>
         <source>term %1, matches</source>
         <translation>任期 %1，匹配</translation>
     </message>
     <message>
-        <source>term %1, conflicts: it will be deleted with all later entries</source>
-        <translation>任期 %1，冲突：它和之后的所有条目将被删除</translation>
-    </message>
-    <message>
         <source>votedFor</source>
         <translation>votedFor</translation>
-    </message>
-    <message>
-        <source>%1: it will reject the candidate</source>
-        <translation>%1：它会拒绝该候选者</translation>
     </message>
     <message>
         <source>last entry</source>
@@ -8047,10 +10071,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>currentTerm</source>
         <translation>currentTerm</translation>
-    </message>
-    <message>
-        <source>%1, newer: it will reject the message</source>
-        <translation>%1，更新：它会拒绝该消息</translation>
     </message>
     <message>
         <source>server clock</source>
@@ -8187,6 +10207,82 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>no reply</source>
         <translation>无回复</translation>
+    </message>
+    <message>
+        <source>The log of %1 is unknown</source>
+        <translation>%1 的日志未知</translation>
+    </message>
+    <message>
+        <source>commitIndex %1, lastApplied %2</source>
+        <translation>commitIndex %1，lastApplied %2</translation>
+    </message>
+    <message>
+        <source>in the leader %1: matchIndex %2, nextIndex %3</source>
+        <translation>在领导者 %1 中：matchIndex %2，nextIndex %3</translation>
+    </message>
+    <message>
+        <source>no entries</source>
+        <translation>没有条目</translation>
+    </message>
+    <message>
+        <source>entries up to %1</source>
+        <translation>条目直到 %1</translation>
+    </message>
+    <message>
+        <source>not here</source>
+        <translation>不在此处</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>written by %1 at %2 s</source>
+        <translation>由 %1 于 %2 秒写入</translation>
+    </message>
+    <message>
+        <source>Committed entries</source>
+        <translation>已提交的条目</translation>
+    </message>
+    <message>
+        <source>%1, entry %2</source>
+        <translation>%1，条目 %2</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>%1 的日志</translation>
+    </message>
+    <message>
+        <source>%1, %2 needed</source>
+        <translation>%1，需要 %2</translation>
+    </message>
+    <message>
+        <source>missing: it must reject the message</source>
+        <translation>缺失：它必须拒绝该消息</translation>
+    </message>
+    <message>
+        <source>in its snapshot, so it is committed</source>
+        <translation>在它的快照中，所以已提交</translation>
+    </message>
+    <message>
+        <source>term %1, not %2: it must reject the message</source>
+        <translation>任期是 %1，不是 %2：它必须拒绝该消息</translation>
+    </message>
+    <message>
+        <source>term %1, conflicts: it must be deleted with all later entries</source>
+        <translation>任期 %1，冲突：必须连同之后的所有条目一起删除</translation>
+    </message>
+    <message>
+        <source>%1: it must reject the candidate</source>
+        <translation>%1：它必须拒绝该候选者</translation>
+    </message>
+    <message>
+        <source>%1, newer: it must reject the message</source>
+        <translation>%1，较新：它必须拒绝该消息</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
     </message>
 </context>
 <context>
@@ -8343,8 +10439,8 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>Raft 的规则</translation>
     </message>
     <message>
-        <source>Disable a rule and see which safety property is violated. Or let Flotilla search for a run that shows it.</source>
-        <translation>关闭一条规则，看看哪个安全性质被违反。也可以让 Flotilla 搜索一次这样的运行。</translation>
+        <source>Disable a rule and see which safety property is violated.</source>
+        <translation>关闭一条规则，看看哪个安全性质被违反。</translation>
     </message>
 </context>
 <context>
@@ -8427,6 +10523,26 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>Your etcd run is paused, and kept until you leave another run.</source>
         <translation>你的 etcd 运行已暂停，并会保留到你离开另一次运行为止。</translation>
+    </message>
+    <message>
+        <source>Back to the trace</source>
+        <translation>回到跟踪文件</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>回到课程</translation>
+    </message>
+    <message>
+        <source>Back to the example</source>
+        <translation>回到示例</translation>
+    </message>
+    <message>
+        <source>The example is kept: %1.</source>
+        <translation>示例已保留：%1。</translation>
+    </message>
+    <message>
+        <source>Back to &amp;your run</source>
+        <translation>回到您的运行(&amp;Y)</translation>
     </message>
 </context>
 <context>
@@ -8633,217 +10749,14 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     </message>
 </context>
 <context>
-    <name>flotilla::Signs</name>
+    <name>flotilla::SidePanel</name>
     <message>
-        <source>The crown marks the leader: %1 got the votes of a majority.</source>
-        <translation>王冠标记领导者：%1 得到了多数票。</translation>
+        <source>More</source>
+        <translation>更多</translation>
     </message>
     <message>
-        <source>AppendEntries: %1 sends %2 a new entry for its log. The number counts the entries.</source>
-        <translation>AppendEntries：%1 把新的日志条目发给 %2。数字是条目的个数。</translation>
-    </message>
-    <message>
-        <source>A solid square is a committed entry: a majority has stored it. A dashed one is not committed yet.</source>
-        <translation>实心方块是已提交的条目：多数服务器已保存它。虚线方块尚未提交。</translation>
-    </message>
-    <message>
-        <source>A heartbeat: an AppendEntries without entries. It restarts the election timer of %2, so %1 stays the leader.</source>
-        <translation>心跳：不带条目的 AppendEntries。它让 %2 的选举计时器重新开始，因此 %1 继续担任领导者。</translation>
-    </message>
-    <message>
-        <source>Your turn: click %1 to crash the leader. Ctrl+Z takes it back.</source>
-        <translation>轮到您了：点击 %1 让领导者崩溃。Ctrl+Z 可以撤销。</translation>
-    </message>
-    <message>
-        <source>%1 has crashed. Its log is still on its disk. Click %1 to restart it.</source>
-        <translation>%1 已崩溃。它的日志仍在磁盘上。点击 %1 重新启动它。</translation>
-    </message>
-    <message>
-        <source>A red outline: %1 is down, so this message will be dropped.</source>
-        <translation>红色轮廓：%1 已停机，所以这条消息会被丢弃。</translation>
-    </message>
-    <message>
-        <source>The ring is the election timer of %1. When it expires, %1 starts an election.</source>
-        <translation>圆环是 %1 的选举计时器。它到期后，%1 就发起选举。</translation>
-    </message>
-    <message>
-        <source>RequestVote, in the colour of its term: %1 asks %2 for its vote.</source>
-        <translation>RequestVote，颜色表示任期：%1 请求 %2 投票。</translation>
-    </message>
-    <message>
-        <source>Hollow signs are replies. ✓ means yes: %1 votes for %2.</source>
-        <translation>空心的标志是应答。✓ 表示同意：%1 投票给 %2。</translation>
-    </message>
-    <message>
-        <source>A client&apos;s command, on its way from %1 to %2.</source>
-        <translation>客户端的命令，正从 %1 前往 %2。</translation>
-    </message>
-    <message>
-        <source>InstallSnapshot: %1 no longer has the entries that %2 needs, so it sends what they led to. The stack fills with each part.</source>
-        <translation>InstallSnapshot：%1 不再有 %2 需要的条目，所以发送这些条目带来的状态。每到一部分，叠片就更满。</translation>
-    </message>
-    <message>
-        <source>Pre-vote: %1 asks the others whether it could win an election. Its term stays as it is.</source>
-        <translation>预投票：%1 询问其他服务器自己能否赢得选举。它的任期保持不变。</translation>
-    </message>
-    <message>
-        <source>The ring of a leader is its lease: until it expires, %1 answers reads without asking the others.</source>
-        <translation>领导者的圆环是它的租约：在到期之前，%1 不询问其他服务器就应答读取。</translation>
-    </message>
-    <message>
-        <source>TimeoutNow: %1 hands the leadership over, and %2 starts an election at once.</source>
-        <translation>TimeoutNow：%1 交出领导权，%2 立即发起选举。</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::Situation</name>
-    <message>
-        <source>%1 leads term %2.</source>
-        <translation>%1 是任期 %2 的领导者。</translation>
-    </message>
-    <message>
-        <source>no-op</source>
-        <translation>no-op</translation>
-    </message>
-    <message>
-        <source>%1 lead term %2 at the same time.</source>
-        <translation>%1 同时领导任期 %2。</translation>
-    </message>
-    <message>
-        <source>A term must have one leader at most: Election Safety is violated.</source>
-        <translation>一个任期最多只能有一个领导者：选举安全性被违反。</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>%1 of %2 voters are down.</source>
-        <translation>%2 个投票者中有 %1 个停机。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 voters are paused.</source>
-        <translation>%2 个投票者中有 %1 个暂停。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 voters are down or paused.</source>
-        <translation>%2 个投票者中有 %1 个停机或暂停。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2, but cannot commit anything.</source>
-        <translation>%1 领导任期 %2，但无法提交任何条目。</translation>
-    </message>
-    <message>
-        <source>A commit takes %1.</source>
-        <translation>提交需要 %1 个。</translation>
-    </message>
-    <message>
-        <source>No server can be elected.</source>
-        <translation>没有服务器能当选。</translation>
-    </message>
-    <message>
-        <source>An election takes %1 votes.</source>
-        <translation>选举需要 %1 票。</translation>
-    </message>
-    <message>
-        <source>%1 is a candidate: it wants to lead term %2.</source>
-        <translation>%1 是候选者：它想领导任期 %2。</translation>
-    </message>
-    <message>
-        <source>It needs %1 of %2 votes and has %3.</source>
-        <translation>它需要 %2 票中的 %1 票，现有 %3 票。</translation>
-    </message>
-    <message>
-        <source>%1 are candidates for term %2.</source>
-        <translation>%1 是任期 %2 的候选者。</translation>
-    </message>
-    <message>
-        <source>The first with %1 of %2 votes leads. If no candidate gets them, a new election follows.</source>
-        <translation>最先得到 %2 票中 %1 票的成为领导者。如果没有候选者得到，就会有新的选举。</translation>
-    </message>
-    <message>
-        <source>It is paused and sends no heartbeats, so another server will start an election.</source>
-        <translation>它已暂停，不发送心跳，因此另一台服务器会发起选举。</translation>
-    </message>
-    <message>
-        <source>Its links reach no majority, so it cannot commit anything.</source>
-        <translation>它的链路到不了多数服务器，因此无法提交任何条目。</translation>
-    </message>
-    <message>
-        <source>All its entries are committed. Its heartbeats keep the other servers from starting an election.</source>
-        <translation>它的所有条目都已提交。它的心跳使其他服务器不会发起选举。</translation>
-    </message>
-    <message>
-        <source>All its entries are committed.</source>
-        <translation>它的所有条目都已提交。</translation>
-    </message>
-    <message>
-        <source>%1 does not know that yet and still acts as leader of term %2.</source>
-        <translation>%1 还不知道，仍以任期 %2 的领导者行事。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed. %2 learns that with the first entry of its own term.</source>
-        <translation>条目 %1 已提交。%2 提交本任期的第一个条目时才会知道。</translation>
-    </message>
-    <message>
-        <source>%1 has committed another entry %2: State Machine Safety is violated.</source>
-        <translation>%1 提交了另一个条目 %2：状态机安全性被违反。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is of term %2. It is committed with the first entry of term %3.</source>
-        <translation>条目 %1 属于任期 %2。它与任期 %3 的第一个条目一起提交。</translation>
-    </message>
-    <message>
-        <source>As far as it knows, entry %1 (%2) is on %3 of %4 servers. With %5 it is committed.</source>
-        <translation>据它所知，条目 %1（%2）在 %4 台服务器中的 %3 台上。达到 %5 台即提交。</translation>
-    </message>
-    <message>
-        <source>There is no leader.</source>
-        <translation>没有领导者。</translation>
-    </message>
-    <message>
-        <source>The election timer of %1 expires first. Then %1 starts an election.</source>
-        <translation>%1 的选举计时器将最先到期，届时 %1 会发起选举。</translation>
-    </message>
-    <message>
-        <source>%1 asks whether it could win an election.</source>
-        <translation>%1 询问自己能否赢得选举。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 servers would vote for it. With %3 it becomes a candidate.</source>
-        <translation>%2 台服务器中有 %1 台会投票给它。达到 %3 台，它就成为候选人。</translation>
-    </message>
-    <message>
-        <source>Its members are changing. Until that is done, every decision needs two majorities: one of the old voters and one of the new ones.</source>
-        <translation>它的成员正在变更。在完成之前，每个决定都需要两个多数派：旧投票者的多数和新投票者的多数。</translation>
-    </message>
-    <message>
-        <source>New servers get its log first. They vote as soon as they have caught up.</source>
-        <translation>新服务器先得到它的日志。一跟上，它们就开始投票。</translation>
-    </message>
-    <message>
-        <source>No member reports that it leads.</source>
-        <translation>没有成员报告自己是领导者。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 members reply to status requests.</source>
-        <translation>%2 个成员中有 %1 个回复状态请求。</translation>
-    </message>
-    <message>
-        <source>The first server whose election timer expires starts an election.</source>
-        <translation>选举计时器最先到期的服务器将发起选举。</translation>
-    </message>
-    <message>
-        <source>change of members</source>
-        <translation>成员变更</translation>
-    </message>
-    <message>
-        <source>empty command</source>
-        <translation>空命令</translation>
+        <source>Actions</source>
+        <translation>操作</translation>
     </message>
 </context>
 <context>
@@ -8897,6 +10810,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <comment>a server&apos;s or client&apos;s messages</comment>
         <translation>只有 %1</translation>
     </message>
+    <message>
+        <source>Show the servers again</source>
+        <translation>重新显示服务器</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::SpacetimeView</name>
@@ -8929,6 +10846,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>Open the first lesson</source>
         <translation>打开第一课</translation>
+    </message>
+    <message>
+        <source>Watch Raft at work</source>
+        <translation>看看 Raft 如何工作</translation>
     </message>
 </context>
 <context>
@@ -8993,6 +10914,14 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <source>The rule “%1” was broken at %2 s: %3</source>
         <translation>规则“%1”在 %2 s 被违反：%3</translation>
     </message>
+    <message>
+        <source>New events are checked</source>
+        <translation>新事件会被校验</translation>
+    </message>
+    <message>
+        <source>At %2 s, %1: %3</source>
+        <translation>%2 秒时，%1：%3</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Strip</name>
@@ -9048,20 +10977,16 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <source>Click: select</source>
         <translation>点击：选中</translation>
     </message>
+    <message>
+        <source>ask why</source>
+        <translation>询问原因</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::TapeBar</name>
     <message>
-        <source>%1 s ago</source>
-        <translation>%1 s 之前</translation>
-    </message>
-    <message>
         <source>Timeline</source>
         <translation>时间线</translation>
-    </message>
-    <message>
-        <source>drag to look back</source>
-        <translation>拖动即可回看</translation>
     </message>
     <message>
         <source>%1 branches</source>
@@ -9070,6 +10995,10 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>List the branches and switch between them</source>
         <translation>列出分支并在其间切换</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>实时</translation>
     </message>
 </context>
 <context>
@@ -9111,10 +11040,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>一条链路已修复</translation>
     </message>
     <message>
-        <source>an external client connects</source>
-        <translation>一个外部客户端已连接</translation>
-    </message>
-    <message>
         <source>%1 starts an election</source>
         <translation>%1 发起选举</translation>
     </message>
@@ -9131,16 +11056,20 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>任期 %1，领导者 %2</translation>
     </message>
     <message>
-        <source>term %1, no leader yet</source>
-        <translation>任期 %1，还没有领导者</translation>
-    </message>
-    <message>
         <source>%1 does not reply</source>
         <translation>%1 没有应答</translation>
     </message>
     <message>
         <source>%1 replies again</source>
         <translation>%1 恢复应答</translation>
+    </message>
+    <message>
+        <source>a server or a client is added</source>
+        <translation>添加了服务器或客户端</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>无领导者</translation>
     </message>
 </context>
 <context>
@@ -9193,10 +11122,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>测试</translation>
     </message>
     <message>
-        <source>Broken rule</source>
-        <translation>违反的规则</translation>
-    </message>
-    <message>
         <source>Source</source>
         <translation>源代码</translation>
     </message>
@@ -9225,8 +11150,28 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>记录了 %1 个测试，均未违反规则。</translation>
     </message>
     <message>
-        <source>%1 tests were recorded. %2 broke a rule of the paper&apos;s Figure 2.</source>
-        <translation>记录了 %1 个测试，其中 %2 个违反了论文图 2 的规则。</translation>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Worst finding</source>
+        <translation>最严重的问题</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>%1 tests were recorded. %2 broke a rule.</source>
+        <translation>记录了 %1 个测试。%2 个违反了规则。</translation>
+    </message>
+    <message>
+        <source>%1 failed.</source>
+        <translation>%1 个失败。</translation>
     </message>
 </context>
 <context>
@@ -9396,14 +11341,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>前进一个事件</translation>
     </message>
     <message>
-        <source>speed</source>
-        <translation>速度</translation>
-    </message>
-    <message>
-        <source>1/50</source>
-        <translation>1/50</translation>
-    </message>
-    <message>
         <source>Speed</source>
         <translation>速度</translation>
     </message>
@@ -9420,24 +11357,8 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>虚拟时间</translation>
     </message>
     <message>
-        <source>What became of the last command</source>
-        <translation>上一条命令的结果</translation>
-    </message>
-    <message>
-        <source>command</source>
-        <translation>命令</translation>
-    </message>
-    <message>
         <source>Command to submit</source>
         <translation>要提交的命令</translation>
-    </message>
-    <message>
-        <source>Submit…</source>
-        <translation>提交…</translation>
-    </message>
-    <message>
-        <source>By which client, to which server</source>
-        <translation>由哪个客户端，发给哪台服务器</translation>
     </message>
     <message>
         <source>Send</source>
@@ -9452,30 +11373,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>提交命令（回车）</translation>
     </message>
     <message>
-        <source>via %1</source>
-        <translation>经 %1</translation>
-    </message>
-    <message>
-        <source>via %1 → %2</source>
-        <translation>经 %1 → %2</translation>
-    </message>
-    <message>
-        <source>no client in this run</source>
-        <translation>这次运行没有客户端</translation>
-    </message>
-    <message>
-        <source>follow</source>
-        <translation>跟随</translation>
-    </message>
-    <message>
-        <source>Follow the action</source>
-        <translation>跟随事件</translation>
-    </message>
-    <message>
-        <source>Partition the cluster</source>
-        <translation>将集群分区</translation>
-    </message>
-    <message>
         <source>No event is scheduled</source>
         <translation>没有安排任何事件</translation>
     </message>
@@ -9484,32 +11381,36 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>下一步：%1</translation>
     </message>
     <message>
-        <source>sent to the client</source>
-        <translation>已交给客户端</translation>
-    </message>
-    <message>
         <source>Idle time passes faster: %1 instead of %2</source>
         <translation>空闲时间过得更快：%1 而不是 %2</translation>
     </message>
     <message>
-        <source>Type a command, such as x=1</source>
-        <translation>输入命令，例如 x=1</translation>
-    </message>
-    <message>
-        <source>The client sends it to the leader that it knows</source>
-        <translation>客户端把它发给所知道的领导者</translation>
-    </message>
-    <message>
-        <source>The client sends it to this server first</source>
-        <translation>客户端先把它发给这台服务器</translation>
-    </message>
-    <message>
-        <source>Submit a command</source>
-        <translation>提交命令</translation>
-    </message>
-    <message>
         <source>time</source>
         <translation>时间</translation>
+    </message>
+    <message>
+        <source>%1 × slower</source>
+        <translation>慢放 %1 倍</translation>
+    </message>
+    <message>
+        <source>%1 × faster</source>
+        <translation>快放 %1 倍</translation>
+    </message>
+    <message>
+        <source>real time</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>This run takes no commands</source>
+        <translation>本次运行不接受命令</translation>
+    </message>
+    <message>
+        <source>Send a command to %1</source>
+        <translation>向 %1 发送命令</translation>
+    </message>
+    <message>
+        <source>Send a command, such as x=1</source>
+        <translation>发送命令，例如 x=1</translation>
     </message>
 </context>
 <context>
@@ -9683,10 +11584,6 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>Flotilla 只观察这个集群，从不更改它。</translation>
     </message>
     <message>
-        <source>no member replied (%1: %2). Check the addresses and the certificates.</source>
-        <translation>没有成员回复（%1：%2）。请检查地址和证书。</translation>
-    </message>
-    <message>
         <source>leads term %1</source>
         <translation>是任期 %1 的领导者</translation>
     </message>
@@ -9713,6 +11610,18 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>Paused: no requests are sent, and changes are missed</source>
         <translation>已暂停：不发送请求，期间的变化不会记录</translation>
+    </message>
+    <message>
+        <source>no member replied (%1: %2)</source>
+        <translation>没有成员回复（%1：%2）</translation>
+    </message>
+    <message>
+        <source>is a learner in term %1</source>
+        <translation>是任期 %1 的学习者</translation>
+    </message>
+    <message>
+        <source>%1; its leader is %2, which is not watched</source>
+        <translation>%1；它的领导者是未被观察的 %2</translation>
     </message>
 </context>
 <context>
@@ -9807,20 +11716,8 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
         <translation>为什么发送这条消息？%1 到 %2：%3</translation>
     </message>
     <message>
-        <source>Why is entry %1 committed on %2?</source>
-        <translation>为什么条目 %1 在 %2 上已提交？</translation>
-    </message>
-    <message>
-        <source>Why is entry %1 not committed on %2?</source>
-        <translation>为什么条目 %1 在 %2 上未提交？</translation>
-    </message>
-    <message>
         <source>To commit entry %1:</source>
         <translation>要提交条目 %1：</translation>
-    </message>
-    <message>
-        <source>It is committed, but %1 does not know it yet. Reason for the commit on %2:</source>
-        <translation>它已提交，但 %1 还不知道。它在 %2 上提交的原因：</translation>
     </message>
     <message>
         <source>Why?</source>
@@ -9845,6 +11742,22 @@ In the leader %1: matchIndex %2, nextIndex %3</source>
     <message>
         <source>The cause is not known: a watched cluster shows no messages.</source>
         <translation>原因未知：被观察的集群不显示消息。</translation>
+    </message>
+    <message>
+        <source>Why is entry %1 of %2 not committed?</source>
+        <translation>为什么 %2 的条目 %1 未提交？</translation>
+    </message>
+    <message>
+        <source>Why is entry %1 of %2 committed?</source>
+        <translation>为什么 %2 的条目 %1 已提交？</translation>
+    </message>
+    <message>
+        <source>It is committed, but %1 does not know that: its commitIndex is %2.</source>
+        <translation>它已提交，但 %1 还不知道：它的 commitIndex 是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 Why?</source>
+        <translation>%1为什么？</translation>
     </message>
 </context>
 <context>

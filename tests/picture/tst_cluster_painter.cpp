@@ -248,7 +248,7 @@ void TestClusterPainter::marksWhatIsFocused()
     ViewMaker make(3, 1);
     make.send(1, 2, AppendEntries{}, 0.5);
     PaintOptions options;
-    std::visit(Overload{[](std::monostate) {}, [&](NodeId id) { options.focused = id; },
+    std::visit(Overload{[](const auto &) {}, [&](NodeId id) { options.focused = id; },
                         [&](MessageHit message) { options.focusedMessage = message.id; },
                         [&](LinkHit link) { options.focusedLink = link; }},
                what);
