@@ -22,7 +22,7 @@ void Paragraph::set(const QString &text, const QFont &font, QSizeF box)
     m_text = text;
     m_wanted = font;
     m_box = box;
-    const int least = std::max(kSmallestType, qRound(font.pixelSize() * 0.7));
+    const int least = std::max(kSmallestType, qRound(font.pixelSize() * 0.6));
     QFont tried = font;
     for (wrap(tried); m_isCut && tried.pixelSize() > least; wrap(tried))
         tried.setPixelSize(tried.pixelSize() - 1);
