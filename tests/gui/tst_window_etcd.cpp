@@ -23,6 +23,7 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTextEdit>
 
 #include <algorithm>
 
@@ -180,7 +181,7 @@ private Q_SLOTS:
         if (!start())
             return;
         run("ShowOutput");
-        const auto output = [this] { return find<QPlainTextEdit>("outputText")->toPlainText(); };
+        const auto output = [this] { return find<QTextEdit>("outputText")->toPlainText(); };
         const QString elected =
             QStringLiteral("%1 became leader at term").arg(QString::fromStdString(view()->leader()->name));
         EVENTUALLY(output().contains(elected));

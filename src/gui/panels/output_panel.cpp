@@ -7,9 +7,9 @@
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QMouseEvent>
-#include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QTextBlock>
+#include <QTextEdit>
 
 #include <algorithm>
 
@@ -24,7 +24,7 @@ constexpr std::size_t kMostShownOutput = 300;
 OutputPanel::OutputPanel(Selection *selection, Commands *commands, QWidget *parent)
     : Panel(selection, commands, parent), m_who(new QComboBox(this)), m_words(new QLineEdit(this)),
       m_warnings(new QCheckBox(tr("Warnings only"), this)),
-      m_raw(new QCheckBox(tr("As written"), this)), m_text(new QPlainTextEdit(this))
+      m_raw(new QCheckBox(tr("As written"), this)), m_text(new QTextEdit(this))
 {
     m_who->setObjectName(QStringLiteral("outputWho"));
     m_who->setAccessibleName(tr("Member"));
@@ -41,7 +41,7 @@ OutputPanel::OutputPanel(Selection *selection, Commands *commands, QWidget *pare
     m_text->setUndoRedoEnabled(false);
     m_text->setTabChangesFocus(true);
     m_text->setFrameShape(QFrame::NoFrame);
-    m_text->setMaximumBlockCount(static_cast<int>(kMostShownOutput));
+    m_text->document()->setMaximumBlockCount(static_cast<int>(kMostShownOutput));
     m_text->viewport()->installEventFilter(this);
     auto *grid = new QGridLayout(this);
     grid->addWidget(m_words, 0, 0, 1, 2);
@@ -133,6 +133,11 @@ void OutputPanel::append(const OutputLine &line)
     end.movePosition(QTextCursor::End);
     if (!m_text->document()->isEmpty())
         end.insertBlock();
+    QTextBlockFormat hanging;
+    hanging.setTopMargin(m_theme.readingSize() / 3);
+    hanging.setLeftMargin(m_theme.readingSize());
+    hanging.setTextIndent(-m_theme.readingSize());
+    end.setBlockFormat(hanging);
     const auto write = [&end](const QString &text, const QColor &colour, bool isBold) {
         QTextCharFormat format;
         format.setForeground(colour);
@@ -143,7 +148,7 @@ void OutputPanel::append(const OutputLine &line)
     const QString text =
         QString::fromStdString(m_raw->isChecked() ? line.raw : line.text).replace(u'\n', u' ');
     const QString message = text.section(QStringLiteral("  "), 0, 0);
-    write(clockText(line.at) + QStringLiteral("  "), m_theme.quiet, false);
+    write(clockWords(line.at) + QStringLiteral("  "), m_theme.quiet, false);
     write(m_who->itemText(line.who.value + 1) + QStringLiteral("  "), m_theme.accent, true);
     if (!isInfo)
         write(line.level == OutputLine::Level::Warning ? QStringLiteral("warn  ")

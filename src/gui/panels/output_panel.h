@@ -10,7 +10,7 @@
 class QCheckBox;
 class QComboBox;
 class QLineEdit;
-class QPlainTextEdit;
+class QTextEdit;
 
 namespace flotilla {
 
@@ -39,7 +39,7 @@ private:
     QLineEdit *m_words;
     QCheckBox *m_warnings;
     QCheckBox *m_raw;
-    QPlainTextEdit *m_text;
+    QTextEdit *m_text;
     Theme m_theme;
     std::shared_ptr<const Lines> m_all;
     std::ptrdiff_t m_count = 0; ///< of these, up to the time that is shown
