@@ -218,8 +218,11 @@ void Recorder::showSender(NodeId from, const WireMessage &wire)
         return; // a later message has come first, on another connection
     if (wire.type == WireType::Vote || wire.type == WireType::PreVote) {
         const Status &known = server(from).status;
-        const bool isKnown = wire.term == known.currentTerm.value
-                             && (known.votedFor == from || wire.type == WireType::PreVote);
+        // A run may begin with a member that has saved its vote for itself, and is not known as a candidate.
+        const bool hasStood =
+            known.votedFor == from && (known.role != Role::Follower || server(from).leader);
+        const bool isKnown =
+            wire.term == known.currentTerm.value && (hasStood || wire.type == WireType::PreVote);
         if (isKnown) // from its request to another member, or its status
             return;
         showLastEntry(from, wire);

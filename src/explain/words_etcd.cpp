@@ -79,6 +79,12 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
     const auto ofAct = [](const what::Act &act) { // it starts nothing, and the new server is told
         return act.text.starts_with("create ");
     };
+    const auto ofLeader = [&](const what::BecomeLeader &) { // not every vote may have been seen
+        return m_known[m_node.value].votesGranted.size() <= m_voters.size() / 2
+               && tell(
+                   FeedKind::Election,
+                   phrase("Words", "becomes leader of term %1").arg(numeral(m_now->currentTerm)));
+    };
     const auto ofCreate = [&](const what::Create &) {
         return tell(FeedKind::Network, phrase("Words", "is new, and has not started yet"));
     };
@@ -95,8 +101,9 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
                         .arg(numeral(m_now->currentTerm), numeral(m_now->commitIndex)));
     };
     rememberEtcdVoters(event);
-    return std::visit(Overload{ofSend, ofReceive, ofReturn, ofPropose, ofRemark, ofAct, ofCreate,
-                               ofRestart, ofCrash, ofStatus, [](const auto &) { return false; }},
+    return std::visit(Overload{ofSend, ofReceive, ofReturn, ofPropose, ofRemark, ofAct, ofLeader,
+                               ofCreate, ofRestart, ofCrash, ofStatus,
+                               [](const auto &) { return false; }},
                       static_cast<const AnyEvent &>(event.body));
 }
 

@@ -24,8 +24,10 @@ DiskState diskWith(std::uint64_t term, const Terms &entries)
 
 /// Three members, 1 to 3, whose messages and disks the test makes up. The first has an entry that the others lack.
 struct MadeUpMembers {
-    MadeUpMembers()
+    /// firstVote: on the disk of the first.
+    explicit MadeUpMembers(std::uint64_t firstVote = 0)
     {
+        disks[0].vote = firstVote;
         TraceHeader header;
         header.names.servers = {"S1", "S2", "S3"};
         header.voters = NodeSet::ofBits(7);
@@ -140,6 +142,13 @@ private Q_SLOTS:
         members.send(WireType::App, 2, 1, 3, {1, 1}, {3, 3});
         members.send(WireType::AppResp, 1, 2, 3, {3, 0});
         members.expect({1, 3, 3});
+    }
+    static void electionFromBeforeTheBeginningIsShown()
+    {
+        MadeUpMembers members(1);
+        members.send(WireType::Vote, 1, 2, 2, {2, 2});
+        members.send(WireType::VoteResp, 2, 1, 2, {});
+        QCOMPARE(members.recorder.state().servers()[0].status.votesGranted.size(), std::size_t{2});
     }
     static void unreadableDiskIsNotEmpty()
     {
