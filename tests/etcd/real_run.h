@@ -158,6 +158,14 @@ public:
         }
         return {};
     }
+    /// Returns the difference that is left after waiting for the cluster to come to rest.
+    [[nodiscard]] QString differenceAtRest() const
+    {
+        QString difference;
+        (void)QTest::qWaitFor([&] { return (difference = differenceFromEtcd()).isEmpty(); },
+                              kEtcdPatience);
+        return difference;
+    }
     /// All that was told is a trace without violations, which the window can open too.
     void ends()
     {

@@ -274,7 +274,7 @@ void TestEtcdCluster::survivesFaults()
     run.written.erase("x");
     run.read.erase("x");
     QCOMPARE(run.read == run.written, true);
-    QTRY_COMPARE_WITH_TIMEOUT(run.differenceFromEtcd(), QString(), kPatience);
+    QCOMPARE(run.differenceAtRest(), QString());
     qInfo("%zu of %d writes were acknowledged, and read back; %u messages, %lld snapshots, %lld "
           "changes of members",
           run.written.size(), keys, run.cluster->sentCount(),

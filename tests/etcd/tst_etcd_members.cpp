@@ -29,7 +29,10 @@ EtcdOptions calmOptions(int members)
 
 } // namespace
 
-#define ETCD_EVENTUALLY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, kEtcdPatience)
+// QTRY_VERIFY would evaluate a condition again, and fail if it has held only once.
+#define ETCD_EVENTUALLY(condition)                                                                 \
+    QVERIFY2(QTest::qWaitFor([&] { return static_cast<bool>(condition); }, kEtcdPatience),         \
+             #condition)
 
 class TestEtcdMembers : public QObject {
     Q_OBJECT
@@ -116,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(!run.says("cannot be read"));
         run.does(act::Restart{});
         ETCD_EVENTUALLY(run.areAlike());
-        QTRY_COMPARE_WITH_TIMEOUT(run.differenceFromEtcd(), QString(), kEtcdPatience);
+        QCOMPARE(run.differenceAtRest(), QString());
         run.ends();
     }
 
@@ -129,9 +132,9 @@ private Q_SLOTS:
         QVERIFY(unused.listen(QHostAddress::LocalHost));
         const QString address = QStringLiteral("http://127.0.0.1:%1").arg(unused.serverPort());
         const QJsonObject added{{QStringLiteral("peerURLs"), QJsonArray{address}}};
-        ETCD_EVENTUALLY(run.leader()->members.voters.size() == 4
-                        || run.ask(run.leader()->id, "cluster/member/add", added).isOk());
-        ETCD_EVENTUALLY(run.leader()->members.voters.contains(kFourth));
+        ETCD_EVENTUALLY(run.server(0).members.voters.size() == 4
+                        || run.ask(NodeId{0}, "cluster/member/add", added).isOk());
+        ETCD_EVENTUALLY(run.server(0).members.voters.contains(kFourth));
         QVERIFY(!run.server(3).up);
         unused.close();
         run.does(act::Restart{{kFourth}});
@@ -141,10 +144,10 @@ private Q_SLOTS:
         const QJsonObject named{
             {QStringLiteral("ID"), QString::number(run.cluster->memberId(leaving))}};
         ETCD_EVENTUALLY(!run.server(leaving.value).voter
-                        || run.ask(run.leader()->id, "cluster/member/remove", named).isOk());
+                        || run.ask(kFourth, "cluster/member/remove", named).isOk());
         ETCD_EVENTUALLY(!run.server(leaving.value).up);
         QVERIFY(run.says("has ended: the member has been permanently removed"));
-        QTRY_COMPARE_WITH_TIMEOUT(run.differenceFromEtcd(), QString(), kEtcdPatience);
+        QCOMPARE(run.differenceAtRest(), QString());
         run.ends();
     }
 

@@ -182,8 +182,8 @@ private Q_SLOTS:
             return;
         run("ShowOutput");
         const auto output = [this] { return find<QTextEdit>("outputText")->toPlainText(); };
-        const QString elected =
-            QStringLiteral("%1 became leader at term").arg(QString::fromStdString(view()->leader()->name));
+        const QString elected = QStringLiteral("%1 became leader at term")
+                                    .arg(QString::fromStdString(view()->leader()->name));
         EVENTUALLY(output().contains(elected));
         m_window->cursor().toBeginning();
         EVENTUALLY(!output().contains(elected));

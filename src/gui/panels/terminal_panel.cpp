@@ -85,7 +85,8 @@ void TerminalPanel::showSnapshot(const Snapshot &snapshot)
         m_output->clear();
         m_setting = m_clientCommand = QString();
     }
-    if (snapshot.can.terminal && std::exchange(m_setting, snapshot.engineWords) != snapshot.engineWords)
+    if (snapshot.can.terminal
+        && std::exchange(m_setting, snapshot.engineWords) != snapshot.engineWords)
         print(m_setting + u'\n');
     if (std::exchange(m_clientCommand, snapshot.clientCommand) != snapshot.clientCommand)
         print(tr("Other clients connect with:") + u'\n' + m_clientCommand + u'\n');
