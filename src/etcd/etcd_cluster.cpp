@@ -293,6 +293,8 @@ void EtcdCluster::begin(const std::vector<DiskState> &disks)
     m_nextTick = m_beginsAt;
     m_recorder.begin(std::move(header), m_firstBook, disks);
     m_hasBegun = true;
+    for (const NodeId id : state().names().serverIds())
+        readOutput(id);
     m_unstarted.forEach([this](NodeId id) { m_recorder.crashed(id); });
     signalMembers();
     tellLinks();
