@@ -50,6 +50,14 @@ OutputPanel::OutputPanel(Selection *selection, Commands *commands, QWidget *pare
     grid->addWidget(m_raw, 1, 1, 1, 2);
     grid->addWidget(m_text, 2, 0, 1, 3);
     grid->setColumnStretch(1, 1);
+    // The text is laid out later, and in parts.
+    QScrollBar *bar = m_text->verticalScrollBar();
+    connect(bar, &QScrollBar::actionTriggered, this,
+            [this, bar] { m_follows = bar->sliderPosition() == bar->maximum(); });
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int most) {
+        if (m_follows)
+            bar->setValue(most);
+    });
     connect(m_who, &QComboBox::currentIndexChanged, this, &OutputPanel::showAgain);
     connect(m_words, &QLineEdit::textChanged, this, &OutputPanel::showAgain);
     for (QCheckBox *box : {m_warnings, m_raw})
@@ -101,24 +109,22 @@ OutputPanel::Lines OutputPanel::wantedLines() const
 /// New lines are appended, so that a selection and the place of a reader stay.
 void OutputPanel::showLines()
 {
-    QScrollBar *bar = m_text->verticalScrollBar();
     Lines lines = wantedLines();
     auto next = m_shown.empty() ? lines.end() : std::ranges::find(lines, m_shown.back());
     const auto kept = next - lines.begin() + 1;
     const bool continues = next != lines.end() && kept <= std::ssize(m_shown)
                            && std::equal(lines.begin(), next + 1, m_shown.end() - kept)
                            && (kept == std::ssize(m_shown) || lines.size() == kMostShownOutput);
-    const bool follows = !continues || bar->value() == bar->maximum();
-    if (!continues)
+    if (!continues) {
         m_text->clear();
+        m_follows = true;
+    }
     QTextCursor edit(m_text->document());
     edit.beginEditBlock();
     for (next = continues ? next + 1 : lines.begin(); next != lines.end(); ++next)
         append(**next);
     edit.endEditBlock();
     m_shown = std::move(lines);
-    if (follows)
-        bar->setValue(bar->maximum());
 }
 
 void OutputPanel::showAgain()

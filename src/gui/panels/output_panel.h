@@ -41,6 +41,7 @@ private:
     QCheckBox *m_raw;
     QTextEdit *m_text;
     Theme m_theme;
+    bool m_follows = true; ///< the reader has not scrolled away from the last line
     std::shared_ptr<const Lines> m_all;
     std::ptrdiff_t m_count = 0; ///< of these, up to the time that is shown
     Lines m_shown;              ///< one for each block of the text
