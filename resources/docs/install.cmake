@@ -4,7 +4,8 @@
 cmake_minimum_required(VERSION 3.25)
 
 file(REMOVE_RECURSE "${PAGES_DIR}")
-file(GLOB pages "${SOURCE_DIR}/resources/docs/*.md" "${SOURCE_DIR}/resources/docs/*.png")
+file(GLOB pages "${SOURCE_DIR}/resources/docs/*.md" "${SOURCE_DIR}/resources/docs/*.png"
+    "${SOURCE_DIR}/resources/docs/*.gif")
 file(COPY ${pages} "${SOURCE_DIR}/packaging/THIRD-PARTY.md" DESTINATION "${PAGES_DIR}")
 
 file(READ "${SOURCE_DIR}/README.md" rest)
