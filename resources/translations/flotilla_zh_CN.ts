@@ -2633,7 +2633,7 @@ Never restart a member whose data is lost. Remove it, add it again, and start it
     </message>
     <message>
         <source>Another server takes over</source>
-        <translation type="unfinished"></translation>
+        <translation>另一台服务器接任</translation>
     </message>
 </context>
 <context>
@@ -6123,6 +6123,10 @@ Never restart a member whose data is lost. Remove it, add it again, and start it
     <message>
         <source>reports term %1 and commitIndex %2 in its status</source>
         <translation>在状态中报告任期 %1 和 commitIndex %2</translation>
+    </message>
+    <message>
+        <source>becomes leader of term %1</source>
+        <translation>成为任期 %1 的领导者</translation>
     </message>
 </context>
 <context>

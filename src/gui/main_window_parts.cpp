@@ -241,8 +241,7 @@ void MainWindow::connectLook()
             m_messages->withdrawOffer();
     });
     when(CommandId::Why, [this] { m_selection->ask(); });
-    connect(m_selection, &Selection::asked, this,
-            [this] { m_side->turnTo(CommandId::ShowWhy); });
+    connect(m_selection, &Selection::asked, this, [this] { m_side->turnTo(CommandId::ShowWhy); });
     when(CommandId::Inspect, [this] { m_side->turnTo(CommandId::ShowInspector); });
     connect(&on(CommandId::FullScreen), &QAction::toggled, this, [this](bool full) {
         setWindowState(full ? windowState() | Qt::WindowFullScreen

@@ -23,8 +23,8 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(can.takes(act::Reconfig{}), {AddServer, RemoveServer});
     show(can.repeats, {FindRun, MendRules, CommandId::Autopilot, UndoAct, RedoAct});
     show(can.clock != Capabilities::Clock::Wall,
-         {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowSpacetime,
-          ShowUpNext, ShowNetwork, ShowClients});
+         {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowSpacetime, ShowUpNext,
+          ShowNetwork, ShowClients});
     show(!can.isRealTime(), {Follow, ShowRules, ShowTiming, ShowDisk});
     show(can.ports, {TakeClients});
     show(can.holds, {Hold});

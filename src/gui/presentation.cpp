@@ -26,7 +26,8 @@ constexpr int kLettersDown = 42;
 
 Presentation::Presentation(Commands *commands, Appearance *appearance, SidePanel *side,
                            QMainWindow *window)
-    : QObject(window), m_commands(commands), m_appearance(appearance), m_window(window), m_side(side)
+    : QObject(window), m_commands(commands), m_appearance(appearance), m_window(window),
+      m_side(side)
 {
     connect((*commands)[CommandId::Present], &QAction::toggled, this,
             [this](bool on) { on ? begin() : end(); });

@@ -37,7 +37,7 @@ private:
     void settle();
 
     QMainWindow *m_window;
-    QByteArray m_kept; ///< the geometry that needs no saving
+    QByteArray m_kept;         ///< the geometry that needs no saving
     QTimer m_rest;             ///< runs for a moment after each change
     bool m_hasSettled = false; ///< the window system has put the window in its place
     bool m_isHeld = false;

@@ -40,9 +40,9 @@ inline EtcdOptions etcdOptionsFor(int members, Duration heartbeat = Duration::mi
 }
 
 /// A cluster of real members whose traces are kept: one for the beginning, and one for each mark that is gone back to.
-class RealRun : public TraceSink {
+class EtcdTestRun : public TraceSink {
 public:
-    explicit RealRun(const EtcdOptions &options)
+    explicit EtcdTestRun(const EtcdOptions &options)
     {
         auto made = EtcdCluster::make(options);
         if (!made)
@@ -59,13 +59,13 @@ public:
                          });
         cluster->start();
     }
-    RealRun(const RealRun &) = delete;
-    RealRun &operator=(const RealRun &) = delete;
-    RealRun(RealRun &&) = delete;
-    RealRun &operator=(RealRun &&) = delete;
+    EtcdTestRun(const EtcdTestRun &) = delete;
+    EtcdTestRun &operator=(const EtcdTestRun &) = delete;
+    EtcdTestRun(EtcdTestRun &&) = delete;
+    EtcdTestRun &operator=(EtcdTestRun &&) = delete;
 
     /// A run does not repeat, so the trace of a failure is kept.
-    ~RealRun() override
+    ~EtcdTestRun() override
     {
         QTemporaryFile file(QDir::temp().filePath(QStringLiteral("etcd-XXXXXX.ndjson")));
         if (!QTest::currentTestFailed() || !m_writer || !file.open())

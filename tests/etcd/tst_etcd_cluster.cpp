@@ -18,7 +18,7 @@ constexpr int kPatience = kEtcdPatience;
 /// Kills, stops, cuts, delays, loses and changes members at random.
 class Faults {
 public:
-    Faults(RealRun &run, unsigned seed) : m_run(run), m_random(seed) {}
+    Faults(EtcdTestRun &run, unsigned seed) : m_run(run), m_random(seed) {}
 
     void next()
     {
@@ -99,7 +99,7 @@ private:
         return change;
     }
 
-    RealRun &m_run;
+    EtcdTestRun &m_run;
     std::mt19937 m_random;
 };
 
@@ -122,7 +122,7 @@ private Q_SLOTS:
 /// Each step of a demonstration, on three members.
 void TestEtcdCluster::doesWhatItIsTold()
 {
-    RealRun run(etcdOptionsFor(3));
+    EtcdTestRun run(etcdOptionsFor(3));
     QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isBusy(), kPatience);
     QTRY_VERIFY_WITH_TIMEOUT(run.leader(), kPatience);
     const NodeId client = Names::clientId(0);
@@ -191,7 +191,7 @@ void TestEtcdCluster::doesWhatItIsTold()
 /// A member without peers sends no messages.
 void TestEtcdCluster::runsAlone()
 {
-    RealRun run(etcdOptionsFor(1));
+    EtcdTestRun run(etcdOptionsFor(1));
     QTRY_VERIFY_WITH_TIMEOUT(run.leader(), kPatience);
     const NodeId client = Names::clientId(0);
     run.does(act::AddClient{"C1", {}, false});
@@ -221,7 +221,7 @@ void TestEtcdCluster::survivesFaults()
     options.catchUpEntries = 5;
     if (!EtcdProgram::inspect(options.program)->flagsFor(options))
         options.catchUpEntries.reset(); // then only new members need a snapshot
-    RealRun run(options);
+    EtcdTestRun run(options);
     QTRY_VERIFY_WITH_TIMEOUT(run.leader(), kPatience);
     const NodeId client = Names::clientId(0);
     for (const char *name : {"C1", "C2", "C3"})

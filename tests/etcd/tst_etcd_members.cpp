@@ -14,7 +14,7 @@ namespace {
 constexpr NodeId kFourth{3};
 constexpr NodeId kAsker{NodeId::kFirstClient};
 
-NodeId followerIn(const RealRun &run)
+NodeId followerIn(const EtcdTestRun &run)
 {
     return Names::serverId((run.leader()->id.value + 1U) % 3);
 }
@@ -57,7 +57,7 @@ private Q_SLOTS:
         qputenv("ETCD_DATA_DIR", folder.path().toUtf8() + "/data");
         qputenv("ETCD_WAL_DIR", folder.path().toUtf8() + "/wal");
         qputenv("ETCD_NAME", "other");
-        RealRun run(etcdOptionsFor(1));
+        EtcdTestRun run(etcdOptionsFor(1));
         for (const char *name : {"ETCD_CONFIG_FILE", "ETCD_DATA_DIR", "ETCD_WAL_DIR", "ETCD_NAME"})
             qunsetenv(name);
         ETCD_EVENTUALLY(run.leader());
@@ -68,7 +68,7 @@ private Q_SLOTS:
     /// A follower forwards; then the leader dies when the followers have its entry.
     static void saysWhatBecameOfRequests()
     {
-        RealRun run(calmOptions(3));
+        EtcdTestRun run(calmOptions(3));
         ETCD_EVENTUALLY(run.areAlike());
         run.does(act::AddClient{"C1", followerIn(run), false});
         run.does(act::Submit{kAsker, "put x 1", {}});
@@ -100,7 +100,7 @@ private Q_SLOTS:
     {
         EtcdOptions options = calmOptions(1);
         options.snapshotCount = 2;
-        RealRun run(options);
+        EtcdTestRun run(options);
         ETCD_EVENTUALLY(run.areAlike());
         run.does(act::AddClient{"C1", {}, false});
         for (const char *call : {"put a 1", "put b 1", "put c 1"})
@@ -126,7 +126,7 @@ private Q_SLOTS:
     /// As with etcdctl.
     static void followsWhatOthersChange()
     {
-        RealRun run(calmOptions(3));
+        EtcdTestRun run(calmOptions(3));
         ETCD_EVENTUALLY(run.areAlike());
         QTcpServer unused;
         QVERIFY(unused.listen(QHostAddress::LocalHost));
@@ -153,7 +153,7 @@ private Q_SLOTS:
 
     static void doesNotBlameEtcdForDeletedData()
     {
-        RealRun run(calmOptions(3));
+        EtcdTestRun run(calmOptions(3));
         ETCD_EVENTUALLY(run.areAlike() && run.leader()->log.count() >= 8);
         const NodeId wiped = followerIn(run);
         run.does(act::Crash{wiped});
@@ -175,7 +175,7 @@ private Q_SLOTS:
     {
         EtcdOptions options = calmOptions(3);
         options.electionTimeout = Duration::seconds(3);
-        RealRun run(options);
+        EtcdTestRun run(options);
         ETCD_EVENTUALLY(run.areAlike());
         const NodeId leader = run.leader()->id;
         const NodeId follower = followerIn(run);

@@ -129,7 +129,7 @@ private Q_SLOTS:
     void saysActionsInTheUsersWords()
     {
         const auto words = [](const char *line) {
-            return QString::fromStdString(actionWords(line));
+            return QString::fromStdString(actionWords(std::string(line)));
         };
         QCOMPARE(words("set rule.persistVote=off"), u"turn off the rule “The vote is saved”");
         QCOMPARE(words("set S1 electionTimeout=150ms..300ms preVote=on"),

@@ -95,10 +95,7 @@ private:
     {
         return find<ClusterCanvas>("canvas")->view();
     }
-    [[nodiscard]] QString page() const
-    {
-        return find<QLabel>("textLabel")->accessibleName();
-    }
+    [[nodiscard]] QString page() const { return find<QLabel>("textLabel")->accessibleName(); }
     bool open(const QByteArray &scenario)
     {
         QFile file(m_folder.filePath(QStringLiteral("own.flotilla")));

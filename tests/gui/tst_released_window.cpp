@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
-#include "gui/side_panel.h"
 #include "gui/session_thread.h"
+#include "gui/side_panel.h"
 #include "gui/time/bookmarks.h"
 #include "gui/widgets/message_bar.h"
 #include "released/released.h"
@@ -133,7 +133,7 @@ private Q_SLOTS:
             QSettings().setValue(key, released.value(key));
         open();
         QVERIFY(m_window->palette().color(QPalette::Window).lightness() < 100); // dark
-        QTRY_VERIFY(m_window->side().panel(CommandId::ShowFeed)->isVisible()); // of all its docks
+        QTRY_VERIFY(m_window->side().panel(CommandId::ShowFeed)->isVisible());  // of all its docks
         m_window->close();
         QCOMPARE(QSettings().value(QStringLiteral("typeSize")).toInt(), 125);
         QCOMPARE(QSettings().value(QStringLiteral("until/last")).toStringList(),

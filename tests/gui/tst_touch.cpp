@@ -1,8 +1,8 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
-#include "gui/side_panel.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/session_thread.h"
+#include "gui/side_panel.h"
 
 #include <QApplication>
 #include <QListWidget>

@@ -1,6 +1,6 @@
 #include "every_state.h"
-#include "gui/panels/clients_model.h"
 #include "gui/canvas/log_words.h"
+#include "gui/panels/clients_model.h"
 #include "gui/panels/why_answer.h"
 #include "gui/words.h"
 

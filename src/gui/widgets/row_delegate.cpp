@@ -14,8 +14,8 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kNarrow = 31;    ///< in sizes of type
-constexpr qreal kRowSpace = 0.3; ///< above and below the text, in lines
+constexpr qreal kNarrow = 31;        ///< in sizes of type
+constexpr qreal kRowSpace = 0.3;     ///< above and below the text, in lines
 constexpr qreal kWrappedSpace = 0.4; ///< likewise, of wrapped rows
 constexpr qreal kLeading = 1.12;     ///< from one wrapped line to the next, in lines
 constexpr qreal kLeftSpace = 0.9;    ///< in sizes of type
