@@ -6172,10 +6172,6 @@ Never restart a member whose data is lost. Remove it, add it again, and start it
         <translation>重启领导者(&amp;R)</translation>
     </message>
     <message>
-        <source>Crash a ra&amp;ndom server</source>
-        <translation>随机让一台服务器崩溃(&amp;N)</translation>
-    </message>
-    <message>
         <source>Crash one of the servers that are up</source>
         <translation>让一台正在运行的服务器崩溃</translation>
     </message>
@@ -7104,10 +7100,6 @@ Never restart a member whose data is lost. Remove it, add it again, and start it
         <translation>领导者移除所选的服务器，随后它被停止</translation>
     </message>
     <message>
-        <source>Red&amp;o</source>
-        <translation>重做(&amp;O)</translation>
-    </message>
-    <message>
         <source>Return to the run as it was before you took the action back</source>
         <translation>回到您撤销该操作之前的运行</translation>
     </message>
@@ -7154,6 +7146,14 @@ Never restart a member whose data is lost. Remove it, add it again, and start it
     <message>
         <source>Show the side panel as at the first start</source>
         <translation>把侧边面板恢复到首次启动时的样子</translation>
+    </message>
+    <message>
+        <source>Crash a rando&amp;m server</source>
+        <translation>随机让一台服务器崩溃(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Redo the actio&amp;n</source>
+        <translation>重做操作(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -7224,12 +7224,12 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <translation>让计时器到期(&amp;T)</translation>
     </message>
     <message>
-        <source>Red&amp;o</source>
-        <translation>重做(&amp;O)</translation>
+        <source>Redo the actio&amp;n</source>
+        <translation>重做操作(&amp;N)</translation>
     </message>
     <message>
-        <source>Red&amp;o: %1</source>
-        <translation>重做：%1(&amp;O)</translation>
+        <source>Redo the actio&amp;n: %1</source>
+        <translation>重做操作：%1(&amp;N)</translation>
     </message>
 </context>
 <context>

@@ -126,8 +126,8 @@ Result<QList<QUrl>> readEndpoints(const QString &text, bool isSecure)
     return endpoints;
 }
 
-ClusterWatch::ClusterWatch(const QList<QUrl> &endpoints, QSslConfiguration security)
-    : m_security(std::move(security))
+ClusterWatch::ClusterWatch(const QList<QUrl> &endpoints, const QSslConfiguration &security)
+    : m_security(security)
 {
     m_network.setProxy(QNetworkProxy::NoProxy);
     m_network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);

@@ -42,7 +42,7 @@ public:
         std::uint64_t earlierCommit = 0; ///< of the status before
     };
 
-    ClusterWatch(const QList<QUrl> &endpoints, QSslConfiguration security);
+    ClusterWatch(const QList<QUrl> &endpoints, const QSslConfiguration &security);
 
     /// Sends the first requests at once; after stop(), a second later.
     void start();

@@ -146,7 +146,7 @@ private:
     struct Change {
         enum class Kind { Remove, Clear, Add, AddLearner, Start, Promote };
         struct Step {
-            Kind kind;
+            Kind kind = Kind::Remove;
             NodeId server;
         };
 

@@ -320,7 +320,7 @@ void Acts::update()
     }));
     offerAgain(on(CommandId::UndoAct), tr("&Undo the last action"), tr("&Undo: %1"),
                m_snapshot.lastAct);
-    offerAgain(on(CommandId::RedoAct), tr("Red&o"), tr("Red&o: %1"), m_snapshot.undoneAct);
+    offerAgain(on(CommandId::RedoAct), tr("Redo the actio&n"), tr("Redo the actio&n: %1"), m_snapshot.undoneAct);
     on(CommandId::Partition).setEnabled(now && now->servers.size() > 1);
     on(CommandId::HealAll).setEnabled(now && anythingIsCut(*now));
     on(CommandId::AlignTimers).setEnabled(someVoters);

@@ -67,7 +67,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Crash the server that leads")},
     {COMMAND(RestartLeader), Menu::Cluster, 2, "R", false, SAYS("&Restart the leader"),
      SAYS("Crash the leader and restart it at once: it keeps what is on its disk")},
-    {COMMAND(CrashRandom), Menu::Cluster, 2, "Shift+K", false, SAYS("Crash a ra&ndom server"),
+    {COMMAND(CrashRandom), Menu::Cluster, 2, "Shift+K", false, SAYS("Crash a rando&m server"),
      SAYS("Crash one of the servers that are up")},
     {COMMAND(BringAllBack), Menu::Cluster, 3, "B", false, SAYS("Restart &all servers"),
      SAYS("Restart every server that is down and resume every paused one")},
@@ -96,7 +96,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("The leader removes the selected server, which is then stopped")},
     {COMMAND(UndoAct), Menu::Cluster, 7, "Ctrl+Z", false, SAYS("&Undo the last action"),
      SAYS("Go back to the time before your last action and continue without it")},
-    {COMMAND(RedoAct), Menu::Cluster, 7, "Ctrl+Shift+Z", false, SAYS("Red&o"),
+    {COMMAND(RedoAct), Menu::Cluster, 7, "Ctrl+Shift+Z", false, SAYS("Redo the actio&n"),
      SAYS("Return to the run as it was before you took the action back")},
 
     {COMMAND(ToggleServer), Menu::Selection, 1, "X", false, SAYS("&Crash or restart"),

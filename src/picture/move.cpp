@@ -113,10 +113,12 @@ private:
     [[nodiscard]] bool isFree(QPointF centre) const
     {
         const qreal r = m_layout.figureRadius;
+        // The stage's circle is tight, and would leave no other place.
+        const qreal between = (m_layout.isStage ? 1 : 4) * m_layout.message.across;
         bool free = true;
         eachServer([&](const ServerPlace &other) {
             free = free
-                   && QLineF(centre, other.centre).length() >= 2 * r + 4 * m_layout.message.across
+                   && QLineF(centre, other.centre).length() >= 2 * r + between
                    && distance(other.label, centre) >= r + 2;
         });
         eachClient([&](const ClientPlace &client) {

@@ -114,6 +114,7 @@ void Account::tellFlood()
         }
     }
     std::vector<FindingDetail> details;
+    details.reserve(calls.size());
     for (const auto &[place, counted] : calls)
         details.push_back(m_evidence.detail(counted.first, ruleText(counted.second) + " × "
                                                                + step(counted.first).request.type));

@@ -64,11 +64,10 @@ void Evidence::measureTimeouts()
                              && (each.request.kind != RequestKind::Vote || each.yes() != false);
         if (starts && timer.set)
             timeouts.push_back(each.micros - *timer.set);
-        if (starts || each.kind == RecordedStep::Kind::Make)
-            timer.set = each.micros;
-        else if (mustSet && !each.timer && recording.hasTimers)
+        const bool begins = starts || each.kind == RecordedStep::Kind::Make;
+        if (!begins && mustSet && !each.timer && recording.hasTimers)
             timer.set.reset();
-        else if (mustSet || (each.timer && each.kind == RecordedStep::Kind::Got))
+        else if (begins || mustSet || (each.timer && each.kind == RecordedStep::Kind::Got))
             timer.set = each.micros;
         if (timer.role == Role::Leader)
             timer.set.reset();

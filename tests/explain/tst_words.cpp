@@ -68,7 +68,8 @@ std::vector<Entry> entries(std::size_t count)
 
 QString words(MessageBody body)
 {
-    return QString::fromStdString(messageWords({kS1, kS2, Term{5}, std::move(body)}, kNames));
+    const NodeId to = std::holds_alternative<ClientReply>(body) ? Names::clientId(0) : kS2;
+    return QString::fromStdString(messageWords({kS1, to, Term{5}, std::move(body)}, kNames));
 }
 
 } // namespace

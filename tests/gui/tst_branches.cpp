@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(rows(), 2);
         QCOMPARE(title(1), QStringLiteral("original run"));
         QCOMPARE(title(2), QStringLiteral("without “crash S3”"));
-        QCOMPARE(action(CommandId::RedoAct)->text(), QStringLiteral("Red&o: crash S3"));
+        QCOMPARE(action(CommandId::RedoAct)->text(), QStringLiteral("Redo the actio&n: crash S3"));
         const auto *notice = m_window->findChild<MessageBar *>();
         QVERIFY(!notice->isVisible());
         action(CommandId::RedoAct)->trigger();

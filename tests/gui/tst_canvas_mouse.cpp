@@ -45,7 +45,8 @@ private Q_SLOTS:
     void aDragMovesAServerAndCrashesNothing()
     {
         const QPoint before = m_desk->at(NodeId{1});
-        const QPoint there = before + QPoint(-70, 10);
+        const QPoint there = (m_desk->at(NodeId{0}) + m_desk->at(NodeId{2}) + m_desk->at(NodeId{3})
+                              + m_desk->at(NodeId{4}) + before) / 5;
         m_desk->drag(before, there);
         QVERIFY(near(m_desk->at(NodeId{1}), there));
         QVERIFY(m_desk->actions.empty());

@@ -88,7 +88,7 @@ private Q_SLOTS:
         const auto *submit = std::get_if<act::Submit>(&m_actions.front());
         QVERIFY(submit);
         QCOMPARE(submit->client, Names::clientId(1));
-        QCOMPARE(submit->text, std::string("y=1"));
+        QCOMPARE(submit->text, std::string("put y 1"));
         QCOMPARE(submit->at, std::optional(NodeId{2}));
         QVERIFY(edit->text().isEmpty());
         QTest::mouseClick(find<QPushButton>("sendButton"), Qt::LeftButton);

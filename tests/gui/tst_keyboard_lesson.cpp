@@ -68,7 +68,7 @@ private Q_SLOTS:
         QTRY_VERIFY(qobject_cast<QLineEdit *>(QApplication::focusWidget()));
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("x=3"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
-        QTRY_VERIFY_WITH_TIMEOUT(view()->clients.front().status.lastIndex.has_value(), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(view()->clients.front().status.answered == 1, 20'000);
         canvas()->setFocus(Qt::TabFocusReason); // where Tab leads, however often it takes
         press(Qt::Key_Escape); // Space is for the time again, not for the server that Tab came to
 

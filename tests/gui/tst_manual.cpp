@@ -38,7 +38,8 @@ private Q_SLOTS:
     void listsThePagesInReadingOrder()
     {
         QCOMPARE(pages()->item(0)->text(), QStringLiteral("Using the window"));
-        QCOMPARE(pages()->item(1)->text(), QStringLiteral("Teaching with Flotilla"));
+        QCOMPARE(pages()->item(1)->text(), QStringLiteral("The stage"));
+        QCOMPARE(pages()->item(2)->text(), QStringLiteral("Teaching with Flotilla"));
     }
 
     void opensThePageThatIsSelected()

@@ -90,7 +90,8 @@ private:
 };
 
 /// Returns the pages of a lesson that needs etcd or a recording, beside other servers.
-std::vector<Snapshot> pagesBeside(Snapshot servers, const ShelfLesson &lesson, const Script &script)
+std::vector<Snapshot> pagesBeside(const Snapshot &servers, const ShelfLesson &lesson,
+                                  const Script &script)
 {
     LessonState state;
     state.title = lesson.title;

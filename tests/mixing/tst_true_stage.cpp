@@ -21,7 +21,7 @@ namespace {
 struct Stage : Facts {
     const ServerView &it;
     Index committed; ///< the highest commitIndex so far
-    bool isSafe;
+    bool isSafe = false;
 
     [[nodiscard]] bool isCount(const QString &words, NodeSet some, const ServerView &by) const
     {

@@ -353,7 +353,7 @@ private Q_SLOTS:
                         const ClusterView &then = past.view(step.moment);
                         const bool isAction =
                             timeline.moment(step.moment).marks.contains(Mark::Act);
-                        const QString text = QString::fromStdString(step.text);
+                        QString text = QString::fromStdString(step.text);
                         if (!claims()
                                  .firstLie(text, {then, step.who, !run.isSafe, isAction})
                                  .isEmpty())

@@ -254,7 +254,7 @@ void TestLayout::nothingMovesWhenTheStateChanges()
 /// For the clock of an animation; of more servers the size comes first.
 void TestLayout::keepsACornerFree()
 {
-    const QRectF corner(QPointF(12, 12), QSizeF(330, 130));
+    const QRectF corner(QPointF(12, 12), QSizeF(125, 21));
     for (const QSizeF size : {QSizeF(1280, 800), QSizeF(990, 520), QSizeF(1000, 640)}) {
         for (std::size_t servers = 3; servers <= (size.height() > 600 ? 7U : 5U); servers += 2) {
             const ClusterLayout layout = layoutOf(ViewMaker(servers, 1).view,

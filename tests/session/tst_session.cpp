@@ -67,7 +67,7 @@ private Q_SLOTS:
         stranger.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
         stranger.write("GET / HTTP/1.1\r\n\r\n");
         QTRY_COMPARE_WITH_TIMEOUT(answers, 1, 30'000);
-        QTRY_VERIFY(feed.contains(u"client X1 at=S1 outside"));
+        QTRY_VERIFY(feed.contains(u"add the client X1"));
         QTRY_VERIFY(feed.contains(u"rejects an unauthenticated connection"));
 
         watched.session.request(request::TakeClients{false});

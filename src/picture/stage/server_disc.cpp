@@ -102,7 +102,7 @@ private:
         const QColor quiet = m_leads || hasChanged() ? ink : m_theme.quiet;
         const bool seeks = m_server.up && seeksVotes(m_server.status.role);
         const qreal small = std::max(8.0, m_radius * (m_hasWords ? 0.27 : 0.42));
-        const qreal lift = seeks ? 0.1 : 0;
+        const qreal lift = seeks ? 0.13 : 0;
         qreal nameY = m_hasWords ? -0.13 : -0.24;
         if (m_hasWords && (m_leads || !m_word.isEmpty()))
             nameY = -0.01;
@@ -167,9 +167,9 @@ private:
     void drawVotes()
     {
         const auto count = static_cast<qreal>(electorate().size());
-        const qreal orbit = m_radius * 0.72;
-        const qreal step = qDegreesToRadians(std::min(22.0, 140.0 / std::max(1.0, count)));
-        const qreal dot = std::min(m_radius * 0.095, orbit * step * 0.38);
+        const qreal orbit = m_radius * 0.75;
+        const qreal step = qDegreesToRadians(std::min(17.0, 125.0 / std::max(1.0, count)));
+        const qreal dot = std::min(m_radius * 0.085, orbit * step * 0.38);
         qreal angle = -step * (count - 1) / 2;
         m_painter.setPen(QPen(m_theme.ink, std::max(0.7, dot * 0.3)));
         electorate().forEach([&](NodeId voter) {

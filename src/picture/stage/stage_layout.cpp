@@ -109,7 +109,8 @@ StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect, const The
     const qreal side = qRound(em * (isNarrow ? 0.9 : 2));
     QRectF room = rect.adjusted(side, em * (isNarrow ? 0.4 : 1), -side, -em * 0.4);
     layout.title = takeStrip(room, Qt::TopEdge, layout.titleSize * kLineHeight);
-    const int lines = room.width() < layout.readingSize * 34 ? 3 : 2;
+    // On a phone, a long violation gets four lines of smaller type.
+    const qreal lines = room.width() < layout.readingSize * 34 ? 3.35 : 2;
     layout.detail = takeStrip(room, Qt::TopEdge, layout.readingSize * kLineHeight * lines);
     if (options.hasFoot)
         layout.foot = takeStrip(room, Qt::BottomEdge, em * kLineHeight * 2);
