@@ -90,6 +90,12 @@ private Q_SLOTS:
         SOON(true);
         if (can().clock == Clock::Finished || can().clock == Clock::Wall)
             QSKIP("It has no events to come");
+        if (can().isRealTime()) { // real members may begin their first election while they start
+            m_run->session.runTo(stopAt("leader"));
+            SOON(!m_run->last.playing && m_run->last.view->leader());
+            m_run->session.act(act::Crash{m_run->last.view->leader()->id});
+            SOON(!m_run->last.view->leader());
+        }
         const Term before = highestTerm();
         m_run->session.runTo({StopCondition::Kind::Election});
         SOON(!m_run->last.playing && highestTerm() > before);
