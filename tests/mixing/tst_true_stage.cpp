@@ -19,6 +19,11 @@ namespace {
 
 /// A state, and the server that its headline is about.
 struct Stage : Facts {
+    Stage(const Facts &facts, const ServerView &subject, Index highestCommit, bool keepsAllRules)
+        : Facts(facts), it(subject), committed(highestCommit), isSafe(keepsAllRules)
+    {
+    }
+
     const ServerView &it;
     Index committed; ///< the highest commitIndex so far
     bool isSafe = false;
