@@ -259,13 +259,6 @@ void Raft::advanceCommitIndex()
 {
     if (!std::holds_alternative<Leader>(m_role) || m_status.commitIndex >= m_log.lastIndex())
         return;
-    // Most events leave too few followers beyond commitIndex; counting them is quicker than finding N.
-    std::size_t ahead = 0;
-    m_status.peers.forEach([&](NodeId peer) {
-        ahead += m_status.matchIndex[peer.value] > m_status.commitIndex ? 1U : 0U;
-    });
-    if (ahead + 1 < majorityOf(quorums().front()))
-        return;
     const Index own = isSaved() ? m_log.lastIndex() : m_savedIndex;
     const Index stored = onMajority(m_status.matchIndex, own);
     if (stored <= m_status.commitIndex
