@@ -36,7 +36,7 @@ const LedgerRow &LedgerModel::at(Index at) const
 Index LedgerModel::completeUpTo(Index first) const
 {
     Index missing = std::max(first, m_begin);
-    for (auto range = rangeOf(missing); range != m_ranges.end(); range = rangeOf(missing))
+    for (auto range = rangeOf(missing); range != m_ranges.end() && range->first <= missing; ++range)
         missing = range->first.plus(range->second.size());
     return missing.previous();
 }
