@@ -46,6 +46,11 @@ function(flotilla_library name)
         file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*.h)
         target_sources(${name} PRIVATE ${sources})
     endforeach()
+    if(CMAKE_UNITY_BUILD AND NOT CMAKE_CONFIGURATION_TYPES) # moc's output joins the unit, which has read its headers
+        set(moc_output "${CMAKE_CURRENT_BINARY_DIR}/${name}_autogen/mocs_compilation.cpp")
+        set_source_files_properties("${moc_output}" PROPERTIES GENERATED ON SKIP_AUTOGEN ON)
+        target_sources(${name} PRIVATE "${moc_output}")
+    endif()
     target_link_libraries(${name} PUBLIC flotilla_settings ${ARG_LINK})
 endfunction()
 
