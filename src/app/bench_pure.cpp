@@ -2,6 +2,8 @@
 #include "app/bench_limits.h"
 #include "schedule/pure_engine.h"
 
+#include <algorithm>
+
 namespace flotilla::bench {
 
 namespace {
@@ -20,25 +22,28 @@ Result<double> pureTurnsPerSecond()
 
 Result<Done> measurePure(Figures &figures)
 {
-    std::vector<double> toBare;
-    std::vector<double> toHops;
-    for (int i = 0; i < kRounds; ++i) {
-        const double bare = bareEventsPerSecond(kBareEvents);
+    // Other programs on a shared core slow the simulation down more than bare events, so they would
+    // change each round's ratio. The best rate of each kind is the least disturbed one.
+    double bestBare = 0;
+    double bestHops = 0;
+    double bestPure = 0;
+    for (int i = 0; i < 2 * kRounds; ++i) {
+        bestBare = std::max(bestBare, bareEventsPerSecond(kBareEvents));
         const auto raw = rawTcpHopsPerSecond(kHops);
         if (!raw)
             return raw.error();
         const auto pure = pureTurnsPerSecond();
         if (!pure)
             return pure.error();
-        toBare.push_back(*pure / bare);
-        toHops.push_back(*pure / *raw);
+        bestHops = std::max(bestHops, *raw);
+        bestPure = std::max(bestPure, *pure);
     }
     using B = Figure::Bound;
     const QString ratio = QStringLiteral("ratio");
     figures.push_back({QStringLiteral("pure engine, its timeline kept / bare events"),
-                       median(std::move(toBare)), B::AtLeast, 0.11, ratio});
+                       bestPure / bestBare, B::AtLeast, 0.11, ratio});
     figures.push_back({QStringLiteral("pure engine, its timeline kept / raw TCP hops"),
-                       median(std::move(toHops)), B::None, 0, ratio});
+                       bestPure / bestHops, B::None, 0, ratio});
     return Done{};
 }
 
