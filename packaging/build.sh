@@ -14,8 +14,8 @@ train() {
     for file in resources/scenarios/*.flotilla; do
         $cli run "$file" --engine pure --quiet --trace - >/dev/null
     done
-    if $cli bench timeline --help >/dev/null 2>&1; then # Windows has no bench
-        $cli bench timeline >/dev/null || [ $? -eq 1 ]  # recording makes it miss its limits
+    if $cli bench --help >/dev/null 2>&1; then              # Windows has no bench
+        $cli bench pure timeline >/dev/null || [ $? -eq 1 ] # recording makes it miss its limits
     fi
 }
 
