@@ -147,6 +147,7 @@ private Q_SLOTS:
         QTRY_COMPARE(shown("placeLabel"), QStringLiteral("2 of 6"));
         QVERIFY(!view()->server(leader)->up);
 
+        QTRY_COMPARE(shown("nextButton"), QStringLiteral("Skip question")); // the run has stopped
         press(Qt::Key_Right, Qt::AltModifier);
         QTRY_COMPARE(shown("nextButton"), QStringLiteral("Skip ahead"));
         press(Qt::Key_Right, Qt::AltModifier);
