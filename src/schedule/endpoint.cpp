@@ -155,7 +155,7 @@ template <typename Input>
 void Endpoint::step(Input input, const EventKey &key, Instant at, Turns &turns)
 {
     if constexpr (std::is_constructible_v<RaftInput, Input>) {
-        if (m_disk) [[unlikely]]
+        if (m_disk)
             return stepWithDisk([&](DiskTurn &turn) { turn.take(std::move(input)); }, key, at, turns);
     }
     Turn &turn = turns.add();

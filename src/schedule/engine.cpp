@@ -344,7 +344,7 @@ Result<Done> Engine::carryOut(bool scheduled)
 {
     m_round.turns.clear();
     m_round.failures.clear();
-    if (m_run.usesDisks) [[unlikely]]
+    if (m_run.usesDisks)
         flushWhileDown();
     if (!m_orders.empty())
         if (auto taken = takeTurns(m_orders, m_round); !taken) {

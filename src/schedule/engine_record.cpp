@@ -29,7 +29,7 @@ void Engine::record(Turn &turn, std::uint32_t messageId, bool scheduled)
     std::visit(Overload{
                    [&](const ServerFacts &facts) {
                        disk = facts.disk.get();
-                       if (disk) [[unlikely]] {
+                       if (disk) {
                            m_run.servers[self.value].timer = turn.timer;
                            recordDisk(self, *disk);
                        }
@@ -54,7 +54,7 @@ void Engine::record(Turn &turn, std::uint32_t messageId, bool scheduled)
     else
         for (const Note &note : turn.notes)
             recordNote(turn, note, messageId);
-    if (disk) [[unlikely]]
+    if (disk)
         for (const EventBody &event : disk->after)
             tell(self, status, event);
     // A new leader fills in what it knows to be committed and the ledger lacks; a leader's commit
