@@ -9,13 +9,13 @@ cd "$root/build/windows"
 qt=$PWD/qt
 
 # Features that Flotilla does not use, and libraries of which Qt has a copy in its own sources.
-off=(androiddeployqt concurrent dbus direct2d direct2d1_1 dnslookup glib graphicsview
+off=(androiddeployqt concurrent dbus direct2d1_1 dnslookup glib graphicsview
     icu mdiarea networklistmanager pkg_config qmake sql_odbc system_doubleconversion
     system_freetype system_harfbuzz system_jpeg system_pcre2 system_png system_sqlite system_zlib tabletevent
     tuiotouch udpsocket vulkan wizard xml zstd)
-# Qt 6.8 does not compile without DirectWrite.
+# Qt 6.8 does not compile without Direct2D and DirectWrite.
 if dpkg --compare-versions "$(dpkg-query -W -f '${Version}' qt6-base-dev)" lt 6.8; then
-    off+=(directwrite directwrite3)
+    off+=(direct2d directwrite directwrite3)
 fi
 off=("${off[@]/#/-DFEATURE_}")
 
