@@ -51,7 +51,7 @@ def learn(window: Window) -> None:
         if step["text"] == "Next lesson":
             return
         seen = step["seen"]
-        window.browser.click(step["x"], step["y"], "touch")
+        window.click(step["name"], "touch")
 
 
 def practise(window: Window) -> None:

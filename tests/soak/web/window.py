@@ -32,5 +32,12 @@ class Window:
         return dict(self.browser.wait(f"{name} {text!r}", found))
 
     def click(self, name: str, pointer: str = "mouse") -> None:
-        part = self.wait(name, condition="part.enabled")
-        self.browser.click(part["x"], part["y"], pointer)
+        """Clicks a part as soon as it is enabled and keeps its place. A new part is visible before it is laid out."""
+        before = None
+        while True:
+            part = self.wait(name, condition="part.enabled")
+            place = part["x"], part["y"]
+            if place == before:
+                return self.browser.click(*place, pointer)
+            before = place
+            self.browser.run("new Promise(requestAnimationFrame)")
