@@ -25,7 +25,7 @@ build_flotilla() { # target ..
 
 compare_traces() {
     local file failed=0
-    for file in "$root"/resources/{scenarios,lessons}/*.flotilla; do
+    for file in "$root"/resources/{scenarios,lessons,lessons/production}/*.flotilla; do
         play here "$cli" "$file"
         play windows "$tools/wine.sh" "$build/bin/flotilla-cli.exe" "$file"
         if cmp "$work/here" "$work/windows"; then

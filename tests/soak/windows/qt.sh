@@ -13,9 +13,11 @@ off=(androiddeployqt concurrent dbus direct2d1_1 dnslookup glib graphicsview
     icu mdiarea networklistmanager pkg_config qmake sql_odbc system_doubleconversion
     system_freetype system_harfbuzz system_jpeg system_pcre2 system_png system_sqlite system_zlib tabletevent
     tuiotouch udpsocket vulkan wizard xml zstd)
-# Qt 6.8 does not compile without Direct2D and DirectWrite.
+# Qt 6.8 does not compile without Direct2D and DirectWrite, and its style for Windows needs the graphics view.
 if dpkg --compare-versions "$(dpkg-query -W -f '${Version}' qt6-base-dev)" lt 6.8; then
     off+=(direct2d directwrite directwrite3)
+else
+    off+=(style_windowsvista)
 fi
 off=("${off[@]/#/-DFEATURE_}")
 
