@@ -7,6 +7,8 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kLatestKeys = 8;
+constexpr std::size_t kEntriesPerMilestone = 512;
+constexpr std::size_t kMostMilestones = 1024;
 
 } // namespace
 
@@ -24,9 +26,14 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
     }
     if (!state)
         return std::nullopt;
-    while (state->applied < applied) {
+    for (std::size_t sinceMilestone = 0; state->applied < applied;) {
         state->applied = state->applied.next();
         apply(*state, log->at(state->applied));
+        // Each milestone has a copy of the keys, so a large store gets fewer of them.
+        if (++sinceMilestone >= std::max(kEntriesPerMilestone, state->values.store.all().size())) {
+            addMilestone({state->applied, log->hashAt(state->applied), state->values});
+            sinceMilestone = 0;
+        }
     }
     state->hash = log->hashAt(applied);
     keep(*state);
@@ -43,11 +50,15 @@ std::optional<AppliedValues::State> AppliedValues::startIn(const Log &log, Index
         start = State{snapshot->lastIncludedIndex, 0, {stateIn(*snapshot).values, {}}};
     else if (leadsThere(Index{}))
         start = State{};
-    for (const State &kept : m_states)
-        if (start && kept.applied >= start->applied && leadsThere(kept.applied)
-            && log.hashAt(kept.applied) == kept.hash)
-            start = kept;
-    return start;
+    if (!start)
+        return std::nullopt;
+    const State *latest = &*start;
+    for (const std::vector<State> *states : {&m_milestones, &m_states})
+        for (const State &kept : *states)
+            if (kept.applied >= latest->applied && leadsThere(kept.applied)
+                && log.hashAt(kept.applied) == kept.hash)
+                latest = &kept;
+    return *latest;
 }
 
 void AppliedValues::apply(State &state, const Entry &entry)
@@ -70,6 +81,13 @@ void AppliedValues::keep(const State &state)
     if (m_states.size() > 2 * kMaxServers)
         m_states.erase(m_states.begin());
     m_states.push_back(state);
+}
+
+void AppliedValues::addMilestone(const State &state)
+{
+    if (m_milestones.size() == kMostMilestones)
+        m_milestones.erase(m_milestones.begin());
+    m_milestones.push_back(state);
 }
 
 } // namespace flotilla

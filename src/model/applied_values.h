@@ -16,7 +16,7 @@ struct ServerValues {
 };
 
 /// Finds the values of servers from the entries that they have applied. It keeps its last results,
-/// so the next frame costs only the entries that are new.
+/// so the next frame costs only the entries that are new, and milestones for going back in a long log.
 class AppliedValues {
 public:
     /// Returns nothing if the server is down, or if its values are unknown. They are unknown for
@@ -34,8 +34,10 @@ private:
     [[nodiscard]] std::optional<State> startIn(const Log &log, Index applied) const;
     static void apply(State &state, const Entry &entry);
     void keep(const State &state);
+    void addMilestone(const State &state);
 
     std::vector<State> m_states; ///< the one that was used last comes last
+    std::vector<State> m_milestones;
 };
 
 } // namespace flotilla
