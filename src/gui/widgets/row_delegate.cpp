@@ -4,10 +4,10 @@
 #include "gui/widgets/term_chip.h"
 
 #include <QPainter>
-#include <QTextLayout>
 #include <QWidget>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 namespace flotilla {
@@ -37,8 +37,8 @@ QColor colourOf(RowPart::Ink ink, const Theme &theme)
     return theme.ink;
 }
 
-/// Breaks a text into lines, also within a word that is too long for one. Returns their number.
-int breakLines(QTextLayout &text, qreal width, qreal lineHeight)
+/// Breaks a text into lines, also within a word that is too long for one.
+void breakLines(QTextLayout &text, qreal width, qreal lineHeight)
 {
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
@@ -49,7 +49,6 @@ int breakLines(QTextLayout &text, qreal width, qreal lineHeight)
         line.setPosition({0, line.lineNumber() * lineHeight * kLeading});
     }
     text.endLayout();
-    return text.lineCount();
 }
 
 } // namespace
@@ -85,14 +84,30 @@ qreal RowDelegate::widthOf(const RowPart &part) const
     return std::clamp(wanted + em * 0.4 + 1, em * part.least, em * std::max(part.least, part.most));
 }
 
+/// Returns the text of a part, broken into lines. A row is measured and then painted, and many rows
+/// have the same text, so the latest layouts are kept. The result is valid until the next call.
+const QTextLayout &RowDelegate::wrapped(const RowPart &part, qreal width) const
+{
+    const QFont font = fontOf(part);
+    const std::pair key(part.text, qRound(width * 8));
+    QTextLayout *text = m_wrapped.object(key);
+    if (text == nullptr || text->font() != font) {
+        auto fresh = std::make_unique<QTextLayout>(part.text, font);
+        fresh->setCacheEnabled(true);
+        breakLines(*fresh, width, lineHeight());
+        m_wrapped.insert(key, fresh.release());
+        text = m_wrapped.object(key);
+    }
+    return *text;
+}
+
 int RowDelegate::heightOf(const QModelIndex &index, int width) const
 {
     const std::vector<RowPart> parts = m_describe(index, false).first;
     qreal room = width - m_theme.readingSize() * (kLeftSpace + kRightSpace);
     for (std::size_t i = 0; i + 1 < parts.size(); ++i)
         room -= widthOf(parts[i]);
-    QTextLayout text(parts.back().text, fontOf(parts.back()));
-    const int lines = breakLines(text, room, lineHeight());
+    const int lines = wrapped(parts.back(), room).lineCount();
     return static_cast<int>(lineHeight() * (1 + (lines - 1) * kLeading + 2 * kWrappedSpace));
 }
 
@@ -170,9 +185,7 @@ void RowDelegate::write(QPainter &painter, QRectF room, const std::vector<RowPar
         } else if (width > em) {
             painter.setPen(colourOf(part.ink, m_theme));
             if (isLast && m_lines == Lines::Wrapped) {
-                QTextLayout text(part.text, painter.font());
-                breakLines(text, width, height);
-                text.draw(&painter, place.topLeft());
+                wrapped(part, width).draw(&painter, place.topLeft());
             } else {
                 painter.drawText(place, Qt::AlignLeft | Qt::AlignVCenter,
                                  metrics.elidedText(part.text, Qt::ElideRight,

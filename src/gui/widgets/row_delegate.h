@@ -3,10 +3,13 @@
 #include "core/types.h"
 #include "picture/theme.h"
 
+#include <QCache>
 #include <QPersistentModelIndex>
 #include <QStyledItemDelegate>
+#include <QTextLayout>
 
 #include <functional>
+#include <utility>
 #include <vector>
 
 namespace flotilla {
@@ -61,6 +64,7 @@ private:
     [[nodiscard]] qreal lineHeight() const;
     [[nodiscard]] QFont fontOf(const RowPart &part) const;
     [[nodiscard]] qreal widthOf(const RowPart &part) const;
+    [[nodiscard]] const QTextLayout &wrapped(const RowPart &part, qreal width) const;
     void write(QPainter &painter, QRectF room, const std::vector<RowPart> &parts) const;
 
     Lines m_lines;
@@ -68,6 +72,7 @@ private:
     Theme m_theme;
     QPersistentModelIndex m_offered;
     int m_offeredWidth = 0;
+    mutable QCache<std::pair<QString, int>, QTextLayout> m_wrapped{256}; ///< by text and width
 };
 
 } // namespace flotilla
