@@ -13,7 +13,7 @@ namespace {
 constexpr std::uint64_t kBranchEvents = 1'000'000;
 constexpr Duration kBranchStretch = Duration::seconds(1);
 constexpr int kJumps = 100;
-constexpr int kRestores = 9;
+constexpr int kRestores = 41;
 
 /// A long run, with the checkpoints that a live one keeps.
 Result<Checkpoints> checkpointsOf(PureEngine &engine)
