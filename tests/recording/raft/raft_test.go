@@ -79,6 +79,12 @@ func (r trial) lab(bug string) {
 	c.agree(1, behind, other)
 
 	c.isolate(0, 1, 2) // all elections fail
+	if options.Bug == staysCandidate {
+		for number := range c.servers { // a leader would not become a candidate, and could win afterwards
+			c.crash(number)
+			c.start(number)
+		}
+	}
 	time.Sleep(30 * heartbeat)
 	c.isolate()
 	leader = c.agree(1, 0, 1, 2)
