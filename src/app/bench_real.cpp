@@ -146,6 +146,27 @@ Result<double> shareOfEqualRuns()
     return static_cast<double>(equal) / runs;
 }
 
+/// Adds nothing if the temporary folder cannot be written. A disk changes its speed from one second
+/// to the next, so the ratio is the median of several rounds.
+void measureDisk(Figures &figures)
+{
+    std::vector<double> syncRates;
+    std::vector<double> ratios;
+    for (int i = 0; i < kRounds; ++i) {
+        const auto syncs = rawSyncsPerSecond(QDir::tempPath().toLocal8Bit().constData(), 200);
+        const auto full =
+            storedTurnsPerSecond(QDir::tempPath(), Durability::Full, Duration::seconds(2));
+        if (!syncs || !full)
+            return;
+        syncRates.push_back(*syncs);
+        ratios.push_back(*full / *syncs);
+    }
+    figures.push_back({QStringLiteral("fdatasync of the disk"), median(std::move(syncRates)),
+                       Figure::Bound::None, 0, QStringLiteral("per second")});
+    figures.push_back({QStringLiteral("windowed on that disk (durability=full) / its fdatasync"),
+                       median(std::move(ratios)), Figure::Bound::None, 0, QStringLiteral("ratio")});
+}
+
 } // namespace
 
 Result<Done> measureReal(Figures &figures)
@@ -158,16 +179,7 @@ Result<Done> measureReal(Figures &figures)
         return equal.error();
     figures.push_back({QStringLiteral("runs equal to the pure engine"), *equal, B::AtLeast, 1,
                        QStringLiteral("share")});
-    const auto syncs = rawSyncsPerSecond(QDir::tempPath().toLocal8Bit().constData(), 200);
-    const auto full =
-        storedTurnsPerSecond(QDir::tempPath(), Durability::Full, Duration::seconds(2));
-    if (syncs && full) {
-        figures.push_back({QStringLiteral("fdatasync of the disk"), *syncs, B::None, 0,
-                           QStringLiteral("per second")});
-        figures.push_back(
-            {QStringLiteral("windowed on that disk (durability=full) / its fdatasync"),
-             *full / *syncs, B::None, 0, QStringLiteral("ratio")});
-    }
+    measureDisk(figures);
     return Done{};
 }
 
