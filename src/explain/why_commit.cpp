@@ -150,7 +150,7 @@ void WhyTeller::committedByWord(At at, NodeId follower, Index index, std::size_t
                 .arg(name(follower), name(leader), whyText(append.leaderCommit), whyText(lastNew),
                      whyText(std::min(append.leaderCommit, lastNew))),
             "§5.3", leadsTo, {word->id});
-    if (const auto sent = sentBefore(at, *word))
+    if (const auto sent = sentBefore(at, *word); sent && !full())
         committed(*sent, leader, index, step);
 }
 

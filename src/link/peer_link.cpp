@@ -11,7 +11,7 @@
 namespace flotilla {
 namespace {
 
-constexpr std::size_t kReadBytes = 64 * 1024;
+constexpr std::size_t kReadBytes = 16 * 1024;
 
 QString number(NodeId id)
 {

@@ -7,12 +7,13 @@ namespace flotilla {
 void LinkTable::setTraits(const LinkTraits &traits)
 {
     m_common = traits;
-    m_own.fill(-1);
+    m_own.clear();
     m_special.clear();
 }
 
 void LinkTable::setTraits(NodeId from, NodeId to, const LinkTraits &traits)
 {
+    m_own.resize(kEndpoints * kEndpoints, kCommon);
     std::int16_t &own = m_own[place(from, to)];
     if (own < 0) {
         own = static_cast<std::int16_t>(m_special.size());

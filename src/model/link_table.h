@@ -2,7 +2,7 @@
 
 #include "core/types.h"
 
-#include <array>
+#include <bitset>
 #include <vector>
 
 namespace flotilla {
@@ -28,7 +28,7 @@ public:
 
     [[nodiscard]] const LinkTraits &traits(NodeId from, NodeId to) const
     {
-        const std::int16_t own = m_own[place(from, to)];
+        const std::int16_t own = m_own.empty() ? kCommon : m_own[place(from, to)];
         return own < 0 ? m_common : m_special[static_cast<std::size_t>(own)];
     }
     [[nodiscard]] const LinkTraits &commonTraits() const { return m_common; }
@@ -43,17 +43,18 @@ public:
     /// No message of any link can arrive sooner after its sending; at least 1 µs.
     [[nodiscard]] Duration leastLatency() const;
 
-    LinkTable() { m_own.fill(-1); }
     bool operator==(const LinkTable &) const = default;
 
 private:
+    static constexpr std::int16_t kCommon = -1;
+
     [[nodiscard]] static std::size_t place(NodeId from, NodeId to)
     {
         return from.value * kEndpoints + to.value;
     }
 
-    std::array<bool, kEndpoints * kEndpoints> m_cut{};
-    std::array<std::int16_t, kEndpoints * kEndpoints> m_own{};
+    std::bitset<kEndpoints * kEndpoints> m_cut;
+    std::vector<std::int16_t> m_own; ///< places in m_special by link; empty while that is
     std::vector<LinkTraits> m_special;
     LinkTraits m_common;
     bool m_manual = false;

@@ -4,7 +4,6 @@
 #include "schedule/endpoint.h"
 #include "schedule/engine_state.h"
 
-#include <array>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -15,8 +14,17 @@ namespace flotilla {
 
 class Engine;
 
-using Endpoints =
-    std::array<std::optional<Endpoint>, kEndpoints>; ///< none: it is down, or not there
+/// The endpoints of a run by their ids. They are on the heap, since they would take a quarter of a
+/// thread's stack on macOS.
+class Endpoints {
+public:
+    /// Empty if the endpoint is down or does not exist.
+    [[nodiscard]] std::optional<Endpoint> &operator[](std::size_t id) { return m_all[id]; }
+    [[nodiscard]] std::size_t bytes() const { return m_all.size() * sizeof(std::optional<Endpoint>); }
+
+private:
+    std::vector<std::optional<Endpoint>> m_all = std::vector<std::optional<Endpoint>>(kEndpoints);
+};
 
 /// A whole run between two of its steps: what another engine can go on from. Logs and messages are
 /// shared with the run that it was taken of.
@@ -24,7 +32,7 @@ struct EngineCheckpoint {
     EngineState state;
     Endpoints endpoints;
 
-    [[nodiscard]] std::size_t bytes() const { return state.bytes() + sizeof endpoints; }
+    [[nodiscard]] std::size_t bytes() const { return state.bytes() + endpoints.bytes(); }
 };
 using CheckpointPtr = std::shared_ptr<const EngineCheckpoint>;
 

@@ -63,7 +63,10 @@ std::size_t EngineState::bytes() const
     std::size_t entries = ledger.size();
     for (const ServerView &server : servers)
         entries = std::max<std::size_t>(entries, server.log.count());
-    return sizeof *this + entries * kBytesAnEntry + ownBytes(recording, sizeof(RecordedAction))
+    // For each link: its last arrival in the schedule, and its counter.
+    constexpr std::size_t kBytesOfLinks = kEndpoints * kEndpoints * (sizeof(Instant) + sizeof(LinkSequence));
+    return sizeof *this + kBytesOfLinks + entries * kBytesAnEntry
+           + ownBytes(recording, sizeof(RecordedAction))
            + ownBytes(ledger, sizeof(LedgerRow)) + schedule.inFlightCount() * sizeof(Flight) * 2;
 }
 

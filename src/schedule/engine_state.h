@@ -82,7 +82,7 @@ struct EngineState {
     DiskOptions diskOptions; ///< that were set for all servers
     bool usesDisks = false;  ///< one of the disk's commands was used
     std::bitset<kMaxServers> isLost; ///< what they had saved can't be read; they are down
-    std::array<LinkCounters, kEndpoints> counters{};
+    std::vector<LinkCounters> counters = std::vector<LinkCounters>(kEndpoints);
     std::set<LedgerModel::Refused> ledgerRefusals; ///< told already
     std::vector<Violation> violations;
     Recording recording;

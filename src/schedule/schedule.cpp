@@ -227,7 +227,7 @@ std::vector<Schedule::Handle> Schedule::inFlight() const
 
 void Schedule::postpone(Instant from, Instant to, Duration by)
 {
-    std::array<Instant, kEndpoints * kEndpoints> latest{};
+    std::vector<Instant> latest(m_lastArrival.size());
     for (const Handle handle : inFlight()) {
         const Flight &flight = this->flight(handle);
         if (!flight.due || *flight.due < from)

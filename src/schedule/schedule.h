@@ -132,7 +132,7 @@ private:
     std::vector<NodeId> m_endpoints; ///< those that ever had a timer, in order
     std::array<bool, kEndpoints> m_paused{};
     std::array<std::uint8_t, kEndpoints> m_holds{}; ///< a bit for each reason why frames wait
-    std::array<Instant, kEndpoints * kEndpoints> m_lastArrival{};
+    std::vector<Instant> m_lastArrival = std::vector<Instant>(kEndpoints * kEndpoints); ///< by link
     std::vector<Slot> m_slots;
     std::vector<std::uint32_t> m_free;
     std::size_t m_count = 0;

@@ -90,11 +90,12 @@ void ServerTable::begin(Host &host, std::size_t server) const
 
 void ServerTable::restore(Host &host, ServerNumber state)
 {
-    const ServerState &wanted = m_states[state];
-    if (wanted.before == kNoStateBefore)
-        return begin(host, wanted.by.peer);
-    restore(host, wanted.before);
-    stimulate(host, wanted.by);
+    std::vector<Stimulus> way; // backwards
+    for (; m_states[state].before != kNoStateBefore; state = m_states[state].before)
+        way.push_back(m_states[state].by);
+    begin(host, m_states[state].by.peer);
+    for (auto stimulus = way.rbegin(); stimulus != way.rend(); ++stimulus)
+        stimulate(host, *stimulus);
 }
 
 MessagePtr ServerTable::stimulate(Host &host, Stimulus stimulus)
