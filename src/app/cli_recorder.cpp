@@ -132,7 +132,7 @@ int runRecorder(const QStringList &arguments)
         return 0;
     }
     const QString wanted = arguments.value(0);
-    const auto *language =
+    const auto language =
         std::find_if(kLanguages.begin(), kLanguages.end(), [&](const Language &known) {
             return wanted == QLatin1StringView(known.name);
         });

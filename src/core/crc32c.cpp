@@ -44,8 +44,12 @@ Word takeWord(std::string_view &bytes)
 
 #if defined(__GNUC__) && defined(__x86_64__)
 #define FLOTILLA_CRC32C_INSTRUCTION
-__attribute__((target("sse4.2"))) std::uint32_t byInstruction(std::string_view bytes,
-                                                              std::uint32_t before)
+#if defined(__clang__) && __clang_major__ >= 14 // for Windows, its sse4.2 does not include crc32
+__attribute__((target("sse4.2,crc32")))
+#else
+__attribute__((target("sse4.2")))
+#endif
+std::uint32_t byInstruction(std::string_view bytes, std::uint32_t before)
 {
     std::uint64_t crc = ~before;
     while (bytes.size() >= 8)

@@ -77,8 +77,8 @@ Result<EtcdProgram> EtcdProgram::inspect(const QString &program)
                          .arg(path->toStdString(), process.errorString().toStdString()),
                      Fault::Environment};
     const QString said = QString::fromUtf8(process.read(4096));
-    static const QRegularExpression kVersion(QStringLiteral(R"(etcd Version: (\d\S*))"));
-    const QString version = kVersion.match(said).captured(1);
+    static const QRegularExpression kVersionLine(QStringLiteral(R"(etcd Version: (\d\S*))"));
+    const QString version = kVersionLine.match(said).captured(1);
     if (QVersionNumber::fromString(version) < QVersionNumber(3, 4))
         return Error{
             phrase("Etcd", "\"%1\" is not an etcd server of version 3.4 or later: with --version "

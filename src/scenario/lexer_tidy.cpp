@@ -114,10 +114,10 @@ private:
     /// Within a word an apostrophe is one; a straight quote never belongs there.
     [[nodiscard]] const Quotes *opening() const
     {
-        const auto *found = std::find_if(kQuotes.begin(), kQuotes.end(),
-                                         [&](const Quotes &q) { return q.opens == here(); });
+        const auto found = std::find_if(kQuotes.begin(), kQuotes.end(),
+                                        [&](const Quotes &q) { return q.opens == here(); });
         const bool beginsWord = m_text.isEmpty() || QStringView(u" ,={}").contains(m_text.back());
-        return found != kQuotes.end() && (beginsWord || here() == u'"') ? found : nullptr;
+        return found != kQuotes.end() && (beginsWord || here() == u'"') ? &*found : nullptr;
     }
 
     [[nodiscard]] bool endsWord(qsizetype at) const

@@ -5,6 +5,7 @@
 #include "gui/widgets/message_bar.h"
 #include "picture/film.h"
 #include "picture/picture_export.h"
+#include "practice/assignment.h"
 #include "session/snapshot.h"
 
 #include <QObject>
@@ -26,9 +27,6 @@ class RecentFiles;
 class RunOpener;
 class TestList;
 struct RunRecord;
-namespace practice {
-struct Assignment;
-}
 
 /// The commands that start, open and save runs, and export pictures of them.
 class FileCommands : public QObject {

@@ -42,7 +42,7 @@ bool worksInPractice(const CommandSpec &spec)
 
 PracticeCommands::PracticeCommands(Commands *commands, SidePanel *side, RunOpener *opener,
                                    QStackedWidget *pages)
-    : QObject(side), m_commands(commands), m_side(side), m_opener(opener), m_pages(pages),
+    : QObject(side), m_side(side), m_opener(opener), m_pages(pages),
       m_home(side->findChild<LearnHome *>())
 {
     using enum CommandId;
