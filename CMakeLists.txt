@@ -1,10 +1,13 @@
 cmake_minimum_required(VERSION 3.25)
 
+# The first macOS whose library writes floating-point numbers with std::to_chars.
+set(CMAKE_OSX_DEPLOYMENT_TARGET "13.3" CACHE STRING "The oldest macOS that the programs run on")
+
 project(Flotilla VERSION 0.2.0 LANGUAGES CXX
     DESCRIPTION "Raft at work on real sockets, in time that you own")
 
 option(FLOTILLA_WARNINGS "The compiler warns; without, it is a little quicker" ON)
-option(FLOTILLA_WERROR "Warnings are errors" ON)
+option(FLOTILLA_WERROR "Warnings are errors: for CI and the presets of developers" OFF)
 set(FLOTILLA_HOMEPAGE "" CACHE STRING
     "Address of a published page of Flotilla, for the packages and for copied links; empty: there is none")
 if(FLOTILLA_HOMEPAGE STREQUAL "https://flotilla.example") # older build folders have this placeholder in their cache
@@ -35,7 +38,7 @@ set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "Source files per unit of a unit
 
 # The folders of src that use only the standard library, and those that play and store runs with Qt Core.
 set(engine_folders core text model explain check trace recording schedule search explore)
-set(run_folders link store node input scenario storage cluster backend player builtin etcd session practice)
+set(run_folders files link store node input scenario storage cluster backend player builtin etcd session practice)
 
 add_subdirectory(resources)
 add_subdirectory(src)

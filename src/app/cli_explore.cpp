@@ -5,6 +5,7 @@
 #include "explain/violation_words.h"
 #include "explore/explorer.h"
 #include "explore/shrink.h"
+#include "files/held_files.h"
 #include "scenario/found_run.h"
 #include "scenario/parser.h"
 
@@ -316,11 +317,10 @@ int tellFinding(const WantedSearch &wanted, const explore::SearchResult &result)
         << result.finding->story.setup.servers.size() << ")\n  "
         << QString::fromStdString(shrunk.violation.property) << ": "
         << QString::fromStdString(violationSentence(shrunk.violation)) << '\n';
-    QSaveFile file(name);
     const QByteArray text = scenarioOf(shrunk, repeatLine(plan)).toUtf8();
-    if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit()) {
+    if (const auto saved = saveFile(name, text); !saved) {
         out.flush();
-        return cannotWriteRun(name, file.errorString());
+        return cannotWriteRun(name, whyUnsaved(saved));
     }
     out << "written: " << name << " (open it with flotilla, or flotilla-cli run)\n";
     return 3;

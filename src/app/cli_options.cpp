@@ -37,7 +37,8 @@ struct Choices {
                               QStringLiteral("Continue with the state in the data folder.")};
     QCommandLineOption durability{
         QStringLiteral("durability"),
-        QStringLiteral("full: saved data survives a power failure; os: saved data survives the end "
+        QStringLiteral("full: saved data survives a power failure, on a local drive; "
+                       "os: saved data survives the end "
                        "of the program only, but runs are faster."),
         QStringLiteral("full|os"), QStringLiteral("full")};
     QCommandLineOption quiet{QStringLiteral("quiet"), QStringLiteral("Print errors only.")};

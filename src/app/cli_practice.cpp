@@ -1,8 +1,9 @@
 #include "app/cli_practice.h"
 
+#include "files/held_files.h"
+
 #include <QCoreApplication>
 #include <QDir>
-#include <QSaveFile>
 #include <QTranslator>
 
 #include <memory>
@@ -31,11 +32,11 @@ Result<Done> useLanguage(const CliVerb &verb)
 
 Result<Done> saveOutput(const QString &fileName, const QByteArray &content)
 {
-    QSaveFile file(fileName);
-    if (file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.commit())
+    const auto saved = saveFile(fileName, content);
+    if (saved)
         return Done{};
     return Error{QStringLiteral("%1 cannot be written: %2; choose another file")
-                     .arg(QDir::toNativeSeparators(fileName), file.errorString())
+                     .arg(QDir::toNativeSeparators(fileName), whyUnsaved(saved))
                      .toStdString(),
                  Fault::Environment};
 }

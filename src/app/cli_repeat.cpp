@@ -2,6 +2,7 @@
 
 #include "app/cli_verb.h"
 #include "app/terminal.h"
+#include "files/held_files.h"
 #include "input/recorded_test.h"
 #include "recording/finding_words.h"
 #include "text/json_writer.h"
@@ -199,7 +200,7 @@ void Repeater::end(int number, const QProcess &process)
     m_broken += rules.empty() ? 0 : 1;
     m_failed += hasFailed ? 1 : 0;
     if (rules.empty() && !hasFailed) {
-        folder.removeRecursively();
+        removeFolder(folder.path());
         return;
     }
     const RecordedTest worst = tests.value(0);
@@ -240,7 +241,7 @@ Result<Done> Repeater::run(int runs, int jobs)
     }
     if (m_problem.isEmpty())
         return Done{};
-    m_folder.removeRecursively();
+    removeFolder(m_folder.path());
     return Error{QStringLiteral("%1 cannot be started (%2); check its name")
                      .arg(m_command.front(), m_problem)
                      .toStdString(),
@@ -324,7 +325,7 @@ int runRepeat(const QStringList &arguments)
         return fail(done.error());
     repeater.printSummary();
     if (repeater.exitCode() == 0)
-        QDir(*folder).removeRecursively();
+        removeFolder(folder->path());
     return repeater.exitCode();
 }
 

@@ -3,12 +3,12 @@
 #include "app/cli_verb.h"
 #include "app/terminal.h"
 #include "explain/violation_words.h"
+#include "files/held_files.h"
 #include "scenario/staged_run.h"
 #include "search/staging.h"
 #include "text/json_writer.h"
 
 #include <QElapsedTimer>
-#include <QSaveFile>
 
 #include <cstdio>
 #include <optional>
@@ -78,10 +78,8 @@ std::optional<QString> writeShortest(const search::StagedRun &run, const QString
     const std::string title =
         run.violations.front().property + " is violated in " + numeral(run.moves.size()) + " moves";
     const QByteArray text = scenarioOf(run, QString::fromStdString(title)).toUtf8();
-    QSaveFile file(name);
-    if (file.open(QIODevice::WriteOnly) && file.write(text) == text.size() && file.commit())
-        return std::nullopt;
-    return file.errorString();
+    const auto saved = saveFile(name, text);
+    return saved ? std::nullopt : std::optional(whyUnsaved(saved));
 }
 
 } // namespace

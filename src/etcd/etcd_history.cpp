@@ -1,5 +1,6 @@
 #include "etcd/etcd_history.h"
 
+#include "files/held_files.h"
 #include "trace/trace_check.h"
 
 #include <QSaveFile>
@@ -90,13 +91,12 @@ Result<Done> EtcdHistory::saveTrace(const QString &fileName)
     QFile from(m_file.fileName());
     if (!from.open(QIODevice::ReadOnly))
         return Error{from.errorString().toStdString()};
-    QSaveFile to(fileName);
-    bool ok = to.open(QIODevice::WriteOnly);
-    while (ok && !from.atEnd())
-        ok = to.write(from.read(kBlockBytes)) > 0;
-    if (!ok || !to.commit())
-        return Error{to.errorString().toStdString()};
-    return Done{};
+    return saveFile(fileName, [&](QSaveFile &to) {
+        bool ok = from.seek(0);
+        while (ok && !from.atEnd())
+            ok = to.write(from.read(kBlockBytes)) > 0;
+        return ok;
+    });
 }
 
 } // namespace flotilla

@@ -1,5 +1,6 @@
 #include "etcd/etcd_cluster.h"
 
+#include "files/held_files.h"
 #include "text/phrases.h"
 
 #include <QDir>
@@ -129,7 +130,7 @@ Result<Done> EtcdCluster::wipe(NodeId id)
 {
     if (state().servers()[id.value].up)
         return Error{phrase("Etcd", "%1 is up").arg(member(id).name)};
-    if (!QDir(member(id).folder).removeRecursively())
+    if (!removeFolder(member(id).folder))
         return Error{"cannot delete \"" + member(id).folder.toStdString() + '"',
                      Fault::Environment};
     m_recorder.acted(actionText(act::Wipe{id}, state().names()));

@@ -1,5 +1,6 @@
 #include "etcd/run_files.h"
 
+#include "files/held_files.h"
 #include "text/phrases.h"
 
 #include <QDir>
@@ -85,7 +86,7 @@ RunFiles::~RunFiles()
 
 Result<Done> RunFiles::copy(const QString &from, const QString &to)
 {
-    QDir(to).removeRecursively();
+    removeFolder(to);
     QDirIterator each(from, QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot | QDir::Hidden,
                       QDirIterator::Subdirectories);
     QDir().mkpath(to);

@@ -1,5 +1,6 @@
 #include "input/recorded_test.h"
 
+#include "files/system_files.h"
 #include "input/natural_order.h"
 #include "input/trace_file.h"
 #include "recording/diagnose.h"
@@ -18,7 +19,8 @@ QStringList recordingsIn(const QString &folder)
     QDirIterator found(folder, {QStringLiteral("*.raft")}, QDir::Files,
                        QDirIterator::Subdirectories);
     while (found.hasNext())
-        files.append(found.next());
+        if (const QString file = found.next(); !isSystemClutter(QDir(folder).relativeFilePath(file)))
+            files.append(file);
     sortNaturally(files);
     return files;
 }

@@ -1,7 +1,8 @@
 #include "input/text_input.h"
 
+#include "files/held_files.h"
+
 #include <QFile>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -58,9 +59,7 @@ void mendSettingsFile(const QString &fileName)
     if (input.isUtf8() || !text)
         return;
     file.close();
-    QSaveFile mended(fileName);
-    if (mended.open(QIODevice::WriteOnly) && mended.write(*text) == text->size())
-        mended.commit();
+    (void)saveFile(fileName, *text);
 }
 
 char lineEndOf(QByteArrayView utf8)

@@ -1,6 +1,7 @@
 #include "node/node.h"
 
 #include "core/invariant.h"
+#include "files/held_files.h"
 #include "schedule/schedule.h"
 
 #include <QFile>
@@ -112,7 +113,7 @@ Result<Done> Node::writeFile(const PersistentState &state, const FileDamage &dam
     if (damage.any()) // the file may be damaged already, so that it cannot be opened
         for (const char *part : {"", "-wal", "-shm", "-mark"})
             if (QFile file(m_options.storeFile + QLatin1StringView(part));
-                file.exists() && !file.remove())
+                file.exists() && !retryWhileHeld([&] { return file.remove(); }))
                 return Error{file.fileName().toStdString() + " cannot be deleted: "
                                  + file.errorString().toStdString() + "; check its permissions",
                              Fault::Environment};

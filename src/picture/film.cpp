@@ -1,5 +1,6 @@
 #include "picture/film.h"
 
+#include "files/held_files.h"
 #include "picture/gif_writer.h"
 #include "picture/moving_picture.h"
 #include "picture/stage/stage_painter.h"
@@ -96,24 +97,26 @@ private:
 
 Result<Done> writeGif(const Film &film, const QString &name, const FilmProgress &goOn)
 {
-    QSaveFile file(name);
-    if (!file.open(QIODevice::WriteOnly))
-        return cannotWrite(name, file.errorString());
-    Projector projector(film);
-    GifWriter gif((QSizeF(film.size) * film.scale).toSize(),
-                  [&](const QByteArray &bytes) { return file.write(bytes) == bytes.size(); });
-    const int all = film.frames();
-    const auto shownAt = [&](int frame) { return frame * 100 / film.framesPerSecond; };
-    for (int i = 0; i < all; ++i) {
-        if (goOn && !goOn(i, all))
-            return brokenOff();
-        // The last one stands for a second, before it begins anew.
-        const int centiseconds = i + 1 == all ? 100 : shownAt(i + 1) - shownAt(i);
-        if (!gif.add(projector.frame(i), centiseconds))
-            return cannotWrite(name, file.errorString());
-    }
-    if (!gif.finish() || !file.commit())
-        return cannotWrite(name, file.errorString());
+    bool isCancelled = false;
+    const auto saved = saveFile(name, [&](QSaveFile &file) {
+        Projector projector(film);
+        GifWriter gif((QSizeF(film.size) * film.scale).toSize(),
+                      [&](const QByteArray &bytes) { return file.write(bytes) == bytes.size(); });
+        const int all = film.frames();
+        const auto shownAt = [&](int frame) { return frame * 100 / film.framesPerSecond; };
+        for (int i = 0; i < all; ++i) {
+            isCancelled = goOn && !goOn(i, all);
+            // The last one stands for a second, before it begins anew.
+            const int centiseconds = i + 1 == all ? 100 : shownAt(i + 1) - shownAt(i);
+            if (isCancelled || !gif.add(projector.frame(i), centiseconds))
+                return false;
+        }
+        return gif.finish();
+    });
+    if (isCancelled)
+        return brokenOff();
+    if (!saved)
+        return cannotWrite(name, whyUnsaved(saved));
     return Done{};
 }
 
@@ -144,11 +147,12 @@ Result<Done> writeFrames(const Film &film, const QString &name, const FilmProgre
             return brokenOff();
         }
         written << QStringLiteral("frame-%1.png").arg(i + 1, 5, 10, QLatin1Char('0'));
-        QSaveFile file(folder.filePath(written.back()));
-        if (!file.open(QIODevice::WriteOnly) || !projector.frame(i).save(&file, "png")
-            || !file.commit()) {
+        const QString path = folder.filePath(written.back());
+        const QImage frame = projector.frame(i);
+        const auto saved = saveFile(path, [&](QSaveFile &file) { return frame.save(&file, "png"); });
+        if (!saved) {
             undo();
-            return cannotWrite(file.fileName(), file.errorString());
+            return cannotWrite(path, whyUnsaved(saved));
         }
     }
     return Done{};

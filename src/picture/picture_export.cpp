@@ -1,5 +1,6 @@
 #include "picture/picture_export.h"
 
+#include "files/held_files.h"
 #include "picture/cluster_painter.h"
 #include "picture/stage/stage_painter.h"
 
@@ -12,7 +13,6 @@
 #include <QPageSize>
 #include <QPainter>
 #include <QPdfWriter>
-#include <QSaveFile>
 #include <QSvgGenerator>
 #include <QUuid>
 
@@ -150,10 +150,9 @@ Result<Done> exportPicture(const Picture &picture, const QString &file, qreal sc
                 .arg(name)
                 .toStdString(),
             Fault::BadInput};
-    QSaveFile out(file);
-    if (!out.open(QIODevice::WriteOnly) || out.write(bytes) != bytes.size() || !out.commit())
+    if (const auto saved = saveFile(file, bytes); !saved)
         return Error{ExportText::tr("%1 cannot be written: %2. Choose another place.")
-                         .arg(name, out.errorString())
+                         .arg(name, whyUnsaved(saved))
                          .toStdString(),
                      Fault::Environment};
     return Done{};

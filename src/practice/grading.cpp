@@ -1,5 +1,6 @@
 #include "practice/grading.h"
 
+#include "files/system_files.h"
 #include "input/file_kind.h"
 #include "input/natural_order.h"
 #include "practice/answer.h"
@@ -47,14 +48,12 @@ std::optional<TaskMark> markOfTask(const PuzzleTask &task, const QString &text)
 
 QStringList handInFiles(const QString &folder, const QStringList &ignored)
 {
-    static const QRegularExpression clutter(
-        QStringLiteral("(^|/)(\\.|__MACOSX/|(thumbs\\.db|desktop\\.ini)$)"),
-        QRegularExpression::CaseInsensitiveOption);
     QStringList names;
     for (QDirIterator files(folder, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
         const QFileInfo file = files.nextFileInfo();
         const QString name = QDir(folder).relativeFilePath(file.absoluteFilePath());
-        if (!name.contains(clutter)
+        const bool isHidden = name.startsWith(u'.') || name.contains(u"/.");
+        if (!isHidden && !isSystemClutter(name)
             && std::none_of(ignored.begin(), ignored.end(),
                             [&](const QString &other) { return QFileInfo(other) == file; }))
             names << name;

@@ -1,5 +1,6 @@
 #include "scenario/recording.h"
 
+#include "files/held_files.h"
 #include "schedule/checkpoint.h"
 #include "schedule/pure_engine.h"
 #include "trace/trace_writer.h"
@@ -15,11 +16,11 @@ namespace {
 /// How often one is asked whether to go on.
 constexpr std::int64_t kParts = 1000;
 
-Error cannotWrite(const QSaveFile &file)
+Error cannotWriteTrace(const QString &fileName, const QString &why)
 {
     return {QCoreApplication::translate("Trace", "%1: the trace cannot be written (%2); choose a "
                                                  "writable folder, on a disk with free space")
-                .arg(QDir::toNativeSeparators(file.fileName()), file.errorString())
+                .arg(QDir::toNativeSeparators(fileName), why)
                 .toStdString(),
             Fault::Environment};
 }
@@ -40,28 +41,30 @@ RunRecord recordOf(const RunSetup &begun, const Engine &engine,
 Result<Done> writeTrace(const RunRecord &run, const QString &fileName,
                         const std::function<bool(double)> &goOn)
 {
-    QSaveFile file(fileName);
-    if (!file.open(QIODevice::WriteOnly))
-        return cannotWrite(file);
+    Result<bool> played = true;
     bool written = true;
-    TraceWriter writer([&](std::string_view piece) {
-        const auto size = static_cast<qint64>(piece.size());
-        written = written && file.write(piece.data(), size) == size;
-    });
-    PureEngine engine(run.begun);
-    engine.addSink(&writer);
-    if (auto started = engine.start(); !started)
-        return started;
-    const auto played = replayInParts(engine, run.actions, run.end, kParts, [&](double share) {
-        return written && (!goOn || goOn(share));
+    const auto saved = saveFile(fileName, [&](QSaveFile &file) {
+        TraceWriter writer([&](std::string_view piece) {
+            const auto size = static_cast<qint64>(piece.size());
+            written = written && file.write(piece.data(), size) == size;
+        });
+        PureEngine engine(run.begun);
+        engine.addSink(&writer);
+        if (const auto started = engine.start(); !started)
+            played = started.error();
+        else
+            played = replayInParts(engine, run.actions, run.end, kParts, [&](double share) {
+                return written && (!goOn || goOn(share));
+            });
+        writer.flush();
+        return written && played && *played;
     });
     if (!played)
         return played.error();
-    writer.flush();
     if (written && !*played)
         return brokenOff();
-    if (!written || !file.commit())
-        return cannotWrite(file);
+    if (!saved)
+        return cannotWriteTrace(fileName, whyUnsaved(saved));
     return Done{};
 }
 

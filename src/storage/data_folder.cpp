@@ -1,10 +1,12 @@
 #include "storage/data_folder.h"
 
+#include "files/held_files.h"
+#include "files/system_files.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QSysInfo>
-#include <QThread>
 #include <QUuid>
 
 namespace flotilla {
@@ -51,13 +53,10 @@ QString machineName()
 
 } // namespace
 
-/// Windows cannot delete a file while the window reads it, which takes some milliseconds.
 DataFolder::~DataFolder()
 {
-    if (!m_temporary || !m_temporary->isValid())
-        return;
-    for (int tries = 0; tries < 50 && !QDir(m_temporary->path()).removeRecursively(); ++tries)
-        QThread::msleep(10);
+    if (m_temporary && m_temporary->isValid())
+        removeFolder(m_temporary->path()); // the window may be reading a file
 }
 
 bool DataFolder::isFree(const QString &path)
@@ -98,6 +97,12 @@ Result<std::unique_ptr<DataFolder>> DataFolder::open(const QString &path, bool r
     QStringList there = QDir(absolute).entryList(QDir::AllEntries | QDir::Hidden | QDir::System
                                                  | QDir::NoDotAndDotDot);
     there.removeAll(RunDirectory::lockName());
+    there.removeIf(isSystemClutter);
+    for (const QString &entry : std::as_const(there))
+        if (const QString file = fileInCloud(entry); !file.isEmpty()) // it would count as lost
+            return folderError(QStringLiteral("%1 of the folder %2 is only in iCloud; choose "
+                                              "\"Download Now\" for the folder in the Finder")
+                                   .arg(file, name));
     if (!resume && !there.isEmpty())
         return Error{QStringLiteral("the folder %1 is not empty (it has %2); add --resume to "
                                     "continue its run, or name a new or empty folder")

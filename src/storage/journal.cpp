@@ -1,6 +1,7 @@
 #include "storage/journal.h"
 
 #include "core/hash.h"
+#include "files/held_files.h"
 #include "scenario/parser.h"
 
 #include <QSaveFile>
@@ -131,11 +132,12 @@ bool Journal::rewrite(const Engine &run)
     m_mark.emplace(name);
     m_mark->write(0); // a kill between the two files leaves a journal without a mark
     // The one before stays until this one is whole.
-    QSaveFile whole(name);
     const auto size = static_cast<qint64>(text.size());
-    if (!whole.open(QIODevice::WriteOnly) || !whole.setPermissions(kOwnersAlone)
-        || whole.write(text.data(), size) != size || !whole.commit())
-        return failToWrite(whole.errorString());
+    const auto saved = saveFile(name, [&](QSaveFile &whole) {
+        return whole.setPermissions(kOwnersAlone) && whole.write(text.data(), size) == size;
+    });
+    if (!saved)
+        return failToWrite(whyUnsaved(saved));
     m_mark->write(m_seal);
     m_file.setFileName(name);
     if (!m_file.open(QIODevice::Append | QIODevice::Unbuffered))
@@ -178,8 +180,8 @@ bool Journal::leave(int branch, const Engine &run)
         return true;
     const bool isComplete = append(run);
     const QString kept = m_directory.journalFile(branch);
-    QFile::remove(kept);
-    return (isComplete && QFile::copy(m_file.fileName(), kept))
+    removeFile(kept);
+    return (isComplete && retryWhileHeld([&] { return QFile::copy(m_file.fileName(), kept); }))
            || fail(QStringLiteral("%1 cannot be written").arg(kept));
 }
 

@@ -1,6 +1,7 @@
 #include "storage/run_directory.h"
 
 #include "core/hash.h"
+#include "files/held_files.h"
 #include "storage/journal.h"
 #include "store/written_mark.h"
 
@@ -44,6 +45,20 @@ QString variablePart(const QString &name, QLatin1StringView pattern)
 {
     const QString part = name.mid(pattern.indexOf(u'%'), name.size() - pattern.size() + 2);
     return pattern.arg(part) == name ? part : QString();
+}
+
+/// True for what iCloud ("S1 2"), Dropbox ("S1 (…)") and OneDrive ("S1-LAPTOP") make of a server's name when
+/// they keep a second version of its file. Only the list can tell the last one from a server.
+bool isConflictCopy(const std::string &name, const std::optional<MemberList> &list)
+{
+    if (name.find(' ') != std::string::npos)
+        return true;
+    const auto isIt = [&](const MemberList::Member &member) { return member.name == name; };
+    const auto isOriginal = [&](const MemberList::Member &member) {
+        return name.starts_with(member.name + '-');
+    };
+    return list && std::ranges::none_of(list->servers, isIt)
+           && std::ranges::any_of(list->servers, isOriginal);
 }
 
 } // namespace
@@ -115,13 +130,15 @@ QString RunDirectory::serverFile(const Names &names, NodeId server) const
 
 std::vector<std::string> RunDirectory::serversWithFiles() const
 {
+    const std::optional<MemberList> list = memberList();
     std::vector<std::string> servers;
     for (QString file : QDir(m_path).entryList(QDir::Files | QDir::Hidden | QDir::System)) {
         if (file.endsWith(u"-mark") || file.endsWith(u"-wal"))
             file.truncate(file.lastIndexOf(u'-'));
         std::string name =
             variablePart(file, stored_name::kServer).section(u'~', 0, 0).toStdString();
-        if (!name.empty() && std::find(servers.begin(), servers.end(), name) == servers.end())
+        if (!name.empty() && !isConflictCopy(name, list)
+            && std::find(servers.begin(), servers.end(), name) == servers.end())
             servers.push_back(std::move(name));
     }
     return servers;
@@ -194,41 +211,43 @@ void RunDirectory::create(const RunSetup &setup) const
     if (m_path.isEmpty())
         return;
     QDir().mkpath(m_path);
-    QSettings(filePath(stored_name::kRunIni), QSettings::IniFormat)
-        .setValue(run_ini::kSetup, setUpLinesOf(setup));
+    editIniFile(filePath(stored_name::kRunIni),
+                [&](QSettings &ini) { ini.setValue(run_ini::kSetup, setUpLinesOf(setup)); });
 }
 
 void RunDirectory::setTitle(const QString &title) const
 {
     if (lastPlayed().isValid())
-        QSettings(filePath(stored_name::kRunIni), QSettings::IniFormat)
-            .setValue(run_ini::kTitle, title);
+        editIniFile(filePath(stored_name::kRunIni),
+                    [&](QSettings &ini) { ini.setValue(run_ini::kTitle, title); });
 }
 
 void RunDirectory::setProgress(const QString &liveFolder, Instant end) const
 {
     if (!lastPlayed().isValid())
         return;
-    QSettings ini(filePath(stored_name::kRunIni), QSettings::IniFormat);
-    ini.setValue(run_ini::kLiveFolder, QDir(m_path).relativeFilePath(liveFolder));
-    ini.setValue(run_ini::kEnd, QVariant::fromValue(end.micros));
+    editIniFile(filePath(stored_name::kRunIni), [&](QSettings &ini) {
+        ini.setValue(run_ini::kLiveFolder, QDir(m_path).relativeFilePath(liveFolder));
+        ini.setValue(run_ini::kEnd, QVariant::fromValue(end.micros));
+    });
 }
 
 void RunDirectory::setBookmarks(const std::vector<RunBookmark> &bookmarks) const
 {
     if (!lastPlayed().isValid())
         return;
-    QSettings ini(filePath(stored_name::kRunIni), QSettings::IniFormat);
-    if (bookmarks.empty() && !ini.childGroups().contains(run_ini::kBookmarks))
-        return;
-    ini.remove(run_ini::kBookmarks);
-    ini.beginWriteArray(run_ini::kBookmarks);
-    for (int i = 0; const RunBookmark &bookmark : bookmarks) {
-        ini.setArrayIndex(i++);
-        ini.setValue(run_ini::kAt, QVariant::fromValue(bookmark.at.micros));
-        ini.setValue(run_ini::kCaption, bookmark.caption);
-    }
-    ini.endArray();
+    editIniFile(filePath(stored_name::kRunIni), [&](QSettings &ini) {
+        if (bookmarks.empty() && !ini.childGroups().contains(run_ini::kBookmarks))
+            return;
+        ini.remove(run_ini::kBookmarks);
+        ini.beginWriteArray(run_ini::kBookmarks);
+        for (int i = 0; const RunBookmark &bookmark : bookmarks) {
+            ini.setArrayIndex(i++);
+            ini.setValue(run_ini::kAt, QVariant::fromValue(bookmark.at.micros));
+            ini.setValue(run_ini::kCaption, bookmark.caption);
+        }
+        ini.endArray();
+    });
 }
 
 std::optional<MemberList> RunDirectory::memberList() const
@@ -242,10 +261,10 @@ std::optional<MemberList> RunDirectory::memberList() const
 
 void RunDirectory::setMemberList(const MemberList &list) const
 {
-    QSaveFile file(filePath(stored_name::kMemberList));
-    if (file.open(QIODevice::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-        && file.write(QByteArray::fromStdString(list.text())) >= 0)
-        file.commit();
+    (void)saveFile(filePath(stored_name::kMemberList), [&](QSaveFile &file) {
+        return file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
+               && file.write(QByteArray::fromStdString(list.text())) >= 0;
+    });
 }
 
 Result<JournalledRun> RunDirectory::readJournal() const
@@ -281,7 +300,7 @@ void RunDirectory::moveRecordsAside() const
         return;
     const QDir earlier = makeEarlierFolder();
     for (const QString &name : records)
-        QFile::rename(filePath(name), earlier.filePath(name));
+        renamePath(filePath(name), earlier.filePath(name));
 }
 
 Result<QString> RunDirectory::copyAside(const RunDirectory &files) const
@@ -295,7 +314,8 @@ Result<QString> RunDirectory::copyAside(const RunDirectory &files) const
         sources << QFileInfo(filePath(name));
     const QDir earlier = makeEarlierFolder();
     for (const QFileInfo &source : std::as_const(sources))
-        if (QFile file(source.filePath()); !file.copy(earlier.filePath(source.fileName())))
+        if (QFile file(source.filePath());
+            !retryWhileHeld([&] { return file.copy(earlier.filePath(source.fileName())); }))
             return Error{QStringLiteral("%1 cannot be copied to %2 (%3)")
                              .arg(source.fileName(), QDir::toNativeSeparators(earlier.path()),
                                   file.errorString())
@@ -316,7 +336,7 @@ Result<QString> RunDirectory::moveDatabaseAside(const QString &file)
     // A companion that stayed would be taken for the new database's.
     for (const char *companion : {"", "-wal", "-shm", "-mark", "-journal"})
         if (const QString from = file + QLatin1StringView(companion);
-            exists(from) && !QFile::rename(from, aside + QLatin1StringView(companion)))
+            exists(from) && !renamePath(from, aside + QLatin1StringView(companion)))
             return Error{QStringLiteral("%1 cannot be renamed, so no new file can be created; move "
                                         "it to another folder")
                              .arg(from)

@@ -1,5 +1,6 @@
 #include "storage/run_directory.h"
 
+#include "files/held_files.h"
 #include "storage/journal.h"
 
 #include <QSettings>
@@ -64,25 +65,26 @@ void addUnlistedBranches(const RunDirectory &directory, const std::map<int, QStr
 
 void RunDirectory::setBranches(const Branches &branches) const
 {
-    QSettings ini(branchesFile(), QSettings::IniFormat);
-    if (branches.all.size() == 1 && ini.allKeys().isEmpty())
+    if (branches.all.size() == 1 && !QFile::exists(branchesFile()))
         return; // most runs need no such file
-    ini.clear();
-    ini.setValue(branches_ini::kCurrent, branches.current);
-    ini.beginWriteArray(branches_ini::kBranches);
-    for (int i = 0; const BranchFacts &branch : branches.all) {
-        ini.setArrayIndex(i++);
-        ini.setValue(branches_ini::kId, branch.id);
-        ini.setValue(branches_ini::kParent, branch.parent);
-        ini.setValue(branches_ini::kName, branch.name);
-        ini.setValue(branches_ini::kCause, branch.cause);
-        ini.setValue(branches_ini::kIsUndo, branch.isUndo);
-        ini.setValue(branches_ini::kParting, QVariant::fromValue(branch.parting.micros));
-    }
-    ini.endArray();
+    editIniFile(branchesFile(), [&](QSettings &ini) {
+        ini.clear();
+        ini.setValue(branches_ini::kCurrent, branches.current);
+        ini.beginWriteArray(branches_ini::kBranches);
+        for (int i = 0; const BranchFacts &branch : branches.all) {
+            ini.setArrayIndex(i++);
+            ini.setValue(branches_ini::kId, branch.id);
+            ini.setValue(branches_ini::kParent, branch.parent);
+            ini.setValue(branches_ini::kName, branch.name);
+            ini.setValue(branches_ini::kCause, branch.cause);
+            ini.setValue(branches_ini::kIsUndo, branch.isUndo);
+            ini.setValue(branches_ini::kParting, QVariant::fromValue(branch.parting.micros));
+        }
+        ini.endArray();
+    });
     for (const auto &[id, file] : branchJournals())
         if (id == branches.current || !branches.find(id))
-            QFile::remove(file);
+            removeFile(file);
 }
 
 PastBranches RunDirectory::readBranches() const

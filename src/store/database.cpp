@@ -141,6 +141,7 @@ Result<Done> Database::setUp(Durability durability, const FileKind &kind, IfMiss
     if (auto done = useWriteAheadLog(); !done)
         return done;
 
+    m_durability = durability;
     const bool full = durability == Durability::Full;
     const QStringList pragmas{
         QStringLiteral("PRAGMA synchronous=%1")
@@ -362,8 +363,11 @@ Result<Done> Database::begin()
 Result<Done> Database::commit(std::uint64_t written)
 {
     auto done = run(m_commit);
-    if (done)
-        m_mark.write(written);
+    if (!done)
+        return done;
+    if (m_durability == Durability::Full)
+        m_mark.flushDrive();
+    m_mark.write(written);
     return done;
 }
 

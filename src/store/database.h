@@ -105,6 +105,7 @@ private:
     QString m_wayOut;
     int m_version;
     FileOwner m_owner;
+    Durability m_durability = Durability::Full;
     WrittenMark m_mark;
     QString m_connection;
     QSqlDatabase m_database;

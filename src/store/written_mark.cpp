@@ -4,6 +4,10 @@
 
 #include <array>
 
+#ifdef Q_OS_MACOS
+#include <fcntl.h>
+#endif
+
 namespace flotilla {
 namespace {
 
@@ -38,6 +42,14 @@ void WrittenMark::write(std::uint64_t written)
     const Halves words = wordsOf(written);
     if (open() && m_file.seek(0))
         m_file.write(reinterpret_cast<const char *>(words.data()), kBytes);
+}
+
+void WrittenMark::flushDrive()
+{
+#ifdef Q_OS_MACOS
+    if (open())
+        ::fcntl(m_file.handle(), F_FULLFSYNC); // network shares don't offer it
+#endif
 }
 
 bool WrittenMark::open()

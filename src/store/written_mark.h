@@ -21,6 +21,9 @@ public:
     /// It outlives the program, and a power cut as it may: an older mark does no harm, and neither
     /// does one that can't be written.
     void write(std::uint64_t written);
+    /// On macOS, lets the drive write its cache, which has the database's last commit. Apple's SQLite only
+    /// keeps the order of writes, even with PRAGMA fullfsync. Does nothing on other systems.
+    void flushDrive();
     [[nodiscard]] QString fileName() const { return m_file.fileName(); }
 
 private:

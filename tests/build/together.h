@@ -29,6 +29,7 @@
 #include <cstring>
 #include <ctime>
 #include <deque>
+#include <future>
 #include <random>
 #include <set>
 #include <sstream>

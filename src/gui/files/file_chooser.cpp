@@ -1,12 +1,13 @@
 #include "gui/files/file_chooser.h"
 
+#include "files/held_files.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QInputDialog>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -45,10 +46,9 @@ std::unique_ptr<FileChooser> FileChooser::make(QWidget *window)
 
 Result<Done> FileChooser::save(const QString &file, const QByteArray &content)
 {
-    QSaveFile out(file);
-    if (!out.open(QIODevice::WriteOnly) || out.write(content) != content.size() || !out.commit())
+    if (const auto saved = saveFile(file, content); !saved)
         return Error{ChooserWords::tr("%1 cannot be written: %2. Choose another place.")
-                         .arg(QDir::toNativeSeparators(file), out.errorString())
+                         .arg(QDir::toNativeSeparators(file), whyUnsaved(saved))
                          .toStdString(),
                      Fault::Environment};
     deliver(file);

@@ -1,6 +1,7 @@
 #include "gui/files/file_commands.h"
 
 #include "backend/backend_request.h"
+#include "files/held_files.h"
 #include "gui/commands.h"
 #include "gui/dialogs/film_dialog.h"
 #include "gui/dialogs/new_cluster_dialog.h"
@@ -29,7 +30,6 @@
 #include <QMessageBox>
 #include <QMimeData>
 #include <QRegularExpression>
-#include <QSaveFile>
 #include <QSettings>
 #include <QUrl>
 
@@ -362,11 +362,10 @@ void FileCommands::saveTrace(const QString &name, const RunRecord &run)
 
 void FileCommands::save(const QString &name, const QString &scenario)
 {
-    QSaveFile file(name);
-    if (!file.open(QIODevice::WriteOnly) || file.write(scenario.toUtf8()) < 0 || !file.commit()) {
+    if (const auto saved = saveFile(name, scenario.toUtf8()); !saved) {
         Q_EMIT told(MessageBar::Tone::Problem,
                     tr("%1 cannot be written: %2. Choose another place.")
-                        .arg(QDir::toNativeSeparators(name), file.errorString()));
+                        .arg(QDir::toNativeSeparators(name), whyUnsaved(saved)));
         return;
     }
     endSaving(name);

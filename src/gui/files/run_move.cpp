@@ -1,5 +1,6 @@
 #include "gui/files/run_move.h"
 
+#include "files/held_files.h"
 #include "storage/run_directory.h"
 
 #include <QDir>
@@ -56,15 +57,15 @@ bool lockRun(const QString &folder, Locks &locks)
 bool copyFile(const QString &from, const QString &to)
 {
     QFile source(from);
-    QSaveFile copy(to); // waits for the disk in commit()
-    if (!source.open(QIODevice::ReadOnly) || !copy.open(QIODevice::WriteOnly))
-        return false;
-    while (!source.atEnd()) {
-        const QByteArray piece = source.read(kPiece);
-        if (piece.isEmpty() || copy.write(piece) != piece.size())
-            return false;
-    }
-    return copy.commit();
+    const auto copyAll = [&](QSaveFile &copy) {
+        bool ok = source.seek(0);
+        while (ok && !source.atEnd()) {
+            const QByteArray piece = source.read(kPiece);
+            ok = !piece.isEmpty() && copy.write(piece) == piece.size();
+        }
+        return ok;
+    };
+    return source.open(QIODevice::ReadOnly) && saveFile(to, copyAll); // it waits for the disk
 }
 
 bool copyFolder(const QString &from, const QString &to)
@@ -108,7 +109,7 @@ bool moveRunByCopy(const QString &run, const QString &to)
     {
         Locks locks;
         if (!lockRun(run, locks) || !copyFolder(run, copy) || !QDir().mkpath(to)
-            || !QDir().rename(copy, place)) {
+            || !renamePath(copy, place)) {
             QDir(copy).removeRecursively();
             return false;
         }
