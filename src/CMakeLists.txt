@@ -38,6 +38,11 @@ if(FLOTILLA_SANITIZE)
     target_link_options(flotilla_settings INTERFACE -fsanitize=${FLOTILLA_SANITIZE})
 endif()
 
+# A thread has 512 KB of stack on macOS. Sanitizers enlarge every frame, and a test's own code runs on the main thread.
+if(FLOTILLA_WARNINGS AND NOT MSVC AND NOT FLOTILLA_SANITIZE)
+    add_compile_options(-Wframe-larger-than=65536)
+endif()
+
 # flotilla_library(NAME FOLDERS folder .. LINK library ..): a static library of all sources in these folders.
 function(flotilla_library name)
     cmake_parse_arguments(PARSE_ARGV 1 ARG "" "" "FOLDERS;LINK")

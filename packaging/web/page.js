@@ -130,7 +130,9 @@ async function loadProgram() {
 function programArguments() {
     const page = location.href.split('#')[0];
     const more = kTest?.split(' ').filter(word => word) ?? [];
-    return ['--page', page, '--continue', '--font', kFont, ...more, ...(location.hash ? [location.href] : [])];
+    const keyboard = navigator.platform.startsWith('Mac') ? 'mac' : navigator.platform.startsWith('Win') ? 'windows' : 'linux';
+    return ['--page', page, '--continue', '--font', kFont, '--keyboard', keyboard, ...more,
+            ...(location.hash ? [location.href] : [])];
 }
 
 async function start() {

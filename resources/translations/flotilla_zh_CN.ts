@@ -1873,8 +1873,8 @@
         <translation>%1 发送心跳（小方块），使选举计时器不会到期。</translation>
     </message>
     <message>
-        <source>Your turn: click %1 to crash the leader. Ctrl+Z takes it back.</source>
-        <translation>轮到您了：点击 %1 让领导者崩溃。Ctrl+Z 可以撤销。</translation>
+        <source>Your turn: click %1 to crash the leader. {UndoAct} takes it back.</source>
+        <translation>轮到您了：点击 %1 让领导者崩溃。{UndoAct} 可以撤销。</translation>
     </message>
     <message>
         <source>The bar in a row is commitIndex: the server knows that the entries before it are committed.</source>
@@ -1973,6 +1973,25 @@
     </message>
 </context>
 <context>
+    <name>KeyCap</name>
+    <message>
+        <source>“%1” (Help &gt; Find a command)</source>
+        <translation>“%1”（帮助 &gt; 查找命令）</translation>
+    </message>
+    <message>
+        <source>Enter</source>
+        <translation>回车</translation>
+    </message>
+    <message>
+        <source>Return</source>
+        <translation>Return</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>菜单键</translation>
+    </message>
+</context>
+<context>
     <name>Lesson</name>
     <message>
         <source>A first election</source>
@@ -1987,20 +2006,20 @@
         <translation>每台服务器在每个任期有一票，投给第一个请求的候选者。带勾的空心菱形是应答：同意投票。</translation>
     </message>
     <message>
-        <source>Let the election timer of S1 expire: point at S1 and press E.</source>
-        <translation>让 S1 的选举计时器到期：指向 S1，按 E。</translation>
+        <source>Let the election timer of S1 expire: point at S1 and press {TimeOutServer}.</source>
+        <translation>让 S1 的选举计时器到期：指向 S1，按 {TimeOutServer}。</translation>
     </message>
     <message>
         <source>Heartbeats</source>
         <translation>心跳</translation>
     </message>
     <message>
-        <source>Pause the leader: point at it and press P. A paused server neither sends nor handles messages, but it keeps its state.</source>
-        <translation>暂停领导者：指向它，按 P。暂停的服务器既不发送也不处理消息，但保留自己的状态。</translation>
+        <source>Pause the leader: point at it and press {PauseServer}. A paused server neither sends nor handles messages, but it keeps its state.</source>
+        <translation>暂停领导者：指向它，按 {PauseServer}。暂停的服务器既不发送也不处理消息，但保留自己的状态。</translation>
     </message>
     <message>
-        <source>Resume the old leader: point at it and press P again.</source>
-        <translation>恢复旧领导者：指向它，再按一次 P。</translation>
+        <source>Resume the old leader: point at it and press {PauseServer} again.</source>
+        <translation>恢复旧领导者：指向它，再按一次 {PauseServer}。</translation>
     </message>
     <message>
         <source>It continued as leader of term 1. Then it received a message of term 2 and became a follower.
@@ -2027,8 +2046,8 @@ So there can be two leaders for a short time, but never two in the same term.</s
         <translation>领导者崩溃</translation>
     </message>
     <message>
-        <source>Crash the leader: click it, or press K.</source>
-        <translation>让领导者崩溃：点击它，或按 K。</translation>
+        <source>Crash the leader: click it, or press {CrashLeader}.</source>
+        <translation>让领导者崩溃：点击它，或按 {CrashLeader}。</translation>
     </message>
     <message>
         <source>The client sent its command to the old leader first and got no reply. So it tried another server, which now redirects it to the new leader.</source>
@@ -2039,16 +2058,16 @@ So there can be two leaders for a short time, but never two in the same term.</s
         <translation>虽然有一台服务器停机，命令仍已提交。选举和提交只需要多数服务器。</translation>
     </message>
     <message>
-        <source>Restart the crashed server: click it, or press B.</source>
-        <translation>重启崩溃的服务器：点击它，或按 B。</translation>
+        <source>Restart the crashed server: click it, or press {BringAllBack}.</source>
+        <translation>重启崩溃的服务器：点击它，或按 {BringAllBack}。</translation>
     </message>
     <message>
         <source>A split vote</source>
         <translation>瓜分选票</translation>
     </message>
     <message>
-        <source>Let all election timers expire at the same time: press A.</source>
-        <translation>让所有选举计时器同时到期：按 A。</translation>
+        <source>Let all election timers expire at the same time: press {AlignTimers}.</source>
+        <translation>让所有选举计时器同时到期：按 {AlignTimers}。</translation>
     </message>
     <message>
         <source>Now there are four candidates. Each has voted for itself and asks the other three for their votes. A majority is three of four votes.</source>
@@ -2091,8 +2110,8 @@ Raft 的作者起初试过给服务器排名，但每种方案都有新的特殊
         <translation>客户端没有收到 S2 的应答，所以试了另一边的服务器。那里五台服务器中有三台保存了 x=2，所以它已提交。</translation>
     </message>
     <message>
-        <source>Heal the network: press H.</source>
-        <translation>修复网络：按 H。</translation>
+        <source>Heal the network: press {HealAll}.</source>
+        <translation>修复网络：按 {HealAll}。</translation>
     </message>
     <message>
         <source>S2 received the newer term and became a follower. The uncommitted entry in its log was replaced by the entries of the new leader.
@@ -2119,8 +2138,8 @@ Its first messages name the entry before the next one: entry 10 of term 6.</sour
         <translation>被拒绝后，领导者往回退一个任期。它重复这一步，直到找到两份日志共有的最后一个条目。然后它发送该条目之后的所有条目。</translation>
     </message>
     <message>
-        <source>Send a command to the leader: press C.</source>
-        <translation>向领导者发送一条命令：按 C。</translation>
+        <source>Send a command to the leader: press {SubmitSomething}.</source>
+        <translation>向领导者发送一条命令：按 {SubmitSomething}。</translation>
     </message>
     <message>
         <source>Why a majority isn&apos;t enough</source>
@@ -2159,8 +2178,8 @@ The entry “three” waits for this.</source>
 条目“three”在等待这一点。</translation>
     </message>
     <message>
-        <source>Send S5 a command, which becomes an entry of its own term: press C.</source>
-        <translation>向 S5 发送一条命令，它会成为本任期的条目：按 C。</translation>
+        <source>Send S5 a command, which becomes an entry of its own term: press {SubmitSomething}.</source>
+        <translation>向 S5 发送一条命令，它会成为本任期的条目：按 {SubmitSomething}。</translation>
     </message>
     <message>
         <source>One entry of term 5 is on a majority, so all three entries are committed.
@@ -2183,8 +2202,8 @@ Press Next and follow the command.</source>
 按“下一页”，跟着这条命令。</translation>
     </message>
     <message>
-        <source>Drop the reply: point at it and press Del.</source>
-        <translation>丢弃应答：指向它，按 Del。</translation>
+        <source>Drop the reply: point at it and press {DropMessage}.</source>
+        <translation>丢弃应答：指向它，按 {DropMessage}。</translation>
     </message>
     <message>
         <source>C1 receives no reply. It cannot know whether the command or the reply was lost. So it waits half a second and sends the command again.</source>
@@ -2235,8 +2254,8 @@ The second rule: each command of a client has a serial number.</source>
 第二条规则：客户端的每条命令都有序列号。</translation>
     </message>
     <message>
-        <source>Drop the reply: point at it and press Del. Then wait until C1 sends the command again.</source>
-        <translation>丢弃应答：指向它，按 Del。然后等 C1 再次发送命令。</translation>
+        <source>Drop the reply: point at it and press {DropMessage}. Then wait until C1 sends the command again.</source>
+        <translation>丢弃应答：指向它，按 {DropMessage}。然后等 C1 再次发送命令。</translation>
     </message>
     <message>
         <source>C1 sent the command again, and no server recognised it. So the log has “pay 5” twice, and it was applied twice. The guarantee “Applied once” is violated.</source>
@@ -2251,8 +2270,8 @@ The second rule: each command of a client has a serial number.</source>
         <translation>领导者崩溃了，S5 的链路已修复。S5 还没有那两条命令。如果规则启用，它一票也得不到。</translation>
     </message>
     <message>
-        <source>Let the election timer of S5 expire: point at S5 and press E.</source>
-        <translation>让 S5 的选举计时器到期：指向 S5，按 E。</translation>
+        <source>Let the election timer of S5 expire: point at S5 and press {TimeOutServer}.</source>
+        <translation>让 S5 的选举计时器到期：指向 S5，按 {TimeOutServer}。</translation>
     </message>
     <message>
         <source>Figure 7: a leader repairs its followers&apos; logs</source>
@@ -2535,8 +2554,8 @@ Most production systems work this way. “Pre-vote, transfer and fast reads” i
         <translation>交出领导权</translation>
     </message>
     <message>
-        <source>Crash S1: click it, or press K.</source>
-        <translation>让 S1 崩溃：点击它，或按 K。</translation>
+        <source>Crash S1: click it, or press {CrashLeader}.</source>
+        <translation>让 S1 崩溃：点击它，或按 {CrashLeader}。</translation>
     </message>
     <message>
         <source>There was no leader until the election timer of another server expired. Until then, no client got a reply.
@@ -2551,8 +2570,8 @@ S1 已更新，作为跟随者归来。</translation>
         <translation>新的领导者也要重启。这一次它在停机前先交接：它把另一台服务器缺少的所有条目发给对方，然后发送 TimeoutNow 消息。对方收到后立即发起选举。</translation>
     </message>
     <message>
-        <source>Transfer the leadership to S1: point at S1 and press Shift+E.</source>
-        <translation>把领导权转移给 S1：指向 S1，按 Shift+E。</translation>
+        <source>Transfer the leadership to S1: point at S1 and press {TransferLeadership}.</source>
+        <translation>把领导权转移给 S1：指向 S1，按 {TransferLeadership}。</translation>
     </message>
     <message>
         <source>Disable “A vote counts once” in the panel “Break a rule”.</source>
@@ -2563,8 +2582,8 @@ S1 已更新，作为跟随者归来。</translation>
         <translation>S1 已通知 S2 接替。但现在网络被分割，只有 S3 收到 S2 的请求。空心菱形是 S3 的选票：加上自己的一票，S2 有五票中的两票。</translation>
     </message>
     <message>
-        <source>Duplicate the vote: point at the hollow diamond and press 2.</source>
-        <translation>复制这张选票：指向空心菱形，按 2。</translation>
+        <source>Duplicate the vote: point at the hollow diamond and press {DuplicateMessage}.</source>
+        <translation>复制这张选票：指向空心菱形，按 {DuplicateMessage}。</translation>
     </message>
     <message>
         <source>S2 has counted the vote of S3 twice and leads with two votes. On the other side, S1 does not know that and still leads three servers. Now C1 sends a command.</source>
@@ -2595,8 +2614,8 @@ There is a cheaper way. It is switched on now.</source>
         <translation>在面板“打破规则”里关闭“领导者读取前先确认”。</translation>
     </message>
     <message>
-        <source>Read x at S1: point at S1, press Shift+S, type get x and press Enter.</source>
-        <translation>在 S1 读取 x：指向 S1，按 Shift+S，输入 get x，按回车。</translation>
+        <source>Read x at S1: point at S1, press {SubmitHere}, type get x and press {key:Return}.</source>
+        <translation>在 S1 读取 x：指向 S1，按 {SubmitHere}，输入 get x，按 {key:Return}。</translation>
     </message>
     <message>
         <source>S1 answered with 1, although x was 2 already. With the heartbeat, it would have noticed that no majority follows it, and given no answer.</source>
@@ -2611,8 +2630,8 @@ The ring around S1 shows what is left of it. Each heartbeat renews it.</source>
 S1 周围的圆环显示租约还剩多少。每次心跳都会续租。</translation>
     </message>
     <message>
-        <source>Isolate S1: point at it and press I. Watch its ring.</source>
-        <translation>隔离 S1：指向它，按 I。观察它的圆环。</translation>
+        <source>Isolate S1: point at it and press {IsolateServer}. Watch its ring.</source>
+        <translation>隔离 S1：指向它，按 {IsolateServer}。观察它的圆环。</translation>
     </message>
     <message>
         <source>No majority answered S1 any more, so its lease expired. Only after that can another server be elected and change x.
@@ -2627,8 +2646,8 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>快照</translation>
     </message>
     <message>
-        <source>Let S1 take a snapshot: point at S1 and press Shift+C.</source>
-        <translation>让 S1 生成快照：指向 S1，按 Shift+C。</translation>
+        <source>Let S1 take a snapshot: point at S1 and press {TakeSnapshot}.</source>
+        <translation>让 S1 生成快照：指向 S1，按 {TakeSnapshot}。</translation>
     </message>
     <message>
         <source>S1 sent its snapshot in several parts. Each stack was a bit fuller than the one before. With the last part, S3 has the same values as the others, without having seen the entries.</source>
@@ -2643,8 +2662,8 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>S1 与其他服务器隔绝，只有 S1 存储了“pay 5”。这个条目没有提交，下一位领导者可能会替换它。</translation>
     </message>
     <message>
-        <source>Let S1 take a snapshot now: point at S1 and press Shift+C.</source>
-        <translation>现在让 S1 生成快照：指向 S1，按 Shift+C。</translation>
+        <source>Let S1 take a snapshot now: point at S1 and press {TakeSnapshot}.</source>
+        <translation>现在让 S1 生成快照：指向 S1，按 {TakeSnapshot}。</translation>
     </message>
     <message>
         <source>The snapshot of S1 includes an entry that no other server has. So S1 has carried out a command that was never decided. The guarantee State Machine Safety is violated.</source>
@@ -2659,16 +2678,16 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>S1、S2 和 S3 组成集群，所以两台服务器就是多数派。现在第四台服务器要加入，客户端照常工作。</translation>
     </message>
     <message>
-        <source>Add a server: press Ctrl+Shift+A.</source>
-        <translation>增加一台服务器：按 Ctrl+Shift+A。</translation>
+        <source>Add a server: press {AddServer}.</source>
+        <translation>增加一台服务器：按 {AddServer}。</translation>
     </message>
     <message>
         <source>The next entry names only the new voters. Now S4 votes too, and three of four servers are a majority.</source>
         <translation>下一个条目只列出新的投票者。现在 S4 也投票了，四台服务器中的三台是多数派。</translation>
     </message>
     <message>
-        <source>Remove S4 again: point at it and press Ctrl+Shift+R.</source>
-        <translation>再把 S4 移除：指向它，按 Ctrl+Shift+R。</translation>
+        <source>Remove S4 again: point at it and press {RemoveServer}.</source>
+        <translation>再把 S4 移除：指向它，按 {RemoveServer}。</translation>
     </message>
     <message>
         <source>Disable “Joint consensus needs two majorities” in the panel “Break a rule”.</source>
@@ -2699,24 +2718,24 @@ Next, they elect a leader, and two clients begin to write.</source>
         <translation>写入“balance 100”已得到确认，还有更多写入正在途中。在你阅读时，Flotilla 暂停了全部三个进程。</translation>
     </message>
     <message>
-        <source>Kill the leader: click it, or press K.</source>
-        <translation>终止领导者：点击它，或按 K。</translation>
+        <source>Kill the leader: click it, or press {CrashLeader}.</source>
+        <translation>终止领导者：点击它，或按 {CrashLeader}。</translation>
     </message>
     <message>
         <source>No write could be committed until an election timer expired. With etcd&apos;s defaults, that takes one to two seconds. The clients cannot know whether their writes in flight were committed.
 
-Point at the new leader and press Y to see why the old one was lost.</source>
+Point at the new leader and press {Why} to see why the old one was lost.</source>
         <translation>在选举计时器到期之前，任何写入都无法提交。按 etcd 的默认设置，这需要一到两秒。客户端无法知道途中的写入是否已提交。
 
-指向新的领导者并按 Y，查看为什么失去了原来的领导者。</translation>
+指向新的领导者并按 {Why}，查看为什么失去了原来的领导者。</translation>
     </message>
     <message>
         <source>C1 has read the balance again: it is 100. An acknowledged write is on a majority, so every new leader has it.</source>
         <translation>C1 再次读取了余额：是 100。已确认的写入保存在多数成员上，所以每个新领导者都有它。</translation>
     </message>
     <message>
-        <source>Restart the killed member: click it, or press B.</source>
-        <translation>重启被终止的成员：点击它，或按 B。</translation>
+        <source>Restart the killed member: click it, or press {BringAllBack}.</source>
+        <translation>重启被终止的成员：点击它，或按 {BringAllBack}。</translation>
     </message>
     <message>
         <source>The member has read its log from its disk and got the missing entries from the leader.
@@ -2743,8 +2762,8 @@ Next, S1 becomes the leader and stalls for 0.3 s.</source>
         <translation>跟随者错过了几次心跳。它们至少会等待 1 秒的选举超时，所以短暂的卡顿只会推迟写入。</translation>
     </message>
     <message>
-        <source>Let it stall for longer: point at S1 and press P.</source>
-        <translation>让它卡得更久：指向 S1 并按 P。</translation>
+        <source>Let it stall for longer: point at S1 and press {PauseServer}.</source>
+        <translation>让它卡得更久：指向 S1 并按 {PauseServer}。</translation>
     </message>
     <message>
         <source>The followers cannot tell a slow leader from a crashed one. They have elected another leader. S1 learns that when it continues.
@@ -2779,8 +2798,8 @@ Next, S1 becomes the leader, and its messages to S3 are dropped.</source>
         <translation>S3 收不到心跳，不断发起选举，任期一次比一次高。S1 和 S2 知道领导者仍在工作，所以忽略它的 RequestVote。</translation>
     </message>
     <message>
-        <source>Heal the link: press H.</source>
-        <translation>恢复链路：按 H。</translation>
+        <source>Heal the link: press {HealAll}.</source>
+        <translation>恢复链路：按 {HealAll}。</translation>
     </message>
     <message>
         <source>S3 answered the first heartbeat with its higher term, so S1 had to step down. The repair has caused an outage.
@@ -2823,8 +2842,8 @@ Choose a heartbeat interval of about one round trip, and an election timeout of 
         <translation>现在选票能及时到达，领导者保持不变。不过，较长的计时器也有代价。</translation>
     </message>
     <message>
-        <source>Kill the leader, and watch the clock: click it, or press K.</source>
-        <translation>终止领导者并观察时钟：点击它，或按 K。</translation>
+        <source>Kill the leader, and watch the clock: click it, or press {CrashLeader}.</source>
+        <translation>终止领导者并观察时钟：点击它，或按 {CrashLeader}。</translation>
     </message>
     <message>
         <source>The cluster took no writes for about five seconds or more. The election timeout is also the shortest outage after a crash.
@@ -2845,18 +2864,18 @@ Measure the round trip, add the time of a slow disk write, and give all members 
     <message>
         <source>S1 grants the vote, although its own log is more up to date. This breaks rule 2 of RequestVote (§5.4).
 
-Flotilla names the rule and the line of the source: raft.go:239. Point at the hollow diamond and press Y to see what led to it.</source>
+Flotilla names the rule and the line of the source: raft.go:239. Point at the hollow diamond and press {Why} to see what led to it.</source>
         <translation>S1 投出了选票，尽管它自己的日志更新。这违反了 RequestVote 的规则 2（§5.4）。
 
-Flotilla 指出了规则和源代码行：raft.go:239。指向空心菱形并按 Y，查看起因。</translation>
+Flotilla 指出了规则和源代码行：raft.go:239。指向空心菱形并按 {Why}，查看起因。</translation>
     </message>
     <message>
         <source>S2 now leads without “pay 5”, and its next entry would overwrite it. A test would fail only then, far from the cause.
 
-To record your own Raft, press F1 and read “Debug your own Raft”.</source>
+To record your own Raft, press {Manual} and read “Debug your own Raft”.</source>
         <translation>S2 现在是领导者，却没有“pay 5”，它的下一个条目会将其覆盖。测试要到那时才会失败，离起因已经很远。
 
-要记录你自己的 Raft，请按 F1 并阅读“Debug your own Raft”。</translation>
+要记录你自己的 Raft，请按 {Manual} 并阅读“Debug your own Raft”。</translation>
     </message>
     <message>
         <source>S3 has two of three votes, its own and this one. That is a majority, so S3 becomes the leader of term 1. The leader is filled with the colour of its term and has a crown.
@@ -2911,8 +2930,8 @@ The followers do not know yet that the entry is committed. The bar in each row s
         <translation>现在所有竖线都在条目 2 之后，每台服务器都应用了它：x 处处都是 3。所有服务器按相同的顺序应用相同的命令，所以都得到相同的值。</translation>
     </message>
     <message>
-        <source>Send a command of your own: press C, or type one in the field at the top.</source>
-        <translation>发送一条你自己的命令：按 C，或在顶部的输入框中输入。</translation>
+        <source>Send a command of your own: press {SubmitSomething}, or type one in the field at the top.</source>
+        <translation>发送一条你自己的命令：按 {SubmitSomething}，或在顶部的输入框中输入。</translation>
     </message>
     <message>
         <source>The crashed server is hollow. It has lost its memory, and with it its values. Its disk still has its term, its vote and its log.
@@ -2955,8 +2974,8 @@ The panel “Break a rule” has more rules. Disable each of them and find out w
 面板“打破规则”里还有更多规则。逐条关闭它们，看看各自保护什么。</translation>
     </message>
     <message>
-        <source>Isolate S3 again: point at it and press I.</source>
-        <translation>再次隔离 S3：指向它，按 I。</translation>
+        <source>Isolate S3 again: point at it and press {IsolateServer}.</source>
+        <translation>再次隔离 S3：指向它，按 {IsolateServer}。</translation>
     </message>
     <message>
         <source>The links of S1 are cut. The other two servers have elected a new leader, and x is 2 there. S1 does not know that: it still takes itself for the leader, and its value of x is still 1.</source>
@@ -3863,8 +3882,8 @@ The cure is pre-vote: a server raises its term only if a majority would vote for
 解决办法是预投票：只有多数派愿意投票给它，服务器才提高自己的任期。</translation>
     </message>
     <message>
-        <source>Turn on “Pre-vote” in the panel “Timing” (Alt+3).</source>
-        <translation>在“时限”面板（Alt+3）中打开“预投票”。</translation>
+        <source>Turn on “Pre-vote” in the panel “Timing” ({ShowTiming}).</source>
+        <translation>在“时限”面板（{ShowTiming}）中打开“预投票”。</translation>
     </message>
     <message>
         <source>S1 keeps asking, but S2 still gets heartbeats and does not support it. S3 stays the leader and has committed x=1.
@@ -3903,8 +3922,8 @@ The cure is check-quorum: a leader steps down if no majority answers it.</source
 解决办法是检查法定人数：没有多数派应答时，领导者就退位。</translation>
     </message>
     <message>
-        <source>Turn on “Check quorum” in the panel “Timing” (Alt+3).</source>
-        <translation>在“时限”面板（Alt+3）中打开“检查法定人数”。</translation>
+        <source>Turn on “Check quorum” in the panel “Timing” ({ShowTiming}).</source>
+        <translation>在“时限”面板（{ShowTiming}）中打开“检查法定人数”。</translation>
     </message>
     <message>
         <source>S4 stepped down, so S2 was free to vote. There is a new leader, and x=1 is committed. Pre-vote and check-quorum belong together.
@@ -4143,10 +4162,10 @@ Here a save takes 40 ms, and a small drum fills meanwhile. The followers have x=
         <translation>等待磁盘的服务器不发送心跳。跟随者最多等 300 ms。</translation>
     </message>
     <message>
-        <source>For the followers, S1 looks as if it had crashed. Point at the new leader and press Y: the cause is a save.
+        <source>For the followers, S1 looks as if it had crashed. Point at the new leader and press {Why}: the cause is a save.
 
 Next, the disk of S1 recovers, and S1 leads again. Then the stall returns.</source>
-        <translation>在跟随者看来，S1 就像崩溃了一样。指向新的领导者，按 Y：起因是一次保存。
+        <translation>在跟随者看来，S1 就像崩溃了一样。指向新的领导者，按 {Why}：起因是一次保存。
 
 接下来 S1 的磁盘恢复正常，S1 再次成为领导者。然后停顿再次出现。</translation>
     </message>
@@ -4155,8 +4174,8 @@ Next, the disk of S1 recovers, and S1 leads again. Then the stall returns.</sour
         <translation>最好的办法是用一块不与别人共用的快速磁盘。否则，选举超时就必须比最慢的保存更长。</translation>
     </message>
     <message>
-        <source>In the panel “Timing” (Alt+3), set the election timeout to 1000 to 2000 ms. Then send a command: press C.</source>
-        <translation>在“时限”面板（Alt+3）中把选举超时设为 1000 到 2000 ms。然后发送一条命令：按 C。</translation>
+        <source>In the panel “Timing” ({ShowTiming}), set the election timeout to 1000 to 2000 ms. Then send a command: press {SubmitSomething}.</source>
+        <translation>在“时限”面板（{ShowTiming}）中把选举超时设为 1000 到 2000 ms。然后发送一条命令：按 {SubmitSomething}。</translation>
     </message>
     <message>
         <source>The write was slow, but S1 has stayed the leader. The price is a longer outage after a real crash.
@@ -6622,8 +6641,8 @@ The program has one bug. Watch for the place where it first shows.</source>
         <translation>%1 的运行</translation>
     </message>
     <message>
-        <source>The run is open at %1, as it was saved. Press Home to see its start.</source>
-        <translation>运行已在保存时的时刻 %1 打开。按 Home 可查看它的开头。</translation>
+        <source>The run is open at %1, as it was saved. The timeline has all of it.</source>
+        <translation>运行已在保存时的时刻 %1 打开。时间线上有它的全部经过。</translation>
     </message>
     <message>
         <source>The link names lesson %1, but there are %2 lessons.</source>
@@ -10089,8 +10108,8 @@ The program has one bug. Watch for the place where it first shows.</source>
         <translation>让窗口占满屏幕</translation>
     </message>
     <message>
-        <source>Large type on the full screen. Page Down goes on, Page Up goes back, B slows down</source>
-        <translation>全屏大字。Page Down 继续，Page Up 返回，B 放慢</translation>
+        <source>Large type on the full screen. {key:PgDown} goes on, {key:PgUp} goes back, B slows down</source>
+        <translation>全屏大字。{key:PgDown} 继续，{key:PgUp} 返回，B 放慢</translation>
     </message>
     <message>
         <source>Go to the next page of the lesson</source>
@@ -10373,8 +10392,8 @@ The program has one bug. Watch for the place where it first shows.</source>
         <translation>转到下一个答案(&amp;W)</translation>
     </message>
     <message>
-        <source>Move the focus to the answers of the page&apos;s question. Enter chooses one</source>
-        <translation>把焦点移到本页问题的答案上。按回车选择</translation>
+        <source>Move the focus to the answers of the page&apos;s question. {key:Return} chooses one</source>
+        <translation>把焦点移到本页问题的答案上。按 {key:Return} 选择</translation>
     </message>
     <message>
         <source>Open an assi&amp;gnment…</source>
@@ -10850,10 +10869,6 @@ Double-click: continue this branch</source>
         <translation>选择服务器或客户端</translation>
     </message>
     <message>
-        <source>Tab</source>
-        <translation>Tab</translation>
-    </message>
-    <message>
         <source>Move to the nearest one</source>
         <translation>移到最近的一个</translation>
     </message>
@@ -10862,44 +10877,20 @@ Double-click: continue this branch</source>
         <translation>选择消息</translation>
     </message>
     <message>
-        <source>PgUp</source>
-        <translation>PgUp</translation>
-    </message>
-    <message>
-        <source>PgDn</source>
-        <translation>PgDn</translation>
-    </message>
-    <message>
         <source>Choose a link</source>
         <translation>选择链路</translation>
-    </message>
-    <message>
-        <source>Ctrl</source>
-        <translation>Ctrl</translation>
     </message>
     <message>
         <source>Crash, cut or deliver the selection</source>
         <translation>使所选对象崩溃、断开或送达</translation>
     </message>
     <message>
-        <source>Enter</source>
-        <translation>回车</translation>
-    </message>
-    <message>
         <source>All actions for the selection</source>
         <translation>所选对象的所有操作</translation>
     </message>
     <message>
-        <source>Menu</source>
-        <translation>菜单键</translation>
-    </message>
-    <message>
         <source>Clear the selection</source>
         <translation>清除选择</translation>
-    </message>
-    <message>
-        <source>Esc</source>
-        <translation>Esc</translation>
     </message>
 </context>
 <context>
@@ -11103,8 +11094,8 @@ Double-click: continue this branch</source>
         <translation>单击条目可询问其原因</translation>
     </message>
     <message>
-        <source>Enter: %1</source>
-        <translation>回车：%1</translation>
+        <source>{key:Return}: %1</source>
+        <translation>{key:Return}：%1</translation>
     </message>
     <message>
         <source>Click: %1</source>
@@ -11126,8 +11117,8 @@ Double-click: continue this branch</source>
         <translation>查找命令</translation>
     </message>
     <message>
-        <source>Arrow keys choose a command, Enter runs it</source>
-        <translation>方向键选择命令，回车执行</translation>
+        <source>Arrow keys choose a command, {key:Return} runs it</source>
+        <translation>方向键选择命令，{key:Return} 执行</translation>
     </message>
     <message>
         <source>Matching commands</source>
@@ -11168,8 +11159,8 @@ Double-click: continue this branch</source>
         <translation>松开鼠标即断开链路；Esc 取消</translation>
     </message>
     <message>
-        <source>Draw a line through the cluster, or press Enter to use this one; ← → turn it, Esc cancels</source>
-        <translation>画一条线穿过集群，或按回车键使用这一条；← → 转动它，Esc 取消</translation>
+        <source>Draw a line through the cluster, or press {key:Return} to use this one; ← → turn it, Esc cancels</source>
+        <translation>画一条线穿过集群，或按 {key:Return} 使用这一条；← → 转动它，Esc 取消</translation>
     </message>
 </context>
 <context>
@@ -12657,8 +12648,8 @@ Double-click: continue this branch</source>
         <translation>从领导者重建它</translation>
     </message>
     <message>
-        <source>The servers and the messages between them. Tab and arrow keys select a server or client, Page Down and Page Up a message in flight, Ctrl with left and right a link of the selected server, Ctrl with up and down its other direction. Enter crashes or restarts a server, delivers a message, cuts or heals a link; the menu key opens a menu; Escape clears the selection.</source>
-        <translation>服务器以及它们之间的消息。Tab 和方向键选择服务器或客户端，Page Down 和 Page Up 选择途中的消息，Ctrl 加左右键选择所选服务器的链路，Ctrl 加上下键选择它的另一方向。回车让服务器崩溃或重启、送达消息、断开或修复链路；菜单键打开菜单；Esc 取消选择。</translation>
+        <source>The servers and the messages between them. Tab and arrow keys select a server or client, {key:PgDown} and {key:PgUp} a message in flight, {key:Ctrl+Left} and {key:Ctrl+Right} a link of the selected server, {key:Ctrl+Down} its other direction. {key:Return} crashes or restarts a server, delivers a message, cuts or heals a link; {key:Menu} opens a menu; Escape clears the selection.</source>
+        <translation>服务器以及它们之间的消息。Tab 和方向键选择服务器或客户端，{key:PgDown} 和 {key:PgUp} 选择途中的消息，{key:Ctrl+Left} 和 {key:Ctrl+Right} 选择所选服务器的链路，{key:Ctrl+Down} 选择它的另一方向。{key:Return} 让服务器崩溃或重启、送达消息、断开或修复链路；{key:Menu} 打开菜单；Esc 取消选择。</translation>
     </message>
     <message>
         <source>The branch “%1” is deleted.</source>
@@ -12675,8 +12666,8 @@ Double-click: continue this branch</source>
         <translation>恢复</translation>
     </message>
     <message>
-        <source>Page Down: next. Page Up: back. B: slower. F5: end the presentation.</source>
-        <translation>Page Down：下一步。Page Up：返回。B：放慢。F5：结束演示。</translation>
+        <source>{key:PgDown}: next. {key:PgUp}: back. B: slower. Esc: end the presentation.</source>
+        <translation>{key:PgDown}：下一步。{key:PgUp}：返回。B：放慢。Esc：结束演示。</translation>
     </message>
     <message>
         <source>Branch “%1” continues at %2 s.</source>
@@ -13812,8 +13803,8 @@ Double-click: continue this branch</source>
         <translation>练习中的集群</translation>
     </message>
     <message>
-        <source>Tab and the arrow keys select a server or an entry. Enter chooses it.</source>
-        <translation>用 Tab 和方向键选中服务器或条目，按 Enter 选定。</translation>
+        <source>Tab and the arrow keys select a server or an entry. {key:Return} chooses it.</source>
+        <translation>用 Tab 和方向键选中服务器或条目，按 {key:Return} 选定。</translation>
     </message>
     <message>
         <source>‹ Assignment</source>
@@ -13937,8 +13928,8 @@ Double-click: continue this branch</source>
         <translation>新运行的持久性</translation>
     </message>
     <message>
-        <source>Saved data survives the end of the program with both settings. With “Full” it also survives a power failure, but the run is slower.</source>
-        <translation>两种设置下，已保存的数据在程序结束后都还在。选择“完全”时，断电后也还在，但运行较慢。</translation>
+        <source>Saved data survives the end of the program with both settings. With “Full” it also survives a power failure on a local drive, but the run is slower.</source>
+        <translation>两种设置下，已保存的数据在程序结束后都还在。选择“完全”时，本地磁盘上的数据在断电后也还在，但运行较慢。</translation>
     </message>
     <message>
         <source>&amp;Keys</source>
@@ -14033,8 +14024,8 @@ Double-click: continue this branch</source>
         <translation>撤销</translation>
     </message>
     <message>
-        <source>Take back the last move (Ctrl+Z)</source>
-        <translation>撤销上一步 (Ctrl+Z)</translation>
+        <source>Take back the last move ({UndoAct})</source>
+        <translation>撤销上一步 ({UndoAct})</translation>
     </message>
     <message>
         <source>Hint</source>
@@ -14828,12 +14819,12 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>一次运行最多可以有 %1 个分支。请先删除一个分支。</translation>
     </message>
     <message>
-        <source>This cluster cannot continue from the history. Press End to act on the live cluster, or go back to a mark in the panel “Terminal”.</source>
-        <translation>此集群无法从历史继续。按 End 操作实时集群，或在“终端”面板中回到某个标记。</translation>
+        <source>This cluster cannot continue from the history. Press “Live” to act on the live cluster, or go back to a mark in the panel “Terminal”.</source>
+        <translation>此集群无法从历史继续。按“实时”操作实时集群，或在“终端”面板中回到某个标记。</translation>
     </message>
     <message>
-        <source>This cluster cannot continue from the history. Press End to act on the live cluster.</source>
-        <translation>此集群无法从历史继续。按 End 键可操作实时集群。</translation>
+        <source>This cluster cannot continue from the history. Press “Live” to act on the live cluster.</source>
+        <translation>此集群无法从历史继续。按“实时”可操作实时集群。</translation>
     </message>
     <message>
         <source>The current branch and the branches it started from cannot be deleted. Switch to another branch first.</source>
@@ -15004,16 +14995,16 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>前往当前时间并跟随</translation>
     </message>
     <message>
-        <source>Go to the current time and follow it (End)</source>
-        <translation>前往当前时间并跟随 (End)</translation>
+        <source>Go to the current time and follow it ({key:End})</source>
+        <translation>前往当前时间并跟随 ({key:End})</translation>
     </message>
     <message>
         <source>Click: go to that time. Drag: scroll. Wheel: zoom.</source>
         <translation>点击：前往该时刻。拖动：滚动。滚轮：缩放。</translation>
     </message>
     <message>
-        <source>Drag the end of a message to change its arrival time. Keys: arrows choose an event, Ctrl+arrows change the arrival time, Delete drops the message, Enter goes to the event, Page Up and Page Down scroll.</source>
-        <translation>拖动消息的终点可更改到达时间。按键：方向键选择事件，Ctrl+方向键更改到达时间，Delete 丢弃消息，回车前往该事件，Page Up 和 Page Down 滚动。</translation>
+        <source>Drag the end of a message to change its arrival time. Keys: arrows choose an event, {key:Ctrl+Left} and {key:Ctrl+Right} change the arrival time, {key:Backspace} drops the message, {key:Return} goes to the event, {key:PgUp} and {key:PgDown} scroll.</source>
+        <translation>拖动消息的终点可更改到达时间。按键：方向键选择事件，{key:Ctrl+Left} 和 {key:Ctrl+Right} 更改到达时间，{key:Backspace} 丢弃消息，{key:Return} 前往该事件，{key:PgUp} 和 {key:PgDown} 滚动。</translation>
     </message>
     <message>
         <source>All messages</source>
@@ -15164,24 +15155,24 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>右键：更多</translation>
     </message>
     <message>
-        <source>Enter: %1</source>
-        <translation>回车：%1</translation>
+        <source>{key:Return}: %1</source>
+        <translation>{key:Return}：%1</translation>
     </message>
     <message>
-        <source>Menu: more</source>
-        <translation>菜单键：更多</translation>
+        <source>{key:Menu}: more</source>
+        <translation>{key:Menu}：更多</translation>
     </message>
     <message>
-        <source>Ctrl+→: links</source>
-        <translation>Ctrl+→：链路</translation>
+        <source>{key:Ctrl+Right}: links</source>
+        <translation>{key:Ctrl+Right}：链路</translation>
     </message>
     <message>
-        <source>Page Down: messages</source>
-        <translation>Page Down：消息</translation>
+        <source>{key:PgDown}: messages</source>
+        <translation>{key:PgDown}：消息</translation>
     </message>
     <message>
-        <source>Ctrl+↓: other way</source>
-        <translation>Ctrl+↓：另一方向</translation>
+        <source>{key:Ctrl+Down}: other way</source>
+        <translation>{key:Ctrl+Down}：另一方向</translation>
     </message>
     <message>
         <source>heal the link</source>
@@ -15583,8 +15574,8 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>提交命令</translation>
     </message>
     <message>
-        <source>Submit the command (Enter)</source>
-        <translation>提交命令（回车）</translation>
+        <source>Submit the command ({key:Return})</source>
+        <translation>提交命令（{key:Return}）</translation>
     </message>
     <message>
         <source>No event is scheduled</source>
@@ -15873,6 +15864,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>%1 (at %2 s)</source>
         <translation>%1（在 %2 秒时）</translation>
+    </message>
+    <message>
+        <source>in its context menu</source>
+        <translation>在它的右键菜单中</translation>
     </message>
 </context>
 <context>

@@ -8,7 +8,7 @@ file(GLOB browser_sources CONFIGURE_DEPENDS browser_*)
 list(REMOVE_ITEM shared_sources ${cli_sources} ${bench_sources} ${no_bench_sources} ${window_sources} ${browser_sources})
 
 add_library(flotilla_app STATIC ${shared_sources})
-target_link_libraries(flotilla_app PUBLIC flotilla_run)
+target_link_libraries(flotilla_app PUBLIC flotilla_run $<$<PLATFORM_ID:Darwin>:objc>)
 
 qt_add_executable(flotilla-cli ${cli_sources})
 target_link_libraries(flotilla-cli PRIVATE flotilla_app flotilla_picture flotilla_texts)

@@ -9,6 +9,7 @@
 #include "app/cli_run.h"
 #include "app/cli_serve.h"
 #include "app/cli_verb.h"
+#include "app/exact_timers.h"
 #include "app/terminal.h"
 #include "scenario/nearest.h"
 #include "scenario/parser.h"
@@ -87,6 +88,7 @@ int main(int argc, char **argv)
 {
     joinTerminal();
     raiseFileLimit();
+    keepTimersExact();
     matchWithoutJit();
     const auto app = makeApplication(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("flotilla-cli"));

@@ -1,6 +1,8 @@
+#include "app/exact_timers.h"
 #include "app/terminal.h"
 #include "app/window_measure.h"
 #include "gui/files/run_move.h"
+#include "gui/keys/keyboard.h"
 #include "gui/language.h"
 #include "gui/main_window.h"
 #include "gui/session_thread.h"
@@ -88,6 +90,8 @@ Arguments readArguments(const QApplication &app)
     page.setFlags(QCommandLineOption::HiddenFromHelp);
     QCommandLineOption font(QStringLiteral("font"), {}, QStringLiteral("FILE"));
     font.setFlags(QCommandLineOption::HiddenFromHelp);
+    QCommandLineOption keys(QStringLiteral("keyboard"), {}, QStringLiteral("mac|windows"));
+    keys.setFlags(QCommandLineOption::HiddenFromHelp);
     QCommandLineOption firstFrame(QStringLiteral("quit-after-first-frame"));
     firstFrame.setFlags(QCommandLineOption::HiddenFromHelp);
     QCommandLineOption measure(QStringLiteral("measure"));
@@ -95,7 +99,7 @@ Arguments readArguments(const QApplication &app)
     QCommandLineOption measureEtcd(QStringLiteral("measure-etcd"));
     measureEtcd.setFlags(QCommandLineOption::HiddenFromHelp);
     parser.addOptions(
-        {data, resume, simulated, continues, page, font, firstFrame, measure, measureEtcd});
+        {data, resume, simulated, continues, page, font, keys, firstFrame, measure, measureEtcd});
     parser.addPositionalArgument(
         QStringLiteral("FILE"),
         QCoreApplication::translate("main", "A scenario, a trace or a link to open."),
@@ -108,6 +112,10 @@ Arguments readArguments(const QApplication &app)
         endOnBadUsage(
             QCoreApplication::translate("main", "unexpected argument \"%1\": give one file only")
                 .arg(parser.positionalArguments().at(1)));
+    if (parser.value(keys) == u"mac")
+        setKeyboard(Keyboard::Mac);
+    else if (parser.value(keys) == u"windows")
+        setKeyboard(Keyboard::Windows);
     Arguments arguments;
     arguments.begin.file = pathOrLink(parser.positionalArguments().value(0));
     arguments.begin.dataFolder = parser.value(data);
@@ -165,13 +173,25 @@ bool asksForWords(int argc, char **argv)
     return std::any_of(argv + 1, end, [&](const char *arg) { return words.contains(arg); });
 }
 
+/// Windows passes a link after "--". A quotation mark in it would begin further arguments, and Qt
+/// takes its own options, such as a folder of plugins, from anywhere.
+void refuseOptionsInLink(int argc, char **argv)
+{
+    char **const end = argv + argc;
+    if (char **const dashes = std::find(argv, end, std::string_view("--")); end - dashes > 2)
+        endOnBadUsage(QStringLiteral("unexpected argument \"%1\": give one file only")
+                          .arg(QString::fromLocal8Bit(dashes[2])));
+}
+
 } // namespace
 
 int main(int argc, char **argv)
 {
     joinTerminal();
     raiseFileLimit();
+    keepTimersExact();
     matchWithoutJit();
+    refuseOptionsInLink(argc, argv);
     if (asksForWords(argc, argv)) {
         doWithoutScreen();
     } else if (!hasScreen()) {

@@ -11,7 +11,7 @@
 #include <cstdio>
 #include <fcntl.h>
 #include <io.h>
-#include <windows.h>
+#include <qt_windows.h>
 #else
 #include <algorithm>
 #include <sys/resource.h>

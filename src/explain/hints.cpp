@@ -171,7 +171,7 @@ constexpr std::array kHintTopics{
               [](HintView view) {
                   return hintAtLeader(view, kAnyOne,
                                       phrase("Hint", "Your turn: click %1 to crash the leader. "
-                                                     "Ctrl+Z takes it back."));
+                                                     "{UndoAct} takes it back."));
               }},
     HintTopic{"commitIndex", "committedEntry", false,
               [](HintView view) {

@@ -278,7 +278,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Fill the screen with the window")},
     // The key is the one that presenters' remotes send.
     {COMMAND(Present), Menu::View, 4, "F5", true, SAYS("&Present to a class"),
-     SAYS("Large type on the full screen. Page Down goes on, Page Up goes back, B slows down")},
+     SAYS("Large type on the full screen. {key:PgDown} goes on, {key:PgUp} goes back, B slows down")},
     {COMMAND(ResetLayout), Menu::View, 4, "", false, SAYS("&Reset layout"),
      SAYS("Show the side panel as at the first start")},
 
@@ -293,7 +293,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
     {COMMAND(LessonBack), Menu::Lessons, 2, "Alt+Left", false, SAYS("&Back one page"),
      SAYS("Show the page before, and the servers as they were then")},
     {COMMAND(LessonAnswer), Menu::Lessons, 2, "Alt+Down", false, SAYS("Go to the next ans&wer"),
-     SAYS("Move the focus to the answers of the page's question. Enter chooses one")},
+     SAYS("Move the focus to the answers of the page's question. {key:Return} chooses one")},
     {COMMAND(LessonRestart), Menu::Lessons, 2, "", false, SAYS("&Restart the lesson"),
      SAYS("Start again at the first page, with new servers")},
     {COMMAND(OpenAssignment), Menu::Lessons, 3, "", false, SAYS("Open an assi&gnment…"),
@@ -342,6 +342,15 @@ const std::array<MenuSpec, kMenus> &menuTable()
 const std::array<CommandSpec, kCommands> &commandTable()
 {
     return kSpecs;
+}
+
+const CommandSpec *commandNamed(QStringView name)
+{
+    for (const CommandSpec &spec : kSpecs) {
+        if (name == QLatin1StringView(spec.name))
+            return &spec;
+    }
+    return nullptr;
 }
 
 bool isInMenuBar(CommandId command)

@@ -34,7 +34,7 @@ struct CommandSpec {
     const char *name;
     Menu menu;
     int group;
-    const char *keys; ///< separated by "; ", the one to be shown first; "": none
+    const char *keys; ///< on Linux, separated by "; ", the one to be shown first; "": none
     bool checkable;
     const char *text;
     const char *tip;
@@ -44,6 +44,8 @@ struct CommandSpec {
 [[nodiscard]] const std::array<MenuSpec, kMenus> &menuTable();
 /// Returns the commands, in the order of the enumeration.
 [[nodiscard]] const std::array<CommandSpec, kCommands> &commandTable();
+/// Returns the command of this name, such as "CrashLeader", or nullptr.
+[[nodiscard]] const CommandSpec *commandNamed(QStringView name);
 /// True for the frequent commands. The others are in context menus, in panels and in the command search.
 [[nodiscard]] bool isInMenuBar(CommandId command);
 /// Returns a text of these tables in the user's language.

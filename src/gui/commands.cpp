@@ -2,15 +2,16 @@
 
 #include "gui/command_table.h"
 #include "gui/focus_keys.h"
+#include "gui/keys/key_bindings.h"
+#include "gui/keys/key_texts.h"
+#include "gui/keys/keyboard.h"
 
 #include <QActionGroup>
 #include <QMenu>
 #include <QMenuBar>
 #include <QRegularExpression>
-#include <QSettings>
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace flotilla {
@@ -28,27 +29,13 @@ QString withoutMnemonic(QString text)
 
 const CommandSpec *specOf(const QAction *action)
 {
-    for (const CommandSpec &spec : commandTable()) {
-        if (action->objectName() == QLatin1StringView(spec.name))
-            return &spec;
-    }
-    return nullptr;
-}
-
-QString settingsKey(const QAction *action)
-{
-    return QStringLiteral("shortcuts/") + action->objectName();
-}
-
-QList<QKeySequence> usualKeys(const CommandSpec &spec)
-{
-    return QKeySequence::listFromString(QLatin1StringView(spec.keys));
+    return commandNamed(action->objectName());
 }
 
 /// A window that is narrow needs the key beside the words in a tooltip too.
 QString tipWithKeys(const QAction *action)
 {
-    const QString keys = action->shortcut().toString(QKeySequence::NativeText);
+    const QString keys = keyText(action->shortcut());
     return keys.isEmpty() ? action->statusTip()
                           : QStringLiteral("%1 (%2)").arg(action->statusTip(), keys);
 }
@@ -64,10 +51,11 @@ Commands::Commands(QWidget *window) : QObject(window)
         if (action->text().contains(QStringLiteral("(&")) || action->text().endsWith(u'…'))
             action->setIconText(nameOf(action));
         action->setObjectName(QLatin1StringView(spec.name));
-        action->setStatusTip(saidInTable(spec.tip));
+        action->setStatusTip(withKeys(saidInTable(spec.tip)));
+        action->setMenuRole(QAction::NoRole); // macOS would guess a role from the text
         action->setIconVisibleInMenu(false); // it is drawn for the ground of a button
         action->setCheckable(spec.checkable);
-        action->setShortcuts(usualKeys(spec));
+        action->setShortcuts(KeyBindings::usual(spec.command));
         action->setToolTip(tipWithKeys(action));
         window->addAction(action);
         m_actions.push_back(action);
@@ -96,7 +84,12 @@ QString Commands::menuOf(const QAction *action) const
 
 QString Commands::nameOf(const QAction *action)
 {
-    return withoutMnemonic(action->text()).remove(u'…');
+    return nameOf(action->text());
+}
+
+QString Commands::nameOf(const QString &text)
+{
+    return withoutMnemonic(text).remove(u'…');
 }
 
 void Commands::allow(CommandId command, const QString &obstacle)
@@ -124,7 +117,7 @@ QString Commands::whyNot(const QAction *action) const
 QKeySequence Commands::usualShortcut(const QAction *action) const
 {
     const CommandSpec *spec = specOf(action);
-    return spec ? usualKeys(*spec).value(0) : QKeySequence();
+    return spec ? KeyBindings::usual(spec->command).value(0) : QKeySequence();
 }
 
 QList<ListedCommand> Commands::listed() const
@@ -180,32 +173,17 @@ void Commands::fill(QMenu *menu, std::initializer_list<CommandId> commands) cons
 
 void Commands::setShortcut(QAction *action, const QKeySequence &keys)
 {
-    QSettings settings;
-    if (keys == usualShortcut(action))
-        settings.remove(settingsKey(action));
-    else
-        settings.setValue(settingsKey(action), keys.toString(QKeySequence::PortableText));
+    if (const CommandSpec *spec = specOf(action))
+        KeyBindings::change(spec->command, keys);
     restoreShortcuts();
 }
 
-/// A key that the user gave to a command is no other command's, whatever it usually does.
 void Commands::restoreShortcuts()
 {
-    const QSettings settings;
-    std::map<const QAction *, QKeySequence> kept;
-    for (const QAction *action : m_actions)
-        if (const QVariant key = settings.value(settingsKey(action)); key.isValid())
-            kept[action] = QKeySequence(key.toString(), QKeySequence::PortableText);
-    const auto isTaken = [&kept](const QKeySequence &key) {
-        return std::any_of(kept.begin(), kept.end(),
-                           [&key](const auto &one) { return one.second == key; });
-    };
+    const KeyBindings bindings;
     for (const CommandSpec &spec : commandTable()) {
         QAction *action = (*this)[spec.command];
-        const auto own = kept.find(action);
-        QList<QKeySequence> keys = own != kept.end() ? QList{own->second} : usualKeys(spec);
-        if (own == kept.end())
-            keys.removeIf(isTaken);
+        const QList<QKeySequence> keys = bindings.of(spec.command);
         if (keys == action->shortcuts())
             continue;
         action->setShortcuts(keys);

@@ -193,6 +193,7 @@ public:
     [[nodiscard]] QString menuOf(const QAction *action) const;
     /// What it is called, without mnemonic and dots ("Crash the leader").
     [[nodiscard]] static QString nameOf(const QAction *action);
+    [[nodiscard]] static QString nameOf(const QString &text);
     /// Enables a command if the obstacle is ""; else disables it, and whyNot() returns the obstacle.
     void allow(CommandId command, const QString &obstacle);
     /// What stands in the way of a command that can't be done now, in a few words.

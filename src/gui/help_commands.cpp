@@ -5,6 +5,7 @@
 #include "gui/dialogs/cheat_sheet.h"
 #include "gui/dialogs/command_palette.h"
 #include "gui/dialogs/manual.h"
+#include "gui/keys/key_bindings.h"
 
 #include <QMainWindow>
 
@@ -22,6 +23,7 @@ HelpCommands::HelpCommands(Commands *commands, QMainWindow *window)
     when(CommandId::Manual, [this] { openManual(QStringLiteral("window")); });
     when(CommandId::ScenarioLanguage, [this] { openManual(QStringLiteral("scenario")); });
     when(CommandId::TraceFormat, [this] { openManual(QStringLiteral("trace")); });
+    KeyBindings::follow(this, [this] { delete m_sheet; }); // it would show the old key
     when(CommandId::About, [this] { (new AboutDialog(m_window))->show(); });
 }
 

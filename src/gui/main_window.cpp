@@ -11,6 +11,7 @@
 #include "gui/finder/run_finder.h"
 #include "gui/focus_keys.h"
 #include "gui/help_commands.h"
+#include "gui/keys/key_texts.h"
 #include "gui/panel_options.h"
 #include "gui/panels/broken_rules_bar.h"
 #include "gui/panels/lesson_panel.h"
@@ -78,6 +79,7 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
       m_brokenRules(new BrokenRulesBar(m_commands, this)), m_autopilotBar(new AutopilotBar(this))
 {
     m_ui->setupUi(this);
+    m_ui->canvas->setAccessibleDescription(withKeys(m_ui->canvas->accessibleDescription()));
     m_transport = m_ui->transportBar;
     m_messages = new MessageBar(this);
     m_messages->setObjectName(QStringLiteral("messageBar"));

@@ -105,7 +105,7 @@ bool Presentation::eventFilter(QObject *watched, QEvent *event)
     constexpr int kKeys[] = {Qt::Key_PageDown, Qt::Key_PageUp, Qt::Key_B, Qt::Key_Period,
                              Qt::Key_Escape};
     const bool isOurs =
-        key->modifiers() == Qt::NoModifier
+        !(key->modifiers() & ~Qt::KeypadModifier)
         && std::find(std::begin(kKeys), std::end(kKeys), key->key()) != std::end(kKeys);
     if (!isOurs)
         return QObject::eventFilter(watched, event);

@@ -6,9 +6,9 @@
 #include <QApplication>
 #include <QContextMenuEvent>
 #include <QMouseEvent>
+#include <QNativeGestureEvent>
 #include <QScrollBar>
 #include <QTouchEvent>
-#include <QWheelEvent>
 
 #include <chrono>
 #include <cmath>
@@ -19,7 +19,6 @@ namespace flotilla {
 namespace {
 
 constexpr std::chrono::milliseconds kTouchHold{600};
-constexpr qreal kWheelOfPinch = 480; ///< as on the canvas
 constexpr QPoint kOutside{-10'000, -10'000};
 
 QWidget *widgetAt(QWidget *window, QPointF at)
@@ -93,13 +92,11 @@ void Touch::follow(const QTouchEvent &touch)
         m_zoomed = widgetAt(m_pressed->window(), middle);
         m_apart = apart;
     }
-    const auto turn = static_cast<int>(std::lround(std::log2(apart / m_apart) * kWheelOfPinch));
-    if (turn == 0)
-        return; // small steps add up
-    m_apart = apart;
-    QWheelEvent wheel(m_zoomed->mapFromGlobal(middle), middle, {}, {0, turn}, Qt::NoButton,
-                      Qt::NoModifier, Qt::NoScrollPhase, false);
-    QCoreApplication::sendEvent(m_zoomed, &wheel);
+    const qreal growth = apart / std::exchange(m_apart, apart) - 1;
+    QNativeGestureEvent pinch(Qt::ZoomNativeGesture, touch.pointingDevice(), 2,
+                              m_zoomed->mapFromGlobal(middle),
+                              m_zoomed->window()->mapFromGlobal(middle), middle, growth, {});
+    QCoreApplication::sendEvent(m_zoomed, &pinch);
 }
 
 bool Touch::follow(QWidget *widget, const QMouseEvent &mouse)

@@ -13,7 +13,7 @@ class QWidget;
 namespace flotilla {
 
 /// Lets fingers do what a mouse does. Qt turns the first finger into a mouse; besides, a long press opens the context
-/// menu, two fingers zoom like a wheel, and one finger scrolls lists and texts.
+/// menu, two fingers pinch as on a trackpad, and one finger scrolls lists and texts.
 class Touch : public QObject {
     Q_OBJECT
 

@@ -89,9 +89,9 @@ bool Session::beginBranch(SessionRun &run, const SessionCheckpoint &from, Branch
 void Session::refuseHistory(const SessionRun &run)
 {
     Q_EMIT refused(run.can().marks
-                       ? tr("This cluster cannot continue from the history. Press End to act on "
+                       ? tr("This cluster cannot continue from the history. Press “Live” to act on "
                             "the live cluster, or go back to a mark in the panel “Terminal”.")
-                       : tr("This cluster cannot continue from the history. Press End to act on "
+                       : tr("This cluster cannot continue from the history. Press “Live” to act on "
                             "the live cluster."));
 }
 

@@ -1,4 +1,5 @@
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/keys/keyboard.h"
 #include "gui/main_window.h"
 #include "gui/session_thread.h"
 
@@ -112,7 +113,7 @@ private Q_SLOTS:
             QVERIFY2(!Commands::nameOf(action).isEmpty(), name.constData());
             QVERIFY2(!action->statusTip().isEmpty(), name.constData());
             QVERIFY2(action->toolTip().startsWith(action->statusTip()), name.constData());
-            const QString keys = action->shortcut().toString(QKeySequence::NativeText);
+            const QString keys = keyText(action->shortcut());
             QVERIFY2(action->toolTip().contains(keys), name.constData());
         }
     }

@@ -30,8 +30,10 @@ QRectF CanvasCamera::toWidget(const QRectF &rect) const
 void CanvasCamera::zoom(qreal factor, QPointF about, const QRectF &rect)
 {
     const QPointF fixed = toPicture(about);
+    const qreal before = m_scale;
     m_scale = std::clamp(m_scale * factor, kFurthest, kNearest);
-    if (std::abs(m_scale - 1) < 0.01) // many small steps come back to the very picture
+    // Many small steps come back to the very picture. The first ones of a pinch have to leave it.
+    if (std::abs(m_scale - 1) < 0.01 && std::abs(m_scale - 1) <= std::abs(before - 1))
         m_scale = 1;
     m_offset = about - fixed * m_scale;
     keepInSight(rect);

@@ -1,6 +1,7 @@
 #include "gui/canvas/canvas_strip.h"
 
 #include "gui/canvas/log_words.h"
+#include "gui/keys/key_texts.h"
 #include "gui/words.h"
 #include "picture/lettering.h"
 
@@ -90,12 +91,13 @@ QStringList actWords(const ClusterView &view, const Hit &what, bool byKeyboard)
                 Strip::tr("Right click: more")};
     QStringList acts;
     if (!press.isEmpty())
-        acts << Strip::tr("Enter: %1").arg(press);
-    acts << Strip::tr("Menu: more");
+        acts << withKeys(Strip::tr("{key:Return}: %1")).arg(press);
+    acts << withKeys(Strip::tr("{key:Menu}: more"));
     if (isServer)
-        acts << Strip::tr("Ctrl+→: links") << Strip::tr("Page Down: messages");
+        acts << withKeys(Strip::tr("{key:Ctrl+Right}: links"))
+             << withKeys(Strip::tr("{key:PgDown}: messages"));
     else if (std::holds_alternative<LinkHit>(what))
-        acts << Strip::tr("Ctrl+↓: other way");
+        acts << withKeys(Strip::tr("{key:Ctrl+Down}: other way"));
     return acts;
 }
 

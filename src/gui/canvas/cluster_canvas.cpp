@@ -4,6 +4,7 @@
 #include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/log_words.h"
 #include "gui/commands.h"
+#include "gui/keys/key_texts.h"
 #include "picture/stage/stage_faults.h"
 
 #include <QApplication>
@@ -370,7 +371,8 @@ void ClusterCanvas::paintFoot(QPainter &painter)
         acts = QStringList{tr("Release: leave it here"), tr("Esc: put it back")};
     else if (const QString press = m_task ? pressWordsOf(m_selection->current()) : QString();
              !press.isEmpty())
-        acts = QStringList{(isByKeyboard() ? tr("Enter: %1") : tr("Click: %1")).arg(press)};
+        acts = QStringList{
+            (isByKeyboard() ? withKeys(tr("{key:Return}: %1")) : tr("Click: %1")).arg(press)};
     else if (m_task)
         acts = QStringList{m_task->prompt};
     else if (m_isReadOnly)

@@ -4,6 +4,7 @@
 #include "gui/canvas/canvas_camera.h"
 #include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/canvas_task.h"
+#include "gui/gesture.h"
 #include "gui/selection.h"
 #include "model/view.h"
 
@@ -118,7 +119,6 @@ protected:
     void mousePressEvent(QMouseEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;
     void mouseDoubleClickEvent(QMouseEvent *event) override;
-    void wheelEvent(QWheelEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
     void leaveEvent(QEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -161,6 +161,9 @@ private:
     void dragEndpoint(NodeId id, QPointF to);
     void letGoOfDrag();
     void zoom(qreal factor, QPointF about);
+    void follow(const Gesture &gesture);
+    /// Towards older entries if positive. Fractions add up.
+    void scrollLogsBy(qreal entries);
 
     // Keys
     [[nodiscard]] Hit walk(const QKeyEvent &event) const;
@@ -175,6 +178,8 @@ private:
     StageLayout m_stage;
     StageOptions m_options{{}, true, false};
     std::optional<Index> m_anchor; ///< as in LogColumns
+    qreal m_scrolledPart = 0;      ///< of an entry, not scrolled yet
+    GestureReader m_gestures;
     CanvasCamera m_camera;
     mutable StagePainter m_painter; ///< its caches change in const functions
     StageFoot m_foot;

@@ -2,16 +2,15 @@
 #include "gui/canvas/canvas_menu.h"
 #include "gui/canvas/canvas_walk.h"
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/keys/keyboard.h"
 #include "picture/geometry.h"
 
 #include <QApplication>
 #include <QContextMenuEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
-#include <QWheelEvent>
 
 #include <algorithm>
-#include <cmath>
 
 namespace flotilla {
 
@@ -19,13 +18,6 @@ namespace {
 
 constexpr qreal kHold = 10;   ///< so far a mouse may tremble and keep the message it points at
 constexpr qreal kTremble = 3; ///< so far it has not been moved at all
-constexpr qreal kWheelToDouble = 480; ///< a wheel's turn that doubles the size: four notches
-
-bool isMenuKey(const QKeyEvent &event)
-{
-    return event.key() == Qt::Key_Menu
-           || (event.key() == Qt::Key_F10 && event.modifiers() == Qt::ShiftModifier);
-}
 
 } // namespace
 
@@ -195,20 +187,32 @@ void ClusterCanvas::letGoOfDrag()
     layOut();
 }
 
-void ClusterCanvas::wheelEvent(QWheelEvent *event)
+/// Without zoom, the stage has no room to move, so only long logs scroll.
+void ClusterCanvas::follow(const Gesture &gesture)
 {
-    if (!m_view || event->angleDelta().y() == 0) {
-        event->ignore();
-        return;
+    const bool isOnLogs =
+        m_camera.isAtRest() && m_stage.table.rect.contains(gesture.at) && columns().isFolded();
+    if (isOnLogs && gesture.kind == Gesture::Kind::Wheel) {
+        scrollLogsBy(gesture.distance() / Gesture::kPixelsPerNotch);
+    } else if (isOnLogs && gesture.kind == Gesture::Kind::Scroll) {
+        scrollLogsBy(gesture.distance() / LogColumns::wideWidth(m_stage.table));
+    } else if (gesture.kind != Gesture::Kind::Scroll) {
+        zoom(gesture.zoom, gesture.at);
+    } else if (!m_camera.isAtRest()) {
+        m_camera.pan(gesture.pixels, pictureRect());
+        lookAnew();
     }
-    if (m_camera.isAtRest() && m_stage.table.rect.contains(event->position())
-        && columns().isFolded()) {
-        const Index newest = m_anchor.value_or(lastIndexOfTable(*m_view));
-        scrollLogsTo(event->angleDelta().y() > 0 ? std::max(Index{1}, newest.previous())
-                                                 : newest.next());
+}
+
+void ClusterCanvas::scrollLogsBy(qreal entries)
+{
+    m_scrolledPart += entries;
+    const auto whole = static_cast<std::int64_t>(m_scrolledPart);
+    if (whole == 0)
         return;
-    }
-    zoom(std::exp2(event->angleDelta().y() / kWheelToDouble), event->position());
+    m_scrolledPart -= static_cast<qreal>(whole);
+    const std::int64_t newest = m_anchor.value_or(lastIndexOfTable(*m_view)).value;
+    scrollLogsTo(Index{static_cast<std::uint32_t>(std::max<std::int64_t>(1, newest - whole))});
 }
 
 // Menus
@@ -291,6 +295,11 @@ bool ClusterCanvas::eventFilter(QObject *watched, QEvent *event)
 
 bool ClusterCanvas::event(QEvent *event)
 {
+    if (const auto gesture = m_gestures.read(*event); gesture && m_view) {
+        follow(*gesture);
+        event->accept();
+        return true;
+    }
     // Space plays and pauses, but where a ring shows what it is for.
     if (event->type() == QEvent::ShortcutOverride) {
         auto *key = static_cast<QKeyEvent *>(event);

@@ -2,6 +2,7 @@
 
 #include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/keys/key_texts.h"
 #include "gui/words.h"
 
 #include <QKeyEvent>
@@ -122,8 +123,8 @@ void CutTool::paintEvent(QPaintEvent *)
         (sidesText.isEmpty() ? tr("The line has all servers on one side.") : sidesText)
         + QStringLiteral(" · ")
         + (m_isDrawing ? tr("Release the mouse to cut the links; Esc cancels")
-                       : tr("Draw a line through the cluster, or press Enter to "
-                            "use this one; ← → turn it, Esc cancels"));
+                       : withKeys(tr("Draw a line through the cluster, or press {key:Return} to "
+                                     "use this one; ← → turn it, Esc cancels")));
     const StageLayout &stage = m_canvas->stage();
     painter.fillRect(stage.foot, m_theme.paper);
     StageFoot().paint(painter, stage.foot, m_theme, stage.em, text, true, {});

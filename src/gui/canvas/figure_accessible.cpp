@@ -4,6 +4,7 @@
 #include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/canvas/log_words.h"
+#include "gui/keys/keyboard.h"
 #include "gui/words.h"
 
 #include <QCoreApplication>
@@ -232,7 +233,7 @@ QStringList FigureAccessible::keyBindingsForAction(const QString &name) const
 {
     const QAction *action = command(name);
     return action && !action->shortcut().isEmpty()
-               ? QStringList{action->shortcut().toString(QKeySequence::NativeText)}
+               ? QStringList{keyText(action->shortcut())}
                : QStringList();
 }
 

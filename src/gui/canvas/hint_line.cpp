@@ -1,5 +1,8 @@
 #include "gui/canvas/hint_line.h"
 
+#include "gui/keys/key_bindings.h"
+#include "gui/keys/key_texts.h"
+
 #include <QSettings>
 #include <QStringList>
 
@@ -28,6 +31,7 @@ HintLine::HintLine(QObject *parent) : QObject(parent)
         m_topic.clear();
         update();
     });
+    KeyBindings::follow(this, [this] { update(); });
 }
 
 void HintLine::begin()
@@ -72,7 +76,8 @@ void HintLine::update()
     if (mayShow && (m_topic.empty() || m_since.hasExpired(kLeastHintMillis)))
         if (const std::string next = nextHintTopic(*m_view, m_seen); !next.empty())
             take(next);
-    const QString words = mayShow ? QString::fromStdString(hintOn(m_topic, *m_view)) : QString();
+    const QString words =
+        mayShow ? withKeys(QString::fromStdString(hintOn(m_topic, *m_view))) : QString();
     if (std::exchange(m_words, words) != words)
         Q_EMIT changed(words);
 }

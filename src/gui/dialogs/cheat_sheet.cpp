@@ -1,6 +1,7 @@
 #include "gui/dialogs/cheat_sheet.h"
 
 #include "gui/commands.h"
+#include "gui/keys/keyboard.h"
 
 #include <QAction>
 #include <QGridLayout>
@@ -38,16 +39,6 @@ QWidget *capsOf(const QStringList &keys)
         row->addWidget(cap);
     }
     return caps;
-}
-
-/// Parts at "+", which is a key too.
-QStringList keysOf(const QKeySequence &sequence)
-{
-    const QString text = sequence.toString(QKeySequence::NativeText);
-    QStringList keys = text.split(u'+', Qt::SkipEmptyParts);
-    if (text.endsWith(u'+'))
-        keys << QStringLiteral("+");
-    return keys;
 }
 
 /// How many columns of so many lines it takes to hold groups of these heights, in their order.
@@ -118,7 +109,7 @@ QList<CheatSheet::Group> CheatSheet::groupsOf(const Commands &commands)
 {
     QList<Group> groups;
     for (const ListedCommand &command : commands.listed()) {
-        const QStringList keys = keysOf(command.action->shortcut());
+        const QStringList keys = keyCaps(command.action->shortcut());
         if (keys.isEmpty())
             continue;
         auto group = std::find_if(groups.begin(), groups.end(),
@@ -128,13 +119,14 @@ QList<CheatSheet::Group> CheatSheet::groupsOf(const Commands &commands)
         group->lines.append({Commands::nameOf(command.action), keys});
     }
     groups.append({tr("On the cluster"),
-                   {{tr("Choose a server or client"), {tr("Tab")}},
+                   {{tr("Choose a server or client"), keyCaps(Qt::Key_Tab)},
                     {tr("Move to the nearest one"), {QStringLiteral("← ↑ ↓ →")}},
-                    {tr("Choose a message"), {tr("PgUp"), tr("PgDn")}},
-                    {tr("Choose a link"), {tr("Ctrl"), QStringLiteral("← →")}},
-                    {tr("Crash, cut or deliver the selection"), {tr("Enter")}},
-                    {tr("All actions for the selection"), {tr("Menu")}},
-                    {tr("Clear the selection"), {tr("Esc")}}}});
+                    {tr("Choose a message"), keyCaps(Qt::Key_PageUp) + keyCaps(Qt::Key_PageDown)},
+                    {tr("Choose a link"),
+                     keyCaps(QKeyCombination(Qt::ControlModifier, Qt::Key_Left)) + keyCaps(Qt::Key_Right)},
+                    {tr("Crash, cut or deliver the selection"), keyCaps(Qt::Key_Return)},
+                    {tr("All actions for the selection"), keyCaps(Qt::Key_Menu)},
+                    {tr("Clear the selection"), keyCaps(Qt::Key_Escape)}}});
     return groups;
 }
 

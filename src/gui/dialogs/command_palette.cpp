@@ -3,6 +3,8 @@
 #include "gui/commands.h"
 #include "gui/dialogs/fuzzy.h"
 #include "gui/dialogs/palette_delegate.h"
+#include "gui/keys/key_texts.h"
+#include "gui/keys/keyboard.h"
 
 #include <QApplication>
 #include <QKeyEvent>
@@ -35,7 +37,7 @@ CommandPalette::CommandPalette(const Commands *commands, QWidget *window)
     m_line->setObjectName(QStringLiteral("paletteLine"));
     m_line->setPlaceholderText(tr("What do you want to do?"));
     m_line->setAccessibleName(tr("Find a command"));
-    m_line->setAccessibleDescription(tr("Arrow keys choose a command, Enter runs it"));
+    m_line->setAccessibleDescription(withKeys(tr("Arrow keys choose a command, {key:Return} runs it")));
     m_line->installEventFilter(this);
     m_list->setObjectName(QStringLiteral("paletteList"));
     m_list->setAccessibleName(tr("Matching commands"));
@@ -99,7 +101,7 @@ void CommandPalette::showFound(const QList<ListedCommand> &found)
     for (const ListedCommand &command : found) {
         const QAction &action = *command.action;
         const QString name = Commands::nameOf(&action);
-        const QString keys = action.shortcut().toString(QKeySequence::NativeText);
+        const QString keys = keyText(action.shortcut());
         const QString why = action.isEnabled() ? QString() : m_commands->whyNot(&action);
         auto *item = new QStandardItem(name);
         item->setData(command.menu, PaletteDelegate::kMenuRole);

@@ -1,5 +1,8 @@
 #include "gui/dialogs/manual.h"
 
+#include "gui/keys/key_bindings.h"
+#include "gui/keys/key_texts.h"
+
 #include <QAction>
 #include <QDir>
 #include <QFile>
@@ -97,11 +100,23 @@ void formatTables(QTextDocument &document, const QPalette &palette, qreal em)
     }
 }
 
+/// Shows pages with the keys of this system and user.
+class ManualBrowser : public QTextBrowser {
+public:
+    QVariant loadResource(int type, const QUrl &name) override
+    {
+        const QVariant loaded = QTextBrowser::loadResource(type, name);
+        return type == QTextDocument::MarkdownResource
+                   ? withKeysInMarkdown(QString::fromUtf8(loaded.toByteArray()))
+                   : loaded;
+    }
+};
+
 } // namespace
 
 Manual::Manual(QWidget *parent)
     : QWidget(parent, Qt::Window), m_search(new QLineEdit), m_pages(new QListWidget),
-      m_text(new QTextBrowser)
+      m_text(new ManualBrowser)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Manual"));
@@ -145,6 +160,10 @@ Manual::Manual(QWidget *parent)
             m_text->setSource(page->data(Source).toUrl());
     });
     listPages();
+    KeyBindings::follow(this, [this] {
+        if (!m_text->source().isEmpty())
+            m_text->reload();
+    });
 }
 
 void Manual::open(const QString &page)
@@ -176,6 +195,7 @@ void Manual::listPages()
                              "render",
                              "trace",
                              "data-folder",
+                             "systems",
                              "browser",
                              "figures"})
         names << QLatin1StringView(page) + QStringLiteral(".md");
@@ -185,7 +205,7 @@ void Manual::listPages()
         QFile file(kFolder + name);
         if (!file.open(QIODevice::ReadOnly))
             continue;
-        const QString content = QString::fromUtf8(file.readAll());
+        const QString content = withKeysInMarkdown(QString::fromUtf8(file.readAll()));
         auto *item = new QListWidgetItem(content.section(u'\n', 0, 0).remove(QStringLiteral("# ")));
         item->setData(Source, QUrl(QStringLiteral("qrc") + kFolder + name));
         item->setData(Content, content);

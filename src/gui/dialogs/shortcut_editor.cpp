@@ -1,6 +1,7 @@
 #include "gui/dialogs/shortcut_editor.h"
 
 #include "gui/commands.h"
+#include "gui/keys/keyboard.h"
 #include "ui_shortcut_editor.h"
 
 #include <QHeaderView>
@@ -14,11 +15,6 @@ namespace flotilla {
 namespace {
 
 constexpr int kKeyColumn = 1;
-
-QString textOf(const QKeySequence &key)
-{
-    return key.toString(QKeySequence::NativeText);
-}
 
 } // namespace
 
@@ -78,10 +74,10 @@ void ShortcutEditor::showKeys()
         const bool isUsual = action->shortcut() == m_commands->usualShortcut(action);
         QFont letters = font();
         letters.setBold(!isUsual);
-        item->setText(textOf(action->shortcut()));
+        item->setText(keyText(action->shortcut()));
         item->setFont(letters);
         item->setToolTip(
-            isUsual ? QString() : tr("Default: %1").arg(textOf(m_commands->usualShortcut(action))));
+            isUsual ? QString() : tr("Default: %1").arg(keyText(m_commands->usualShortcut(action))));
     }
 }
 
@@ -149,7 +145,7 @@ void ShortcutEditor::tellConflict(const QAction *other)
 {
     const QString words =
         other ? tr("%1 is already the key for “%2”. Choose another key, or press “Use it here”.")
-                    .arg(textOf(m_wanted), Commands::nameOf(other))
+                    .arg(keyText(m_wanted), Commands::nameOf(other))
               : QString();
     m_ui->conflictLabel->setText(words);
     m_ui->conflictLabel->setAccessibleName(words);

@@ -1,5 +1,6 @@
 #include "gui/files/lesson_shelf.h"
 
+#include "gui/keys/key_texts.h"
 #include "player/lesson_state.h"
 #include "scenario/lexer.h"
 
@@ -81,7 +82,7 @@ QString openKey()
 
 QString lessonText(const QString &text)
 {
-    return text.isEmpty() ? text : QCoreApplication::translate("Lesson", text.toUtf8().constData());
+    return withKeys(text.isEmpty() ? text : QCoreApplication::translate("Lesson", text.toUtf8().constData()));
 }
 
 QList<ShelfLesson> shelfLessons()

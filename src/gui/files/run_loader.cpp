@@ -71,7 +71,7 @@ Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::si
         run.source.run = RecordedRun{*std::move(saved)};
         run.notice = {
             MessageBar::Tone::Note,
-            RunLoader::tr("The run is open at %1, as it was saved. Press Home to see its start.")
+            RunLoader::tr("The run is open at %1, as it was saved. The timeline has all of it.")
                 .arg(clockText(at))};
         return run;
     }

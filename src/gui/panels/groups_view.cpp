@@ -265,7 +265,7 @@ bool GroupsView::eventFilter(QObject *watched, QEvent *event)
     case QEvent::ShortcutOverride: {
         const auto *press = static_cast<QKeyEvent *>(event);
         const int key = press->key();
-        if (press->modifiers() == Qt::NoModifier
+        if (!(press->modifiers() & ~Qt::KeypadModifier) // on macOS, arrows have it
             && ((key >= Qt::Key_Left && key <= Qt::Key_Down)
                 || (key >= Qt::Key_1 && key <= Qt::Key_9) || key == Qt::Key_Space))
             event->accept();

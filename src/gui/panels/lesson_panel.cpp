@@ -1,6 +1,7 @@
 #include "gui/panels/lesson_panel.h"
 
 #include "gui/files/lesson_shelf.h"
+#include "gui/keys/key_bindings.h"
 #include "gui/panels/predictions.h"
 #include "gui/widgets/plain_tip.h"
 #include "ui_lesson_panel.h"
@@ -101,7 +102,7 @@ LessonPanel::LessonPanel(Selection *selection, Commands *commands, QWidget *pare
     connect(m_ui->helpButton, &QPushButton::clicked, this, &LessonPanel::helpRequested);
     connect(m_ui->shelf, &LearnHome::lessonChosen, this, &LessonPanel::open);
     showShelf();
-    showPage();
+    KeyBindings::follow(this, [this] { showPage(); });
 }
 
 LessonPanel::~LessonPanel() = default;

@@ -1,5 +1,6 @@
 #include "gui/panels/spacetime_panel.h"
 
+#include "gui/keys/key_texts.h"
 #include "gui/panels/spacetime_view.h"
 #include "gui/widgets/plain_tip.h"
 #include "ui_spacetime_panel.h"
@@ -20,10 +21,11 @@ SpacetimePanel::SpacetimePanel(Selection *selection, Commands *commands, QWidget
             &QAction::trigger);
     m_ui->helpLabel->setElideMode(Qt::ElideRight);
     m_ui->helpLabel->setText(tr("Click: go to that time. Drag: scroll. Wheel: zoom."));
-    m_ui->helpLabel->setToolTip(
-        plainTip(tr("Drag the end of a message to change its arrival time. Keys: arrows choose an "
-                    "event, Ctrl+arrows change the arrival time, Delete drops the message, Enter "
-                    "goes to the event, Page Up and Page Down scroll.")));
+    m_ui->helpLabel->setToolTip(plainTip(withKeys(
+        tr("Drag the end of a message to change its arrival time. Keys: arrows choose an event, "
+           "{key:Ctrl+Left} and {key:Ctrl+Right} change the arrival time, {key:Backspace} drops "
+           "the message, {key:Return} goes to the event, {key:PgUp} and {key:PgDown} scroll."))));
+    m_ui->followButton->setToolTip(withKeys(m_ui->followButton->toolTip()));
     connect(m_ui->zoomInButton, &QToolButton::clicked, m_view, &SpacetimeView::zoomIn);
     connect(m_ui->zoomOutButton, &QToolButton::clicked, m_view, &SpacetimeView::zoomOut);
     connect(m_ui->followButton, &QToolButton::clicked, m_view, &SpacetimeView::follow);

@@ -22,7 +22,6 @@ namespace {
 constexpr Duration kShortest{200};
 constexpr Duration kLongest = Duration::seconds(3600);
 constexpr double kAhead = 0.08;        ///< of the width, for what is still to come
-constexpr double kTurnToDouble = 480;  ///< as on the canvas
 constexpr double kOnLine = 7;          ///< pixels: a line is pointed at
 
 Duration share(Duration span, double part)
@@ -300,17 +299,15 @@ void SpacetimeView::point(const SpacetimeHit &hit)
         m_selection->point(hit.lane && hit.head ? Hit(*hit.lane) : Hit());
 }
 
-/// As on the canvas, a plain wheel zooms; sideways or with Shift it goes along.
-void SpacetimeView::wheelEvent(QWheelEvent *event)
+void SpacetimeView::followGesture(const Gesture &gesture)
 {
-    const QPoint turn = event->angleDelta();
-    if (turn.x() != 0 || event->modifiers().testFlag(Qt::ShiftModifier)) {
-        const int by = turn.x() != 0 ? turn.x() : turn.y();
-        lookFrom(m_from - share(m_span, by / 1200.0));
-    } else if (turn.y() != 0) {
-        zoom(std::exp2(turn.y() / kTurnToDouble), event->position().x());
-    }
-    event->accept();
+    if (gesture.kind != Gesture::Kind::Scroll)
+        return zoom(gesture.zoom, gesture.at.x());
+    QScrollBar *lanes = verticalScrollBar();
+    if (lanes->maximum() > 0 && std::abs(gesture.pixels.y()) > std::abs(gesture.pixels.x()))
+        lanes->setValue(lanes->value() - qRound(gesture.pixels.y()));
+    else if (gesture.distance() != 0)
+        lookFrom(m_from - share(m_span, gesture.distance() / viewport()->width()));
 }
 
 void SpacetimeView::showMenu(const Hit &what, const QPoint &at)
@@ -368,6 +365,11 @@ QString SpacetimeView::wordsAt(QPointF point) const
 
 bool SpacetimeView::viewportEvent(QEvent *event)
 {
+    if (const auto gesture = m_gestures.read(*event)) {
+        followGesture(*gesture);
+        event->accept();
+        return true;
+    }
     if (event->type() == QEvent::ToolTip) {
         const auto *help = static_cast<QHelpEvent *>(event);
         const QString words = m_timeline.isEmpty() ? QString() : wordsAt(help->pos());

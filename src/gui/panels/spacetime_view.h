@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "gui/commands.h"
+#include "gui/gesture.h"
 #include "gui/selection.h"
 #include "picture/spacetime_painter.h"
 #include "picture/spacetime_reader.h"
@@ -69,7 +70,6 @@ protected:
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;
-    void wheelEvent(QWheelEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
     void focusOutEvent(QFocusEvent *event) override;
@@ -87,6 +87,7 @@ private:
     void setFollows(bool follows);
     void lookFrom(Instant from);
     void zoom(double factor, double x);
+    void followGesture(const Gesture &gesture);
     void click(const SpacetimeHit &hit);
     void point(const SpacetimeHit &hit);
     /// Whether a message is in flight at the instant that the window shows.
@@ -121,6 +122,7 @@ private:
     std::optional<std::uint32_t> m_pointed; ///< a message
     std::optional<Press> m_press;
     std::optional<std::pair<std::uint32_t, Instant>> m_dragged; ///< a message's end
+    GestureReader m_gestures;
 };
 
 } // namespace flotilla

@@ -1,8 +1,10 @@
+#include "gui/keys/keyboard.h"
 #include "gui/panels/spacetime_view.h"
 #include "gui/panels/spacetime_words.h"
 #include "gui/widgets/plain_tip.h"
 
 #include <QAccessible>
+#include <QContextMenuEvent>
 #include <QKeyEvent>
 #include <QToolTip>
 
@@ -23,6 +25,10 @@ void SpacetimeView::keyPressEvent(QKeyEvent *event)
 {
     if (m_timeline.isEmpty())
         return QAbstractScrollArea::keyPressEvent(event);
+    if (isMenuKey(*event)) {
+        QContextMenuEvent menu(QContextMenuEvent::Keyboard, {}, mapToGlobal(QPoint()));
+        return contextMenuEvent(&menu);
+    }
     const int key = event->key();
     if (event->modifiers().testFlag(Qt::ControlModifier)) {
         if (key == Qt::Key_Left || key == Qt::Key_Right)
@@ -50,6 +56,7 @@ void SpacetimeView::keyPressEvent(QKeyEvent *event)
         return zoomIn();
     case Qt::Key_Minus:
         return zoomOut();
+    case Qt::Key_Backspace:
     case Qt::Key_Delete:
         if (const SpacetimeArrow *arrow = currentArrow())
             lose(*arrow);

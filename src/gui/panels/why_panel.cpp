@@ -1,5 +1,7 @@
 #include "gui/panels/why_panel.h"
 
+#include "gui/keys/key_bindings.h"
+#include "gui/keys/keyboard.h"
 #include "gui/panels/why_delegate.h"
 #include "gui/panels/why_model.h"
 #include "gui/widgets/empty_note.h"
@@ -63,11 +65,14 @@ void WhyPanel::setUpList()
     m_list->setResizeMode(QListView::Adjust);
     m_list->setModel(m_model);
     m_list->setItemDelegate(m_delegate);
-    new EmptyNote(m_list, tr("Select a server, message, client, log entry or event, and choose "
-                             "“Why?” (%1). This panel lists the causes step by step. For a goal "
-                             "not reached yet, it lists the missing conditions.")
-                              .arg(commands()[CommandId::Why]->shortcut().toString(
-                                  QKeySequence::NativeText)));
+    auto *note = new EmptyNote(m_list, {});
+    KeyBindings::follow(note, [note] {
+        const QString key = keyText(KeyBindings().of(CommandId::Why).value(0));
+        note->setText(tr("Select a server, message, client, log entry or event, and choose "
+                         "“Why?” (%1). This panel lists the causes step by step. For a goal "
+                         "not reached yet, it lists the missing conditions.")
+                          .arg(key.isEmpty() ? tr("in its context menu") : key));
+    });
     for (const auto signal : {&QListView::clicked, &QListView::activated})
         connect(m_list, signal, this, &WhyPanel::goTo);
 }

@@ -1,5 +1,7 @@
 #include "gui/practice/practice_room.h"
 
+#include "gui/keys/key_bindings.h"
+#include "gui/keys/key_texts.h"
 #include "gui/practice/exercise.h"
 #include "ui_practice_room.h"
 
@@ -19,21 +21,26 @@ constexpr int kExerciseLeastBeside = 66; ///< in an upright window that is narro
 
 constexpr int kExercisePercentBelow = 42;
 
+bool isUndoKey(const QKeyEvent &key)
+{
+    return KeyBindings().of(CommandId::UndoAct).contains(QKeySequence(key.keyCombination()));
+}
+
 /// True for keys that are commands for the run elsewhere, such as K, Space and Ctrl+Z.
 bool isKeyOfExercise(const QKeyEvent &key)
 {
     const bool isFunctionKey = key.key() >= Qt::Key_F1 && key.key() <= Qt::Key_F35;
     const bool isPlain =
         (key.modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier)) == 0;
-    return (isPlain && !isFunctionKey) || key.matches(QKeySequence::Undo);
+    return (isPlain && !isFunctionKey) || isUndoKey(key);
 }
-
 } // namespace
 
 PracticeRoom::PracticeRoom(QWidget *parent)
     : QWidget(parent), m_ui(std::make_unique<Ui::PracticeRoom>())
 {
     m_ui->setupUi(this);
+    canvas()->setAccessibleDescription(withKeys(canvas()->accessibleDescription()));
     // The room follows the size of the window, and never sets it.
     layout()->setSizeConstraint(QLayout::SetNoConstraint);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -118,7 +125,7 @@ void PracticeRoom::keyPressEvent(QKeyEvent *event)
 {
     auto *button = qobject_cast<QAbstractButton *>(focusWidget());
     const int key = event->key();
-    if (event->matches(QKeySequence::Undo))
+    if (isUndoKey(*event))
         m_exercise->undo();
     else if (key >= Qt::Key_1 && key <= Qt::Key_9)
         m_exercise->pressNumber(key - Qt::Key_0);

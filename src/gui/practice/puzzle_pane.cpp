@@ -2,6 +2,8 @@
 
 #include "explain/violation_words.h"
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/keys/key_bindings.h"
+#include "gui/keys/key_texts.h"
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/plain_tip.h"
 #include "input/run_link.h"
@@ -30,6 +32,9 @@ PuzzlePane::PuzzlePane(practice::Puzzle puzzle, const QString &onward, ClusterCa
     : Exercise(canvas), m_ui(std::make_unique<Ui::PuzzlePane>()), m_game(std::move(puzzle))
 {
     m_ui->setupUi(this);
+    KeyBindings::follow(this, [this, tip = m_ui->undoButton->toolTip()] {
+        m_ui->undoButton->setToolTip(withKeys(tip));
+    });
     m_ui->exerciseTitle->setText(m_game.puzzle().title);
     m_ui->exerciseText->setText(m_game.puzzle().text);
     m_ui->leadButton->setText(onward);

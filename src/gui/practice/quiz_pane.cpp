@@ -1,6 +1,7 @@
 #include "gui/practice/quiz_pane.h"
 
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/keys/keyboard.h"
 #include "gui/practice/answer_form.h"
 #include "practice/answer.h"
 #include "ui_quiz_pane.h"
@@ -176,7 +177,7 @@ void QuizPane::enter(Phase phase)
     }
     m_ui->leadButton->setText(lead);
     m_ui->leadButton->setToolTip(QStringLiteral("%1 (%2)").arg(
-        lead, QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText)));
+        lead, keyText(QKeyCombination(Qt::ControlModifier, Qt::Key_Return))));
     m_ui->leadButton->setEnabled(phase != Phase::Asking
                                  || practice::isComplete(m_form->question(), m_form->answer()));
     m_ui->skipButton->setText(skip);

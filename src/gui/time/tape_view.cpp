@@ -6,7 +6,6 @@
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
-#include <QNativeGestureEvent>
 #include <QPainter>
 #include <QToolTip>
 
@@ -193,18 +192,6 @@ void TapeView::leaveEvent(QEvent *event)
     QWidget::leaveEvent(event);
 }
 
-void TapeView::wheelEvent(QWheelEvent *event)
-{
-    const QPointF turned = event->angleDelta();
-    const bool scrolls = event->modifiers().testFlag(Qt::ShiftModifier)
-                         || std::abs(turned.x()) > std::abs(turned.y());
-    if (scrolls)
-        pan(-(turned.x() + turned.y()) / 1200.0);
-    else
-        zoom(std::pow(kNotch, turned.y() / 120.0), place().at(event->position().x()));
-    event->accept();
-}
-
 void TapeView::keyPressEvent(QKeyEvent *event)
 {
     switch (event->key()) {
@@ -250,10 +237,12 @@ bool TapeView::event(QEvent *event)
         QToolTip::showText(help->globalPos(), plainTip(wordsAt(help->pos())), this);
         return true;
     }
-    if (event->type() == QEvent::NativeGesture) {
-        const auto *gesture = static_cast<QNativeGestureEvent *>(event);
-        if (gesture->gestureType() == Qt::ZoomNativeGesture)
-            zoom(1 + gesture->value(), place().at(gesture->position().x()));
+    if (const auto gesture = m_gestures.read(*event)) {
+        if (gesture->kind == Gesture::Kind::Scroll)
+            pan(-gesture->distance() / width());
+        else
+            zoom(gesture->zoom, place().at(gesture->at.x()));
+        event->accept();
         return true;
     }
     return QWidget::event(event);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "gui/gesture.h"
 #include "picture/tape.h"
 #include "scenario/recording.h"
 
@@ -62,7 +63,6 @@ protected:
     void mouseReleaseEvent(QMouseEvent *event) override;
     void mouseDoubleClickEvent(QMouseEvent *event) override;
     void leaveEvent(QEvent *event) override;
-    void wheelEvent(QWheelEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
     void focusOutEvent(QFocusEvent *event) override;
@@ -93,6 +93,7 @@ private:
     std::optional<Range> m_held;  ///< while the mouse is here, what was the whole run as it came
     std::optional<Instant> m_pointed;
     bool m_drags = false;
+    GestureReader m_gestures;
 };
 
 } // namespace flotilla

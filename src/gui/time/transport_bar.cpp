@@ -1,5 +1,6 @@
 #include "gui/time/transport_bar.h"
 
+#include "gui/keys/key_texts.h"
 #include "gui/widgets/glyphs.h"
 #include "gui/words.h"
 #include "ui_transport_bar.h"
@@ -43,6 +44,7 @@ TransportBar::TransportBar(QWidget *parent)
     : QWidget(parent), m_ui(std::make_unique<Ui::TransportBar>())
 {
     m_ui->setupUi(this);
+    m_ui->submitButton->setToolTip(withKeys(m_ui->submitButton->toolTip()));
     m_ui->clockLabel->setText(clockFace({}));
     showSpeed(m_ui->speedSlider->speed(), m_ui->speedSlider->speed());
     connect(m_ui->speedSlider, &SpeedSlider::speedChosen, this,

@@ -64,6 +64,11 @@ LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em, qreal nam
     return table;
 }
 
+qreal LogColumns::wideWidth(const LogTable &table)
+{
+    return qRound(table.type * kWideColumn);
+}
+
 LogColumns::LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor)
     : m_table(table), m_gap(qRound(std::max(1.0, table.type * 0.24)))
 {
@@ -75,7 +80,7 @@ LogColumns::LogColumns(const LogTable &table, const ClusterView &view, std::opti
     const qreal whole = table.cellsRight - table.cellsLeft;
 
     // Short logs are followed by free columns, and these fill the room.
-    const qreal wide = qRound(table.type * kWideColumn);
+    const qreal wide = wideWidth(table);
     const int slots = std::max(1, qFloor(whole / wide));
     if (end.value < static_cast<std::uint32_t>(slots)) {
         for (Index at{1}; at.value <= static_cast<std::uint32_t>(slots); at = at.next())

@@ -57,6 +57,9 @@ public:
     /// anchor: the newest index to show, if the user has scrolled back.
     LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor = {});
 
+    /// Returns the width of a column that shows its commands.
+    [[nodiscard]] static qreal wideWidth(const LogTable &table);
+
     [[nodiscard]] const std::vector<LogColumn> &all() const { return m_columns; }
     /// Returns the column that contains an index, or nullptr.
     [[nodiscard]] const LogColumn *find(Index at) const;

@@ -1,0 +1,62 @@
+#include "app/exact_timers.h"
+
+#include <QtGlobal>
+
+#if defined(Q_OS_MACOS)
+#include <cstdint>
+#include <objc/message.h>
+#include <objc/runtime.h>
+#elif defined(Q_OS_WIN)
+#include <qt_windows.h>
+#endif
+
+namespace flotilla {
+
+#if defined(Q_OS_MACOS)
+
+namespace {
+
+/// Calls a method that returns an object. On arm64 the function needs the exact types.
+template <typename... Arguments>
+id callMethod(void *receiver, const char *method, Arguments... arguments)
+{
+    using Call = id (*)(void *, SEL, Arguments...);
+    return reinterpret_cast<Call>(objc_msgSend)(receiver, sel_registerName(method), arguments...);
+}
+
+} // namespace
+
+void keepTimersExact()
+{
+    // NSActivityUserInitiatedAllowingIdleSystemSleep
+    constexpr std::uint64_t kUserIsWaiting = 0x00EF'FFFF;
+    id reason = callMethod(callMethod(objc_getClass("NSString"), "alloc"),
+                           "initWithUTF8String:", "Servers run in real time");
+    id process = callMethod(objc_getClass("NSProcessInfo"), "processInfo");
+    // The activity lasts as long as its object, which is never released.
+    callMethod(callMethod(process, "beginActivityWithOptions:reason:", kUserIsWaiting, reason),
+               "retain");
+}
+
+#elif defined(Q_OS_WIN)
+
+void keepTimersExact()
+{
+    // PROCESS_POWER_THROTTLING_STATE and its constants, which older MinGW lacks.
+    struct Throttling {
+        ULONG version = 1;
+        ULONG controlled = 4; ///< PROCESS_POWER_THROTTLING_IGNORE_TIMER_RESOLUTION
+        ULONG enabled = 0;
+    } throttling;
+    // Windows 10 refuses the request, and does not need it.
+    SetProcessInformation(GetCurrentProcess(), ProcessPowerThrottling, &throttling,
+                          sizeof throttling);
+}
+
+#else
+
+void keepTimersExact() {}
+
+#endif
+
+} // namespace flotilla

@@ -1,0 +1,64 @@
+#include "gui/gesture.h"
+
+#include <QNativeGestureEvent>
+#include <QWheelEvent>
+
+#include <cmath>
+
+namespace flotilla {
+
+namespace {
+
+constexpr int kNotchAngle = QWheelEvent::DefaultDeltasPerStep;
+constexpr qreal kNotchesToDouble = 4;
+/// Events that follow each other so closely belong to one movement of the fingers.
+constexpr quint64 kSwipeGapMillis = 200;
+
+} // namespace
+
+qreal Gesture::distance() const
+{
+    return std::abs(pixels.x()) > std::abs(pixels.y()) ? pixels.x() : pixels.y();
+}
+
+std::optional<Gesture> GestureReader::read(const QEvent &event)
+{
+    if (event.type() == QEvent::NativeGesture) {
+        const auto &native = static_cast<const QNativeGestureEvent &>(event);
+        if (native.gestureType() != Qt::ZoomNativeGesture)
+            return std::nullopt;
+        return Gesture{Gesture::Kind::Zoom, native.position(), {}, 1 + native.value()};
+    }
+    if (event.type() != QEvent::Wheel)
+        return std::nullopt;
+
+    const auto &wheel = static_cast<const QWheelEvent &>(event);
+    const QPointF notches = QPointF(wheel.angleDelta()) / kNotchAngle;
+    Gesture gesture{Gesture::Kind::Wheel, wheel.position(), notches * Gesture::kPixelsPerNotch,
+                    std::exp2(notches.y() / kNotchesToDouble)};
+    if (wheel.modifiers().testFlag(Qt::ShiftModifier) && notches.x() == 0) // macOS has done that
+        gesture.pixels = gesture.pixels.transposed();
+    if (wheel.phase() != Qt::NoScrollPhase && !wheel.pixelDelta().isNull())
+        gesture.pixels = wheel.pixelDelta();
+    const bool scrolls = isByFingers(wheel) || wheel.angleDelta().x() != 0
+                         || wheel.modifiers().testFlag(Qt::ShiftModifier);
+    if (wheel.modifiers().testFlag(Qt::ControlModifier))
+        gesture.kind = Gesture::Kind::Zoom;
+    else if (scrolls)
+        gesture.kind = Gesture::Kind::Scroll;
+    return gesture;
+}
+
+/// Fingers can move a whole notch by chance, so the events before count too.
+bool GestureReader::isByFingers(const QWheelEvent &wheel)
+{
+    const bool continues =
+        m_lastByFingers && wheel.timestamp() - *m_lastByFingers < kSwipeGapMillis;
+    if (!continues && wheel.phase() == Qt::NoScrollPhase
+        && wheel.angleDelta().y() % kNotchAngle == 0)
+        return false;
+    m_lastByFingers = wheel.timestamp();
+    return true;
+}
+
+} // namespace flotilla

@@ -1,0 +1,98 @@
+#include "gui/keys/key_bindings.h"
+
+#include "gui/command_table.h"
+#include "gui/keys/keyboard.h"
+
+#include <QSettings>
+
+#include <algorithm>
+#include <array>
+
+namespace flotilla {
+
+namespace {
+
+/// Where a system differs from the table of commands.
+struct KeysOfSystem {
+    Keyboard system;
+    CommandId command;
+    const char *keys;
+};
+
+// On a Mac, "Ctrl" is the Command key and "Meta" the Control key. Its function keys need fn, but
+// a presenter's remote sends F5.
+constexpr std::array<KeysOfSystem, 10> kKeysOfSystems{{
+    {Keyboard::Windows, CommandId::RedoAct, "Ctrl+Y; Ctrl+Shift+Z"},
+    {Keyboard::Mac, CommandId::DropMessage, "Backspace; Del"},
+    {Keyboard::Mac, CommandId::RenameBranch, "Ctrl+R; F2"},
+    {Keyboard::Mac, CommandId::Cancel, "Ctrl+."},
+    {Keyboard::Mac, CommandId::HidePanel, "Meta+Ctrl+S; F9"},
+    {Keyboard::Mac, CommandId::FullScreen, "Meta+Ctrl+F"},
+    {Keyboard::Mac, CommandId::Present, "Ctrl+Alt+P; F5"},
+    {Keyboard::Mac, CommandId::LessonNext, "Alt+Right; Ctrl+]"},
+    {Keyboard::Mac, CommandId::LessonBack, "Alt+Left; Ctrl+["},
+    {Keyboard::Mac, CommandId::Manual, "Ctrl+?; F1"},
+}};
+
+const QString kShortcutsGroup = QStringLiteral("shortcuts");
+
+QString shortcutSetting(CommandId command)
+{
+    return kShortcutsGroup + u'/'
+           + QLatin1StringView(commandTable()[static_cast<std::size_t>(command)].name);
+}
+
+KeyNotifier &keyNotifier()
+{
+    static KeyNotifier notifier;
+    return notifier;
+}
+
+} // namespace
+
+KeyBindings::KeyBindings()
+{
+    QSettings settings;
+    settings.beginGroup(kShortcutsGroup);
+    for (const QString &name : settings.childKeys())
+        if (const CommandSpec *spec = commandNamed(name))
+            m_changed[spec->command] =
+                QKeySequence(settings.value(name).toString(), QKeySequence::PortableText);
+}
+
+QList<QKeySequence> KeyBindings::of(CommandId command) const
+{
+    if (const auto own = m_changed.find(command); own != m_changed.end())
+        return {own->second};
+    QList<QKeySequence> keys = usual(command);
+    keys.removeIf([this](const QKeySequence &key) {
+        return std::ranges::any_of(m_changed, [&](const auto &one) { return one.second == key; });
+    });
+    return keys;
+}
+
+QList<QKeySequence> KeyBindings::usual(CommandId command)
+{
+    const char *keys = commandTable()[static_cast<std::size_t>(command)].keys;
+    for (const KeysOfSystem &other : kKeysOfSystems)
+        if (other.system == keyboard() && other.command == command)
+            keys = other.keys;
+    return QKeySequence::listFromString(QLatin1StringView(keys));
+}
+
+void KeyBindings::change(CommandId command, const QKeySequence &key)
+{
+    if (key == usual(command).value(0))
+        QSettings().remove(shortcutSetting(command));
+    else
+        QSettings().setValue(shortcutSetting(command), key.toString(QKeySequence::PortableText));
+    Q_EMIT keyNotifier().changed();
+}
+
+void KeyBindings::follow(QObject *context, const std::function<void()> &show)
+{
+    QObject::connect(&keyNotifier(), &KeyNotifier::changed, context, show);
+    show();
+}
+
+} // namespace flotilla
