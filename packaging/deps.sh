@@ -47,7 +47,7 @@ LIST
             "- libsqlite3-dev" "go golang-go" "etcd etcd-server" "openssl openssl"
     fi
     if [ "$purpose" = ci ] || [ "$purpose" = soak ]; then
-        printf '%s\n' "x86_64-w64-mingw32-g++-posix g++-mingw-w64-x86-64-posix" "clang++ clang" "- libc++-dev" \
+        printf '%s\n' "x86_64-w64-mingw32-g++-posix g++-mingw-w64-x86-64-posix" "clang++ clang" \
             "- libclang-rt-dev" "llvm-symbolizer llvm" \
             "clang-format clang-format" "clang-tidy clang-tidy"
     fi
@@ -108,6 +108,15 @@ LIST
         printf '%s\n' "sqlite3 sqlite" "xdotool xdotool"
     fi
 }
+wanted_msys2() { # a compiler or a CMake from elsewhere would not fit its Qt
+    local name
+    for name in gcc cmake ninja qt6-base qt6-svg qt6-tools; do
+        echo "- $MINGW_PACKAGE_PREFIX-$name"
+    done
+    if [ "$purpose" = tests ]; then
+        echo "- $MINGW_PACKAGE_PREFIX-ttf-dejavu"
+    fi
+}
 wanted_brew() {
     cat <<'LIST'
 cmake cmake
@@ -126,7 +135,7 @@ is_installed() { # manager package
     case $1 in
     apt) [ "$(dpkg-query -W -f='${db:Status-Status}' "$2" 2>/dev/null)" = installed ] ;;
     dnf) rpm -q --whatprovides "$2" >/dev/null 2>&1 ;;
-    pacman) pacman -Qq "$2" >/dev/null 2>&1 ;;
+    pacman | msys2) pacman -Qq "$2" >/dev/null 2>&1 ;;
     brew) brew list "$2" >/dev/null 2>&1 ;;
     esac
 }
@@ -232,13 +241,13 @@ install_missing() { # manager, then one argument for each package's names
     local manager=$1 names
     shift
     local -a packages=()
-    if [ "$manager" != brew ] && ! may_be_root; then
+    if [ "$manager" != brew ] && [ "$manager" != msys2 ] && ! may_be_root; then
         say "Flotilla needs packages that only root can install, and there is no sudo here." \
             "Run packaging/deps.sh as root once; what is missing:"
         printf '    %s\n' "$@" >&2
         exit 1
     fi
-    say "Flotilla: these packages are missing and will be installed: $*"
+    say "Flotilla: these packages are missing and will be installed:" "${@%% *}"
     if [ "$manager" = apt ]; then
         as_root env DEBIAN_FRONTEND=noninteractive apt-get -q update >&2
     fi
@@ -254,6 +263,12 @@ install_missing() { # manager, then one argument for each package's names
         ;;
     dnf) as_root dnf install -y -q "$@" >&2 ;;
     pacman) as_root pacman -S --noconfirm --needed "$@" >&2 ;;
+    msys2)
+        pacman -S --noconfirm --needed "$@" >&2 || {
+            say "MSYS2 could not install them. Check the network, run \"pacman -Syu\" twice in its shell, and try again."
+            exit 1
+        }
+        ;;
     brew) brew install --quiet "${@%% *}" >&2 ;; # names behind the first are for older systems
     esac
 }
@@ -270,9 +285,15 @@ name_what_is_missing() {
     version=$(qt_version)
     case $version in
     6.*) ;;
-    *) lacking+=("Qt $qt_least or later, its Svg module and SQLite driver (qmake6 in the PATH)") ;;
+    *) [ -n "${CMAKE_PREFIX_PATH-}" ] || lacking+=("Qt $qt_least or later, its Svg module and SQLite driver (qmake6 in the PATH)") ;;
     esac
-    if [ ${#lacking[@]} -gt 0 ]; then
+    if [ ${#lacking[@]} -gt 0 ] && [ "$(uname -s)" = Darwin ]; then
+        say "Flotilla installs CMake, Ninja and Qt with Homebrew, which is not in the PATH. This line installs it:"
+        # shellcheck disable=SC2016 # for the user's shell
+        say '    /bin/bash -c "$(curl -fsSL https://raw.githubusercontent.com/Homebrew/install/HEAD/install.sh)"'
+        say 'Follow the "Next steps" that it prints. Then run this command again.'
+        exit 1
+    elif [ ${#lacking[@]} -gt 0 ]; then
         say "Flotilla knows none of apt-get, dnf, pacman and brew here, so please install by hand:"
         printf '    %s\n' "${lacking[@]}" >&2
         exit 1
@@ -289,6 +310,14 @@ for known in apt:apt-get dnf:dnf pacman:pacman brew:brew; do
         break
     fi
 done
+
+if [ "$manager" = pacman ] && [ -n "${MSYSTEM-}" ]; then
+    manager=msys2
+    if [ -z "${MINGW_PACKAGE_PREFIX-}" ]; then
+        say 'This shell of MSYS2 has no Qt. Open "MSYS2 UCRT64" from the Start menu, and run the command there.'
+        exit 1
+    fi
+fi
 
 if [ -z "$manager" ]; then
     name_what_is_missing

@@ -35,14 +35,22 @@ if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
     install(FILES "${CMAKE_SOURCE_DIR}/LICENSE" DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 endif()
 
-if(WIN32 OR APPLE) # elsewhere the system brings Qt
-    set(programs "${CMAKE_INSTALL_BINDIR}")
-    set(deploy "${CMAKE_BINARY_DIR}/packaging/deploy.cmake")
+# On Linux, the system brings Qt.
+set(deploy "${CMAKE_BINARY_DIR}/packaging/deploy.cmake")
+if(WIN32)
     file(WRITE "${deploy}" "include(\"${QT_DEPLOY_SUPPORT}\")
 qt_deploy_runtime_dependencies(
-    EXECUTABLE \"${programs}/flotilla${CMAKE_EXECUTABLE_SUFFIX}\"
-    ADDITIONAL_EXECUTABLES \"${programs}/flotilla-cli${CMAKE_EXECUTABLE_SUFFIX}\"
+    EXECUTABLE \"${CMAKE_INSTALL_BINDIR}/flotilla.exe\"
+    ADDITIONAL_EXECUTABLES \"${CMAKE_INSTALL_BINDIR}/flotilla-cli.exe\"
     GENERATE_QT_CONF)
+")
+    install(SCRIPT "${deploy}")
+elseif(APPLE)
+    # macdeployqt changes the libraries, and Apple Silicon ends code whose signature does not match. "-" is no identity.
+    file(WRITE "${deploy}" "include(\"${QT_DEPLOY_SUPPORT}\")
+qt_deploy_runtime_dependencies(EXECUTABLE flotilla.app ADDITIONAL_EXECUTABLES \"${CMAKE_INSTALL_BINDIR}/flotilla-cli\")
+execute_process(COMMAND codesign --force --deep --sign - flotilla.app
+    WORKING_DIRECTORY \"\${QT_DEPLOY_PREFIX}\" COMMAND_ERROR_IS_FATAL ANY)
 ")
     install(SCRIPT "${deploy}")
 else()
@@ -72,17 +80,15 @@ if(WIN32)
     set(CPACK_NSIS_DISPLAY_NAME Flotilla)
     set(CPACK_NSIS_INSTALLED_ICON_NAME "bin\\\\flotilla.exe")
     set(CPACK_NSIS_ENABLE_UNINSTALL_BEFORE_INSTALL ON)
-    # A double click on a scenario opens it.
-    set(classes "Software\\\\Classes")
-    set(CPACK_NSIS_EXTRA_INSTALL_COMMANDS "
-  WriteRegStr SHCTX '${classes}\\\\.flotilla' '' 'Flotilla.Scenario'
-  WriteRegStr SHCTX '${classes}\\\\Flotilla.Scenario' '' 'Flotilla scenario'
-  WriteRegStr SHCTX '${classes}\\\\Flotilla.Scenario\\\\shell\\\\open\\\\command' '' '\\\"$INSTDIR\\\\bin\\\\flotilla.exe\\\" \\\"%1\\\"'")
-    set(CPACK_NSIS_EXTRA_UNINSTALL_COMMANDS "
-  DeleteRegKey SHCTX '${classes}\\\\.flotilla'
-  DeleteRegKey SHCTX '${classes}\\\\Flotilla.Scenario'")
+    # makensis on Windows needs backslashes, and CPack reads the value once more.
+    cmake_path(APPEND packaging windows OUTPUT_VARIABLE scripts)
+    cmake_path(NATIVE_PATH scripts scripts)
+    string(REPLACE "\\" "\\\\" scripts "${scripts}")
+    set(CPACK_NSIS_EXTRA_INSTALL_COMMANDS "!addincludedir '${scripts}'\n!include register.nsh")
+    set(CPACK_NSIS_EXTRA_UNINSTALL_COMMANDS "!include unregister.nsh")
 elseif(APPLE)
     set(CPACK_GENERATOR DragNDrop)
+    set(CPACK_DMG_SLA_USE_RESOURCE_FILE_LICENSE OFF) # it opens without a question
 else()
     set(CPACK_GENERATOR DEB TGZ)
     find_program(RPMBUILD rpmbuild)
@@ -98,6 +104,7 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # Loaded at run time, so no library asks for them. Older systems have the plugins for SVG in the library's package.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
     "libqt6sql6-sqlite, qt6-qpa-plugins, qt6-svg-plugins | libqt6svg6 (<< 6.7.2-5~)")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS qt6-wayland)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
 set(CPACK_RPM_FILE_NAME RPM-DEFAULT)

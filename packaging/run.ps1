@@ -1,27 +1,22 @@
-# Builds Flotilla on Windows and opens its window; the next call builds only what changed.
-# Needs CMake 3.25, Ninja, a C++20 compiler in the PATH, and Qt 6.4.2 or later named in CMAKE_PREFIX_PATH.
+# Installs what is missing, builds Flotilla on Windows and opens its window. The next call builds only what has changed.
 # Usage: powershell -ExecutionPolicy Bypass -File packaging\run.ps1 [FILE.flotilla]
+#        powershell -ExecutionPolicy Bypass -File packaging\run.ps1 --cli [ARGUMENT ..]: the command line instead
 # (Windows runs no script without this option, unless it was set up to.)
-param([string]$File)
-$ErrorActionPreference = 'Stop'
+. (Join-Path $PSScriptRoot 'windows/tools.ps1')
 
-$root = Split-Path -Parent $PSScriptRoot
-$build = Join-Path $root 'build\quick'
-foreach ($tool in 'cmake', 'ninja') {
-    if (-not (Get-Command $tool -ErrorAction SilentlyContinue)) {
-        throw "Flotilla needs $tool to be built: install it and put it into the PATH."
-    }
+$program = 'flotilla'
+$arguments = @($args)
+if ($arguments.Count -gt 0 -and $arguments[0] -eq '--cli') {
+    $program = 'flotilla-cli'
+    $arguments = @($arguments | Select-Object -Skip 1)
 }
 
-if (-not (Test-Path (Join-Path $build 'build.ninja'))) {
-    cmake -S $root --preset quick -DFLOTILLA_WARNINGS=OFF
-    if ($LASTEXITCODE) { exit $LASTEXITCODE }
+Use-Tools build
+if (-not (Test-Path -LiteralPath (Join-Path $build 'build.ninja'))) {
+    Write-Note "Building $program for the first time. This takes a few minutes."
+    Invoke-Step cmake @('--preset', 'quick', '-DFLOTILLA_WARNINGS=OFF')
 }
-cmake --build $build --target flotilla
-if ($LASTEXITCODE) { exit $LASTEXITCODE }
+Invoke-Step cmake @('--build', '--preset', 'quick', '--target', $program)
 
-if ($env:CMAKE_PREFIX_PATH) { # Qt's libraries, for this call
-    $env:PATH = (Join-Path ($env:CMAKE_PREFIX_PATH -split ';')[0] 'bin') + ';' + $env:PATH
-}
-$window = Join-Path $build 'bin\flotilla.exe'
-if ($File) { & $window $File } else { & $window }
+& (Join-Path $build "bin/$program.exe") @arguments
+exit $LASTEXITCODE

@@ -28,7 +28,7 @@ fi
 
 mkdir -p "$build"
 cmake -S "$root" --preset release -B "$build/program" --toolchain "$qt/lib/cmake/Qt6/qt.toolchain.cmake" \
-    -DFLOTILLA_WERROR=OFF -DCMAKE_CXX_FLAGS=-pthread -DQT_SKIP_AUTO_PLUGIN_INCLUSION=OFF \
+    -DCMAKE_CXX_FLAGS=-pthread -DQT_SKIP_AUTO_PLUGIN_INCLUSION=OFF \
     -DQT_WASM_PTHREAD_POOL_SIZE=navigator.hardwareConcurrency+2 -DCMAKE_EXE_LINKER_FLAGS=-sDYNAMIC_EXECUTION=0 \
     >"$build/configure.log"
 cmake --build "$build/program" --target flotilla

@@ -1,60 +1,164 @@
-# Builds, tests and packs on the three systems. The window's tests need Linux's Xvfb or no screen at all.
+# Tests and packs Flotilla on the three systems, and starts what was packed. A tag publishes the packages.
 name: build
 on: [push, pull_request]
 
+permissions: { contents: read }
+
+env:
+  QT_VERSION: 6.8.3 # of the packages for macOS and Windows
+  SCENARIO: resources/scenarios/walkthrough.flotilla
+
 jobs:
-  linux:
+  linux-tests:
     runs-on: ubuntu-24.04
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 } # tests/build/added_files.py compares with an older commit
+      - uses: mamba-org/setup-micromamba@v2 # for tests/build/conda.sh
       - run: .ci/run
-      - run: packaging/run.sh --cli run resources/scenarios/walkthrough.flotilla # README's first command
-      - run: sudo apt-get install -y rpm lintian file
-      - run: packaging/pack.sh
-      - run: lintian --fail-on error build/release/packages/*.deb
-      - name: AppImage
-        env: { APPIMAGE_EXTRACT_AND_RUN: 1 }
-        run: |
-          sudo apt-get install -y patchelf
-          sudo curl -fLo /usr/local/bin/appimagetool \
-            https://github.com/AppImage/appimagetool/releases/download/continuous/appimagetool-x86_64.AppImage
-          sudo chmod +x /usr/local/bin/appimagetool
-          packaging/pack.sh AppImage
-      - uses: actions/upload-artifact@v7
-        with: { name: linux, path: "build/release/packages/*lotilla*" }
+      - run: packaging/run.sh --cli run "$SCENARIO" # README's first command
 
   dev: # compiles and links each file separately; tests/run.sh uses a unity build
     runs-on: ubuntu-24.04
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v6
       - run: packaging/deps.sh tests
       - run: cmake --preset dev -DBUILD_TESTING=ON
       - run: cmake --build build/dev
+      - run: tests/build/ctest.sh --preset dev
 
-  macos:
+  macos-tests:
     runs-on: macos-15
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
-      - run: packaging/deps.sh tests
-      - run: cmake --preset quick -DFLOTILLA_WERROR=OFF
       - run: tests/run.sh
-      - run: packaging/pack.sh
-      - uses: actions/upload-artifact@v7
-        with: { name: macos, path: "build/release/packages/*.dmg" }
+      - run: packaging/run.sh --cli run "$SCENARIO"
 
-  windows:
+  windows-tests: # with MSYS2, as in the README
     runs-on: windows-2025
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
-      - uses: jurplel/install-qt-action@v4 # with the compiler that tests/build/elsewhere.py reads the code with
-        with: { version: 6.8.3, arch: win64_mingw, tools: tools_mingw1310 }
-      - run: cmake --preset quick -DFLOTILLA_WERROR=OFF -DCMAKE_CXX_COMPILER=g++
-      - run: cmake --build build/quick
-      - run: ctest --preset quick
+      - run: powershell -ExecutionPolicy Bypass -File tests\run.ps1
+      - run: powershell -ExecutionPolicy Bypass -File packaging\run.ps1 --cli run $env:SCENARIO
+
+  visual-studio:
+    runs-on: windows-2025
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ilammy/msvc-dev-cmd@v1
+      - uses: jurplel/install-qt-action@v4
+        with: { version: "${{ env.QT_VERSION }}", arch: win64_msvc2022_64 }
+      - run: |
+          $env:CMAKE_PREFIX_PATH = $env:QT_ROOT_DIR
+          $env:CXX = 'cl'
+          powershell -ExecutionPolicy Bypass -File packaging\run.ps1 --cli run $env:SCENARIO
+      - run: cmake --build --preset quick --target flotilla
+
+  linux-pack:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - run: sudo apt-get update && sudo apt-get install -y rpm lintian file patchelf qt6-wayland
+      - run: packaging/pack.sh
+      - run: lintian --fail-on error build/release/packages/*.deb
+      - name: AppImage
+        env: { APPIMAGE_EXTRACT_AND_RUN: 1 }
+        run: |
+          mkdir build/tools && cd build/tools
+          curl -fLo appimagetool https://github.com/AppImage/appimagetool/releases/download/1.9.1/appimagetool-x86_64.AppImage
+          curl -fLo runtime https://github.com/AppImage/type2-runtime/releases/download/20251108/runtime-x86_64
+          sha256sum --check <<'END'
+          ed4ce84f0d9caff66f50bcca6ff6f35aae54ce8135408b3fa33abfc3cb384eb0  appimagetool
+          2fca8b443c92510f1483a883f60061ad09b46b978b2631c807cd873a47ec260d  runtime
+          END
+          chmod +x appimagetool
+          PATH=$PWD:$PATH APPIMAGE_RUNTIME=$PWD/runtime ../../packaging/pack.sh AppImage
+      - uses: actions/upload-artifact@v7
+        with: { name: linux, path: "build/release/packages/*lotilla*", if-no-files-found: error }
+
+  macos-pack: # with Qt's own build, since Homebrew's runs on the newest macOS only
+    runs-on: macos-15
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: jurplel/install-qt-action@v4
+        with: { version: "${{ env.QT_VERSION }}" }
+      - run: packaging/build.sh "-DCMAKE_PREFIX_PATH=$QT_ROOT_DIR"
+      - run: cd build/release && cpack
+      - uses: actions/upload-artifact@v7
+        with: { name: macos, path: "build/release/packages/*.dmg", if-no-files-found: error }
+
+  windows-pack: # with Qt's own build, whose windeployqt finds all libraries
+    runs-on: windows-2025
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: jurplel/install-qt-action@v4
+        with: { version: "${{ env.QT_VERSION }}", arch: win64_mingw, tools: tools_mingw1310 }
       - run: packaging/build.sh -DCMAKE_CXX_COMPILER=g++
         shell: bash
       - run: choco install nsis -y --no-progress # makes the installer
       - run: cd build/release && cpack
       - uses: actions/upload-artifact@v7
-        with: { name: windows, path: "build/release/packages/flotilla*" }
+        with: { name: windows, path: "build/release/packages/flotilla*", if-no-files-found: error }
+
+  # Each package is started on a new machine, which has no Qt.
+  linux-start:
+    needs: linux-pack
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/download-artifact@v7
+        with: { name: linux }
+      - run: sudo apt-get update && sudo apt-get install -y xvfb libegl1 libopengl0 libharfbuzz0b
+      - run: chmod +x ./*.AppImage && xvfb-run ./*.AppImage --appimage-extract-and-run --quit-after-first-frame
+      - run: sudo apt-get install -y ./*.deb
+      - run: xvfb-run flotilla --quit-after-first-frame
+      - run: flotilla-cli run /usr/share/flotilla/scenarios/walkthrough.flotilla
+
+  macos-start:
+    needs: macos-pack
+    runs-on: macos-15
+    timeout-minutes: 15
+    steps:
+      - uses: actions/download-artifact@v7
+        with: { name: macos }
+      - run: hdiutil attach ./*.dmg -mountpoint image && ditto image/flotilla.app flotilla.app
+      - run: codesign --verify --deep --strict flotilla.app
+      - run: flotilla.app/Contents/MacOS/flotilla --quit-after-first-frame
+      - run: flotilla.app/Contents/MacOS/flotilla-cli run flotilla.app/Contents/Resources/flotilla/scenarios/walkthrough.flotilla
+
+  windows-start:
+    needs: windows-pack
+    runs-on: windows-2025
+    timeout-minutes: 15
+    steps:
+      - uses: actions/download-artifact@v7
+        with: { name: windows }
+      - run: |
+          Start-Process (Get-Item flotilla*.exe) -ArgumentList /S -Wait
+          $installed = "$env:ProgramFiles\Flotilla"
+          $window = Start-Process "$installed\bin\flotilla.exe" -ArgumentList --quit-after-first-frame -Wait -PassThru
+          if ($window.ExitCode) { exit $window.ExitCode }
+          & "$installed\bin\flotilla-cli.exe" run "$installed\share\flotilla\scenarios\walkthrough.flotilla"
+
+  publish:
+    if: github.ref_type == 'tag'
+    needs: [linux-tests, dev, macos-tests, windows-tests, visual-studio, linux-start, macos-start, windows-start]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions: { contents: write }
+    steps:
+      - uses: actions/download-artifact@v7
+        with: { merge-multiple: true }
+      - run: |
+          packages=(*.deb *.AppImage *.dmg *.exe)
+          sha256sum -- "${packages[@]}" >SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes -- "${packages[@]}" SHA256SUMS
+        env: { GH_TOKEN: "${{ github.token }}", GH_REPO: "${{ github.repository }}" }

@@ -9,6 +9,7 @@ concurrency: { group: page }
 jobs:
   build:
     runs-on: ubuntu-24.04
+    timeout-minutes: 120
     container: debian:trixie
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates
@@ -23,6 +24,7 @@ jobs:
   publish:
     needs: build
     runs-on: ubuntu-24.04
+    timeout-minutes: 15
     permissions: { pages: write, id-token: write }
     environment: { name: github-pages, url: "${{ steps.deploy.outputs.page_url }}" }
     steps:

@@ -10,7 +10,7 @@ dir=$build/Flotilla.AppDir
 system='ld-linux.*|lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\+\+|z|expat|fontconfig|freetype|harfbuzz)'
 system+='|lib(GL|GLX|GLdispatch|EGL|OpenGL|drm|gbm|X11|X11-xcb|xcb|wayland-client|com_err)'
 # Loaded at run time, so no program asks for them.
-plugins='platforms/libq(xcb|offscreen|wayland-.*)|wayland-shell-integration/.*|sqldrivers/libqsqlite'
+plugins='platforms/libq(xcb|offscreen|wayland.*)|wayland-(shell-integration|decoration-client)/.*|sqldrivers/libqsqlite'
 plugins+='|iconengines/libqsvgicon|imageformats/libq(svg|gif)|platforminputcontexts/.*'
 plugins+='|platformthemes/libqxdgdesktopportal|tls/libqopensslbackend' # which loads the system's OpenSSL
 
@@ -51,7 +51,8 @@ ln -s flotilla.png "$dir/.DirIcon"
 
 if command -v appimagetool >/dev/null; then
     mkdir -p "$build/packages"
-    appimagetool "$dir" "$build/packages/Flotilla-$(uname -m).AppImage"
+    # Without APPIMAGE_RUNTIME, appimagetool downloads the newest one.
+    appimagetool ${APPIMAGE_RUNTIME:+--runtime-file "$APPIMAGE_RUNTIME"} "$dir" "$build/packages/Flotilla-$(uname -m).AppImage"
 else
     echo "$dir/AppRun starts it. There is no appimagetool here to make one file of the folder."
 fi

@@ -8,6 +8,18 @@ build=$root/build/windows/flotilla
 wine=$root/tests/soak/windows/wine.sh
 installed="$root/build/windows/wine/drive_c/Program Files/Flotilla"
 scenario=share/flotilla/scenarios/walkthrough.flotilla
+classes=(flotilla Flotilla.Scenario Flotilla.Assignment Flotilla.Recording Flotilla.Trace)
+
+registered() { # key
+    "$wine" reg query "HKCR\\$1" 2>/dev/null
+}
+is_registered() {
+    local class
+    for class in "${classes[@]}"; do
+        ! registered "$class" >/dev/null || return 0
+    done
+    return 1
+}
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -20,11 +32,16 @@ echo "Target amd64-unicode" >"$work/.nsisconf.nsh"
 WINEPATH="" "$wine" "$installed/bin/flotilla-cli.exe" run "$installed/$scenario" --quiet --trace "$work/windows"
 "$1" run "$installed/$scenario" --quiet --trace "$work/here"
 cmp "$work/here" "$work/windows"
+for class in "${classes[@]}"; do
+    registered "$class\\shell\\open\\command" | grep -F 'flotilla.exe" -- "%1"'
+done
+registered flotilla | grep 'URL Protocol'
+registered .flotilla | grep 'Flotilla.Scenario'
 "$wine" "$installed/Uninstall.exe" /S
 for ((second = 0; second < 60; ++second)); do # it goes on in the background
-    [ -e "$installed" ] || exit 0
+    [ -e "$installed" ] || is_registered || exit 0
     sleep 1
 done
-echo "Files are left after removal:" >&2
+echo "Files or keys of the registry are left after removal:" >&2
 find "$installed" >&2
 exit 1

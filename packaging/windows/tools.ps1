@@ -1,0 +1,70 @@
+# What packaging\run.ps1 and tests\run.ps1 have in common. It has to work in Windows PowerShell 5.1.
+$ErrorActionPreference = 'Stop'
+
+$root = Split-Path -Parent (Split-Path -Parent $PSScriptRoot)
+$build = Join-Path $root 'build/quick'
+
+# Standard output is left to flotilla-cli.
+function Write-Note([string]$Text) {
+    [Console]::Error.WriteLine($Text)
+}
+
+function Stop-Script([string]$Why) {
+    Write-Note $Why
+    exit 1
+}
+
+function Test-Program([string]$Name) {
+    [bool](Get-Command $Name -CommandType Application -ErrorAction SilentlyContinue)
+}
+
+# Runs a program in the root of the source tree, and ends the script if it fails.
+function Invoke-Step([string]$Program, [string[]]$Arguments) {
+    Push-Location -LiteralPath $root
+    try { & $Program @Arguments | ForEach-Object { Write-Note $_ } } finally { Pop-Location }
+    if ($LASTEXITCODE) { exit $LASTEXITCODE }
+}
+
+function Add-Path([string]$Folder) {
+    $env:PATH = $Folder + [IO.Path]::PathSeparator + $env:PATH
+}
+
+function Install-Msys2([string]$Folder, [string]$Bash) {
+    if (-not (Test-Program winget)) {
+        Stop-Script ('Flotilla is built with MSYS2, and there is no winget to install it. Install "App Installer" ' +
+            "from the Microsoft Store, or MSYS2 from https://www.msys2.org into $Folder. Then run this again.")
+    }
+    Write-Note ("Flotilla: MSYS2 is missing and will be installed with winget into $Folder. " +
+        'It then gets g++, CMake, Ninja and Qt, which take some gigabytes.')
+    Invoke-Step winget @('install', '--id', 'MSYS2.MSYS2', '--exact', '--source', 'winget', '--location', $Folder,
+        '--accept-source-agreements', '--accept-package-agreements')
+    if (-not (Test-Path -LiteralPath $Bash)) {
+        Stop-Script "MSYS2 is not in $Folder. Name its folder in the variable MSYS2_ROOT, and run this again."
+    }
+    # The first update replaces the shell that runs it, so its exit code says nothing.
+    & $Bash -lc 'pacman --noconfirm -Syuu' | ForEach-Object { Write-Note $_ }
+    Invoke-Step $Bash @('-lc', 'pacman --noconfirm -Syuu')
+}
+
+# Installs what is missing, and puts the compiler and Qt into the PATH. Purpose: as for deps.sh.
+function Use-Tools([string]$Purpose) {
+    $qt = @("$env:CMAKE_PREFIX_PATH" -split ';' |
+        Where-Object { $_ -and (Test-Path -LiteralPath "$_/lib/cmake/Qt6") })
+    if ($qt) { # the user's own Qt, for the compiler in the PATH
+        foreach ($tool in 'cmake', 'ninja') {
+            if (-not (Test-Program $tool)) {
+                Stop-Script ("Flotilla needs $tool in the PATH to build with the Qt in CMAKE_PREFIX_PATH. " +
+                    'Without that variable, this script installs all tools.')
+            }
+        }
+        Add-Path (Join-Path $qt[0] 'bin')
+        return
+    }
+    $msys = if ($env:MSYS2_ROOT) { $env:MSYS2_ROOT } else { 'C:\msys64' }
+    $bash = Join-Path $msys 'usr/bin/bash.exe'
+    $env:MSYSTEM = 'UCRT64'
+    $env:CHERE_INVOKING = 'yes' # the shell stays in the current folder
+    if (-not (Test-Path -LiteralPath $bash)) { Install-Msys2 $msys $bash }
+    Invoke-Step $bash @('-l', 'packaging/deps.sh', $Purpose)
+    Add-Path (Join-Path $msys 'ucrt64/bin')
+}
