@@ -19,6 +19,12 @@ if(WIN32) # MinGW frees a thread's JIT stack before its destructor runs (GCC bug
     list(APPEND test_environment QT_ENABLE_REGEXP_JIT=0)
 endif()
 
+# Every thread of a test and of the programs that it starts has 512 KB of stack, as on macOS.
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT FLOTILLA_SANITIZE)
+    find_program(PRLIMIT prlimit REQUIRED)
+    set(small_stacks "${PRLIMIT}" --stack=524288:)
+endif()
+
 add_library(flotilla_test_settings INTERFACE)
 target_include_directories(flotilla_test_settings INTERFACE .)
 target_link_libraries(flotilla_test_settings INTERFACE flotilla_settings Qt6::Test)
@@ -38,7 +44,11 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     find_package(SQLite3)
 endif()
 if(SQLite3_FOUND)
-    target_link_libraries(flotilla_test_settings INTERFACE SQLite::SQLite3)
+    if(TARGET SQLite3::SQLite3) # its name in newer versions of CMake
+        target_link_libraries(flotilla_test_settings INTERFACE SQLite3::SQLite3)
+    else()
+        target_link_libraries(flotilla_test_settings INTERFACE SQLite::SQLite3)
+    endif()
 else()
     message(STATUS "No headers of SQLite: tests with a disk in memory are left out")
     list(FILTER tests EXCLUDE REGEX "tst_(failing_disk|network_share)")
@@ -105,6 +115,10 @@ endfunction()
 
 # flotilla_test(NAME FOLDER "COMMAND" [VARIABLE=value ..])
 function(flotilla_test name folder command)
+    if(small_stacks)
+        list(POP_FRONT command target)
+        list(PREPEND command ${small_stacks} "$<TARGET_FILE:${target}>")
+    endif()
     add_test(NAME ${folder}/${name} COMMAND ${command})
     set(environment ${test_environment} ${ARGN})
     set_tests_properties(${folder}/${name} PROPERTIES
@@ -150,7 +164,7 @@ set_tests_properties(build/translations PROPERTIES LABELS build TIMEOUT 120)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
     # The system's own Python: for it alone the bindings are packaged.
     find_program(SYSTEM_PYTHON python3 PATHS /usr/bin /usr/local/bin NO_DEFAULT_PATH REQUIRED)
-    add_test(NAME gui/atspi COMMAND "${SYSTEM_PYTHON}"
+    add_test(NAME gui/atspi COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/gui/atspi.py" "$<TARGET_FILE:flotilla>")
     set_tests_properties(gui/atspi PROPERTIES LABELS gui TIMEOUT 300)
 
@@ -158,15 +172,19 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
     set(scripts "${CMAKE_CURRENT_SOURCE_DIR}/build")
     add_test(NAME build/added_files COMMAND "${SYSTEM_PYTHON}" "${scripts}/added_files.py" "${CMAKE_BINARY_DIR}")
     add_test(NAME build/alone COMMAND "${SYSTEM_PYTHON}" "${scripts}/alone.py" "${CMAKE_BINARY_DIR}")
-    foreach(system windows macos)
-        add_test(NAME build/${system}
-            COMMAND "${SYSTEM_PYTHON}" "${scripts}/elsewhere.py" "${CMAKE_BINARY_DIR}" ${system})
-    endforeach()
-    set_tests_properties(build/added_files build/alone build/windows build/macos PROPERTIES
+    add_test(NAME build/windows COMMAND "${SYSTEM_PYTHON}" "${scripts}/windows.py" "${CMAKE_BINARY_DIR}")
+    add_test(NAME build/macos COMMAND "${SYSTEM_PYTHON}" "${scripts}/macos.py" "${CMAKE_BINARY_DIR}")
+    add_test(NAME build/scripts COMMAND bash "${scripts}/scripts.sh")
+    add_test(NAME packaging/powershell
+        COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/powershell.py")
+    set_tests_properties(build/added_files build/alone build/windows build/macos build/scripts packaging/powershell PROPERTIES
         LABELS lint TIMEOUT 2400 SKIP_RETURN_CODE 77)
 
+    add_test(NAME packaging/deps COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/deps.py")
+    set_tests_properties(packaging/deps PROPERTIES LABELS packaging TIMEOUT 120)
+
     # Runs every command and example of the documentation, and follows every link.
-    add_test(NAME build/pages COMMAND "${SYSTEM_PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/build/pages.py"
+    add_test(NAME build/pages COMMAND ${small_stacks} "${SYSTEM_PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/build/pages.py"
         "$<TARGET_FILE:flotilla-cli>" "${CMAKE_BINARY_DIR}")
     set_tests_properties(build/pages PROPERTIES LABELS build TIMEOUT 600)
 endif()
@@ -176,6 +194,9 @@ if(UNIX AND TARGET flotilla) # --version is answered where there is no screen
         COMMAND "${CMAKE_COMMAND}" -E env --unset=DISPLAY QT_QPA_PLATFORM=xcb "$<TARGET_FILE:flotilla>" --version)
     set_tests_properties(app/version PROPERTIES LABELS app TIMEOUT 60
         PASS_REGULAR_EXPRESSION "Flotilla ${PROJECT_VERSION}\n$")
+    add_test(NAME app/options_in_link COMMAND flotilla -- flotilla://open/ -platform nothing)
+    set_tests_properties(app/options_in_link PROPERTIES LABELS app TIMEOUT 60
+        PASS_REGULAR_EXPRESSION "^flotilla: unexpected argument \"-platform\"")
     add_test(NAME app/no_display COMMAND "${CMAKE_COMMAND}" -E env --unset=DISPLAY --unset=WAYLAND_DISPLAY
         --unset=QT_QPA_PLATFORM "$<TARGET_FILE:flotilla>")
     set_tests_properties(app/no_display PROPERTIES LABELS app TIMEOUT 60
@@ -183,10 +204,10 @@ if(UNIX AND TARGET flotilla) # --version is answered where there is no screen
 endif()
 
 if(SYSTEM_PYTHON AND TARGET flotilla-cli)
-    add_test(NAME cli/extensions COMMAND "${SYSTEM_PYTHON}"
+    add_test(NAME cli/extensions COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/cli/extensions.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(cli/extensions PROPERTIES LABELS cli TIMEOUT 300)
-    add_test(NAME recording/go COMMAND "${SYSTEM_PYTHON}"
+    add_test(NAME recording/go COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/recording/record.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(recording/go PROPERTIES LABELS recording TIMEOUT 300 SKIP_RETURN_CODE 77)
 endif()
@@ -206,6 +227,6 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND DESKTOP_FILE_VALIDATE AND APPSTREAMCLI
 endif()
 
 # All tests see the same fonts, whatever else the machine has.
-if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux" OR (WIN32 AND NOT CMAKE_CROSSCOMPILING))
     include(build/fonts.cmake)
 endif()

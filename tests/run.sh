@@ -7,6 +7,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 cd "$root"
 
 bash packaging/deps.sh tests
-cmake --preset quick -DBUILD_TESTING=ON
+# Each compiler warns of something else, so only CI takes a warning for an error.
+cmake --preset quick -DBUILD_TESTING=ON "-DFLOTILLA_WERROR=${FLOTILLA_WERROR:-OFF}"
 cmake --build --preset quick
 bash tests/build/ctest.sh --preset quick "$@"

@@ -6,7 +6,7 @@ set -euo pipefail
 # Painting is shared out by Qt's own pool of threads, and between the window and the conductor its own queue
 # carries the values: the thread sanitizer sees neither's locks.
 threaded='^(link|store|node|input|scenario|storage|cluster|player|session|builtin|cli)/'
-parts=(asan tsan determinism swarm mixing power snapshot fuzz disk kill9 clients serve recorders questions monkeys past close elsewhere etcd windows web)
+parts=(asan tsan determinism swarm mixing power snapshot fuzz disk kill9 clients serve recorders questions monkeys past close elsewhere newest etcd windows web)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 release=$root/build/release
@@ -88,9 +88,12 @@ for part in "$@"; do
     elsewhere)
         cmake -S "$root" --preset release -DBUILD_TESTING=ON
         cmake --build "$release" # for the headers that are made
-        for system in windows macos; do
-            python3 "$root/tests/build/elsewhere.py" "$release" $system all || failed+=("$system")
-        done
+        python3 "$root/tests/build/windows.py" "$release" all || failed+=("$part")
+        python3 "$root/tests/build/macos.py" "$release" frames || failed+=("$part")
+        ;;
+    newest)
+        build_release flotilla-cli
+        bash "$root/tests/soak/newest.sh" "$release/bin/flotilla-cli" || failed+=("$part")
         ;;
     windows)
         build_release flotilla-cli

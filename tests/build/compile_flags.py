@@ -26,7 +26,7 @@ def sources_of(build: str) -> list[Source]:
     sources: dict[str, Source] = {}
     for entry in entries:
         for name in _files_of(entry, build):
-            sources.setdefault(name, Source(name, entry["directory"], _flags_of(entry)))
+            sources.setdefault(name, Source(name, entry["directory"], flags_of(entry)))
     return list(sources.values())
 
 
@@ -40,7 +40,8 @@ def _files_of(entry: dict[str, Any], build: str) -> list[str]:
         return [included for included in INCLUDED.findall(file.read()) if not included.startswith(build + os.sep)]
 
 
-def _flags_of(entry: dict[str, Any]) -> list[str]:
+def flags_of(entry: dict[str, Any]) -> list[str]:
+    """Returns the flags of an entry of compile_commands.json, without compiler and output."""
     words = shlex.split(entry["command"])
     words = words[next(i for i, word in enumerate(words) if word.startswith("-")):]
     flags: list[str] = []

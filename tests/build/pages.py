@@ -278,7 +278,7 @@ def menu_complaints(pages: list[Path]) -> list[str]:
     known = menu_entries()
     complaints = []
     for page in pages:
-        content = page.read_text(encoding="utf-8")
+        content = re.sub("</?kbd>", "", page.read_text(encoding="utf-8"))
         name = page.relative_to(ROOT)
         complaints += [f"{name}: the window has no {entry}"
                        for entry in MENU_ENTRY.findall(re.sub(r"\n(?!\|)", " ", content)) if entry not in known]

@@ -1,9 +1,7 @@
 #!/usr/bin/env python3
-"""The compilers of other systems read the code of a build that stands, to the same warnings. Reading is all
-that they can do here, and Qt's headers are enough for it.
+"""MinGW reads the code of a finished build, to the same warnings. Qt's headers for Linux are enough for that.
 
-Usage: elsewhere.py BUILD windows|macos [all]; without "all", only what of src/ differs between
-systems."""
+Usage: windows.py BUILD [all]; without "all", only what of src/ differs between systems."""
 
 import os
 import re
@@ -13,10 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from compile_flags import Source, sources_of
 
-COMPILERS = {
-    "windows": ["x86_64-w64-mingw32-g++-posix"],
-    "macos": ["clang++", "-stdlib=libc++", "-Wno-unknown-warning-option"],
-}
+COMPILER = ["x86_64-w64-mingw32-g++-posix"]
 SKIPPED = 77
 SOURCES = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", "..", "src")) + os.sep
 DIFFERS = re.compile(r"\bQ_OS_|\b_WIN32\b|\b__APPLE__\b|\b__linux__\b")
@@ -36,16 +31,15 @@ def read(compiler, flags, file, directory):
                           stderr=subprocess.PIPE).stderr
 
 
-def main(build, system, scope="what differs"):
-    compiler = COMPILERS[system]
+def main(build, scope="what differs"):
+    compiler = COMPILER
     if not knows_the_language(compiler):
         print(f"There is no {' '.join(compiler[:2])} here: packaging/deps.sh ci installs it.")
         return SKIPPED
     sources = sources_of(build)
-    if system == "windows":
-        sources = [source for source in sources if "/app/bench" not in source.file]
-        cli = next(source for source in sources if source.file.endswith("/main_cli.cpp"))
-        sources.append(cli._replace(file=cli.file.replace("main_cli", "no_bench")))
+    sources = [source for source in sources if "/app/bench" not in source.file]
+    cli = next(source for source in sources if source.file.endswith("/main_cli.cpp"))
+    sources.append(cli._replace(file=cli.file.replace("main_cli", "no_bench")))
     if scope != "all":
         sources = [source for source in sources if source.file.startswith(SOURCES)
                    and DIFFERS.search(open(source.file, encoding="utf-8").read())]
@@ -62,7 +56,7 @@ def main(build, system, scope="what differs"):
         for text in pool.map(check, sources):
             bad += bool(text)
             print(text, end="", flush=True)
-    print(f"{system}: {len(sources)} files read, {bad} with complaints")
+    print(f"Windows: {len(sources)} files read, {bad} with complaints")
     return 1 if bad or not sources else 0
 
 

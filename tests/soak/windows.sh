@@ -18,33 +18,11 @@ build=$folder/flotilla
 
 build_flotilla() { # target ..
     cmake -S "$root" -B "$build" -G Ninja --toolchain "$tools/toolchain.cmake" -DCMAKE_BUILD_TYPE=Release \
-        -DFLOTILLA_WERROR=OFF -DCMAKE_UNITY_BUILD=ON "-DCMAKE_CXX_FLAGS_RELEASE=-O2 -DNDEBUG" \
+        -DCMAKE_UNITY_BUILD=ON "-DCMAKE_CXX_FLAGS_RELEASE=-O2 -DNDEBUG" \
         -DWINDEPLOYQT_EXECUTABLE="$tools/deploy.sh"
     cmake --build "$build" --target "$@"
 }
 
-compare_traces() {
-    local file failed=0
-    for file in "$root"/resources/{scenarios,lessons,lessons/production}/*.flotilla; do
-        play here "$cli" "$file"
-        play windows "$tools/wine.sh" "$build/bin/flotilla-cli.exe" "$file"
-        if cmp "$work/here" "$work/windows"; then
-            echo "$(basename "$file"): the same $(wc -l <"$work/here") lines"
-        else
-            failed=1
-        fi
-    done
-    return $failed
-}
-
-play() { # name flotilla-cli .. file
-    local code=0
-    "${@:2:$#-2}" run "${!#}" --quiet --trace "$work/$1" >"$work/out" 2>&1 || code=$?
-    echo "exit code $code" >>"$work/$1"
-}
-
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
 if [ $# -eq 0 ]; then
     set -- qt program traces close install tests
 fi
@@ -54,7 +32,7 @@ for step in "$@"; do
     case $step in
     qt) [ -d "$folder/qt/lib/cmake/Qt6Svg" ] || bash "$tools/qt.sh" ;;
     program) build_flotilla flotilla flotilla-cli ;;
-    traces) compare_traces || failed+=("$step") ;;
+    traces) bash "$root/tests/soak/same_traces.sh" "$cli" "$tools/wine.sh" "$build/bin/flotilla-cli.exe" || failed+=("$step") ;;
     close)
         WINEPREFIX=$folder/wine wineserver -w # or the window would open on the desktop of the step before
         FLOTILLA_PICTURE=$folder/window.png \
