@@ -129,6 +129,7 @@ void Linearizability::begin(const std::vector<ServerView> &servers)
     std::set<std::uint64_t> seen;
     for (const ServerView &server : servers) {
         const Log &log = server.log;
+        noteSessions(log);
         const bool conflicts = knows != servers.end() && !log.isForgotten(committed)
                                && log.termAt(committed) != knows->log.termAt(committed);
         if (log.lastIndex() < committed || conflicts || !seen.insert(log.hash()).second)
@@ -166,20 +167,58 @@ Linearizability::Key &Linearizability::keyNamed(const std::string &name)
     return key->second;
 }
 
+void Linearizability::noteSessions(const Log &log)
+{
+    const auto note = [this](const std::string &client, std::uint64_t op) {
+        std::uint64_t &highest = m_earlierOps[client];
+        highest = std::max(highest, op);
+    };
+    if (log.snapshot())
+        for (const auto &[client, session] : stateIn(*log.snapshot()).sessions)
+            note(client, session.op);
+    for (Index at = log.firstIndex(); log.has(at); at = at.next())
+        if (const Entry &entry = log.at(at); entry.fromClient())
+            note(entry.command->client, entry.command->op);
+}
+
+bool Linearizability::isLatest(NodeId client, const Command &command) const
+{
+    const CommandPtr &latest = m_latest[placeOf(client)];
+    return latest && latest->op == command.op && latest->text == command.text;
+}
+
+std::uint32_t Linearizability::addCall(const std::string &name, NodeId client,
+                                       const CommandPtr &command, Instant at)
+{
+    Key &key = keyNamed(name);
+    forget(key);
+    key.kept.push_back({key.next, {client, command, at, std::nullopt, std::nullopt}});
+    key.history.begin(key.next, key.kept.back().what);
+    return key.next++;
+}
+
 void Linearizability::called(NodeId client, const CommandPtr &command, Instant at)
 {
-    Open &open = m_open[placeOf(client)].emplace(Open{});
+    if (isLatest(client, *command))
+        return;
     const auto call = callIn(command->text);
+    CommandPtr &latest = m_latest[placeOf(client)];
+    const auto earlier = latest ? m_earlierOps.end() : m_earlierOps.find(command->client);
+    if ((latest && command->op <= latest->op)
+        || (earlier != m_earlierOps.end() && command->op <= earlier->second)) {
+        // Its number is used up, so its answer says nothing (§8). It may still take effect.
+        if (call && call->kind != Call::Kind::Get)
+            addCall(call->key, client, command, at);
+        return;
+    }
+    latest = command;
+    Open &open = m_open[placeOf(client)].emplace(Open{});
     if (!call) {
         open.after = m_lastAnswered;
         return;
     }
     open.key = call->key;
-    Key &key = keyNamed(call->key);
-    forget(key);
-    open.operation = key.next++;
-    key.kept.push_back({open.operation, {client, command, at, std::nullopt, std::nullopt}});
-    key.history.begin(open.operation, key.kept.back().what);
+    open.operation = addCall(call->key, client, command, at);
 }
 
 std::optional<Violation> Linearizability::answered(NodeId client, const Command &command,
@@ -187,6 +226,8 @@ std::optional<Violation> Linearizability::answered(NodeId client, const Command 
                                                    Instant at,
                                                    const std::vector<std::string> &clients)
 {
+    if (!isLatest(client, command))
+        return std::nullopt;
     const auto open = std::exchange(m_open[placeOf(client)], std::nullopt);
     if (!open || outcome == Outcome::Unknown || outcome == Outcome::Redirect)
         return std::nullopt; // it may still take effect

@@ -63,6 +63,7 @@ public:
     /// What clients had asked for before the run began stands in the servers' logs: of that which may not
     /// be committed, more or less will have taken effect.
     void begin(const std::vector<ServerView> &servers);
+    /// A command that is sent again is the same call, and only its first answer counts.
     void called(NodeId client, const CommandPtr &command, Instant at);
     /// What no order of the operations explains, once a key.
     [[nodiscard]] std::optional<Violation> answered(NodeId client, const Command &command,
@@ -96,10 +97,17 @@ private:
     static void forget(Key &key);
 
     [[nodiscard]] Key &keyNamed(const std::string &name);
+    void noteSessions(const Log &log);
+    [[nodiscard]] bool isLatest(NodeId client, const Command &command) const;
+    /// Adds an open call to the history of its key, and returns its number there.
+    std::uint32_t addCall(const std::string &name, NodeId client, const CommandPtr &command,
+                          Instant at);
 
     std::map<std::string, std::set<SharedText>> m_first; ///< what a key may hold at the beginning
     std::map<std::string, Key> m_keys;
-    std::array<std::optional<Open>, kMaxClients> m_open;
+    std::map<std::string, std::uint64_t> m_earlierOps; ///< by client: its highest number before the run
+    std::array<CommandPtr, kMaxClients> m_latest;      ///< the command with the highest number
+    std::array<std::optional<Open>, kMaxClients> m_open; ///< that command, until it is answered
     Index m_lastAnswered;
 };
 
