@@ -772,6 +772,10 @@
         <translation>变更多个投票成员总是经过联合共识</translation>
     </message>
     <message>
+        <source>noop and rule.noop are one switch</source>
+        <translation>noop 和 rule.noop 是同一个开关</translation>
+    </message>
+    <message>
         <source>the refusal of an earlier term&apos;s heartbeat does not confirm a leader</source>
         <translation>对较早任期心跳的拒绝不能确认领导者</translation>
     </message>

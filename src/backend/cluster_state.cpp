@@ -22,7 +22,7 @@ ClusterState stateOf(const Engine &engine)
                 return std::string(engine.ledger().at(at).entry.value());
             },
             [&engine](NodeId server, Rule rule) {
-                return engine.optionsOf(server).broken.contains(rule);
+                return engine.optionsOf(server).isOff(rule);
             },
             [&engine](NodeId server) {
                 const Log &log = engine.server(server).log;

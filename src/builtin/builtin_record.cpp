@@ -9,7 +9,7 @@ Result<Done> BuiltInBackend::startRecorded(const RecordedRun &run)
     std::optional<Deviation> deviation; // of the run, or else of one of its branches
     const auto replayed = [&](const Recording &actions,
                               const RunPlace &end) -> Result<BuiltInCheckpoint> {
-        auto played = replay(run.record.begun, actions, end);
+        auto played = replay(run.record.begun, actions, end, run.record.revision);
         if (!played)
             return played.error();
         // A correction is the cause of an omission that follows it.

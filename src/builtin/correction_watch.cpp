@@ -14,9 +14,9 @@ bool CorrectionWatch::usesLeases() const
     });
 }
 
-void CorrectionWatch::found(const QString &why)
+void CorrectionWatch::found(int since, const QString &why)
 {
-    if (!m_deviation)
+    if (!m_deviation && m_revision < since)
         m_deviation = {m_engine.now(), why};
 }
 
@@ -28,16 +28,22 @@ void CorrectionWatch::expect(const Action &action)
                               || std::holds_alternative<act::Rebuild>(action);
     m_isLeaseInDoubt = m_isLeaseInDoubt || change.read;
     if (shortensWait && (usesLeases() || m_isLeaseInDoubt))
-        found(tr("a server does not vote until the lease that it has granted is over"));
+        found(2, tr("a server does not vote until the lease that it has granted is over"));
     if (change.pipeline == true && m_hasStoppedPipeline)
-        found(tr("a follower catches up after pipelining was turned off and on"));
+        found(2, tr("a follower catches up after pipelining was turned off and on"));
     m_hasStoppedPipeline = m_hasStoppedPipeline || change.pipeline == false;
+    const bool readsOption = change.noop == true || std::holds_alternative<act::Settle>(action);
+    for (const ServerView &server : m_engine.servers())
+        if (const RaftOptions &options = m_engine.optionsOf(server.id);
+            (readsOption && options.broken.contains(Rule::Noop))
+            || (change.rulesOn.contains(Rule::Noop) && !options.noop))
+            found(3, tr("noop and rule.noop are one switch"));
 }
 
 void CorrectionWatch::take(const Event &event, const Names &)
 {
     if (std::holds_alternative<what::GiveUpChange>(event.body))
-        found(tr("a change of members is given up if a new server does not answer"));
+        found(2, tr("a change of members is given up if a new server does not answer"));
     if (const auto *receive = std::get_if<what::Receive>(&event.body);
         receive != nullptr && event.status != nullptr && event.status->role == Role::Leader)
         takeMessage(event, *receive->message);
@@ -46,7 +52,7 @@ void CorrectionWatch::take(const Event &event, const Names &)
     m_isLeaseInDoubt = m_isLeaseInDoubt || (members && usesLeases());
     if (members && members->isJoint()
         && m_engine.optionsOf(event.node).membership == Membership::Single)
-        found(tr("a change of several voters always goes through joint consensus"));
+        found(2, tr("a change of several voters always goes through joint consensus"));
 }
 
 void CorrectionWatch::takeMessage(const Event &event, const Message &message)
@@ -54,7 +60,7 @@ void CorrectionWatch::takeMessage(const Event &event, const Message &message)
     const auto takeReply = [&](const auto &reply, bool confirms) {
         m_isLeaseInDoubt = m_isLeaseInDoubt || reply.leaseShortBy > 0;
         if (!confirms && reply.round > 0 && message.term == event.status->currentTerm)
-            found(tr("the refusal of an earlier term's heartbeat does not confirm a leader"));
+            found(2, tr("the refusal of an earlier term's heartbeat does not confirm a leader"));
     };
     if (const auto *reply = std::get_if<AppendEntriesReply>(&message.body))
         takeReply(*reply, reply->success || reply->conflict);
@@ -64,7 +70,7 @@ void CorrectionWatch::takeMessage(const Event &event, const Message &message)
     const auto call = request != nullptr ? callIn(request->command->text) : std::nullopt;
     if (call && call->kind == Call::Kind::Get && m_isLeaseInDoubt && usesLeases()
         && m_engine.server(event.node).lease.due.isNever())
-        found(tr("a leader uses a lease only as far as its followers have granted it"));
+        found(2, tr("a leader uses a lease only as far as its followers have granted it"));
 }
 
 } // namespace flotilla

@@ -15,13 +15,13 @@ struct Deviation {
     QString why; ///< a clause, such as "a change of members is given up"
 };
 
-/// Watches the replay of a run that was recorded before Raft revision 2. It finds the first event
-/// at which one of that revision's corrections may take effect. The changelog lists them.
+/// Watches the replay of a run that was recorded with an earlier revision of Raft. It finds the first
+/// event at which one of the later corrections may take effect. The changelog lists them.
 class CorrectionWatch final : public TraceSink {
     Q_DECLARE_TR_FUNCTIONS(CorrectionWatch)
 
 public:
-    explicit CorrectionWatch(const Engine &engine) : m_engine(engine) {}
+    CorrectionWatch(const Engine &engine, int revision) : m_engine(engine), m_revision(revision) {}
 
     void begin(const TraceHeader &) override {}
     void take(const Event &event, const Names &names) override;
@@ -34,9 +34,11 @@ public:
 private:
     void takeMessage(const Event &event, const Message &message);
     [[nodiscard]] bool usesLeases() const;
-    void found(const QString &why);
+    /// since: the revision that has this correction.
+    void found(int since, const QString &why);
 
     const Engine &m_engine;
+    int m_revision;
     bool m_isLeaseInDoubt = false; ///< a lease may be shorter than the leader's options say
     bool m_hasStoppedPipeline = false;
     std::optional<Deviation> m_deviation;

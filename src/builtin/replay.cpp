@@ -17,8 +17,9 @@ class Replayer {
     Q_DECLARE_TR_FUNCTIONS(Replayer)
 
 public:
-    Replayer(const RunSetup &begun, Instant end)
-        : m_engine(begun), m_watch(m_engine), m_part{std::max(kParts, end.micros / kParts)}
+    Replayer(const RunSetup &begun, Instant end, int revision)
+        : m_engine(begun), m_watch(m_engine, revision),
+          m_part{std::max(kParts, end.micros / kParts)}
     {
         m_engine.addSink(&m_feed);
         m_engine.addSink(&m_watch);
@@ -100,9 +101,10 @@ private:
 
 } // namespace
 
-Result<Replay> replay(const RunSetup &begun, const Recording &actions, const RunPlace &place)
+Result<Replay> replay(const RunSetup &begun, const Recording &actions, const RunPlace &place,
+                      int revision)
 {
-    return Replayer(begun, place.at).play(actions, place);
+    return Replayer(begun, place.at, revision).play(actions, place);
 }
 
 } // namespace flotilla

@@ -15,8 +15,9 @@ struct Replay {
 };
 
 /// Replays a run up to one of its places, in one thread and as fast as it can. Actions that are
-/// refused are left out, so that the record of an earlier version always opens.
+/// refused are left out, so that the record of an earlier version always opens. revision: of the Raft that
+/// recorded it.
 [[nodiscard]] Result<Replay> replay(const RunSetup &begun, const Recording &actions,
-                                    const RunPlace &place);
+                                    const RunPlace &place, int revision = 1);
 
 } // namespace flotilla

@@ -176,7 +176,7 @@ void Raft::becomeLeaderOnMajority()
     beginToLead();
     note(NoteBecameLeader{});
     // "A blank no-op entry into the log at the start of its term" (§8).
-    if (m_options.noop && holds(Rule::Noop))
+    if (!m_options.isOff(Rule::Noop))
         appendAsLeader(nullptr);
     // "Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server" (§5.2).
     sendHeartbeats();

@@ -52,6 +52,12 @@ struct RaftOptions {
     bool quietWhenRemoved = false;
     RuleSet broken = {}; ///< the rules that are off
 
+    /// True if a rule is off. noop=off is another name of rule.noop=off.
+    [[nodiscard]] bool isOff(Rule rule) const
+    {
+        return broken.contains(rule) || (rule == Rule::Noop && !noop);
+    }
+
     /// Half of compactAfter unless keepEntries says it.
     [[nodiscard]] std::uint32_t keptEntries() const { return keepEntries.value_or(compactAfter / 2); }
 

@@ -50,6 +50,7 @@ struct RunRecord {
     Recording actions;
     RunPlace end;
     QString scenario; ///< the same in words, as recordingOf tells it
+    int revision = 1; ///< of the Raft that recorded it, as far as a journal says
 };
 [[nodiscard]] RunRecord recordOf(const RunSetup &begun, const Engine &engine,
                                  const std::vector<RunBookmark> &bookmarks = {});

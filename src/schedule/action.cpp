@@ -85,6 +85,11 @@ void OptionsChange::applyTo(RaftOptions &options) const
         options.electionTimeoutMax = electionTimeout->second;
     }
     assign(options.heartbeat, heartbeat);
+    // Either name enables the no-op. A recorded line has both names, and there "off" counts.
+    if (noop == true || rulesOn.contains(Rule::Noop)) {
+        options.noop = true;
+        options.broken.erase(Rule::Noop);
+    }
     assign(options.noop, noop);
     assign(options.replicate, replicate);
     assign(options.maxEntries, maxEntries);

@@ -90,7 +90,7 @@ Result<ActionResult> Engine::apply(const act::Settle &settle)
         // Entries of earlier terms are committed with one of the leader's own (§5.4.2).
         for (const ServerView &server : m_run.servers) {
             if (proposed || !server.up || server.paused || server.status.role != Role::Leader
-                || m_run.options[server.id.value].noop)
+                || !m_run.options[server.id.value].isOff(Rule::Noop))
                 continue;
             proposed = true;
             if (auto done = input(server.id, Propose{nullptr}); !done)

@@ -16,8 +16,13 @@ namespace {
 
 constexpr QByteArrayView kSealWord = "# seal ";
 /// A correction that changes the course of runs raises the number, and adds its signs to CorrectionWatch.
-constexpr std::string_view kRevisionLine = "# Raft revision 2\n";
+constexpr int kRaftRevision = 3;
 constexpr QFile::Permissions kOwnersAlone = QFile::ReadOwner | QFile::WriteOwner;
+
+std::string revisionLine(int revision)
+{
+    return "# Raft revision " + std::to_string(revision) + '\n';
+}
 
 std::uint64_t sealOf(std::uint64_t before, std::string_view lines, Instant now)
 {
@@ -128,7 +133,7 @@ bool Journal::rewrite(const Engine &run)
     m_actions = 0;
     m_seal = 0;
     const std::string text =
-        sealed(beginningOf(m_begun) + std::string(kRevisionLine) + linesSince(run), run.now());
+        sealed(beginningOf(m_begun) + revisionLine(kRaftRevision) + linesSince(run), run.now());
     m_mark.emplace(name);
     m_mark->write(0); // a kill between the two files leaves a journal without a mark
     // The one before stays until this one is whole.
@@ -247,8 +252,11 @@ Result<JournalledRun> readJournalFile(const QString &fileName)
     auto run = recordOf(*script);
     if (!run)
         return run.error();
-    return JournalledRun{*std::move(run), sealed->endIsMissing,
-                         !sealed->lines.contains(QByteArrayView(kRevisionLine))};
+    for (int revision = 2; revision <= kRaftRevision; ++revision) // the first one has no line
+        if (sealed->lines.contains(QByteArrayView(revisionLine(revision))))
+            run->revision = revision;
+    const bool isOfEarlierRaft = run->revision < kRaftRevision;
+    return JournalledRun{*std::move(run), sealed->endIsMissing, isOfEarlierRaft};
 }
 
 std::optional<Instant> endOfJournalFile(const QString &fileName)

@@ -134,7 +134,8 @@ private Q_SLOTS:
         QVERIFY(!journal->endIsMissing);
         const auto state = replay(journal->run.begun, journal->run.actions, journal->run.end);
         QVERIFY2(state, state ? "" : state.error().message.c_str());
-        QCOMPARE(journal->isOfEarlierRaft, version != u"f2a8aef");
+        QVERIFY(journal->isOfEarlierRaft);
+        QCOMPARE(journal->run.revision, version == u"38fe43f" || version == u"ec0b1de" ? 1 : 2);
         QVERIFY(!state->correction && !state->omission);
         PureEngine again(*state->state.engine);
         QVERIFY(again.start());

@@ -19,7 +19,7 @@ Claim::Standing standingOf(Rule rule, const std::vector<RaftOptions> &servers)
 {
     const auto off =
         std::count_if(servers.begin(), servers.end(),
-                      [rule](const RaftOptions &options) { return options.broken.contains(rule); });
+                      [rule](const RaftOptions &options) { return options.isOff(rule); });
     if (off == 0)
         return Claim::Standing::On;
     return off == std::ssize(servers) ? Claim::Standing::Off : Claim::Standing::Partly;
