@@ -1,5 +1,6 @@
 #include "gui/main_window.h"
 
+#include "check/broken_rules.h"
 #include "gui/acts.h"
 #include "gui/canvas/cut_tool.h"
 #include "gui/canvas/hint_line.h"
@@ -32,7 +33,6 @@
 #include "gui/window_place.h"
 #include "gui/words.h"
 #include "scenario/recording.h"
-#include "schedule/broken_rules.h"
 #include "ui_main_window.h"
 
 #include <QAbstractButton>

@@ -219,6 +219,7 @@ struct TraceHeader {
         NodeId id;
         Status status;
         Log log;
+        std::optional<RuleSet> rulesOff = {}; ///< only if they differ from the cluster's
     };
 
     Names names;

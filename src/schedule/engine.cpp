@@ -119,8 +119,11 @@ TraceHeader Engine::header() const
     header.voters = m_run.setup.voters;
     header.options = m_run.setup.options;
     header.seed = m_run.setup.seed;
-    for (const ServerView &server : m_run.servers)
+    for (const ServerView &server : m_run.servers) {
         header.servers.push_back({server.id, server.status, server.log});
+        if (const RuleSet own = optionsOf(server.id).broken; own != header.options.broken)
+            header.servers.back().rulesOff = own;
+    }
     return header;
 }
 

@@ -1,7 +1,7 @@
+#include "check/broken_rules.h"
 #include "core/hash.h"
 #include "core/invariant.h"
 #include "model/timeline_recorder.h"
-#include "schedule/broken_rules.h"
 #include "schedule/disk_turn.h"
 #include "schedule/engine.h"
 

@@ -1,6 +1,6 @@
 #include "search/problem.h"
 
-#include "schedule/broken_rules.h"
+#include "check/broken_rules.h"
 #include "text/phrases.h"
 
 #include <algorithm>

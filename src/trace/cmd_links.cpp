@@ -4,8 +4,6 @@
 
 namespace flotilla {
 
-namespace {
-
 std::vector<std::string_view> splitWords(std::string_view text)
 {
     std::vector<std::string_view> words;
@@ -16,6 +14,8 @@ std::vector<std::string_view> splitWords(std::string_view text)
     }
     return words;
 }
+
+namespace {
 
 void setBoth(LinkTable &links, NodeId a, NodeId b, bool up)
 {

@@ -145,6 +145,8 @@ void TimelineSink::addSend(std::uint32_t id, const MessagePtr &message, Instant 
 RunFacts TimelineSink::facts()
 {
     m_options.assign(m_state.servers().size(), m_header.options);
+    for (const ServerView &server : m_state.servers())
+        m_options[server.id.value].broken = m_state.rules().offAt(server.id);
     RunFacts facts{m_at,
                    m_seq,
                    m_state.lastId(),

@@ -1,5 +1,6 @@
 #include "trace/trace_checker.h"
 
+#include "check/broken_rules.h"
 #include "text/plain_text.h"
 
 #include <algorithm>
@@ -40,6 +41,7 @@ void TraceChecker::begin(const TraceHeader &header)
 
 void TraceChecker::take(const Event &event, const Names &names)
 {
+    m_isMadeUp = std::holds_alternative<what::Inject>(m_event.body);
     m_event = event;
     m_event.status = nullptr; // it goes with this call
     m_before = event.node.isServer() && event.node.value < m_state.servers().size()
@@ -69,6 +71,8 @@ void TraceChecker::take(const Event &event, const Names &names)
 
 void TraceChecker::keep(Violation violation)
 {
+    if (saysWhatIsBroken(violation.property, m_state.rules().offAtAny(m_state.names())))
+        return;
     violation.at = m_event.at;
     violation.seq = m_event.seq;
     m_found(std::move(violation));
@@ -96,10 +100,12 @@ void TraceChecker::look()
     }
     if (const auto *apply = std::get_if<what::Apply>(&m_event.body))
         checkApplied(server, *apply);
-    if (const auto *receive = std::get_if<what::Receive>(&m_event.body);
-        receive && receive->verdict == Verdict::Installed)
+    const auto *receive = std::get_if<what::Receive>(&m_event.body);
+    const bool installs = receive && receive->verdict == Verdict::Installed;
+    if (installs)
         m_applied[id.value] = server.status.lastApplied;
-    if (std::holds_alternative<what::Compact>(m_event.body))
+    if (server.log.snapshot()
+        && (std::holds_alternative<what::Compact>(m_event.body) || (installs && m_isMadeUp)))
         keep(m_safety->hasSnapshot(server, *server.log.snapshot()));
     if (const auto *send = std::get_if<what::Send>(&m_event.body))
         m_safety->sent(m_state.servers(), *send->message);

@@ -64,6 +64,7 @@ void TraceFold::begin(const TraceHeader &header)
 {
     m_names = header.names;
     m_voters = header.voters;
+    m_rules.begin(header);
     m_servers.reserve(kMaxServers); // references stay valid when a server is created
     for (const TraceHeader::Server &server : header.servers) {
         ServerView &view = m_servers.emplace_back();
@@ -73,8 +74,7 @@ void TraceFold::begin(const TraceHeader &header)
         view.isEtcd = !header.etcdVersion.empty();
         view.status = server.status;
         view.log = server.log;
-        if (const SnapshotPtr &snapshot = server.log.snapshot())
-            m_snapshots[{snapshot->lastIncludedIndex, snapshot->lastIncludedTerm}] = snapshot;
+        noteSnapshot(server.id, server.log);
         if (server.status.role == Role::Leader)
             view.leader = server.id;
         m_onDisk.push_back({{server.log}, {}});
@@ -150,7 +150,8 @@ TraceFold::Problem TraceFold::prepare(Event &event)
                              : phrase("Trace", "%1 is down; its next event must be a \"restart\""))
                 .arg(m_names.of(event.node));
     }
-    if (event.status && !m_acceptsAll)
+    // While a rule is off, a follower deletes committed entries too.
+    if (event.status && !m_acceptsAll && !m_rules.wasAnyOff())
         if (Problem problem = contradictionIn(*event.status))
             return problem;
     Problem problem =
@@ -232,7 +233,6 @@ TraceFold::Problem TraceFold::check(const Event &event, const what::Compact &com
     const SnapshotPtr snapshot = std::make_shared<const LogSnapshot>(
         LogSnapshot{last, compact.lastIncludedTerm, server.log.hashAt(last),
                  members ? members->configuration : Configuration{}, {}});
-    m_snapshots[{last, compact.lastIncludedTerm}] = snapshot;
     m_log = server.log;
     m_log->compact(snapshot, std::clamp(compact.firstIndex, server.log.firstIndex(), last.next()));
     return std::nullopt;
@@ -365,25 +365,27 @@ Verdict TraceFold::store(const Event &event, const Message &message, const Appen
 {
     const ServerView &server = m_servers[event.node.value];
     const Log &log = server.log;
+    const RuleSet off = m_rules.offAt(event.node);
     if (event.status->role != Role::Follower || message.from == event.node)
         return Verdict::Contradiction;
     if (append.prevLogIndex > log.lastIndex())
         return Verdict::NoSuchEntry;
     if (!log.isForgotten(append.prevLogIndex)
-        && !holds(log, append.prevLogIndex, append.prevLogTerm))
+        && !holds(log, append.prevLogIndex, append.prevLogTerm) && !off.contains(Rule::PrevLogTerm))
         return Verdict::TermMismatch;
     std::size_t known = 0;
     Index at = append.prevLogIndex.next();
     while (known < append.entries.size()
            && (at < log.firstIndex()
-               || (log.has(at) && log.termAt(at) == append.entries[known].term))) {
+               || (!off.contains(Rule::KeepMatching) && log.has(at)
+                   && log.termAt(at) == append.entries[known].term))) {
         ++known;
         at = at.next();
     }
     if (known == append.entries.size())
         return Verdict::Plain;
     const bool conflicts = log.has(at);
-    if (conflicts && at <= server.status.commitIndex)
+    if (conflicts && at <= server.status.commitIndex && off.empty())
         return Verdict::Contradiction;
     m_log = log;
     if (conflicts)
@@ -404,16 +406,35 @@ Verdict TraceFold::install(const Event &event, const Message &message, const Ins
         return Verdict::Repeated;
     if (!chunk.done || event.status->commitIndex < last)
         return Verdict::Plain;
-    SnapshotPtr &snapshot = m_snapshots[{last, chunk.lastIncludedTerm}];
-    if (!snapshot) { // another program's, which didn't tell when it was taken
-        const Log sent = message.from.isServer() ? m_servers[message.from.value].log : Log();
-        const Configuration members = sent.membersAt(last).value_or(Log::Members()).configuration;
-        snapshot = std::make_shared<const LogSnapshot>(
-            LogSnapshot{last, chunk.lastIncludedTerm, sent.hashAt(last), members, {}});
-    }
     m_log = server.log;
-    m_log->install(snapshot);
+    m_log->install(snapshotIn(message, chunk));
     return Verdict::Installed;
+}
+
+SnapshotPtr TraceFold::snapshotIn(const Message &message, const InstallSnapshot &chunk) const
+{
+    const Index last = chunk.lastIncludedIndex;
+    const Term term = chunk.lastIncludedTerm;
+    if (&message == m_madeUpMessage.get()) // it is empty
+        return std::make_shared<const LogSnapshot>(LogSnapshot{last, term, 0, {}, {}});
+    // Two servers' snapshots up to the same entry differ only if Log Matching is violated.
+    auto known = m_snapshots.find({last, term, message.from});
+    if (known == m_snapshots.end())
+        known = m_snapshots.lower_bound({last, term, Names::serverId(0)});
+    if (known != m_snapshots.end() && known->second->lastIncludedIndex == last
+        && known->second->lastIncludedTerm == term)
+        return known->second;
+    // Another program's, which didn't tell when it was taken.
+    const Log sent = message.from.isServer() ? m_servers[message.from.value].log : Log();
+    const Configuration members = sent.membersAt(last).value_or(Log::Members()).configuration;
+    return std::make_shared<const LogSnapshot>(
+        LogSnapshot{last, term, sent.hashAt(last), members, {}});
+}
+
+void TraceFold::noteSnapshot(NodeId server, const Log &log)
+{
+    if (const SnapshotPtr &snapshot = log.snapshot())
+        m_snapshots[{snapshot->lastIncludedIndex, snapshot->lastIncludedTerm, server}] = snapshot;
 }
 
 void TraceFold::commit(const Event &event)
@@ -453,6 +474,7 @@ void TraceFold::commit(const Event &event)
                         },
                         [&](const what::Act &done) {
                             applyLinks(done.text, m_names, m_links);
+                            m_rules.take(done.text, m_names);
                             if (done.text.starts_with("set ")
                                 && (done.text.find(" persist=") != std::string::npos
                                     || done.text.find(" rule.") != std::string::npos))
@@ -498,6 +520,7 @@ void TraceFold::rebuild(const std::string &name)
     if (!server || !server->isServer() || !leader || leader->isEtcd)
         return;
     m_servers[server->value].log = leader->log;
+    noteSnapshot(*server, leader->log);
     m_onDisk[server->value] = {{leader->log}, {}, {}, {leader->log}, {leader->log}};
 }
 
@@ -537,7 +560,13 @@ void TraceFold::commitServer(const Event &event)
                event.body);
     server.status = now;
     Disk &disk = m_onDisk[event.node.value];
-    if (m_log && m_log->snapshot() != server.log.snapshot()) {
+    const bool hasOtherSnapshot = m_log && m_log->snapshot() != server.log.snapshot();
+    // Such a server saves at its own timers, which a trace does not show.
+    if (m_log && m_rules.offAt(server.id).contains(Rule::SaveFirst) && !server.disk
+        && (hasOtherSnapshot || !m_log->mayHold(server.log.lastIndex(), server.log.hash())))
+        disk.saved.push_back(server.log);
+    if (hasOtherSnapshot) {
+        noteSnapshot(server.id, *m_log);
         constexpr std::size_t kMostLogs = 16;
         disk.beforeSnapshots.push_front(server.log);
         disk.beforeSnapshots.resize(std::min(disk.beforeSnapshots.size(), kMostLogs));

@@ -2,12 +2,14 @@
 
 #include "model/event.h"
 #include "model/view.h"
+#include "trace/traced_rules.h"
 
 #include <array>
 #include <deque>
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -43,6 +45,8 @@ public:
 
     [[nodiscard]] const std::vector<ServerView> &servers() const { return m_servers; }
     [[nodiscard]] const std::vector<ClientView> &clients() const { return m_clients; }
+    [[nodiscard]] NodeSet firstVoters() const { return m_voters; }
+    [[nodiscard]] const TracedRules &rules() const { return m_rules; }
     [[nodiscard]] const LinkTable &links() const { return m_links; }
     [[nodiscard]] const std::map<std::uint32_t, MessageView> &inFlight() const
     {
@@ -76,6 +80,8 @@ private:
                                   const InstallSnapshot &chunk);
     /// Returns the logs that a server's disk may hold, the most likely one first.
     [[nodiscard]] std::vector<Log> mayBeOnDisk(NodeId server) const;
+    [[nodiscard]] SnapshotPtr snapshotIn(const Message &message, const InstallSnapshot &chunk) const;
+    void noteSnapshot(NodeId server, const Log &log);
     void noteSaved();
     void rebuild(const std::string &name);
     void wipe(const std::string &name);
@@ -99,9 +105,10 @@ private:
         std::vector<Log> flushed = {};
     };
     std::vector<Disk> m_onDisk;
-    /// Those that were taken, by their last entry; without data, which a trace doesn't tell.
-    std::map<std::pair<Index, Term>, SnapshotPtr> m_snapshots;
+    /// Those that were taken, by their last entry and their server; without data, which a trace doesn't tell.
+    std::map<std::tuple<Index, Term, NodeId>, SnapshotPtr> m_snapshots;
     LinkTable m_links;
+    TracedRules m_rules;
     std::map<std::uint32_t, MessageView> m_inFlight;
     std::uint32_t m_lastId = 0;
     std::uint32_t m_madeUp = 0; ///< the injected message that waits for its recv

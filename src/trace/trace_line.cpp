@@ -274,12 +274,21 @@ void TraceLine::options(const Value &root, RaftOptions &options)
     options.persist = persist == "explicit" ? Persist::Explicit : Persist::Implicit;
     if (persist != "explicit" && persist != "implicit")
         fail("persist", phrase("Trace", "must be \"implicit\" or \"explicit\""));
-    // Ours alone, and only where some are off.
-    if (const Value *rules = m_json.find(root, "rulesOff"); rules && rules->kind == Kind::Array)
-        m_json.forEach(*rules, [&](const Value &item) {
-            if (const auto rule = ruleNamed(item.kind == Kind::String ? JsonLine::text(item) : ""))
-                options.broken.insert(*rule);
-        });
+    options.broken = rulesOff(root).value_or(RuleSet());
+}
+
+/// Only Flotilla's own traces have this key.
+std::optional<RuleSet> TraceLine::rulesOff(const Value &object)
+{
+    const Value *names = m_json.find(object, "rulesOff");
+    if (!names || names->kind != Kind::Array)
+        return std::nullopt;
+    RuleSet rules;
+    m_json.forEach(*names, [&](const Value &item) {
+        if (const auto rule = ruleNamed(item.kind == Kind::String ? JsonLine::text(item) : ""))
+            rules.insert(*rule);
+    });
+    return rules;
 }
 
 TraceHeader TraceLine::header()
@@ -345,6 +354,7 @@ TraceHeader::Server TraceLine::firstState(const Value &object)
         fail("log", phrase("Trace", "does not end at lastLogIndex %1 of \"st\"")
                         .arg(std::to_string(server.status.lastLogIndex.value)));
     server.status.mirror(server.log);
+    server.rulesOff = rulesOff(object);
     return server;
 }
 
@@ -465,8 +475,11 @@ Configuration TraceLine::configuration(const Value &object)
 
 Entry TraceLine::entry(const Value &object)
 {
-    if (m_json.find(object, "config"))
-        return {term(object, "term"), makeCommand(configuration(object))};
+    if (m_json.find(object, "config")) {
+        const Value *value = m_json.find(object, "value"); // a made-up entry can have both
+        const std::string text = value && value->kind == Kind::String ? JsonLine::text(*value) : "";
+        return {term(object, "term"), makeCommand(text, {}, makeCommand(configuration(object))->op)};
+    }
     return {term(object, "term"), command(object, member(object, "value", Kind::String))};
 }
 

@@ -84,6 +84,7 @@ private:
     [[nodiscard]] TraceHeader::Server firstState(const Value &object);
     [[nodiscard]] std::vector<std::string> serverNames(const Value &root);
     void options(const Value &root, RaftOptions &options);
+    [[nodiscard]] std::optional<RuleSet> rulesOff(const Value &object);
 
     // trace_line_disk.cpp
     /// Returns nothing unless it is an event of a disk.

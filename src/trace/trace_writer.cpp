@@ -29,6 +29,10 @@ public:
     {
         array([&] { ids.forEach([this](NodeId id) { value(id); }); });
     }
+    void value(RuleSet rules)
+    {
+        array([&] { rules.forEach([this](Rule rule) { value(ruleName(rule)); }); });
+    }
     void value(const Entry &entry)
     {
         object([&] { entryFields(entry); });
@@ -179,6 +183,8 @@ void LineWriter::value(const TraceHeader::Server &server)
             put("snapshot", *server.log.snapshot());
         const Index first = std::max(server.log.firstIndex(), server.status.snapshotIndex.next());
         put("log", server.log.slice(first, server.log.count()));
+        if (server.rulesOff)
+            put("rulesOff", *server.rulesOff);
     });
 }
 
@@ -374,10 +380,8 @@ void TraceWriter::begin(const TraceHeader &header)
         if (isEtcd)
             line.put("etcd", header.etcdVersion);
         line.put("seed", header.seed);
-        if (const RuleSet &off = header.options.broken; !off.empty())
-            line.key("rulesOff").array([&] {
-                off.forEach([&](Rule rule) { line.value(ruleName(rule)); });
-            });
+        if (!header.options.broken.empty())
+            line.put("rulesOff", header.options.broken);
         line.put("init", header.servers);
     });
     m_lines += '\n';

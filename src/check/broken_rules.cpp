@@ -1,4 +1,4 @@
-#include "schedule/broken_rules.h"
+#include "check/broken_rules.h"
 
 #include <array>
 #include <utility>
