@@ -27,12 +27,14 @@ ClusterState stateOf(const Engine &engine)
             [&engine](NodeId server) {
                 const Log &log = engine.server(server).log;
                 return sharedUpTo(engine.diskOf(server).log, log, log.lastIndex());
-            }};
+            },
+            engine.setup().voters};
 }
 
 ClusterState stateOf(const TraceFold &trace, Instant now)
 {
     ClusterState state{now, trace.names(), trace.servers(), trace.clients()};
+    state.firstVoters = trace.firstVoters();
     state.sentCount = trace.lastId();
     state.inFlightCount = trace.inFlight().size();
     state.inFlight = [&trace] {
@@ -50,6 +52,7 @@ ClusterState stateOf(const Timeline &timeline, const Moment &moment, const Clust
     ClusterState state{view.now, timeline.names(), view.servers, view.clients};
     if (timeline.previous(moment.number + 1, Mark::Violation))
         state.violations = kUnnamed;
+    state.firstVoters = timeline.firstVoters();
     state.inFlightCount = view.inFlight.size();
     state.inFlight = [&view] { return view.inFlight; };
     state.ledgerText = [&timeline, number = moment.number](Index at) -> std::optional<std::string> {

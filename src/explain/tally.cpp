@@ -28,11 +28,6 @@ Tally weakestOf(const std::vector<Tally> &tallies)
     });
 }
 
-bool isMajorityOf(const Configuration &members, NodeSet some)
-{
-    return weakestOf(talliesOf(members, some)).missing() == 0;
-}
-
 std::string talliesWords(const std::vector<Tally> &tallies)
 {
     const auto words = [](const Tally &tally) {

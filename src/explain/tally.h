@@ -28,8 +28,6 @@ struct Tally {
                                            RuleSet broken = {});
 /// Returns the count that is furthest from its majority.
 [[nodiscard]] Tally weakestOf(const std::vector<Tally> &tallies);
-/// True if these servers are a majority; in joint consensus of the old and of the new voters.
-[[nodiscard]] bool isMajorityOf(const Configuration &members, NodeSet some);
 /// Returns "3 of 5"; in joint consensus "2 of 3 old and 1 of 3 new".
 [[nodiscard]] std::string talliesWords(const std::vector<Tally> &tallies);
 

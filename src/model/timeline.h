@@ -153,6 +153,7 @@ public:
     /// How far the time had come; not before the last moment.
     [[nodiscard]] Instant frontier() const { return m_frontier; }
     [[nodiscard]] const Names &names() const { return *m_names; }
+    [[nodiscard]] NodeSet firstVoters() const { return m_voters; }
 
     [[nodiscard]] Moment moment(std::uint64_t number) const;
     /// The view right after a moment.

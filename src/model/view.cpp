@@ -52,21 +52,15 @@ bool ClusterView::operator==(const ClusterView &other) const
            && links == other.links;
 }
 
-namespace {
-
-bool areMostVotersOf(const Configuration &members, NodeSet some)
+bool isMajorityOf(const Configuration &members, NodeSet some)
 {
-    const auto isMostOf = [&](NodeSet set) {
-        return set.empty() || (some & set).size() > set.size() / 2;
-    };
-    return isMostOf(members.voters) && isMostOf(members.next);
+    const auto isMostOf = [&](NodeSet set) { return (some & set).size() > set.size() / 2; };
+    return isMostOf(members.voters) && (!members.isJoint() || isMostOf(members.next));
 }
-
-} // namespace
 
 bool ClusterView::isMajority(NodeSet some) const
 {
-    return areMostVotersOf(members.isJoint() ? members : Configuration{voters}, some);
+    return isMajorityOf(members.isJoint() ? members : Configuration{voters}, some);
 }
 
 Reach ClusterView::reach(NodeId server) const
@@ -94,7 +88,7 @@ Reach ClusterView::reach(NodeId server) const
     if (cutOff)
         return Reach::CutOff;
     const bool needsNone = !own.allVoters().contains(server);
-    return needsNone || areMostVotersOf(own, reached) ? Reach::Majority : Reach::NoMajority;
+    return needsNone || isMajorityOf(own, reached) ? Reach::Majority : Reach::NoMajority;
 }
 
 Changes changesBetween(const ClusterView &before, const ClusterView &after)

@@ -112,6 +112,9 @@ enum class Reach {
     CutOff      ///< every link to the other voters is cut
 };
 
+/// True if these servers are a majority of the voters; in joint consensus of the old and of the new ones (§6).
+[[nodiscard]] bool isMajorityOf(const Configuration &members, NodeSet some);
+
 /// The server in role Leader that is up and has the highest term; null: there is none.
 [[nodiscard]] const ServerView *leaderAmong(const std::vector<ServerView> &servers);
 

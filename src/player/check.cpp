@@ -213,20 +213,25 @@ public:
     Finding at(const condition::Safe &what) const
     {
         const QString expected = QStringLiteral("every entry up to its commitIndex on a majority");
-        const NodeSet all = voters();
         for (const ServerView &server : m_run.servers) {
             if (what.server && *what.server != server.id)
                 continue;
+            const std::vector<Configuration> deciding = mayHaveCommitted(server);
             for (Index at = server.log.firstIndex(); at <= server.status.commitIndex; at = at.next()) {
-                const std::size_t copies = copiesOf(server, at, all);
-                if (copies < all.size() / 2 + 1)
-                    return {false,
-                            QStringLiteral("entry %1 of %2 on %3 of %4 servers")
-                                .arg(at.value)
-                                .arg(name(server.id))
-                                .arg(copies)
-                                .arg(all.size()),
-                            expected};
+                const NodeSet holders = holdersOf(server, at);
+                if (std::ranges::any_of(deciding, [&](const Configuration &members) {
+                        return isMajorityOf(members, holders);
+                    }))
+                    continue;
+                const Configuration &own = deciding.front();
+                const NodeSet voters = isMajorityOf({own.voters}, holders) ? own.next : own.voters;
+                return {false,
+                        QStringLiteral("entry %1 of %2 on %3 of %4 servers")
+                            .arg(at.value)
+                            .arg(name(server.id))
+                            .arg((holders & voters).size())
+                            .arg(voters.size()),
+                        expected};
             }
         }
         return {true, QStringLiteral("all on a majority"), expected};
@@ -358,17 +363,37 @@ private:
     {
         return QStringLiteral("lastApplied=%1 on all running servers").arg(what.index.value);
     }
-    [[nodiscard]] std::size_t copiesOf(const ServerView &holder, Index at, NodeSet among) const
+    [[nodiscard]] NodeSet holdersOf(const ServerView &holder, Index at) const
     {
-        std::size_t copies = 0;
-        among.forEach([&](NodeId id) {
-            const Log &log = serverOf(id).log;
-            if (at < log.firstIndex()) // in its snapshot
-                ++copies;
-            else if (log.has(at) && holder.log.has(at) && log.at(at) == holder.log.at(at))
-                ++copies;
-        });
-        return copies;
+        NodeSet holders;
+        for (const ServerView &server : m_run.servers)
+            if (const Log &log = server.log;
+                at < log.firstIndex() // in its snapshot
+                || (log.has(at) && holder.log.has(at) && log.at(at) == holder.log.at(at)))
+                holders.insert(server.id);
+        return holders;
+    }
+    /// Returns the configurations by which a leader may have reached a server's commitIndex, the server's own
+    /// first. A leader counts by the latest one in its log (§6), so these are the one at that index and all after it.
+    [[nodiscard]] std::vector<Configuration> mayHaveCommitted(const ServerView &server) const
+    {
+        const Configuration first{m_run.firstVoters.empty() ? voters() : m_run.firstVoters};
+        const Index commit = server.status.commitIndex;
+        // etcd counts by a configuration only after it is committed.
+        const Index from = server.isEtcd && commit > Index{} ? commit.previous() : commit;
+        std::vector<Configuration> all;
+        const auto addFrom = [&](const Log &log) {
+            for (Index last = log.lastIndex();;) {
+                const auto members = log.membersAt(last);
+                all.push_back(members ? members->configuration : first);
+                if (!members || members->index <= from || members->index > last)
+                    return;
+                last = members->index.previous();
+            }
+        };
+        addFrom(server.log);
+        holdersOf(server, commit).forEach([&](NodeId id) { addFrom(serverOf(id).log); });
+        return all;
     }
     [[nodiscard]] QString keyOf(const condition::Field &field) const
     {

@@ -102,12 +102,11 @@ Damage damageOf(const Engine &engine)
                 now.spoiled.push_back({from, to});
         }
     for (const NodeId server : now.working) {
-        const auto reached =
-            std::count_if(now.working.begin(), now.working.end(), [&](NodeId other) {
-                return engine.voters().contains(other) && isSound(server, other)
-                       && isSound(other, server);
-            });
-        if (2 * static_cast<std::size_t>(reached) <= engine.voters().size())
+        NodeSet reached;
+        for (const NodeId other : now.working)
+            if (isSound(server, other) && isSound(other, server))
+                reached.insert(other);
+        if (!isMajorityOf(engine.members(), reached))
             continue;
         now.canAgree = true;
         now.hasLeader = now.hasLeader || now.leader == server;

@@ -75,10 +75,10 @@ namespace {
 
 using Peers = std::vector<const ServerView *>;
 
-/// Those who cost the least, at most so many; links that are cut are joined all at once, so one more
+/// Those who cost the least and are a majority with the leader; links that are cut are joined all at once, so one more
 /// costs no more.
 std::optional<Peers> cheapest(const ClusterView &view, const ServerView &leader, Peers peers,
-                              std::size_t count, bool overCuts)
+                              bool overCuts)
 {
     const auto cost = [&](const ServerView *peer) {
         const Obstacles there = obstaclesTo(view, leader.id, peer->id);
@@ -86,12 +86,23 @@ std::optional<Peers> cheapest(const ClusterView &view, const ServerView &leader,
     };
     if (!overCuts)
         std::erase_if(peers, [&](const ServerView *peer) { return cost(peer).second; });
-    if (peers.size() < count)
-        return std::nullopt;
     std::stable_sort(peers.begin(), peers.end(),
                      [&](const auto *a, const auto *b) { return cost(a) < cost(b); });
-    peers.resize(count);
-    return peers;
+    const Configuration members =
+        view.members.isJoint() ? view.members : Configuration{view.voters};
+    NodeSet chosen;
+    chosen.insert(leader.id);
+    Peers needed;
+    for (const ServerView *peer : peers) {
+        const auto needsIt = [&](NodeSet voters) {
+            return voters.contains(peer->id) && !isMajorityOf({voters}, chosen);
+        };
+        if (needsIt(members.voters) || needsIt(members.next)) {
+            chosen.insert(peer->id);
+            needed.push_back(peer);
+        }
+    }
+    return isMajorityOf(members, chosen) ? std::optional(needed) : std::nullopt;
 }
 
 void join(const ClusterView &view, const ServerView &leader, const Peers &peers,
@@ -163,7 +174,7 @@ std::optional<WayThere> wayTo(const ClusterView &view, const Wanted &wanted)
                                             : willVoteFor(view, peer, server)))
                 all.push_back(&peer);
         for (const bool overCuts : {false, true}) {
-            const auto peers = cheapest(view, server, all, view.voters.size() / 2, overCuts);
+            const auto peers = cheapest(view, server, all, overCuts);
             if (!peers)
                 continue;
             // Who leads for all of them needs no votes.

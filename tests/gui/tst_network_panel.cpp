@@ -224,6 +224,21 @@ private Q_SLOTS:
         QVERIFY(net && net->manual);
     }
 
+    /// S3, S4 and S5 are three of five voters, but only one of the three old ones (§6).
+    void aJointConfigurationNeedsTwoMajorities()
+    {
+        const auto setOf = [](std::initializer_list<NodeId> ids) {
+            NodeSet set;
+            for (const NodeId id : ids)
+                set.insert(id);
+            return set;
+        };
+        m_view->members = {setOf({kS1, kS2, kS3}), setOf({kS3, kS4, kS5})};
+        cutInTwo();
+        QCOMPARE(chip("S4")->accessibleName(), QStringLiteral("S4, group 2"));
+        QCOMPARE(chip("S1")->accessibleName(), QStringLiteral("S1, group 1"));
+    }
+
     void showsTheGroupsThatTheNetworkHas()
     {
         QCOMPARE(groups()->groups().size(), std::size_t{1});

@@ -111,7 +111,10 @@ QString GroupsView::titleOf(std::size_t group) const
     const ServerGroups &groups = m_draft ? *m_draft : m_now;
     if (group >= groups.size() || groups[group].empty())
         return tr("new group");
-    if (m_view && isMajority(groups[group], m_view->voters))
+    NodeSet servers;
+    for (const NodeId id : groups[group])
+        servers.insert(id);
+    if (m_view && m_view->isMajority(servers))
         return tr("group %1 · majority").arg(group + 1);
     return tr("group %1").arg(group + 1);
 }

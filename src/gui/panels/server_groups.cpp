@@ -43,11 +43,4 @@ bool arePartitioned(const ServerGroups &groups, const LinkTable &links)
     return true;
 }
 
-bool isMajority(const std::vector<NodeId> &group, const NodeSet &voters)
-{
-    const auto votes = std::count_if(group.begin(), group.end(),
-                                     [&voters](NodeId id) { return voters.contains(id); });
-    return 2 * static_cast<std::size_t>(votes) > voters.size();
-}
-
 } // namespace flotilla

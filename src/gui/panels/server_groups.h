@@ -12,7 +12,5 @@ using ServerGroups = std::vector<std::vector<NodeId>>;
 [[nodiscard]] ServerGroups groupsOf(const ClusterView &view);
 /// Every link within a group is up, and every one between groups is cut.
 [[nodiscard]] bool arePartitioned(const ServerGroups &groups, const LinkTable &links);
-/// A leader can be elected there: it has more than half of the voters.
-[[nodiscard]] bool isMajority(const std::vector<NodeId> &group, const NodeSet &voters);
 
 } // namespace flotilla
