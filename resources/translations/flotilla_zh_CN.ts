@@ -7679,6 +7679,10 @@ The program has one bug. Watch for the place where it first shows.</source>
         <translation>%1 领导任期 %2，但它的日志缺少在任期 %4 提交的、到 %3 为止的条目</translation>
     </message>
     <message>
+        <source>%1 has led term %2 without the entries up to %3 that are now committed in term %4</source>
+        <translation>%1 曾领导任期 %2，但当时缺少现已在任期 %4 提交的、到 %3 为止的条目</translation>
+    </message>
+    <message>
         <source>%1 has committed entries up to %2 that differ from the entries committed before</source>
         <translation>%1 提交了到 %2 为止的条目，它们与之前提交的条目不同</translation>
     </message>

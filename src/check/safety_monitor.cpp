@@ -14,6 +14,24 @@ bool leads(const ServerView &server)
     return server.up && server.status.role == Role::Leader;
 }
 
+/// A run may begin with a snapshot. The entries that it replaces are known if another server still has them.
+void learnEntriesBefore(Index first, const std::vector<ServerView> &servers,
+                        ByIndex<std::uint64_t> &committed)
+{
+    const Index last = first.previous();
+    for (const ServerView &server : servers) {
+        const Log &log = server.log;
+        if (!log.has(last) || log.hashAt(last) != committed.value(last))
+            continue;
+        Index from = last;
+        while (log.has(from) && log.hashAt(from.previous()) != 0
+               && !committed.isGone(from.previous()) && committed.value(from.previous()) == 0)
+            from = from.previous();
+        for (Index at = from; at < last; at = at.next())
+            committed[at] = log.hashAt(at);
+    }
+}
+
 } // namespace
 
 std::vector<Violation> SafetyMonitor::observe(const Servers &servers, NodeId changed,
@@ -51,11 +69,14 @@ std::vector<Violation> SafetyMonitor::observe(const Servers &servers, NodeId cha
     if (!roleIsOld && leads(server)) {
         checkElectionSafety(servers, server);
         checkNewLeader(server);
+        noteElected(server);
     }
     if (!roleIsOld && !m_wiped.empty())
         checkElectionAfterLoss(server, before);
     if (!known || (changedFrom && *changedFrom <= m_lastCommitted))
         checkStateMachineSafety(server, before);
+    if (!sameLife)
+        learnEntriesBefore(server.log.firstIndex(), servers, m_committed);
     if (server.up && status.commitIndex > before.commitIndex)
         checkCommit(servers, server, before);
     if (changedFrom || !sameLife)
@@ -69,6 +90,17 @@ std::vector<Violation> SafetyMonitor::observe(const Servers &servers, NodeId cha
     before.lastLogIndex = server.log.lastIndex();
     before.logHash = server.log.hash();
     return std::exchange(m_found, {});
+}
+
+void SafetyMonitor::noteElected(const ServerView &leader)
+{
+    constexpr std::size_t kMostLeaders = 16;
+    Log log = leader.log;
+    log.compact(nullptr,
+                std::max(log.firstIndex(), std::min(m_lastCommitted, log.lastIndex()).next()));
+    m_elected.push_back({leader.id, leader.status.currentTerm, std::move(log)});
+    if (m_elected.size() > kMostLeaders)
+        m_elected.erase(m_elected.begin());
 }
 
 void SafetyMonitor::noteUnsavedMembers(const ServerView &leader)
@@ -214,11 +246,14 @@ void SafetyMonitor::checkLogMatching(const Servers &servers, const ServerView &s
 /// lead.
 void SafetyMonitor::checkNewLeader(const ServerView &leader)
 {
-    const auto notEarlier = m_committedByTerm.lower_bound(leader.status.currentTerm);
-    if (notEarlier == m_committedByTerm.begin())
-        return;
-    const auto &[term, committed] = *std::prev(notEarlier);
-    checkLeaderHolds(leader, term, committed);
+    // A server that has restarted knows less in its term than was known in an earlier one.
+    for (const auto *commits : {&m_committedByTerm, &m_highestByTerm}) {
+        const auto notEarlier = commits->lower_bound(leader.status.currentTerm);
+        if (notEarlier == commits->begin())
+            return;
+        const auto &[term, committed] = *std::prev(notEarlier);
+        checkLeaderHolds(leader, term, committed);
+    }
 }
 
 /// Servers that have lost their terms elect leaders of earlier terms again. Whatever its term, a leader needs all
@@ -228,10 +263,9 @@ void SafetyMonitor::checkElectionAfterLoss(const ServerView &server, const Seen 
     auto &highest = m_committedBeforeElection[server.id];
     const bool goesOn =
         before.role == Role::Candidate && before.currentTerm == server.status.currentTerm;
-    if (!goesOn)
-        for (const auto &[term, committed] : m_committedByTerm)
-            if (committed.index > highest.second.index)
-                highest = {term, committed};
+    if (!goesOn && !m_highestByTerm.empty()
+        && m_highestByTerm.rbegin()->second.index > highest.second.index)
+        highest = *m_highestByTerm.rbegin();
     if (!leads(server))
         return;
     Log withNoop = server.log; // the leader of the same term again appends the same no-op
@@ -252,6 +286,25 @@ void SafetyMonitor::checkLeaderHolds(const ServerView &leader, Term committedIn,
            {leader.name, numeral(term), numeral(committed.index), numeral(committedIn)});
 }
 
+/// The same for entries that are committed after the leader of a higher term was elected.
+void SafetyMonitor::checkLaterLeaders(const Servers &servers, Term committedIn, Committed committed)
+{
+    if (m_leaders.empty() || m_leaders.rbegin()->first <= committedIn)
+        return;
+    for (const ServerView &other : servers)
+        if (leads(other) && other.status.currentTerm > committedIn)
+            checkLeaderHolds(other, committedIn, committed);
+    for (const auto &[id, term, log] : m_elected) {
+        if (term <= committedIn || log.mayHold(committed.index, committed.hash)
+            || m_incompleteLeaders[term].contains(id))
+            continue;
+        m_incompleteLeaders[term].insert(id);
+        report("Leader Completeness", ViolationKind::LeaderLackedEntries,
+               {servers[id.value].name, numeral(term), numeral(committed.index),
+                numeral(committedIn)});
+    }
+}
+
 /// "If a server has applied a log entry at a given index to its state machine, no other server will
 /// ever apply a different log entry for the same index" (§5.4.3); and what is committed will be
 /// applied.
@@ -260,7 +313,10 @@ void SafetyMonitor::checkStateMachineSafety(const ServerView &server, Seen &befo
     const Index top = std::max(server.status.commitIndex, server.status.lastApplied);
     if (top.value == 0)
         return;
-    const Index shared = std::min(top, m_lastCommitted);
+    // A run that begins with a snapshot has committed entries that are not known yet.
+    Index shared = std::min(top, m_lastCommitted);
+    while (m_committed.value(shared) == 0 && !m_committed.isGone(shared) && server.log.has(shared))
+        shared = shared.previous();
     const std::uint64_t committed = m_committed.value(shared);
     const bool differs =
         (committed != 0 && !server.log.mayHold(shared, committed))
@@ -268,16 +324,17 @@ void SafetyMonitor::checkStateMachineSafety(const ServerView &server, Seen &befo
     if (std::exchange(before.diverged, differs) != differs && differs)
         report("State Machine Safety", ViolationKind::OtherEntriesCommitted,
                {server.name, numeral(top)});
-    if (differs || top <= m_lastCommitted)
+    if (differs)
         return;
-    const Index first = std::max(shared.next(), server.log.firstIndex().previous());
+    const Index first = std::max(std::min(shared, before.commitIndex).next(),
+                                 server.log.firstIndex().previous());
     for (Index at = first; at <= top; at = at.next()) {
-        if (!m_committed.isGone(at))
+        if (!m_committed.isGone(at) && m_committed.value(at) == 0)
             m_committed[at] = server.log.hashAt(at);
-        if (server.log.has(at))
+        if (at > m_lastCommitted && server.log.has(at))
             checkAppliedOnce(server, at);
     }
-    m_lastCommitted = top;
+    m_lastCommitted = std::max(m_lastCommitted, top);
 }
 
 /// A snapshot replaces entries that "have been committed and applied" (§7), and is what they lead to: values,
@@ -330,21 +387,18 @@ void SafetyMonitor::checkCommit(const Servers &servers, const ServerView &server
                                 const Seen &before)
 {
     const Index at = server.status.commitIndex;
-    if (!server.log.has(at))
-        return;
-    if (leads(server) && before.role == Role::Leader
-        && before.currentTerm == server.status.currentTerm
-        && server.log.termAt(at) != server.status.currentTerm)
-        report("Commit of Own Term", ViolationKind::CommitOfOlderTerm,
-               {server.name, numeral(server.status.currentTerm), numeral(at),
-                numeral(server.log.termAt(at))});
     const Committed committed{at, server.log.hashAt(at)};
-    checkMajority(servers, server, committed);
-    if (!remember(server.status.currentTerm, committed))
-        return;
-    for (const ServerView &other : servers)
-        if (leads(other) && other.status.currentTerm > server.status.currentTerm)
-            checkLeaderHolds(other, server.status.currentTerm, committed);
+    if (server.log.has(at)) {
+        if (leads(server) && before.role == Role::Leader
+            && before.currentTerm == server.status.currentTerm
+            && server.log.termAt(at) != server.status.currentTerm)
+            report("Commit of Own Term", ViolationKind::CommitOfOlderTerm,
+                   {server.name, numeral(server.status.currentTerm), numeral(at),
+                    numeral(server.log.termAt(at))});
+        checkMajority(servers, server, committed);
+    }
+    if (committed.hash != 0 && remember(server.status.currentTerm, committed))
+        checkLaterLeaders(servers, server.status.currentTerm, committed);
 }
 
 /// A server whose log lost what is committed may have been one of the majority.
@@ -363,6 +417,12 @@ bool SafetyMonitor::remember(Term knownIn, Committed committed)
     if (known.index >= committed.index)
         return false;
     known = committed;
+    auto later = m_highestByTerm.upper_bound(knownIn);
+    if (later != m_highestByTerm.begin() && std::prev(later)->second.index >= committed.index)
+        return true;
+    while (later != m_highestByTerm.end() && later->second.index <= committed.index)
+        later = m_highestByTerm.erase(later);
+    m_highestByTerm.insert_or_assign(later, knownIn, committed);
     return true;
 }
 
@@ -377,34 +437,15 @@ void SafetyMonitor::checkMajority(const Servers &servers, const ServerView &serv
     for (const ServerView &view : servers)
         if (view.log.mayHold(committed.index, committed.hash))
             holders.insert(view.id);
+    if (m_toldNoMajority == committed.index || areEnough(servers, holders, committed.index))
+        return;
     for (const auto &[id, log] : m_wiped)
         if (log.mayHold(committed.index, committed.hash))
             holders.insert(id);
-    const auto missing = [&](const std::optional<Log::Members> &members) {
-        const Configuration configuration =
-            members ? members->configuration : Configuration{m_voters};
-        for (const NodeSet voters : {configuration.voters, configuration.next})
-            if (!voters.empty() && (holders & voters).size() <= voters.size() / 2)
-                return voters;
-        return NodeSet();
-    };
-    const auto isEnoughFor = [&](const ServerView &view) {
-        const auto then = view.log.membersAt(committed.index);
-        // etcd counts by a configuration only after it is committed.
-        const bool isOfEarlier = view.isEtcd && then
-                                 && missing(view.log.membersAt(then->index.previous())).empty();
-        return holders.contains(view.id)
-               && (missing(view.log.members()).empty() || missing(then).empty() || isOfEarlier);
-    };
-    const auto wasEnoughFor = [&](const Log::Members &members) {
-        return members.index > committed.index && missing(members).empty();
-    };
-    if (m_toldNoMajority == committed.index
-        || std::any_of(servers.begin(), servers.end(), isEnoughFor)
-        || std::any_of(m_unsavedMembers.begin(), m_unsavedMembers.end(), wasEnoughFor))
+    if (areEnough(servers, holders, committed.index))
         return;
     m_toldNoMajority = committed.index;
-    const NodeSet voters = missing(server.log.members());
+    const NodeSet voters = withoutMajority(server.log.members(), holders);
     std::string names;
     (holders & voters).forEach([&](NodeId id) {
         names += (names.empty() ? "" : ", ") + servers[id.value].name;
@@ -416,6 +457,36 @@ void SafetyMonitor::checkMajority(const Servers &servers, const ServerView &serv
         report("Commit on Majority", ViolationKind::CommittedOnMinority,
                {server.name, numeral(committed.index), names, numeral((holders & voters).size()),
                 numeral(voters.size())});
+}
+
+NodeSet SafetyMonitor::withoutMajority(const std::optional<Log::Members> &members,
+                                       NodeSet holders) const
+{
+    const Configuration configuration = members ? members->configuration : Configuration{m_voters};
+    for (const NodeSet voters : {configuration.voters, configuration.next})
+        if (!voters.empty() && !isMajorityOf({voters}, holders))
+            return voters;
+    return {};
+}
+
+bool SafetyMonitor::areEnough(const Servers &servers, NodeSet holders, Index committed) const
+{
+    const auto isEnoughBy = [&](const std::optional<Log::Members> &members) {
+        return withoutMajority(members, holders).empty();
+    };
+    const auto isEnoughFor = [&](const ServerView &view) {
+        if (!holders.contains(view.id))
+            return false;
+        const auto then = view.log.membersAt(committed);
+        // etcd counts by a configuration only after it is committed.
+        return isEnoughBy(view.log.members()) || isEnoughBy(then)
+               || (view.isEtcd && then && isEnoughBy(view.log.membersAt(then->index.previous())));
+    };
+    const auto wasEnoughFor = [&](const Log::Members &members) {
+        return members.index > committed && isEnoughBy(members);
+    };
+    return std::any_of(servers.begin(), servers.end(), isEnoughFor)
+           || std::any_of(m_unsavedMembers.begin(), m_unsavedMembers.end(), wasEnoughFor);
 }
 
 /// currentTerm "increases monotonically", and so does commitIndex until a crash (Figure 2, State).

@@ -72,8 +72,15 @@ private:
         Index index;
         std::uint64_t hash = 0;
     };
+    /// A leader as it was elected. Its log begins where the committed entries ended then.
+    struct Elected {
+        NodeId id;
+        Term term;
+        Log log;
+    };
     using Servers = std::vector<ServerView>;
 
+    void noteElected(const ServerView &leader);
     void noteUnsavedMembers(const ServerView &leader);
     void checkOneVote(const Servers &servers, NodeId voter, Term term, NodeId vote);
     void checkSaved(const Servers &servers, const ServerView &server, const Promise &promise);
@@ -84,10 +91,15 @@ private:
     void checkNewLeader(const ServerView &leader);
     void checkElectionAfterLoss(const ServerView &server, const Seen &before);
     void checkLeaderHolds(const ServerView &leader, Term committedIn, Committed committed);
+    void checkLaterLeaders(const Servers &servers, Term committedIn, Committed committed);
     void checkStateMachineSafety(const ServerView &server, Seen &before);
     void checkCommit(const Servers &servers, const ServerView &server, const Seen &before);
     void checkCommittedIsKept(const Servers &servers, const ServerView &server, const Seen &before);
     void checkMajority(const Servers &servers, const ServerView &server, Committed committed);
+    /// Returns a set of voters of which these servers are no majority; an empty one if there is none.
+    [[nodiscard]] NodeSet withoutMajority(const std::optional<Log::Members> &members,
+                                          NodeSet holders) const;
+    [[nodiscard]] bool areEnough(const Servers &servers, NodeSet holders, Index committed) const;
     void checkNothingFalls(const ServerView &server, const Seen &before);
 
     /// The data that a snapshot up to an index should have, by its hash; 0: it can't be told.
@@ -103,6 +115,7 @@ private:
     /// The latest configurations that leaders acted on before they had saved them. A crash may leave no copy.
     std::vector<Log::Members> m_unsavedMembers;
     std::map<Term, NodeSet> m_leaders;
+    std::vector<Elected> m_elected; ///< the latest ones
     /// Whom each server told that it has its vote.
     std::array<std::map<Term, NodeId>, kMaxServers> m_votes;
     /// The last command of each session that was applied, and where.
@@ -118,6 +131,8 @@ private:
     std::map<Index, std::size_t> m_snapshots; ///< the hash of their data, by lastIncludedIndex
     /// By term: the highest index that was known to be committed in it.
     std::map<Term, Committed> m_committedByTerm;
+    /// Those of them that are higher than all of earlier terms.
+    std::map<Term, Committed> m_highestByTerm;
     /// Once saved state was lost: the highest of these when each server began its last election.
     std::map<NodeId, std::pair<Term, Committed>> m_committedBeforeElection;
     Index m_toldNoMajority; ///< of which entry it was told last

@@ -53,6 +53,7 @@ StoryFocus focusOf(const Violation &violation, const Names &names)
     case TermDecreased:
         return {server(0), Term{number(1)}};
     case LeaderLacksEntries:
+    case LeaderLackedEntries:
     case LeaderChangedLog:
     case CommitOfOlderTerm:
         return {server(0), Term{number(1)}, {Index{number(2)}}};

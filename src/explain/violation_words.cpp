@@ -66,6 +66,10 @@ ViolationSentences sentencesOf(ViolationKind kind)
         return {"%1 leads term %2 without all entries up to %3, which were committed by term %4",
                 phrase("Violation", "%1 leads term %2, but entries up to %3 that were committed in "
                                     "term %4 are missing in its log")};
+    case ViolationKind::LeaderLackedEntries:
+        return {"%1 led term %2 without all entries up to %3, which were then committed in term %4",
+                phrase("Violation", "%1 has led term %2 without the entries up to %3 that are now "
+                                    "committed in term %4")};
     case ViolationKind::OtherEntriesCommitted:
         return {
             "%1 takes entries up to %2 for committed that are not the ones that were committed "

@@ -33,6 +33,7 @@ enum class ViolationKind {
     LogDiffersFromEarlier, ///< server, index, term
     LogsDiffer,            ///< server, index, term, other server
     LeaderLacksEntries,    ///< server, term, index, term of the commit
+    LeaderLackedEntries,   ///< the same, of a server that no longer leads that term
     OtherEntriesCommitted, ///< server, index
     CommitOfOlderTerm,     ///< server, term, index, term of the entry
     CommittedOnNoVoter,    ///< server, index, number of voters
