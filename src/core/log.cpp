@@ -4,7 +4,6 @@
 #include "core/invariant.h"
 
 #include <algorithm>
-#include <iterator>
 
 namespace flotilla {
 
@@ -13,7 +12,7 @@ Log::Log(Index before, Term term, std::uint64_t hash)
       m_hash(hash)
 {
     if (m_size % kChunk != 0)
-        m_chunks.push_back(std::make_shared<Chunk>(m_size % kChunk));
+        m_last = std::make_shared<Chunk>(m_size % kChunk);
 }
 
 Index Log::firstIndexOfTermAt(Index at) const
@@ -67,17 +66,8 @@ Log Log::prefix(Index last) const
 {
     FLOTILLA_INVARIANT(last.value <= m_size, "a log's beginning is no longer than the log");
     FLOTILLA_INVARIANT(last.value >= m_before, "a log's beginning ends where the log has entries");
-    Log log;
-    log.m_size = last.value;
-    log.m_before = m_before;
-    log.m_beforeTerm = m_beforeTerm;
-    log.m_beforeHash = m_beforeHash;
-    log.m_hash = hashAt(last);
-    log.m_chunks.assign(m_chunks.begin(),
-                        m_chunks.begin() + static_cast<std::ptrdiff_t>(chunksUpTo(last.value)));
-    log.m_snapshot = m_snapshot;
-    std::copy_if(m_members.begin(), m_members.end(), std::back_inserter(log.m_members),
-                 [&](const Members &members) { return members.index <= last; });
+    Log log = *this;
+    log.cutAfter(last);
     return log;
 }
 
@@ -85,15 +75,43 @@ Log Log::prefix(Index last) const
 void Log::makeRoom()
 {
     const std::uint32_t used = m_size % kChunk;
-    if (used > 0 && m_chunks.back().use_count() == 1)
-        return m_chunks.back()->resize(used);
+    if (used > 0 && m_last.use_count() == 1)
+        return m_last->resize(used);
     auto own = std::make_shared<Chunk>();
     own->reserve(kChunk);
     if (used > 0) {
-        own->assign(m_chunks.back()->begin(), m_chunks.back()->begin() + used);
-        m_chunks.pop_back();
+        own->assign(m_last->begin(), m_last->begin() + used);
+    } else if (m_last) {
+        if (m_full.use_count() != 1)
+            m_full = std::make_shared<Chunks>(m_full ? *m_full : Chunks());
+        m_full->push_back(std::move(m_last));
     }
-    m_chunks.push_back(std::move(own));
+    m_last = std::move(own);
+}
+
+/// Keeps the chunks from one place up to before another, counted from 0.
+void Log::keepChunks(std::size_t first, std::size_t end)
+{
+    if (first == end) {
+        m_full.reset();
+        m_last.reset();
+        return;
+    }
+    const bool losesLast = m_full && end <= m_full->size();
+    if (losesLast)
+        m_last = (*m_full)[end - 1];
+    if (losesLast || first > 0)
+        m_full = std::make_shared<Chunks>(m_full->begin() + static_cast<std::ptrdiff_t>(first),
+                                          m_full->begin() + static_cast<std::ptrdiff_t>(end - 1));
+}
+
+void Log::cutAfter(Index last)
+{
+    m_hash = hashAt(last);
+    m_size = last.value;
+    keepChunks(0, chunksUpTo(m_size));
+    while (!m_members.empty() && m_members.back().index > last)
+        m_members.pop_back();
 }
 
 void Log::append(Entry entry)
@@ -102,9 +120,9 @@ void Log::append(Entry entry)
     if (const auto configuration = entry.configuration())
         m_members.push_back({lastIndex().next(), *configuration});
     const std::uint32_t used = m_size % kChunk;
-    if (used == 0 || m_chunks.back().use_count() > 1 || m_chunks.back()->size() > used)
+    if (used == 0 || m_last.use_count() > 1 || m_last->size() > used)
         makeRoom();
-    m_chunks.back()->push_back({std::move(entry), m_hash});
+    m_last->push_back({std::move(entry), m_hash});
     ++m_size;
 }
 
@@ -115,9 +133,7 @@ void Log::beginAt(Index first)
     const Index before = first.previous();
     m_beforeTerm = termAt(before);
     m_beforeHash = hashAt(before);
-    m_chunks.erase(m_chunks.begin(),
-                   m_chunks.begin()
-                       + static_cast<std::ptrdiff_t>(before.value / kChunk - m_before / kChunk));
+    keepChunks(before.value / kChunk - m_before / kChunk, chunksUpTo(m_size));
     m_before = before.value;
     if (!m_members.empty()) // the last one is in force still
         std::erase_if(m_members, [&, last = m_members.back().index](const Members &members) {
@@ -144,13 +160,8 @@ void Log::install(SnapshotPtr snapshot)
 void Log::truncateFrom(Index from)
 {
     FLOTILLA_INVARIANT(from.value >= 1, "a log is cut from index 1 at the earliest");
-    if (!has(from))
-        return;
-    m_size = from.value - 1;
-    m_hash = hashAt(lastIndex());
-    m_chunks.resize(chunksUpTo(m_size));
-    while (!m_members.empty() && m_members.back().index >= from)
-        m_members.pop_back();
+    if (has(from))
+        cutAfter(from.previous());
 }
 
 void Log::replaceFrom(Index from, const std::vector<Entry> &entries)

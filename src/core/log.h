@@ -12,8 +12,8 @@ namespace flotilla {
 /// A server's log (Figure 2): entries from firstIndex() on. Of all before, a snapshot tells what they
 /// led to (§7); the log still knows the term and the hash of the last one of them.
 ///
-/// Copies share their entries until one of them is changed, so that a checkpoint or a picture of a
-/// server costs a pointer for every kChunk entries. Every entry keeps a hash of all up to it; two
+/// Copies share their entries until one of them is changed, so that a save, a checkpoint or a picture of a
+/// server costs the same for any length. Every entry keeps a hash of all up to it; two
 /// logs are the same up to an index exactly where these hashes are (Log Matching, §5.3).
 class Log {
 public:
@@ -105,10 +105,13 @@ private:
         std::uint64_t prefixHash = 0;
     };
     using Chunk = std::vector<Slot>;
+    using Chunks = std::vector<std::shared_ptr<Chunk>>;
 
     [[nodiscard]] const Slot &slot(Index at) const
     {
-        return (*m_chunks[(at.value - 1) / kChunk - m_before / kChunk])[(at.value - 1) % kChunk];
+        const std::uint32_t chunk = (at.value - 1) / kChunk;
+        const bool isLast = chunk == (m_size - 1) / kChunk;
+        return (isLast ? *m_last : *(*m_full)[chunk - m_before / kChunk])[(at.value - 1) % kChunk];
     }
     /// How many a log takes that ends there.
     [[nodiscard]] std::size_t chunksUpTo(std::uint32_t last) const
@@ -116,10 +119,13 @@ private:
         return (last + kChunk - 1) / kChunk - m_before / kChunk;
     }
     void makeRoom();
+    void keepChunks(std::size_t first, std::size_t end);
+    void cutAfter(Index last);
 
-    /// The last one may hold more than this log has: what was cut off, or what another one goes on
-    /// with. The first one may begin with forgotten entries.
-    std::vector<std::shared_ptr<Chunk>> m_chunks;
+    /// All chunks but the last; may be null if there are none. The first one may begin with forgotten entries.
+    std::shared_ptr<Chunks> m_full;
+    /// It may hold more than this log has: what was cut off, or what another one goes on with.
+    std::shared_ptr<Chunk> m_last;
     std::uint32_t m_size = 0;   ///< entries, the forgotten ones too
     std::uint32_t m_before = 0; ///< of these, how many are forgotten
     Term m_beforeTerm;          ///< of the last one of them

@@ -128,6 +128,11 @@ public:
     void doubtAcknowledgements();
     /// Returns the messages that are sent when a save ends, the oldest first.
     [[nodiscard]] const std::vector<MessagePtr> &waitingForSave() const { return m_waitingForSave; }
+    /// Returns how many of them are sent when the save in progress ends, if the others wait for the next one.
+    [[nodiscard]] std::optional<std::uint32_t> coveredBySave() const
+    {
+        return m_saving ? m_saving->coveredMessages : std::nullopt;
+    }
     /// What changed of the log since this was last asked, if anything did.
     [[nodiscard]] std::optional<LogChange> takeLogChange();
     /// The same into a change whose memory is used again. Returns false, and leaves it alone, if nothing changed.

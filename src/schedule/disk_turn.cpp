@@ -16,7 +16,7 @@ DiskTurn::DiskTurn(Raft &raft, VirtualDisk &disk, Effects &effects, Instant at, 
 /// Returns the disk as it is now, for an event.
 DiskRef DiskTurn::view()
 {
-    m_disk.follow(m_raft.log(), m_raft.waitingForSave(), m_at);
+    m_disk.follow(m_raft.log(), m_raft.waitingForSave(), m_raft.coveredBySave(), m_at);
     m_report.view = m_disk.view();
     return m_report.view;
 }

@@ -77,12 +77,24 @@ void Schedule::setHold(NodeId endpoint, std::uint8_t reason, bool holds)
 {
     std::uint8_t &reasons = m_holds[endpoint.value];
     reasons = static_cast<std::uint8_t>(holds ? reasons | reason : reasons & ~reason);
-    if (reasons != 0)
-        return;
-    for (const Item &item : std::exchange(m_parked[endpoint.value], {})) {
-        m_heap.push_back(item);
-        std::push_heap(m_heap.begin(), m_heap.end(), std::greater<>());
+    std::erase(m_released, endpoint);
+    if (reasons == 0 && !m_parked[endpoint.value].empty())
+        m_released.push_back(endpoint);
+}
+
+/// Parked frames return only when they come first, since their receiver may block again after each.
+void Schedule::unpark()
+{
+    for (const NodeId endpoint : m_released) {
+        std::vector<Item> &parked = m_parked[endpoint.value];
+        while (!parked.empty() && (m_heap.empty() || !(parked.front() > m_heap.front()))) {
+            std::pop_heap(parked.begin(), parked.end(), std::greater<>());
+            m_heap.push_back(parked.back());
+            std::push_heap(m_heap.begin(), m_heap.end(), std::greater<>());
+            parked.pop_back();
+        }
     }
+    std::erase_if(m_released, [this](NodeId id) { return m_parked[id.value].empty(); });
 }
 
 bool Schedule::drawsLoss(const LinkTraits &traits, const Message &m, LinkSequence s) const
@@ -269,12 +281,18 @@ std::uint32_t Schedule::nextCopy(const Flight &flight)
 
 void Schedule::tidyTop()
 {
-    while (!m_heap.empty()) {
+    while (true) {
+        if (!m_released.empty())
+            unpark();
+        if (m_heap.empty())
+            return;
         const Item &top = m_heap.front();
         if (!isCurrent(top)) {
             pop();
         } else if (holdsFramesFor(top.key.endpoint)) {
-            m_parked[top.key.endpoint.value].push_back(top);
+            std::vector<Item> &parked = m_parked[top.key.endpoint.value];
+            parked.push_back(top);
+            std::push_heap(parked.begin(), parked.end(), std::greater<>());
             pop();
         } else {
             return;

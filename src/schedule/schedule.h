@@ -124,6 +124,7 @@ private:
     void pop();
     /// Takes from the top what is gone, and what is for paused endpoints.
     void tidyTop();
+    void unpark();
 
     std::uint64_t m_seed;
     std::uint64_t m_latencySeed; ///< what all draws of a latency have in common
@@ -137,7 +138,8 @@ private:
     std::vector<std::uint32_t> m_free;
     std::size_t m_count = 0;
     std::vector<Item> m_heap;
-    std::array<std::vector<Item>, kEndpoints> m_parked;
+    std::array<std::vector<Item>, kEndpoints> m_parked; ///< a heap each
+    std::vector<NodeId> m_released; ///< those that have parked frames and hold none any more
     struct Copies {
         std::uint32_t alive = 0;
         std::uint32_t last = 0;

@@ -26,6 +26,17 @@ HeldMessages heldAlone(const Message &message, Instant since)
     return held;
 }
 
+void addToGroups(std::vector<HeldMessages> &groups, const HeldMessages &held)
+{
+    const auto group = std::find_if(groups.begin(), groups.end(), [&](const HeldMessages &each) {
+        return each.to == held.to && each.type == held.type;
+    });
+    if (group == groups.end())
+        return groups.push_back(held);
+    group->count += held.count;
+    group->matchIndex = std::max(group->matchIndex, held.matchIndex);
+}
+
 } // namespace
 
 Index sharedUpTo(const Log &one, const Log &other, Index most)
@@ -123,19 +134,27 @@ void VirtualDisk::flush()
     m_nextFlush = Instant::never();
 }
 
-void VirtualDisk::follow(const Log &log, const std::vector<MessagePtr> &waiting, Instant now)
+void VirtualDisk::follow(const Log &log, const std::vector<MessagePtr> &waiting,
+                         std::optional<std::uint32_t> covered, Instant now)
 {
     if (m_save)
         m_save->copy.compareWith(log);
     m_saved.compareWith(log);
     m_flushed.compareWith(log);
     // Messages leave that list at its front, and join it at its end.
-    const auto first = std::find_if(m_waiting.begin(), m_waiting.end(), [&](const auto &held) {
-        return !waiting.empty() && held.first == waiting.front();
+    const auto first = std::find_if(m_waiting.begin(), m_waiting.end(), [&](const Batch &batch) {
+        return !waiting.empty() && batch.first == waiting.front();
     });
     m_waiting.erase(m_waiting.begin(), first);
-    while (m_waiting.size() < waiting.size())
-        m_waiting.emplace_back(waiting[m_waiting.size()], now);
+    std::size_t known = 0;
+    for (const Batch &batch : m_waiting)
+        known += batch.count;
+    for (; known < waiting.size(); ++known) {
+        if (m_waiting.empty() || covered == known)
+            m_waiting.push_back({waiting[known]});
+        ++m_waiting.back().count;
+        addToGroups(m_waiting.back().groups, heldAlone(*waiting[known], now));
+    }
 }
 
 void VirtualDisk::crash()
@@ -169,19 +188,9 @@ DiskRef VirtualDisk::view() const
     DiskView view{m_options, m_saved.content(), m_flushed.content(), {}, m_nextFlush, {}, m_damage};
     if (m_save)
         view.save = {m_save->begin, m_save->end, m_save->copy.content()};
-    for (const auto &[message, since] : m_waiting) {
-        const HeldMessages held = heldAlone(*message, since);
-        const auto group =
-            std::find_if(view.waiting.begin(), view.waiting.end(), [&](const HeldMessages &each) {
-                return each.to == held.to && each.type == held.type;
-            });
-        if (group == view.waiting.end()) {
-            view.waiting.push_back(held);
-        } else {
-            ++group->count;
-            group->matchIndex = std::max(group->matchIndex, held.matchIndex);
-        }
-    }
+    for (const Batch &batch : m_waiting)
+        for (const HeldMessages &group : batch.groups)
+            addToGroups(view.waiting, group);
     return DiskRef(std::move(view));
 }
 

@@ -51,8 +51,10 @@ public:
     void saveAtOnce(PersistentState state, Instant now);
     void flush();
 
-    /// Takes note of the server's log and of its waiting messages, after they may have changed.
-    void follow(const Log &log, const std::vector<MessagePtr> &waiting, Instant now);
+    /// Takes note of the server's log and of its waiting messages, after they may have changed. covered: as of
+    /// Raft::coveredBySave().
+    void follow(const Log &log, const std::vector<MessagePtr> &waiting,
+                std::optional<std::uint32_t> covered, Instant now);
 
     /// Loses the save in progress and the waiting messages.
     void crash();
@@ -85,6 +87,12 @@ private:
         Instant begin;
         Instant end;
     };
+    /// Waiting messages that are sent together. They are only counted, since a disk is copied with each event.
+    struct Batch {
+        MessagePtr first;
+        std::size_t count = 0;
+        std::vector<HeldMessages> groups = {};
+    };
 
     void cache(Copy copy, Instant now);
     [[nodiscard]] Instant flushAfter(Instant now) const;
@@ -96,7 +104,7 @@ private:
     Copy m_flushed;
     Instant m_intervalsFrom;
     Instant m_nextFlush = Instant::never();
-    std::vector<std::pair<MessagePtr, Instant>> m_waiting; ///< each with the time when it was made
+    std::vector<Batch> m_waiting; ///< the oldest first
     FileDamage m_damage;
     State m_undamaged;
 };
