@@ -54,8 +54,17 @@ void LiveCluster::noteStart()
     if (!m_folder)
         return;
     m_folder->keepMembers(engine().names(), engine().setup().voters);
+    for (const act::Disk &disk : m_folder->disks())
+        (void)engine().act(disk); // a cluster that is broken says so with the next request
+    keepDisks();
     if (!m_folder->lost().empty() || !m_folder->notes().isEmpty()) // who starts a run listens later
         QMetaObject::invokeMethod(this, &LiveCluster::tellOfFolder, Qt::QueuedConnection);
+}
+
+void LiveCluster::keepDisks()
+{
+    if (const auto kept = m_folder->keepDisks(engine()); !kept)
+        Q_EMIT folderNoted(QString::fromStdString(kept.error().message));
 }
 
 void LiveCluster::tellOfFolder()
@@ -69,6 +78,8 @@ void LiveCluster::tellOfFolder()
 void LiveCluster::noteAction(const Action &action)
 {
     Q_EMIT actionRecorded();
+    if (m_folder && std::holds_alternative<act::Disk>(action))
+        keepDisks();
     if (m_folder && std::holds_alternative<act::CreateServer>(action))
         m_folder->keepMembers(engine().names(), engine().setup().voters);
 }

@@ -58,7 +58,7 @@ Q_SIGNALS:
     void saveFailureMended(const QString &server);
     /// Emitted when a run is resumed and a server's file cannot be read. The server stays down.
     void memoryLost(flotilla::NodeId server, const QString &why);
-    /// Emitted when a run is resumed, for everything else that was found in its folder.
+    /// Emitted for everything else that was found in a resumed folder, and if the disks' options cannot be stored.
     void folderNoted(const QString &what);
     /// Emitted when pressure() changes.
     void pressed();
@@ -76,13 +76,14 @@ protected:
     void addCheckpoint(EngineCheckpoint checkpoint);
     /// From now on checkpointAt() refuses.
     void forgetCheckpoints() { m_checkpoints = {}; }
-    /// To be called when the engine has started.
+    /// To be called when the engine has started. A resumed run gets the options of its disks, as actions.
     void noteStart();
     /// To be called after each action.
     void noteAction(const Action &action);
 
 private:
     void tellOfFolder();
+    void keepDisks();
 
     std::unique_ptr<DataFolder> m_folder;
     Checkpoints m_checkpoints;

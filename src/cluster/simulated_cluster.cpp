@@ -52,8 +52,8 @@ SimulatedCluster::SimulatedCluster(const EngineCheckpoint &from, const ClusterOp
 
 Result<Done> SimulatedCluster::started()
 {
-    noteStart();
     timeMoved(now());
+    noteStart();
     return Done{};
 }
 

@@ -16,7 +16,8 @@ const std::vector<Parser::Verb> &Parser::verbs()
         {"preset", &Parser::readPreset, When::SetUp, "give a server its first state",
          "preset S1 [term=T] [votedFor=S2|none] [log=T,T,..] [values=\"a\",\"b\",..] [commit=N] "
          "[state=Leader|Follower]\n"
-         "preset S1 disk=lost [term=T]"},
+         "preset S1 disk=lost [term=T]\n"
+         "preset S1 disk=damaged [term=T] [votedFor=S2] [log=T,T,..]"},
         {"ledger", &Parser::readLedger, When::SetUp, "entries that an earlier run committed",
          "ledger log=1,1 [values=..] [sessions=..] [from=1] [leaderTerms=1,2]"},
         {"create", &Parser::readCreate, When::SetUp, "start a server that is no member yet",

@@ -155,13 +155,16 @@ Parser::Reading Parser::readPreset()
                            return !m_complaint;
                        }});
     bool isLost = false;
+    bool isDamaged = false;
     options.push_back({QStringLiteral("disk"), [&](const Word &option) {
                            const Value *value = single(option);
-                           isLost = value && value->text == u"lost";
+                           isDamaged = value && value->text == u"damaged";
+                           isLost = isDamaged || (value && value->text == u"lost");
                            if (value && !isLost)
                                complain(value->column,
                                         QStringLiteral("\"%1\" is not possible here: write "
-                                                       "disk=lost, or remove the option")
+                                                       "disk=lost or disk=damaged, or remove the "
+                                                       "option")
                                             .arg(value->text));
                            return isLost;
                        }});
@@ -176,7 +179,11 @@ Parser::Reading Parser::readPreset()
         log.install(*snapshot);
     for (const Entry &entry : *entries)
         log.append(entry);
-    if (isLost && (log.lastIndex().value > 0 || votedFor || role == "Leader"))
+    if (isDamaged && (commit.value > 0 || role == "Leader"))
+        return complain(
+            columnOf("disk"),
+            QStringLiteral("a server with disk=damaged is down: remove commit= and state="));
+    if (isLost && !isDamaged && (log.lastIndex().value > 0 || votedFor || role == "Leader"))
         return complain(
             columnOf("disk"),
             QStringLiteral(
@@ -223,6 +230,7 @@ Parser::Reading Parser::readPreset()
     target.state.log = std::move(log);
     target.preset = {commit, role == "Leader"};
     target.isLost = isLost;
+    target.isDamaged = isDamaged;
     m_preset.insert(ownName);
     return line::SetUp{};
 }

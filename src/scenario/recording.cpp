@@ -186,7 +186,7 @@ std::string presetLine(const ServerSetup &server, const Names &names)
     line += entries.text();
     if (preset.commitIndex.value > 0)
         line += " commit=" + std::to_string(preset.commitIndex.value);
-    line += server.isLost ? " disk=lost" : "";
+    line += server.isDamaged ? " disk=damaged" : server.isLost ? " disk=lost" : "";
     return line + (preset.leader ? " state=Leader\n" : "\n");
 }
 

@@ -282,11 +282,13 @@ Result<Done> Engine::salvageFile(NodeId id)
     if (m_run.isLost.test(id.value)) {
         if (auto aside = putAside(id); !aside)
             return aside;
-        if (auto wiped = apply(act::Damage{id}); !wiped)
-            return wiped.error();
+        if (!m_run.setup.servers[id.value].isDamaged)
+            if (auto wiped = apply(act::Damage{id}); !wiped)
+                return wiped.error();
         m_run.isLost.reset(id.value);
     }
-    if (const Index unreadable = server.disk->damage.unreadable; unreadable != Index{}) {
+    if (const Index unreadable = server.disk ? server.disk->damage.unreadable : Index{};
+        unreadable != Index{}) {
         const std::uint32_t rest = server.log.lastIndex().value - unreadable.value + 1;
         if (auto cut = apply(act::Damage{id, act::Damage::How::Tail, rest}); !cut)
             return cut.error();

@@ -24,7 +24,12 @@ std::optional<Error> Engine::whyNotRebuilt(NodeId server) const
         return Error{phrase("Engine", "rebuild %1: there is no leader to copy the log from; wait "
                                       "until a leader is elected")
                          .arg(who)};
-    const PersistentState had = *virtualDisk(server).undamaged();
+    PersistentState had = *virtualDisk(server).undamaged();
+    // The lost part of a file may have had any term that another server has begun the run with.
+    if (m_run.isLost.test(server.value) && m_run.setup.servers[server.value].isDamaged)
+        for (const ServerSetup &other : m_run.setup.servers)
+            if (other.state.currentTerm > had.currentTerm)
+                had = {other.state.currentTerm, std::nullopt, {}};
     const Term term = leader->status.currentTerm;
     if (had.currentTerm > term)
         return Error{

@@ -34,6 +34,8 @@ EngineState::EngineState(RunSetup begun)
             isLost.set(id.value);
             view.up = false;
             view.status.currentTerm = server.state.currentTerm;
+            view.status.votedFor = server.state.votedFor;
+            view.status.mirror(view.log);
         }
         servers.push_back(std::move(view));
         options.push_back(server.options);

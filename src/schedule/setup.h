@@ -18,6 +18,8 @@ struct ServerSetup {
     Preset preset;
     /// What it had saved can't be read: it begins down, and may have been in the state's term.
     bool isLost = false;
+    /// Of a lost one: the state is what can still be read of its file.
+    bool isDamaged = false;
 };
 
 struct ClientSetup {

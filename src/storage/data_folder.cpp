@@ -2,6 +2,7 @@
 
 #include "files/held_files.h"
 #include "files/system_files.h"
+#include "storage/stored_disks.h"
 
 #include <QDir>
 #include <QFile>
@@ -164,7 +165,16 @@ Result<RunSetup> DataFolder::resumed(RunSetup setup, Durability durability, bool
                               ? QString()
                               : QStringLiteral("; this one is kept as %1").arg(*aside));
     }
+    if (auto disks = storedDisks(m_directory, run->setup.names()))
+        m_disks = *std::move(disks);
+    else
+        m_notes << QString::fromStdString(disks.error().message);
     return std::move(run->setup);
+}
+
+Result<Done> DataFolder::keepDisks(const Engine &run) const
+{
+    return m_temporary ? Done{} : storeDisks(m_directory, run);
 }
 
 void DataFolder::keepMembers(const Names &names, const NodeSet &voters) const

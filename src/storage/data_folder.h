@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/result.h"
+#include "schedule/action.h"
 #include "schedule/setup.h"
 #include "storage/run_directory.h"
 #include "storage/stored_run.h"
@@ -18,6 +19,8 @@
 #include <vector>
 
 namespace flotilla {
+
+class Engine;
 
 /// The folder where a run keeps its files, for as long as it runs: one run a folder at a time, and
 /// nobody else's to read.
@@ -41,6 +44,10 @@ public:
     [[nodiscard]] const std::vector<StoredRun::Lost> &lost() const { return m_lost; }
     /// Returns what else was found when the run was resumed, in sentences.
     [[nodiscard]] const QStringList &notes() const { return m_notes; }
+    /// Returns the actions that give the disks of a resumed run their options.
+    [[nodiscard]] const std::vector<act::Disk> &disks() const { return m_disks; }
+    /// Writes down the options of the disks, for the run that resumes this one.
+    [[nodiscard]] Result<Done> keepDisks(const Engine &run) const;
     /// Writes down who takes part, so that it is known even if a server's file is lost.
     void keepMembers(const Names &names, const NodeSet &voters) const;
 
@@ -52,6 +59,7 @@ private:
     QString m_cluster;
     std::vector<StoredRun::Lost> m_lost;
     QStringList m_notes;
+    std::vector<act::Disk> m_disks;
     std::optional<QTemporaryDir> m_temporary;
     std::unique_ptr<QLockFile> m_lock;
 };

@@ -23,6 +23,7 @@ constexpr QLatin1StringView kBranchesIni("branches.ini");
 constexpr QLatin1StringView kJournal("run.flotilla");
 constexpr QLatin1StringView kBranchJournal("left-%1.flotilla");
 constexpr QLatin1StringView kMemberList("servers.txt");
+constexpr QLatin1StringView kDisks("disks.txt");
 constexpr QLatin1StringView kLedger("leader_logs.db");
 constexpr QLatin1StringView kServer("node-%1.db");
 constexpr QLatin1StringView kLostDatabase("%1.lost-%2");
@@ -71,6 +72,11 @@ QString RunDirectory::ledgerName()
 QString RunDirectory::memberListName()
 {
     return stored_name::kMemberList;
+}
+
+QString RunDirectory::disksFile() const
+{
+    return filePath(stored_name::kDisks);
 }
 
 QString RunDirectory::lockName()
@@ -305,7 +311,7 @@ void RunDirectory::moveRecordsAside() const
 
 Result<QString> RunDirectory::copyAside(const RunDirectory &files) const
 {
-    QStringList patterns{stored_name::kMemberList};
+    QStringList patterns{stored_name::kMemberList, stored_name::kDisks};
     for (const char *companion : {"", "-mark", "-wal", "-journal"})
         patterns << stored_name::kLedger + QString::fromLatin1(companion)
                  << stored_name::kServer.arg(u"*") + QLatin1StringView(companion);

@@ -98,6 +98,7 @@ public:
     [[nodiscard]] static QString memberListName();
     [[nodiscard]] static QString lockName();
     [[nodiscard]] QString ledgerFile() const { return filePath(ledgerName()); }
+    [[nodiscard]] QString disksFile() const;
     [[nodiscard]] QString lockFile() const { return filePath(lockName()); }
     /// Returns the path of the current branch's journal.
     [[nodiscard]] QString journalFile() const;

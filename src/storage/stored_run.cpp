@@ -60,6 +60,15 @@ bool isNewer(const Log &log, const Log &than)
            > std::pair(than.lastTerm(), than.lastIndex());
 }
 
+/// A run's beginning can be written down with what follows on a snapshot, and no more.
+PersistentState behindSnapshot(PersistentState state)
+{
+    if (Log &log = state.log; log.snapshot())
+        log.beginAt(std::clamp(log.snapshot()->lastIncludedIndex.next(), log.firstIndex(),
+                               log.lastIndex().next()));
+    return state;
+}
+
 class FolderReader {
 public:
     FolderReader(const RunDirectory &folder, RunSetup setup, Durability durability, bool isGuess)
@@ -92,6 +101,7 @@ public:
         noteVoters(named);
         addMissingVotes();
         setTermsOfLost();
+        salvageLost();
         return std::move(m_run);
     }
 
@@ -242,13 +252,9 @@ private:
         if (!state && Database::isObstructed(fileOf(id)))
             return state.error();
         server.isLost = !state;
-        if (state) {
-            server.state = *std::move(state);
-            // A run's beginning can be written down with what follows on a snapshot, and no more.
-            if (Log &log = server.state.log; log.snapshot())
-                log.beginAt(std::clamp(log.snapshot()->lastIncludedIndex.next(), log.firstIndex(),
-                                       log.lastIndex().next()));
-        } else
+        if (state)
+            server.state = behindSnapshot(*std::move(state));
+        else
             m_run.lost.push_back({id, state.error()});
         return Done{};
     }
@@ -327,6 +333,9 @@ private:
     /// Some server has to be able to win an election, by the members in its own log.
     [[nodiscard]] Result<Done> checkMajority() const
     {
+        for (const ServerSetup &server : m_run.setup.servers)
+            if (server.isLost && server.options.isOff(Rule::RefuseDamaged))
+                return Done{}; // it can start with what is left
         for (const NodeId id : m_names.serverIds())
             if (const ServerSetup &server = m_run.setup.servers[id.value];
                 !server.isLost && isCandidateBy({id, m_run.setup.voters}, server.state.log, {})
@@ -388,6 +397,21 @@ private:
         for (ServerSetup &server : m_run.setup.servers)
             if (server.isLost)
                 server.state.currentTerm = highest;
+    }
+
+    /// With rule.refuseDamaged=off, a server starts with what is left of its file.
+    void salvageLost()
+    {
+        for (const StoredRun::Lost &lost : m_run.lost) {
+            ServerSetup &server = m_run.setup.servers[lost.server.value];
+            m_stores[lost.server.value] = lost.why; // closes the file
+            auto left = NodeStore::salvage(
+                fileOf(lost.server), {m_run.cluster, QString::fromStdString(server.name)},
+                m_durability, [&](std::string_view name) { return m_names.find(name); });
+            server.isDamaged = left.has_value();
+            if (left)
+                server.state = behindSnapshot(*std::move(left));
+        }
     }
 
     const RunDirectory m_folder;

@@ -98,6 +98,35 @@ Result<Done> NodeStore::readWritten()
 Result<PersistentState>
 NodeStore::load(const std::function<std::optional<NodeId>(std::string_view)> &idOf) const
 {
+    auto state = loadVote(idOf);
+    if (state)
+        if (auto done = loadLog(*state); !done)
+            return done.error();
+    return state;
+}
+
+std::optional<PersistentState>
+NodeStore::salvage(const QString &file, const FileOwner &owner, Durability durability,
+                   const std::function<std::optional<NodeId>(std::string_view)> &idOf)
+{
+    auto database = Database::open(file, durability, kindFor(owner), owner, IfMissing::Refuse);
+    if (!database)
+        return std::nullopt;
+    NodeStore store(std::move(*database));
+    (void)store.readWritten(); // rows may be missing
+    auto state = store.loadVote(idOf);
+    if (Log snapshot; !state || !store.loadSnapshot(snapshot))
+        return std::nullopt;
+    (void)store.loadLog(*state); // it keeps the entries before a bad one
+    if (const Log &log = state->log;
+        log.snapshot() && log.lastIndex() < log.snapshot()->lastIncludedIndex)
+        state->log.install(log.snapshot());
+    return *std::move(state);
+}
+
+Result<PersistentState>
+NodeStore::loadVote(const std::function<std::optional<NodeId>(std::string_view)> &idOf) const
+{
     QSqlQuery query = m_database->prepared(
         QStringLiteral("SELECT current_term, voted_for, written, seal FROM state"));
     if (auto done = m_database->run(query); !done)
@@ -120,8 +149,6 @@ NodeStore::load(const std::function<std::optional<NodeId>(std::string_view)> &id
                 QStringLiteral("votedFor is %1, which is not a server of this cluster")
                     .arg(QString::fromStdString(votedFor)));
     }
-    if (auto done = loadLog(state); !done)
-        return done.error();
     return state;
 }
 

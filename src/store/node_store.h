@@ -34,6 +34,12 @@ public:
     [[nodiscard]] Result<PersistentState>
     load(const std::function<std::optional<NodeId>(std::string_view)> &idOf) const;
 
+    /// Returns what can be read of a damaged file: term, vote, snapshot, and the entries before the first one that
+    /// is missing or changed. Returns nothing if term, vote or snapshot cannot be read.
+    [[nodiscard]] static std::optional<PersistentState>
+    salvage(const QString &file, const FileOwner &owner, Durability durability,
+            const std::function<std::optional<NodeId>(std::string_view)> &idOf);
+
     /// Returns the file's copy of the run's servers; empty if it has none, as files of earlier versions.
     [[nodiscard]] std::optional<MemberList> members() const;
 
@@ -63,6 +69,8 @@ private:
 
     explicit NodeStore(std::unique_ptr<Database> database);
     [[nodiscard]] Result<Done> readWritten();
+    [[nodiscard]] Result<PersistentState>
+    loadVote(const std::function<std::optional<NodeId>(std::string_view)> &idOf) const;
     [[nodiscard]] Result<Done> loadLog(PersistentState &state) const;
     [[nodiscard]] Result<Sealed> loadSnapshot(Log &log) const;
     [[nodiscard]] Result<Done> beginNewerVersion();
