@@ -32,7 +32,7 @@ inline void forEveryRun(std::uint64_t seeds, const std::function<QString(const P
     for (std::uint64_t run = 1; run <= plain + plain / 4; ++run) {
         const bool withDisks = run > plain; // every fourth seed once more
         const std::uint64_t seed = withDisks ? (run - plain) * 4 : run;
-        Generator generator(seed, withDisks);
+        Generator generator(seed, withDisks ? Focus::Disks : Focus::None);
         ScenarioWriter writer;
         generator.writeSetUp(writer);
         writer.start(sink);

@@ -2,17 +2,25 @@
 
 namespace flotilla::mixing {
 
-Generator::Generator(std::uint64_t seed, bool withDisks)
-    : m_dice(seed), m_isSafe(m_dice.chance(withDisks ? 0.95 : 0.8)),
-      m_usesLeases(m_dice.chance(0.35)), m_usesDisks(withDisks)
+Generator::Generator(std::uint64_t seed, Focus focus)
+    : m_dice(seed), m_focus(focus), m_isSafe(m_dice.chance(focus == Focus::Hazards ? 0.35
+                                                           : focus == Focus::Disks ? 0.95
+                                                                                   : 0.8)),
+      m_usesLeases(m_dice.chance(0.35)),
+      m_usesDisks(focus == Focus::Disks || (focus == Focus::Hazards && m_dice.chance(0.5)))
 {
     for (const Move move : moves())
         m_moves.insert(m_moves.end(), m_dice.oneOf<std::size_t>({0, 0, 1, 1, 4}), move);
     for (const Move move : {&Generator::work, &Generator::restart, &Generator::heal})
         m_moves.insert(m_moves.end(), 2, move);
-    if (!withDisks)
+    if (focus == Focus::Hazards) {
+        std::erase(m_moves, &Generator::workFromOutside); // it numbers its commands on its own
+        for (const Move move : hazardMoves())
+            m_moves.insert(m_moves.end(), m_dice.oneOf<std::size_t>({1, 3, 5}), move);
+    }
+    if (!m_usesDisks)
         return;
-    m_losesState = m_dice.chance(m_isSafe ? 0.15 : 0.5);
+    m_losesState = m_dice.chance(focus == Focus::Hazards ? 0.7 : m_isSafe ? 0.15 : 0.5);
     for (const Move move : diskMoves())
         m_moves.insert(m_moves.end(), m_dice.oneOf<std::size_t>({2, 4, 6}), move);
 }
@@ -98,6 +106,9 @@ void Generator::writeSetUp(ScenarioWriter &writer)
          leaseOption()});
     for (std::int64_t count = m_dice.between(0, 10); count > 0; --count)
         add({"set", maybe(0.25, "S" + number(1, servers)), option()});
+    if (m_focus == Focus::Hazards && !m_isSafe)
+        for (std::int64_t count = m_dice.between(1, 3); count > 0; --count)
+            add({"set", maybe(0.25, "S" + number(1, servers)), ruleOff()});
     if (m_dice.chance(0.3))
         writePresets(servers);
     for (const char *name : {"C1", "C2", "C3"})
@@ -117,7 +128,10 @@ void Generator::writePresets(std::int64_t servers)
     for (std::int64_t i = 1; i <= servers; ++i) {
         const std::string name = "S" + std::to_string(i);
         if (i == 3 && m_dice.chance(0.2)) {
-            add({"preset", name, "disk=lost", "term=2"});
+            const bool hasRest = m_focus == Focus::Hazards && before == 0;
+            add({"preset", name,
+                 hasRest ? R"(disk=damaged log=1 values="put y 0" sessions=C2.1)" : "disk=lost",
+                 "term=2"});
             continue;
         }
         before = m_isSafe ? before : drawIndex();

@@ -5,10 +5,18 @@
 
 #include <functional>
 #include <initializer_list>
+#include <map>
 #include <string>
 #include <vector>
 
 namespace flotilla::mixing {
+
+/// The topic of most moves of a run.
+enum class Focus {
+    None,
+    Disks,  ///< slow and failing disks; with Focus::None a seed has no such move
+    Hazards ///< disabled rules, disks that lose state, and external clients that ask again
+};
 
 /// Writes a random scenario that mixes all commands and options of the language. Each run prefers
 /// some kinds of moves and leaves others out, which reaches further than an even mix.
@@ -16,8 +24,7 @@ namespace flotilla::mixing {
 /// A new command gets a move in moves(), a new option a line in option().
 class Generator {
 public:
-    /// withDisks: most moves are about slow and failing disks. Without them, a seed has no such move.
-    explicit Generator(std::uint64_t seed, bool withDisks = false);
+    explicit Generator(std::uint64_t seed, Focus focus = Focus::None);
 
     /// False for runs with disabled rules, made-up messages, or leases with clocks that jump. Such
     /// a run may violate a guarantee.
@@ -93,12 +100,23 @@ private:
     void failDuringSave();
     void damageFile();
 
+    // generator_hazards.cpp
+    [[nodiscard]] static std::vector<Move> hazardMoves();
+    [[nodiscard]] std::string ruleOff();
+    void switchRule();
+    void injectFromOutside(std::uint64_t op);
+    void askFromOutside();
+    void askAgainFromOutside();
+    void leadApart();
+
     explore::Dice m_dice;
+    Focus m_focus;
     bool m_isSafe;
     bool m_usesLeases; ///< then clocks don't jump, if the run is safe
     bool m_usesDisks;
     bool m_losesState = false;
     std::vector<Move> m_moves;
+    std::map<std::uint64_t, std::string> m_outsideCommands; ///< by their numbers
     ScenarioWriter *m_writer = nullptr;
 };
 

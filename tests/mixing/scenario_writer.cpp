@@ -6,7 +6,7 @@
 
 namespace flotilla::mixing {
 
-void ScenarioWriter::start(TraceSink *audit)
+void ScenarioWriter::start(TraceSink *audit, TraceSink *referee)
 {
     if (!m_complaint.empty())
         return;
@@ -14,8 +14,9 @@ void ScenarioWriter::start(TraceSink *audit)
     m_engine = std::make_unique<PureEngine>(m_begun);
     m_engine->keepTimeline();
     m_engine->addSink(&m_traceWriter);
-    if (audit != nullptr)
-        m_engine->addSink(audit);
+    for (TraceSink *sink : {audit, referee})
+        if (sink != nullptr)
+            m_engine->addSink(sink);
     (void)m_engine->start();
     m_views.emplace_back(0, m_engine->view());
     add("at 0ms");

@@ -18,7 +18,7 @@ public:
     /// Returns false if the line is refused. A line that does not parse is a fault of the caller.
     bool add(const std::string &text);
     /// Ends the set-up and starts the run, if all lines so far were read.
-    void start(TraceSink *audit = nullptr);
+    void start(TraceSink *audit = nullptr, TraceSink *referee = nullptr);
 
     [[nodiscard]] bool hasStarted() const { return m_engine != nullptr; }
     [[nodiscard]] const PureEngine &engine() const { return *m_engine; }

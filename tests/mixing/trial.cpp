@@ -5,12 +5,14 @@
 #include "cluster/cluster.h"
 #include "explain/violation_words.h"
 #include "mixing/audit.h"
+#include "mixing/figure3.h"
 #include "mixing/file_watch.h"
 #include "mixing/generator.h"
 #include "mixing/timeline_faults.h"
 #include "player/runner.h"
 #include "scenario/recording.h"
 #include "storage/run_directory.h"
+#include "storage/stored_disks.h"
 #include "store/node_store.h"
 #include "trace/trace_check.h"
 #include "trace/trace_import.h"
@@ -38,6 +40,23 @@ std::string differenceOf(const std::string &text, const std::string &expected)
         return all.substr(begin, all.find('\n', begin) - begin);
     };
     return "got " + lineOf(text) + ", expected " + lineOf(expected);
+}
+
+/// Compares up to the last violation that `check` lists. A trace lacks the ledger's first rows.
+std::string checkFaultOf(const TraceVerdict &verdict, const std::vector<Violation> &violations)
+{
+    const Instant end = verdict.proofs.size() < TraceVerdict::kMostProofs
+                            ? Instant::never()
+                            : verdict.proofs.back().violation.at;
+    FirstViolations checked;
+    FirstViolations run;
+    for (const Proof &proof : verdict.proofs)
+        if (proof.violation.at < end)
+            checked.try_emplace(proof.violation.property, proof.violation.at);
+    for (const Violation &violation : violations)
+        if (violation.at < end && violation.property != "Ledger")
+            run.try_emplace(violation.property, violation.at);
+    return disagreementOf(checked, run);
 }
 
 /// Returns how a run begins that resumes one whose servers are all down.
@@ -74,20 +93,28 @@ public:
     Run(Generator &generator, std::uint64_t seed) : m_generator(generator), m_seed(seed) {}
 
     ScenarioWriter writer;
+    Figure3 figure3;
+    /// The first actions of a resumed run. On real servers they come from the folder.
+    std::vector<act::Disk> resumedDisks;
     std::uint64_t filesCompared = 0;
 
     std::string generate(int moves)
     {
-        writer.start(&m_audit);
+        writer.start(&m_audit, &figure3);
         if (!writer.hasStarted())
             return "the set-up is refused: " + writer.complaint();
         m_audit.watch(writer.engine());
+        figure3.watch(writer.engine());
+        for (const act::Disk &disk : resumedDisks)
+            writer.add(actionText(disk, writer.engine().names()));
         m_generator.writeMoves(writer, moves);
         m_lost = lostServers();
         const std::string stall = mustHold() ? stallAfterRepair(writer.engine()) : "";
         m_generator.writeEnd(writer);
         if (!writer.complaint().empty())
             return "a line is refused: " + writer.complaint();
+        if (const std::string other = figure3.disagreement(); !other.empty())
+            return "Figure 3: " + other;
         if (!mustHold())
             return {};
         if (const auto &violations = writer.engine().violations(); !violations.empty())
@@ -101,7 +128,7 @@ public:
     /// Plays the scenario on real servers, or else in the simulation.
     std::string playScenario(const ClusterOptions *servers)
     {
-        const auto script = parseScript(QStringLiteral("mixed"), writer.scenario().c_str());
+        auto script = parseScript(QStringLiteral("mixed"), writer.scenario().c_str());
         if (!script)
             return "the scenario is refused: " + script.error().message;
         if (servers == nullptr) {
@@ -113,6 +140,10 @@ public:
             setup.ledger.clear();
             for (ServerSetup &server : setup.servers)
                 server = {server.name, server.options, {}, {}};
+            const auto first = std::ranges::find_if(script->statements, [](const Statement &each) {
+                return std::holds_alternative<line::Do>(each.what);
+            });
+            script->statements.erase(first, first + std::ssize(resumedDisks));
         }
         const auto cluster = Cluster::make(std::move(setup), *servers);
         if (!cluster)
@@ -151,14 +182,14 @@ public:
         const auto imported = importTrace(std::string_view(writer.trace()));
         if (imported)
             lookAt(imported->timeline, m_seed);
-        if (!m_generator.isSafe() || !writer.engine().violations().empty())
-            return {};
         if (!verdict || !imported)
             return "the trace is refused: "
                    + (verdict ? imported.error() : verdict.error()).message;
-        if (!verdict->proofs.empty())
-            return "check: " + violationSentence(verdict->proofs.front().violation) + ", line "
-                   + std::to_string(verdict->proofs.front().line);
+        if (const std::string other = checkFaultOf(*verdict, writer.engine().violations());
+            !other.empty())
+            return "check: " + other;
+        if (imported->violations.size() != writer.engine().violations().size())
+            return "the trace opens with other violations";
         return withTopic("trace", logsThatDiffer(imported->timeline, writer.engine().view()));
     }
 
@@ -286,11 +317,11 @@ std::string damage(const QString &folder, const RunSetup &setup, bool losesList)
 
 } // namespace
 
-Trial tryMix(std::uint64_t seed, bool withServers, bool withDisks)
+Trial tryMix(std::uint64_t seed, bool withServers, Focus focus)
 {
     constexpr int kFirstMoves = 24;
     constexpr int kLaterMoves = 8;
-    Generator generator(seed, withDisks);
+    Generator generator(seed, focus);
     std::optional<QTemporaryDir> folder;
     ClusterOptions options;
     options.durability = Durability::Os;
@@ -301,6 +332,8 @@ Trial tryMix(std::uint64_t seed, bool withServers, bool withDisks)
     generator.writeSetUp(first.writer);
     Trial trial{faultOf(first, kFirstMoves, servers), first.writer.scenario(),
                 generator.isSafe() && !generator.losesState(), first.filesCompared};
+    for (const auto &[property, at] : first.figure3.violations())
+        trial.violated.insert(property);
     // After a violation the logs may be such that no preset can describe them.
     if (!trial.fault.empty() || !first.writer.engine().violations().empty())
         return trial;
@@ -310,6 +343,7 @@ Trial tryMix(std::uint64_t seed, bool withServers, bool withDisks)
         trial.fault = damage(options.dataFolder, resumed, seed % 4 < 2);
     options.resume = true;
     Run second(generator, seed);
+    second.resumedDisks = diskActionsOf(first.writer.engine());
     std::istringstream lines(beginningOf(resumed));
     for (std::string line; std::getline(lines, line);)
         second.writer.add(line);

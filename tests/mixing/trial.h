@@ -1,6 +1,9 @@
 #pragma once
 
+#include "mixing/generator.h"
+
 #include <cstdint>
+#include <set>
 #include <string>
 
 namespace flotilla::mixing {
@@ -11,11 +14,12 @@ struct Trial {
     std::string scenario; ///< of the run with the fault; otherwise of both runs
     bool isSafe = true;   ///< as of Generator, and no saved state is lost
     std::uint64_t filesCompared = 0;
+    std::set<std::string> violated = {}; ///< the properties of Figure 3, in the first run
 };
 
 /// Generates a run, and another one that resumes it. Each is played from its scenario and from its
 /// record, checked, opened as a trace and as a stored run, sought in its timeline, and drawn.
-/// withServers: both are played on real servers too, in one data folder. withDisks: as of Generator.
-[[nodiscard]] Trial tryMix(std::uint64_t seed, bool withServers, bool withDisks = false);
+/// withServers: both are played on real servers too, in one data folder.
+[[nodiscard]] Trial tryMix(std::uint64_t seed, bool withServers, Focus focus);
 
 } // namespace flotilla::mixing

@@ -16,11 +16,15 @@ class TestMixing : public QObject {
 
 private Q_SLOTS:
     void runsAreRight_data() { addSeeds(QStringLiteral("1..600")); }
-    void runsAreRight() { trySeed(false); }
+    void runsAreRight() { trySeed(Focus::None); }
 
     /// Slow disks, and power failures in the middle of saves, snapshots and changes of members.
     void runsWithDisksAreRight_data() { addSeeds(QStringLiteral("1..130")); }
-    void runsWithDisksAreRight() { trySeed(true); }
+    void runsWithDisksAreRight() { trySeed(Focus::Disks); }
+
+    /// Many of these runs violate a property. The monitor, a second checker and `check` agree on it.
+    void runsWithHazardsAreJudgedRight_data() { addSeeds(QStringLiteral("1..250")); }
+    void runsWithHazardsAreJudgedRight() { trySeed(Focus::Hazards); }
 
     /// The words of the syntax begin with a small letter; capitals stand for values.
     void usesEveryCommandAndOption()
@@ -46,6 +50,8 @@ private Q_SLOTS:
     {
         qInfo("%d seeds had to keep every guarantee; %llu files were compared after a failure",
               m_safeSeeds, m_filesCompared);
+        for (const auto &[property, seeds] : m_violations)
+            qInfo("%d seeds violated %s", seeds, property.c_str());
     }
 
 private:
@@ -61,13 +67,15 @@ private:
         for (quint64 seed = range.first().toULongLong(); seed <= range.last().toULongLong(); ++seed)
             QTest::addRow("seed %llu", seed) << seed << (every > 0 && seed % every == 0);
     }
-    void trySeed(bool withDisks)
+    void trySeed(Focus focus)
     {
         QFETCH(const quint64, seed);
         QFETCH(const bool, withServers);
-        const Trial trial = tryMix(seed, withServers, withDisks);
+        const Trial trial = tryMix(seed, withServers, focus);
         m_safeSeeds += trial.isSafe ? 1 : 0;
         m_filesCompared += trial.filesCompared;
+        for (const std::string &property : trial.violated)
+            ++m_violations[property];
         static const QRegularExpression separator(QStringLiteral("[\\s=]+"));
         for (const QString &word : QString::fromStdString(trial.scenario).split(separator))
             m_words.insert(word);
@@ -80,6 +88,7 @@ private:
 
     int m_safeSeeds = 0;
     quint64 m_filesCompared = 0;
+    std::map<std::string, int> m_violations;
     QSet<QString> m_words; ///< of all scenarios so far
 };
 
