@@ -110,6 +110,32 @@ private Q_SLOTS:
         QCOMPARE(cluster.server(S2).status.votedFor, cluster.names().find("B"));
     }
 
+    /// The file of S2 lacks its last entry.
+    void aDamagedFileIsRefusedOrSalvaged()
+    {
+        const ReleasedFolder folder(QStringLiteral("e99721c"), QStringLiteral("damaged"));
+        RealRun run(clusterOf(3), inFolder(folder.path(), true));
+        Cluster &cluster = *run.cluster;
+        QVERIFY(!cluster.act(act::Restart{{S2}}));
+        OptionsChange change;
+        change.rulesOff.insert(Rule::RefuseDamaged);
+        perform(cluster, act::Set{{}, change});
+        perform(cluster, act::Restart{{S2}});
+        QCOMPARE(cluster.server(S2).log.lastIndex().next(), cluster.server(S1).log.lastIndex());
+    }
+
+    /// In that version, rule.noop=on left noop=off as it was.
+    void aRunWithBothNamesOfNoopMayDiffer()
+    {
+        const ReleasedFolder folder(QStringLiteral("e99721c"), QStringLiteral("corrected"));
+        const auto journal = RunDirectory(folder.path()).readJournal();
+        QVERIFY(journal && journal->isOfEarlierRaft);
+        const RunRecord &run = journal->run;
+        const auto correction = replay(run.begun, run.actions, run.end, run.revision)->correction;
+        QVERIFY(correction && correction->why.contains(u"noop"));
+        QVERIFY(!replay(run.begun, run.actions, run.end, run.revision + 1)->correction);
+    }
+
     void recordingsKeepTheirVerdicts()
     {
         const QFileInfoList files =

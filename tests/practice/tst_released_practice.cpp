@@ -1,0 +1,113 @@
+#include "input/run_link.h"
+#include "practice/coursework.h"
+#include "practice/progress.h"
+#include "practice/puzzle.h"
+#include "released/released.h"
+#include "scenario/parser.h"
+#include "search/shortest.h"
+
+#include <QSettings>
+#include <QStandardPaths>
+#include <QTest>
+
+#include <algorithm>
+
+using namespace flotilla;
+using namespace flotilla::practice;
+using namespace flotilla::test;
+
+namespace {
+
+QString releasedFile(const char *name)
+{
+    return releasedRoot() + QStringLiteral("/e99721c/") + QLatin1StringView(name);
+}
+
+} // namespace
+
+/// The files of students and teachers that an earlier version wrote still mean the same.
+class TestReleasedPractice : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
+        QCoreApplication::setApplicationName(QStringLiteral("tst_released_practice"));
+    }
+    void init() { QSettings().clear(); }
+
+    void handInsKeepTheirPoints()
+    {
+        const auto assignment = Assignment::load(releasedFile("class/week3.assignment"));
+        QVERIFY(assignment);
+        const auto files = gradeFolder(*assignment, releasedFile("class/hand-ins"), {});
+        QCOMPARE(gradesCsv(*assignment, files, u',').replace("\r", ""),
+                 bytesOf(releasedFile("class/grades.csv")).replace("\r", ""));
+    }
+
+    void progressIsImported()
+    {
+        const QString file = releasedFile("progress.json");
+        QVERIFY(progress::merge(file, bytesOf(file)));
+        compareProgress();
+    }
+
+    void settingsKeepProgressAndAnswers()
+    {
+        const QSettings released(releasedFile("settings.conf"), QSettings::IniFormat);
+        for (const QString &key : released.allKeys())
+            QSettings().setValue(key, released.value(key));
+        compareProgress();
+        const Coursework work(*Assignment::load(releasedFile("class/week3.assignment")),
+                              QStringLiteral("Ada Lovelace"));
+        QCOMPARE(std::ranges::count(work.marks(), true, &TaskMark::isRight), 7);
+    }
+
+    void linksOpenTheSame()
+    {
+        const QStringList links = linksOfRelease();
+        QCOMPARE(links.size(), 4);
+        const QString run =
+            QString::fromUtf8(bytesOf(releasedFile("scenarios/slow-save.flotilla")));
+        QVERIFY(*targetOf(links[0]) == LinkTarget(LinkedLesson{26, 2}));
+        QVERIFY(*targetOf(links[1])
+                == LinkTarget(LinkedScenario{QStringLiteral("partition"), Instant{500'000}}));
+        QVERIFY(*targetOf(links[2]) == LinkTarget(LinkedRun{run, Instant{110'000}}));
+    }
+
+    void aPuzzleAndItsLinkKeepTheirPar()
+    {
+        const auto linked = targetOf(linksOfRelease().last());
+        QVERIFY(linked);
+        for (const QByteArray &text : {bytesOf(releasedFile("puzzle.flotilla")),
+                                       std::get<LinkedRun>(*linked).scenario.toUtf8()}) {
+            const auto script = parseScript(QStringLiteral("puzzle"), text);
+            const auto puzzle = script ? puzzleOf(*script) : script.error();
+            QVERIFY(puzzle);
+            QCOMPARE(search::findShortest(puzzle->problem, {}).moves.size(), std::size_t{3});
+        }
+    }
+
+private:
+    static QStringList linksOfRelease()
+    {
+        return QString::fromUtf8(bytesOf(releasedFile("links.txt"))).simplified().split(u' ');
+    }
+    static void compareProgress()
+    {
+        const QString puzzle = QStringLiteral("split-vote");
+        const QString asked =
+            progress::questionsKey(QStringLiteral("reply"), QStringLiteral("hard"));
+        QCOMPARE(progress::of(progress::puzzleKey(puzzle)),
+                 builtInPuzzle(puzzle)->par.value_or(-1));
+        QCOMPARE(progress::of(asked), 3);
+        QCOMPARE(progress::of(progress::roleKey()), 2);
+        QCOMPARE(progress::predictionsOf(QStringLiteral("02-heartbeats")), 1);
+        QCOMPARE(progress::of(QStringLiteral("lessons/02-heartbeats/done")), 1);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestReleasedPractice)
+#include "tst_released_practice.moc"
