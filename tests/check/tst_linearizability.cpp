@@ -40,7 +40,7 @@ private:
 
     Linearizability m_checker;
     std::array<CommandPtr, 3> m_open;
-    std::uint64_t m_op = 0;
+    std::uint64_t m_op = 100; ///< above the numbers in the logs that the servers begin with
     Instant m_now;
 };
 
