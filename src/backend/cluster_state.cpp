@@ -21,9 +21,7 @@ ClusterState stateOf(const Engine &engine)
                     return std::nullopt;
                 return std::string(engine.ledger().at(at).entry.value());
             },
-            [&engine](NodeId server, Rule rule) {
-                return engine.optionsOf(server).isOff(rule);
-            },
+            [&engine](NodeId server, Rule rule) { return engine.optionsOf(server).isOff(rule); },
             [&engine](NodeId server) {
                 const Log &log = engine.server(server).log;
                 return sharedUpTo(engine.diskOf(server).log, log, log.lastIndex());

@@ -18,8 +18,8 @@ class Replayer {
 
 public:
     Replayer(const RunSetup &begun, Instant end, int revision)
-        : m_engine(begun), m_watch(m_engine, revision),
-          m_part{std::max(kParts, end.micros / kParts)}
+        : m_engine(begun),
+          m_watch(m_engine, revision), m_part{std::max(kParts, end.micros / kParts)}
     {
         m_engine.addSink(&m_feed);
         m_engine.addSink(&m_watch);
