@@ -241,6 +241,16 @@ Result<Done> Engine::fireTimers(NodeId endpoint)
 
 Result<ActionResult> Engine::apply(const act::Set &set)
 {
+    if (set.change.invariants == true && !m_run.setup.invariants) {
+        // The calls meanwhile are known only from the logs. An open read may have any earlier value.
+        m_run.linearizability = {};
+        m_run.linearizability.begin(m_run.servers);
+        for (const ClientView &client : m_run.clients)
+            if (const auto call = callIn(client.command); call && call->kind != Call::Kind::Get)
+                m_run.linearizability.called(
+                    client.id, m_run.openCommands[client.id.value - NodeId::kFirstClient],
+                    m_run.now);
+    }
     if (set.change.invariants)
         m_run.setup.invariants = *set.change.invariants;
     if (set.servers.empty())

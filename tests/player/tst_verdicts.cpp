@@ -108,6 +108,9 @@ private:
             "cluster 1\npreset S1 log=1,1 values=\"put x 1\",\"put x 2\" sessions=X1.1,C1.1\n"
             "client C1\nclient X1 outside\ntimeout S1\n"
                 + ask(1, "put x 1") + call("get x"));
+        row("checking begins after a write, and during another",
+            withOutsider("invariants=off", call("put x 1") + "call C1 put y 2\nset invariants=on\n"
+                                               + call("get x") + call("get y")));
         row("a repeated command is applied twice",
             withOutsider("rule.sessions=off", ask(1, "put x 1") + ask(1, "put x 1")),
             "Applied Once");
