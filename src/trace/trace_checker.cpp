@@ -104,15 +104,17 @@ void TraceChecker::look()
     const bool installs = receive && receive->verdict == Verdict::Installed;
     if (installs)
         m_applied[id.value] = server.status.lastApplied;
-    if (server.log.snapshot()
-        && (std::holds_alternative<what::Compact>(m_event.body) || (installs && m_isMadeUp)))
-        keep(m_safety->hasSnapshot(server, *server.log.snapshot()));
+    const bool compacts = std::holds_alternative<what::Compact>(m_event.body);
     if (const auto *send = std::get_if<what::Send>(&m_event.body))
         m_safety->sent(m_state.servers(), *send->message);
     std::optional<Index> from = goesDown ? std::nullopt : changedFrom(m_before, server.log);
     if (m_isRebuilt && std::holds_alternative<what::Restart>(m_event.body))
         from = server.log.firstIndex(); // all of its log is the leader's now
+    if (!from && (compacts || installs))
+        from = server.log.lastIndex().next(); // a run counts a snapshot as a change of the log
     keep(m_safety->observe(m_state.servers(), id, from));
+    if (server.log.snapshot() && (compacts || (installs && m_isMadeUp)))
+        keep(m_safety->hasSnapshot(server, *server.log.snapshot()));
 }
 
 /// One vote a term (§5.2), by what it says of itself; what it says to others the monitor watches.
