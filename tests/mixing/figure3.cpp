@@ -57,7 +57,7 @@ std::string Figure3::disagreement() const
     FirstViolations own = m_violations;
     for (const auto &[property, at] : m_violations) {
         const bool mayBeLate =
-            (property == kCompleteness && at >= diverged)
+            ((property == kCompleteness || property == kStateMachineSafety) && at >= diverged)
             || (at >= m_madeUpSnapshot && property != kElectionSafety && property != kAppendOnly);
         if (mayBeLate && (!run.contains(property) || run.at(property) > at)) {
             own.erase(property);
