@@ -48,7 +48,8 @@ std::optional<Log> savedLog(std::vector<Log> logs, const Status &told, bool with
     std::erase_if(logs, [&](const Log &log) {
         const Index snapshot = log.snapshot() ? log.snapshot()->lastIncludedIndex : Index{};
         return log.isForgotten(told.lastLogIndex) || !holds(log, told.lastLogIndex, told.lastLogTerm)
-               || snapshot > told.lastLogIndex || (withSnapshot && snapshot != told.lastApplied);
+               || (snapshot > told.lastLogIndex && log.lastIndex() != told.lastLogIndex)
+               || (withSnapshot && snapshot != told.lastApplied);
     });
     const auto whole = std::find_if(logs.begin(), logs.end(), [&](const Log &log) {
         return log.lastIndex() == told.lastLogIndex;
@@ -499,6 +500,10 @@ std::vector<Log> TraceFold::mayBeOnDisk(NodeId server) const
         return disk.cached;
     std::vector<Log> logs{m_servers[server.value].log};
     logs.insert(logs.end(), disk.saved.rbegin(), disk.saved.rend());
+    // Two logs end alike only if Log Matching is violated. Then the saved one counts.
+    if (m_rules.offAt(server).contains(Rule::SaveFirst) && logs.size() > 1 && logs[0] != logs[1]
+        && endsAsTold(logs[1], m_servers[server.value].status))
+        std::swap(logs[0], logs[1]);
     logs.insert(logs.end(), disk.beforeSnapshots.begin(), disk.beforeSnapshots.end());
     return logs;
 }
@@ -561,9 +566,11 @@ void TraceFold::commitServer(const Event &event)
     server.status = now;
     Disk &disk = m_onDisk[event.node.value];
     const bool hasOtherSnapshot = m_log && m_log->snapshot() != server.log.snapshot();
-    // Such a server saves at its own timers, which a trace does not show.
-    if (m_log && m_rules.offAt(server.id).contains(Rule::SaveFirst) && !server.disk
-        && (hasOtherSnapshot || !m_log->mayHold(server.log.lastIndex(), server.log.hash())))
+    // Such a server saves at its own timers, and a trace does not show all of them.
+    const bool losesEntries =
+        hasOtherSnapshot || (m_log && !m_log->mayHold(server.log.lastIndex(), server.log.hash()));
+    if (m_rules.offAt(server.id).contains(Rule::SaveFirst) && !server.disk
+        && (losesEntries || std::holds_alternative<what::Timeout>(event.body)))
         disk.saved.push_back(server.log);
     if (hasOtherSnapshot) {
         noteSnapshot(server.id, *m_log);

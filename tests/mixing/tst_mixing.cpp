@@ -23,7 +23,14 @@ private Q_SLOTS:
     void runsWithDisksAreRight() { trySeed(Focus::Disks); }
 
     /// Many of these runs violate a property. The monitor, a second checker and `check` agree on it.
-    void runsWithHazardsAreJudgedRight_data() { addSeeds(QStringLiteral("1..250")); }
+    void runsWithHazardsAreJudgedRight_data()
+    {
+        addSeeds(QStringLiteral("1..250"));
+        // These have rare combinations of snapshots, unsaved logs and made-up messages.
+        if (!qEnvironmentVariableIsSet("FLOTILLA_SEEDS"))
+            for (const quint64 seed : {410U, 448U, 601U, 882U, 912U, 4751U, 5581U, 6919U, 8686U})
+                QTest::addRow("seed %llu", seed) << seed << false;
+    }
     void runsWithHazardsAreJudgedRight() { trySeed(Focus::Hazards); }
 
     /// The words of the syntax begin with a small letter; capitals stand for values.
