@@ -28,7 +28,8 @@ private Q_SLOTS:
         addSeeds(QStringLiteral("1..250"));
         // These have rare combinations of snapshots, unsaved logs and made-up messages.
         if (!qEnvironmentVariableIsSet("FLOTILLA_SEEDS"))
-            for (const quint64 seed : {410U, 448U, 601U, 882U, 912U, 4751U, 5581U, 6919U, 8686U})
+            for (const quint64 seed :
+                 {410U, 448U, 601U, 882U, 912U, 2609U, 4751U, 5581U, 6919U, 8686U})
                 QTest::addRow("seed %llu", seed) << seed << false;
     }
     void runsWithHazardsAreJudgedRight() { trySeed(Focus::Hazards); }
