@@ -110,6 +110,7 @@ for part in "$@"; do
     mixing)
         build_release tst_mixing
         bash "$root/tests/soak/mixing.sh" "$release/tests/mixing/tst_mixing" || failed+=("$part")
+        bash "$root/tests/soak/mixing.sh" "$release/tests/mixing/tst_mixing" 20 runsWithHazardsAreJudgedRight || failed+=("$part")
         ;;
     power)
         build_release flotilla-cli tst_mixing

@@ -1,5 +1,6 @@
 #include "storage/stored_disks.h"
 
+#include "files/held_files.h"
 #include "scenario/parser.h"
 #include "schedule/engine.h"
 
@@ -27,15 +28,17 @@ Result<Done> storeDisks(const RunDirectory &folder, const Engine &run)
     for (const act::Disk &action : diskActionsOf(run))
         lines += QByteArray::fromStdString(actionText(action, run.names())) + '\n';
     const QString name = folder.disksFile();
-    if (lines.isEmpty() && (!QFile::exists(name) || QFile::remove(name)))
+    if (lines.isEmpty() && removeFile(name))
         return Done{};
-    QSaveFile file(name);
-    if (file.open(QIODevice::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-        && file.write(lines) == lines.size() && file.commit())
+    const auto saved = saveFile(name, [&](QSaveFile &file) {
+        return file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
+               && file.write(lines) == lines.size();
+    });
+    if (saved)
         return Done{};
     return Error{QStringLiteral("%1 cannot be written (%2); after --resume, set the options of the "
                                 "disks again")
-                     .arg(QDir::toNativeSeparators(name), file.errorString())
+                     .arg(QDir::toNativeSeparators(name), whyUnsaved(saved))
                      .toStdString(),
                  Fault::Environment};
 }
