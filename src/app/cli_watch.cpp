@@ -131,7 +131,7 @@ int runWatch(const QStringList &arguments)
             watch.members(), [](const auto &member) { return member.status.has_value(); });
         if (haveReplied && !watch.knowsLeader())
             complain("none of these members knows a leader");
-        watch.disconnect();
+        watch.blockSignals(true);
         QCoreApplication::exit(haveReplied && watch.knowsLeader() ? 0 : 4);
     });
     watch.start();

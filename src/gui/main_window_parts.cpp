@@ -11,6 +11,7 @@
 #include "gui/files/link_commands.h"
 #include "gui/finder/run_finder.h"
 #include "gui/keys/key_texts.h"
+#include "gui/layout_repairs.h"
 #include "gui/lesson_commands.h"
 #include "gui/look_commands.h"
 #include "gui/panels/branches_panel.h"
@@ -35,7 +36,6 @@
 #include "gui/time/transport_bar.h"
 #include "gui/time/until_bar.h"
 #include "gui/touch.h"
-#include "gui/widgets/growing.h"
 #include "gui/window_place.h"
 #include "gui/words.h"
 #include "model/command_label.h"
@@ -242,7 +242,7 @@ void MainWindow::connectLook()
 {
     connect(&m_appearance, &Appearance::changed, this, &MainWindow::dress);
     connect(new Touch(this), &Touch::begun, &m_appearance, &Appearance::setForFingers);
-    new DialogGrower(this);
+    new LayoutRepairs(this);
     new LookCommands(m_commands, &m_appearance, this);
     m_presentation = new Presentation(m_commands, &m_appearance, m_side, this);
     connect(m_presentation, &Presentation::changed, this, [this](bool isOn) {

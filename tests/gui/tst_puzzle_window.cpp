@@ -1,6 +1,7 @@
 #include "gui/practice_desk.h"
 #include "practice/progress.h"
 #include "practice/puzzle_game.h"
+#include "practice/quiz.h"
 
 #include <QClipboard>
 #include <QFile>
@@ -39,6 +40,15 @@ class TestPuzzleWindow : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aQuestionCanFollowAPuzzle()
+    {
+        PracticeDesk desk;
+        desk.window().commands()[CommandId::Puzzles]->trigger();
+        desk.openRow(puzzleLevels().front().title);
+        desk.window().practice().openQuiz(makeRound({}, Grade::Easy, 7));
+        QVERIFY(desk.shown("quizPage") != nullptr);
+    }
+
     void everyPuzzleIsSolvedAtItsPar()
     {
         PracticeDesk desk;

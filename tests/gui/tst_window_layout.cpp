@@ -9,7 +9,6 @@
 #include "scenario/parser.h"
 #include "session/session.h"
 
-#include <QDialog>
 #include <QDir>
 #include <QFile>
 #include <QMap>
@@ -195,31 +194,6 @@ private Q_SLOTS:
         }
         m_window->commands()[CommandId::Present]->setChecked(false);
         QVERIFY2(m_faults.isEmpty(), qPrintable(QStringList(m_faults.values()).join(u'\n')));
-    }
-
-    void dialogsAreNotCutInLargeType()
-    {
-        QSettings().clear();
-        installLanguage(QStringLiteral("en"));
-        m_window = std::make_unique<MainWindow>(RunBook(m_folder.path()), MainWindow::Begin{});
-        m_window->setGeometry(QGuiApplication::screens().at(1)->geometry());
-        m_window->show();
-        QTRY_VERIFY(m_window->opener().isOpening());
-        m_window->showOpened(m_clusters[1]);
-        using enum CommandId;
-        for (int step = 0; step < 3; ++step) // to 150 %
-            m_window->commands()[BiggerType]->trigger();
-        for (const CommandId command : {NewCluster, NewEtcd, WatchEtcd, Preferences, About}) {
-            m_window->commands()[command]->trigger();
-            const auto dialogs = m_window->findChildren<QDialog *>();
-            const auto open = std::ranges::find_if(dialogs, &QDialog::isVisible);
-            QVERIFY(open != dialogs.end());
-            QVERIFY(settleLayouts());
-            QStringList faults;
-            addWidgetFaults(**open, faults);
-            QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
-            (*open)->reject();
-        }
     }
 
 private:

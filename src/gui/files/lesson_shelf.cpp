@@ -82,7 +82,9 @@ QString openKey()
 
 QString lessonText(const QString &text)
 {
-    return withKeys(text.isEmpty() ? text : QCoreApplication::translate("Lesson", text.toUtf8().constData()));
+    return text.isEmpty()
+               ? text
+               : withKeys(QCoreApplication::translate("Lesson", text.toUtf8().constData()));
 }
 
 QList<ShelfLesson> shelfLessons()

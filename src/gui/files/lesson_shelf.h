@@ -16,7 +16,8 @@ struct ShelfLesson {
     QString group; ///< likewise; "" for the first lessons
 };
 
-/// What a lesson's file says, in the user's language where it is one of the program's own.
+/// What a lesson's file says, in the user's language where it is one of the program's own, and with the
+/// user's keys.
 [[nodiscard]] QString lessonText(const QString &text);
 
 /// All of them, in the order in which they are best read.

@@ -64,7 +64,8 @@ void PracticeRoom::start(std::unique_ptr<Exercise> exercise)
 {
     if (m_exercise != nullptr) { // it may be the caller
         m_exercise->endAnimation();
-        m_exercise->disconnect();
+        m_exercise->blockSignals(true);
+        canvas()->setTask({}); // it calls the exercise
         m_exercise->setParent(nullptr);
         m_exercise->deleteLater();
     }
