@@ -23,7 +23,7 @@ private Q_SLOTS:
         perform(engine, act::Propose{S1, "a"});
         runFor(engine, Duration::seconds(10));
 
-        const EngineCheckpoint copy = engine.checkpoint();
+        EngineCheckpoint copy = engine.checkpoint();
         const std::vector<MessagePtr> &waiting = copy.endpoints[S3.value]->raft()->waitingForSave();
         QVERIFY(waiting.size() >= 200);
         QCOMPARE(std::size_t{engine.server(S3).disk->waiting.at(0).count}, waiting.size());
