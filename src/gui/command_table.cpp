@@ -278,7 +278,8 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Fill the screen with the window")},
     // The key is the one that presenters' remotes send.
     {COMMAND(Present), Menu::View, 4, "F5", true, SAYS("&Present to a class"),
-     SAYS("Large type on the full screen. {key:PgDown} goes on, {key:PgUp} goes back, B slows down")},
+     SAYS("Large type on the full screen. {key:PgDown} goes on, {key:PgUp} goes back, B slows "
+          "down")},
     {COMMAND(ResetLayout), Menu::View, 4, "", false, SAYS("&Reset layout"),
      SAYS("Show the side panel as at the first start")},
 

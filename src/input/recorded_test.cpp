@@ -19,7 +19,8 @@ QStringList recordingsIn(const QString &folder)
     QDirIterator found(folder, {QStringLiteral("*.raft")}, QDir::Files,
                        QDirIterator::Subdirectories);
     while (found.hasNext())
-        if (const QString file = found.next(); !isSystemClutter(QDir(folder).relativeFilePath(file)))
+        if (const QString file = found.next();
+            !isSystemClutter(QDir(folder).relativeFilePath(file)))
             files.append(file);
     sortNaturally(files);
     return files;

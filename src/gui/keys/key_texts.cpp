@@ -27,7 +27,7 @@ QString replaceMatches(const QString &text, const QRegularExpression &pattern,
 
 QString keyOrName(const CommandSpec &spec, const KeyBindings &bindings)
 {
-    const QString key = keyText(bindings.of(spec.command).value(0));
+    QString key = keyText(bindings.of(spec.command).value(0));
     if (!key.isEmpty())
         return key;
     return QCoreApplication::translate("KeyCap", "“%1” (Help > Find a command)")

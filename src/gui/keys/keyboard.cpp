@@ -21,7 +21,7 @@ Keyboard keyboardInUse = Keyboard::Linux;
 constexpr QKeyCombination kMenuKeyOfMac(Qt::MetaModifier, Qt::Key_Return);
 
 struct ModifierCap {
-    Qt::KeyboardModifier modifier;
+    Qt::KeyboardModifier modifier = Qt::NoModifier;
     QStringView cap;
 };
 // Each in the order in which its system writes them.
