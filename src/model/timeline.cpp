@@ -139,10 +139,12 @@ FlightState Timeline::Reading::readFlightEnd(Fate fate)
 
 NodeId Timeline::Reading::readTurn(NodeId who, NodeId peer)
 {
-    if (who.isServer())
-        readServer(m_in, m_state.servers[who.value], m_state.now, peer);
-    else if (who.isClient())
+    if (who.isServer()) {
+        ServerState &server = m_state.servers[who.value];
+        m_state.takeTurn(server, [&] { readServer(m_in, server, m_state.now, peer); });
+    } else if (who.isClient()) {
         readClient(m_in, m_state.clients[who.value - NodeId::kFirstClient]);
+    }
     while (const auto sent = readSend(m_in, who, m_state)) {
         m_state.lastId = sent->flight.id;
         tell(sent->flight, sent->lost ? Fate::Lost : Fate::UnderWay);

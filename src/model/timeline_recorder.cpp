@@ -259,7 +259,7 @@ void TimelineRecorder::turn(const ServerView &server, bool logChanged, std::uint
     if (before.status.role == Role::Leader && server.status.role != Role::Leader)
         m_marks |= Mark::Resign;
     const std::uint32_t line = logChanged ? m_logs.lineOf(server.log, before.line) : before.line;
-    writeServer(m_out, before, server, line, now, peer);
+    m_state.takeTurn(before, [&] { writeServer(m_out, before, server, line, now, peer); });
 }
 
 void TimelineRecorder::turn(const ClientView &client, std::uint32_t messageId, Instant now)

@@ -4,6 +4,7 @@
 #include "core/status.h"
 #include "model/view.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -118,7 +119,7 @@ struct State {
     std::array<ServerState, kMaxServers> servers;
     std::array<ClientState, kMaxClients> clients;
     Flights flights;
-    /// The highest commitIndex before the last action, and that server's line of LogHistory.
+    /// The highest commitIndex that may be gone from the servers, and its line of LogHistory.
     Index committed;
     std::uint32_t committedLine = 0;
 
@@ -126,6 +127,16 @@ struct State {
     [[nodiscard]] std::pair<Index, std::uint32_t> highestCommit() const;
     /// Call it before an action, since a crash resets a server's commitIndex.
     void noteCommitted() { std::tie(committed, committedLine) = highestCommit(); }
+    /// Changes a server by a turn. With a rule off, that may remove entries that it has committed.
+    template <typename Change>
+    void takeTurn(ServerState &server, const Change &change)
+    {
+        const Index known = std::min(server.status.commitIndex, server.status.lastLogIndex);
+        const std::uint32_t line = server.line;
+        change();
+        if (known > server.status.lastLogIndex && known > committed)
+            std::tie(committed, committedLine) = std::pair(known, line);
+    }
     [[nodiscard]] OpenCommands openCommands() const;
     /// Records a message that an action has delivered. open: the commands before that action.
     void noteReply(const FlightState &reply, const OpenCommands &open);

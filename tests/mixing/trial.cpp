@@ -332,6 +332,7 @@ Trial tryMix(std::uint64_t seed, bool withServers, Focus focus)
     generator.writeSetUp(first.writer);
     Trial trial{faultOf(first, kFirstMoves, servers), first.writer.scenario(),
                 generator.isSafe() && !generator.losesState(), first.filesCompared};
+    trial.trace = first.writer.trace();
     for (const auto &[property, at] : first.figure3.violations())
         trial.violated.insert(property);
     // After a violation the logs may be such that no preset can describe them.
@@ -350,6 +351,7 @@ Trial tryMix(std::uint64_t seed, bool withServers, Focus focus)
     if (!trial.fault.empty() || (!trial.isSafe && !second.writer.complaint().empty()))
         return trial;
     trial.fault = faultOf(second, kLaterMoves, servers);
+    trial.trace = second.writer.trace();
     trial.filesCompared += second.filesCompared;
     trial.scenario = (trial.fault.empty() ? trial.scenario : "") + second.writer.scenario();
     return trial;

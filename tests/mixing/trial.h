@@ -15,6 +15,7 @@ struct Trial {
     bool isSafe = true;   ///< as of Generator, and no saved state is lost
     std::uint64_t filesCompared = 0;
     std::set<std::string> violated = {}; ///< the properties of Figure 3, in the first run
+    std::string trace = {}; ///< of the last run; unlike `run`, it goes on after a violation
 };
 
 /// Generates a run, and another one that resumes it. Each is played from its scenario and from its

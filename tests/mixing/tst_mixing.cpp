@@ -28,8 +28,8 @@ private Q_SLOTS:
         addSeeds(QStringLiteral("1..250"));
         // These have rare combinations of snapshots, unsaved logs and made-up messages.
         if (!qEnvironmentVariableIsSet("FLOTILLA_SEEDS"))
-            for (const quint64 seed :
-                 {410U, 448U, 601U, 882U, 912U, 2609U, 4751U, 5581U, 6919U, 8686U})
+            for (const quint64 seed : {410U, 448U, 601U, 882U, 912U, 2609U, 4751U, 5581U, 6919U,
+                                       8686U, 16681U, 17446U, 19239U, 19243U, 19409U})
                 QTest::addRow("seed %llu", seed) << seed << false;
     }
     void runsWithHazardsAreJudgedRight() { trySeed(Focus::Hazards); }
@@ -90,6 +90,9 @@ private:
         QFile file(QDir::temp().filePath(QStringLiteral("mixed-%1.flotilla").arg(seed)));
         if (!trial.fault.empty() && file.open(QIODevice::WriteOnly))
             file.write(trial.scenario.c_str());
+        QFile trace(QDir::temp().filePath(QStringLiteral("mixed-%1.ndjson").arg(seed)));
+        if (!trial.fault.empty() && trace.open(QIODevice::WriteOnly))
+            trace.write(trial.trace.c_str());
         QVERIFY2(trial.fault.empty(),
                  (trial.fault + " (" + file.fileName().toStdString() + ")").c_str());
     }

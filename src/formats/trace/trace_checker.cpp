@@ -42,9 +42,6 @@ void TraceChecker::begin(const TraceHeader &header)
 void TraceChecker::take(const Event &event, const Names &names)
 {
     m_isMadeUp = std::holds_alternative<what::Inject>(m_event.body);
-    if (event.node != m_event.node || event.at != m_event.at
-        || std::holds_alternative<what::Receive>(event.body))
-        m_hasLogChanged = false;
     m_event = event;
     m_event.status = nullptr; // it goes with this call
     m_before = event.node.isServer() && event.node.value < m_state.servers().size()
@@ -113,10 +110,6 @@ void TraceChecker::look()
     std::optional<Index> from = goesDown ? std::nullopt : changedFrom(m_before, server.log);
     if (m_isRebuilt && std::holds_alternative<what::Restart>(m_event.body))
         from = server.log.firstIndex(); // all of its log is the leader's now
-    // A run looks at a log once per step in which it has changed, also by a snapshot.
-    if (!from && (compacts || installs) && !m_hasLogChanged)
-        from = server.log.lastIndex().next();
-    m_hasLogChanged = m_hasLogChanged || from;
     keep(m_safety->observe(m_state.servers(), id, from));
     if (server.log.snapshot() && (compacts || (installs && m_isMadeUp)))
         keep(m_safety->hasSnapshot(server, *server.log.snapshot()));

@@ -54,8 +54,7 @@ private:
     Event m_event;
     Log m_before;                 ///< of its server
     bool m_isRebuilt = false;     ///< the last action was `rebuild`
-    bool m_isMadeUp = false;      ///< the event follows an `inject`
-    bool m_hasLogChanged = false; ///< in the step that the event belongs to
+    bool m_isMadeUp = false; ///< the event follows an `inject`
     std::uint64_t m_operations = 0;
     std::array<Vote, kMaxServers> m_votes{};
     std::array<Index, kMaxServers> m_applied{}; ///< by server, the last entry

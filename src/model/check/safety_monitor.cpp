@@ -41,6 +41,10 @@ std::vector<Violation> SafetyMonitor::observe(const Servers &servers, NodeId cha
     const Status &status = server.status;
     Seen &before = m_seen[changed.value];
     const bool sameLife = before.up && server.up;
+    // The same entries written again, or replaced by a snapshot, are no change: a trace has none.
+    if (sameLife && changedFrom && server.log.lastIndex() == before.lastLogIndex
+        && server.log.hash() == before.logHash)
+        changedFrom.reset();
     const bool known = std::max(status.commitIndex, status.lastApplied)
                        == std::max(before.commitIndex, before.lastApplied);
     const bool roleIsOld = before.up == server.up && before.role == status.role
@@ -395,7 +399,7 @@ void SafetyMonitor::checkCommit(const Servers &servers, const ServerView &server
             report("Commit of Own Term", ViolationKind::CommitOfOlderTerm,
                    {server.name, numeral(server.status.currentTerm), numeral(at),
                     numeral(server.log.termAt(at))});
-        checkMajority(servers, server, committed);
+        checkMajority(servers, server, committed, m_toldNoMajority);
     }
     if (committed.hash != 0 && remember(server.status.currentTerm, committed))
         checkLaterLeaders(servers, server.status.currentTerm, committed);
@@ -408,7 +412,7 @@ void SafetyMonitor::checkCommittedIsKept(const Servers &servers, const ServerVie
     const Index last = m_lastCommitted;
     const std::uint64_t hash = m_committed.value(last);
     if (hash != 0 && before.lastLogIndex >= last && !server.log.mayHold(last, hash))
-        checkMajority(servers, server, {last, hash});
+        checkMajority(servers, server, {last, hash}, m_toldNotKept);
 }
 
 bool SafetyMonitor::remember(Term knownIn, Committed committed)
@@ -431,20 +435,24 @@ bool SafetyMonitor::remember(Term knownIn, Committed committed)
 /// its own (§6). A configuration is in force as soon as it is in the log, so an entry may have been committed
 /// with the members of its time, or with later ones that only some servers know.
 void SafetyMonitor::checkMajority(const Servers &servers, const ServerView &server,
-                                  Committed committed)
+                                  Committed committed, Index &told)
 {
+    if (m_toldNoMajority == committed.index || m_toldNotKept == committed.index) {
+        told = committed.index;
+        return;
+    }
     NodeSet holders;
     for (const ServerView &view : servers)
         if (view.log.mayHold(committed.index, committed.hash))
             holders.insert(view.id);
-    if (m_toldNoMajority == committed.index || areEnough(servers, holders, committed.index))
+    if (areEnough(servers, holders, committed.index))
         return;
     for (const auto &[id, log] : m_wiped)
         if (log.mayHold(committed.index, committed.hash))
             holders.insert(id);
     if (areEnough(servers, holders, committed.index))
         return;
-    m_toldNoMajority = committed.index;
+    told = committed.index;
     const NodeSet voters = withoutMajority(server.log.members(), holders);
     std::string names;
     (holders & voters).forEach([&](NodeId id) {

@@ -95,7 +95,8 @@ private:
     void checkStateMachineSafety(const ServerView &server, Seen &before);
     void checkCommit(const Servers &servers, const ServerView &server, const Seen &before);
     void checkCommittedIsKept(const Servers &servers, const ServerView &server, const Seen &before);
-    void checkMajority(const Servers &servers, const ServerView &server, Committed committed);
+    void checkMajority(const Servers &servers, const ServerView &server, Committed committed,
+                       Index &told);
     /// Returns a set of voters of which these servers are no majority; an empty one if there is none.
     [[nodiscard]] NodeSet withoutMajority(const std::optional<Log::Members> &members,
                                           NodeSet holders) const;
@@ -135,7 +136,10 @@ private:
     std::map<Term, Committed> m_highestByTerm;
     /// Once saved state was lost: the highest of these when each server began its last election.
     std::map<NodeId, std::pair<Term, Committed>> m_committedBeforeElection;
-    Index m_toldNoMajority; ///< of which entry it was told last
+    /// The entries that were last reported to lack a majority: after a commit, and after a change of
+    /// a log. One turn can do both, and a trace has them in the other order.
+    Index m_toldNoMajority;
+    Index m_toldNotKept;
     std::vector<Violation> m_found;
 };
 
