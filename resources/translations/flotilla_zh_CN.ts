@@ -12144,8 +12144,8 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>让所选服务器用快照取代日志中已应用的条目</translation>
     </message>
     <message>
-        <source>Learn Raft on real servers, in short lessons</source>
-        <translation>在真实的服务器上，用简短的课程学习 Raft</translation>
+        <source>Learn Raft in short lessons</source>
+        <translation>用简短的课程学习 Raft</translation>
     </message>
     <message>
         <source>New etc&amp;d cluster…</source>
@@ -14320,8 +14320,8 @@ Double-click: continue this branch</source>
         <translation>难度</translation>
     </message>
     <message>
-        <source>Learn Raft in short lessons on real servers. No previous knowledge is needed.</source>
-        <translation>在真实的服务器上用短小的课程学习 Raft。不需要任何基础。</translation>
+        <source>Learn Raft in short lessons. No previous knowledge is needed.</source>
+        <translation>用简短的课程学习 Raft。不需要任何基础。</translation>
     </message>
     <message>
         <source>%1 right</source>
@@ -16207,8 +16207,8 @@ Double-click: continue this branch</source>
         <translation>重新开始</translation>
     </message>
     <message>
-        <source>Watch these moves on real servers</source>
-        <translation>在真实服务器上观看这些步骤</translation>
+        <source>Watch these moves as a run</source>
+        <translation>观看这些步骤的运行</translation>
     </message>
     <message>
         <source>Copy a link to this puzzle</source>
@@ -16255,8 +16255,8 @@ Double-click: continue this branch</source>
         <translation>已解出。</translation>
     </message>
     <message>
-        <source>Watch it on real servers</source>
-        <translation>在真实服务器上观看</translation>
+        <source>Watch it as a run</source>
+        <translation>观看运行</translation>
     </message>
     <message>
         <source>There is a shorter solution.</source>
@@ -17316,8 +17316,8 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>观看过程</translation>
     </message>
     <message>
-        <source>Play a run from empty logs to these, on real servers</source>
-        <translation>在真实服务器上播放从空日志到这些日志的运行</translation>
+        <source>Play a run from empty logs to these</source>
+        <translation>播放从空日志到这些日志的运行</translation>
     </message>
     <message>
         <source>Watch it commit</source>

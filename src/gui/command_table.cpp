@@ -284,7 +284,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Show the side panel as at the first start")},
 
     {COMMAND(Lessons), Menu::Lessons, 1, "Ctrl+L", false, SAYS("&All lessons"),
-     SAYS("Learn Raft on real servers, in short lessons")},
+     SAYS("Learn Raft in short lessons")},
     {COMMAND(Questions), Menu::Lessons, 1, "", false, SAYS("&Questions"),
      SAYS("Predict what Raft does, in new cases every time")},
     {COMMAND(Puzzles), Menu::Lessons, 1, "", false, SAYS("&Puzzles"),

@@ -87,8 +87,7 @@ void LearnHome::turnTo(Section section)
 
 void LearnHome::listLessons()
 {
-    m_ui->shelfHint->setText(
-        tr("Learn Raft in short lessons on real servers. No previous knowledge is needed."));
+    m_ui->shelfHint->setText(tr("Learn Raft in short lessons. No previous knowledge is needed."));
     for (const ShelfLesson &lesson : shelfLessons()) {
         const int right = progress::predictionsOf(QFileInfo(lesson.file).completeBaseName());
         addHeading(lesson.group);

@@ -49,7 +49,7 @@ PuzzlePane::PuzzlePane(practice::Puzzle puzzle, const QString &onward, ClusterCa
         m_game.restart();
         showPosition();
     });
-    menu->addAction(tr("Watch these moves on real servers"), this,
+    menu->addAction(tr("Watch these moves as a run"), this,
                     [this] { Q_EMIT watchRequested(m_game.lesson()); });
     menu->addAction(tr("Copy a link to this puzzle"), this, &PuzzlePane::copyLink);
     m_ui->puzzleMenuButton->setMenu(menu);
@@ -273,7 +273,7 @@ void PuzzlePane::showSolved()
     m_cardAction = [this] { Q_EMIT watchRequested(m_game.lesson()); };
     VerdictCard::Words words{VerdictCard::Tone::Right,
                              isBest ? tr("Solved at par.") : tr("Solved."), m_game.puzzle().lesson,
-                             tr("Watch it on real servers")};
+                             tr("Watch it as a run")};
     if (m_game.hintsTaken() > 0) {
         words.title = tr("Solved with hints.");
         if (!m_isTask)
