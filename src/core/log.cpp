@@ -19,6 +19,15 @@ Index Log::firstIndexOfTermAt(Index at) const
 {
     const Term term = termAt(at);
     Index first = at;
+    if (has(at) && !m_mayTermsFall) {
+        for (std::uint32_t low = std::max(m_before, 1U); low < first.value;) {
+            const Index middle{low + (first.value - low) / 2};
+            if (termAt(middle) == term)
+                first = middle;
+            else
+                low = middle.value + 1;
+        }
+    }
     while (has(first) && first.value > 1 && termAt(first.previous()) == term)
         first = first.previous();
     return first;
@@ -116,6 +125,7 @@ void Log::cutAfter(Index last)
 
 void Log::append(Entry entry)
 {
+    m_mayTermsFall = m_mayTermsFall || entry.term < lastTerm();
     m_hash = combine(m_hash, entry.hash());
     if (const auto configuration = entry.configuration())
         m_members.push_back({lastIndex().next(), *configuration});

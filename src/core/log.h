@@ -131,6 +131,8 @@ private:
     Term m_beforeTerm;          ///< of the last one of them
     std::uint64_t m_beforeHash = 0;
     std::uint64_t m_hash = 0; ///< hashAt(lastIndex())
+    /// An entry was appended after one of a later term, which takes a broken rule.
+    bool m_mayTermsFall = false;
     SnapshotPtr m_snapshot;
     std::vector<Members> m_members; ///< of its entries, in order
 };

@@ -188,6 +188,11 @@ private Q_SLOTS:
         QCOMPARE(log.lastIndexOfTerm(Term{6}).value, 6U);
         for (const std::uint64_t absent : {0U, 2U, 3U, 5U, 7U})
             QCOMPARE(log.lastIndexOfTerm(Term{absent}).value, 0U);
+        Log compacted = log;
+        compacted.beginAt(Index{5});
+        QCOMPARE(compacted.firstIndexOfTermAt(Index{5}).value, 4U);
+        log.append(entry(4, "x")); // by a leader that has forgotten its term
+        QCOMPARE(log.firstIndexOfTermAt(Index{7}).value, 7U);
         QCOMPARE(Log().lastIndexOfTerm(Term{1}).value, 0U);
     }
     void findsTheLastOfATermInALongLog()
