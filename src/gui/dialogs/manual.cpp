@@ -175,6 +175,8 @@ Manual::Manual(QWidget *parent)
     m_note->setWordWrap(true);
     m_note->hide();
     m_pages->setAccessibleName(tr("Pages"));
+    m_pages->setWordWrap(true);
+    m_pages->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->setAccessibleName(tr("Manual"));
     m_text->setOpenExternalLinks(true);
     m_text->document()->setDocumentMargin(20);
