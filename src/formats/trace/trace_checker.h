@@ -52,9 +52,9 @@ private:
     std::optional<SafetyMonitor> m_safety; ///< empty before the header
     Linearizability m_calls;
     Event m_event;
-    Log m_before;                 ///< of its server
-    bool m_isRebuilt = false;     ///< the last action was `rebuild`
-    bool m_isMadeUp = false; ///< the event follows an `inject`
+    Log m_before;             ///< of its server
+    bool m_isRebuilt = false; ///< the last action was `rebuild`
+    bool m_isMadeUp = false;  ///< the event follows an `inject`
     std::uint64_t m_operations = 0;
     std::array<Vote, kMaxServers> m_votes{};
     std::array<Index, kMaxServers> m_applied{}; ///< by server, the last entry
