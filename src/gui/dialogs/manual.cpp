@@ -176,6 +176,7 @@ Manual::Manual(QWidget *parent)
     m_note->hide();
     m_pages->setAccessibleName(tr("Pages"));
     m_pages->setWordWrap(true);
+    m_pages->setSpacing(2);
     m_pages->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->setAccessibleName(tr("Manual"));
     m_text->setOpenExternalLinks(true);
