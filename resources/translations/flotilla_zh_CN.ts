@@ -2166,8 +2166,8 @@
 <context>
     <name>KeyCap</name>
     <message>
-        <source>“%1” (Help &gt; Find a command)</source>
-        <translation>“%1”（帮助 &gt; 查找命令）</translation>
+        <source>“%1” (Help &gt; Ask or find)</source>
+        <translation>“%1”（帮助 &gt; 提问或查找）</translation>
     </message>
     <message>
         <source>Enter</source>
@@ -11504,8 +11504,8 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>重置布局(&amp;R)</translation>
     </message>
     <message>
-        <source>&amp;Find a command…</source>
-        <translation>查找命令(&amp;F)…</translation>
+        <source>Ask or &amp;find…</source>
+        <translation>提问或查找(&amp;F)…</translation>
     </message>
     <message>
         <source>&amp;Keys</source>

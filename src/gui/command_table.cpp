@@ -308,7 +308,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
     {COMMAND(ImportProgress), Menu::Lessons, 4, "", false, SAYS("&Import progress…"),
      SAYS("Add the progress of such a file to yours")},
 
-    {COMMAND(CommandPalette), Menu::Help, 1, "Ctrl+K", false, SAYS("&Find a command…"),
+    {COMMAND(CommandPalette), Menu::Help, 1, "Ctrl+K", false, SAYS("Ask or &find…"),
      SAYS("Ask a question about Raft, or find a command, a lesson or a section of the manual")},
     {COMMAND(CheatSheet), Menu::Help, 1, "?", false, SAYS("&Keys"),
      SAYS("Show all keys on one sheet")},

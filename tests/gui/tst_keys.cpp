@@ -88,7 +88,7 @@ private Q_SLOTS:
     {
         KeyBindings::change(CommandId::HealAll, QKeySequence(Qt::Key_K));
         QCOMPARE(withKeys(QStringLiteral("{HealAll}, {CrashLeader}")),
-                 QStringLiteral("K, “Crash the leader” (Help > Find a command)"));
+                 QStringLiteral("K, “Crash the leader” (Help > Ask or find)"));
     }
 
     void noKeyHasTwoCommands()
@@ -159,11 +159,11 @@ private Q_SLOTS:
         Manual manual;
         manual.open(QStringLiteral("window"));
         const auto *page = manual.findChild<QTextBrowser *>();
-        QVERIFY(page->toPlainText().contains(u"Find a command (⌘K)"));
+        QVERIFY(page->toPlainText().contains(u"Ask or find (⌘K)"));
         QVERIFY(!page->toPlainText().contains(u"Ctrl"));
         KeyBindings::change(CommandId::CommandPalette,
                             QKeyCombination(Qt::AltModifier, Qt::Key_Asterisk));
-        QVERIFY(page->toPlainText().contains(u"Find a command (⌥*)"));
+        QVERIFY(page->toPlainText().contains(u"Ask or find (⌥*)"));
     }
 
     void anOpenLessonFollowsTheUser()

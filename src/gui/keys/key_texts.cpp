@@ -30,7 +30,7 @@ QString keyOrName(const CommandSpec &spec, const KeyBindings &bindings)
     QString key = keyText(bindings.of(spec.command).value(0));
     if (!key.isEmpty())
         return key;
-    return QCoreApplication::translate("KeyCap", "“%1” (Help > Find a command)")
+    return QCoreApplication::translate("KeyCap", "“%1” (Help > Ask or find)")
         .arg(Commands::nameOf(saidInTable(spec.text)));
 }
 
