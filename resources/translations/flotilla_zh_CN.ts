@@ -7044,6 +7044,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>%1 在条目 %3 之后应用了截至 %2 的快照</translation>
     </message>
     <message>
+        <source>%1 applies index 0, and the first entry has index 1</source>
+        <translation>%1 应用了索引 0，而第一个条目的索引是 1</translation>
+    </message>
+    <message>
         <source>%1 applies entry %2 after entry %3</source>
         <translation>%1 在条目 %3 之后应用了条目 %2</translation>
     </message>
@@ -7734,6 +7738,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>%1 gets a message of term %2, and goes to term %3</source>
         <translation>%1 收到任期 %2 的消息，却进入了任期 %3</translation>
+    </message>
+    <message>
+        <source>%1 sends a request to itself, and becomes follower when it arrives</source>
+        <translation>%1 向自己发送请求，并在收到时成为跟随者</translation>
     </message>
     <message>
         <source>%1 becomes follower in term %2 for a message of term %3</source>

@@ -208,7 +208,7 @@ void Account::addDone(std::uint8_t leader)
         text = phrase("Recording", "the test does not see %1 as leader of term %2")
                    .arg(name(leader), ruleText(state.term));
     else if (complaint.kind == TestComplaint::Kind::NoAgreement && index > 0
-             && index <= state.commit)
+             && index <= state.commit && m_evidence.trusts(premise::kLog | premise::kCommit))
         text = phrase("Recording", "the test does not see entry %2, which the leader %1 and the "
                                    "servers that it reaches have committed")
                    .arg(name(leader), ruleText(index));

@@ -55,7 +55,8 @@ Diagnosis diagnose(const RaftRecording &recording)
     if (recording.steps.empty()) {
         diagnosis.ending = phrase("Recording", "The recording has no events.");
         for (const SetupNote &note : recording.setupNotes)
-            diagnosis.ending += ' ' + note.text;
+            if (diagnosis.ending.find(note.text) == std::string::npos) // each server has said it
+                diagnosis.ending += ' ' + note.text + '.';
         return diagnosis;
     }
     checkSetup(evidence);

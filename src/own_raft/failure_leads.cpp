@@ -27,7 +27,8 @@ std::vector<Lead> leadsOf(TestComplaint::Kind complaint)
     case TestComplaint::Kind::Order:
         return {{ApplyOrder, kAtServer | kEntries},    {AppliedAfterRestart, kAtServer},
                 {SnapshotSaved, kAtServer | kEntries}, {SnapshotInstalled, kAtServer | kEntries},
-                {ApplyOrder, kAtServer | kWeak},       {ApplyCommitted, kAtServer | kWeak}};
+                {ApplyOrder, kAtServer | kWeak},       {ApplyCommitted, kAtServer | kWeak},
+                {Persistent, kAtServer | kWeak}};
     case TestComplaint::Kind::EarlyCommit:
         return {{CommitMajority, kDuring},
                 {ApplyCommitted, kDuring},
@@ -120,10 +121,15 @@ std::vector<Lead> leadsOf(Stall::Kind stall)
                 {Persistent, kPeer | kEntries | kWeak},
                 {FieldName, kWeak}};
     case Stall::Kind::NotCommitted:
-        return {{LockHeld, kDuring | kAtServer},           {MessageAltered, kDuring | kAppends},
-                {ReplyFields, kDuring | kAppends},         {EntryTerm, kEntries},
-                {LeaderCommits, kDuring | kAtServer},      {AppendAccepted, kDuring},
-                {NextIndex, kDuring | kAtServer},          {CommitIncreases, kDuring | kAtServer},
+        return {{LockHeld, kDuring | kAtServer},
+                {MessageAltered, kDuring | kAppends},
+                {ReplyFields, kDuring | kAppends},
+                {EntryTerm, kEntries},
+                {LeaderCommits, kDuring | kAtServer},
+                {AppendAccepted, kDuring},
+                {NextIndex, kDuring | kAtServer},
+                {CommitIncreases, kDuring | kAtServer},
+                {LeaderCommits, kDuring},
                 {LeaderSends, kDuring | kAtServer | kWeak}};
     case Stall::Kind::NotLearned:
         return {{LockHeld, kDuring | kAtServer},
@@ -154,6 +160,7 @@ std::vector<Lead> leadsOf(Stall::Kind stall)
             {EntryTerm, kWeak},
             {FieldName, kWeak},
             {ApplyOrder, kDuring | kWeak},
+            {SnapshotInstalled, kDuring | kWeak},
             {StartIndex, 0},
             {GetState, 0}};
 }
@@ -167,6 +174,7 @@ std::vector<Lead> leadsOf(RuleId rule)
          {{RequestFields, kEntries},
           {MessageAltered, kEntries},
           {RequestVote2, kEntries},
+          {MajorityVotes, kAtServer | kTerm},
           {CommitMajority, kEntries},
           {CommitOwnTerm, kEntries},
           {AppendEntries1, kEntries},

@@ -354,9 +354,8 @@ void KeyScan::classify()
     if (line.kind != LineKind::Step)
         return;
     const bool isOptional = m_step.kind >= Step::Apply;
-    const bool isWhole = line.server != RecordedStep::kNone
-                         && (m_step.kind != Step::Apply || m_step.index > 0)
-                         && (m_step.kind != Step::Held || m_heldSince);
+    const bool isWhole =
+        line.server != RecordedStep::kNone && (m_step.kind != Step::Held || m_heldSince);
     if (!isWhole && isOptional)
         line.kind = LineKind::Unknown;
     else if (!isWhole)

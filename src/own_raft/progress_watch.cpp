@@ -79,7 +79,7 @@ void ProgressWatch::take(const JudgedStep &judged)
         sent(judged);
     else if (line.kind == Kind::Back && line.callStep != kNone && line.reply)
         returned(judged);
-    else if (line.kind == Kind::Apply && !line.isSnapshot)
+    else if (line.kind == Kind::Apply && !line.isSnapshot && line.index > 0)
         applies(at, line.index);
     if (line.isSection()) {
         if (watched.held != kNone && (line.endsHold || !step(watched.held).held->isShared))

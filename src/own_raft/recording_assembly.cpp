@@ -3,6 +3,7 @@
 #include "model/text/phrases.h"
 #include "model/text/plain_text.h"
 #include "own_raft/call_matcher.h"
+#include "own_raft/complaint.h"
 #include "own_raft/machine_merge.h"
 
 #include <algorithm>
@@ -185,6 +186,17 @@ void numberFromOne(std::vector<RecordedStep> &steps)
     }
 }
 
+/// Some programs apply their dummy entry at index 0. That matters only to a test that says so.
+void dropAppliedDummies(RaftRecording &recording)
+{
+    const TestComplaint complaint = complaintIn(recording.output);
+    const bool isBlamed = complaint.kind == TestComplaint::Kind::Order && complaint.index == 0;
+    std::erase_if(recording.steps, [isBlamed](const RecordedStep &step) {
+        return step.kind == RecordedStep::Kind::Apply && step.index == 0
+               && (step.isSnapshot || !isBlamed);
+    });
+}
+
 /// A log from 0 may go to a service that counts from 1, as that of the labs does. The recorder has
 /// then added 1 to an index that needs none.
 void numberAppliedFromOne(RaftRecording &recording)
@@ -275,6 +287,7 @@ Result<RaftRecording> assembleRecording(std::vector<RecordedPart> parts, const S
     }
     std::vector<RecordedStep> &steps = recording.steps;
     steps = mergeMachines(std::move(machines));
+    dropAppliedDummies(recording);
     numberFromOne(steps);
     numberAppliedFromOne(recording);
     addKills(steps);

@@ -24,6 +24,11 @@ void RuleJudge::checkApply(const JudgedStep &apply)
         return;
     }
     const std::string who = name(step.server);
+    if (step.index == 0)
+        return m_evidence.report(
+            RuleId::ApplyOrder, at,
+            phrase("Recording", "%1 applies index 0, and the first entry has index 1").arg(who),
+            {.entries = {0, 0}, .isUsual = false});
     const std::int64_t last = known.lastSent;
     const bool isOld = step.isSnapshot ? step.index < last : step.index <= last;
     const bool skips = !step.isSnapshot && step.index > last + 1;

@@ -51,6 +51,13 @@ void RuleJudge::checkStepDown(const JudgedStep &section)
                           phrase("Recording", "%1 gets a message of term %2, and goes to term %3")
                               .arg(name(step.server), ruleText(*term), ruleText(after.term)),
                           {.isUsual = false});
+    else if (before.role != Role::Follower && after.term == before.term && !isReply
+             && m_evidence.step(step.callStep).server == step.server)
+        m_evidence.report(
+            RuleId::KeepsRole, at,
+            phrase("Recording",
+                   "%1 sends a request to itself, and becomes follower when it arrives")
+                .arg(name(step.server)));
     else if (before.role != Role::Follower && after.term == before.term
              && (isReply
                      ? m_known[step.server].repliedTerm <= before.term

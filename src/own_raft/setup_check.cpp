@@ -49,6 +49,7 @@ private:
     Evidence &m_evidence;
     const std::vector<RecordedStep> &m_steps;
     bool m_hasSnapshots = false;
+    bool m_isFirstRight = false; ///< a server's first snapshot has left its entries in place
 };
 
 void SetupCheck::mistake(RuleId rule, std::size_t at, std::string text, unsigned premises)
@@ -195,6 +196,7 @@ void SetupCheck::checkSnapshot(const JudgedStep &section)
         && ((isOwn && removed > 0 && removed <= before.commit
              && (after.role == Role::Leader || after.commit > after.lastIndex()))
             || (installs && (removed > 0 || after.commit > after.lastIndex())));
+    m_isFirstRight = m_isFirstRight || (isOwn && grows && before.snapshot == 0 && removed == 0);
     if (lacksFirst)
         mistake(
             RuleId::SetupFirst, at,
@@ -207,7 +209,8 @@ void SetupCheck::checkSnapshot(const JudgedStep &section)
              && ((isOwn && after.snapshot <= before.commit && (removed == 1 || repeatsLast)
                   && after.term == before.term)
                  || (installs && step.request.hasIndex
-                     && after.snapshot == step.request.lastIndex - 1)))
+                     && after.snapshot == step.request.lastIndex - 1
+                     && (!m_isFirstRight || after.lastIndex() >= step.request.lastIndex))))
         mistake(RuleId::SetupFirst, at,
                 phrase("Recording", "The entries of %1 move by one index as it takes a snapshot, "
                                     "so First is off by one")

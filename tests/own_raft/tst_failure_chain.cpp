@@ -218,6 +218,8 @@ private Q_SLOTS:
         run.make(1, "'term':0,'vote':-1," + Script::entries(1));
         QCOMPARE(run.found(), "safety persistent");
         VERIFY_HAS(run.words(), "S1 restarts in term 0, and had been in term 1");
+        run.end(true, "apply error: server 1 apply out of order, expected index 5, got 1");
+        VERIFY_HAS(run.chain(), "and had been in term 1\nA possible cause");
     }
 
     void suspectsStartIfEverythingIsApplied()
@@ -231,6 +233,10 @@ private Q_SLOTS:
                      "'commit':1,'applied':1");
         run.line("kill", 2);
         run.heartbeats(20, 1, Script::append(1, 0, 1));
+        Script blind = run;
+        blind.line("setup", 0, "'what':'log','text':'Log begins with your dummy entry'");
+        blind.end(true, kNoAgreement);
+        QVERIFY2(!blind.chain().contains("have committed"), blind.chain().constData());
         Script other = run;
         other.end(true, "one(y) failed to reach agreement");
         QCOMPARE(other.chain(), "because the leader S0 does not have the command in its log\nNo "
@@ -238,6 +244,83 @@ private Q_SLOTS:
         run.end(true, kNoAgreement);
         VERIFY_HAS(run.chain(), "Start returns another index, or the entry is not sent on applyCh "
                                 "with that index · r.go:7 in Start\nA possible cause");
+    }
+
+    /// The last leader can't commit an entry of term 1, but the first one could have.
+    void looksBackToAnEarlierLeaderThatDidNotCommit()
+    {
+        Script run;
+        run.replicate(1);
+        run.line("kill", 2);
+        run.heartbeats(25, 1, Script::append(1, 0, 0));
+        run.line("kill", 0);
+        run.make(0, "'term':1,'vote':0," + Script::entries(1));
+        run.stand(1, 2);
+        run.exchange(1, 0, "RequestVote", "'term':2,'lastIndex':1,'lastTerm':1", 2, true,
+                     "'role':'Follower','term':2,'vote':1");
+        run.line("st", 1, "'role':'Leader'");
+        for (int beat = 0; beat < 5; ++beat) {
+            run.wait(100);
+            run.exchange(1, 0, "AppendEntries", "'term':2,'prevIndex':1,'prevTerm':1,'count':0", 2,
+                         true);
+        }
+        run.end(true, kNoAgreement);
+        VERIFY_HAS(run.chain(), "although a majority has acknowledged it\nThe cause");
+    }
+
+    void followsTwoCommitsToALeaderWithoutVotes()
+    {
+        Script run;
+        run.replicate(1);
+        run.line("st", 0, "'commit':1");
+        const std::string request = run.stand(2, 2);
+        run.exchange(2, 0, "RequestVote", request, 2, false, "'role':'Follower','term':2");
+        run.exchange(2, 1, "RequestVote", request, 2, false, "'term':2");
+        run.line("st", 2, "'role':'Leader','log':[1,[[2,'y']]]");
+        run.exchange(2, 1, "AppendEntries", "'term':2,'prevIndex':0,'prevTerm':0,'count':1", 2,
+                     true, "'log':[1,[[2,'y']]]");
+        run.line("st", 2, "'commit':1");
+        run.end(true, "apply error: commit index=1 server=2 y != server=0 x");
+        VERIFY_HAS(run.chain(), "because S2 becomes leader of term 2 with 1 of 3 votes\nThe cause");
+    }
+
+    void namesALeaderThatFollowsItself()
+    {
+        Script run;
+        for (int term = 1; term <= 4; ++term) {
+            run.elect(0, term);
+            const std::string beat =
+                "'term':" + std::to_string(term) + ",'prevIndex':0,'prevTerm':0,'count':0";
+            run.exchange(0, 1, "AppendEntries", beat, term, true);
+            run.exchange(0, 0, "AppendEntries", beat, term, true, "'role':'Follower'");
+        }
+        run.end(true, kNoAgreement);
+        VERIFY_HAS(run.chain(), "because S0 sends a request to itself, and becomes follower when "
+                                "it arrives\nThe cause");
+    }
+
+    void namesAnAppliedDummyOnlyIfTheTestComplains()
+    {
+        Script run;
+        run.replicate(1);
+        run.line("st", 0, "'commit':1,'applied':1");
+        run.line("apply", 0, "'index':0");
+        run.line("apply", 0, "'index':1");
+        QCOMPARE(foundInFailure(run, "a_test.go:3: Log size too large"), "");
+        run.end(true, "apply error: server 0 apply out of order, expected index 1, got 0");
+        QCOMPARE(run.chain(),
+                 "because S0 applies index 0, and the first entry has index 1\nThe cause");
+        QCOMPARE(run.found(), "safety apply-order");
+    }
+
+    void saysOnceWhyNothingIsRecorded()
+    {
+        Script run;
+        run.text.resize(run.text.find('\n') + 1);
+        for (const char *text : {"Watch panics", "Watch panics", "No log"})
+            run.line("setup", 0, std::string("'what':'state','text':'") + text + '\'');
+        QCOMPARE(diagnosisOf(run.text).ending,
+                 std::string("The recording has no events. Watch panics. No log."));
     }
 
     void followsACrashToTheValueThatIsOutOfRange()
@@ -288,10 +371,19 @@ private Q_SLOTS:
         snapshot.replicate(3);
         snapshot.line("st", 0, "'commit':3,'applied':3,'snap':3,'log':[4,[]]");
         Script right = snapshot;
+        Script offByOne = snapshot;
+        Script keepsHead = snapshot;
         const std::string upToThree = "'term':1,'lastIndex':3,'lastTerm':1";
         snapshot.exchange(0, 2, "InstallSnapshot", upToThree, 1, true,
                           "'snap':1,'commit':1,'log':[2,[]]");
         VERIFY_HAS(foundInFailure(snapshot), "snapshot-installed");
+        // The leader's own snapshot shows that First is right.
+        offByOne.exchange(0, 2, "InstallSnapshot", upToThree, 1, true,
+                          "'snap':2,'commit':2,'log':[3,[]]");
+        QCOMPARE(foundInFailure(offByOne), "progress snapshot-installed");
+        keepsHead.exchange(0, 2, "InstallSnapshot", upToThree, 1, true,
+                           "'snap':2,'commit':3,'log':[3,[[1,'x']]]");
+        QCOMPARE(foundInFailure(keepsHead), "setup setup-first");
         right.exchange(0, 2, "InstallSnapshot", upToThree, 1, true,
                        "'snap':3,'commit':3,'log':[4,[]]");
         QCOMPARE(foundInFailure(right), "");
