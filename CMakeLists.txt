@@ -8,6 +8,7 @@ project(Flotilla VERSION 0.3.0 LANGUAGES CXX
 
 option(FLOTILLA_WARNINGS "The compiler warns; without, it is a little quicker" ON)
 option(FLOTILLA_WERROR "Warnings are errors: for CI and the presets of developers" OFF)
+option(FLOTILLA_WHOLE_ENGINE "In a unity build, the engine is one unit: slow to compile, but optimised as a whole" OFF)
 set(FLOTILLA_HOMEPAGE "" CACHE STRING
     "Address of a published page of Flotilla, for the packages and for copied links; empty: there is none")
 if(FLOTILLA_HOMEPAGE STREQUAL "https://flotilla.example") # older build folders have this placeholder in their cache
@@ -33,7 +34,7 @@ if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     set(CMAKE_CXX_COMPILER_LAUNCHER "${CCACHE}")
 endif()
 
-# With CMAKE_UNITY_BUILD, a target is one unit. So two files that define the same name always collide, not by chance.
+# With CMAKE_UNITY_BUILD, a target is one unit, unless src/CMakeLists.txt divides it by folder.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "Source files per unit of a unity build; 0: all of a target")
 
 # The folders of src that use only the standard library, and those that play and store runs with Qt Core.
