@@ -207,6 +207,9 @@ if(SYSTEM_PYTHON AND TARGET flotilla-cli)
     add_test(NAME cli/extensions COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/cli/extensions.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(cli/extensions PROPERTIES LABELS cli TIMEOUT 300)
+    add_test(NAME cli/killed_serve COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
+        "${CMAKE_CURRENT_SOURCE_DIR}/cli/killed_serve.py" "$<TARGET_FILE:flotilla-cli>")
+    set_tests_properties(cli/killed_serve PROPERTIES LABELS cli TIMEOUT 300)
     add_test(NAME build/answers COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/build/answers.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(build/answers PROPERTIES LABELS build TIMEOUT 300)

@@ -62,6 +62,7 @@ for part in "$@"; do
     clients)
         build_release flotilla-cli tst_serve
         all_of cli/tst_serve || failed+=("$part")
+        python3 "$root/tests/cli/killed_serve.py" "$release/bin/flotilla-cli" 200 || failed+=("$part")
         ;;
     serve)
         build_release flotilla-cli

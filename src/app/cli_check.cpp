@@ -18,22 +18,40 @@ namespace flotilla {
 namespace {
 
 constexpr const char *kHelp =
-    "Usage: flotilla-cli check TRACE\n"
+    "Usage: flotilla-cli check [--json] TRACE\n"
     "       flotilla-cli check [--together] [--json] RECORDING|FOLDER...\n"
     "Checks a trace in the format flotilla-trace/1, written by Flotilla or by another program.\n"
     "It checks the safety properties of Raft and that the client calls are linearizable.\n"
-    "Each line of the trace that shows a violation is printed.\n\n"
+    "Each line of the trace that shows a violation is printed, and what could not be checked.\n\n"
     "Of recordings of your own Raft (see flotilla-cli recorder), it prints why a test failed, what\n"
     "endangers safety or costs progress, and how it ended, with the lines of your source. Hints and\n"
     "mistakes in the set-up do not change the exit code. FOLDER: all recordings in it.\n\n"
     "Options:\n"
     "  --together  The recordings are from the machines of one cluster.\n"
-    "  --json      Print one JSON object per test.\n\n"
+    "  --json      Print one JSON object per trace or test.\n\n"
     "Exit code: 0 no violation, 2 the file is not a trace, 3 violations found.\n";
 
 QString grouped(std::uint64_t number)
 {
     return QLocale::c().toString(qulonglong{number});
+}
+
+std::string verdictJson(const std::string &file, const TraceVerdict &verdict)
+{
+    std::string out;
+    JsonWriter json(out);
+    json.object([&] {
+        json.field("file", file).field("lines", verdict.lines).field("cutOff", verdict.isCutOff);
+        json.key("violations").array([&] {
+            for (const Proof &proof : verdict.proofs)
+                json.object([&] {
+                    json.field("line", proof.line).field("property", proof.violation.property);
+                    json.field("text", violationSentence(proof.violation));
+                });
+        });
+        writeUnchecked(json, verdict.unchecked);
+    });
+    return out;
 }
 
 } // namespace
@@ -51,21 +69,28 @@ int runCheck(const QStringList &arguments)
     const bool areNames = !check.names.isEmpty() && std::ranges::none_of(check.names, isNoName);
     if (areNames && std::ranges::any_of(check.names, holdsRecordings))
         return checkRecordings(check);
-    if (!areNames || arguments.size() != 1)
+    if (!areNames || check.names.size() != 1 || check.isTogether)
         return fail({"check needs the name of one trace, for example: flotilla-cli check "
-                     "run.ndjson. Options and several names are for recordings of your own Raft",
+                     "run.ndjson. --together and several names are for recordings of your own Raft",
                      Fault::BadInput});
-    const QString &name = arguments.front();
+    const QString &name = check.names.front();
     const auto checked = checkTraceFile(name);
     if (!checked)
         return fail(checked.error());
     const TraceVerdict &verdict = *checked;
     const std::string file = name.toStdString();
+    const int code = verdict.proofs.empty() ? 0 : 3;
+    if (check.isJson) {
+        say(stdout, verdictJson(file, verdict));
+        return code;
+    }
     for (const auto &[line, text, violation] : verdict.proofs) {
         say(stdout, file + ':' + std::to_string(line) + ": " + violation.property + ": "
                         + violationSentence(violation));
         say(stdout, "    " + text);
     }
+    for (const Unchecked &gap : verdict.unchecked)
+        say(stdout, file + ": " + uncheckedWords(gap));
     if (verdict.isCutOff)
         say(stdout, file
                         + ": the last line is incomplete and was ignored; the trace was not "
@@ -78,7 +103,7 @@ int runCheck(const QStringList &arguments)
         << grouped(verdict.lines) << " lines: " << verdict.servers << " servers, "
         << verdict.clients << " clients, " << grouped(verdict.operations) << " replies, "
         << QString::fromStdString(inSeconds(Duration{verdict.end.micros})) << " s\n";
-    return verdict.proofs.empty() ? 0 : 3;
+    return code;
 }
 
 } // namespace flotilla

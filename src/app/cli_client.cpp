@@ -23,11 +23,12 @@ QString help()
         "results. The command is TEXT, or each line of standard input. Use the port of any "
         "server:\n"
         "the client finds the leader and repeats a command until it gets a reply. Each command is\n"
-        "applied once.\n"
+        "applied once. If serve is restarted before a write is answered, its result is unknown.\n"
         "\"put x 1\", \"append x 2\", \"get x\" and \"cas x 1 2\" use the key-value store. Any "
         "other text is\n"
         "appended to the log as it is.\n\n"
-        "Exit code: 0 success, 1 a command failed, 2 wrong usage, 4 no cluster replies.\n");
+        "Exit code: 0 success, 1 a command failed or is unknown, 2 wrong usage, 4 no cluster "
+        "replies.\n");
 }
 
 int refuse(const QString &text)
@@ -41,7 +42,15 @@ class ClientSession {
 public:
     explicit ClientSession(const QString &where, quint16 port) : m_where(where), m_client(port)
     {
-        QObject::connect(&m_client, &OutsideClient::joined, &m_loop, &QEventLoop::quit);
+        QObject::connect(&m_client, &OutsideClient::joined, &m_loop, [this] {
+            m_isNewSession = m_open.has_value();
+            if (!m_open)
+                m_loop.quit();
+        });
+        QObject::connect(&m_client, &OutsideClient::clusterLost, &m_loop, [this](int seconds) {
+            complain("the cluster at " + m_where.toStdString() + " is gone; waiting up to "
+                     + std::to_string(seconds) + " s for it to start again");
+        });
         QObject::connect(&m_client, &OutsideClient::answered, &m_loop,
                          [this](const NoteReturned &answer) {
                              tell(answer);
@@ -80,8 +89,7 @@ public:
         if (m_open)
             err << "Whether " << QString::fromStdString(commandWords(*m_open))
                 << " was applied is unknown. ";
-        err << "Check that flotilla-cli serve is running with this port. If the server is down, "
-               "use the port of another server.\n";
+        err << "Check that flotilla-cli serve is running with this port.\n";
         return 4;
     }
 
@@ -104,7 +112,7 @@ private:
         if (status.redirectedFrom)
             out << ", redirected by "
                 << QString::fromStdString(m_client.nameOf(*status.redirectedFrom));
-        out << ")\n";
+        out << (std::exchange(m_isNewSession, false) ? ", in a new session)\n" : ")\n");
     }
 
     QString m_where;
@@ -113,6 +121,7 @@ private:
     std::optional<std::string> m_open; ///< sent, and not answered yet
     std::optional<QString> m_failure;
     bool m_hasFailed = false;
+    bool m_isNewSession = false; ///< and that has not been said yet
 };
 
 } // namespace

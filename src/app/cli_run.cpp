@@ -4,6 +4,7 @@
 #include "app/cli_teller.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
+#include "explain/violation_words.h"
 #include "formats/scenario/parser.h"
 #include "model/time_text.h"
 #include "practice/puzzle.h"
@@ -44,6 +45,13 @@ std::string summary(const Engine &engine)
            + std::to_string(engine.ledger().size()) + " committed entries in leader_logs.db";
 }
 
+void tellUnchecked(const std::vector<Unchecked> &gaps)
+{
+    std::fflush(stdout);
+    for (const Unchecked &gap : gaps)
+        complain(uncheckedWords(gap));
+}
+
 /// Returns 3 if a trace shows that a safety property was violated.
 int checkRunTrace(const QString &file)
 {
@@ -52,6 +60,7 @@ int checkRunTrace(const QString &file)
         return fail(verdict.error());
     for (const Proof &proof : verdict->proofs)
         complain(violationText(proof.violation).toStdString());
+    tellUnchecked(verdict->unchecked);
     return verdict->proofs.empty() ? 0 : exitCode(Ending::Violated);
 }
 
@@ -78,6 +87,8 @@ Result<Done> CliSession::addTrace(const QString &name)
 
 int CliSession::finish(int code)
 {
+    if (const Backend *backend = m_session.backend(); backend && backend->engine())
+        tellUnchecked(backend->engine()->unchecked());
     m_session.close();
     for (const auto &trace : m_traces)
         if (const auto closed = trace->close(); !closed) {

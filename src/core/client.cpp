@@ -13,8 +13,9 @@ constexpr Status kNoStatus;
 } // namespace
 
 Client::Client(NodeId self, std::string name, std::vector<NodeId> servers, NodeId first,
-               std::uint64_t firstOp)
-    : m_self(self), m_name(std::move(name)), m_servers(std::move(servers)), m_nextOp(firstOp)
+               std::uint64_t firstOp, ClientOptions options)
+    : m_self(self), m_name(std::move(name)), m_servers(std::move(servers)), m_nextOp(firstOp),
+      m_options(options)
 {
     m_status.server = first;
 }
@@ -30,7 +31,8 @@ void Client::step(ClientInput input, Instant now, Effects &effects)
 
 void Client::addServer(NodeId server)
 {
-    m_servers.push_back(server);
+    if (std::ranges::find(m_servers, server) == m_servers.end())
+        m_servers.push_back(server);
 }
 
 void Client::take(const Submit &submit)
@@ -54,8 +56,10 @@ void Client::take(const TimerDue &)
     m_timerDue = Instant::never();
     if (!m_open)
         return;
-    if (!m_pausing)
+    if (!m_pausing) {
         m_status.unknown = true;
+        m_avoided.insert(m_status.server);
+    }
     m_status.redirectedFrom.reset(); // nobody sends it there
     tryNextServer();
     ask();
@@ -74,8 +78,7 @@ void Client::take(const Received &received)
         if (m_isSpokenFor)
             return;
         if (reply->leader && *reply->leader != m_status.server) {
-            m_status.server = *reply->leader;
-            ask();
+            follow(*reply->leader);
         } else {
             m_pausing = true;
             m_timerSet = m_now;
@@ -113,6 +116,7 @@ void Client::open(CommandPtr command)
     m_status.op = m_open->op;
     m_status.open = true;
     m_status.redirectedFrom.reset();
+    m_asked = m_avoided = {};
     m_effects->notes.emplace_back(NoteInvoked{m_open}, kNoStatus);
 }
 
@@ -120,17 +124,39 @@ void Client::ask()
 {
     m_pausing = false;
     m_timerSet = m_now;
-    m_timerDue = m_now + kClientPatience;
+    m_timerDue = m_now + m_options.timeout;
+    m_asked.insert(m_status.server);
     m_effects->sends.push_back(makeMessage(m_self, m_status.server, Term{}, ClientRequest{m_open}));
+}
+
+/// A deposed or crashed leader may still have followers that name it. So a client that follows every
+/// redirect may never reach the servers behind them.
+void Client::follow(NodeId leader)
+{
+    const bool triesAll = m_options.retry == ClientOptions::Retry::All;
+    if (triesAll)
+        addServer(leader);
+    if (triesAll && m_asked.size() >= m_servers.size() && m_avoided.contains(leader))
+        m_asked = m_avoided = {};
+    if (triesAll && m_avoided.contains(leader)) {
+        m_status.redirectedFrom.reset();
+        tryNextServer();
+    } else {
+        m_status.server = leader;
+        m_avoided.insert(leader);
+    }
+    ask();
 }
 
 void Client::tryNextServer()
 {
-    const auto current = std::find(m_servers.begin(), m_servers.end(), m_status.server);
-    if (current == m_servers.end() || current + 1 == m_servers.end())
-        m_status.server = m_servers.front();
-    else
-        m_status.server = *(current + 1);
+    if (m_options.retry == ClientOptions::Retry::Next || m_asked.size() >= m_servers.size())
+        m_asked = m_avoided = {};
+    auto next = std::ranges::find(m_servers, m_status.server);
+    do {
+        next = next == m_servers.end() || next + 1 == m_servers.end() ? m_servers.begin() : next + 1;
+    } while (m_asked.contains(*next));
+    m_status.server = *next;
 }
 
 std::uint64_t Client::stateHash() const

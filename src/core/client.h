@@ -35,7 +35,7 @@ public:
     /// servers: in the order in which they are tried. firstOp: the number of its first command,
     /// from 1.
     Client(NodeId self, std::string name, std::vector<NodeId> servers, NodeId first,
-           std::uint64_t firstOp);
+           std::uint64_t firstOp, ClientOptions options = {});
 
     void step(ClientInput input, Instant now, Effects &effects);
 
@@ -44,7 +44,7 @@ public:
     [[nodiscard]] const ClientStatus &status() const { return m_status; }
     [[nodiscard]] const CommandPtr &openCommand() const { return m_open; }
     [[nodiscard]] std::uint64_t stateHash() const;
-    /// A server has joined the ones to try.
+    /// Adds a server to those that it tries, unless it is among them.
     void addServer(NodeId server);
 
 private:
@@ -59,12 +59,17 @@ private:
     void open(CommandPtr command);
     void openNext();
     void ask();
+    void follow(NodeId leader);
     void tryNextServer();
 
     NodeId m_self;
     std::string m_name;
     std::vector<NodeId> m_servers;
     std::uint64_t m_nextOp;
+    ClientOptions m_options;
+    // With Retry::All, a pass ends when every server was asked.
+    NodeSet m_asked;   ///< in this pass
+    NodeSet m_avoided; ///< these did not answer in this pass, or a redirect has led there
     ClientStatus m_status;
     CommandPtr m_open;
     std::deque<Waiting> m_waiting;

@@ -95,4 +95,16 @@ inline constexpr Duration kClientPatience = Duration::millis(500);
 /// How long a client waits when a server knows no leader, before it tries the next one.
 inline constexpr Duration kClientPause = Duration::millis(100);
 
+/// How a client looks for the leader.
+struct ClientOptions {
+    enum class Retry {
+        Next, ///< it follows every redirect
+        All ///< it asks every server before it returns to one that did not answer
+    };
+    Retry retry = Retry::Next;
+    Duration timeout = kClientPatience;
+};
+/// The options of the clients that new runs get.
+inline constexpr ClientOptions kUsualClient{ClientOptions::Retry::All};
+
 } // namespace flotilla

@@ -53,7 +53,7 @@ Raft::Raft(const Identity &identity, const RaftOptions &options, PersistentState
     : m_identity(identity),
       m_timeoutSeed(hashOf(identity.seed, Draw::ElectionTimeout, identity.self.value)),
       m_options(options), m_log(std::move(state.log)), m_noVoteBefore(preset.noVoteBefore),
-      m_now(now)
+      m_keepsRounds(preset.keepsRounds), m_now(now)
 {
     m_status.currentTerm = state.currentTerm;
     m_status.votedFor = state.votedFor;

@@ -118,6 +118,8 @@ public:
     void beginSave();
     /// A follower has lost entries that it may have acknowledged. A leader sends them again if it is asked to.
     void doubtAcknowledgements();
+    /// From now on, a read that this client repeats keeps its round of heartbeats.
+    void keepRoundsOf(NodeId client) { m_keepsRounds.set(client.value - NodeId::kFirstClient); }
     /// Returns the messages that are sent when a save ends, the oldest first.
     [[nodiscard]] const std::vector<MessagePtr> &waitingForSave() const { return m_waitingForSave; }
     /// Returns how many of them are sent when the save in progress ends, if the others wait for the next one.
@@ -398,6 +400,7 @@ private:
     std::optional<Instant> m_heardLeader; ///< when it last did
     std::optional<Instant> m_restarted;
     Instant m_noVoteBefore;
+    std::bitset<kMaxClients> m_keepsRounds;
     bool m_isRemoved = false;     ///< a member has said so, and no leader was heard since
     bool m_isToldToStand = false; ///< during a step only
 

@@ -1,10 +1,20 @@
 #include "core/raft.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
+/// Any round that began after the first copy of a read had arrived confirms it. If each copy waits for a
+/// new round, a read starves while rounds take longer than the client's timeout.
 void Raft::takeRead(NodeId client, std::uint64_t op, std::string key)
 {
     auto &leader = std::get<Leader>(m_role);
+    const auto isSame = [&](const Read &read) {
+        return read.client == client && read.op == op && read.key == key;
+    };
+    if (client.isClient() && m_keepsRounds.test(client.value - NodeId::kFirstClient)
+        && std::ranges::any_of(leader.reads, isSame))
+        return;
     std::erase_if(leader.reads, [&](const Read &read) { return read.client == client; });
     leader.reads.push_back({client, op, std::move(key), leader.lastRound + 1, std::nullopt});
 }

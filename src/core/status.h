@@ -4,6 +4,7 @@
 #include "core/types.h"
 
 #include <array>
+#include <bitset>
 #include <optional>
 
 namespace flotilla {
@@ -64,6 +65,7 @@ struct Preset {
     bool leader = false;
     bool restarts = false; ///< it may have heard from a leader before it went down
     Instant noVoteBefore = {}; ///< Raft::noVoteBefore() when it went down
+    std::bitset<kMaxClients> keepsRounds = {}; ///< the clients of Raft::keepRoundsOf()
 };
 
 } // namespace flotilla

@@ -88,7 +88,7 @@ EtcdBackend::EtcdBackend(EtcdOptions options, const RunSetup &setup, bool isInte
     for (const ClientSetup &client : setup.clients)
         m_clients.emplace_back(
             act::AddClient{client.name, client.isAtChosen ? std::optional(client.at) : std::nullopt,
-                           client.outside});
+                           client.outside, client.options});
     for (const NodeId from : setup.names().serverIds())
         for (const NodeId to : setup.names().serverIds())
             if (!setup.links.isUp(from, to))

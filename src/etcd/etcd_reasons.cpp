@@ -78,6 +78,8 @@ struct ReasonAgainst {
     }
     Reason operator()(const act::AddClient &client) const
     {
+        if (client.options.timeout != kClientPatience)
+            return "a client waits until its member answers; leave out timeout";
         return client.outside ? Reason("other programs connect to the members directly")
                               : std::nullopt;
     }

@@ -289,6 +289,53 @@ std::string calledWords(const CalledSpan &call)
     return call.command + (call.answer ? " = " + commandWords(*call.answer) : ", no answer");
 }
 
+std::string uncheckedWords(const Unchecked &gap)
+{
+    std::string subjects;
+    for (std::size_t i = 0; i < gap.subjects.size(); ++i)
+        subjects += (i == 0 ? "" : ", ")
+                    + (i == Unchecked::kMostNamed               ? "…"
+                       : gap.cause == Unchecked::Cause::Overlap ? commandWords(gap.subjects[i])
+                                                                : gap.subjects[i]);
+    switch (gap.cause) {
+    case Unchecked::Cause::ChecksOff:
+        return phrase("Violation", "Safety was not checked while the checks were turned off.");
+    case Unchecked::Cause::RuleOff:
+        return phrase("Violation",
+                      "%1 was not checked on %2, because a rule that ensures it is off.")
+            .arg(gap.property, subjects);
+    case Unchecked::Cause::Overlap:
+        return phrase("Violation",
+                      "Linearizability was not checked for %1 of the replies about %2, "
+                      "because too many calls overlapped.")
+            .arg(std::to_string(gap.count), subjects);
+    case Unchecked::Cause::OldLeaders:
+        return phrase("Violation", "Leader Completeness was not checked for old leaders, because a "
+                                   "commit became known after their logs were forgotten.");
+    case Unchecked::Cause::Snapshots:
+        return phrase("Violation",
+                      "The values in snapshots were not checked on %1, because they or "
+                      "their entries are unknown.")
+            .arg(subjects);
+    case Unchecked::Cause::LedgerRows:
+        return phrase("Violation",
+                      "Ledger was not checked, because a trace lacks the rows that its "
+                      "run began with.");
+    case Unchecked::Cause::Unreadable:
+        return phrase("Violation", "The rest of the trace was not checked: %1").arg(subjects);
+    }
+    return {};
+}
+
+void writeUnchecked(JsonWriter &json, const std::vector<Unchecked> &gaps)
+{
+    json.key("unchecked").array([&] {
+        for (const Unchecked &gap : gaps)
+            json.object(
+                [&] { json.field("property", gap.property).field("text", uncheckedWords(gap)); });
+    });
+}
+
 Violation violationInTrace(const std::string &property, const std::string &sentence)
 {
     for (int number = 0; number < static_cast<int>(ViolationKind::Other); ++number) {

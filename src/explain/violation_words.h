@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/text/json_writer.h"
 #include "model/violation.h"
 
 #include <string>
@@ -16,6 +17,10 @@ namespace flotilla {
 [[nodiscard]] std::string violatedWords(const Violation &violation);
 /// Returns a call with its result: `get x = "3"`.
 [[nodiscard]] std::string calledWords(const CalledSpan &call);
+/// Returns a sentence that says what was not checked, and why.
+[[nodiscard]] std::string uncheckedWords(const Unchecked &gap);
+/// Writes the field "unchecked": a list of objects with "property" and "text".
+void writeUnchecked(JsonWriter &json, const std::vector<Unchecked> &gaps);
 
 /// Returns the violation of a trace's line, which has the sentence only. The kind is Other unless
 /// the window has its own words for the sentence.

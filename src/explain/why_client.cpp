@@ -77,7 +77,14 @@ void WhyTeller::tell(std::uint64_t moment, const why::Client &subject)
         return std::holds_alternative<ClientReply>(message.body);
     });
     if (reply) {
-        handled(since, *reply, std::get<ClientReply>(reply->message->body), kNone);
+        const auto &body = std::get<ClientReply>(reply->message->body);
+        std::size_t step = kNone;
+        if (status.open && body.op == status.op && body.leader && *body.leader != status.server)
+            step = add(since, subject.client,
+                       phrase("Why", "%1 had asked %3 in vain, so it sent its command to %2 first")
+                           .arg(name(subject.client), name(status.server), name(*body.leader)),
+                       "§8", kNone);
+        handled(since, *reply, body, step);
         return;
     }
     if (!status.open)

@@ -96,6 +96,7 @@ struct AddClient {
     std::string name;
     std::optional<NodeId> at;
     bool outside = false; ///< it stands for another program, whose requests are injected
+    ClientOptions options = {};
 };
 struct Advance {
     Duration by;

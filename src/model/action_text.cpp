@@ -243,6 +243,10 @@ std::string textOf(const act::AddClient &client, const Names &names)
     line.add(client.name);
     if (client.at)
         line.option("at", names.of(*client.at));
+    if (client.options.retry == ClientOptions::Retry::All)
+        line.option("retry", "all");
+    if (client.options.timeout != kClientPatience)
+        line.option("timeout", durationText(client.options.timeout));
     if (client.outside)
         line.add("outside");
     return line.take();

@@ -28,7 +28,14 @@ struct ClientSetup {
     NodeId at;            ///< the server that it tries first
     bool outside = false; ///< as act::AddClient has it
     bool isAtChosen = false; ///< the scenario names that server
+    ClientOptions options = {};
 };
+
+/// Returns a client as new runs get it.
+[[nodiscard]] inline ClientSetup usualClient(std::string name)
+{
+    return {std::move(name), Names::serverId(0), false, false, kUsualClient};
+}
 
 /// The initial state of a run; with the seed and the actions it determines every event.
 struct RunSetup {

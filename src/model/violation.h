@@ -72,6 +72,26 @@ struct Violation {
     Instant at = {};
     std::uint64_t seq = 0;              ///< of its event
     std::vector<CalledSpan> calls = {}; ///< that contradict each other
+    Index committed = {};               ///< of Commit on Majority: the entry that lacks one
+};
+
+/// A part of a run that a checker has not judged.
+struct Unchecked {
+    enum class Cause {
+        ChecksOff,  ///< invariants=off
+        RuleOff,    ///< a violation that only repeats this was left out; subjects: servers
+        Overlap,    ///< the calls have too many orders; subjects: keys, count: replies
+        OldLeaders, ///< a commit became known after their logs were forgotten
+        Snapshots,  ///< their data, or that of their entries, is unknown; subjects: servers
+        LedgerRows, ///< a trace lacks those that its run began with
+        Unreadable  ///< the rest of a trace; subjects: the error
+    };
+    static constexpr std::size_t kMostNamed = kMaxServers;
+
+    Cause cause = Cause::ChecksOff;
+    std::string property = {};              ///< "" if it concerns all
+    std::vector<std::string> subjects = {}; ///< more than kMostNamed mean that some are missing
+    std::uint64_t count = 1;
 };
 
 } // namespace flotilla

@@ -33,9 +33,12 @@ FindingList::Key FindingList::keyOf(const Occurrence &found)
 
 void FindingList::add(Occurrence found)
 {
+    // Faults decide the verdict, so hints leave room for them.
+    if (m_places.size() >= (found.finding.isFault() ? 2 : 1) * kMostFindings
+        && !m_numbers.contains(keyOf(found)))
+        return;
     const auto [number, isNew] = m_numbers.try_emplace(keyOf(found), m_places.size());
-    if (number->second >= kMostFindings
-        || (!isNew && found.finding.kind == RecordedFinding::Kind::Setup))
+    if (!isNew && found.finding.kind == RecordedFinding::Kind::Setup)
         return;
     Place &place = isNew ? m_places.emplace_back() : m_places[number->second];
     ++place.count;

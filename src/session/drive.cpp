@@ -1,8 +1,10 @@
 #include "session/drive.h"
 
+#include "explain/violation_words.h"
 #include "formats/trace/trace_writer.h"
 #include "model/text/json_writer.h"
 #include "session/player/runner.h"
+#include "sim/engine.h"
 
 #include <QStringDecoder>
 
@@ -178,6 +180,13 @@ std::string Drive::newViolations()
     return text;
 }
 
+void Drive::writeNewGaps(JsonWriter &json)
+{
+    const auto gaps = m_run ? m_run->engine()->unchecked() : std::vector<Unchecked>();
+    if (std::exchange(m_gapsSeen, gaps.size()) != gaps.size() || (m_ended && !gaps.empty()))
+        writeUnchecked(json, gaps);
+}
+
 std::string Drive::refuse(const Error &error)
 {
     if (error.fault == Fault::Environment)
@@ -188,6 +197,7 @@ std::string Drive::refuse(const Error &error)
     json.object([&] {
         json.field("ok", false).field("t", m_run ? m_run->state().now.micros : 0);
         json.field("error", unsafe.empty() ? error.message : error.message + "; " + unsafe);
+        writeNewGaps(json);
     });
     return out;
 }
@@ -203,6 +213,7 @@ std::string Drive::done(const std::function<void(std::string &)> &writeMore)
             json.field("error", unsafe);
         if (writeMore)
             writeMore(out);
+        writeNewGaps(json);
     });
     return out;
 }

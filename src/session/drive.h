@@ -4,6 +4,7 @@
 #include "formats/input/text_input.h"
 #include "formats/scenario/parser.h"
 #include "formats/scenario/script.h"
+#include "model/text/json_writer.h"
 #include "session/session.h"
 
 #include <QByteArray>
@@ -56,6 +57,8 @@ private:
     /// wanted: one server; nothing: all.
     void query(std::string &out, std::optional<NodeId> wanted) const;
     [[nodiscard]] std::string newViolations();
+    /// Adds what was not checked, if there is more of it than in the answer before, or at the end.
+    void writeNewGaps(JsonWriter &json);
 
     TextInput m_input;
     QByteArray m_rest; ///< of text in UTF-16, a line without its end
@@ -67,6 +70,7 @@ private:
     QStringList m_setUp;              ///< the lines that were read until then
     int m_number = 0;
     std::size_t m_violationsSeen = 0;
+    std::size_t m_gapsSeen = 0;
     bool m_broken = false;
     bool m_ended = false;
 };

@@ -22,7 +22,8 @@ std::variant<Raft, Client> coreOf(const EndpointStart &start)
                           },
                           [&](const ClientStart &client) {
                               return Core(std::in_place_type<Client>, start.id, client.name,
-                                          client.servers, client.first, client.firstOp);
+                                          client.servers, client.first, client.firstOp,
+                                          client.options);
                           },
                       },
                       start.what);
@@ -119,6 +120,10 @@ void Endpoint::takeInput(EndpointInput &input, Instant at, Turns &turns)
                    },
                    [&](DoubtAcknowledgements &) {
                        std::get<Raft>(m_core).doubtAcknowledgements();
+                       nothing();
+                   },
+                   [&](KeepRounds &keep) {
+                       std::get<Raft>(m_core).keepRoundsOf(keep.client);
                        nothing();
                    },
                    [&](SetDisk &set) {

@@ -29,6 +29,7 @@ struct ClientStart {
     std::vector<NodeId> servers; ///< in the order in which it tries them
     NodeId first;
     std::uint64_t firstOp = 1;
+    ClientOptions options = {};
 };
 struct EndpointStart {
     NodeId id;
@@ -55,12 +56,15 @@ struct SetDisk {
 };
 
 struct DoubtAcknowledgements {}; ///< as of Raft::doubtAcknowledgements()
+struct KeepRounds {              ///< as of Raft::keepRoundsOf()
+    NodeId client;
+};
 
 /// What the user does to one endpoint.
 using EndpointInput =
     std::variant<Propose, StandNow, HeartbeatNow, SetElectionTimer, Configure, Saved, TransferTo,
                  CompactNow, ChangeMembers, Submit, Asked, Received, ShiftClock, LearnServer,
-                 SetDisk, DoubtAcknowledgements>;
+                 SetDisk, DoubtAcknowledgements, KeepRounds>;
 
 /// One frame that a grant names. On sockets its bytes come from the inbox; here stands the message
 /// where there are none.

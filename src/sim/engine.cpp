@@ -130,6 +130,8 @@ TraceHeader Engine::header() const
 EndpointStart Engine::serverStart(NodeId id, Preset preset, bool first) const
 {
     preset.noVoteBefore = m_run.plans[id.value].noVoteBefore;
+    for (std::size_t i = 0; i < m_run.clients.size(); ++i)
+        preset.keepsRounds[i] = m_run.clientOptions[i].retry == ClientOptions::Retry::All;
     return {id,
             m_run.now,
             m_run.servers[id.value].clockOffset,
@@ -148,7 +150,7 @@ EndpointStart Engine::clientStart(NodeId id) const
             m_run.counters[id.value],
             true,
             ClientStart{client.name, m_run.names.serverIds(), client.status.server,
-                        firstOpOf(client.name)}};
+                        firstOpOf(client.name), clientOptionsOf(id)}};
 }
 
 /// A client of a name that an earlier run knew goes on in its session: an operation number is never

@@ -86,6 +86,10 @@ public:
     {
         return client.isClient() && m_run.isOutside.test(client.value - NodeId::kFirstClient);
     }
+    [[nodiscard]] const ClientOptions &clientOptionsOf(NodeId client) const
+    {
+        return m_run.clientOptions[client.value - NodeId::kFirstClient];
+    }
     /// The number of the last command that a client has sent, in an earlier run too.
     [[nodiscard]] std::uint64_t lastOpOf(NodeId client) const;
     [[nodiscard]] const RaftOptions &optionsOf(NodeId server) const;
@@ -114,6 +118,8 @@ public:
     [[nodiscard]] Timeline timeline() const;
     /// Safety properties that were seen not to hold.
     [[nodiscard]] const std::vector<Violation> &violations() const { return m_run.violations; }
+    /// Returns what the checks have left out so far.
+    [[nodiscard]] std::vector<Unchecked> unchecked() const;
     /// A number for the whole run so far: every turn's key, state and messages.
     [[nodiscard]] std::uint64_t runHash() const { return m_run.runHash; }
     using RecordedAction = flotilla::RecordedAction;
@@ -208,6 +214,8 @@ private:
     void lose(Schedule::Handle handle, DropReason reason);
     void watchCalls(const Turn &turn);
     void watchSafety(NodeId server, std::optional<Index> changedFrom);
+    void report(NodeId server, std::vector<Violation> found);
+    void resumeChecks();
     void violated(Violation violation);
     void tell(NodeId node, const Status *status, EventBody body);
     void keepTurn(const Turn &turn, std::uint32_t messageId, bool scheduled);

@@ -241,18 +241,13 @@ Result<Done> Engine::fireTimers(NodeId endpoint)
 
 Result<ActionResult> Engine::apply(const act::Set &set)
 {
-    if (set.change.invariants == true && !m_run.setup.invariants) {
-        // The calls meanwhile are known only from the logs. An open read may have any earlier value.
-        m_run.linearizability = {};
-        m_run.linearizability.begin(m_run.servers);
-        for (const ClientView &client : m_run.clients)
-            if (const auto call = callIn(client.command); call && call->kind != Call::Kind::Get)
-                m_run.linearizability.called(
-                    client.id, m_run.openCommands[client.id.value - NodeId::kFirstClient],
-                    m_run.now);
+    if (const auto checks = set.change.invariants;
+        checks && std::exchange(m_run.setup.invariants, *checks) != *checks) {
+        if (*checks)
+            resumeChecks();
+        else
+            m_run.gaps.add({Unchecked::Cause::ChecksOff});
     }
-    if (set.change.invariants)
-        m_run.setup.invariants = *set.change.invariants;
     if (set.servers.empty())
         set.change.applyTo(m_run.setup.options);
     for (const NodeId id : set.servers.empty() ? m_run.names.serverIds() : set.servers) {
@@ -321,11 +316,17 @@ Result<ActionResult> Engine::apply(const act::AddClient &add)
     view.status.server = add.at.value_or(Names::serverId(0));
     m_run.clients.push_back(std::move(view));
     m_run.isOutside.set(m_run.clients.size() - 1, add.outside);
+    m_run.clientOptions[m_run.clients.size() - 1] = add.options;
     if (auto up = raise(clientStart(id)); !up) {
         m_run.names.clients.pop_back();
         m_run.clients.pop_back();
         return up.error();
     }
+    // Only for these clients, so that the runs of all others stay as they are.
+    if (add.options.retry == ClientOptions::Retry::All)
+        for (const ServerView &server : m_run.servers)
+            if (auto done = server.up ? input(server.id, KeepRounds{id}) : Done{}; !done)
+                return done.error();
     return nothing();
 }
 

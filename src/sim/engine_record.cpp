@@ -145,9 +145,7 @@ void Engine::recordSnapshot(NodeId id, const LogChange &change)
 {
     ServerView &server = m_run.servers[id.value];
     if (m_run.setup.invariants)
-        for (Violation &violation : m_run.safety.hasSnapshot(server, *change.snapshot))
-            if (!saysWhatIsBroken(violation.property, brokenRules()))
-                violated(std::move(violation));
+        report(id, m_run.safety.hasSnapshot(server, *change.snapshot));
     if (!change.isInstalled)
         server.log.compact(change.snapshot, change.first);
 }
@@ -299,9 +297,39 @@ void Engine::watchSafety(NodeId server, std::optional<Index> changedFrom)
 {
     if (!m_run.setup.invariants)
         return;
-    for (Violation &violation : m_run.safety.observe(m_run.servers, server, changedFrom))
-        if (!saysWhatIsBroken(violation.property, brokenRules()))
+    if (auto found = m_run.safety.observe(m_run.servers, server, changedFrom); !found.empty())
+        report(server, std::move(found));
+}
+
+void Engine::report(NodeId server, std::vector<Violation> found)
+{
+    for (Violation &violation : found)
+        if (!m_run.gaps.excuses(violation, m_run.names.of(server), optionsOf(server).broken,
+                                brokenRules()))
             violated(std::move(violation));
+}
+
+/// The calls meanwhile are known only from the logs. An open read may have any earlier value.
+void Engine::resumeChecks()
+{
+    m_run.gaps.add(m_run.linearizability.gaps());
+    m_run.linearizability = {};
+    m_run.linearizability.begin(m_run.servers);
+    for (const ClientView &client : m_run.clients)
+        if (const auto call = callIn(client.command); call && call->kind != Call::Kind::Get)
+            m_run.linearizability.called(
+                client.id, m_run.openCommands[client.id.value - NodeId::kFirstClient], m_run.now);
+    m_run.safety.resume(m_run.servers);
+    for (const ServerView &server : m_run.servers)
+        watchSafety(server.id, server.log.firstIndex());
+}
+
+std::vector<Unchecked> Engine::unchecked() const
+{
+    CheckGaps gaps = m_run.gaps;
+    gaps.add(m_run.safety.gaps());
+    gaps.add(m_run.linearizability.gaps());
+    return gaps.all();
 }
 
 void Engine::watchCalls(const Turn &turn)

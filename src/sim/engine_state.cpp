@@ -52,7 +52,10 @@ EngineState::EngineState(RunSetup begun)
         view.status.server = setup.clients[i].at;
         clients.push_back(std::move(view));
         isOutside.set(i, setup.clients[i].outside);
+        clientOptions[i] = setup.clients[i].options;
     }
+    if (!setup.invariants)
+        gaps.add({Unchecked::Cause::ChecksOff});
 }
 
 std::size_t EngineState::bytes() const

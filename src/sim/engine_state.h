@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/action.h"
+#include "model/check/check_gaps.h"
 #include "model/check/linearizability.h"
 #include "model/check/safety_monitor.h"
 #include "model/event.h"
@@ -39,6 +40,7 @@ struct EngineState {
     LedgerModel ledger;
     SafetyMonitor safety;
     Linearizability linearizability;
+    CheckGaps gaps;
     Instant now;
     std::uint64_t turns = 0;
     std::uint64_t turnsHere = 0;
@@ -54,6 +56,7 @@ struct EngineState {
     std::vector<ClientView> clients;
     std::array<CommandPtr, kMaxClients> openCommands; ///< of the clients; null: none
     std::bitset<kMaxClients> isOutside;               ///< those that stand for other programs
+    std::array<ClientOptions, kMaxClients> clientOptions{};
     std::vector<RaftOptions> options;
     std::array<ServerPlans, kMaxServers> plans{}; ///< as reported last, also by servers that are down
     /// What stands on a server's disk where that may be other than what it holds, and of one that is

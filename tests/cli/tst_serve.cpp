@@ -7,6 +7,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+#include <optional>
+
 namespace {
 
 constexpr int kPatience = 30'000; // other programs may have the processor
@@ -52,6 +54,23 @@ QByteArray contents(const QString &name)
 {
     QFile in(name);
     return in.open(QIODevice::ReadOnly) ? in.readAll() : QByteArray();
+}
+
+QString addressIn(Program &cluster)
+{
+    return QString::fromUtf8(cluster.lines().front().split(' ').last());
+}
+
+/// Returns the first of two free ports, below those that the system gives to outgoing connections.
+QString freePorts()
+{
+    const auto isFree = [](int port) {
+        return QTcpServer().listen(QHostAddress(QHostAddress::LocalHost), static_cast<quint16>(port));
+    };
+    int port = 20'000 + static_cast<int>(QCoreApplication::applicationPid() % 2000) * 2;
+    while (!isFree(port) || !isFree(port + 1))
+        port += 2;
+    return QString::number(port);
 }
 
 } // namespace
@@ -132,6 +151,68 @@ private Q_SLOTS:
         QVERIFY(contents(again) == live);
     }
 
+    void aClientJoinsAtThePortOfACrashedServer()
+    {
+        Program cluster({QStringLiteral("serve"), QStringLiteral("--speed"), QStringLiteral("5")});
+        cluster.say("crash S1");
+        QTRY_COMPARE_WITH_TIMEOUT(cluster.lines().size(), 4, kPatience);
+        Program client({QStringLiteral("client"), addressIn(cluster), QStringLiteral("put x 1")});
+        QVERIFY2(client.code() == 0, qPrintable(client.errors()));
+        QVERIFY(client.lines().front().startsWith(R"("x=1": "ok")"));
+    }
+
+    /// The old servers know nothing of the leader, because they are down.
+    void aClientFindsServersThatWereCreatedLater()
+    {
+        Program cluster({QStringLiteral("serve"), QStringLiteral("--nodes"), QStringLiteral("1"),
+                         QStringLiteral("--port"), freePorts(), QStringLiteral("--speed"),
+                         QStringLiteral("5")});
+        QTRY_COMPARE_WITH_TIMEOUT(cluster.lines().size(), 1, kPatience);
+        Program client({QStringLiteral("client"), addressIn(cluster)});
+        client.say("put x 1");
+        QTRY_COMPARE_WITH_TIMEOUT(client.lines().size(), 1, kPatience);
+        cluster.say("create S2\nreconfig leader voters=S2\nrun until S2 state=Leader\ncrash S1");
+        QTRY_COMPARE_WITH_TIMEOUT(cluster.lines().size(), 5, kPatience);
+        client.sayLast("get x");
+        QVERIFY2(client.code() == 0, qPrintable(client.errors()));
+        QCOMPARE(client.lines().last(), R"("get x": "1" (S2))");
+    }
+
+    /// One client is idle during the kill. The append of the other is applied, but its reply is lost.
+    void aResumedRunEndsTheSessions()
+    {
+        const QTemporaryDir folder;
+        QStringList serve{QStringLiteral("serve"), QStringLiteral("--nodes"), QStringLiteral("1"),
+                          QStringLiteral("--port"), freePorts(),  QStringLiteral("--data"),
+                          folder.path()};
+        std::optional<Program> cluster(std::in_place, serve);
+        QTRY_COMPARE_WITH_TIMEOUT(cluster->lines().size(), 1, kPatience);
+        Program waiting({QStringLiteral("client"), addressIn(*cluster)});
+        waiting.say("put x a");
+        QTRY_COMPARE_WITH_TIMEOUT(waiting.lines().size(), 1, kPatience);
+        Program idle({QStringLiteral("client"), addressIn(*cluster)});
+        idle.say("put y a");
+        QTRY_COMPARE_WITH_TIMEOUT(idle.lines().size(), 1, kPatience);
+        cluster->say("link S1 X1 down oneway");
+        QTRY_COMPARE_WITH_TIMEOUT(cluster->lines().size(), 2, kPatience);
+        waiting.say("append x b");
+        const auto isApplied = [&] {
+            cluster->say("expect S1 lastApplied=4");
+            return cluster->lines().size() > 2 && cluster->lines().last().startsWith("{\"ok\":true");
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(isApplied(), kPatience);
+
+        cluster.emplace(serve << QStringLiteral("--resume"));
+        QTRY_COMPARE_WITH_TIMEOUT(cluster->lines().size(), 1, kPatience);
+        waiting.sayLast("get x");
+        QCOMPARE(waiting.code(), 1);
+        QVERIFY2(waiting.lines()[1].startsWith(R"("x+=b": unknown)"), waiting.lines()[1]);
+        QCOMPARE(waiting.lines()[2], R"("get x": "ab" (S1, in a new session))");
+        idle.sayLast("append y b\nget y");
+        QCOMPARE(idle.code(), 0);
+        QCOMPARE(idle.lines().last(), R"("get y": "ab" (S1))");
+    }
+
     void refusesWhatIsNoCommand()
     {
         Program cluster({QStringLiteral("serve"), QStringLiteral("--speed"), QStringLiteral("5")});
@@ -146,6 +227,18 @@ private Q_SLOTS:
         QVERIFY(client.lines().front().startsWith("\"b\": committed"));
         cluster.sayLast("end"); // as a file may end
         QCOMPARE(cluster.code(), 0);
+    }
+
+    void saysWhatWasNotChecked()
+    {
+        Program cluster({QStringLiteral("serve"), QStringLiteral("--nodes"), QStringLiteral("1")});
+        cluster.sayLast("set invariants=off\nset invariants=on\nend");
+        QCOMPARE(cluster.code(), 0);
+        QVERIFY(cluster.errors().contains(u"Safety was not checked"));
+        QList<bool> isSaid;
+        for (const QByteArray &line : cluster.lines().mid(1))
+            isSaid << QJsonDocument::fromJson(line)[u"unchecked"][0][u"text"].isString();
+        QCOMPARE(isSaid, (QList{true, false, true}));
     }
 
     void takesAnOptionAsItsFirstCommand()

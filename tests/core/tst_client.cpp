@@ -188,6 +188,36 @@ private Q_SLOTS:
         QVERIFY(!client.status().unknown);
         QVERIFY(client.status().done());
     }
+    void withRetryAllAsksEveryServerBeforeASilentOneAgain()
+    {
+        OneClient client;
+        client.client = Client(C1, "C1", {S1, S2, S3}, S1, 1, kUsualClient);
+        client.submits("x");
+        client.waits();
+        client.isRedirected(S2, S1);
+        QCOMPARE(client.asked(), std::string("S3 x/1"));
+        QVERIFY(!client.status().redirectedFrom);
+        client.isRedirected(S3, S1);
+        QCOMPARE(client.asked(), std::string("S1 x/1"));
+    }
+    void withRetryAllLearnsOfAServerFromARedirect()
+    {
+        OneClient client;
+        client.client = Client(C1, "C1", {S1}, S1, 1, kUsualClient);
+        client.submits("x");
+        client.isRedirected(S1, S4);
+        client.waits();
+        QCOMPARE(client.asked(), std::string("S1 x/1"));
+        client.waits();
+        QCOMPARE(client.asked(), std::string("S4 x/1"));
+    }
+    void waitsAsLongAsItsTimeout()
+    {
+        OneClient client;
+        client.client = Client(C1, "C1", {S1}, S1, 1, {.timeout = Duration::seconds(2)});
+        client.submits("x");
+        QVERIFY(client.client.nextTimer() == client.now + Duration::seconds(2));
+    }
     void aServerThatJoinedIsTriedToo()
     {
         OneClient client;

@@ -29,7 +29,56 @@ bool isInSync(const Engine &engine)
                           });
 }
 
+/// Returns a leader that commits a new entry within a second, or nullptr.
+const ServerView *workingLeader(Engine &engine)
+{
+    const ServerView *leader = leaderAmong(engine.servers());
+    const auto entry = leader != nullptr ? engine.act(act::Propose{leader->id, "probe"}) : Error{};
+    (void)engine.run(engine.now() + Duration::seconds(1));
+    const bool works = entry && leader->status.role == Role::Leader
+                       && leader->status.currentTerm == entry->term
+                       && leader->status.commitIndex >= entry->index;
+    return works ? leader : nullptr;
+}
+
+bool reaches(const Engine &engine, NodeId from, NodeId to)
+{
+    const LinkTable &links = engine.links();
+    return !links.isManual() && links.isUp(from, to) && links.traits(from, to).loss == 0;
+}
+
 } // namespace
+
+std::string stallOfClients(const PureEngine &run, int &awaited)
+{
+    PureEngine engine(run.checkpoint());
+    (void)engine.start();
+    (void)engine.run(engine.now() + Duration::seconds(1));
+    const ServerView *leader = workingLeader(engine);
+    if (leader == nullptr)
+        return {};
+    const Term term = leader->status.currentTerm;
+    std::map<NodeId, std::uint64_t> waiting; // with their answers so far
+    for (const ClientView &client : engine.clients())
+        if (engine.clientOptionsOf(client.id).retry == ClientOptions::Retry::All
+            && reaches(engine, client.id, leader->id) && reaches(engine, leader->id, client.id)
+            && engine.act(
+                act::Submit{client.id, client.id.value % 2 == 0 ? "get x" : "put x 1", {}}))
+            waiting[client.id] = client.status.answered;
+    awaited += static_cast<int>(waiting.size());
+    const Instant end = engine.now() + Duration::seconds(15);
+    while (!waiting.empty() && engine.now() < end) {
+        if (workingLeader(engine) != leader || leader->status.currentTerm != term)
+            return {};
+        std::erase_if(waiting, [&](const auto &client) {
+            return engine.clients()[client.first.value - NodeId::kFirstClient].status.answered
+                   > client.second;
+        });
+    }
+    return waiting.empty() ? ""
+                           : engine.names().of(waiting.begin()->first)
+                                 + " gets no answer in 15 s, although it reaches " + leader->name;
+}
 
 void Audit::report(const std::string &fault)
 {

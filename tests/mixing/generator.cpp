@@ -92,6 +92,14 @@ std::string Generator::option()
                   "quietWhenRemoved=" + onOff(0.7)});
 }
 
+std::string Generator::clientOptions()
+{
+    if (m_focus == Focus::Hazards) // its listed seeds keep their runs
+        return {};
+    return oneOf(
+        {"", "retry=next", "retry=all", "retry=all", "retry=all timeout=" + millis(20, 800)});
+}
+
 void Generator::writeSetUp(ScenarioWriter &writer)
 {
     m_writer = &writer;
@@ -112,7 +120,7 @@ void Generator::writeSetUp(ScenarioWriter &writer)
     if (m_dice.chance(0.3))
         writePresets(servers);
     for (const char *name : {"C1", "C2", "C3"})
-        add({"client", name, maybe(0.5, "at=S" + number(1, servers))});
+        add({"client", name, maybe(0.5, "at=S" + number(1, servers)), clientOptions()});
     add({"client", "X1", "outside"});
 }
 

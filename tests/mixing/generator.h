@@ -55,6 +55,7 @@ private:
     [[nodiscard]] std::string onOff(double share = 0.5);
     [[nodiscard]] std::string option();
     [[nodiscard]] std::string leaseOption();
+    [[nodiscard]] std::string clientOptions();
     void writePresets(std::int64_t servers);
 
     // generator_moves.cpp

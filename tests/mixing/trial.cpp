@@ -42,7 +42,7 @@ std::string differenceOf(const std::string &text, const std::string &expected)
     return "got " + lineOf(text) + ", expected " + lineOf(expected);
 }
 
-/// Compares up to the last violation that `check` lists. A trace lacks the ledger's first rows.
+/// Compares up to the last violation that `check` lists.
 std::string checkFaultOf(const TraceVerdict &verdict, const std::vector<Violation> &violations)
 {
     const Instant end = verdict.proofs.size() < TraceVerdict::kMostProofs
@@ -54,7 +54,7 @@ std::string checkFaultOf(const TraceVerdict &verdict, const std::vector<Violatio
         if (proof.violation.at < end)
             checked.try_emplace(proof.violation.property, proof.violation.at);
     for (const Violation &violation : violations)
-        if (violation.at < end && violation.property != "Ledger")
+        if (violation.at < end)
             run.try_emplace(violation.property, violation.at);
     return disagreementOf(checked, run);
 }
@@ -97,6 +97,7 @@ public:
     /// The first actions of a resumed run. On real servers they come from the folder.
     std::vector<act::Disk> resumedDisks;
     std::uint64_t filesCompared = 0;
+    int clientsAwaited = 0;
 
     std::string generate(int moves)
     {
@@ -109,7 +110,9 @@ public:
             writer.add(actionText(disk, writer.engine().names()));
         m_generator.writeMoves(writer, moves);
         m_lost = lostServers();
-        const std::string stall = mustHold() ? stallAfterRepair(writer.engine()) : "";
+        std::string stall = mustHold() ? stallAfterRepair(writer.engine()) : "";
+        if (mustHold() && stall.empty())
+            stall = stallOfClients(writer.engine(), clientsAwaited);
         m_generator.writeEnd(writer);
         if (!writer.complaint().empty())
             return "a line is refused: " + writer.complaint();
@@ -333,6 +336,7 @@ Trial tryMix(std::uint64_t seed, bool withServers, Focus focus)
     Trial trial{faultOf(first, kFirstMoves, servers), first.writer.scenario(),
                 generator.isSafe() && !generator.losesState(), first.filesCompared};
     trial.trace = first.writer.trace();
+    trial.clientsAwaited = first.clientsAwaited;
     for (const auto &[property, at] : first.figure3.violations())
         trial.violated.insert(property);
     // After a violation the logs may be such that no preset can describe them.

@@ -16,6 +16,7 @@ struct Trial {
     std::uint64_t filesCompared = 0;
     std::set<std::string> violated = {}; ///< the properties of Figure 3, in the first run
     std::string trace = {}; ///< of the last run; unlike `run`, it goes on after a violation
+    int clientsAwaited = 0; ///< that had to get an answer while faults lasted
 };
 
 /// Generates a run, and another one that resumes it. Each is played from its scenario and from its

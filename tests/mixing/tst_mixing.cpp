@@ -34,6 +34,18 @@ private Q_SLOTS:
     }
     void runsWithHazardsAreJudgedRight() { trySeed(Focus::Hazards); }
 
+    /// Checks that nothing above has passed for lack of cases.
+    void theRunsPutEveryCheckToWork()
+    {
+        if (qEnvironmentVariableIsSet("FLOTILLA_SEEDS"))
+            return;
+        QCOMPARE_GE(m_clientsAwaited, 200);
+        QCOMPARE_GE(m_filesCompared, 10U);
+        for (const char *property :
+             {"Election Safety", "Log Matching", "Leader Completeness", "State Machine Safety"})
+            QVERIFY2(m_violations[property] >= 10, property);
+    }
+
     /// The words of the syntax begin with a small letter; capitals stand for values.
     void usesEveryCommandAndOption()
     {
@@ -58,6 +70,7 @@ private Q_SLOTS:
     {
         qInfo("%d seeds had to keep every guarantee; %llu files were compared after a failure",
               m_safeSeeds, m_filesCompared);
+        qInfo("%d clients had to get an answer while faults lasted", m_clientsAwaited);
         for (const auto &[property, seeds] : m_violations)
             qInfo("%d seeds violated %s", seeds, property.c_str());
     }
@@ -81,6 +94,7 @@ private:
         QFETCH(const bool, withServers);
         const Trial trial = tryMix(seed, withServers, focus);
         m_safeSeeds += trial.isSafe ? 1 : 0;
+        m_clientsAwaited += trial.clientsAwaited;
         m_filesCompared += trial.filesCompared;
         for (const std::string &property : trial.violated)
             ++m_violations[property];
@@ -98,6 +112,7 @@ private:
     }
 
     int m_safeSeeds = 0;
+    int m_clientsAwaited = 0;
     quint64 m_filesCompared = 0;
     std::map<std::string, int> m_violations;
     QSet<QString> m_words; ///< of all scenarios so far

@@ -22,7 +22,7 @@ public:
     QString answer(std::size_t client, const char *value, Outcome outcome = Outcome::Ok)
     {
         const auto told = m_checker.answered(id(client), *m_open[client], outcome, value, m_now,
-                                             {"C1", "C2", "C3"});
+                                             names());
         m_now = m_now + Duration::millis(1);
         return told ? QString::fromStdString(violationSentence(*told)) : QString();
     }
@@ -31,15 +31,35 @@ public:
         call(client, text);
         return answer(client, value);
     }
+    /// Returns how many replies were not checked.
+    [[nodiscard]] std::uint64_t unchecked() const
+    {
+        return m_checker.gaps().all().empty() ? 0 : m_checker.gaps().all().front().count;
+    }
+    /// So many appends to x overlap that the checker gives up.
+    void overwhelm()
+    {
+        for (std::size_t client = 0; client < 8; ++client)
+            call(client, ("append x " + std::to_string(client)).c_str());
+        for (std::size_t client = 0; client < 8; ++client)
+            QCOMPARE(answer(client, "ok"), QString());
+    }
 
 private:
+    static std::vector<std::string> names()
+    {
+        std::vector<std::string> all;
+        for (std::size_t i = 1; i <= kMaxClients; ++i)
+            all.push_back("C" + std::to_string(i));
+        return all;
+    }
     static NodeId id(std::size_t client)
     {
         return {static_cast<std::uint8_t>(NodeId::kFirstClient + client)};
     }
 
     Linearizability m_checker;
-    std::array<CommandPtr, 3> m_open;
+    std::array<CommandPtr, kMaxClients> m_open;
     std::uint64_t m_op = 100; ///< above the numbers in the logs that the servers begin with
     Instant m_now;
 };
@@ -128,6 +148,50 @@ private Q_SLOTS:
         QCOMPARE(c.answer(1, "3"), kFine);
         QCOMPARE(c.answer(0, "2"), kFine); // at the same time
         QVERIFY(!c.whole(0, "c", "3").isEmpty());
+    }
+
+    void checksAgainOnceTheValueIsKnown_data()
+    {
+        QTest::addColumn<QByteArray>("call");
+        QTest::addColumn<QByteArray>("answer");
+        QTest::newRow("put") << QByteArray("put x 01234567") << QByteArray("ok");
+        QTest::newRow("get") << QByteArray("get x") << QByteArray("01234567");
+        QTest::newRow("cas") << QByteArray("cas x 01234567 76543210") << QByteArray("ok");
+    }
+    void checksAgainOnceTheValueIsKnown()
+    {
+        QFETCH(const QByteArray, call);
+        QFETCH(const QByteArray, answer);
+        Clients c;
+        c.overwhelm();
+        QCOMPARE(c.whole(0, call.constData(), answer.constData()), kFine);
+        QCOMPARE(c.unchecked(), 9U);
+        QCOMPARE(c.whole(1, "get x", "01234567"), kFine);
+        QVERIFY(!c.whole(1, "get x", "").isEmpty());
+        QCOMPARE(c.unchecked(), 9U);
+    }
+
+    void trustsNoValueThatAWriteMayHaveChanged()
+    {
+        Clients c;
+        c.overwhelm();
+        c.call(0, "put x 1");
+        QCOMPARE(c.whole(1, "append x 2", "ok"), kFine);
+        QCOMPARE(c.answer(0, "ok"), kFine);
+        QCOMPARE(c.whole(0, "get x", "12"), kFine);
+    }
+
+    void letsAnOpenWriteComeBeforeOrAfterTheKnownValue()
+    {
+        for (const char *value : {"1", "12"}) {
+            Clients c;
+            c.overwhelm();
+            c.call(1, "append x 2");
+            QCOMPARE(c.whole(0, "put x 1", "ok"), kFine);
+            QCOMPARE(c.answer(1, "ok"), kFine);
+            QCOMPARE(c.whole(0, "get x", value), kFine);
+            QVERIFY(!c.whole(0, "get x", "122").isEmpty());
+        }
     }
 
     void manyAtOnceAreStillFast()

@@ -160,8 +160,8 @@ private Q_SLOTS:
         QVERIFY(!journal->endIsMissing);
         const auto state = replay(journal->run.begun, journal->run.actions, journal->run.end);
         QVERIFY2(state, state ? "" : state.error().message.c_str());
-        QVERIFY(journal->isOfEarlierRaft);
-        QCOMPARE(journal->run.revision, version == u"38fe43f" || version == u"ec0b1de" ? 1 : 2);
+        QCOMPARE(journal->isOfEarlierRaft, version != u"bf5bebe");
+        QCOMPARE(journal->run.revision, version == u"bf5bebe" ? 3 : version == u"f2a8aef" ? 2 : 1);
         QVERIFY(!state->correction && !state->omission);
         PureEngine again(*state->state.engine);
         QVERIFY(again.start());

@@ -119,6 +119,28 @@ private Q_SLOTS:
         QCOMPARE(watched.refused, QStringList());
     }
 
+    /// Released clients return with a small number. Another program has their name by now.
+    void refusesTheSessionOfAnotherRunAtOnce()
+    {
+        if (isSimulated())
+            QSKIP("Simulated servers have no ports");
+        Watched watched;
+        watched.session.open(plainRun(clusterOf(3)));
+        watched.session.request(request::TakeClients{true});
+        QTRY_VERIFY(watched.last.clientPort != 0);
+        const OutsideClient other(watched.last.clientPort);
+        QVERIFY(QSignalSpy(&other, &OutsideClient::joined).wait(30'000));
+        PeerLink *link =
+            PeerLink::dial(watched.last.clientPort, {1, C1, S1}, {RunKey::open()}, this);
+        std::optional<ClientReply> reply;
+        connect(link, &PeerLink::frameArrived, this,
+                [&](const Frame &frame) { reply = std::get<ClientReply>(frame.message->body); });
+        link->send(
+            {0, C1, S1, 0, {}, {}, makeMessage(C1, S1, {}, ClientRequest{makeCommand("x", "c", 6)})});
+        QTRY_VERIFY(reply);
+        QVERIFY(reply->op == 6 && reply->outcome == Outcome::Unknown);
+    }
+
     /// What a client does with its numbers must not spoil the recording.
     void turnsAwayClientsThatCountAsTheyLike()
     {

@@ -1,3 +1,4 @@
+#include "explain/violation_words.h"
 #include "explain/way_there.h"
 #include "formats/play.h"
 #include "formats/trace/trace_check.h"
@@ -27,6 +28,16 @@ QByteArray call(const char *command)
     return QByteArray("call C1 ") + command + "\nrun until client C1 done\n";
 }
 
+/// Eight clients have appended to x at the same time.
+QByteArray eightAppends(const char *options)
+{
+    QByteArray lines;
+    for (char number = '1'; number <= '8'; ++number)
+        lines +=
+            QByteArray("client K") + number + "\ncall K" + number + " append x " + number + '\n';
+    return withOutsider(options, lines + "run 200ms\n");
+}
+
 /// S1 leads S1, S2 and S3. S4 and S5 are learners that have its log.
 QByteArray withLearners(const char *options, const char *lines)
 {
@@ -51,6 +62,7 @@ private Q_SLOTS:
         addMembers();
         addLeaders();
         addRules();
+        addGaps();
     }
     void runCheckAndImportAgree()
     {
@@ -73,6 +85,59 @@ private Q_SLOTS:
         for (const ServerView &server : played.engine->servers())
             QVERIFY(end.server(server.id)->log == server.log);
         QVERIFY(test::play(played.recording.toUtf8()).trace == played.trace);
+    }
+
+    void aViolationByAnActionCanBeAwaited()
+    {
+        const QByteArray twoLeaders =
+            "cluster 2 rule.majority=off\nisolate S1\ntimeout S1\ntimeout S2\n";
+        QVERIFY(test::play(twoLeaders + "run until violation\n").ending == Ending::Held);
+        QVERIFY(test::play(twoLeaders + "run until violation \"Ledger\"\n").ending
+                == Ending::Violated);
+    }
+
+    void saysWhatWasNotChecked_data()
+    {
+        QTest::addColumn<QByteArray>("scenario");
+        QTest::addColumn<QString>("byRun"); // the beginnings of the sentences
+        QTest::addColumn<QString>("byCheck");
+        const auto add = [](const char *name, const QByteArray &scenario, const char *byRun,
+                            const char *byCheck) {
+            QTest::newRow(name) << scenario << QString::fromLatin1(byRun)
+                                << QString::fromLatin1(byCheck);
+        };
+        add("everything is checked", withOutsider("", call("put x 1")), "",
+            "Ledger was not checked");
+        add("the checks are off", "cluster 3 invariants=off\nrun 1ms\n", "Safety was not checked",
+            "");
+        add("the checks were off", "cluster 3\nrun 1ms\nset invariants=off\nset invariants=on\n",
+            "Safety was not checked", "");
+        const char *unsaved = "Saved Before Sent was not checked on S2";
+        add("a rule is off",
+            "cluster 3 noop=off\nset S2 rule.persistVote=off\ntimeout S1\nrun 100ms\ncrash S2\n",
+            unsaved, unsaved);
+        add("too many calls overlap", eightAppends(""),
+            R"(Linearizability was not checked for 8 of the replies about "x")",
+            R"(Ledger was not checked|Linearizability was not checked for 8 of the replies about "x")");
+        add("a follower compacts less than its leader",
+            withOutsider("", "isolate S3\n" + call("put x 1") + "compact S1\ncompact S3\n"), "",
+            "Ledger was not checked|The values in snapshots were not checked on S1");
+    }
+    void saysWhatWasNotChecked()
+    {
+        QFETCH(const QByteArray, scenario);
+        const auto beginnings = [](const std::vector<Unchecked> &gaps) {
+            QStringList all;
+            for (const Unchecked &gap : gaps)
+                all << QString::fromStdString(uncheckedWords(gap))
+                           .section(u',', 0, 0)
+                           .section(QStringLiteral(" while"), 0, 0);
+            return all.join(u'|');
+        };
+        const test::Played played = test::play(scenario);
+        QCOMPARE(played.refusal + played.failure, QString());
+        QTEST(beginnings(played.engine->unchecked()), "byRun");
+        QTEST(beginnings(checkTrace(std::string_view(played.trace))->unchecked), "byCheck");
     }
 
     /// S1 and one more server are enough here, although there are four voters.
@@ -156,6 +221,41 @@ private:
             "preset S2 term=1 snapshot=1.5\npreset S3 term=1\ntimeout S3\n"
             "run until S3 state=Leader\n",
             "Leader Completeness");
+    }
+
+    static void addGaps()
+    {
+        row("a stale read follows calls that could not be checked",
+            eightAppends("read=index rule.confirmRead=off") + call("put x 1")
+                + "isolate S1\ntimeout S2\nrun 100ms\n" + call("put x 2 at=S2")
+                + call("get x at=S1"),
+            "Linearizability");
+        const QByteArray commitsAlone =
+            "timeout S1\nrun 100ms\nisolate S1\npropose S1 \"a\"\n"
+            "inject S1 AppendEntriesReply from=S2 term=1 success=on matchIndex=2\n"
+            "inject S1 AppendEntriesReply from=S3 term=1 success=on matchIndex=2\n";
+        row("a rule is off at another server",
+            "cluster 5\nset S5 rule.majority=off\ncrash S5\n" + commitsAlone, "Commit on Majority");
+        row("a follower takes the commit of a leader whose rule is off",
+            "cluster 5 electionTimeout=5s..6s\nset S1 rule.majority=off\ntimeout S1\nrun 100ms\n"
+            "partition {S1 S2} {S3 S4 S5}\npropose S1 \"a\"\nrun until S2 commitIndex=2\n");
+        const QByteArray off = "cluster 5\ntimeout S1\nrun 200ms\nset invariants=off\n";
+        row("a server restarts while the checks are off",
+            off + "crash S2\nrestart S2\nset invariants=on\ntimeout S2\nrun 1s\n");
+        row("a leader changes while the checks are off",
+            off
+                + "isolate S1\npropose S1 \"a\"\ntimeout S2\nrun 100ms\nheal\nrun 200ms\n"
+                  "set invariants=on\ncrash S1\nrun 1s\n");
+        row("the checks work when they are on again",
+            "cluster 5 invariants=off\nrun 1ms\nset invariants=on\n" + commitsAlone,
+            "Commit on Majority");
+        row("the ledger has rows that no server has",
+            "cluster 3\nledger log=1,1 values=\"a\",\"b\"\ntimeout S1\nrun 1s\n", "Ledger");
+        row("two snapshots differ",
+            "cluster 2\npreset S1 term=1 snapshot=1.5 holds=\"put x 1\"\n"
+            "preset S2 term=1 snapshot=1.5 holds=\"put x 2\"\ntimeout S1\nrun 200ms\n"
+            "compact S1\ncompact S2\n",
+            "State Machine Safety");
     }
 
     static void addRules()

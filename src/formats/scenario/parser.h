@@ -141,6 +141,8 @@ private:
     /// `3.6`: of an entry.
     std::optional<std::pair<Term, Index>> termAndIndex(const Value &value);
     std::optional<Duration> duration(const Value &value);
+    std::optional<Duration> timerDuration(const Value &value);
+    bool fitsTimer(const Value &value, Duration time); ///< false, with a complaint, for 0
     std::optional<std::pair<Duration, Duration>> range(const Value &value);
     std::optional<double> share(const Value &value);
     std::optional<bool> onOff(const Value &value);

@@ -24,6 +24,21 @@ constexpr std::uint32_t kMostEntries = 1'000'000;
 
 } // namespace
 
+bool Parser::fitsTimer(const Value &value, Duration time)
+{
+    if (time <= Duration{0})
+        complain(
+            value.column,
+            QStringLiteral("\"%1\" is too short: a timer runs for at least 1us").arg(value.text));
+    return time > Duration{0};
+}
+
+std::optional<Duration> Parser::timerDuration(const Value &value)
+{
+    const auto time = duration(value);
+    return time && fitsTimer(value, *time) ? time : std::nullopt;
+}
+
 std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
 {
     const auto onOffInto = [this](std::optional<bool> &place) {
@@ -42,24 +57,13 @@ std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
             return place.has_value();
         };
     };
-    const auto positive = [this](const Word &option, Duration least) {
-        if (const Value *value = single(option); least <= Duration{0})
-            complain(value->column,
-                     QStringLiteral("\"%1\" is too short: a timer runs for at least 1us")
-                         .arg(value->text));
-        return least > Duration{0};
-    };
     std::vector<Option> options{
         {QStringLiteral("electionTimeout"),
-         [=, this, &change](const Word &option) {
+         [this, &change](const Word &option) {
              return into(change.electionTimeout, &Parser::range)(option)
-                    && positive(option, change.electionTimeout->first);
+                    && fitsTimer(*single(option), change.electionTimeout->first);
          }},
-        {QStringLiteral("heartbeat"),
-         [=, this, &change](const Word &option) {
-             return into(change.heartbeat, &Parser::duration)(option)
-                    && positive(option, *change.heartbeat);
-         }},
+        {QStringLiteral("heartbeat"), into(change.heartbeat, &Parser::timerDuration)},
         {QStringLiteral("noop"), onOffInto(change.noop)},
         {QStringLiteral("replicate"), enumInto(change.replicate, "eager or heartbeat")},
         {QStringLiteral("maxEntries"), countInto(change.maxEntries)},

@@ -22,7 +22,8 @@ const std::vector<Parser::Verb> &Parser::verbs()
          "ledger log=1,1 [values=..] [sessions=..] [from=1] [leaderTerms=1,2]"},
         {"create", &Parser::readCreate, When::SetUp, "start a server that is no member yet",
          "create S4 [connect=all|none|S1,S2]"},
-        {"client", &Parser::readClient, When::SetUp, "add a client", "client C1 [at=S1] [outside]"},
+        {"client", &Parser::readClient, When::SetUp, "add a client",
+         "client C1 [at=S1] [retry=next|all] [timeout=TIME] [outside]"},
         {"run", &Parser::readRun, When::Run, "let time pass",
          "run TIME\n"
          "run until CONDITION [within TIME]"},

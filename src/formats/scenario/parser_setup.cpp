@@ -345,14 +345,20 @@ Parser::Reading Parser::readClient()
     bool outside = false;
     const Option other{QStringLiteral("outside"), [&](const Word &) { return outside = true; },
                        true};
-    if (!readOptions(QStringLiteral("client"), {first, other}))
+    int retry = 0;
+    ClientOptions options;
+    const Option retries{QStringLiteral("retry"), into(retry, &Parser::choice, "next or all")};
+    const Option timeout{QStringLiteral("timeout"), into(options.timeout, &Parser::timerDuration)};
+    if (!readOptions(QStringLiteral("client"), {first, retries, timeout, other}))
         return std::nullopt;
+    options.retry = static_cast<ClientOptions::Retry>(retry);
     m_names.clients.push_back(*name);
     if (!m_begun && !m_hasCreated) {
-        m_setup.clients.push_back({*name, at.value_or(Names::serverId(0)), outside, at.has_value()});
+        m_setup.clients.push_back(
+            {*name, at.value_or(Names::serverId(0)), outside, at.has_value(), options});
         return line::SetUp{};
     }
-    return line::Do{act::AddClient{*name, at, outside}, std::nullopt};
+    return line::Do{act::AddClient{*name, at, outside, options}, std::nullopt};
 }
 
 } // namespace flotilla

@@ -108,8 +108,9 @@ std::string clientLines(const RunSetup &setup)
     const Names names = setup.names();
     std::string lines;
     for (const ClientSetup &client : setup.clients)
-        lines += "client " + client.name + " at=" + names.of(client.at)
-                 + (client.outside ? " outside\n" : "\n");
+        lines +=
+            actionText(act::AddClient{client.name, client.at, client.outside, client.options}, names)
+            + '\n';
     return lines;
 }
 

@@ -25,6 +25,9 @@ Result<TraceVerdict> checkTrace(TraceLines &lines, const std::string &name)
         checker.look();
         return true;
     });
+    verdict.unchecked = checker.unchecked();
+    if (!done)
+        verdict.unchecked.push_back({Unchecked::Cause::Unreadable, {}, {done.error().message}});
     if (!done && reader.contradiction())
         verdict.proofs.push_back(
             {reader.lines(),

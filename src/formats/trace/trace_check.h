@@ -23,6 +23,7 @@ struct Proof {
 /// What has become of a trace that was held against Raft's properties.
 struct TraceVerdict {
     std::vector<Proof> proofs; ///< at most kMostProofs, in order; none: all of it holds
+    std::vector<Unchecked> unchecked;
     std::uint64_t lines = 0;
     std::uint64_t operations = 0; ///< of clients, answered
     std::size_t servers = 0;
@@ -36,7 +37,7 @@ struct TraceVerdict {
 class TraceLines;
 
 /// Checks a whole trace, whoever wrote it: the safety properties, and that what the clients heard is
-/// linearizable. Only what it tells counts; what it says of violations itself doesn't.
+/// linearizable. What it says of violations itself counts only for the ledger and the values in snapshots.
 ///
 /// An error: it is no trace. One that contradicts itself is a proof, and the last one.
 [[nodiscard]] Result<TraceVerdict> checkTrace(TraceLines &lines, const std::string &name = {});

@@ -1,6 +1,5 @@
 #include "formats/trace/trace_checker.h"
 
-#include "model/check/broken_rules.h"
 #include "model/text/plain_text.h"
 
 #include <algorithm>
@@ -35,8 +34,10 @@ void TraceChecker::begin(const TraceHeader &header)
     m_calls.begin(m_state.servers());
     for (const ServerView &server : m_state.servers()) {
         m_applied[server.id.value] = server.status.lastApplied;
+        m_event.node = server.id;
         keep(m_safety->observe(m_state.servers(), server.id, server.log.firstIndex()));
     }
+    m_event.node = {};
 }
 
 void TraceChecker::take(const Event &event, const Names &names)
@@ -57,6 +58,10 @@ void TraceChecker::take(const Event &event, const Names &names)
     if (m_safety
         && ((failure && failure->losesCache) || std::holds_alternative<what::Damage>(event.body)))
         m_safety->wiped(m_state.servers()[event.node.value]);
+    if (std::holds_alternative<what::Ledger>(event.body))
+        m_gaps.add({Unchecked::Cause::LedgerRows, "Ledger"});
+    if (const auto *violated = std::get_if<what::Violated>(&event.body))
+        takeOver(violated->violation);
     if (m_clients == Clients::Some)
         return;
     if (const auto *invoke = std::get_if<what::Invoke>(&event.body))
@@ -69,10 +74,33 @@ void TraceChecker::take(const Event &event, const Names &names)
     }
 }
 
+/// A trace lacks what would prove these violations, so its own word counts.
+void TraceChecker::takeOver(const Violation &violation)
+{
+    if (violation.property == "Ledger"
+        || (violation.kind == ViolationKind::SnapshotDiffers && m_snapshotDiffered != m_event.at))
+        keep(violation);
+}
+
+std::vector<Unchecked> TraceChecker::unchecked() const
+{
+    CheckGaps gaps = m_gaps;
+    if (m_safety)
+        gaps.add(m_safety->gaps());
+    gaps.add(m_calls.gaps());
+    return gaps.all();
+}
+
 void TraceChecker::keep(Violation violation)
 {
-    if (saysWhatIsBroken(violation.property, m_state.rules().offAtAny(m_state.names())))
+    const TracedRules &rules = m_state.rules();
+    if (const NodeId id = m_event.node;
+        id.isServer()
+        && m_gaps.excuses(violation, m_state.names().of(id), rules.offAt(id),
+                          rules.offAtAny(m_state.names())))
         return;
+    if (violation.kind == ViolationKind::SnapshotDiffers)
+        m_snapshotDiffered = m_event.at;
     violation.at = m_event.at;
     violation.seq = m_event.seq;
     m_found(std::move(violation));
@@ -113,6 +141,8 @@ void TraceChecker::look()
     keep(m_safety->observe(m_state.servers(), id, from));
     if (server.log.snapshot() && (compacts || (installs && m_isMadeUp)))
         keep(m_safety->hasSnapshot(server, *server.log.snapshot()));
+    else if (installs)
+        m_gaps.add({Unchecked::Cause::Snapshots, "State Machine Safety", {server.name}});
 }
 
 /// One vote a term (§5.2), by what it says of itself; what it says to others the monitor watches.

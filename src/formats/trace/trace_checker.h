@@ -29,6 +29,8 @@ public:
     void look();
     /// Returns how many commands of clients were answered.
     [[nodiscard]] std::uint64_t operations() const { return m_operations; }
+    /// Returns what the checks have left out so far.
+    [[nodiscard]] std::vector<Unchecked> unchecked() const;
 
 private:
     struct Vote {
@@ -42,6 +44,7 @@ private:
 
     void keep(Violation violation);
     void keep(std::vector<Violation> violations);
+    void takeOver(const Violation &violation);
     void checkVote(const ServerView &server);
     void checkKept(const ServerView &server);
     void checkApplied(const ServerView &server, const what::Apply &apply);
@@ -51,6 +54,8 @@ private:
     std::function<void(Violation)> m_found;
     std::optional<SafetyMonitor> m_safety; ///< empty before the header
     Linearizability m_calls;
+    CheckGaps m_gaps;
+    std::optional<Instant> m_snapshotDiffered; ///< when that was last found
     Event m_event;
     Log m_before;             ///< of its server
     bool m_isRebuilt = false; ///< the last action was `rebuild`

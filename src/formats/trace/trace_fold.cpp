@@ -644,7 +644,8 @@ void TraceFold::commitClient(const Event &event)
                         [&](const what::Send &send) {
                             // Asked anew without being told to: no answer came in time.
                             status.unknown = status.unknown || !m_mayAsk[place];
-                            if (!m_mayAsk[place] || m_pausing[place])
+                            if (!m_mayAsk[place] || m_pausing[place]
+                                || send.message->to != status.server)
                                 status.redirectedFrom.reset();
                             status.server = send.message->to;
                             m_mayAsk[place] = false;

@@ -20,7 +20,7 @@ RunSetup plainSetup(std::size_t servers, std::uint64_t seed, std::size_t clients
     setup.options.snapshotCatchUp = setup.options.quietWhenRemoved = true;
     setup.options.joinTimeout = Duration::seconds(3); // the window is mostly in slow motion
     for (std::size_t i = 1; i <= clients; ++i)
-        setup.clients.push_back({"C" + std::to_string(i), Names::serverId(0)});
+        setup.clients.push_back(usualClient("C" + std::to_string(i)));
     return resized(setup, servers);
 }
 

@@ -192,7 +192,7 @@ void ClientsPanel::addClient()
     do {
         name = QStringLiteral("C%1").arg(++number);
     } while (m_clients.contains(name) || m_servers.contains(name));
-    session().act(act::AddClient{name.toStdString(), chosenServer()});
+    session().act(act::AddClient{name.toStdString(), chosenServer(), false, kUsualClient});
 }
 
 void ClientsPanel::setTheme(const Theme &theme)

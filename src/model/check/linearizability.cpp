@@ -87,8 +87,10 @@ void KeyHistory::takeBack(std::uint32_t operation)
 
 bool KeyHistory::end(std::uint32_t operation, const std::string &answer)
 {
-    if (m_gaveUp)
+    if (m_gaveUp) {
+        endUnchecked(operation, answer);
         return true;
+    }
     std::set<State> seen = std::move(m_states);
     std::vector<State> toLookAt(seen.begin(), seen.end());
     m_states.clear();
@@ -102,6 +104,8 @@ bool KeyHistory::end(std::uint32_t operation, const std::string &answer)
             }
             continue;
         }
+        if (operation < m_firstCertain)
+            m_states.insert(state);
         for (const auto &[open, call] : m_open) {
             if (state.second.contains(open))
                 continue;
@@ -113,11 +117,33 @@ bool KeyHistory::end(std::uint32_t operation, const std::string &answer)
         if (seen.size() > kMostStates) {
             m_gaveUp = true;
             m_states.clear();
+            m_firstCertain = m_open.rbegin()->first + 1;
+            m_open.erase(operation);
             return true;
         }
     }
     m_open.erase(operation);
     return !m_states.empty();
+}
+
+/// A put, a get and a successful cas show the value at one instant. If no write has ended since the call, only
+/// the open operations can follow that instant.
+void KeyHistory::endUnchecked(std::uint32_t operation, const std::string &answer)
+{
+    constexpr std::ptrdiff_t kMostOpenWrites = 4; // with more, it would give up again at once
+    const auto isWrite = [](const auto &open) { return open.second.first.kind != Call::Kind::Get; };
+    const Call call = m_open[operation].first;
+    const std::uint32_t afterLast = m_open.rbegin()->first + 1;
+    m_open.erase(operation);
+    const bool isGet = call.kind == Call::Kind::Get;
+    if ((isGet || (call.kind != Call::Kind::Append && answer == "ok")) && operation >= m_firstCertain
+        && std::ranges::count_if(m_open, isWrite) <= kMostOpenWrites) {
+        m_states.emplace(SharedText(isGet ? answer : call.value), Taken{});
+        m_gaveUp = false;
+    } else if (isGet) {
+        return;
+    }
+    m_firstCertain = std::max(m_firstCertain, afterLast);
 }
 
 void Linearizability::begin(const std::vector<ServerView> &servers)
@@ -191,7 +217,8 @@ std::uint32_t Linearizability::addCall(const std::string &name, NodeId client,
                                        const CommandPtr &command, Instant at)
 {
     Key &key = keyNamed(name);
-    forget(key);
+    if (key.kept.size() >= kMostKept)
+        forget(key);
     key.kept.push_back({key.next, {client, command, at, std::nullopt, std::nullopt}});
     key.history.begin(key.next, key.kept.back().what);
     return key.next++;
@@ -254,7 +281,13 @@ std::optional<Violation> Linearizability::answered(NodeId client, const Command 
         key.history.takeBack(open->operation);
         return std::nullopt;
     }
-    if (key.history.end(open->operation, value) || std::exchange(key.told, true))
+    const bool wasChecked = key.history.isChecked();
+    const bool fits = key.history.end(open->operation, value);
+    if (!wasChecked || !key.history.isChecked()) {
+        m_gaps.add({Unchecked::Cause::Overlap, kProperty, {open->key}});
+        forget(key);
+    }
+    if (fits || std::exchange(key.told, true))
         return std::nullopt;
     return explain(key, clients);
 }
@@ -324,8 +357,6 @@ Violation Linearizability::explain(const Key &key, const std::vector<std::string
 
 void Linearizability::forget(Key &key)
 {
-    if (key.kept.size() < kMostKept)
-        return;
     std::erase_if(key.kept, [](const Kept &kept) { return kept.what.to.has_value(); });
     key.openBefore = key.kept.size();
     key.before = key.history;

@@ -2,6 +2,7 @@
 
 #include "core/key_value.h"
 #include "core/message.h"
+#include "model/check/check_gaps.h"
 #include "model/event.h"
 #include "model/view.h"
 
@@ -43,6 +44,9 @@ public:
     /// What the key holds where that is certain and no open operation has taken effect.
     [[nodiscard]] std::optional<std::string> value() const;
     [[nodiscard]] bool isImpossible() const { return m_states.empty() && !m_gaveUp; }
+    /// False from an answer that allows more than kMostStates, until one shows the key's value again.
+    /// Meanwhile end() accepts every answer.
+    [[nodiscard]] bool isChecked() const { return !m_gaveUp; }
 
     static constexpr std::size_t kMostStates = 20'000;
 
@@ -51,9 +55,14 @@ private:
     using Taken = std::map<std::uint32_t, std::string>;
     using State = std::pair<SharedText, Taken>;
 
+    void endUnchecked(std::uint32_t operation, const std::string &answer);
+
     std::map<std::uint32_t, std::pair<Call, CommandPtr>> m_open;
     std::set<State> m_states;
-    bool m_gaveUp = false; ///< more than kMostStates were possible; the key is no longer checked
+    /// The open operations below this number overlap with writes whose order is unknown. Each may have taken
+    /// effect among them.
+    std::uint32_t m_firstCertain = 0;
+    bool m_gaveUp = false;
 };
 
 /// Watches over all keys, and over the order of plain commands: one that was called after another
@@ -70,6 +79,7 @@ public:
                                                     Outcome outcome, const std::string &value,
                                                     Instant at,
                                                     const std::vector<std::string> &clients);
+    [[nodiscard]] const CheckGaps &gaps() const { return m_gaps; }
 
 private:
     struct Kept {
@@ -109,6 +119,7 @@ private:
     std::array<CommandPtr, kMaxClients> m_latest;      ///< the command with the highest number
     std::array<std::optional<Open>, kMaxClients> m_open; ///< that command, until it is answered
     Index m_lastAnswered;
+    CheckGaps m_gaps;
 };
 
 } // namespace flotilla

@@ -103,8 +103,24 @@ void SafetyMonitor::noteElected(const ServerView &leader)
     log.compact(nullptr,
                 std::max(log.firstIndex(), std::min(m_lastCommitted, log.lastIndex()).next()));
     m_elected.push_back({leader.id, leader.status.currentTerm, std::move(log)});
-    if (m_elected.size() > kMostLeaders)
-        m_elected.erase(m_elected.begin());
+    if (m_elected.size() <= kMostLeaders)
+        return;
+    m_forgottenTerm = std::max(m_forgottenTerm, m_elected.front().term);
+    m_elected.erase(m_elected.begin());
+}
+
+void SafetyMonitor::resume(const Servers &servers)
+{
+    for (const ServerView &server : servers) {
+        Seen &seen = m_seen[server.id.value];
+        // Only a promise that the server still keeps can be broken from now on.
+        const bool isKept = seen.promise.term == server.status.currentTerm
+                            && seen.promise.vote == server.status.votedFor;
+        seen = {.role = leads(server) ? Role::Candidate : server.status.role, // as if just elected
+                .currentTerm = server.status.currentTerm,
+                .promise = isKept ? Promise{seen.promise.term, seen.promise.vote} : Promise{},
+                .diverged = seen.diverged};
+    }
 }
 
 void SafetyMonitor::noteUnsavedMembers(const ServerView &leader)
@@ -295,6 +311,8 @@ void SafetyMonitor::checkLaterLeaders(const Servers &servers, Term committedIn, 
 {
     if (m_leaders.empty() || m_leaders.rbegin()->first <= committedIn)
         return;
+    if (m_forgottenTerm > committedIn && committed.index == m_lastCommitted)
+        m_gaps.add({Unchecked::Cause::OldLeaders, "Leader Completeness"});
     for (const ServerView &other : servers)
         if (leads(other) && other.status.currentTerm > committedIn)
             checkLeaderHolds(other, committedIn, committed);
@@ -355,6 +373,8 @@ std::vector<Violation> SafetyMonitor::hasSnapshot(const ServerView &server, cons
              || (expected != 0 && expected != snapshot.data.digest()))
         report("State Machine Safety", ViolationKind::SnapshotDiffers,
                {server.name, numeral(last)});
+    else if (expected == 0)
+        m_gaps.add({Unchecked::Cause::Snapshots, "State Machine Safety", {server.name}});
     return std::exchange(m_found, {});
 }
 
@@ -364,21 +384,30 @@ std::size_t SafetyMonitor::expectedData(const ServerView &server, const LogSnaps
     const Index last = snapshot.lastIncludedIndex;
     if (const auto known = m_snapshots.find(last); known != m_snapshots.end())
         return known->second;
-    if (last <= m_applies || last > server.status.commitIndex || snapshot.data.empty())
+    if (last > server.status.commitIndex || snapshot.data.empty())
         return 0;
-    if (server.log.firstIndex() <= m_applies.next()) {
-        while (m_applies < last) {
-            m_applies = m_applies.next();
-            m_machine.apply(m_applies, server.log.at(m_applies));
-        }
+    const Log &log = server.log;
+    const auto applyUpToLast = [&](StateMachine &machine, Index applied) {
+        for (Index at = applied.next(); at <= last; at = at.next())
+            machine.apply(at, log.at(at));
+    };
+    std::optional<StateMachine> earlier; // if another server has compacted further
+    if (last <= m_applies) {
+        const Index before = log.snapshot() ? log.snapshot()->lastIncludedIndex : Index{};
+        if (before >= last)
+            return 0;
+        earlier = log.snapshot() ? stateIn(*log.snapshot()) : StateMachine();
+        applyUpToLast(*earlier, before);
+    } else if (log.firstIndex() <= m_applies.next()) {
+        applyUpToLast(m_machine, m_applies);
     } else { // as a run begins
         m_machine = stateIn(snapshot);
-        m_applies = last;
     }
+    m_applies = std::max(m_applies, last);
     LogSnapshot facts{last, snapshot.lastIncludedTerm, snapshot.logHash, {}, {}};
     const auto members = server.log.membersAt(last);
     facts.configuration = members ? members->configuration : Configuration{};
-    const std::size_t expected = makeSnapshot(facts, m_machine)->data.digest();
+    const std::size_t expected = makeSnapshot(facts, earlier ? *earlier : m_machine)->data.digest();
     m_snapshots[last] = expected;
     if (m_snapshots.size() > kMostSnapshots)
         m_snapshots.erase(m_snapshots.begin());
@@ -465,6 +494,7 @@ void SafetyMonitor::checkMajority(const Servers &servers, const ServerView &serv
         report("Commit on Majority", ViolationKind::CommittedOnMinority,
                {server.name, numeral(committed.index), names, numeral((holders & voters).size()),
                 numeral(voters.size())});
+    m_found.back().committed = committed.index;
 }
 
 NodeSet SafetyMonitor::withoutMajority(const std::optional<Log::Members> &members,

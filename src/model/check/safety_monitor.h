@@ -2,6 +2,7 @@
 
 #include "core/state_machine.h"
 #include "model/by_index.h"
+#include "model/check/check_gaps.h"
 #include "model/event.h"
 #include "model/view.h"
 
@@ -35,6 +36,10 @@ public:
     /// blamed for what it forgets. Only the consequences are violations, such as a leader that lacks an entry.
     void wiped(const ServerView &server);
 
+    /// The servers have changed while nobody observed them. Each has to be observed with its whole log next.
+    void resume(const std::vector<ServerView> &servers);
+    [[nodiscard]] const CheckGaps &gaps() const { return m_gaps; }
+
     /// Nothing that is told from now on is about entries up to there.
     void letGoUpTo(Index last);
 
@@ -46,7 +51,7 @@ private:
     struct Promise {
         Term term;
         std::optional<NodeId> vote; ///< in that term
-        Index acknowledged;
+        Index acknowledged = {};
         std::uint64_t acknowledgedHash = 0; ///< of its log up to there
     };
     /// A server as it was looked at last.
@@ -55,9 +60,9 @@ private:
         Role role = Role::Follower;
         Term currentTerm;
         Promise promise;
-        Index commitIndex;
-        Index lastApplied;
-        Index lastLogIndex;
+        Index commitIndex = {};
+        Index lastApplied = {};
+        Index lastLogIndex = {};
         std::uint64_t logHash = 0;
         bool diverged = false; ///< its committed entries are not the others': told already
     };
@@ -117,6 +122,7 @@ private:
     std::vector<Log::Members> m_unsavedMembers;
     std::map<Term, NodeSet> m_leaders;
     std::vector<Elected> m_elected; ///< the latest ones
+    Term m_forgottenTerm;           ///< the highest of those before them
     /// Whom each server told that it has its vote.
     std::array<std::map<Term, NodeId>, kMaxServers> m_votes;
     /// The last command of each session that was applied, and where.
@@ -141,6 +147,7 @@ private:
     Index m_toldNoMajority;
     Index m_toldNotKept;
     std::vector<Violation> m_found;
+    CheckGaps m_gaps;
 };
 
 } // namespace flotilla

@@ -1,7 +1,10 @@
 #include "servers/cluster/client_ports.h"
 
+#include <QRandomGenerator>
+
 #include <algorithm>
 #include <chrono>
+#include <limits>
 #include <string>
 
 namespace flotilla {
@@ -27,6 +30,13 @@ bool isText(const std::string &bytes)
     return QString::fromStdString(bytes).toStdString() == bytes;
 }
 
+void sendReply(PeerLink *link, ClientReply reply)
+{
+    link->send({0, link->self(), link->peer(), 0, {}, {},
+                makeMessage(link->self(), link->peer(), {}, std::move(reply))});
+    link->flush();
+}
+
 } // namespace
 
 ClientPorts::ClientPorts()
@@ -50,7 +60,7 @@ Result<std::unique_ptr<ClientPorts>> ClientPorts::open(quint16 first, const Engi
         ports->m_names = engine.names();
         failure.reset();
         for (const ServerView &server : engine.servers())
-            if (server.up && !failure)
+            if (!failure)
                 if (auto listens = ports->listen(server.id); !listens)
                     failure = listens.error();
         if (!failure)
@@ -98,8 +108,8 @@ void ClientPorts::shut(NodeId server)
 
 void ClientPorts::close()
 {
-    for (const NodeId server : m_names.serverIds())
-        shut(server);
+    for (std::size_t i = 0; i < kMaxServers; ++i)
+        shut(Names::serverId(i));
 }
 
 // Who comes in
@@ -112,15 +122,17 @@ Result<Hello> ClientPorts::admit(const Hello &hello, NodeId server)
     const bool isNew = hello.from == NodeId{};
     if (hello.to != NodeId{} && hello.to != server)
         return refused(tr("it expects another server at this port"));
-    if (!isNew && (!hello.from.isClient() || placeOf(hello.from).session != hello.epoch))
-        return refused(tr("another client has taken its name"));
-    if (!isNew)
+    if (!isNew && (!hello.from.isClient() || hello.epoch == 0))
+        return refused(tr("it sent a message that clients do not send"));
+    if (!isNew) // if its session has ended, its first request is told so
         return Hello{hello.epoch, hello.from, server};
     const auto who = freePlace();
     if (!who)
         return refused(tr("a run has at most %1 clients").arg(kMaxClients));
     Place &place = placeOf(*who);
-    place = {QDeadlineTimer(kStrangerPatience), place.session + 1, {}, {}, {}, 0, 0};
+    place = {};
+    place.promised = QDeadlineTimer(kStrangerPatience);
+    place.session = QRandomGenerator::system()->bounded(1U, std::numeric_limits<quint32>::max());
     return Hello{place.session, *who, server};
 }
 
@@ -146,8 +158,6 @@ void ClientPorts::welcome(PeerLink *link)
     const NodeId server = link->self();
     const NodeId who = link->peer();
     Place &place = placeOf(who);
-    if (PeerLink *old = std::exchange(place.links[server.value], link))
-        old->closeGracefully();
     connect(link, &PeerLink::frameArrived, this,
             [this, link](const Frame &frame) { takeFrame(link, frame); });
     connect(link, &PeerLink::closed, this, [this, link, server, who] {
@@ -155,12 +165,26 @@ void ClientPorts::welcome(PeerLink *link)
             current = nullptr;
         link->deleteLater();
     });
-    if (!std::exchange(place.promised, std::nullopt))
+    if (link->epoch() != place.session)
+        return;
+    if (PeerLink *old = std::exchange(place.links[server.value], link))
+        old->closeGracefully();
+    if (std::exchange(place.promised, std::nullopt))
+        tellServers(who, place.session);
+}
+
+/// Sends the servers' names in the order of their ports, as the reply to a command that was never sent.
+void ClientPorts::tellServers(NodeId who, std::uint64_t op)
+{
+    Place &place = placeOf(who);
+    const auto link = std::ranges::find_if(place.links, [](PeerLink *one) { return one != nullptr; });
+    if (link == place.links.end())
         return;
     std::string servers;
     for (const std::string &name : m_names.servers)
         servers += (servers.empty() ? "" : " ") + name;
-    answer(who, server, {place.session, Outcome::Ok, servers, std::nullopt});
+    place.knownServers = m_names.servers.size();
+    sendReply(*link, {op, Outcome::Ok, servers, std::nullopt});
 }
 
 void ClientPorts::takeFrame(PeerLink *link, const Frame &frame)
@@ -168,7 +192,13 @@ void ClientPorts::takeFrame(PeerLink *link, const Frame &frame)
     const auto *request = std::get_if<ClientRequest>(&frame.message->body);
     if (!request || request->command->op == 0 || request->command->op > kMostOps)
         return link->breakOff(tr("it sent a message that clients do not send"));
-    placeOf(link->peer()).asked = Request{link->self(), request->command};
+    if (Place &place = placeOf(link->peer()); link->epoch() == place.session) {
+        place.asked = Request{link->self(), request->command};
+        return;
+    }
+    sendReply(link, {request->command->op, Outcome::Unknown,
+                     "its session has ended; start the client again", std::nullopt});
+    link->closeGracefully();
 }
 
 // To the run and back
@@ -193,11 +223,8 @@ void ClientPorts::handOver(Engine &engine)
     m_names = engine.names();
     for (const ServerView &server : engine.servers()) {
         std::optional<QDeadlineTimer> &triesAgain = m_triesAgain[server.id.value];
-        if (!server.up) {
-            shut(server.id);
-            triesAgain.reset();
-        } else if (!m_listeners[server.id.value] && (!triesAgain || triesAgain->hasExpired())) {
-            // Another program may have had the port while the server was down, and leave it soon.
+        if (!m_listeners[server.id.value] && (!triesAgain || triesAgain->hasExpired())) {
+            // Another program may have the port, and leave it soon.
             const auto listens = listen(server.id);
             const bool isTold = triesAgain.has_value();
             triesAgain = listens ? std::nullopt : std::optional(QDeadlineTimer(kBetweenTries));
@@ -205,9 +232,12 @@ void ClientPorts::handOver(Engine &engine)
                 Q_EMIT failed(QString::fromStdString(listens.error().message));
         }
     }
-    for (std::size_t i = 0; i < m_places.size(); ++i)
+    for (std::size_t i = 0; i < m_places.size(); ++i) {
+        if (m_places[i].knownServers < m_names.servers.size())
+            tellServers(Names::clientId(i), 0);
         if (const auto request = std::exchange(m_places[i].asked, std::nullopt))
             carryOut(Names::clientId(i), *request, engine);
+    }
 }
 
 void ClientPorts::carryOut(NodeId who, const Request &request, Engine &engine)
@@ -235,7 +265,7 @@ Result<NodeId> ClientPorts::clientFor(NodeId who, const Request &request, Engine
         return Error{"a command must be UTF-8 text", Fault::BadInput};
     const std::string name = nameOf(who);
     if (!engine.names().find(name))
-        if (auto added = engine.act(act::AddClient{name, request.server, true}); !added)
+        if (auto added = engine.act(act::AddClient{name, request.server, true, kUsualClient}); !added)
             return added.error();
     const NodeId client = *engine.names().find(name);
     if (!engine.isOutside(client))
@@ -275,17 +305,8 @@ void ClientPorts::answer(NodeId who, NodeId server, ClientReply reply)
     Place &place = placeOf(who);
     if (reply.op == place.open && reply.outcome != Outcome::Redirect)
         place.open = 0;
-    PeerLink *const link = place.links[server.value];
-    if (!link)
-        return;
-    link->send({0,
-                server,
-                who,
-                0,
-                {},
-                {},
-                std::make_shared<const Message>(Message{server, who, {}, std::move(reply)})});
-    link->flush();
+    if (PeerLink *const link = place.links[server.value])
+        sendReply(link, std::move(reply));
 }
 
 } // namespace flotilla

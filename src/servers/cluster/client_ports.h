@@ -22,7 +22,7 @@ namespace flotilla {
 ///
 /// For each such program a client stands in the run (X1, X2 ..). What the program asks is put into the
 /// run as an action, so that the recorded run repeats without it; what its client hears goes back to
-/// it. Nothing but commands and answers passes.
+/// it. README.md has the rules of its session.
 class ClientPorts final : public QObject, public TraceSink {
     Q_OBJECT
 public:
@@ -35,8 +35,8 @@ public:
     {
         return static_cast<quint16>(m_first + server.value);
     }
-    /// Puts what has been asked since the last time into the run; between two rounds of the engine. The
-    /// doors of servers that are down are shut, all others open.
+    /// Puts what has been asked since the last time into the run; between two rounds of the engine. Opens
+    /// the ports of new servers.
     void handOver(Engine &engine);
     /// Another branch is lived from now on, in which the clients have sent more or less.
     void follow(const Engine &branch);
@@ -63,7 +63,8 @@ private:
     /// What one program outside has here.
     struct Place {
         std::optional<QDeadlineTimer> promised; ///< it has been told, and has not come in yet
-        std::uint32_t session = 0;              ///< counts those who had this place
+        std::uint32_t session = 0;              ///< random; 0 while the place was never taken
+        std::size_t knownServers = 0;           ///< how many the program was told of
         std::array<PeerLink *, kMaxServers> links{};
         std::optional<Request> asked; ///< until it is handed over
         NodeId client;                ///< who stands for it in the run; none yet
@@ -76,6 +77,7 @@ private:
     [[nodiscard]] Result<Hello> admit(const Hello &hello, NodeId server);
     [[nodiscard]] std::optional<NodeId> freePlace() const;
     void welcome(PeerLink *link);
+    void tellServers(NodeId who, std::uint64_t op);
     void takeFrame(PeerLink *link, const Frame &frame);
     void carryOut(NodeId who, const Request &request, Engine &engine);
     [[nodiscard]] Result<NodeId> clientFor(NodeId who, const Request &request, Engine &engine);

@@ -26,31 +26,43 @@ public:
     /// port: that of any server.
     explicit OutsideClient(quint16 port, QObject *parent = nullptr);
 
-    /// Sends a command when those before it have been answered; only once it has joined.
+    /// Sends a command; only once it has joined, and the command before it has been answered.
     void submit(const std::string &text);
     [[nodiscard]] const ClientStatus &status() const { return m_client->status(); }
     [[nodiscard]] const std::string &nameOf(NodeId server) const { return m_names.of(server); }
 
 Q_SIGNALS:
-    /// The cluster knows this client.
+    /// Emitted when a session begins, also in place of one that the cluster has ended.
     void joined();
+    /// The outcome is Unknown for a write that may have arrived before its session ended.
     void answered(const flotilla::NoteReturned &answer);
+    /// Emitted when the port of every server has refused a connection. It keeps trying for so long.
+    void clusterLost(int seconds);
     /// It can't go on; in words for the user.
     void failed(const QString &why);
 
 private:
     PeerLink *dial(const Hello &hello, quint16 port);
+    void takeBreak(NodeId server, const QString &why);
     void take(PeerLink *link, const MessagePtr &message);
+    void dropLinks();
+    void askForSession();
     void join(PeerLink *link, const ClientReply &welcome);
+    void learnServers(const std::string &names);
+    void endSession();
     void step(ClientInput input);
     void send(const MessagePtr &message);
     [[nodiscard]] Instant now() const { return {m_clock.nsecsElapsed() / 1000}; }
 
-    quint16 m_port; ///< that it was given; once joined, of the first server
-    std::uint32_t m_session = 0;
+    quint16 m_givenPort;
+    quint16 m_firstPort = 0;     ///< of the first server
+    std::uint32_t m_session = 0; ///< 0 while it has none
+    std::optional<std::string> m_waiting; ///< the command that waits for a new session
+    int m_copies = 0;                     ///< of the open command, that may have arrived
+    NodeSet m_refusing;                   ///< servers whose ports have, since the last message
     NodeId m_self;
     Names m_names;
-    std::optional<Client> m_client;                ///< none: not joined yet
+    std::optional<Client> m_client;                ///< of the latest session
     std::array<PeerLink *, kMaxServers> m_links{}; ///< children; null: there is none
     QElapsedTimer m_clock;
     QTimer m_timer;         ///< the client's next step

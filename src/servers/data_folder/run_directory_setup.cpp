@@ -108,7 +108,7 @@ std::optional<StoredSetup> RunDirectory::findSetup(const RunDirectory &files,
         return std::nullopt;
 
     if (!setup)
-        setup.emplace().clients.push_back({"C1", Names::serverId(0)});
+        setup.emplace().clients.push_back(usualClient("C1"));
     return StoredSetup{setupWithMembers(*setup, members), !namesAllMembers(*setup, withFiles)};
 }
 

@@ -125,6 +125,13 @@ void PeerLink::closeGracefully()
     m_socket->disconnectFromHost();
 }
 
+bool PeerLink::catchUp()
+{
+    while (m_connected && m_socket->waitForReadyRead(0)) {
+    }
+    return !m_deaf && !m_over;
+}
+
 void PeerLink::takeDisconnection()
 {
     if (!m_connected)
@@ -213,6 +220,7 @@ void PeerLink::establish()
     const Hello &hello = m_handshake->hello();
     m_self = m_side == Side::Dialler ? hello.from : hello.to;
     m_peer = m_side == Side::Dialler ? hello.to : hello.from;
+    m_epoch = hello.epoch;
     m_established = true;
     m_handshake.reset();
     m_socket->setReadBufferSize(0); // no limit: what it sends is wanted

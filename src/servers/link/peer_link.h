@@ -44,6 +44,9 @@ public:
     /// Sends what waits, then ends the connection; what still comes in is read and forgotten.
     /// closed() follows.
     void closeGracefully();
+    /// Takes in what has arrived, for an owner whose event loop has not run for a while. Unlike all other
+    /// calls, it emits frameArrived(). Returns false if the connection is over.
+    [[nodiscard]] bool catchUp();
     /// Ends the link at once: whoever breaks the rules, or does not read, is not waited for. broken()
     /// and closed() follow.
     void breakOff(const QString &why);
@@ -51,6 +54,8 @@ public:
     /// This end, and the other one; of whoever was not named only when it is established.
     [[nodiscard]] NodeId self() const { return m_self; }
     [[nodiscard]] NodeId peer() const { return m_peer; }
+    /// Returns the epoch that the dialler named or was given; 0 until the link is established.
+    [[nodiscard]] std::uint32_t epoch() const { return m_epoch; }
     /// Both ends have proved that they belong together.
     [[nodiscard]] bool isEstablished() const { return m_established; }
     /// The other end has at least named the run, which strangers can't.
@@ -91,6 +96,7 @@ private:
     std::optional<Handshake> m_handshake; ///< until it is established
     NodeId m_self;
     NodeId m_peer;
+    std::uint32_t m_epoch = 0;
     bool m_connected = false;
     bool m_established = false;
     bool m_deaf = false; ///< closing or broken: what comes in no longer counts

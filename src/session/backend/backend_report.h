@@ -69,6 +69,7 @@ struct BackendReport {
     std::uint64_t ledgerRows = 0;
     std::vector<RaftOptions> options; ///< by server
     std::vector<Violation> violations;
+    std::vector<Unchecked> unchecked;
     std::shared_ptr<const Diagnosis> diagnosis; ///< null unless the run is a recorded Raft
     DeterminismReport determinism;
     QString ledgerFile; ///< "" if the run has no files

@@ -207,6 +207,7 @@ void BuiltInBackend::report(BackendReport &report)
     for (const ServerView &server : servers.servers())
         report.options.push_back(servers.optionsOf(server.id));
     report.violations = servers.violations();
+    report.unchecked = servers.unchecked();
     report.determinism = cluster.determinism();
     report.ledgerFile = cluster.ledgerFile();
     report.dataFolder = cluster.dataFolder();

@@ -2,6 +2,7 @@
 #include "session/player/runner.h"
 
 #include "session/backend/engine_backend.h"
+#include "session/player/check.h"
 
 #include <algorithm>
 #include <utility>
@@ -23,6 +24,15 @@ bool awaitsViolation(const Statement &statement)
         return awaits(task->until.condition);
     const auto *run = std::get_if<line::RunUntil>(&statement.what);
     return run && awaits(run->condition);
+}
+
+/// True if the line after this one runs until a violation that has happened already.
+bool isAwaitedNext(const Script &script, std::size_t line, const ClusterState &state)
+{
+    if (line + 1 == script.statements.size() || !awaitsViolation(script.statements[line + 1]))
+        return false;
+    const auto *run = std::get_if<line::RunUntil>(&script.statements[line + 1].what);
+    return run && look(run->condition, state).holds;
 }
 
 /// True if a later line runs until a violation. A reader is to get there, wherever it happens.
@@ -157,6 +167,8 @@ Result<Done> Runner::advance(Backend &backend, Instant until, std::uint64_t &eve
         // What is unsafe is told first: a failure may be its consequence.
         if (const auto violation = newViolation(backend);
             violation && !awaitsViolation(statement)
+            && !(std::holds_alternative<line::Do>(statement.what)
+                 && isAwaitedNext(*m_script, m_next, backend.state()))
             && !(m_lesson && leadsToViolation(*m_script, m_next)))
             return end(Ending::Violated, *violation);
         if (!played) {

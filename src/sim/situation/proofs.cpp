@@ -175,7 +175,7 @@ Demonstration showLive(const Verdicts &verdicts)
 {
     const Situation &situation = verdicts.situation;
     Demonstration live{presetSetup(verdicts, liveOptions()), {}, {}};
-    live.setup.clients.push_back({"C1", NodeId{0}});
+    live.setup.clients.push_back(usualClient("C1"));
     while (situation.names().find(live.setup.clients.back().name))
         live.setup.clients.back().name += '1';
     (situation.all() - situation.up()).forEach([&](NodeId id) {

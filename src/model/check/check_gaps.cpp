@@ -1,0 +1,42 @@
+#include "model/check/check_gaps.h"
+
+#include "model/check/broken_rules.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+void CheckGaps::add(const Unchecked &gap)
+{
+    const auto known = std::ranges::find_if(m_all, [&](const Unchecked &other) {
+        return other.cause == gap.cause && other.property == gap.property;
+    });
+    if (known == m_all.end())
+        return m_all.push_back(gap);
+    known->count += gap.count;
+    for (const std::string &subject : gap.subjects)
+        if (known->subjects.size() <= Unchecked::kMostNamed
+            && std::ranges::find(known->subjects, subject) == known->subjects.end())
+            known->subjects.push_back(subject);
+}
+
+void CheckGaps::add(const CheckGaps &other)
+{
+    for (const Unchecked &gap : other.all())
+        add(gap);
+}
+
+bool CheckGaps::excuses(const Violation &violation, const std::string &server, RuleSet own,
+                        RuleSet anywhere)
+{
+    // Followers take a commit from their leader, whatever their own rules are.
+    const bool isPassedOn =
+        violation.committed != Index{} && violation.committed <= m_excusedCommit;
+    if (!saysWhatIsBroken(violation.property, isPassedOn ? anywhere : own))
+        return false;
+    m_excusedCommit = std::max(m_excusedCommit, violation.committed);
+    add({Unchecked::Cause::RuleOff, violation.property, {server}});
+    return true;
+}
+
+} // namespace flotilla
