@@ -1,6 +1,30 @@
 #include "picture/moving_picture.h"
 
+#include <algorithm>
+#include <span>
+
 namespace flotilla {
+
+namespace {
+
+/// Returns the smallest rectangle with all pixels that are not paper.
+QRect inkedPartOf(const QImage &image, QRgb paper)
+{
+    const auto isInk = [paper](QRgb pixel) { return pixel != paper; };
+    QRect inked;
+    for (int y = 0; y < image.height(); ++y) {
+        const std::span row(reinterpret_cast<const QRgb *>(image.constScanLine(y)),
+                            static_cast<std::size_t>(image.width()));
+        const auto first = std::find_if(row.begin(), row.end(), isInk);
+        if (first == row.end())
+            continue;
+        const auto end = std::find_if(row.rbegin(), row.rend(), isInk).base();
+        inked |= QRect(static_cast<int>(first - row.begin()), y, static_cast<int>(end - first), 1);
+    }
+    return inked;
+}
+
+} // namespace
 
 void MovingPicture::paint(QPainter &painter, QSize size, const ClusterView &view,
                           const Theme &theme, const ClusterLayout &layout,
@@ -17,8 +41,16 @@ void MovingPicture::paint(QPainter &painter, QSize size, const ClusterView &view
                || m_members != view.members) {
         renewGround(view, layout, camera);
     }
-    painter.drawImage(QPoint(), m_ground);
+    // Filling is quicker than copying, and most of the ground is paper.
     painter.save();
+    painter.setRenderHint(QPainter::Antialiasing, false);
+    const QRect copied = QRectF(QPointF(m_inked.topLeft()) / ratio, QSizeF(m_inked.size()) / ratio)
+                             .toRect()
+                             .adjusted(1, 1, -1, -1);
+    for (const QRect &around : QRegion(QRect(QPoint(), size)) - copied)
+        painter.fillRect(around, theme.paper);
+    if (!m_inked.isEmpty())
+        painter.drawImage(QPointF(m_inked.topLeft()) / ratio, m_ground, m_inked);
     painter.setTransform(camera, true);
     paintMoving(painter, view, view.now, theme, layout, options, &m_stamps);
     painter.restore();
@@ -44,6 +76,7 @@ void MovingPicture::renewGround(const ClusterView &view, const ClusterLayout &la
     QPainter painter(&m_ground);
     painter.setTransform(camera);
     paintGround(painter, view, m_theme, layout);
+    m_inked = inkedPartOf(m_ground, m_theme.paper.rgb());
 }
 
 } // namespace flotilla

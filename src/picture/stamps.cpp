@@ -56,9 +56,13 @@ void Stamps::put(QPainter &painter, const Look &look, const QRectF &box,
                                         (y & 1) * 0.5 - box.top() * scale));
         paint(onImage);
     }
+    const QPoint place(x >> 1, y >> 1);
+    if (const QPointF shift(toPixels.dx(), toPixels.dy());
+        !toPixels.isScaling() && shift == shift.toPoint())
+        return painter.drawImage(place - shift.toPoint(), image); // a new transform is slow
     const QTransform before = painter.worldTransform();
     painter.setWorldTransform(toPixels.inverted() * before); // a pixel is a pixel
-    painter.drawImage(QPoint(x >> 1, y >> 1), image);
+    painter.drawImage(place, image);
     painter.setWorldTransform(before);
 }
 

@@ -1,4 +1,5 @@
 #include "model/time_text.h"
+#include "picture/marks.h"
 #include "picture/stage/stage_parts.h"
 #include "picture/stage/stage_words.h"
 #include "picture/text.h"
@@ -7,30 +8,14 @@
 
 namespace flotilla {
 
-namespace {
-
-void drawClientTimer(const Drawing &drawing, const TimerView &timer, QPointF centre, qreal radius)
-{
-    const qreal share = std::clamp(static_cast<qreal>((timer.due - drawing.at).micros)
-                                       / static_cast<qreal>((timer.due - timer.set).micros),
-                                   0.0, 1.0);
-    const QRectF ring(centre - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius));
-    drawing.painter.setBrush(Qt::NoBrush);
-    drawing.painter.setPen(QPen(drawing.theme.thin, radius * 0.36));
-    drawing.painter.drawEllipse(ring);
-    drawing.painter.setPen(QPen(drawing.theme.ink, radius * 0.36, Qt::SolidLine, Qt::FlatCap));
-    drawing.painter.drawArc(ring, 90 * 16, qRound(-share * 360 * 16));
-}
-
-} // namespace
-
 void drawClientWay(const Drawing &drawing, const ClientView &client)
 {
     if (!client.status.open || !client.status.server.isServer()
         || !drawing.layout.has(client.status.server))
         return;
-    QPen pen(drawing.theme.thin, 1.3, Qt::CustomDashLine);
-    pen.setDashPattern({3, 4});
+    // Qt draws a line of one pixel several times as fast as a wider one.
+    QPen pen(mixed(drawing.theme.thin, drawing.theme.quiet, 0.9), 1, Qt::CustomDashLine);
+    pen.setDashPattern({4, 5});
     drawing.painter.setPen(pen);
     drawing.painter.drawLine(drawing.layout.linkLine(client.id, client.status.server));
 }
@@ -44,17 +29,24 @@ void drawClientCard(const Drawing &drawing, const ClientView &client, const Clie
     drawSelectionPlate(drawing, box.adjusted(-3, -3, 3, 3), options.hovered == client.id,
                        options.focused == client.id,
                        std::ranges::count(options.lit, client.id) > 0);
-    drawing.painter.setPen(QPen(client.status.open ? theme.ink : theme.thin, drawing.line(1.2)));
-    drawing.painter.setBrush(theme.panel);
-    drawing.painter.drawRoundedRect(box, em * 0.55, em * 0.55);
+    const qreal edge = drawing.line(1.2);
+    drawStamped(drawing,
+                Stamps::look(Stamps::Figure::Card, client.status.open, qRound(box.width() * 8),
+                             qRound(box.height() * 8), qRound(em * 8)),
+                box.adjusted(-edge, -edge, edge, edge), [&](const Drawing &on) {
+                    on.painter.setPen(QPen(client.status.open ? theme.ink : theme.thin, edge));
+                    on.painter.setBrush(theme.panel);
+                    on.painter.drawRoundedRect(box, em * 0.55, em * 0.55);
+                });
 
     const bool waits =
         drawing.layout.clientsTell && client.status.open && !client.timer.due.isNever();
     const qreal ringRoom = waits ? std::min(box.height(), em * 2.4) - em * 0.3 : 0;
-    if (waits)
-        drawClientTimer(drawing, client.timer,
-                        {box.right() - em * 0.35 - ringRoom / 2, box.center().y()},
-                        ringRoom * 0.36);
+    if (waits) {
+        QRectF ring(0, 0, ringRoom * 0.72, ringRoom * 0.72);
+        ring.moveCenter({box.right() - em * 0.35 - ringRoom / 2, box.center().y()});
+        drawTimerRing(drawing, client.timer, ring, ring.width() * 0.18, theme.ink, theme.thin);
+    }
     Lettering &lettering = drawing.lettering;
     const auto write = [&](QPointF at, const QString &text, bool isBold, const QColor &colour) {
         const qreal room = box.right() - em * 0.5 - at.x() - ringRoom;

@@ -239,12 +239,13 @@ private:
             return;
         }
         const qsizetype mostLines = m_table.pitch >= m_type * 2.6 ? 2 : 1;
-        QStringList lines;
-        for (std::size_t most = std::min<std::size_t>(values->store.all().size(), 6); most > 0;
-             --most) {
-            lines = wrapped(valueTexts(*values, most), room);
-            if (lines.size() <= mostLines)
+        QStringList lines = wrapped(valueTexts(*values, 1), room);
+        for (std::size_t most = 2; most <= std::min<std::size_t>(values->store.all().size(), 6);
+             ++most) {
+            QStringList more = wrapped(valueTexts(*values, most), room);
+            if (more.size() > mostLines)
                 break;
+            lines = std::move(more);
         }
         lines = lines.mid(0, mostLines);
         Lettering::Type type{m_type};

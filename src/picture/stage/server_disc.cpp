@@ -100,7 +100,8 @@ public:
         drawSelectionPlate(m_drawing, square(m_drawing.layout.figureRadius + 3),
                            options.hovered == id || options.hoveredEntry.server == id,
                            options.focused == id, std::ranges::count(options.lit, id) > 0, true);
-        drawStamped(m_drawing, look(), square(m_radius * 1.5 + 2),
+        const bool hasCrownOutside = m_leads && !m_hasWords;
+        drawStamped(m_drawing, look(), square(m_radius * (hasCrownOutside ? 1.5 : 1) + 2),
                     [this](const Drawing &on) { DiscPainter(on, m_server).drawFigure(); });
         if (m_server.up) {
             drawTimer();
@@ -242,15 +243,10 @@ private:
         const TimerView &timer = m_leads ? m_server.lease : m_server.timer;
         if (timer.due.isNever() || timer.due <= timer.set)
             return;
-        const qreal share = std::clamp(static_cast<qreal>((timer.due - m_drawing.at).micros)
-                                           / static_cast<qreal>((timer.due - timer.set).micros),
-                                       0.0, 1.0);
         QColor colour = m_leads ? m_theme.ink : m_theme.termEdge(m_term);
         if (m_server.paused)
             colour = mixed(m_theme.quiet, m_theme.thin, 0.5);
-        m_painter.setPen(QPen(colour, ringWidth(), Qt::SolidLine, Qt::FlatCap));
-        m_painter.setBrush(Qt::NoBrush);
-        m_painter.drawArc(square(m_radius - ringWidth() / 2), 90 * 16, qRound(-share * 360 * 16));
+        drawTimerRing(m_drawing, timer, square(m_radius - ringWidth() / 2), ringWidth(), colour);
     }
 
     [[nodiscard]] QPointF onRim(QPointF corner) const

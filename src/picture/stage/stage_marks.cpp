@@ -22,6 +22,36 @@ void drawSelectionPlate(const Drawing &drawing, const QRectF &box, bool isPointe
     drawing.painter.drawRoundedRect(box, round, round);
 }
 
+/// Long arcs are slow to draw, so all but their moving end is a stamp.
+void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF &ring, qreal width,
+                   const QColor &colour, const QColor &track)
+{
+    constexpr int kDegree = 16; // in Qt's angles
+    constexpr int kSector = 15 * kDegree;
+    constexpr int kOverlap = 4 * kDegree; // hides the seam
+    const qreal share = std::clamp(static_cast<qreal>((timer.due - drawing.at).micros)
+                                       / static_cast<qreal>((timer.due - timer.set).micros),
+                                   0.0, 1.0);
+    const int angle = qRound(share * 360 * kDegree);
+    const int stamped = drawing.stamps != nullptr ? angle - angle % kSector : angle;
+    const auto drawArc = [&](QPainter &painter, int from, int to) {
+        painter.setPen(QPen(colour, width, Qt::SolidLine, Qt::FlatCap));
+        painter.drawArc(ring, 90 * kDegree - from, from - to);
+    };
+    drawStamped(drawing,
+                Stamps::look(Stamps::Figure::Ring, qRound(ring.width() * 64), qRound(width * 64),
+                             colour.rgba(), track.rgba(), stamped),
+                ring.adjusted(-width, -width, width, width), [&](const Drawing &on) {
+                    on.painter.setBrush(Qt::NoBrush);
+                    on.painter.setPen(QPen(track, width));
+                    if (track.alpha() > 0)
+                        on.painter.drawEllipse(ring);
+                    drawArc(on.painter, 0, stamped);
+                });
+    if (angle > stamped)
+        drawArc(drawing.painter, std::max(0, stamped - kOverlap), angle);
+}
+
 void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool isCommitted)
 {
     const Theme &theme = drawing.theme;

@@ -29,6 +29,9 @@ void drawLogTable(const Drawing &drawing, const LogTable &table, const LogColumn
 /// it is a disc.
 void drawSelectionPlate(const Drawing &drawing, const QRectF &box, bool isPointed, bool isFocused,
                         bool isLit, bool isRound = false);
+/// Draws the rest of a timer as an arc, clockwise from the top. track: the colour of the whole ring, if any.
+void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF &ring, qreal width,
+                   const QColor &colour, const QColor &track = Qt::transparent);
 /// Draws an entry without text: solid if it is committed, dashed and tinted if not.
 void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool isCommitted);
 /// Draws the tick on a server or entry that is part of a student's answer.
