@@ -6,7 +6,6 @@ set(CMAKE_OSX_DEPLOYMENT_TARGET "13.3" CACHE STRING "The oldest macOS that the p
 project(Flotilla VERSION 0.3.0 LANGUAGES CXX
     DESCRIPTION "Raft at work on real sockets, in time that you own")
 
-option(FLOTILLA_WARNINGS "The compiler warns; without, it is a little quicker" ON)
 option(FLOTILLA_WERROR "Warnings are errors: for CI and the presets of developers" OFF)
 option(FLOTILLA_WHOLE_ENGINE "In a unity build, the engine is one unit: slow to compile, but optimised as a whole" OFF)
 set(FLOTILLA_HOMEPAGE "" CACHE STRING

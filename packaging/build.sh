@@ -32,7 +32,7 @@ train() {
     $cli render $build/training.flotilla --at 1s --out $build/training.svg # it keeps a timeline
 }
 
-cmake --preset release -DFLOTILLA_WARNINGS=OFF "$@"
+cmake --preset release "$@"
 if grep -qs 'CMAKE_CXX_COMPILER_ID "GNU"' $build/CMakeFiles/*/CMakeCXXCompiler.cmake; then
     cmake $build -DFLOTILLA_PROFILE=generate
     cmake --build $build --target flotilla-cli

@@ -14,7 +14,7 @@ if ($arguments.Count -gt 0 -and $arguments[0] -eq '--cli') {
 Use-Tools build
 if (-not (Test-Path -LiteralPath (Join-Path $build 'build.ninja'))) {
     Write-Note "Building $program for the first time. This takes a few minutes."
-    Invoke-Step cmake @('--preset', 'quick', '-DFLOTILLA_WARNINGS=OFF')
+    Invoke-Step cmake @('--preset', 'quick')
 }
 Invoke-Step cmake @('--build', '--preset', 'quick', '--target', $program)
 

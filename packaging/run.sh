@@ -21,34 +21,28 @@ elif [ "$(uname -s)" = Linux ] && [ -z "${DISPLAY-}${WAYLAND_DISPLAY-}${QT_QPA_P
     set -- run "$@"
 fi
 
-# Shows how far the build is, and whatever a compiler says.
-show_progress() {
-    local line percent shown=-1
+# Shows the share of the units that are compiled; each takes about as long, and all other steps are short.
+show_progress() { # number of units
+    local line finished=0
     while IFS= read -r line; do
-        case $line in
-        @*)
-            percent=${line#@} percent=${percent%%%*} percent=$((percent))
-            if [ -t 2 ]; then
-                printf '\r%3d %% built' "$percent" >&2
-            elif [ $((percent / 20)) -gt "$shown" ]; then
-                shown=$((percent / 20))
-                echo "$percent % built" >&2
-            fi
-            ;;
-        ninja:*) ;;
-        *) printf '%s\n' "$line" >&2 ;;
-        esac
+        [[ $line == @*/Unity/* ]] || continue
+        finished=$((finished + 1))
+        printf "%3d %% built$([ -t 2 ] && echo '\r' || echo '\n')" $((100 * finished / $1)) >&2
     done
-    [ ! -t 2 ] || printf '\r             \r' >&2
+    [ ! -t 2 ] || printf '           \r' >&2
 }
 
 bash "$root/packaging/deps.sh"
 if [ ! -f "$build/build.ninja" ]; then
     echo "Building $program for the first time. This takes a few minutes." >&2
-    # Each compiler warns of something else, which is no reason not to start.
-    cmake -S "$root" --preset quick -DFLOTILLA_WARNINGS=OFF >/dev/null
+    cmake -S "$root" --preset quick >/dev/null
 fi
-NINJA_STATUS='@%p ' cmake --build "$build" --target "$program" | show_progress
+units=$(ninja -C "$build" -t commands "$program" | grep -c -- '-c .*/Unity/')
+# Each compiler warns of something else, so its words are shown only if it fails.
+if ! NINJA_STATUS=@ cmake --build "$build" --target "$program" 2>&1 | tee "$build/build.log" | show_progress "$units"; then
+    grep -v '^@' "$build/build.log" >&2
+    exit 1
+fi
 
 if [ "$program" = flotilla ] && [ -x "$build/bin/flotilla.app/Contents/MacOS/flotilla" ]; then
     program=flotilla.app/Contents/MacOS/flotilla

@@ -6,9 +6,7 @@ target_compile_definitions(flotilla_settings INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
     QT_DISABLE_DEPRECATED_BEFORE=0x060400
     FLOTILLA_VERSION="${PROJECT_VERSION}")
-if(NOT FLOTILLA_WARNINGS)
-    target_compile_options(flotilla_settings INTERFACE -w)
-elseif(MSVC)
+if(MSVC)
     target_compile_options(flotilla_settings INTERFACE /W4 $<$<BOOL:${FLOTILLA_WERROR}>:/WX>)
 else()
     target_compile_options(flotilla_settings INTERFACE
@@ -39,7 +37,7 @@ if(FLOTILLA_SANITIZE)
 endif()
 
 # A thread has 512 KB of stack on macOS. Sanitizers enlarge every frame, and a test's own code runs on the main thread.
-if(FLOTILLA_WARNINGS AND NOT MSVC AND NOT FLOTILLA_SANITIZE)
+if(NOT MSVC AND NOT FLOTILLA_SANITIZE)
     add_compile_options(-Wframe-larger-than=65536)
 endif()
 

@@ -113,6 +113,9 @@ function(flotilla_test_program target folder source)
     target_link_libraries(${target} PRIVATE flotilla_test_settings ${libraries})
 endfunction()
 
+# These try again what other tests try once: with many seeds, on the second engine, or at random.
+set(long_tests "_simulated$|_plain_loop$|^tst_(mixing|monkey)$")
+
 # flotilla_test(NAME FOLDER "COMMAND" [VARIABLE=value ..])
 function(flotilla_test name folder command)
     if(small_stacks)
@@ -123,6 +126,9 @@ function(flotilla_test name folder command)
     set(environment ${test_environment} ${ARGN})
     set_tests_properties(${folder}/${name} PROPERTIES
         LABELS ${folder} TIMEOUT ${seconds_a_test} ENVIRONMENT "${environment}")
+    if(name MATCHES "${long_tests}")
+        set_property(TEST ${folder}/${name} APPEND PROPERTY LABELS long)
+    endif()
 endfunction()
 
 foreach(source IN LISTS tests)
@@ -137,6 +143,10 @@ foreach(source IN LISTS tests)
     flotilla_test(${name} ${folder} "${command}")
     if(UNIX AND name STREQUAL "tst_cluster") # as on systems without GLib
         flotilla_test(${name}_plain_loop ${folder} "${command}" QT_NO_GLIB=1)
+    endif()
+    if(name STREQUAL "tst_mixing")
+        flotilla_test(${name}_briefly ${folder}
+            "${command};runsAreRight;runsWithDisksAreRight;runsWithHazardsAreJudgedRight" FLOTILLA_SEEDS=1..15)
     endif()
     # What the window does with a run, it does with simulated servers too.
     if(name MATCHES "^tst_(session|session_branches|pace|follow|autopilot)$")

@@ -16,6 +16,7 @@ if(WIN32 OR EMSCRIPTEN)
     target_sources(flotilla-cli PRIVATE ${no_bench_sources})
 else()
     target_sources(flotilla-cli PRIVATE ${bench_sources})
+    target_compile_definitions(flotilla-cli PRIVATE $<$<BOOL:${FLOTILLA_WHOLE_ENGINE}>:FLOTILLA_WHOLE_ENGINE>)
 endif()
 
 qt_add_executable(flotilla WIN32 ${window_sources} bench_workload.cpp)

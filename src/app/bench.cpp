@@ -34,6 +34,17 @@ namespace {
 using bench::Figure;
 using bench::Figures;
 
+#ifdef FLOTILLA_WHOLE_ENGINE
+constexpr bool kIsPackage = true;
+#else
+constexpr bool kIsPackage = false;
+#endif
+
+bool fails(const Figure &figure)
+{
+    return !figure.holds() && (kIsPackage || !figure.isOfPackage);
+}
+
 struct Part {
     QLatin1StringView name;
     Result<Done> (*measure)(Figures &figures);
@@ -107,6 +118,8 @@ QByteArray asJson(const Figures &figures)
             object.insert(QStringLiteral("bound"), QLatin1String(boundText(figure.bound)));
             object.insert(QStringLiteral("limit"), figure.limit);
             object.insert(QStringLiteral("holds"), figure.holds());
+            if (figure.isOfPackage)
+                object.insert(QStringLiteral("packageOnly"), true);
         }
         array.append(object);
     }
@@ -141,19 +154,18 @@ int runBench(const QStringList &arguments)
     } else {
         for (const Figure &figure : *figures)
             out << QStringLiteral("%1 %2 %3  %4 %5\n")
-                       .arg(figure.holds() ? QStringLiteral(" ") : QStringLiteral("!"))
+                       .arg(fails(figure) ? QStringLiteral("!") : QStringLiteral(" "))
                        .arg(figure.name, -60)
                        .arg(figure.value, 12, 'f', 3)
                        .arg(figure.unit)
                        .arg(figure.bound == Figure::Bound::None
                                 ? QString()
-                                : QStringLiteral("(%1 %2)")
+                                : (figure.isOfPackage ? QStringLiteral("(%1 %2 in the package)")
+                                                      : QStringLiteral("(%1 %2)"))
                                       .arg(QLatin1String(boundText(figure.bound)))
                                       .arg(figure.limit));
     }
-    return std::all_of(figures->begin(), figures->end(), [](const Figure &f) { return f.holds(); })
-               ? 0
-               : 1;
+    return std::ranges::any_of(*figures, fails) ? 1 : 0;
 }
 
 } // namespace flotilla

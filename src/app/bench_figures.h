@@ -16,6 +16,7 @@ struct Figure {
     enum class Bound { AtLeast, AtMost, None } bound = Bound::None;
     double limit = 0;
     QString unit;
+    bool isOfPackage = false; ///< its limit applies only to the fully optimised program
 
     [[nodiscard]] bool holds() const;
 };

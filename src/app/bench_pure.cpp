@@ -78,7 +78,7 @@ Result<Done> measurePure(Figures &figures)
     using B = Figure::Bound;
     const QString ratio = QStringLiteral("ratio");
     figures.push_back({QStringLiteral("pure engine, its timeline kept / bare events"),
-                       bestPure / bestBare, B::AtLeast, 0.11, ratio});
+                       bestPure / bestBare, B::AtLeast, 0.11, ratio, true});
     figures.push_back({QStringLiteral("pure engine, its timeline kept / raw TCP hops"),
                        bestPure / bestHops, B::None, 0, ratio});
     figures.push_back({QStringLiteral("simulated servers, as the window plays them"), bestOfWindow,
