@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 using namespace flotilla;
 using namespace flotilla::mixing;
@@ -20,7 +21,21 @@ struct Now {
     NodeId self;
     const Status &status;
     const Names &names;
+    const Event &event;
+    const Status &before; ///< after its event before that
 
+    template <typename What>
+    [[nodiscard]] const What *is() const
+    {
+        return std::get_if<What>(&event.body);
+    }
+    /// Returns the message that it has received from this sender, or nullptr.
+    [[nodiscard]] const Message *from(const QString &sender) const
+    {
+        const auto *receive = is<what::Receive>();
+        return receive != nullptr && receive->message->from == id(sender) ? receive->message.get()
+                                                                          : nullptr;
+    }
     [[nodiscard]] NodeId id(const QString &name) const
     {
         return names.find(name.toStdString()).value_or(NodeId{});
@@ -94,8 +109,21 @@ const Claims<const Now &> &claims()
          [](const Found &m, const Now &n) {
              return n.status.currentTerm.next().value == m.captured(1).toUInt();
          }},
-        {"would (?:not )?vote for \\S+ in term \\d+|is to take over from \\S+",
-         [](const Found &, const Now &) { return true; }},
+        {"would (not )?vote for (\\S+) in term (\\d+)",
+         [](const Found &m, const Now &n) {
+             const Message *message = n.from(m.captured(2));
+             const auto *request = message ? std::get_if<RequestVote>(&message->body) : nullptr;
+             return request != nullptr && request->preVote
+                    && message->term.value == m.captured(3).toUInt()
+                    && n.status.votedFor == n.before.votedFor
+                    && m.hasCaptured(1) == (n.is<what::Receive>()->verdict != Verdict::Granted);
+         }},
+        {"is to take over from (\\S+)",
+         [](const Found &m, const Now &n) {
+             const Message *message = n.from(m.captured(1));
+             return message != nullptr && std::holds_alternative<TimeoutNow>(message->body)
+                    && message->term == n.status.currentTerm;
+         }},
         {"would get no vote from \\S+",
          [](const Found &, const Now &n) { return n.status.role == Role::PreCandidate; }},
         {"ignores \\S+: (?:(a majority has answered its heartbeats)|it has heard from a leader .*)",
@@ -188,9 +216,33 @@ const Claims<const Now &> &claims()
          }},
         {"(?:loses power|is damaged: |does not restart: ).*",
          [](const Found &, const Now &n) { return n.status.role == Role::Follower; }},
-        // A status does not say what is saved.
-        {"(?:begins to save|has saved|flushes|holds a message back until) .*",
-         [](const Found &, const Now &) { return true; }},
+        {"begins to save (?:.*?" ENTRIES ")?.*?(, and handles nothing meanwhile)?$",
+         [](const Found &m, const Now &n) {
+             const auto *begin = n.is<what::SaveBegin>();
+             return begin != nullptr && begin->disk && begin->disk->save
+                    && (!m.hasCaptured(1) || begin->disk->save->content.lastIndex == lastOf(m, 1))
+                    && m.hasCaptured(3) == begin->disk->isBlocked();
+         }},
+        {"has saved (?:.*?" ENTRIES ")?.*?( to the cache)?$",
+         [](const Found &m, const Now &n) {
+             const auto *end = n.is<what::SaveEnd>();
+             return end != nullptr
+                    && (!m.hasCaptured(1) || !end->disk
+                        || end->disk->saved.lastIndex == lastOf(m, 1))
+                    && m.hasCaptured(3) == (end->disk && end->disk->options.hasCache());
+         }},
+        {"flushes (?:.*?" ENTRIES ")?.*? to the disk",
+         [](const Found &m, const Now &n) {
+             const auto *flush = n.is<what::Flush>();
+             return flush != nullptr
+                    && (!m.hasCaptured(1) || !flush->disk
+                        || flush->disk->flushed.lastIndex == lastOf(m, 1));
+         }},
+        {"holds a message back until .*",
+         [](const Found &, const Now &n) {
+             const auto *change = n.is<what::DiskChange>();
+             return change != nullptr && change->disk && !change->disk->waiting.empty();
+         }},
         {"steps down", [](const Found &, const Now &n) { return n.status.role != Role::Leader; }},
         {"is not the leader, redirects \\S+ to (\\S+)",
          [](const Found &m, const Now &n) {
@@ -198,10 +250,40 @@ const Claims<const Now &> &claims()
          }},
         {"is not the leader and knows no leader, so \\S+ must try again",
          [](const Found &, const Now &n) { return n.status.role != Role::Leader; }},
-        {"crashes|is paused|is resumed|starts, and is not a member yet|ignores the term of .*|"
-         "already has the command .*|"
-         "writes entry \\d+ to leader_logs\\.db|→ .*",
-         [](const Found &, const Now &) { return true; }},
+        {"crashes",
+         [](const Found &, const Now &n) {
+             return n.is<what::Crash>() != nullptr && n.status.commitIndex == Index{};
+         }},
+        {"is (?:(paused)|resumed)",
+         [](const Found &m, const Now &n) {
+             return m.hasCaptured(1) ? n.is<what::Pause>() != nullptr
+                                     : n.is<what::Resume>() != nullptr;
+         }},
+        {"starts, and is not a member yet",
+         [](const Found &, const Now &n) {
+             return n.self == n.names.serverIds().back() && n.status.lastLogIndex == Index{};
+         }},
+        {"ignores the term of (\\S+), .*",
+         [](const Found &m, const Now &n) {
+             return n.from(m.captured(1)) != nullptr
+                    && n.status.currentTerm == n.before.currentTerm;
+         }},
+        {"already has the command .* from (\\S+)",
+         [](const Found &m, const Now &n) {
+             return n.from(m.captured(1)) != nullptr && n.status.role == Role::Leader
+                    && n.status.lastLogIndex == n.before.lastLogIndex;
+         }},
+        {"writes entry (\\d+) to leader_logs\\.db",
+         [](const Found &m, const Now &n) {
+             const auto *row = n.is<what::Ledger>();
+             return row != nullptr && row->index == index(m.captured(1))
+                    && row->index <= n.status.commitIndex;
+         }},
+        {"→ (\\S+): .*",
+         [](const Found &m, const Now &n) {
+             const auto *send = n.is<what::Send>();
+             return send != nullptr && send->message->to == n.id(m.captured(1));
+         }},
     };
     return all;
 }
@@ -223,20 +305,26 @@ public:
         m_words.begin(header);
         m_lie.clear();
         m_counts.clear();
+        m_statuses = {};
+        for (const TraceHeader::Server &server : header.servers)
+            m_statuses.at(server.id.value) = server.status;
     }
     void take(const Event &event, const Names &names) override
     {
         const auto line = m_words.describe(event, names);
         if (event.status && event.node.isServer() && seeksVotes(event.status->role))
             m_votes.at(event.node.value) = event.status->votesGranted;
-        if (!line || !event.status || !event.node.isServer() || !m_lie.isEmpty())
+        if (!event.status || !event.node.isServer())
+            return;
+        const Status before = std::exchange(m_statuses.at(event.node.value), *event.status);
+        if (!line || !m_lie.isEmpty())
             return;
         static const QRegularExpression count(
             QStringLiteral("^(?|.* the vote of \\S+: (.*)|becomes leader .* with (.*) votes)$"));
         if (const Found m = count.match(QString::fromStdString(line->text)); m.hasMatch())
             m_counts.push_back({*line, m.captured(1), m_votes.at(event.node.value)});
         m_lie = claims().firstLie(QString::fromStdString(line->text),
-                                  Now{event.node, *event.status, names});
+                                  Now{event.node, *event.status, names, event, before});
         ++m_told;
     }
     [[nodiscard]] const QString &lie() const { return m_lie; }
@@ -247,6 +335,7 @@ private:
     Words m_words;
     QString m_lie;
     std::array<NodeSet, kMaxServers> m_votes{};
+    std::array<Status, kMaxServers> m_statuses{};
     std::vector<Count> m_counts;
     int m_told = 0;
 };

@@ -66,9 +66,10 @@ def mistakes(raft: Folder) -> list[str]:
                 continue
             first = found[0]
             seen[test] = f"{verdict['result']}, {first['id']}: {first['text']}"
-            if test in HIDDEN and first["id"] not in HIDDEN[test]:
-                faults.append(f"{test} breaks {HIDDEN[test][0]} first, but: {seen[test]}")
-            elif first["id"] == (HIDDEN.get(test) or FAILING[test])[0] and (
+            right = HIDDEN.get(test) or [FAILING[test][0]]
+            if first["id"] not in right:
+                faults.append(f"{test} breaks {right[0]} first, but: {seen[test]}")
+            elif first["id"] == right[0] and (
                     test in HIDDEN or verdict["result"] == "failed" and "_test.go" in verdict["output"]
                     and verdict["failure"]["cause"] == "found"
                     and first.get("function", "").startswith(FAILING[test][1])):
