@@ -1,7 +1,6 @@
 #include "etcd/etcd_cluster.h"
 
 #include "core/key_value.h"
-#include "formats/trace/cmd_links.h"
 #include "model/text/phrases.h"
 
 #include <algorithm>
@@ -85,13 +84,12 @@ void EtcdCluster::forMatching(const Match &match, Do act)
 
 Result<Done> EtcdCluster::carryOut(const Action &action)
 {
-    const std::string text = actionText(action, state().names());
     const auto isUp = [&](NodeId id) { return state().servers()[id.value].up; };
     const auto name = [&](NodeId id) { return state().names().of(id); };
-    const auto tell = [&] { m_recorder.acted(text); };
+    const auto tell = [&] { m_recorder.acted(action); };
     const auto changeLinks = [&] {
         tell();
-        flotilla::applyLinks(text, state().names(), m_traffic.links());
+        applyToLinks(action, state().names(), m_traffic.links());
         m_traffic.applyLinks();
         return Result<Done>(Done{});
     };
@@ -214,7 +212,7 @@ Result<Done> EtcdCluster::restart(const act::Restart &restarts)
         if (auto connected = member(id).proxy ? Done{} : connectMember(id); !connected)
             return connected;
     }
-    m_recorder.acted(actionText(restarts, state().names()));
+    m_recorder.acted(restarts);
     for (const NodeId id : down)
         startProcess(id);
     return Done{};
@@ -224,7 +222,7 @@ Result<Done> EtcdCluster::transfer(const act::Transfer &transfer)
 {
     if (transfer.from == transfer.to)
         return Done{};
-    m_recorder.acted(actionText(transfer, state().names()));
+    m_recorder.acted(transfer);
     m_requests.post(clientPort(transfer.from), "maintenance/transfer-leadership",
                     {{QStringLiteral("targetID"), QString::number(memberId(transfer.to))}},
                     [this, from = transfer.from, run = m_run](const MemberReply &reply) {
@@ -241,7 +239,7 @@ Result<Done> EtcdCluster::transfer(const act::Transfer &transfer)
 
 Result<Done> EtcdCluster::submit(const act::Submit &submit)
 {
-    m_recorder.acted(actionText(Action(submit), state().names()));
+    m_recorder.acted(submit);
     EtcdClient &client = m_clients[submit.client];
     const std::string &name = state().names().of(submit.client);
     client.waiting.push_back({makeCommand(submit.text, name, ++client.op), submit.at});
@@ -299,7 +297,7 @@ Result<Done> EtcdCluster::renew(const act::Set &set)
         return flags.error();
     m_options = options;
     m_recorder.setHeartbeat(options.heartbeat);
-    m_recorder.acted(actionText(set, state().names()));
+    m_recorder.acted(set);
     for (const ServerView &server : state().servers())
         if (member(server.id).process.isRunning()) {
             m_renewed.insert(server.id);

@@ -1,7 +1,6 @@
 #include "etcd/etcd_cluster.h"
 
 #include "etcd/socket_owner.h"
-#include "formats/trace/cmd_links.h"
 #include "model/text/phrases.h"
 
 #include <QCryptographicHash>
@@ -203,7 +202,7 @@ void EtcdCluster::startProcess(NodeId id)
     Member &own = member(id);
     if (m_hasBegun) {
         if (m_recorder.hasLostData(id)) // by the user's own hand
-            m_recorder.acted(actionText(act::Wipe{id}, state().names()));
+            m_recorder.acted(act::Wipe{id});
         m_starting.insert(id);
     }
     own.output.restart();
@@ -310,11 +309,11 @@ void EtcdCluster::tellLinks()
     const auto &names = state().names();
     const LinkTable &links = m_traffic.links();
     if (links.isManual())
-        m_recorder.acted(actionText(act::Net{true, {}}, names));
+        m_recorder.acted(act::Net{true, {}});
     for (const NodeId from : names.serverIds())
         for (const NodeId to : names.serverIds())
             if (!links.isUp(from, to))
-                m_recorder.acted(actionText(act::SetLink{from, to, false, true}, names));
+                m_recorder.acted(act::SetLink{from, to, false, true});
 }
 
 void EtcdCluster::take(Parcel parcel)

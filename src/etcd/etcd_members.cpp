@@ -66,7 +66,7 @@ Result<Done> EtcdCluster::create(const act::CreateServer &create)
         m_members.pop_back();
         return connected;
     }
-    m_recorder.acted(actionText(create, state().names()));
+    m_recorder.acted(create);
     m_recorder.created(create.name);
     for (const NodeId other : state().names().serverIds())
         if (create.connect && other != id && std::ranges::count(*create.connect, other) == 0)
@@ -106,7 +106,7 @@ Result<Done> EtcdCluster::changeMembers(const Action &action, const Configuratio
             m_change.steps.push_back({kind, id});
     });
     m_change.steps.insert(m_change.steps.end(), last.begin(), last.end());
-    m_recorder.acted(actionText(action, state().names()));
+    m_recorder.acted(action);
     return Done{};
 }
 
@@ -122,7 +122,7 @@ Result<Done> EtcdCluster::rebuild(NodeId id)
     const auto adding = configuration().learners.contains(id) ? AddLearner : Add;
     m_change = {};
     m_change.steps = {{Remove, id}, {Clear, id}, {adding, id}, {Start, id}};
-    m_recorder.acted(actionText(act::Rebuild{id}, state().names()));
+    m_recorder.acted(act::Rebuild{id});
     return Done{};
 }
 
@@ -133,7 +133,7 @@ Result<Done> EtcdCluster::wipe(NodeId id)
     if (!removeFolder(member(id).folder))
         return Error{"cannot delete \"" + member(id).folder.toStdString() + '"',
                      Fault::Environment};
-    m_recorder.acted(actionText(act::Wipe{id}, state().names()));
+    m_recorder.acted(act::Wipe{id});
     return Done{};
 }
 

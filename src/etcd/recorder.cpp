@@ -385,9 +385,9 @@ void Recorder::resumed(NodeId member)
     showTerm(member, status.currentTerm.value);
 }
 
-void Recorder::acted(const std::string &text)
+void Recorder::acted(const Action &action)
 {
-    tell({}, nullptr, what::Act{text});
+    tell({}, nullptr, eventOf(action, m_fold->names()));
 }
 
 void Recorder::noted(const std::string &text)

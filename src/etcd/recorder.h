@@ -6,6 +6,7 @@
 #include "etcd/member_status.h"
 #include "etcd/wire_message.h"
 #include "formats/trace/trace_fold.h"
+#include "model/action.h"
 #include "model/event.h"
 
 #include <QScopedValueRollback>
@@ -76,7 +77,7 @@ public:
     void paused(NodeId member);
     void resumed(NodeId member);
     /// text: the action in the scenario language.
-    void acted(const std::string &text);
+    void acted(const Action &action);
     void noted(const std::string &text);
     /// asked: when the member was asked.
     void observed(NodeId member, const MemberStatus &status, Instant asked);

@@ -1,5 +1,6 @@
 #include "explain/words.h"
 
+#include "model/action.h"
 #include "model/raft_facts.h"
 #include "model/text/phrases.h"
 

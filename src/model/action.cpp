@@ -46,6 +46,41 @@ void put(std::vector<NodeId> &into, const std::vector<NodeId> &ids)
 
 } // namespace
 
+what::Act eventOf(const Action &action, const Names &names)
+{
+    return {actionText(action, names), std::make_shared<const Action>(action)};
+}
+
+void applyToLinks(const Action &action, const Names &names, LinkTable &links)
+{
+    const auto setAround = [&](std::optional<NodeId> server, bool up) { // none: around all
+        for (const NodeId from : names.serverIds())
+            for (const NodeId to : names.serverIds())
+                if (from != to && (!server || from == server || to == server))
+                    links.setUp(from, to, up);
+    };
+    if (const auto *link = std::get_if<act::SetLink>(&action)) {
+        links.setUp(link->from, link->to, link->up);
+        if (!link->oneWay)
+            links.setUp(link->to, link->from, link->up);
+    } else if (const auto *isolate = std::get_if<act::Isolate>(&action)) {
+        setAround(isolate->server, false);
+    } else if (const auto *heal = std::get_if<act::Heal>(&action)) {
+        setAround(heal->server, true);
+    } else if (std::holds_alternative<act::Settle>(action)) {
+        setAround(std::nullopt, true);
+    } else if (const auto *net = std::get_if<act::Net>(&action)) {
+        links.setManual(net->manual);
+    } else if (const auto *partition = std::get_if<act::Partition>(&action)) {
+        for (const auto &group : partition->groups) // servers in no group keep their links
+            for (const NodeId from : group)
+                for (const auto &other : partition->groups)
+                    for (const NodeId to : other)
+                        if (from != to)
+                            links.setUp(from, to, &group == &other);
+    }
+}
+
 std::vector<NodeId> namedIn(const Action &action)
 {
     std::vector<NodeId> named;

@@ -3,6 +3,7 @@
 #include "core/message.h"
 #include "core/options.h"
 #include "model/disk_view.h"
+#include "model/event.h"
 #include "model/link_table.h"
 #include "model/names.h"
 
@@ -272,6 +273,19 @@ struct ActionResult {
 /// The action as a line of the scenario language, in one canonical wording: the trace's cmd lines
 /// and recorded runs are made of it, and the parser reads it back.
 [[nodiscard]] std::string actionText(const Action &action, const Names &names);
+
+/// Returns the event that tells of an action.
+[[nodiscard]] what::Act eventOf(const Action &action, const Names &names);
+/// Returns the action of an event, if it is one of this kind; otherwise nullptr.
+template <typename Act>
+[[nodiscard]] const Act *actionIn(const EventBody &event)
+{
+    const auto *told = std::get_if<what::Act>(&event);
+    return told ? std::get_if<Act>(told->action.get()) : nullptr;
+}
+
+/// Cuts and heals links as an action says, and holds or releases the network. Most actions change nothing.
+void applyToLinks(const Action &action, const Names &names, LinkTable &links);
 
 /// A configuration in the scenario language: `S1+S2+S3`, in joint consensus `S1+S2/S2+S3`, learners behind a ~.
 [[nodiscard]] std::string membersText(const Configuration &configuration, const Names &names);

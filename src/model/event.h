@@ -7,12 +7,15 @@
 #include "model/violation.h"
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
 namespace flotilla {
+
+class Action;
 
 /// Why a message never arrived. Closed and Unanswered are of etcd: its connection had ended, or nothing shows that
 /// its receiver handled it.
@@ -112,9 +115,11 @@ struct Inject {
     std::uint32_t id;
     MessagePtr message;
 };
-struct Act { ///< what the user did, in the scenario language
+struct Act { ///< what the user did
     static constexpr const char *kName = "cmd";
-    std::string text;
+    std::string text; ///< in the scenario language
+    /// Of an event that was read from a trace: as much as actionInTrace() reads, which may be nullptr.
+    std::shared_ptr<const Action> action = {};
 };
 struct PreTimeout {
     static constexpr const char *kName = "preTimeout";

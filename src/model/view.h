@@ -78,6 +78,8 @@ struct ServerTraits {
     bool actsOnCommittedMembers = false;
     /// It forwards a client's request to its leader, and does not redirect the client.
     bool forwardsRequests = false;
+    /// A new or rebuilt one is down until it has been added, and then gets its log by messages.
+    bool startsAfterAdding = false;
     /// false: its messages only resemble what it has sent. `Diagnosis::messages` has their fields.
     bool showsFields = true;
     bool showsTerm = true; ///< false: a question does not give its currentTerm
@@ -85,7 +87,8 @@ struct ServerTraits {
     bool operator==(const ServerTraits &) const = default;
 };
 /// A real etcd member. Its lastApplied is the highest that was observed.
-inline constexpr ServerTraits kEtcdTraits{.actsOnCommittedMembers = true, .forwardsRequests = true};
+inline constexpr ServerTraits kEtcdTraits{
+    .actsOnCommittedMembers = true, .forwardsRequests = true, .startsAfterAdding = true};
 /// A server whose status is polled.
 inline constexpr ServerTraits kPolledTraits{
     .showsLog = false, .showsMessages = false, .showsCrashes = false};

@@ -389,7 +389,7 @@ void Engine::crashOnFailedSave(const SaveFailure &failure)
     const Action crash = act::Crash{failure.server};
     const bool isTold =
         std::exchange(m_isTold, true); // it comes before what the action at hand does
-    tell({}, nullptr, what::Act{actionText(crash, m_run.names)});
+    tell({}, nullptr, eventOf(crash, m_run.names));
     afterCrash(failure.server);
     m_run.recording.push({m_run.now, m_run.turnsHere, crash});
     m_run.turnsHere = 0;

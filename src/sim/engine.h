@@ -253,10 +253,10 @@ private:
     Result<ActionResult> apply(const act::Timers &timers);
     Result<ActionResult> apply(const act::Net &net);
     Result<ActionResult> apply(const act::NetLink &link);
-    Result<ActionResult> apply(const act::SetLink &link);
-    Result<ActionResult> apply(const act::Isolate &isolate);
-    Result<ActionResult> apply(const act::Heal &heal);
-    Result<ActionResult> apply(const act::Partition &partition);
+    Result<ActionResult> apply(const act::SetLink &link) { return setLinks(link); }
+    Result<ActionResult> apply(const act::Isolate &isolate) { return setLinks(isolate); }
+    Result<ActionResult> apply(const act::Heal &heal) { return setLinks(heal); }
+    Result<ActionResult> apply(const act::Partition &partition) { return setLinks(partition); }
     Result<ActionResult> apply(const act::DeliverAll &deliver);
     Result<ActionResult> apply(const act::DeliverRound &deliver);
     Result<ActionResult> apply(const act::Deliver &deliver);
@@ -302,7 +302,7 @@ private:
     Result<Done> deliverRound();
     [[nodiscard]] std::vector<Schedule::Handle> matching(const Match &match) const;
     LinkTable &changeLinks();
-    void setLinks(NodeId server, bool up);
+    Result<ActionResult> setLinks(const Action &action);
     void afterCrash(NodeId server);
     Result<Done> settleRound();
     void recordAsUnsettled();

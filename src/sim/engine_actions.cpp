@@ -66,7 +66,7 @@ void Engine::tellAction()
 {
     if (std::exchange(m_isTold, true))
         return;
-    tell({}, nullptr, what::Act{actionText(m_action, m_run.names)});
+    tell({}, nullptr, eventOf(m_action, m_run.names));
     m_run.recording.push({m_run.now, m_run.turnsHere, m_action});
 }
 

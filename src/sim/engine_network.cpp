@@ -42,14 +42,6 @@ Result<ActionResult> Engine::apply(const act::NetLink &link)
     return ActionResult{};
 }
 
-Result<ActionResult> Engine::apply(const act::SetLink &link)
-{
-    changeLinks().setUp(link.from, link.to, link.up);
-    if (!link.oneWay)
-        changeLinks().setUp(link.to, link.from, link.up);
-    return ActionResult{};
-}
-
 LinkTable &Engine::changeLinks()
 {
     m_linksToTell.reset();
@@ -58,40 +50,9 @@ LinkTable &Engine::changeLinks()
     return m_run.links;
 }
 
-/// All links between one server and the other servers.
-void Engine::setLinks(NodeId server, bool up)
+Result<ActionResult> Engine::setLinks(const Action &action)
 {
-    for (const NodeId other : m_run.names.serverIds()) {
-        if (other == server)
-            continue;
-        changeLinks().setUp(server, other, up);
-        changeLinks().setUp(other, server, up);
-    }
-}
-
-Result<ActionResult> Engine::apply(const act::Isolate &isolate)
-{
-    setLinks(isolate.server, false);
-    return ActionResult{};
-}
-
-Result<ActionResult> Engine::apply(const act::Heal &heal)
-{
-    for (const NodeId id : m_run.names.serverIds())
-        if (!heal.server || *heal.server == id)
-            setLinks(id, true);
-    return ActionResult{};
-}
-
-/// Links between groups are cut, links within one are up; servers in no group keep theirs.
-Result<ActionResult> Engine::apply(const act::Partition &partition)
-{
-    for (const auto &group : partition.groups)
-        for (const NodeId from : group)
-            for (const auto &other : partition.groups)
-                for (const NodeId to : other)
-                    if (from != to)
-                        changeLinks().setUp(from, to, &group == &other);
+    applyToLinks(action, m_run.names, changeLinks());
     return ActionResult{};
 }
 

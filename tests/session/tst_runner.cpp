@@ -170,8 +170,8 @@ private Q_SLOTS:
             "t:3: propose leader \"x\": there is no leader; write \"run until leader\" first");
         row("propose S1 \"x\"\n", "t:3: propose S1 \"x\": propose S1: it is not the leader "
                                   "(Follower in term 0); propose to the leader, or use submit");
-        row("crash S1\ncrash S1\n", "t:4: crash S1: crash S1: S1 is down; restart it first");
-        row("restart S1\n", "t:3: restart S1: restart S1: it is up; crash it first");
+        row("crash S1\ncrash S1\n", "t:4: crash S1: S1 is down; restart it first");
+        row("restart S1\n", "t:3: restart S1: it is up; crash it first");
         row("run until S1 currentTerm=99 within 1s\n",
             "t:3: run until S1 currentTerm=99 within 1s: got currentTerm=1, expected "
             "currentTerm=99 (within 1000ms)");

@@ -1,5 +1,6 @@
 #include "formats/trace/trace_checker.h"
 
+#include "model/action.h"
 #include "model/text/plain_text.h"
 
 #include <algorithm>
@@ -48,12 +49,11 @@ void TraceChecker::take(const Event &event, const Names &names)
     m_before = event.node.isServer() && event.node.value < m_state.servers().size()
                    ? m_state.servers()[event.node.value].log
                    : Log();
-    if (const auto *act = std::get_if<what::Act>(&event.body)) {
-        m_isRebuilt = act->text.starts_with("rebuild ");
-        for (const ServerView &server : m_state.servers())
-            if (m_safety && !server.up && act->text == "wipe " + server.name)
-                m_safety->wiped(server);
-    }
+    if (std::holds_alternative<what::Act>(event.body))
+        m_isRebuilt = actionIn<act::Rebuild>(event.body) != nullptr;
+    if (const auto *wipe = actionIn<act::Wipe>(event.body);
+        wipe && m_safety && !m_state.servers()[wipe->server.value].up)
+        m_safety->wiped(m_state.servers()[wipe->server.value]);
     const auto *failure = std::get_if<what::PowerFailure>(&event.body);
     if (m_safety
         && ((failure && failure->losesCache) || std::holds_alternative<what::Damage>(event.body)))

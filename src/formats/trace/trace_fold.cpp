@@ -1,6 +1,6 @@
 #include "formats/trace/trace_fold.h"
 
-#include "formats/trace/cmd_links.h"
+#include "model/action.h"
 #include "model/text/phrases.h"
 
 #include <algorithm>
@@ -8,9 +8,6 @@
 namespace flotilla {
 
 namespace {
-
-constexpr std::string_view kRebuild = "rebuild "; ///< as a cmd line begins
-constexpr std::string_view kWipe = "wipe ";
 
 std::string number(std::uint64_t value)
 {
@@ -441,7 +438,7 @@ void TraceFold::commit(const Event &event)
         view.name = m_names.of(event.node);
         view.voter = false;
         view.traits = m_servers.front().traits;
-        view.up = view.traits != kEtcdTraits; // a member's process starts once it has been added
+        view.up = !view.traits.startsAfterAdding;
         view.members = {m_voters};
         m_onDisk.push_back({{Log()}, {}});
     }
@@ -467,16 +464,8 @@ void TraceFold::commit(const Event &event)
                             m_madeUpAt = event.at;
                         },
                         [&](const what::Act &done) {
-                            applyLinks(done.text, m_names, m_links);
-                            m_rules.take(done.text, m_names);
-                            if (done.text.starts_with("set ")
-                                && (done.text.find(" persist=") != std::string::npos
-                                    || done.text.find(" rule.") != std::string::npos))
-                                noteSaved();
-                            if (done.text.starts_with(kRebuild))
-                                rebuild(done.text.substr(kRebuild.size()));
-                            if (done.text.starts_with(kWipe))
-                                wipe(done.text.substr(kWipe.size()));
+                            if (done.action)
+                                follow(*done.action);
                         },
                         [](const auto &) {}},
                event.body);
@@ -484,6 +473,20 @@ void TraceFold::commit(const Event &event)
         commitServer(event);
     else if (event.node.isClient())
         commitClient(event);
+}
+
+void TraceFold::follow(const Action &action)
+{
+    applyToLinks(action, m_names, m_links);
+    if (const auto *set = std::get_if<act::Set>(&action)) {
+        m_rules.take(*set);
+        if (set->change.persist || !set->change.rulesOff.empty() || !set->change.rulesOn.empty())
+            noteSaved();
+    } else if (const auto *rebuilt = std::get_if<act::Rebuild>(&action)) {
+        rebuild(rebuilt->server);
+    } else if (const auto *wiped = std::get_if<act::Wipe>(&action)) {
+        wipe(wiped->server);
+    }
 }
 
 std::vector<Log> TraceFold::mayBeOnDisk(NodeId server) const
@@ -511,25 +514,23 @@ void TraceFold::noteSaved()
 }
 
 /// The log that it is about to restart with is the leader's.
-void TraceFold::rebuild(const std::string &name)
+void TraceFold::rebuild(NodeId server)
 {
-    const auto server = m_names.find(name);
     const ServerView *leader = leaderAmong(m_servers);
-    if (!server || !server->isServer() || !leader || leader->traits == kEtcdTraits)
+    if (!leader || leader->traits.startsAfterAdding)
         return;
-    m_servers[server->value].log = leader->log;
-    noteSnapshot(*server, leader->log);
-    m_onDisk[server->value] = {{leader->log}, {}, {}, {leader->log}, {leader->log}};
+    m_servers[server.value].log = leader->log;
+    noteSnapshot(server, leader->log);
+    m_onDisk[server.value] = {{leader->log}, {}, {}, {leader->log}, {leader->log}};
 }
 
-void TraceFold::wipe(const std::string &name)
+void TraceFold::wipe(NodeId server)
 {
-    const auto server = m_names.find(name);
-    if (!server || !server->isServer() || m_servers[server->value].up)
+    if (m_servers[server.value].up)
         return;
-    m_servers[server->value].log = {};
-    m_servers[server->value].status = {};
-    m_onDisk[server->value] = {{Log()}, {}, {}, {Log()}, {Log()}};
+    m_servers[server.value].log = {};
+    m_servers[server.value].status = {};
+    m_onDisk[server.value] = {{Log()}, {}, {}, {Log()}, {Log()}};
     (void)readMembers(m_servers, m_voters);
 }
 

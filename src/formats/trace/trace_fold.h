@@ -83,8 +83,9 @@ private:
     [[nodiscard]] SnapshotPtr snapshotIn(const Message &message, const InstallSnapshot &chunk) const;
     void noteSnapshot(NodeId server, const Log &log);
     void noteSaved();
-    void rebuild(const std::string &name);
-    void wipe(const std::string &name);
+    void follow(const Action &action);
+    void rebuild(NodeId server);
+    void wipe(NodeId server);
     void commitServer(const Event &event);
     void commitDisk(const Event &event, const DiskRef &after);
     void commitClient(const Event &event);

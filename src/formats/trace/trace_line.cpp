@@ -2,6 +2,7 @@
 
 #include "core/state_machine.h"
 #include "explain/violation_words.h"
+#include "formats/trace/traced_action.h"
 #include "formats/trace/trace_reader.h"
 #include "model/text/phrases.h"
 #include "model/text/plain_text.h"
@@ -739,8 +740,11 @@ EventBody TraceLine::body(std::string_view what, Event &event)
         const std::string property = text(root, "property");
         return what::Violated{violationInTrace(property, text(root, "text"))};
     }
-    if (what == "cmd")
-        return what::Act{text(root, "text")};
+    if (what == "cmd") {
+        const std::string line = text(root, "text");
+        const auto action = actionInTrace(line, m_state.names());
+        return what::Act{line, action ? std::make_shared<const Action>(*action) : nullptr};
+    }
     if (what == "snapshot" && m_json.find(root, "lastIncludedIndex")
         && m_json.find(root, "lastIncludedTerm")) {
         const Index last = index(root, "lastIncludedIndex");

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "core/rules.h"
+#include "model/action.h"
 #include "model/event.h"
 
 #include <array>
-#include <string_view>
 
 namespace flotilla {
 
@@ -12,8 +12,7 @@ namespace flotilla {
 class TracedRules {
 public:
     void begin(const TraceHeader &header);
-    /// Follows the text of a cmd line. Commands other than `set` change nothing.
-    void take(std::string_view cmd, const Names &names);
+    void take(const act::Set &set);
 
     [[nodiscard]] RuleSet offAt(NodeId server) const { return m_off[server.value]; }
     /// Returns the rules that are off at one of these servers or more.

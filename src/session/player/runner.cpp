@@ -83,10 +83,11 @@ Result<Done> Runner::end(Ending ending, const QString &text)
 {
     m_ending = ending;
     const Statement &statement = m_script->statements[m_next];
+    const QString own = statement.text + QStringLiteral(": "); // a refusal may name its action
     const QString where = QStringLiteral("%1:%2: %3: %4")
                               .arg(m_script->fileName)
                               .arg(statement.number)
-                              .arg(statement.text, text);
+                              .arg(statement.text, text.startsWith(own) ? text.sliced(own.size()) : text);
     if (m_lesson)
         m_lesson->end(where);
     // Who reads along may have led the run elsewhere, and is told so in its place.
