@@ -1,11 +1,10 @@
 #include "gui/files/errand.h"
 
+#include "gui/background.h"
+
 #include <QFutureWatcher>
 #include <QProgressDialog>
-#include <QPromise>
-#include <QThreadPool>
 
-#include <memory>
 #include <utility>
 
 namespace flotilla {
@@ -21,9 +20,13 @@ void runErrand(QWidget *window, const QString &words,
                std::function<Result<Done>(const ErrandGoesOn &)> work,
                std::function<void(const Result<Done> &)> then)
 {
-    const auto promise = std::make_shared<QPromise<Result<Done>>>();
-    promise->setProgressRange(0, kSteps);
-    promise->start();
+    auto running = inBackground<Result<Done>>([work = std::move(work)](auto &promise) {
+        promise.setProgressRange(0, kSteps);
+        return work([&promise](double share) {
+            promise.setProgressValue(static_cast<int>(share * kSteps));
+            return !promise.isCanceled();
+        });
+    });
     auto *watcher = new QFutureWatcher<Result<Done>>(window);
     auto *dialog = new QProgressDialog(words, QProgressDialog::tr("Cancel"), 0, kSteps, window);
     dialog->setObjectName(QStringLiteral("errandDialog"));
@@ -32,8 +35,8 @@ void runErrand(QWidget *window, const QString &words,
     using Watcher = QFutureWatcherBase;
     QObject::connect(dialog, &QProgressDialog::canceled, watcher, &Watcher::cancel);
     QObject::connect(watcher, &Watcher::progressValueChanged, dialog, &QProgressDialog::setValue);
-    QObject::connect(watcher, &QObject::destroyed, [future = promise->future()]() mutable {
-        future.cancel(); // the window has gone
+    QObject::connect(watcher, &QObject::destroyed, [running]() mutable {
+        running.cancel(); // the window has gone
     });
     QObject::connect(watcher, &Watcher::finished, window,
                      [watcher, dialog, then = std::move(then)] {
@@ -43,14 +46,7 @@ void runErrand(QWidget *window, const QString &words,
                          if (!future.isCanceled())
                              then(future.result());
                      });
-    watcher->setFuture(promise->future());
-    QThreadPool::globalInstance()->start([promise, work = std::move(work)] {
-        promise->addResult(work([&promise](double share) {
-            promise->setProgressValue(static_cast<int>(share * kSteps));
-            return !promise->isCanceled();
-        }));
-        promise->finish();
-    });
+    watcher->setFuture(running);
 }
 
 } // namespace flotilla

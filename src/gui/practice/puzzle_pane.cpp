@@ -3,6 +3,7 @@
 #include "explain/message_words.h"
 #include "explain/violation_words.h"
 #include "formats/input/run_link.h"
+#include "gui/background.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/keys/key_bindings.h"
 #include "gui/keys/key_texts.h"
@@ -16,8 +17,6 @@
 #include <QGuiApplication>
 #include <QMenu>
 #include <QPointer>
-#include <QPromise>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <utility>
@@ -289,14 +288,9 @@ void PuzzlePane::askForHint()
 {
     cancelHint();
     m_isHintCancelled = std::make_shared<std::atomic<bool>>(false);
-    const auto promise = std::make_shared<QPromise<practice::PuzzleHint>>();
-    promise->start();
-    m_hint.setFuture(promise->future());
-    QThreadPool::globalInstance()->start([promise, isCancelled = m_isHintCancelled,
-                                          puzzle = m_game.puzzle(), moves = m_game.moves()] {
-        promise->addResult(practice::findHint(puzzle, moves, *isCancelled));
-        promise->finish();
-    });
+    m_hint.setFuture(inBackground<practice::PuzzleHint>(
+        [isCancelled = m_isHintCancelled, puzzle = m_game.puzzle(), moves = m_game.moves()](
+            auto &) { return practice::findHint(puzzle, moves, *isCancelled); }));
     m_cardAction = [this] { showPosition(); };
     m_ui->verdictCard->tell(
         {VerdictCard::Tone::Note, tr("Searching all moves…"), {}, tr("Stop searching")});

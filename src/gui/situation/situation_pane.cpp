@@ -2,15 +2,14 @@
 
 #include "formats/input/run_link.h"
 #include "formats/situation/situation_text.h"
+#include "gui/background.h"
 #include "gui/situation/situation_exports.h"
 #include "gui/situation/situation_stage.h"
 #include "sim/situation/answers.h"
 #include "sim/situation/proofs.h"
 #include "ui_situation_pane.h"
 
-#include <QPromise>
 #include <QSettings>
-#include <QThreadPool>
 
 #include <utility>
 
@@ -155,13 +154,9 @@ void SituationPane::read()
 void SituationPane::judgeInBackground()
 {
     m_stop = std::make_shared<std::atomic<bool>>(false);
-    const auto promise = std::make_shared<QPromise<situation::Verdicts>>();
-    promise->start();
-    m_judging.setFuture(promise->future());
-    QThreadPool::globalInstance()->start([promise, stop = m_stop, logs = m_logs] {
-        promise->addResult(*judge(logs, situation::Budget(situation::kSearchSteps, stop.get())));
-        promise->finish();
-    });
+    m_judging.setFuture(inBackground<situation::Verdicts>([stop = m_stop, logs = m_logs](auto &) {
+        return *judge(logs, situation::Budget(situation::kSearchSteps, stop.get()));
+    }));
 }
 
 void SituationPane::stopJudging()
