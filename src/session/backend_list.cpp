@@ -10,6 +10,8 @@
 
 #include <QCoreApplication>
 
+#include <utility>
+
 namespace flotilla {
 
 #ifdef Q_OS_WASM
@@ -46,6 +48,16 @@ Result<std::unique_ptr<Backend>> makeBackend(const RunSource &source)
                      .arg(script ? script->fileName : QString(), source.engine)
                      .toStdString(),
                  Fault::BadInput};
+}
+
+RunSource newEtcdSource(RunSetup setup, QVariantMap settings)
+{
+    return {NewRun{std::move(setup)}, kEtcdEngine, std::move(settings)};
+}
+
+RunSource watchedEtcdSource(QVariantMap settings)
+{
+    return {NewRun{}, kWatchEngine, std::move(settings)};
 }
 
 Result<Done> checkSource(const RunSource &source)

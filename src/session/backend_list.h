@@ -18,6 +18,11 @@ using BackendFactory = Result<std::unique_ptr<Backend>> (*)(const RunSource &sou
 /// Makes the back end that a source names; it starts nothing. An error says why the source cannot be played.
 [[nodiscard]] Result<std::unique_ptr<Backend>> makeBackend(const RunSource &source);
 
+/// Returns the source of a run on etcd members that are started for it. `etcd/etcd_backend.h` lists the settings.
+[[nodiscard]] RunSource newEtcdSource(RunSetup setup, QVariantMap settings);
+/// Returns the source of a run that watches an etcd cluster. `etcd/watch_backend.h` lists the settings.
+[[nodiscard]] RunSource watchedEtcdSource(QVariantMap settings);
+
 /// Returns the error of makeBackend(), if there is one.
 [[nodiscard]] Result<Done> checkSource(const RunSource &source);
 

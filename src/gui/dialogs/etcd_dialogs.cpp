@@ -154,9 +154,8 @@ void askForNewEtcd(QWidget *window, const SourceChosen &chosen)
     auto *folder = dialog->addPath(EtcdDialog::tr("Keep the data in"), "folderEdit", Path::Folder,
                                    EtcdDialog::tr("deleted with the cluster"));
     const auto withProgram = [=] {
-        const auto setup = plainSetup(members->currentData().toUInt(), 1);
-        return RunSource{
-            NewRun{setup}, kEtcdEngine, {{QStringLiteral("program"), program->text().trimmed()}}};
+        return newEtcdSource(plainSetup(members->currentData().toUInt(), 1),
+                             {{QStringLiteral("program"), program->text().trimmed()}});
     };
     const auto make = [=] {
         RunSource source = withProgram();
@@ -198,12 +197,10 @@ void askForWatchedEtcd(QWidget *window, const SourceChosen &chosen)
     certificate->setText(qEnvironmentVariable("ETCDCTL_CERT"));
     key->setText(qEnvironmentVariable("ETCDCTL_KEY"));
     const auto make = [=] {
-        return RunSource{NewRun{},
-                         kWatchEngine,
-                         {{QStringLiteral("endpoints"), endpoints->text()},
-                          {QStringLiteral("authority"), authority->text()},
-                          {QStringLiteral("certificate"), certificate->text()},
-                          {QStringLiteral("key"), key->text()}}};
+        return watchedEtcdSource({{QStringLiteral("endpoints"), endpoints->text()},
+                                  {QStringLiteral("authority"), authority->text()},
+                                  {QStringLiteral("certificate"), certificate->text()},
+                                  {QStringLiteral("key"), key->text()}});
     };
     dialog->ask(EtcdDialog::tr("Watch these addresses"), make, chosen);
 }
