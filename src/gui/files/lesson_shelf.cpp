@@ -24,7 +24,7 @@ QString folder()
 QStringList lessonFiles()
 {
     QStringList files;
-    for (const char *part : {"", "/production", "/recorded", "/etcd"})
+    for (const char *part : {"", "/recorded", "/etcd", "/production"})
         for (const QFileInfo &file :
              QDir(folder() + QLatin1StringView(part)).entryInfoList(QDir::Files, QDir::Name))
             if (file.suffix() == u"flotilla")
@@ -103,7 +103,9 @@ bool isOnShelf(const QString &file)
 
 QString lessonAfter(const QString &file)
 {
-    const QStringList files = lessonFiles();
+    QStringList files = lessonFiles();
+    if (!file.contains(u"/etcd/")) // these need a program that the reader may not have
+        files.removeIf([](const QString &other) { return other.contains(u"/etcd/"); });
     return files.contains(file) ? files.value(files.indexOf(file) + 1) : QString();
 }
 
