@@ -35,10 +35,17 @@ bool isCut(const ServerView &server, const ClusterView &view)
     });
 }
 
-bool anythingIsCut(const ClusterView &view)
+/// Returns the actions that heal all links. act::Heal leaves out those of clients.
+std::vector<Action> healing(const ClusterView &view)
 {
-    return std::any_of(view.servers.begin(), view.servers.end(),
-                       [&view](const ServerView &server) { return isCut(server, view); });
+    std::vector<Action> all;
+    if (std::ranges::any_of(view.servers, [&](const ServerView &one) { return isCut(one, view); }))
+        all.emplace_back(act::Heal{});
+    for (const ClientView &client : view.clients)
+        for (const ServerView &server : view.servers)
+            if (!view.links.isUp(client.id, server.id) || !view.links.isUp(server.id, client.id))
+                all.emplace_back(act::SetLink{client.id, server.id, true, false});
+    return all;
 }
 
 /// Offers Undo or Redo. named: "Undo: %1". line: the action in the scenario language; "" if there is none.
@@ -60,11 +67,12 @@ bool isLink(const LinkHit &link)
 } // namespace
 
 Acts::Acts(SessionLink *session, Commands *commands, Selection *selection, QObject *parent)
-    : QObject(parent), m_session(session), m_commands(commands), m_selection(selection),
-      m_members(new MemberCommands(session, commands, selection, this)),
-      m_disks(new DiskCommands(session, commands, selection, this))
+    : QObject(parent), m_session(session), m_commands(commands), m_selection(selection)
 {
-    connect(m_members, &MemberCommands::resizeRequested, this, &Acts::resizeRequested);
+    connect(session, &SessionLink::frameChanged, this, &Acts::showFrame);
+    connect(new MemberCommands(session, commands, selection, this),
+            &MemberCommands::resizeRequested, this, &Acts::resizeRequested);
+    new DiskCommands(session, commands, selection, this);
     connectCluster();
     connectServer();
     connectMessage();
@@ -73,13 +81,9 @@ Acts::Acts(SessionLink *session, Commands *commands, Selection *selection, QObje
     update();
 }
 
-void Acts::showSnapshot(const Snapshot &snapshot)
+void Acts::showFrame(const Snapshot &snapshot)
 {
-    m_snapshot = snapshot;
-    m_snapshot.feed.clear();
     m_selection->keepTo(view());
-    m_members->showSnapshot(snapshot);
-    m_disks->showSnapshot(snapshot);
     update();
     const ServerView *waiting = view() && m_toRebuild ? view()->server(*m_toRebuild) : nullptr;
     if (!waiting || waiting->up)
@@ -148,12 +152,17 @@ void Acts::connectCluster()
     when(CommandId::RestartLeader, [this] { restartLeader(); });
     when(CommandId::CrashRandom, [this] { crashRandom(); });
     when(CommandId::BringAllBack, [this] { bringAllBack(); });
-    when(CommandId::HealAll, [this] { act(act::Heal{}); });
+    when(CommandId::HealAll, [this] { healAll(); });
+    when(CommandId::AddClient, [this] { addClient(); });
     when(CommandId::AlignTimers, [this] { act(act::Timers{true, {}}); });
     when(CommandId::SpreadTimers, [this] { act(act::Timers{false, {}}); });
+    when(CommandId::UndoAct, [this] { Q_EMIT m_session->undoRequested(); });
+    when(CommandId::RedoAct, [this] { Q_EMIT m_session->redoRequested(); });
+    when(CommandId::TakeClients,
+         [this](bool isOpen) { Q_EMIT m_session->backendRequested(request::TakeClients{isOpen}); });
     when(CommandId::MendRules, [this] {
         OptionsChange change;
-        change.rulesOn = brokenIn(m_snapshot.options);
+        change.rulesOn = brokenIn(m_session->shown().options);
         const bool isCached = view() && savesToCache(*view());
         std::vector<Action> all;
         if (!change.rulesOn.empty())
@@ -256,7 +265,7 @@ void Acts::crashRandom()
     }
     if (up.empty())
         return;
-    const std::uint64_t draw = hashOf(m_snapshot.turns, view()->now.micros);
+    const std::uint64_t draw = hashOf(m_session->shown().turns, view()->now.micros);
     act(act::Crash{up[draw % up.size()]});
 }
 
@@ -273,7 +282,7 @@ void Acts::bringAllBack()
 {
     if (!view())
         return;
-    const auto now = m_snapshot.view;
+    const auto now = m_session->shown().view;
     const auto isDown = [](const ServerView &server) { return !server.up; };
     act::Restart members; // a removed server stays stopped
     for (const ServerView &server : now->servers)
@@ -304,6 +313,26 @@ void Acts::submitSomething()
     act(act::Submit{client.id, text, leader ? std::optional(leader->id) : std::nullopt});
 }
 
+/// C2, C3 …: the first name that is free.
+void Acts::addClient()
+{
+    if (!view())
+        return;
+    std::size_t number = view()->clients.size();
+    std::string name;
+    do {
+        name = "C" + std::to_string(++number);
+    } while (std::ranges::count(view()->clients, name, &ClientView::name) > 0
+             || std::ranges::count(view()->servers, name, &ServerView::name) > 0);
+    act(act::AddClient{name, std::nullopt});
+}
+
+void Acts::healAll()
+{
+    if (view())
+        m_session->actAll(healing(*view()));
+}
+
 void Acts::timeOut(const ServerView &server)
 {
     if (server.status.role == Role::Leader)
@@ -330,13 +359,18 @@ void Acts::update()
         return (!s.up && isMember(*now, s)) || s.paused;
     }));
     offerAgain(on(CommandId::UndoAct), tr("&Undo the last action"), tr("&Undo: %1"),
-               m_snapshot.lastAct);
-    offerAgain(on(CommandId::RedoAct), tr("Redo the actio&n"), tr("Redo the actio&n: %1"), m_snapshot.undoneAct);
+               m_session->shown().lastAct);
+    offerAgain(on(CommandId::RedoAct), tr("Redo the actio&n"), tr("Redo the actio&n: %1"),
+               m_session->shown().undoneAct);
     on(CommandId::Partition).setEnabled(now && now->servers.size() > 1);
-    on(CommandId::HealAll).setEnabled(now && anythingIsCut(*now));
+    on(CommandId::HealAll).setEnabled(now && !healing(*now).empty());
+    on(CommandId::AddClient).setEnabled(now && now->clients.size() < kMaxClients);
+    on(CommandId::FindRun).setEnabled(now);
+    on(CommandId::TakeClients).setEnabled(now);
+    on(CommandId::TakeClients).setChecked(m_session->shown().clientPort != 0);
     on(CommandId::AlignTimers).setEnabled(someVoters);
     on(CommandId::SpreadTimers).setEnabled(someVoters);
-    on(CommandId::MendRules).setEnabled(!brokenIn(m_snapshot.options).empty()
+    on(CommandId::MendRules).setEnabled(!brokenIn(m_session->shown().options).empty()
                                         || (now && savesToCache(*now)));
 
     const ServerView *chosen = server();
@@ -376,7 +410,8 @@ void Acts::updateLink()
     const auto link = m_selection->link();
     const bool some = now && link && isLink(*link);
     for (const CommandId command :
-         {CommandId::CutLink, CommandId::CutLinkOneWay, CommandId::SlowLink, CommandId::HealLink})
+         {CommandId::CutLink, CommandId::CutLinkOneWay, CommandId::SlowLink, CommandId::EditLink,
+          CommandId::HealLink})
         on(command).setEnabled(some);
     const bool there = some && !now->links.isUp(link->from, link->to);
     const bool back = some && !now->links.isUp(link->to, link->from);

@@ -10,9 +10,6 @@
 
 namespace flotilla {
 
-class DiskCommands;
-class MemberCommands;
-
 /// What the commands do to a run: turns each, with the selection, into actions, and offers only those
 /// that can be done now.
 class Acts : public QObject {
@@ -21,7 +18,6 @@ class Acts : public QObject {
 public:
     Acts(SessionLink *session, Commands *commands, Selection *selection, QObject *parent);
 
-    void showSnapshot(const Snapshot &snapshot);
     /// What Enter on it does: a server crashes, or comes back; a message arrives; a link is cut, or
     /// joined.
     void activate(const Hit &what);
@@ -35,6 +31,7 @@ Q_SIGNALS:
     void submitHereRequested(flotilla::NodeId server);
 
 private:
+    void showFrame(const Snapshot &snapshot);
     void connectCluster();
     void connectServer();
     void connectMessage();
@@ -42,13 +39,15 @@ private:
     void update();
     void updateLink();
 
-    [[nodiscard]] const ClusterView *view() const { return m_snapshot.view.get(); }
+    [[nodiscard]] const ClusterView *view() const { return m_session->shown().view.get(); }
     [[nodiscard]] const ServerView *server() const;
     [[nodiscard]] const MessageView *message() const;
     void crashRandom();
     void restartLeader();
     void bringAllBack();
     void submitSomething();
+    void addClient();
+    void healAll();
     void timeOut(const ServerView &server);
     [[nodiscard]] Action slowed(const LinkHit &link, bool slow) const;
     void act(const Action &action) { m_session->act(action); }
@@ -57,9 +56,6 @@ private:
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
-    MemberCommands *m_members;
-    DiskCommands *m_disks;
-    Snapshot m_snapshot; ///< the last one
     std::optional<NodeId> m_toRebuild; ///< waits for a leader
 };
 

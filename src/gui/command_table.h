@@ -46,6 +46,8 @@ struct CommandSpec {
 [[nodiscard]] const std::array<CommandSpec, kCommands> &commandTable();
 /// Returns the command of this name, such as "CrashLeader", or nullptr.
 [[nodiscard]] const CommandSpec *commandNamed(QStringView name);
+/// As commandNamed(). For a removed command, which lessons and settings may name, returns the one in its place.
+[[nodiscard]] const CommandSpec *commandOrSuccessor(QStringView name);
 /// True for the frequent commands. The others are in context menus, in panels and in the command search.
 [[nodiscard]] bool isInMenuBar(CommandId command);
 /// Returns a text of these tables in the user's language.

@@ -25,7 +25,7 @@ DiskCommands::DiskCommands(SessionLink *session, Commands *commands, Selection *
     when(CommandId::SlowDisk,
          [this](bool isOn) { setDelay(isOn ? kSlowSave : Duration{}, false); });
     when(CommandId::StallDisk,
-         [this](bool isOn) { setDelay(isOn ? m_longestTimeout * 2 : Duration{}, isOn); });
+         [this](bool isOn) { setDelay(isOn ? longestTimeout() * 2 : Duration{}, isOn); });
     when(CommandId::CacheDisk, [this](bool isOn) {
         DiskOptionsChange change;
         change.flush = isOn ? kLazyFlush : Duration{};
@@ -37,23 +37,24 @@ DiskCommands::DiskCommands(SessionLink *session, Commands *commands, Selection *
     when(CommandId::DamageEntry, [this](bool) { damage(How::Entry); });
     connect((*commands)[CommandId::CutAllPower], &QAction::triggered, this,
             [this] { m_session->act(act::PowerFail{}); });
+    connect(session, &SessionLink::frameChanged, this, &DiskCommands::update);
     connect(selection, &Selection::changed, this, &DiskCommands::update);
     update();
 }
 
-void DiskCommands::showSnapshot(const Snapshot &snapshot)
+Duration DiskCommands::longestTimeout() const
 {
-    m_view = snapshot.view;
-    m_longestTimeout = {};
-    for (const RaftOptions &options : snapshot.options)
-        m_longestTimeout = std::max(m_longestTimeout, options.electionTimeoutMax);
-    update();
+    Duration longest;
+    for (const RaftOptions &options : m_session->shown().options)
+        longest = std::max(longest, options.electionTimeoutMax);
+    return longest;
 }
 
 const ServerView *DiskCommands::chosen() const
 {
     const auto id = m_selection->server();
-    return m_view && id ? m_view->server(*id) : nullptr;
+    const ClusterView *view = m_session->shown().view.get();
+    return view && id ? view->server(*id) : nullptr;
 }
 
 Index DiskCommands::entryInFile() const
@@ -99,7 +100,7 @@ void DiskCommands::update()
         m_commands->allow(command, gone.isEmpty() && entryInFile() == Index{}
                                        ? tr("its file has no entries")
                                        : gone);
-    on[CutAllPower]->setEnabled(m_view != nullptr);
+    on[CutAllPower]->setEnabled(m_session->shown().view != nullptr);
     on[SlowDisk]->setChecked(disk.options.isSlow() && !disk.options.blocking);
     on[StallDisk]->setChecked(disk.options.isSlow() && disk.options.blocking);
     on[CacheDisk]->setChecked(disk.options.hasCache());

@@ -6,8 +6,6 @@
 
 #include <QObject>
 
-#include <memory>
-
 namespace flotilla {
 
 /// The commands that slow down a server's disk, cut its power, and damage its file.
@@ -17,13 +15,13 @@ class DiskCommands : public QObject {
 public:
     DiskCommands(SessionLink *session, Commands *commands, Selection *selection, QObject *parent);
 
-    void showSnapshot(const Snapshot &snapshot);
-
 private:
     void update();
     void setDelay(Duration delay, bool blocks);
     /// Crashes the selected server first if it is up.
     void damage(act::Damage::How how);
+    /// Returns the longest election timeout of all servers.
+    [[nodiscard]] Duration longestTimeout() const;
     [[nodiscard]] const ServerView *chosen() const;
     /// Returns the selected entry if the server's file has it, or else the file's last one; 0 if it has none.
     [[nodiscard]] Index entryInFile() const;
@@ -31,8 +29,6 @@ private:
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
-    std::shared_ptr<const ClusterView> m_view; ///< null: there is no run
-    Duration m_longestTimeout;                 ///< of all servers
 };
 
 } // namespace flotilla

@@ -23,18 +23,14 @@ EtcdCommands::EtcdCommands(SessionLink *session, Commands *commands, Selection *
     when(CommandId::WatchEtcd, [=] { askForWatchedEtcd(window, open); });
     when(CommandId::Hold, &EtcdCommands::hold);
     when(CommandId::KeepMark, [this] { Q_EMIT m_session->keepMarkRequested(); });
-    when(CommandId::BackToMark, [this] { Q_EMIT m_session->goBackToMarkRequested(m_marks - 1); });
+    when(CommandId::BackToMark, [this] {
+        Q_EMIT m_session->goBackToMarkRequested(static_cast<int>(m_session->shown().marks.size())
+                                                - 1);
+    });
     for (const CommandId command : {CommandId::NewEtcd, CommandId::WatchEtcd})
         (*commands)[command]->setVisible(kHasRealServers);
+    connect(session, &SessionLink::textsChanged, this, &EtcdCommands::update);
     connect(selection, &Selection::changed, this, &EtcdCommands::update);
-}
-
-void EtcdCommands::showSnapshot(const Snapshot &snapshot)
-{
-    m_live = snapshot.past ? nullptr : snapshot.view;
-    m_heldLinks = snapshot.heldLinks;
-    m_marks = static_cast<int>(snapshot.marks.size());
-    update();
 }
 
 void EtcdCommands::hold(bool held)
@@ -49,20 +45,22 @@ void EtcdCommands::hold(bool held)
 
 void EtcdCommands::update()
 {
+    const Snapshot &shown = m_session->shown();
+    const ClusterView *live = shown.past ? nullptr : shown.view.get();
     const auto link = m_selection->link();
     const auto id = m_selection->message();
     const bool isLink = link && link->from.isServer() && link->to.isServer();
     const auto isHeld = [&](const MessageView &message) {
         return message.id == id && !message.arrives;
     };
-    const QString obstacle = m_live ? QString() : tr("go to live first");
+    const QString obstacle = live ? QString() : tr("go to live first");
     m_commands->allow(CommandId::Hold, isLink || id ? obstacle : tr("select a message or a link"));
     (*m_commands)[CommandId::Hold]->setChecked(
-        isLink ? std::count(m_heldLinks.begin(), m_heldLinks.end(), std::pair(link->from, link->to))
-                     > 0
-               : m_live && std::any_of(m_live->inFlight.begin(), m_live->inFlight.end(), isHeld));
+        isLink ? std::ranges::count(shown.heldLinks, std::pair(link->from, link->to)) > 0
+               : live && std::ranges::any_of(live->inFlight, isHeld));
     m_commands->allow(CommandId::KeepMark, obstacle);
-    m_commands->allow(CommandId::BackToMark, m_marks > 0 ? QString() : tr("keep a mark first"));
+    m_commands->allow(CommandId::BackToMark,
+                      shown.marks.empty() ? tr("keep a mark first") : QString());
 }
 
 } // namespace flotilla

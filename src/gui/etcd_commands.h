@@ -18,8 +18,6 @@ public:
     EtcdCommands(SessionLink *session, Commands *commands, Selection *selection, RunOpener *opener,
                  QWidget *window);
 
-    void showSnapshot(const Snapshot &snapshot);
-
 private:
     void hold(bool held);
     void update();
@@ -27,9 +25,6 @@ private:
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
-    std::shared_ptr<const ClusterView> m_live; ///< null while the history is shown
-    std::vector<std::pair<NodeId, NodeId>> m_heldLinks;
-    int m_marks = 0;
 };
 
 } // namespace flotilla

@@ -2,11 +2,8 @@
 
 #include "gui/acts.h"
 #include "gui/canvas/cut_tool.h"
-#include "gui/canvas/hint_line.h"
-#include "gui/canvas/narrator.h"
-#include "gui/canvas/repair_buttons.h"
+#include "gui/canvas/run_stage.h"
 #include "gui/canvas/start_card.h"
-#include "gui/canvas/why_button.h"
 #include "gui/files/file_commands.h"
 #include "gui/files/link_commands.h"
 #include "gui/finder/run_finder.h"
@@ -15,6 +12,7 @@
 #include "gui/lesson_commands.h"
 #include "gui/look_commands.h"
 #include "gui/panels/branches_panel.h"
+#include "gui/panels/broken_rules_bar.h"
 #include "gui/panels/feed_panel.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/panels/why_panel.h"
@@ -24,57 +22,160 @@
 #include "gui/side_panel.h"
 #include "gui/status_line.h"
 #include "gui/time/autopilot_bar.h"
-#include "gui/time/beside_bar.h"
 #include "gui/time/bookmarks.h"
 #include "gui/time/branch_bin.h"
-#include "gui/time/opening_pace.h"
 #include "gui/time/run_until.h"
-#include "gui/time/side_by_side.h"
 #include "gui/time/tape_view.h"
 #include "gui/time/time_commands.h"
 #include "gui/time/time_cursor.h"
-#include "gui/time/transport_bar.h"
 #include "gui/time/until_bar.h"
 #include "gui/touch.h"
 #include "gui/window_place.h"
 #include "gui/words.h"
-#include "model/command_label.h"
 #include "practice/assignment.h"
 #include "ui_main_window.h"
 
-#include <QLayout>
-#include <QMenu>
-#include <QSettings>
+#include <QBoxLayout>
 
 namespace flotilla {
 
-// What the parts of the window say to each other.
+// The parts of the window, and what they say to each other.
 
-void MainWindow::connectSession()
+void MainWindow::makePanels()
 {
-    connect(m_session, &SessionLink::opened, this, &MainWindow::showOpened);
-    connect(m_session, &SessionLink::branched, this, &MainWindow::showBranched);
-    connect(m_session, &SessionLink::snapshotTaken, this, &MainWindow::showSnapshot);
-    connect(m_session, &SessionLink::refused, this, &MainWindow::showRefusal);
-    connect(m_session, &SessionLink::failed, this, &MainWindow::showFailure);
-    connect(m_session, &SessionLink::staysDown, this, &MainWindow::showDown);
-    connect(m_session, &SessionLink::recorded, this, &MainWindow::saveRecording);
+    m_side = new SidePanel(m_session, m_selection, m_commands, m_ui->stage, m_ui->centre);
+    dress(m_side);
+    auto *start = new StartCard(m_session, m_commands, m_side);
+    static_cast<QBoxLayout *>(m_side->events()->layout())->insertWidget(0, start);
+    connect(start, &StartCard::lessonRequested, new LessonCommands(m_commands, m_side, m_opener),
+            &LessonCommands::openFirst);
+    QWidget *foot = m_side->lessons()->foot();
+    foot->setParent(m_ui->centre);
+    m_ui->centre->setParts(
+        {m_ui->transportBar, m_ui->stage, m_ui->tapeBar, m_side->tabs(), m_side, foot});
+    m_ui->centre->addNotice(new BrokenRulesBar(m_session, m_commands, this));
+}
+
+void MainWindow::makeStage()
+{
+    ClusterCanvas *canvas = m_ui->canvas;
+    canvas->setAccessibleDescription(withKeys(canvas->accessibleDescription()));
+    canvas->setSelection(m_selection);
+    canvas->setCommands(m_commands);
+    dress(canvas);
+    LessonPanel *lesson = m_side->lessons();
+    connect(canvas, &ClusterCanvas::activated, m_acts, [this, lesson](const Hit &what) {
+        if (!lesson->answerWith(what))
+            m_acts->activate(what);
+    });
+    auto *cut = new CutTool(canvas);
+    dress(cut);
+    when(CommandId::Partition, [this, cut] {
+        on(CommandId::ShowSpacetime).setChecked(false);
+        cut->open();
+    });
+    connect(cut, &CutTool::closed, this, &MainWindow::focusStage);
+    connect(cut, &CutTool::partitionRequested, this,
+            [this](const auto &groups) { m_session->act(act::Partition{groups}); });
+    m_stage = new RunStage(m_session, m_selection, m_opener, lesson, canvas);
+}
+
+void MainWindow::makeTime()
+{
+    dress(new TimeCommands(m_session, m_commands, m_selection, m_cursor));
+    TransportBar *head = m_ui->transportBar;
+    head->follow(m_session, m_commands, m_selection);
+    connect(&m_appearance, &Appearance::changed, head,
+            [head] { head->fitButtons(TimeCommands::playWords()); });
+    connect(head, &TransportBar::speedChosen, m_stage, &RunStage::endOpeningPace);
+    connect(head, &TransportBar::left, this, &MainWindow::focusStage);
+    connect(m_acts, &Acts::submitHereRequested, head, &TransportBar::focusSubmit);
+    m_ui->tapeBar->follow(m_session, m_commands);
+    dress(m_ui->tapeBar);
+    m_ui->centre->addNotice(new AutopilotBar(m_session, &on(CommandId::Autopilot), this));
+
+    auto *untilBar = new UntilBar(this);
+    m_ui->centre->addNotice(untilBar);
+    new RunUntil(m_session, m_commands, m_cursor, untilBar, this);
+    connect(untilBar, &UntilBar::closed, this, &MainWindow::focusStage);
+    auto *finderBar = new FinderBar(this);
+    m_ui->centre->addNotice(finderBar);
+    m_finder = new RunFinder(m_session, m_opener, m_cursor, finderBar);
+    when(CommandId::FindRun, [this] { m_finder->begin(); });
+
     connect(m_session, &SessionLink::instantRequested, m_cursor, &TimeCursor::lookAt);
     connect(m_session, &SessionLink::glideRequested, m_cursor, &TimeCursor::glideTo);
     connect(m_session, &SessionLink::lookRequested, m_cursor, &TimeCursor::lookAtEvent);
-    const auto countClick = [this] {
-        ++m_clicks;
-        m_sinceAction.start();
-    };
-    connect(m_session, &SessionLink::actionRequested, this, countClick);
-    connect(m_session, &SessionLink::branchRequested, this, countClick);
-    connect(m_session, &SessionLink::undoRequested, this, countClick);
+    connect(m_cursor, &TimeCursor::moved, this, [this] {
+        if (m_cursor->isPast())
+            pauseServers();
+        showAtCursor(m_session->live());
+    });
+    connect(m_cursor, &TimeCursor::arrived, this, [this] {
+        if (m_session->live().traceFile.isEmpty() && !m_finder->hasFallen(m_session->live()))
+            Q_EMIT m_session->playRequested();
+    });
 }
 
-void MainWindow::connectParts()
+void MainWindow::makeBranches()
 {
-    connect(m_acts, &Acts::submitHereRequested, m_transport, &TransportBar::focusSubmit);
-    connect(m_opener, &RunOpener::begun, m_messages, &MessageBar::withdrawOffer);
+    connect(m_ui->tapeBar, &TapeBar::branchesRequested, this,
+            [this] { m_side->choose(CommandId::ShowBranches); });
+    connect(m_bin, &BranchBin::changed, this, [this] { showAtCursor(m_session->live()); });
+    connect(m_opener, &RunOpener::ended, m_bin, &BranchBin::empty);
+    connect(m_side->branches(), &BranchesPanel::removeRequested, this, [this](int id) {
+        const BranchesPtr branches = m_session->live().branches;
+        const QString title = branchTitle(*branches->find(id));
+        const auto others = static_cast<int>(branches->withChildren(id).size()) - 1;
+        m_bin->put(id);
+        m_messages->tell(
+            MessageBar::Tone::Offer,
+            others == 0
+                ? tr("The branch “%1” is deleted.").arg(title)
+                : tr("The branch “%1” is deleted, and %n that started from it.", nullptr, others)
+                      .arg(title),
+            tr("Restore it"), [this, id] { m_bin->restore(id); });
+    });
+}
+
+void MainWindow::makeFiles()
+{
+    auto *bookmarks = new Bookmarks(this);
+    connect(bookmarks, &Bookmarks::changed, this, [this, bookmarks] {
+        m_ui->tapeBar->tape().setBookmarks(bookmarks->all());
+        m_opener->note(bookmarks->all());
+    });
+    connect(m_session, &SessionLink::aboutToSwitch, bookmarks,
+            [this, bookmarks](const Snapshot &next, bool isOtherRun) {
+                if (isOtherRun && next.view)
+                    bookmarks->begin(m_opener->bookmarks());
+            });
+    when(CommandId::Bookmark, [this, bookmarks] { bookmarks->ask(m_cursor->instant()); });
+
+    m_files = new FileCommands(
+        m_session, m_commands, m_opener, [this] { return picture(); }, this);
+    connect(m_acts, &Acts::resizeRequested, m_files, &FileCommands::changeServerCount);
+    connect(m_files, &FileCommands::recordingRequested, this, [this, bookmarks] {
+        Q_EMIT m_session->backendRequested(request::Record{bookmarks->all()});
+    });
+    connect(m_files, &FileCommands::told, this,
+            [this](MessageBar::Tone tone, const QString &text) { m_messages->tell(tone, text); });
+    connect(m_side->why(), &WhyPanel::filmRequested, m_files, &FileCommands::exportStory);
+    auto *links = new LinkCommands(m_commands, m_opener, m_opener->page(), this);
+    connect(links, &LinkCommands::recordingRequested, m_files, &FileCommands::recordingRequested);
+    connect(links, &LinkCommands::told, m_files, &FileCommands::told);
+    connect(m_session, &SessionLink::recorded, this, [this, links](const RunRecord &run) {
+        if (!links->take(run))
+            m_files->saveRecording(run);
+    });
+    connect(m_session, &SessionLink::textsChanged, m_opener, [this](const Snapshot &shown) {
+        if (shown.view)
+            m_opener->showSnapshot(shown);
+    });
+    connect(m_session, &SessionLink::textsChanged, m_files, &FileCommands::showSnapshot);
+    connect(m_session, &SessionLink::textsChanged, links, &LinkCommands::showSnapshot);
+    when(CommandId::Quit, &QWidget::close);
+
     const auto showTitle = [this] {
         const QString title = m_ui->pages->currentIndex() == 0 ? m_opener->title() : tr("Practice");
         setWindowTitle(title.isEmpty() ? tr("Flotilla") : tr("%1 – Flotilla").arg(title));
@@ -82,157 +183,16 @@ void MainWindow::connectParts()
     connect(m_opener, &RunOpener::titled, this, showTitle);
     connect(m_ui->pages, &QStackedWidget::currentChanged, m_opener, showTitle);
     connect(m_opener, &RunOpener::told, m_messages, &MessageBar::tell);
-    auto *lesson = m_side->lessons();
-    connect(m_ui->canvas, &ClusterCanvas::activated, m_acts, [this, lesson](const Hit &what) {
-        if (!lesson->answerWith(what))
-            m_acts->activate(what);
-    });
-    connect(lesson, &LessonPanel::stageTaskChanged, m_ui->canvas,
-            [canvas = m_ui->canvas, lesson] { canvas->setTask(lesson->stageTask()); });
-    connect(m_ui->canvas, &ClusterCanvas::viewPainted, m_session, &SessionLink::snapshotShown);
-    connect(m_transport, &TransportBar::submitted, this,
-            [this](NodeId client, const QString &text, std::optional<NodeId> at) {
-                m_session->act(act::Submit{client, typedCommand(text.toStdString()), at});
-            });
-    connect(m_transport, &TransportBar::left, this, &MainWindow::focusStage);
-}
-
-/// What stands upon the picture: buttons and the line that cuts the cluster.
-void MainWindow::connectCanvas()
-{
-    ClusterCanvas *canvas = m_ui->canvas;
-    m_narrator = new Narrator(m_selection, canvas);
-    m_cut = new CutTool(canvas);
-    when(CommandId::Partition, [this] {
-        on(CommandId::ShowSpacetime).setChecked(false);
-        m_cut->open();
-    });
-    connect(m_cut, &CutTool::closed, this, &MainWindow::focusStage);
-    connect(m_cut, &CutTool::partitionRequested, this,
-            [this](const auto &groups) { m_session->act(act::Partition{groups}); });
-    connect(new RepairButtons(canvas), &RepairButtons::actionRequested, m_session,
-            &SessionLink::act);
-    m_why = new WhyButton(m_selection, canvas, [this]() -> const Snapshot & { return m_snapshot; });
-}
-
-void MainWindow::connectTime()
-{
-    m_time = new TimeCommands(m_session, m_commands, m_selection, m_cursor);
-    when(CommandId::Slower, [this] { m_transport->nudgeSpeed(-1); });
-    when(CommandId::Faster, [this] { m_transport->nudgeSpeed(1); });
-    when(CommandId::SubmitCommand, [this] { m_transport->focusSubmit(std::nullopt); });
-    when(CommandId::Follow, [this](bool follows) {
-        QSettings().setValue(QStringLiteral("follow"), follows);
-        Q_EMIT m_session->followRequested(follows);
-    });
-    when(CommandId::Autopilot, [this](bool on) {
-        Autopilot autopilot = m_snapshot.autopilot; // with the rate and the seed that are set
-        autopilot.on = on;
-        Q_EMIT m_session->autopilotRequested(autopilot);
-    });
-    connect(m_autopilotBar, &AutopilotBar::autopilotChosen, m_session,
-            &SessionLink::autopilotRequested);
-    when(CommandId::TakeClients,
-         [this](bool isOpen) { Q_EMIT m_session->backendRequested(request::TakeClients{isOpen}); });
-    when(CommandId::UndoAct, [this] { Q_EMIT m_session->undoRequested(); });
-    when(CommandId::RedoAct, [this] { Q_EMIT m_session->redoRequested(); });
-    when(CommandId::Cancel, [this] { Q_EMIT m_session->cancelRequested(); });
-    auto *untilBar = new UntilBar(this);
-    m_ui->centre->addNotice(untilBar);
-    m_until = new RunUntil(m_session, m_commands, m_cursor, untilBar, this);
-    connect(m_until, &RunUntil::searching, this, &MainWindow::updateActions);
-    connect(untilBar, &UntilBar::closed, this, &MainWindow::focusStage);
-    connect(m_transport, &TransportBar::speedChosen, m_session, &SessionLink::speedRequested);
-}
-
-void MainWindow::connectPast()
-{
-    connect(m_cursor, &TimeCursor::moved, this, [this] {
-        m_start->hide();
-        if (m_cursor->isPast() && m_present.playing
-            && m_present.can.clock != Capabilities::Clock::Wall)
-            Q_EMIT m_session->pauseRequested(); // the servers rest while one looks back
-        Snapshot present = m_present;
-        showSeen(m_cursor->asSeen(present));
-    });
-    TapeView *tape = &m_ui->tapeBar->tape();
-    tape->setContextMenuPolicy(Qt::CustomContextMenu);
-    connect(tape, &QWidget::customContextMenuRequested, this, [this, tape](QPoint at) {
-        using enum CommandId;
-        auto *menu = new QMenu(tape);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        m_commands->fill(menu, {ToBeginning, BackToElection, BackToCommit, BackToMessage,
-                                RunToMessage, RunToCommit, RunToElection, ToPresent, Bookmark});
-        menu->popup(tape->mapToGlobal(at));
-    });
-    m_bookmarks = new Bookmarks(this);
-    connect(m_bookmarks, &Bookmarks::changed, tape, [this, tape] {
-        tape->setBookmarks(m_bookmarks->all());
-        m_opener->note(m_bookmarks->all());
-    });
-    when(CommandId::Bookmark, [this] { m_bookmarks->ask(m_cursor->instant()); });
-    connect(tape, &TapeView::lookRequested, m_cursor, &TimeCursor::lookAt);
-    connect(tape, &TapeView::branchRequested, m_session, &SessionLink::goToBranchRequested);
-    connect(m_ui->tapeBar, &TapeBar::branchesRequested, this,
-            [this] { m_side->choose(CommandId::ShowBranches); });
-    connect(tape, &TapeView::stepRequested, this,
-            [this](int by) { on(by < 0 ? CommandId::StepBack : CommandId::Step).trigger(); });
-    connect(m_cursor, &TimeCursor::arrived, this, [this] {
-        if (m_present.traceFile.isEmpty() && !m_finder->hasFallen(m_present))
-            Q_EMIT m_session->playRequested();
-    });
-}
-
-void MainWindow::connectBranches()
-{
-    auto *panel = m_side->branches();
-    auto *bar = new BesideBar(&on(CommandId::SideBySide), this);
-    m_ui->centreColumn->insertWidget(m_ui->centreColumn->indexOf(m_ui->pictures), bar);
-    m_beside =
-        new SideBySide(&on(CommandId::SideBySide), m_ui->canvas, m_ui->branchPicture, bar, this);
-    connect(panel, &BranchesPanel::marked, m_beside, &SideBySide::prefer);
-    connect(&on(CommandId::SideBySide), &QAction::toggled, m_messages,
-            &MessageBar::withdrawOffer); // which may have been to do just that
-    connect(panel, &BranchesPanel::removeRequested, this, &MainWindow::removeBranch);
-    connect(m_bin, &BranchBin::changed, this, [this] { showSeen(m_cursor->asSeen(m_present)); });
-    connect(m_opener, &RunOpener::ended, m_bin, &BranchBin::empty);
-}
-
-void MainWindow::removeBranch(int id)
-{
-    const QString title = branchTitle(*m_present.branches->find(id));
-    const auto others = static_cast<int>(m_present.branches->withChildren(id).size()) - 1;
-    m_bin->put(id);
-    m_messages->tell(MessageBar::Tone::Offer,
-                     others == 0 ? tr("The branch “%1” is deleted.").arg(title)
-                                 : tr("The branch “%1” is deleted, and %n that started from it.",
-                                      nullptr, others)
-                                       .arg(title),
-                     tr("Restore it"), [this, id] { m_bin->restore(id); });
-}
-
-void MainWindow::connectFile()
-{
-    m_files = new FileCommands(
-        m_session, m_commands, m_opener, [this] { return picture(); }, this);
-    connect(m_acts, &Acts::resizeRequested, m_files, &FileCommands::changeServerCount);
-    connect(m_files, &FileCommands::recordingRequested, this,
-            [this] { Q_EMIT m_session->backendRequested(request::Record{m_bookmarks->all()}); });
-    connect(m_files, &FileCommands::told, this,
-            [this](MessageBar::Tone tone, const QString &text) { m_messages->tell(tone, text); });
-    connect(m_files, &FileCommands::comparisonRead, m_beside, &SideBySide::showBeside);
-    connect(m_side->why(), &WhyPanel::filmRequested, m_files, &FileCommands::exportStory);
-    m_links = new LinkCommands(m_commands, m_opener, m_opener->page(), this);
-    connect(m_links, &LinkCommands::recordingRequested, m_files, &FileCommands::recordingRequested);
-    connect(m_links, &LinkCommands::told, m_files, &FileCommands::told);
-    when(CommandId::Quit, &QWidget::close);
+    connect(m_opener, &RunOpener::begun, m_messages, &MessageBar::withdrawOffer);
     connect(m_opener, &RunOpener::ended, m_messages, &QWidget::hide);
     connect(m_opener, &RunOpener::ended, m_side->events(), &FeedPanel::showAll);
 }
 
-void MainWindow::connectLook()
+void MainWindow::makeLook()
 {
-    connect(&m_appearance, &Appearance::changed, this, &MainWindow::dress);
+    auto *status = new StatusLine(m_session, &m_appearance, this);
+    connect(m_ui->pages, &QStackedWidget::currentChanged, status,
+            [status](int page) { status->setWanted(page == 0); });
     connect(new Touch(this), &Touch::begun, &m_appearance, &Appearance::setForFingers);
     new LayoutRepairs(this);
     new LookCommands(m_commands, &m_appearance, this);
@@ -248,37 +208,19 @@ void MainWindow::connectLook()
         else
             m_messages->withdrawOffer();
     });
-    when(CommandId::Why, [this] { m_selection->ask(); });
-    connect(m_selection, &Selection::asked, this, [this] { m_side->turnTo(CommandId::ShowWhy); });
-    when(CommandId::Inspect, [this] { m_side->turnTo(CommandId::ShowInspector); });
     connect(&on(CommandId::FullScreen), &QAction::toggled, this, [this](bool full) {
         setWindowState(full ? windowState() | Qt::WindowFullScreen
                             : windowState() & ~Qt::WindowFullScreen);
     });
 }
 
-void MainWindow::connectFirstSteps()
-{
-    m_hints = new HintLine(this);
-    connect(m_hints, &HintLine::changed, m_narrator, &Narrator::setHint);
-    when(CommandId::FirstSteps, [this] { m_hints->beginAgain(); });
-    connect(m_transport, &TransportBar::speedChosen, m_opening, &OpeningPace::end);
-    connect(&on(CommandId::Follow), &QAction::triggered, m_opening, &OpeningPace::end);
-    auto *lessons = new LessonCommands(m_commands, m_side, m_opener);
-    connect(m_start, &StartCard::lessonRequested, lessons, &LessonCommands::openFirst);
-}
-
-void MainWindow::connectPractice()
+void MainWindow::makePractice()
 {
     m_practice =
         new PracticeCommands(m_session, m_commands, m_side, m_opener, m_ui->pages, m_ui->centre);
-    connect(m_practice, &PracticeCommands::entered, this, [this] {
-        if (m_present.playing && m_present.can.clock != Capabilities::Clock::Wall)
-            Q_EMIT m_session->pauseRequested();
-    });
-    when(CommandId::EditLogs, [this] { m_practice->editLogs(m_snapshot.view.get()); });
-    connect(m_ui->pages, &QStackedWidget::currentChanged, m_status,
-            [this](int page) { m_status->setWanted(page == 0); });
+    dress(m_practice);
+    connect(m_practice, &PracticeCommands::entered, this, &MainWindow::pauseServers);
+    when(CommandId::EditLogs, [this] { m_practice->editLogs(shown().view.get()); });
     const auto showProblem = [this](MessageBar::Tone tone) {
         if (tone == MessageBar::Tone::Problem) // notices are beside the run
             m_practice->leave();
@@ -291,14 +233,6 @@ void MainWindow::connectPractice()
     connect(progress, &ProgressCommands::told, m_files, &FileCommands::told);
     auto *home = m_side->lessons()->home();
     connect(progress, &ProgressCommands::imported, home, [home] { home->turnTo(home->section()); });
-}
-
-void MainWindow::connectRules()
-{
-    auto *bar = new FinderBar(this);
-    m_ui->centre->addNotice(bar);
-    m_finder = new RunFinder(m_session, m_opener, m_cursor, bar);
-    when(CommandId::FindRun, [this] { m_finder->begin(); });
 }
 
 } // namespace flotilla

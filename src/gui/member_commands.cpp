@@ -16,17 +16,21 @@ MemberCommands::MemberCommands(SessionLink *session, Commands *commands, Selecti
     when(CommandId::TransferLeadership, &MemberCommands::transfer);
     when(CommandId::AddServer, &MemberCommands::add);
     when(CommandId::RemoveServer, &MemberCommands::remove);
+    connect(session, &SessionLink::frameChanged, this, &MemberCommands::showFrame);
     connect(selection, &Selection::changed, this, &MemberCommands::update);
     update();
 }
 
-void MemberCommands::showSnapshot(const Snapshot &snapshot)
+bool MemberCommands::hasBegun() const
 {
-    m_view = snapshot.view;
-    m_hasBegun =
-        snapshot.turns > 0 || snapshot.can.isRealTime() || (m_view && m_view->now > Instant{});
+    const Snapshot &shown = m_session->shown();
+    return shown.turns > 0 || shown.can.isRealTime() || (view() && view()->now > Instant{});
+}
+
+void MemberCommands::showFrame(const Snapshot &snapshot)
+{
     update();
-    if (m_view && !snapshot.past && !m_joins.empty())
+    if (view() && !snapshot.past && !m_joins.empty())
         joinWaiting();
 }
 
@@ -34,8 +38,8 @@ void MemberCommands::joinWaiting()
 {
     NodeSet joining;
     for (auto one = m_joins.begin(); one != m_joins.end();) {
-        const auto server = std::ranges::find(m_view->servers, one->first, &ServerView::name);
-        const bool isThere = server != m_view->servers.end();
+        const auto server = std::ranges::find(view()->servers, one->first, &ServerView::name);
+        const bool isThere = server != view()->servers.end();
         const bool wasThere = std::exchange(one->second, isThere);
         const bool isOver =
             isThere ? server->voter : wasThere; // it was undone, or its run has ended
@@ -50,27 +54,27 @@ void MemberCommands::joinWaiting()
     if (by->log.lastTerm() == term && by->log.termAt(by->status.commitIndex) != term)
         return; // it has to commit an entry of its term first
     std::erase_if(m_joins, [](const auto &one) { return one.second; });
-    changeVoters(m_view->members.voters | joining, std::exchange(m_hasActed, false));
+    changeVoters(view()->members.voters | joining, std::exchange(m_hasActed, false));
 }
 
 const ServerView *MemberCommands::leader() const
 {
-    return m_view && m_hasBegun ? m_view->leader() : nullptr;
+    return view() && hasBegun() ? view()->leader() : nullptr;
 }
 
 const ServerView *MemberCommands::chosen() const
 {
     const auto id = m_selection->server();
-    return m_view && id ? m_view->server(*id) : nullptr;
+    return view() && id ? view()->server(*id) : nullptr;
 }
 
 const ServerView *MemberCommands::successor() const
 {
     const ServerView *server = chosen();
-    if (!server || server != m_view->leader())
+    if (!server || server != view()->leader())
         return server;
     const ServerView *longest = nullptr;
-    for (const ServerView &other : m_view->servers)
+    for (const ServerView &other : view()->servers)
         if (other.id != server->id && other.up && other.voter
             && (!longest || longest->status.lastLogIndex < other.status.lastLogIndex))
             longest = &other;
@@ -82,9 +86,9 @@ const ServerView *MemberCommands::leaving() const
     if (!leader())
         return nullptr;
     if (const ServerView *server = chosen();
-        server && m_view->members.members().contains(server->id))
+        server && view()->members.members().contains(server->id))
         return server;
-    const auto &servers = m_view->servers;
+    const auto &servers = view()->servers;
     const auto last = std::find_if(servers.rbegin(), servers.rend(), [this](const ServerView &s) {
         return s.voter && s.id != leader()->id;
     });
@@ -94,14 +98,14 @@ const ServerView *MemberCommands::leaving() const
 void MemberCommands::transfer()
 {
     const ServerView *to = successor();
-    if (const ServerView *from = m_view ? m_view->leader() : nullptr; from && to)
+    if (const ServerView *from = view() ? view()->leader() : nullptr; from && to)
         m_session->act(act::Transfer{from->id, to->id});
 }
 
 /// The selected server if it is no member; else a new one.
 void MemberCommands::add()
 {
-    if (!m_hasBegun)
+    if (!hasBegun())
         return Q_EMIT resizeRequested(1);
     if (const ServerView *server = chosen(); server && !server->voter) {
         const NodeId id = server->id; // the view may be another after an action
@@ -115,9 +119,9 @@ void MemberCommands::add()
     }
     const auto isTaken = [this](const std::string &name) {
         return m_joins.contains(name)
-               || std::ranges::count(m_view->servers, name, &ServerView::name) > 0;
+               || std::ranges::count(view()->servers, name, &ServerView::name) > 0;
     };
-    std::size_t number = m_view->servers.size() + 1;
+    std::size_t number = view()->servers.size() + 1;
     while (isTaken("S" + std::to_string(number)))
         ++number;
     const std::string name = "S" + std::to_string(number);
@@ -129,13 +133,13 @@ void MemberCommands::add()
 void MemberCommands::remove()
 {
     const ServerView *server = leaving();
-    if (!m_hasBegun)
+    if (!hasBegun())
         return Q_EMIT resizeRequested(-1);
     if (!server)
         return;
-    if (m_view->members.learners.contains(server->id))
+    if (view()->members.learners.contains(server->id))
         return m_session->act(act::Learner{act::Learner::How::Remove, server->id});
-    NodeSet voters = m_view->members.voters;
+    NodeSet voters = view()->members.voters;
     voters.erase(server->id);
     changeVoters(voters, false);
 }
@@ -158,7 +162,7 @@ void MemberCommands::update()
     const auto nameOf = [](const ServerView *server) {
         return server ? QString::fromStdString(server->name) : QString();
     };
-    const ServerView *from = m_view ? m_view->leader() : nullptr;
+    const ServerView *from = view() ? view()->leader() : nullptr;
     const ServerView *to = successor();
     const QString obstacle = !to            ? tr("select a server")
                              : !from        ? tr("there is no leader")
@@ -172,8 +176,8 @@ void MemberCommands::update()
                          : tr("Transfer leadership"));
     m_commands->allow(CommandId::TransferLeadership, obstacle);
 
-    const std::size_t servers = m_view ? m_view->servers.size() : 0;
-    const ServerView *joining = m_hasBegun && chosen() && !chosen()->voter ? chosen() : nullptr;
+    const std::size_t servers = view() ? view()->servers.size() : 0;
+    const ServerView *joining = hasBegun() && chosen() && !chosen()->voter ? chosen() : nullptr;
     QAction *add = (*m_commands)[CommandId::AddServer];
     add->setEnabled(servers > 0 && (joining || servers < kMaxServers));
     add->setText(joining ? tr("A&dd %1 to the cluster").arg(nameOf(joining)) : tr("A&dd a server"));
@@ -183,9 +187,9 @@ void MemberCommands::update()
                             : tr("Remo&ve a server"));
     const bool isVoter = removed && removed->voter;
     const bool isLast =
-        m_hasBegun ? !removed || (isVoter && m_view->voters.size() < 2) : servers < 2;
+        hasBegun() ? !removed || (isVoter && view()->voters.size() < 2) : servers < 2;
     const bool isBusy = isVoter && leader()->changesMembers;
-    m_commands->allow(CommandId::RemoveServer, m_hasBegun && !leader() ? tr("there is no leader")
+    m_commands->allow(CommandId::RemoveServer, hasBegun() && !leader() ? tr("there is no leader")
                                                : isLast ? tr("a cluster needs one voter")
                                                : isBusy ? tr("another change is under way")
                                                         : QString());

@@ -7,7 +7,6 @@
 #include <QObject>
 
 #include <map>
-#include <memory>
 #include <string>
 
 namespace flotilla {
@@ -20,13 +19,12 @@ class MemberCommands : public QObject {
 public:
     MemberCommands(SessionLink *session, Commands *commands, Selection *selection, QObject *parent);
 
-    void showSnapshot(const Snapshot &snapshot);
-
 Q_SIGNALS:
     /// Emitted before the run has begun: a new run is to have so many servers more.
     void resizeRequested(int by);
 
 private:
+    void showFrame(const Snapshot &snapshot);
     void update();
     void transfer();
     void add();
@@ -34,6 +32,9 @@ private:
     void joinWaiting();
     /// endsClick: it is undone with the action before it.
     void changeVoters(NodeSet voters, bool endsClick);
+    /// Returns nullptr if there is no run.
+    [[nodiscard]] const ClusterView *view() const { return m_session->shown().view.get(); }
+    [[nodiscard]] bool hasBegun() const;
     [[nodiscard]] const ServerView *chosen() const;
     /// Returns the server that takes over: the selected one; if that leads, the one with the longest log.
     [[nodiscard]] const ServerView *successor() const;
@@ -45,8 +46,6 @@ private:
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
-    std::shared_ptr<const ClusterView> m_view; ///< null: there is no run
-    bool m_hasBegun = false;
     bool m_hasActed = false; ///< a server that is to join was created or restarted for that
     /// The servers that become voters as soon as a leader can do that. True: the run has it already.
     std::map<std::string, bool> m_joins;

@@ -11,18 +11,15 @@ class QScrollArea;
 
 namespace flotilla {
 
-/// One of the views in the side panel. It shows snapshots and holds no truth of its
-/// own; what the user asks of it goes to the session, the commands or the selection.
+/// One of the views in the side panel, or a part of one. It subscribes to the shown run. Its requests go to the
+/// session, the commands or the selection.
 class Panel : public QWidget {
     Q_OBJECT
 
 public:
-    Panel(SessionLink *session, Selection *selection, Commands *commands, QWidget *parent)
-        : QWidget(parent), m_session(session), m_selection(selection), m_commands(commands)
-    {
-    }
+    Panel(SessionLink *session, Selection *selection, Commands *commands, QWidget *parent);
 
-    /// Another run has begun: forget the one before.
+    /// Another run or branch has begun: forget the one before.
     virtual void beginRun() {}
     /// At most once a frame, and only while it can be seen. When it comes into sight it gets the
     /// last snapshot again, without its feed.
@@ -34,7 +31,11 @@ public:
     [[nodiscard]] virtual bool gathers() const { return false; }
 
 protected:
+    void showEvent(QShowEvent *event) override;
+    /// True on a phone, where the panel has room for only a few rows.
+    [[nodiscard]] bool isBelowStage() const { return width() > window()->width() / 2; }
     [[nodiscard]] SessionLink &session() const { return *m_session; }
+    [[nodiscard]] const Snapshot &shown() const { return m_session->shown(); }
     [[nodiscard]] Selection &selection() const { return *m_selection; }
     [[nodiscard]] const Commands &commands() const { return *m_commands; }
 

@@ -13,7 +13,7 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(can.takes(act::Crash{}),
          {CrashLeader, RestartLeader, CrashRandom, BringAllBack, ToggleServer, PauseServer});
     show(can.takes(act::Heal{}), {Partition, HealAll, IsolateServer, HealServer, CutLink,
-                                  CutLinkOneWay, SlowLink, HealLink});
+                                  CutLinkOneWay, SlowLink, EditLink, HealLink, ShowNetwork});
     show(can.takes(act::Deliver{}), {DeliverMessage, DropMessage, DelayMessage});
     show(can.takes(act::Duplicate{}), {DuplicateMessage});
     show(can.takes(act::Timeout{}), {TimeOutServer, AlignTimers, SpreadTimers});
@@ -25,11 +25,12 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(can.takes(act::Damage{{}, act::Damage::How::Tail, 1}), {CutFile, DamageEntry});
     show(can.takes(act::Rebuild{}), {RebuildServer});
     show(can.takes(act::Reconfig{}), {AddServer, RemoveServer});
+    show(can.takes(act::AddClient{}), {AddClient});
     show(can.repeats, {FindRun, MendRules, CommandId::Autopilot, UndoAct, RedoAct});
     show(can.clock != Capabilities::Clock::Wall,
-         {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowSpacetime, ShowUpNext,
-          ShowNetwork, ShowClients});
-    show(!can.isRealTime(), {Follow, ShowRules, ShowTiming, ShowDisk});
+         {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowSpacetime});
+    show(!can.isRealTime(), {Follow, ShowDisk});
+    show(!can.isRealTime() && can.takes(act::Set{}), {ShowTiming});
     show(can.ports, {TakeClients});
     show(can.holds, {Hold});
     show(can.marks, {KeepMark, BackToMark});

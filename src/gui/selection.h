@@ -31,6 +31,7 @@ struct Lit {
     std::optional<Rule> rule;
     Argument argument = {};
     bool logs = false; ///< with the leader's nextIndex and matchIndex
+    bool safety = false; ///< the safety properties
     bool operator==(const Lit &) const = default;
 };
 

@@ -1,22 +1,16 @@
 #include "gui/side_panel.h"
 
-#include "gui/command_table.h"
 #include "gui/focus_keys.h"
 #include "gui/panels/branches_panel.h"
-#include "gui/panels/clients_panel.h"
 #include "gui/panels/disk_panel.h"
-#include "gui/panels/faults_panel.h"
 #include "gui/panels/feed_panel.h"
-#include "gui/panels/inspector_panel.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/panels/network_panel.h"
 #include "gui/panels/output_panel.h"
 #include "gui/panels/rules_panel.h"
-#include "gui/panels/safety_panel.h"
 #include "gui/panels/spacetime_panel.h"
 #include "gui/panels/terminal_panel.h"
 #include "gui/panels/timing_panel.h"
-#include "gui/panels/up_next_panel.h"
 #include "gui/panels/why_panel.h"
 
 #include <QBoxLayout>
@@ -73,20 +67,18 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     add(new FeedPanel(link, selection, commands, this), ShowFeed, Offer::Tab);
     add(new OutputPanel(link, selection, commands, this), ShowOutput, Offer::Tab);
     add(new WhyPanel(link, selection, commands, this), ShowWhy, Offer::Tab);
-    m_faults = addTab(m_tabs, ShowFaults);
+    m_faults = tabIn(m_tabs, tr("Faults"));
     m_faults->setObjectName(QStringLiteral("faultsTab"));
+    m_faults->setToolTip(tr("Change the network or the timing, or break a rule"));
+    connect(m_faults, &QToolButton::clicked, this, [this] {
+        const QList<CommandId> some = faultPanels();
+        choose(some.contains(m_lastFault) ? m_lastFault : some.front());
+    });
     m_more = tabIn(m_tabs, tr("More"));
-    add(new FaultsPanel(link, selection, commands, this), ShowFaults, Offer::Faults);
-    m_pages.back().button->setText(tr("Actions"));
-    m_pages.back().button->setAccessibleName(tr("Actions"));
     add(new NetworkPanel(link, selection, commands, this), ShowNetwork, Offer::Faults);
     add(new TimingPanel(link, selection, commands, this), ShowTiming, Offer::Faults);
     add(new RulesPanel(link, selection, commands, this), ShowRules, Offer::Faults);
     add(new SpacetimePanel(link, selection, commands, stage), ShowSpacetime, Offer::Stage);
-    add(new InspectorPanel(link, selection, commands, this), ShowInspector, Offer::More);
-    add(new UpNextPanel(link, selection, commands, this), ShowUpNext, Offer::More);
-    add(new SafetyPanel(link, selection, commands, this), ShowSafety, Offer::More);
-    add(new ClientsPanel(link, selection, commands, this), ShowClients, Offer::More);
     add(new DiskPanel(link, selection, commands, this), ShowDisk, Offer::More);
     add(new BranchesPanel(link, selection, commands, this), ShowBranches, Offer::More);
     add(new TerminalPanel(link, selection, commands, this), ShowTerminal, Offer::More);
@@ -100,6 +92,18 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     connect((*commands)[HidePanel], &QAction::triggered, this,
             [this](bool hides) { choose(hides ? std::nullopt : std::optional(ShowFeed)); });
     connect(lessons(), &LessonPanel::panelRequested, this, &SidePanel::choose);
+    const auto when = [this, commands](CommandId command, auto slot) {
+        connect((*commands)[command], &QAction::triggered, this, slot);
+    };
+    when(CommandId::Why, [selection] { selection->ask(); });
+    connect(selection, &Selection::asked, this, [this] { turnTo(ShowWhy); });
+    when(Inspect, [this] { turnTo(ShowWhy); });
+    when(EditLink, [this] { turnTo(ShowNetwork); });
+    connect(link, &SessionLink::liveChanged, this, &SidePanel::showLive);
+    connect(link, &SessionLink::switched, this, [this](const Snapshot &live, bool isOtherRun) {
+        if (isOtherRun && live.view)
+            showSwitched(live);
+    });
     turnTo(m_chosen);
 }
 
@@ -109,6 +113,8 @@ QToolButton *SidePanel::addTab(QWidget *row, CommandId name)
     QToolButton *tab = tabIn(row, Commands::nameOf(command));
     tab->setObjectName(command->objectName() + QStringLiteral("Tab"));
     const auto follow = [tab, command] {
+        tab->setText(Commands::nameOf(command));
+        tab->setAccessibleName(tab->text());
         tab->setToolTip(command->toolTip());
         tab->setVisible(command->isVisible());
     };
@@ -179,13 +185,38 @@ BranchesPanel *SidePanel::branches() const
     return qobject_cast<BranchesPanel *>(panel(CommandId::ShowBranches));
 }
 
-void SidePanel::leaveUnavailable()
+QList<CommandId> SidePanel::faultPanels() const
 {
-    if (QAction *spacetime = (*m_commands)[CommandId::ShowSpacetime]; !spacetime->isVisible())
+    QList<CommandId> some;
+    for (const Page &page : m_pages)
+        if (page.offer == Offer::Faults && (*m_commands)[page.name]->isVisible())
+            some.append(page.name);
+    return some;
+}
+
+/// Goes back to the chosen panel if the new run has no use for the current one.
+void SidePanel::showSwitched(const Snapshot &live)
+{
+    QAction *spacetime = (*m_commands)[CommandId::ShowSpacetime];
+    if (!spacetime->isVisible() || live.isLesson())
         spacetime->setChecked(false);
+    const QList<CommandId> faults = faultPanels();
+    m_faults->setText(faults.size() == 1 ? Commands::nameOf((*m_commands)[faults.front()])
+                                         : tr("Faults"));
+    m_faults->setAccessibleName(m_faults->text());
     const bool isLessonOver = m_shown == CommandId::ShowLessons && !lessons()->isOpen();
-    if (!m_shown || isLessonOver || !(*m_commands)[*m_shown]->isVisible())
-        turnTo(m_chosen);
+    const bool stays = m_shown && !isLessonOver && (*m_commands)[*m_shown]->isVisible();
+    turnTo(stays ? m_shown : m_chosen);
+    if (live.can.terminal && !live.isLesson())
+        bringUp(CommandId::ShowTerminal);
+}
+
+void SidePanel::showLive(const Snapshot &live, const Snapshot &before)
+{
+    const bool hasNews = live.violations.size() > before.violations.size()
+                         || (live.diagnosis && live.diagnosis != before.diagnosis);
+    if (hasNews && !live.isLesson())
+        bringUp(live.can.repeats ? CommandId::ShowWhy : CommandId::ShowRules);
 }
 
 void SidePanel::turnTo(std::optional<CommandId> name)
@@ -211,14 +242,14 @@ void SidePanel::turnTo(std::optional<CommandId> name)
         m_stack->setCurrentWidget(page.panel);
     }
     m_faults->setChecked(offer == Offer::Faults);
-    m_faultTabs->setVisible(offer == Offer::Faults);
+    if (offer == Offer::Faults)
+        m_lastFault = *name;
+    m_faultTabs->setVisible(offer == Offer::Faults && faultPanels().size() > 1);
     m_more->setChecked(offer == Offer::More);
     m_title->setVisible(offer == Offer::More);
     (*m_commands)[CommandId::HidePanel]->setChecked(!name);
     setHidden(!name);
     updateGeometry();
-    if (name)
-        feed(panel(*name));
 }
 
 void SidePanel::showSpacetime(bool isShown)
@@ -226,8 +257,6 @@ void SidePanel::showSpacetime(bool isShown)
     m_stage->setCurrentIndex(isShown ? 1 : 0);
     m_stage->setFocusProxy(m_stage->currentWidget());
     m_stage->setFocus(Qt::OtherFocusReason);
-    if (isShown)
-        feed(panel(CommandId::ShowSpacetime));
 }
 
 /// The stack would count the panels that are not shown too.
@@ -239,47 +268,10 @@ QSize SidePanel::minimumSizeHint() const
     return {m_faultTabs->sizeHint().width(), m_stack->y() + least + 3 * fontMetrics().height()};
 }
 
-void SidePanel::feed(Panel *panel) const
-{
-    if (m_snapshot.view && !panel->gathers())
-        panel->showSnapshot(m_snapshot);
-}
-
-/// Of a recorded program, it also lists what costs progress, and hints.
-void SidePanel::nameSafetyPanel(bool isOfRecording)
-{
-    constexpr CommandId kName = CommandId::ShowSafety;
-    QAction *command = (*m_commands)[kName];
-    command->setText(isOfRecording
-                         ? tr("Findings")
-                         : saidInTable(commandTable()[static_cast<std::size_t>(kName)].text));
-    if (m_shown == kName)
-        m_title->setText(Commands::nameOf(command));
-}
-
 void SidePanel::setTheme(const Theme &theme)
 {
     for (const Page &page : std::as_const(m_pages))
         page.panel->setTheme(theme);
-}
-
-void SidePanel::beginRun()
-{
-    m_snapshot = {};
-    for (const Page &page : std::as_const(m_pages))
-        page.panel->beginRun();
-}
-
-void SidePanel::showSnapshot(const Snapshot &snapshot, bool toBeRead)
-{
-    if (!m_snapshot.view || (snapshot.diagnosis == nullptr) != (m_snapshot.diagnosis == nullptr))
-        nameSafetyPanel(snapshot.diagnosis != nullptr);
-    m_snapshot = snapshot;
-    m_snapshot.feed.clear();
-    for (const Page &page : std::as_const(m_pages)) {
-        if (page.panel->gathers() || (toBeRead && page.panel->isVisible()))
-            page.panel->showSnapshot(snapshot);
-    }
 }
 
 } // namespace flotilla

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "gui/panel.h"
-#include "session/snapshot.h"
 
 #include <QList>
 #include <QWidget>
@@ -20,8 +19,7 @@ class FeedPanel;
 class LessonPanel;
 class WhyPanel;
 
-/// Creates the panels, shows one of them at a time, and passes snapshots to those that need them. A panel is
-/// named by the command that shows it.
+/// Creates the panels, and shows one of them at a time. A panel is named by the command that shows it.
 class SidePanel : public QWidget {
     Q_OBJECT
 
@@ -45,13 +43,8 @@ public:
     void turnTo(std::optional<CommandId> name);
     /// Turns to a panel that the run calls for, unless the user is typing in the current one.
     void bringUp(CommandId name);
-    /// Goes back to the chosen panel if the new run has no use for the current one.
-    void leaveUnavailable();
 
     void setTheme(const Theme &theme);
-    void beginRun();
-    /// toBeRead: by all that are visible; else only by the panels that gather events.
-    void showSnapshot(const Snapshot &snapshot, bool toBeRead);
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
@@ -68,10 +61,12 @@ private:
         QToolButton *button; ///< nullptr in the menu
     };
     void add(Panel *panel, CommandId name, Offer offer);
+    void showSwitched(const Snapshot &live);
+    void showLive(const Snapshot &live, const Snapshot &before);
+    /// Returns the panels below "Faults" that this run has.
+    [[nodiscard]] QList<CommandId> faultPanels() const;
     QToolButton *addTab(QWidget *row, CommandId name);
     void showSpacetime(bool isShown);
-    void nameSafetyPanel(bool isOfRecording);
-    void feed(Panel *panel) const;
 
     Selection *m_selection;
     Commands *m_commands;
@@ -86,7 +81,7 @@ private:
     QList<Page> m_pages;
     std::optional<CommandId> m_chosen = CommandId::ShowFeed;
     std::optional<CommandId> m_shown;
-    Snapshot m_snapshot; ///< the last one, without its feed
+    CommandId m_lastFault = CommandId::ShowNetwork; ///< the tab "Faults" returns to it
 };
 
 } // namespace flotilla

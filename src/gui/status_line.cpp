@@ -37,7 +37,8 @@ QIcon dot(const QColor &colour)
 
 } // namespace
 
-StatusLine::StatusLine(const Appearance *appearance, QMainWindow *window)
+StatusLine::StatusLine(const SessionLink *session, const Appearance *appearance,
+                       QMainWindow *window)
     : QWidget(window->menuBar()), m_appearance(appearance), m_bar(window->menuBar()),
       m_check(new QToolButton(this)), m_violation(new ElidedLabel(this))
 {
@@ -48,6 +49,8 @@ StatusLine::StatusLine(const Appearance *appearance, QMainWindow *window)
     m_violation->setTextFormat(Qt::PlainText); // commands stand in it
     m_violation->hide();
     makeFacts();
+    connect(session, &SessionLink::textsChanged, this, &StatusLine::show);
+    connect(appearance, &Appearance::changed, this, [this, session] { show(session->shown()); });
     m_violation->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 2, 8, 0);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "session/snapshot.h"
+#include "session/session_link.h"
 
 #include <QWidget>
 
@@ -18,9 +18,8 @@ class StatusLine : public QWidget {
     Q_OBJECT
 
 public:
-    StatusLine(const Appearance *appearance, QMainWindow *window);
+    StatusLine(const SessionLink *session, const Appearance *appearance, QMainWindow *window);
 
-    void show(const Snapshot &snapshot);
     /// False while the window shows something else than the run.
     void setWanted(bool isWanted);
 
@@ -28,6 +27,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    void show(const Snapshot &snapshot);
     void makeFacts();
     void showCheck(const Snapshot &snapshot);
     void showViolation(const std::vector<Violation> &violations);

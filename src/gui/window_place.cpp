@@ -61,9 +61,8 @@ WindowPlace::WindowPlace(Commands *commands, SidePanel *side, WindowFrame *frame
     const QVariant name = settings.value(sidePanelKey());
     if (name.isValid() && name.toString().isEmpty())
         side->choose(std::nullopt);
-    for (const CommandSpec &spec : commandTable())
-        if (name.toString() == QLatin1StringView(spec.name))
-            side->choose(spec.command);
+    if (const CommandSpec *spec = commandOrSuccessor(name.toString()))
+        side->choose(spec->command);
     connect(side, &SidePanel::choiceMade, this, [this, side, commands] {
         const std::optional<CommandId> chosen = side->chosen();
         if (!m_isHeld)

@@ -21,7 +21,6 @@ struct MarkedEntry {
 /// What of the user's doings shows in a picture.
 struct PaintOptions {
     Changes changed;                   ///< what changed a moment ago
-    Changes differs;                   ///< what is otherwise in the branch that is shown beside
     std::optional<NodeId> hovered;     ///< a server or a client
     std::optional<NodeId> focused;     ///< likewise
     std::optional<std::uint32_t> hoveredMessage;

@@ -18,20 +18,6 @@ constexpr qreal kLegendGap = 1.2;
 QString legendWords(LegendItem item)
 {
     switch (item) {
-    case LegendItem::Entries:
-        return Text::tr("entries, with their index");
-    case LegendItem::Heartbeat:
-        return Text::tr("heartbeat");
-    case LegendItem::Vote:
-        return Text::tr("asks for a vote");
-    case LegendItem::Answers:
-        return Text::tr("answers: yes, no");
-    case LegendItem::Timer:
-        return Text::tr("time to an election");
-    case LegendItem::Waits:
-        return Text::tr("waits for delivery");
-    case LegendItem::Doomed:
-        return Text::tr("will be lost");
     case LegendItem::Committed:
         return Text::tr("committed");
     case LegendItem::Uncommitted:
@@ -62,46 +48,16 @@ qreal signWidth(LegendItem item, qreal em)
         return em * 1.5;
     if (item >= LegendItem::CommitIndex)
         return em * 1.1;
-    return em * (item == LegendItem::Answers ? 3.4 : 2.1);
+    return em * 2.1;
 }
 
 void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
 {
     const qreal em = drawing.layout.readingSize;
     const qreal half = em * 0.52;
-    QPainter &painter = drawing.painter;
-    const auto figure = [&](MessageBody body, qreal aside = 0, bool doomed = false) {
-        const Message example{{0}, {1}, drawing.newest, std::move(body)};
-        drawFigure(drawing, example, at + QPointF(aside * half, 0), {1, 0}, half, 0, doomed);
-    };
-    const auto arc = [&](QPointF centre, qreal radius, const QColor &colour, int from, int span) {
-        painter.setPen(QPen(colour, drawing.line(2), Qt::SolidLine, Qt::FlatCap));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawArc(QRectF(centre - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius)),
-                        from * 16, span * 16);
-    };
     const QRectF cell(at - QPointF(em * 0.75, em * 0.5), QSizeF(em * 1.5, em));
     const QRectF bar = cell.adjusted(0, em * 0.3, 0, -em * 0.3);
-    AppendEntries entries;
-    entries.entries.resize(1);
     switch (item) {
-    case LegendItem::Entries:
-        return figure(std::move(entries));
-    case LegendItem::Heartbeat:
-        return figure(AppendEntries{});
-    case LegendItem::Vote:
-        return figure(RequestVote{});
-    case LegendItem::Answers:
-        figure(AppendEntriesReply{true, {}, {}}, -1.4);
-        return figure(AppendEntriesReply{}, 1.4);
-    case LegendItem::Timer:
-        arc(at, half, drawing.theme.thin, 0, 360);
-        return arc(at, half, drawing.theme.termEdge(drawing.newest), 90, -230);
-    case LegendItem::Waits:
-        figure(AppendEntries{}, -0.6);
-        return arc(at + QPointF(half * 2, 0), half * 1.5, drawing.theme.quiet, 130, 100);
-    case LegendItem::Doomed:
-        return figure(RequestVote{}, 0, true);
     case LegendItem::Committed:
     case LegendItem::Uncommitted:
         return drawEntryShape(drawing, cell, Term{}, item == LegendItem::Committed);
@@ -132,18 +88,6 @@ void wrapLegend(QPointF &at, qreal itemWidth, qreal width, qreal em)
 }
 
 } // namespace
-
-qreal legendHeight(std::span<const LegendItem> items, const Theme &theme, qreal em, qreal width)
-{
-    const QFontMetricsF metrics(theme.font(em * kLegendType));
-    QPointF at;
-    for (const LegendItem item : items) {
-        const qreal itemWidth = signWidth(item, em) + metrics.horizontalAdvance(legendWords(item)) + 1;
-        wrapLegend(at, itemWidth, width, em);
-        at.rx() += itemWidth + em * kLegendGap;
-    }
-    return at.y() + em * kLegendLine;
-}
 
 void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect)
 {

@@ -55,14 +55,6 @@ void drawCrown(QPainter &painter, QPointF centre, qreal half, const QColor &colo
     fill(painter, kCrown, centre, half, colour);
 }
 
-void drawUnequal(QPainter &painter, QPointF centre, qreal half, const QColor &colour)
-{
-    painter.setPen(QPen(colour, half * 0.3, Qt::SolidLine, Qt::FlatCap));
-    for (const qreal down : {-0.34, 0.34})
-        painter.drawLine(centre + QPointF(-half, half * down), centre + QPointF(half, half * down));
-    painter.drawLine(centre + QPointF(-half * 0.45, half), centre + QPointF(half * 0.45, -half));
-}
-
 void drawPauseBars(QPainter &painter, QPointF centre, qreal half, const QColor &colour)
 {
     painter.setPen(Qt::NoPen);

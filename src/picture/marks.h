@@ -11,8 +11,6 @@ void drawCross(QPainter &painter, QPointF centre, qreal half, const QColor &colo
 /// An arrow that bends to the right: asked to go elsewhere.
 void drawRedirect(QPainter &painter, QPointF centre, qreal half, const QColor &colour);
 void drawCrown(QPainter &painter, QPointF centre, qreal half, const QColor &colour);
-/// Not equal.
-void drawUnequal(QPainter &painter, QPointF centre, qreal half, const QColor &colour);
 void drawPauseBars(QPainter &painter, QPointF centre, qreal half, const QColor &colour);
 void drawArrowHead(QPainter &painter, QPointF tip, QPointF heading, qreal length,
                    const QColor &colour);

@@ -33,7 +33,7 @@ void drawLinks(const Drawing &drawing);
 void drawLinkMarks(const Drawing &drawing);
 void drawMessage(const Drawing &drawing, const MessageView &message, const MessagePlace &place);
 
-/// A message's figure at any place, for the legend too; half: half its width across its way.
+/// A message's figure at any place; half: half its width across its way.
 void drawFigure(const Drawing &drawing, const Message &message, QPointF centre, QPointF heading,
                 qreal half, qreal tail, bool doomed = false);
 

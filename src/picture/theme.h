@@ -56,7 +56,6 @@ struct Theme {
     // The sizes of type, in pixels.
     [[nodiscard]] qreal readingSize() const { return 13 * scale; }
     [[nodiscard]] qreal nameSize() const { return 17 * scale; }
-    [[nodiscard]] qreal clockSize() const { return 24 * scale; }
     [[nodiscard]] QFont font(qreal pixels, bool bold = false) const;
 
     bool operator==(const Theme &) const = default;

@@ -14,7 +14,6 @@ void tellEnd(BranchFacts &branch, const Timeline &timeline)
 {
     const ClusterView view = timeline.at(timeline.end() - 1);
     branch.end = timeline.frontier();
-    branch.timeline = timeline;
     branch.leader.clear();
     for (const ServerView &server : view.servers) {
         branch.term = std::max(branch.term, server.status.currentTerm);
@@ -68,9 +67,6 @@ void BranchTree::goTo(int id, SessionCheckpoint left)
     Branches now = *m_facts;
     leave(now, std::move(left));
     now.current = id;
-    for (BranchFacts &branch : now.all)
-        if (branch.id == id)
-            branch.timeline = {};
     m_left.erase(id);
     m_facts = std::make_shared<const Branches>(std::move(now));
 }
@@ -81,12 +77,12 @@ const SessionCheckpoint *BranchTree::left(int id) const
     return found == m_left.end() ? nullptr : &found->second;
 }
 
-void BranchTree::rename(int id, const QString &name)
+void BranchTree::change(const BranchFacts &facts)
 {
     Branches now = *m_facts;
     for (BranchFacts &branch : now.all)
-        if (branch.id == id)
-            branch.name = name.simplified();
+        if (branch.id == facts.id)
+            branch = facts;
     m_facts = std::make_shared<const Branches>(std::move(now));
 }
 

@@ -26,7 +26,8 @@ public:
     void goTo(int id, SessionCheckpoint left);
     /// How a branch was left; null: it is the current one, or there is none of that id.
     [[nodiscard]] const SessionCheckpoint *left(int id) const;
-    void rename(int id, const QString &name);
+    /// Replaces the facts of the branch that has the same id.
+    void change(const BranchFacts &facts);
     /// It goes, with all that parted from it; false: the current one is among these, and nothing goes.
     bool remove(int id);
 

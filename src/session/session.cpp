@@ -306,8 +306,10 @@ void Session::applyActions(SessionRun &run)
         const ServerView leader = leads ? *leads : ServerView(); // as it is before the action
         const auto done = run.backend->apply(action);
         // A refused action is not recorded.
-        if (recorded() > undo.place && !std::exchange(run.hasClickUndo, true))
+        if (recorded() > undo.place && !std::exchange(run.hasClickUndo, true)) {
             run.userActions.push_back(undo);
+            run.undone.clear();
+        }
         if (done && run.can().repeats && run.isInteractive && !run.driver.script())
             run.driver.stopWhenRemoved(removedBy(action, leader), leader);
         const bool isFatal =
@@ -434,8 +436,8 @@ Snapshot Session::snapshot()
         const Action &last = engine.recording()[run.userActions.back().place].action;
         now.lastAct = QString::fromStdString(actionText(last, engine.names()));
     }
-    if (const BranchFacts *undo = run.undoToRedo())
-        now.undoneAct = undo->cause;
+    if (!run.undone.empty())
+        now.undoneAct = run.undone.back().action;
     now.branches = run.branches.facts();
     for (const SessionRun::Mark &mark : run.marks)
         now.marks.push_back(mark.checkpoint->timeline.frontier());

@@ -81,9 +81,9 @@ public:
     /// Confirms that the window has shown the last snapshot.
     void shown();
 
-    /// Starts a branch without the user's last action.
+    /// Goes back to the time before the user's last action. A branch that it has started is removed.
     void undo();
-    /// Returns to the branch that undo() has left, unless the user has acted since.
+    /// Returns to the state that undo() has left, unless the user has acted or switched branches since.
     void redo();
     /// Starts a branch with an action at a point of the history. The script does not continue there.
     void branchAt(const BranchPoint &point, const Action &action);
@@ -100,7 +100,7 @@ public:
 
 Q_SIGNALS:
     void opened(const flotilla::Snapshot &snapshot);
-    /// Emitted when another branch is live. Its events are listed from the beginning.
+    /// Emitted when another branch is live, and after undo() and redo(). Its events are listed from the beginning.
     void branched(const flotilla::Snapshot &snapshot);
     void snapshotTaken(const flotilla::Snapshot &snapshot);
     /// Emitted when a StopCondition::Kind::Condition is met, so much of the run's time after it was set.

@@ -30,6 +30,17 @@ BranchFacts branchFor(const Action &action, const Engine &engine, Instant at)
     return facts;
 }
 
+/// True if the branch has started with the action at this place of its recording.
+bool isCauseOf(const BranchFacts &branch, const Engine &engine, std::size_t place)
+{
+    const auto fits = [&](std::size_t at) {
+        const RecordedAction &recorded = engine.recording()[at];
+        return recorded.at == branch.parting
+               && branchFor(recorded.action, engine, recorded.at).cause == branch.cause;
+    };
+    return branch.parent != 0 && !branch.isUndo && fits(place) && (place == 0 || !fits(place - 1));
+}
+
 } // namespace
 
 /// An earlier checkpoint has no script and no autopilot.
@@ -82,6 +93,7 @@ bool Session::beginBranch(SessionRun &run, const SessionCheckpoint &from, Branch
     if (!left)
         return false;
     run.branches.begin(*std::move(left), std::move(facts));
+    run.undone.clear();
     if (backend())
         beginRun(run);
     return true;
@@ -103,33 +115,58 @@ void Session::undo()
             return;
         const Engine &engine = *run.backend->engine();
         const UserAction last = run.userActions.back();
-        const RecordedAction &undone = engine.recording()[last.place];
-        auto before = checkpointOf(run, RunPlace{last.place, undone.at, undone.turnsFirst});
+        const RecordedAction undone = engine.recording()[last.place];
+        const QString line = branchFor(undone.action, engine, undone.at).cause;
+        const BranchFacts here = *run.branches.facts()->find(run.branches.current());
+        const bool isInherited = here.parent != 0 && undone.at < here.parting;
+        const bool isCause = isCauseOf(here, engine, last.place);
+        const bool endsBranch = isCause && here.name.isEmpty()
+                                && run.branches.facts()->withChildren(here.id).size() == 1;
+        auto before = endsBranch
+                          ? *run.branches.left(here.parent)
+                          : checkpointOf(run, RunPlace{last.place, undone.at, undone.turnsFirst});
         if (!before)
             return refuse(before.error());
-        if (last.driver)
+        if (last.driver && !endsBranch)
             before->driver = *last.driver;
-        BranchFacts facts = branchFor(undone.action, engine, undone.at);
-        facts.isUndo = true;
-        beginBranch(run, *before, std::move(facts));
+        auto left = switchTo(run, *before);
+        if (!left)
+            return;
+        if (endsBranch) {
+            run.branches.goTo(here.parent, *left);
+            run.branches.remove(here.id);
+        } else if (isCause || isInherited) { // its title would name an action that it has lost
+            BranchFacts without = here;
+            without.cause = line;
+            without.isUndo = true;
+            without.parting = undone.at;
+            run.branches.change(without);
+        }
+        run.undone.push_back({*std::move(left), here, line, endsBranch});
+        beginRun(run);
     });
 }
 
 void Session::redo()
 {
     withRun([this](SessionRun &run) {
-        const BranchFacts *here = run.undoToRedo();
-        if (!here)
+        if (run.undone.empty())
             return;
-        const BranchFacts undo = *here;
-        const bool isUnused = run.now() == undo.parting && undo.name.isEmpty()
-                              && run.branches.facts()->withChildren(undo.id).size() == 1;
-        auto left = switchTo(run, *run.branches.left(undo.parent));
+        auto left = switchTo(run, run.undone.back().state);
         if (!left)
             return;
-        run.branches.goTo(undo.parent, *std::move(left));
-        if (isUnused)
-            run.branches.remove(undo.id);
+        BranchFacts branch = run.undone.back().branch;
+        if (run.undone.back().hasEndedBranch) {
+            branch.parent = run.branches.current();
+            run.branches.begin(*std::move(left), std::move(branch));
+        } else {
+            const BranchFacts &here = *run.branches.facts()->find(run.branches.current());
+            branch.id = here.id;
+            branch.parent = here.parent;
+            branch.name = here.name;
+            run.branches.change(branch);
+        }
+        run.undone.pop_back();
         beginRun(run);
     });
 }
@@ -196,6 +233,7 @@ void Session::goToBranch(int id)
             return refuseHistory(run);
         if (auto left = switchTo(run, *end)) {
             run.branches.goTo(id, *std::move(left));
+            run.undone.clear();
             beginRun(run);
         }
     });
@@ -214,7 +252,11 @@ void Session::removeBranch(int id)
 void Session::nameBranch(int id, const QString &name)
 {
     withRun([id, name](SessionRun &run) {
-        run.branches.rename(id, name);
+        if (const BranchFacts *branch = run.branches.facts()->find(id)) {
+            BranchFacts named = *branch;
+            named.name = name.simplified();
+            run.branches.change(named);
+        }
         storeBranches(run);
     });
 }

@@ -4,8 +4,8 @@ namespace flotilla {
 
 void SessionLink::act(const Action &action)
 {
-    if (m_past)
-        actAt(*m_past, action);
+    if (m_shown.past)
+        actAt({m_shown.past->number, m_shown.view->now}, action);
     else if (!m_isOpening)
         Q_EMIT actionRequested(action);
 }
@@ -32,6 +32,34 @@ void SessionLink::actAt(const BranchPoint &point, const Action &action)
 {
     if (!m_isOpening)
         Q_EMIT branchRequested(point, action);
+}
+
+void SessionLink::setLive(const Snapshot &snapshot)
+{
+    const Snapshot before = std::exchange(m_live, snapshot);
+    m_live.feed.clear();
+    Q_EMIT liveChanged(snapshot, before);
+}
+
+void SessionLink::show(Snapshot snapshot)
+{
+    constexpr qint64 kReadMillis = 50;
+    const bool areTextsDue = !snapshot.playing || !m_shown.playing || !m_sinceTexts.isValid()
+                             || m_sinceTexts.hasExpired(kReadMillis);
+    std::vector<FeedLine> feed = std::exchange(snapshot.feed, {});
+    m_shown = snapshot;
+    snapshot.feed = std::move(feed);
+    Q_EMIT frameChanged(snapshot);
+    if (!areTextsDue)
+        return;
+    m_sinceTexts.start();
+    Q_EMIT textsChanged(snapshot);
+}
+
+void SessionLink::beginSwitch(const Snapshot &next, bool isOtherRun)
+{
+    m_shown = {};
+    Q_EMIT aboutToSwitch(next, isOtherRun);
 }
 
 } // namespace flotilla

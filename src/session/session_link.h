@@ -8,15 +8,18 @@
 #include "session/scripted_branch.h"
 #include "session/snapshot.h"
 
+#include <QElapsedTimer>
 #include <QObject>
 
-#include <optional>
 #include <vector>
 
 namespace flotilla {
 
 /// The window's end of a session. Widgets emit its requests, and connect to its results. Without a
 /// SessionThread, nothing answers.
+///
+/// It has the window's only copy of the run's state. A part of the window subscribes to the signals below "The
+/// shown run", and asks shown() in between.
 class SessionLink : public QObject {
     Q_OBJECT
 
@@ -31,10 +34,20 @@ public:
     void actAll(const std::vector<Action> &actions);
     /// Requests a branch that starts with a user's action.
     void actAt(const BranchPoint &point, const Action &action);
-    /// Sets the point of the history that the window shows; empty while it is live.
-    void setPast(std::optional<BranchPoint> past) { m_past = past; }
     /// While another run is being opened, actions are dropped: they were meant for the old one.
     void setOpening(bool isOpening) { m_isOpening = isOpening; }
+
+    /// Returns the last snapshot of the session, without its feed.
+    [[nodiscard]] const Snapshot &live() const { return m_live; }
+    /// Returns what the window shows, without its feed: the live run, or a time of its history. Its view is null
+    /// if there is no run.
+    [[nodiscard]] const Snapshot &shown() const { return m_shown; }
+    /// Sets live(), and emits liveChanged().
+    void setLive(const Snapshot &snapshot);
+    /// Sets shown(), and emits frameChanged() and, if it is due, textsChanged().
+    void show(Snapshot snapshot);
+    /// Empties shown(), and emits aboutToSwitch().
+    void beginSwitch(const Snapshot &next, bool isOtherRun);
 
 Q_SIGNALS:
     // Requests, as in Session:
@@ -85,8 +98,22 @@ Q_SIGNALS:
     void saved(const QString &file);
     void recorded(const flotilla::RunRecord &run);
 
+    // The shown run. Slots are called in the order in which the parts were made.
+    /// Emitted before the first frame of another run or branch, and after an Undo: the history so far is void.
+    /// The view of `next` is null if the run could not start.
+    void aboutToSwitch(const flotilla::Snapshot &next, bool isOtherRun);
+    /// Emitted after that first frame.
+    void switched(const flotilla::Snapshot &live, bool isOtherRun);
+    void liveChanged(const flotilla::Snapshot &live, const flotilla::Snapshot &before);
+    /// Emitted for every frame, with the feed since the last one.
+    void frameChanged(const flotilla::Snapshot &shown);
+    /// Emitted after frameChanged(); while time runs, no more often than a text can be read.
+    void textsChanged(const flotilla::Snapshot &shown);
+
 private:
-    std::optional<BranchPoint> m_past;
+    Snapshot m_live;
+    Snapshot m_shown;
+    QElapsedTimer m_sinceTexts;
     bool m_isOpening = false;
 };
 

@@ -22,6 +22,13 @@ struct SessionRun {
         BackendCheckpointPtr checkpoint;
         int branch = 0;
     };
+    /// The run as it was before an Undo.
+    struct Undone {
+        SessionCheckpoint state;
+        BranchFacts branch;
+        QString action;              ///< in the scenario language
+        bool hasEndedBranch = false; ///< the action had started the branch, which is gone with it
+    };
 
     EventCounter counter;
     Interest interest;
@@ -39,6 +46,7 @@ struct SessionRun {
     bool isClickRefused = false; ///< the last click could not start its branch
     bool hasClickUndo = false;   ///< the last of userActions is of the last click
     std::vector<UserAction> userActions;
+    std::vector<Undone> undone; ///< the latest last; empty after an action or in another branch
     BranchTree branches;
     std::vector<Mark> marks;
     double realTimeSpeed = 1;
@@ -46,13 +54,6 @@ struct SessionRun {
     QElapsedTimer sinceHeld; ///< valid while a disk error stops a run that is not interactive
 
     [[nodiscard]] const Capabilities &can() const { return backend->can(); }
-    /// Returns the current branch if Undo has started it and the user has not acted since; else nullptr.
-    [[nodiscard]] const BranchFacts *undoToRedo() const
-    {
-        const BranchFacts *here = branches.facts()->find(branches.current());
-        const SessionCheckpoint *left = here->isUndo ? branches.left(here->parent) : nullptr;
-        return left && left->userActions.size() == userActions.size() + 1 ? here : nullptr;
-    }
     [[nodiscard]] Instant now() const { return backend->state().now; }
 };
 

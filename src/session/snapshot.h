@@ -34,6 +34,9 @@ struct Snapshot : BackendReport {
     QString undoneAct; ///< what redo brings back, likewise
     BranchesPtr branches;
     std::vector<Instant> marks; ///< with Capabilities::marks: times to go back to
+
+    /// True if a lesson has begun to show its pages.
+    [[nodiscard]] bool isLesson() const { return lesson && !lesson->pages.empty(); }
 };
 
 } // namespace flotilla

@@ -50,7 +50,6 @@ struct CanvasDesk {
         canvas->setSelection(&selection);
         canvas->setCommands(&commands);
         canvas->setTheme(Theme::light());
-        canvas->setLegendShown(false);
         QObject::connect(canvas, &ClusterCanvas::activated, &acts, &Acts::activate);
         QObject::connect(&link, &SessionLink::actionRequested, &acts,
                          [this](const Action &action) { actions.push_back(action); });
@@ -63,7 +62,7 @@ struct CanvasDesk {
     {
         Snapshot snapshot;
         snapshot.view = std::make_shared<const ClusterView>(view);
-        acts.showSnapshot(snapshot);
+        link.show(snapshot);
         canvas->setView(snapshot.view);
     }
 

@@ -1,11 +1,13 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/dialogs/palette_delegate.h"
+#include "gui/files/lesson_shelf.h"
 #include "gui/keys/keyboard.h"
 #include "gui/main_window.h"
 #include "session/session_thread.h"
 
 #include <QAction>
 #include <QApplication>
+#include <QFile>
 #include <QLineEdit>
 #include <QListView>
 #include <QMenu>
@@ -147,7 +149,25 @@ private Q_SLOTS:
                 QVERIFY2(!entry->shortcut().isEmpty() || !mnemonicOf(entry->text()).isNull(),
                          qPrintable(entry->text()));
             }
-        QVERIFY2(entries > 40 && entries <= 58, qPrintable(QString::number(entries)));
+        QVERIFY2(entries > 30 && entries <= 40, qPrintable(QString::number(entries)));
+    }
+
+    /// A letter that is pressed by mistake must not do what nobody has heard of.
+    void aBareLetterIsOnlyForWhatIsTaught()
+    {
+        const auto textOf = [](const QString &name) {
+            QFile file(name);
+            return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+        };
+        QString taught = textOf(QStringLiteral(":/flotilla/docs/tutorial.md"));
+        for (const ShelfLesson &lesson : shelfLessons())
+            taught += textOf(lesson.file);
+        for (const QAction *action : commands().all())
+            if (const QString key = action->shortcut().toString();
+                key.size() == 1 && key[0].isLetter())
+                QVERIFY2(taught.contains(u'{' + action->objectName() + u'}')
+                             || taught.contains(QStringLiteral("<kbd>%1</kbd>").arg(key)),
+                         qPrintable(action->objectName()));
     }
 
     /// One letter leads to one menu, and in a menu to one command, whatever is chosen.

@@ -1,4 +1,3 @@
-#include "gui/canvas/branch_picture.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
 #include "gui/panels/branches_model.h"
@@ -8,7 +7,6 @@
 #include "gui/widgets/message_bar.h"
 #include "session/session_thread.h"
 
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSettings>
@@ -53,7 +51,7 @@ private Q_SLOTS:
         m_session.reset();
     }
 
-    void undoTakesBackTheLastActAndKeepsWhatItHadBroughtAbout()
+    void undoLeavesNoBranchAndRedoBringsTheActionBack()
     {
         QVERIFY(!action(CommandId::UndoAct)->isEnabled());
         m_window->selection().choose(Names::serverId(2));
@@ -64,9 +62,7 @@ private Q_SLOTS:
         action(CommandId::UndoAct)->trigger();
         QTRY_VERIFY(view().servers[2].up);
         QTRY_VERIFY(!action(CommandId::UndoAct)->isEnabled());
-        QCOMPARE(rows(), 2);
-        QCOMPARE(title(1), QStringLiteral("original run"));
-        QCOMPARE(title(2), QStringLiteral("without “crash S3”"));
+        QCOMPARE(rows(), 1);
         QCOMPARE(action(CommandId::RedoAct)->text(), QStringLiteral("Redo the actio&n: crash S3"));
         const auto *notice = m_window->findChild<MessageBar *>();
         QVERIFY(!notice->isVisible());
@@ -75,10 +71,10 @@ private Q_SLOTS:
         QVERIFY(!notice->isVisible());
         action(CommandId::UndoAct)->trigger();
         QTRY_VERIFY(view().servers[2].up);
-        mark(1);
-        action(CommandId::GoToBranch)->trigger();
-        QTRY_VERIFY(!view().servers[2].up);
-        QCOMPARE(rows(), 2);
+        cleanup(); // nor does the stored run have one
+        const auto last = RunBook(m_folder->path()).lastRun();
+        QVERIFY(last);
+        QVERIFY(RunDirectory(last->root).readBranches().left.empty());
     }
 
     void actingInThePastGoesAnotherWay()
@@ -101,50 +97,6 @@ private Q_SLOTS:
         QTest::keyClick(tree(), Qt::Key_Return); // by the keyboard alone
         QTRY_COMPARE(view().now, present);
         QVERIFY(view().servers[0].up);
-    }
-
-    /// "Two branches play side by side in lock-step, with what differs marked and told in a line."
-    void twoBranchesGoSideBySide()
-    {
-        QAction *beside = action(CommandId::SideBySide);
-        const auto *picture = m_window->findChild<BranchPicture *>();
-        const auto *cost = m_window->findChild<QLabel *>(QStringLiteral("besideCost"));
-        QVERIFY(!beside->isEnabled() && !picture->isVisible());
-        while (!view().leader())
-            runTo(CommandId::RunToElection);
-        const NodeId leader = view().leader()->id;
-        action(CommandId::CrashLeader)->trigger();
-        QTRY_VERIFY(!view().server(leader)->up);
-        runTo(CommandId::RunToElection);
-        const Instant left = view().now;
-        action(CommandId::UndoAct)->trigger();
-        QTRY_COMPARE(rows(), 2);
-        QTRY_VERIFY(beside->isEnabled());
-        beside->trigger();
-        QVERIFY(beside->isChecked() && picture->isVisible() && cost->isVisible());
-        QVERIFY(!picture->view()->server(leader)->up && view().server(leader)->up);
-
-        runTo(CommandId::RunToMessage);
-        QCOMPARE(picture->view()->now, view().now);
-        action(CommandId::ToBeginning)->trigger();
-        QVERIFY(*picture->view() == view());
-        action(CommandId::ToPresent)->trigger();
-        m_window->selection().choose(leader);
-        while (view().now < left + Duration::millis(1))
-            runTo(CommandId::RunToMessage);
-        QCOMPARE(picture->view()->now, left); // it was left there
-        QVERIFY2(cost->accessibleName().endsWith(u"costs one election."),
-                 qPrintable(cost->accessibleName()));
-        QVERIFY2(cost->accessibleName().startsWith(u"“crash "), qPrintable(cost->accessibleName()));
-
-        mark(1);
-        action(CommandId::GoToBranch)->trigger(); // now the other one is lived
-        QTRY_VERIFY(!view().server(leader)->up);
-        QVERIFY(picture->isVisible() && picture->view()->server(leader)->up);
-        QVERIFY2(cost->accessibleName().endsWith(u"costs one election."),
-                 qPrintable(cost->accessibleName()));
-        beside->trigger();
-        QVERIFY(!picture->isVisible() && !cost->isVisible());
     }
 
     /// What gathers tells the branch's own story.
@@ -223,10 +175,9 @@ private Q_SLOTS:
     void theBookKnowsWhatWasMadeOfARun()
     {
         m_window->findChild<Bookmarks *>()->begin({{view().now, QStringLiteral("look <b>")}});
-        m_window->selection().choose(Names::serverId(2));
+        action(CommandId::StepBack)->trigger();
+        m_window->selection().choose(Names::serverId(0));
         action(CommandId::ToggleServer)->trigger();
-        QTRY_VERIFY(action(CommandId::UndoAct)->isEnabled());
-        action(CommandId::UndoAct)->trigger();
         QTRY_COMPARE(rows(), 2);
         runTo(CommandId::RunToMessage);
         m_window->close();
@@ -243,13 +194,13 @@ private Q_SLOTS:
         m_window->opener().openPast(*last);
         QTRY_COMPARE(rows(), 2);
         QCOMPARE(title(1), QStringLiteral("original run"));
-        QCOMPARE(title(2), QStringLiteral("without “crash S3”"));
+        QCOMPARE(title(2), QStringLiteral("crash S1"));
         const auto &bookmarks = m_window->findChild<Bookmarks *>()->all();
         QCOMPARE(bookmarks.size(), std::size_t(1));
         QCOMPARE(bookmarks.front().caption, QStringLiteral("look <b>"));
         mark(1);
         action(CommandId::GoToBranch)->trigger();
-        QTRY_VERIFY(!view().servers[2].up);
+        QTRY_VERIFY(view().servers[0].up);
     }
 
 private:

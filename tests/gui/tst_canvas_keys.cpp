@@ -135,9 +135,9 @@ private Q_SLOTS:
     void spacePlaysAfterAClick()
     {
         const QSignalSpy played(m_desk->commands[CommandId::PlayPause], &QAction::triggered);
-        m_desk->click(m_desk->at(NodeId{2}));
+        m_desk->click(m_desk->at(MessageHit{8}));
         m_desk->move(m_desk->emptyGround());
-        QCOMPARE(m_desk->selection.current(), Hit(NodeId{2}));
+        QCOMPARE(m_desk->selection.current(), Hit(MessageHit{8}));
         m_desk->actions.clear();
         m_desk->press(Qt::Key_Space);
         QCOMPARE(played.size(), 1);

@@ -210,8 +210,7 @@ private Q_SLOTS:
             caps << cap->text();
         QVERIFY(caps.contains(QStringLiteral("Alt")));
         QVERIFY(caps.contains(QStringLiteral("+")));
-        QVERIFY(!caps.contains(QStringLiteral("K"), Qt::CaseSensitive)
-                || caps.count(QStringLiteral("K")) == 2); // Ctrl+K and Shift+K
+        QCOMPARE(caps.count(QStringLiteral("K")), 1); // of Ctrl+K
         QVERIFY(QTest::qWaitForWindowActive(sheet));
         QTest::keyClick(sheet, Qt::Key_Escape);
         QTRY_VERIFY(!m_window->findChild<CheatSheet *>());

@@ -21,6 +21,7 @@ private Q_SLOTS:
     void init()
     {
         m_panel.reset();
+        m_link.show({});
         m_window = std::make_unique<QWidget>();
         m_selection = std::make_unique<Selection>();
         m_panel = std::make_unique<FeedPanel>(&m_link, m_selection.get(),
@@ -28,10 +29,10 @@ private Q_SLOTS:
         m_panel->setTheme(Theme::light());
         m_panel->resize(400, 300);
         m_panel->show();
-        m_panel->showSnapshot(snapshotWith({line(1, FeedKind::Election, 0, "starts an election"),
-                                            line(2, FeedKind::Vote, 1, "votes for S1"),
-                                            line(3, FeedKind::Commit, 0, "commits 1"),
-                                            line(4, FeedKind::Fault, 2, "crashes")}));
+        m_link.show(snapshotWith({line(1, FeedKind::Election, 0, "starts an election"),
+                                  line(2, FeedKind::Vote, 1, "votes for S1"),
+                                  line(3, FeedKind::Commit, 0, "commits 1"),
+                                  line(4, FeedKind::Fault, 2, "crashes")}));
     }
 
     void drawsItsLines()
@@ -49,7 +50,7 @@ private Q_SLOTS:
     void wrapsLongLines()
     {
         const std::string word(200, 'x');
-        m_panel->showSnapshot(snapshotWith({line(5, FeedKind::Client, 0, word.c_str())}));
+        m_link.show(snapshotWith({line(5, FeedKind::Client, 0, word.c_str())}));
         QTRY_VERIFY(list()->rowHeight(0) > 3 * list()->rowHeight(1));
         const int narrow = list()->rowHeight(0);
         m_panel->resize(780, 300);
@@ -58,11 +59,11 @@ private Q_SLOTS:
 
     void keepsTheLineThatIsBeingRead()
     {
-        m_panel->showSnapshot(snapshotWith({40, line(5, FeedKind::Commit, 0, "commits 2")}));
+        m_link.show(snapshotWith({40, line(5, FeedKind::Commit, 0, "commits 2")}));
         QTRY_VERIFY(list()->verticalScrollBar()->maximum() > 300);
         list()->verticalScrollBar()->setValue(300);
         const int top = list()->rowAt(0);
-        m_panel->showSnapshot(snapshotWith({3, line(6, FeedKind::Commit, 0, "commits 3")}));
+        m_link.show(snapshotWith({3, line(6, FeedKind::Commit, 0, "commits 3")}));
         QCOMPARE(list()->rowAt(0), top + 3);
     }
 
@@ -85,8 +86,8 @@ private Q_SLOTS:
     {
         edit()->setText(QStringLiteral(" COMM"));
         QCOMPARE(shown(), texts({"commits 1"}));
-        m_panel->showSnapshot(snapshotWith({line(5, FeedKind::Commit, 0, "commits 2"),
-                                            line(6, FeedKind::Vote, 0, "votes for S2")}));
+        m_link.show(snapshotWith({line(5, FeedKind::Commit, 0, "commits 2"),
+                                  line(6, FeedKind::Vote, 0, "votes for S2")}));
         QCOMPARE(shown(), texts({"commits 2", "commits 1"}));
     }
 
@@ -97,7 +98,7 @@ private Q_SLOTS:
         QCOMPARE(shown(), texts({"commits 1"}));
         edit()->setText(QStringLiteral("s1c"));
         QCOMPARE(shown(), QStringList());
-        m_panel->showSnapshot(
+        m_link.show(
             snapshotWith({line(5, FeedKind::Client, 0, "\xc3\x89lu par S2")})); // Élu
         edit()->setText(QStringLiteral("\u00e9LU"));
         QCOMPARE(shown(), QStringList{QStringLiteral("\u00c9lu par S2")});
@@ -128,8 +129,8 @@ private Q_SLOTS:
     {
         box("whoBox")->setCurrentText(QStringLiteral("S3"));
         m_panel->beginRun();
-        m_panel->showSnapshot(snapshotWith({line(1, FeedKind::Election, 0, "starts an election"),
-                                            line(2, FeedKind::Vote, 2, "votes for S1")}));
+        m_link.show(snapshotWith({line(1, FeedKind::Election, 0, "starts an election"),
+                                  line(2, FeedKind::Vote, 2, "votes for S1")}));
         QCOMPARE(shown(), texts({"votes for S1"}));
     }
 

@@ -1,9 +1,9 @@
 #include "formats/scenario/recording.h"
 #include "gui/dialogs/new_cluster_dialog.h"
+#include "gui/dialogs/timing_advice.h"
 #include "gui/files/print_picture.h"
 #include "gui/files/recent_files.h"
 #include "gui/main_window.h"
-#include "gui/panels/timing_advice.h"
 #include "gui/widgets/message_bar.h"
 #include "picture/picture_export.h"
 
@@ -181,7 +181,7 @@ private Q_SLOTS:
         const QString file = m_folder->filePath(QStringLiteral("two: leaders?.flotilla"));
         QVERIFY(QFile::copy(scenario(), file));
         drop(file);
-        m_window->saveRecording({});
+        Q_EMIT m_window->session().recorded({});
         auto *dialog = m_window->findChild<QFileDialog *>();
         QVERIFY(dialog);
         QCOMPARE(QFileInfo(dialog->selectedFiles().value(0)).fileName(),
@@ -238,7 +238,9 @@ private Q_SLOTS:
     {
         NewClusterDialog dialog(nullptr);
         QSignalSpy chosen(&dialog, &NewClusterDialog::chosen);
-        dialog.findChild<QSpinBox *>(QStringLiteral("serversBox"))->setValue(7);
+        dialog.open();
+        QVERIFY(QTest::qWaitForWindowActive(&dialog));
+        QTest::keyClick(dialog.focusWidget(), Qt::Key_7); // it replaces the number of servers
         dialog.findChild<QSpinBox *>(QStringLiteral("clientsBox"))->setValue(2);
         auto *shortest = dialog.findChild<QDoubleSpinBox *>(QStringLiteral("timeoutMinBox"));
         shortest->setValue(400); // beyond the longest, which gives way

@@ -3,6 +3,7 @@
 #include "picture/views.h"
 
 #include <QAbstractItemModelTester>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
@@ -48,6 +49,7 @@ private Q_SLOTS:
     void init()
     {
         m_panel.reset();
+        m_link.show({});
         m_window = std::make_unique<QWidget>();
         m_commands = new Commands(m_window.get());
         m_selection = std::make_unique<Selection>();
@@ -55,6 +57,7 @@ private Q_SLOTS:
         m_panel->setTheme(Theme::light());
         m_panel->resize(340, 500);
         m_panel->show();
+        (*m_commands)[CommandId::Inspect]->trigger();
     }
 
     /// Figure 2, in its own words.
@@ -201,20 +204,19 @@ private Q_SLOTS:
     /// What is chosen stays; what the pointer goes over is shown as long as it is there.
     void staysOnTheChosenWhileThePointerIsElsewhere()
     {
-        m_panel->showSnapshot(of(ViewMaker(3)));
-        const auto *name = m_panel->findChild<QLabel *>(QStringLiteral("inspectedName"));
-        QVERIFY(!name->isVisible());
+        m_link.show(of(ViewMaker(3)));
+        const auto *name = m_panel->findChild<QCheckBox *>(QStringLiteral("inspectorFold"));
         m_selection->choose(NodeId{1});
-        QCOMPARE(name->text(), QStringLiteral("S2"));
+        QCOMPARE(name->text(), QStringLiteral("State of S2"));
         m_selection->point(NodeId{2});
-        QCOMPARE(name->text(), QStringLiteral("S3"));
+        QCOMPARE(name->text(), QStringLiteral("State of S3"));
         m_selection->point({});
-        QCOMPARE(name->text(), QStringLiteral("S2"));
+        QCOMPARE(name->text(), QStringLiteral("State of S2"));
     }
 
     void saysWhatToDoWhenNothingIsChosen()
     {
-        m_panel->showSnapshot(of(ViewMaker(3)));
+        m_link.show(of(ViewMaker(3)));
         const auto *note = m_panel->findChild<QLabel *>(QStringLiteral("emptyNote"));
         QVERIFY(note->isVisible());
         m_selection->choose(NodeId{1});
@@ -238,7 +240,7 @@ private Q_SLOTS:
 
     void copiesWhatIsSelected()
     {
-        m_panel->showSnapshot(of(ViewMaker(3)));
+        m_link.show(of(ViewMaker(3)));
         m_selection->choose(NodeId{0});
         auto *list = m_panel->findChild<QTreeView *>();
         list->setCurrentIndex(list->model()->index(1, 0));
@@ -253,7 +255,7 @@ private Q_SLOTS:
         ViewMaker maker(3, 1);
         maker.send(Names::clientId(0), NodeId{0}, ClientRequest{makeCommand("<b>x</b>", "C1", 1)},
                    0.5);
-        m_panel->showSnapshot(of(maker));
+        m_link.show(of(maker));
         m_selection->choose(MessageHit{1});
         const auto *kind = m_panel->findChild<QLabel *>(QStringLiteral("inspectedKind"));
         QVERIFY(kind->text().contains(QStringLiteral("<b>x</b>")));

@@ -90,7 +90,7 @@ private Q_SLOTS:
         press(Qt::Key_Right, Qt::ControlModifier);
         const auto link = m_window->selection().link();
         QVERIFY(link);
-        press(Qt::Key_U);
+        press(Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(!view()->links.isUp(link->from, link->to), 20'000);
         press(Qt::Key_H);
         QTRY_VERIFY_WITH_TIMEOUT(view()->links.isUp(link->from, link->to), 20'000);

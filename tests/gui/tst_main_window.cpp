@@ -7,6 +7,7 @@
 
 #include <QAbstractItemView>
 #include <QAction>
+#include <QComboBox>
 #include <QDir>
 #include <QFile>
 #include <QLabel>
@@ -282,6 +283,54 @@ private Q_SLOTS:
         QVERIFY(edit->text().isEmpty());
     }
 
+    /// There is one field for all clients.
+    void submitsThroughTheClientThatWasSelected()
+    {
+        Snapshot snapshot = threeServers();
+        auto view = std::make_shared<ClusterView>(*snapshot.view);
+        view->clients.push_back(view->clients.front());
+        view->clients.back().id = Names::clientId(1);
+        view->clients.back().name = "C3";
+        snapshot.view = view;
+        m_window->showSnapshot(snapshot);
+        click(Names::clientId(1));
+        m_window->selection().point({});
+        m_window->selection().choose(NodeId{2});
+        action("SubmitHere")->trigger();
+        auto *edit = find<QLineEdit>("submitEdit");
+        QCOMPARE(edit->placeholderText(), QStringLiteral("C3: Send a command to S3"));
+        QTest::keyClicks(edit, QStringLiteral("y=1"));
+        QTest::keyClick(edit, Qt::Key_Return);
+        action("AddClient")->trigger();
+        QCOMPARE(m_actions.size(), std::size_t{2});
+        QCOMPARE(std::get<act::Submit>(m_actions[0]).client, Names::clientId(1));
+        QCOMPARE(std::get<act::AddClient>(m_actions[1]).name, std::string("C4")); // C3 is taken
+    }
+
+    void healsTheLinksOfClientsToo()
+    {
+        Snapshot snapshot = threeServers();
+        auto view = std::make_shared<ClusterView>(*snapshot.view);
+        view->links.setUp(Names::clientId(0), NodeId{2}, false);
+        snapshot.view = view;
+        m_window->showSnapshot(snapshot);
+        QTest::keyClick(canvas(), Qt::Key_H);
+        QCOMPARE(m_actions.size(), std::size_t{1});
+        QVERIFY(std::get<act::SetLink>(m_actions.front()).up);
+    }
+
+    void theCommandsOfASelectionLeadToItsPanel()
+    {
+        m_window->selection().choose(LinkHit{NodeId{0}, NodeId{2}});
+        action("EditLink")->trigger();
+        QVERIFY(find<QComboBox>("linksBox")->isVisible());
+        QCOMPARE(find<QComboBox>("linksBox")->currentText(), QStringLiteral("the link S1 – S3"));
+        action("Inspect")->trigger();
+        QVERIFY(find<QToolButton>("ShowWhyTab")->isChecked());
+        QVERIFY(find<QAbstractItemView>("inspectorView")->isVisible());
+        QVERIFY(find<QAbstractItemView>("inspectorView")->model()->rowCount() > 0);
+    }
+
     void showsWhatHappened()
     {
         Snapshot snapshot = threeServers();
@@ -289,7 +338,10 @@ private Q_SLOTS:
         line.subject = "S3";
         line.text = "becomes leader of term 4";
         snapshot.feed = {line};
+        snapshot.upNext.emplace_back().endpoint = NodeId{0};
         m_window->showSnapshot(snapshot);
+        QVERIFY(find<QAbstractItemView>("upNextView")->isVisible());
+        QCOMPARE(find<QAbstractItemView>("upNextView")->model()->rowCount(), 1);
         const auto *model = find<QAbstractItemView>("feedView")->model();
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->index(0, 0).data().toString(),
@@ -462,12 +514,12 @@ private Q_SLOTS:
     void runsToWhatIsAskedFor()
     {
         QSignalSpy asked(&m_window->session(), &SessionLink::runToRequested);
-        QTest::keyClick(canvas(), Qt::Key_V);
-        QTest::keyClick(canvas(), Qt::Key_N); // nothing is chosen yet
+        action("RunToElection")->trigger();
+        action("RunToChosen")->trigger(); // nothing is chosen yet
         QCOMPARE(asked.size(), 1);
         QCOMPARE(asked.front().front().value<StopCondition>().kind, StopCondition::Kind::Election);
         m_window->selection().choose(NodeId{2});
-        QTest::keyClick(canvas(), Qt::Key_N);
+        action("RunToChosen")->trigger();
         QCOMPARE(asked.size(), 2);
         const StopCondition chosen{StopCondition::Kind::Endpoint, NodeId{2}};
         QCOMPARE(asked.back().front().value<StopCondition>().kind, chosen.kind);
@@ -673,7 +725,8 @@ private Q_SLOTS:
     void aMessageMovesNothing()
     {
         const QRectF before = canvas()->serverRect(NodeId{0});
-        m_window->showRefusal(QStringLiteral("It could not be done, for a reason of many words."));
+        Q_EMIT m_window->session().refused(
+            QStringLiteral("It could not be done, for a reason of many words."));
         QTest::qWait(0);
         QVERIFY(find<MessageBar>("messageBar")->isVisible());
         QCOMPARE(canvas()->serverRect(NodeId{0}), before);

@@ -82,8 +82,9 @@ private Q_SLOTS:
         for (RaftOptions &options : snapshot.options)
             options.broken.insert(Rule::OneVote);
         m_window->showSnapshot(snapshot);
-        m_window->showRefusal(QStringLiteral("Words that are long enough to need several lines, "
-                                             "so that the cards below them have to give way."));
+        Q_EMIT m_window->session().refused(
+            QStringLiteral("Words that are long enough to need several lines, "
+                           "so that the cards below them have to give way."));
         m_window->commands()[CommandId::RunUntil]->trigger();
         auto *finder = m_window->findChild<FinderBar *>();
         finder->showFound(QStringLiteral("Found in 1,234 runs: two leaders in one term."));
@@ -119,6 +120,21 @@ private Q_SLOTS:
         m_window->findChild<FinderBar *>()->showLooking(QStringLiteral("Searching"));
         QVERIFY(test::settleLayouts());
         QCOMPARE(placeOf(bar), before);
+    }
+
+    void aNoteGoesAwayAndAProblemStays()
+    {
+        QWidget page;
+        MessageBar problem(&page);
+        MessageBar offer(&page);
+        MessageBar note(&page);
+        problem.tell(MessageBar::Tone::Problem, QStringLiteral("No"));
+        offer.tell(MessageBar::Tone::Offer, QStringLiteral("Gone"), QStringLiteral("Restore"),
+                   [] {});
+        note.tell(MessageBar::Tone::Note, QStringLiteral("Saved to a file"));
+        QVERIFY(!note.isHidden());
+        QTRY_VERIFY_WITH_TIMEOUT(note.isHidden(), 30'000);
+        QVERIFY(!problem.isHidden() && !offer.isHidden());
     }
 
 private:

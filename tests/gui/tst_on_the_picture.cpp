@@ -108,16 +108,15 @@ private Q_SLOTS:
     void aButtonJoinsWhatWasCut()
     {
         RepairButtons buttons(m_desk->canvas);
-        std::vector<Action> actions;
-        connect(&buttons, &RepairButtons::actionRequested, this,
-                [&actions](const Action &action) { actions.push_back(action); });
         QVERIFY(!button("joinButton")->isVisible());
         ClusterView view = fiveServers();
         view.links.setUp(NodeId{0}, NodeId{3}, false);
         m_desk->show(view);
         QTRY_VERIFY(button("joinButton")->isVisible());
         button("joinButton")->click();
-        QVERIFY(std::holds_alternative<act::Heal>(actions.back()));
+        QVERIFY(m_desk->only<act::Heal>());
+        QCOMPARE(button("joinButton")->text(),
+                 Commands::nameOf(m_desk->commands[CommandId::HealAll]));
     }
 
     /// The question appears where the mouse rests, and stays while it goes to the button.
@@ -127,8 +126,8 @@ private Q_SLOTS:
         const auto run = eventfulRun();
         seen.timeline = run->timeline();
         seen.view = std::make_shared<const ClusterView>(run->view());
-        WhyButton why(&m_desk->selection, m_desk->canvas,
-                      [&seen]() -> const Snapshot & { return seen; });
+        m_desk->link.show(seen);
+        WhyButton why(&m_desk->link, &m_desk->selection, m_desk->canvas);
         QSignalSpy asked(&m_desk->selection, &Selection::asked);
         QVERIFY(!why.isVisible());
         m_desk->selection.point(NodeId{0});
@@ -145,7 +144,7 @@ private Q_SLOTS:
         auto later = std::make_shared<ClusterView>(*seen.view);
         later->servers[0].up = false;
         seen.view = later;
-        why.refresh();
+        m_desk->link.show(seen);
         QVERIFY2(why.text() != before && why.text().contains(QStringLiteral("down")),
                  qPrintable(why.text()));
     }

@@ -125,7 +125,8 @@ private Q_SLOTS:
         const auto *story = m_window->findChild<QLabel *>(QStringLiteral("whyTitle"));
         QTRY_VERIFY_WITH_TIMEOUT(story->isVisible(), 20'000); // it comes to the front by itself
         QCOMPARE(story->text(), QStringLiteral("Election Safety is violated. Why?"));
-        m_window->commands()[CommandId::ShowSafety]->trigger();
+        m_window->commands()[CommandId::ShowRules]->trigger();
+        QVERIFY(list->isVisible()); // unfolded by the violation
         const QModelIndex first = list->model()->index(0, 0); // what fell stands on top
         QTRY_VERIFY(said(first).startsWith(QStringLiteral("Election Safety, violated")));
         QVERIFY2(said(first).endsWith(QStringLiteral("S3 and S2 were both elected in term 1")),
@@ -170,7 +171,7 @@ private Q_SLOTS:
         const auto *list = m_window->findChild<QListView *>(QStringLiteral("safetyView"));
         const auto *story = m_window->findChild<QLabel *>(QStringLiteral("whyTitle"));
         QTRY_VERIFY(story->isVisible() && story->text().startsWith(u"Election Safety is violated"));
-        m_window->commands()[CommandId::ShowSafety]->trigger();
+        m_window->commands()[CommandId::ShowRules]->trigger();
         QVERIFY(said(list->model()->index(0, 0))
                     .startsWith(QStringLiteral("Election Safety, violated")));
         bar->findChild<QPushButton *>(QStringLiteral("againButton"))->click();

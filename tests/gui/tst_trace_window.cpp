@@ -24,6 +24,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTextBrowser>
+#include <QToolButton>
 
 using namespace flotilla;
 
@@ -93,20 +94,16 @@ private Q_SLOTS:
         QVERIFY(!action("AddServer")->isVisible());
     }
 
-    /// A folder opens on its worst finding, and a good run can stand beside it.
-    void showsRecordingsSideBySide()
+    /// A folder opens on its worst finding.
+    void opensAFolderOfRecordings()
     {
         const QString runs = QStringLiteral(FLOTILLA_SOURCE_DIR "/tests/own_raft/runs");
         open({runs, {}, false});
         auto *findings = m_window->findChild<QTextBrowser *>(QStringLiteral("diagnosisView"));
         QTRY_VERIFY(findings->toPlainText().startsWith(u"✗ Endangers safety\nS2 deletes entry 3"));
-        action("CompareWithFile")->trigger();
-        auto *dialog = m_window->findChild<QFileDialog *>();
-        Q_EMIT dialog->fileSelected(runs + QStringLiteral("/right-2.raft"));
-        dialog->close();
-        auto *beside = m_window->findChild<QWidget *>(QStringLiteral("branchPicture"));
-        QTRY_VERIFY_WITH_TIMEOUT(beside->isVisible(), 20'000);
-        QVERIFY(beside->accessibleName().contains(QStringLiteral("right-2.raft")));
+        QVERIFY(findings->isVisible());
+        QCOMPARE(m_window->findChild<QToolButton *>(QStringLiteral("faultsTab"))->text(),
+                 QStringLiteral("Findings"));
     }
 
     /// The window opens at the end of the chain, and shows what a program printed as text.

@@ -1,11 +1,10 @@
 #include "claims.h"
 #include "every_state.h"
 #include "gui/commands.h"
+#include "gui/dialogs/timing_advice.h"
 #include "gui/panels/claim_model.h"
 #include "gui/panels/inspection.h"
 #include "gui/panels/safety_panel.h"
-#include "gui/panels/timer_forecast.h"
-#include "gui/panels/timing_advice.h"
 #include "gui/words.h"
 #include "model/message_fields.h"
 
@@ -161,85 +160,6 @@ private:
     std::uint64_t m_turns = 0;
 };
 
-/// The servers of "S1, S2".
-std::vector<const ServerView *> serversIn(const QString &names, const ClusterView &view)
-{
-    std::vector<const ServerView *> servers;
-    for (const QString &name : names.split(QStringLiteral(", ")))
-        for (const ServerView &server : view.servers)
-            if (server.name == name.toStdString())
-                servers.push_back(&server);
-    return servers;
-}
-
-bool waits(const ServerView &server)
-{
-    return server.up && !server.paused && server.voter && server.status.role != Role::Leader
-           && !server.timer.due.isNever();
-}
-
-bool leads(const ServerView &server)
-{
-    return server.up && server.status.role == Role::Leader;
-}
-
-bool all(const std::vector<const ServerView *> &servers, auto is)
-{
-    return !servers.empty()
-           && std::all_of(servers.begin(), servers.end(), [&](const auto *s) { return is(*s); });
-}
-
-const Claims<const ClusterView &> &timingClaims()
-{
-    using View = const ClusterView &;
-    static const Claims<View> claims{
-        {"No election timer is running, so no server can start an election\\.",
-         [](const Found &, View v) {
-             return std::none_of(v.servers.begin(), v.servers.end(), waits);
-         }},
-        {"(\\S+) is the leader\\. Its next heartbeat restarts the election timers of the other "
-         "servers\\.",
-         [](const Found &m, View v) {
-             return all(serversIn(m.captured(1), v),
-                        [](const ServerView &s) { return leads(s) && !s.paused; });
-         }},
-        {"There is no leader\\.",
-         [](const Found &, View v) {
-             return std::none_of(v.servers.begin(), v.servers.end(), leads);
-         }},
-        {"(\\S+) is the leader, but it sends no heartbeats\\.",
-         [](const Found &m, View v) {
-             return all(serversIn(m.captured(1), v), [](const ServerView &s) {
-                 return leads(s) && (s.paused || s.timer.due.isNever());
-             });
-         }},
-        {"(\\S+) starts the next election\\.",
-         [](const Found &m, View v) {
-             return all(serversIn(m.captured(1), v), [&](const ServerView &first) {
-                 return std::none_of(v.servers.begin(), v.servers.end(), [&](const ServerView &s) {
-                     return waits(s) && s.timer.due < first.timer.due;
-                 });
-             });
-         }},
-        {"(.+) may (?:also )?start an election before the (?:heartbeat|RequestVote) arrives\\."
-         "(?: Then the vote can be split\\.)?",
-         [](const Found &m, View v) { return all(serversIn(m.captured(1), v), waits); }},
-        {"The heartbeat arrives before any election timer expires\\.|Its RequestVote arrives "
-         "before "
-         "another server starts an election\\.",
-         [](const Found &, View) { return true; }},
-        {"(.+) (?:receives no heartbeat|does not receive it): the link is cut\\.",
-         [](const Found &m, View v) {
-             return all(serversIn(m.captured(1), v), [&](const ServerView &cut) {
-                 return std::any_of(v.servers.begin(), v.servers.end(), [&](const ServerView &s) {
-                     return s.up && s.id != cut.id && !v.links.isUp(s.id, cut.id);
-                 });
-             });
-         }},
-    };
-    return claims;
-}
-
 } // namespace
 
 /// What the panels say of a state holds in that state.
@@ -292,14 +212,6 @@ private Q_SLOTS:
                     return lie;
             // A server that breaks a rule answers otherwise than Raft foretells.
             return broken.empty() ? foretold.check(engine, snapshot) : QString();
-        });
-    }
-
-    void whatIsForetoldOfTimersIsTrue()
-    {
-        forEveryState([](const Engine &engine, RuleSet) {
-            const ClusterView view = engine.view();
-            return timingClaims().firstLie(forecastWords(view), view);
         });
     }
 

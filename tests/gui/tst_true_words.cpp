@@ -1,6 +1,5 @@
 #include "every_state.h"
 #include "gui/canvas/log_words.h"
-#include "gui/panels/clients_model.h"
 #include "gui/panels/why_answer.h"
 #include "gui/words.h"
 
@@ -49,19 +48,11 @@ class TestTrueWords : public QObject {
 private Q_SLOTS:
     void whatIsSaidOfAClientIsTrue()
     {
-        ClientsModel model;
         forEveryState([&](const Engine &engine, RuleSet) {
             const ClusterView view = engine.view();
-            model.show(view);
-            for (std::size_t i = 0; i < view.clients.size(); ++i) {
-                const ClientView &client = view.clients[i];
-                for (const QString &words :
-                     {inspectClient(view, client), model.index(static_cast<int>(i))
-                                                       .data(ClientsModel::StateWordsRole)
-                                                       .toString()})
-                    if (QString lie = lieOf(view, client, words); !lie.isEmpty())
-                        return lie;
-            }
+            for (const ClientView &client : view.clients)
+                if (QString lie = lieOf(view, client, inspectClient(view, client)); !lie.isEmpty())
+                    return lie;
             return QString();
         });
     }

@@ -46,14 +46,14 @@ private Q_SLOTS:
         const Window first = open();
         Window second = open();
         action(second, CommandId::ShowLessons)->trigger();
-        action(second, CommandId::Legend)->trigger();
+        action(second, CommandId::TermsOkabeIto)->trigger();
         second->resize(740, 700); // the screen of these tests is small
         second->close();
         first->close();
 
         const Window next = open();
         QCOMPARE(next->size(), QSize(740, 700));
-        QVERIFY(action(next, CommandId::Legend)->isChecked());
+        QVERIFY(action(next, CommandId::TermsOkabeIto)->isChecked());
         next->resize(1300, 900);
         QTRY_VERIFY(shows(next, CommandId::ShowLessons));
     }
@@ -66,7 +66,7 @@ private Q_SLOTS:
         first->resize(1300, 900);
         QTRY_VERIFY(shows(first, CommandId::ShowFeed));
         action(first, CommandId::ShowFeed)->trigger();
-        action(second, CommandId::Legend)->trigger();
+        action(second, CommandId::TermsOkabeIto)->trigger();
         second->close();
         first->close();
 
@@ -74,7 +74,7 @@ private Q_SLOTS:
         next->resize(1300, 900);
         QTest::qWait(0);
         QVERIFY(!shows(next, CommandId::ShowFeed));
-        QVERIFY(action(next, CommandId::Legend)->isChecked());
+        QVERIFY(action(next, CommandId::TermsOkabeIto)->isChecked());
     }
 
     void keepsTheWidthThatThePanelWasDraggedTo()

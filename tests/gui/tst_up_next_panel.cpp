@@ -7,7 +7,6 @@
 #include <QMenu>
 #include <QSignalSpy>
 #include <QTest>
-#include <QToolButton>
 
 using namespace flotilla;
 
@@ -69,15 +68,16 @@ private Q_SLOTS:
     void init()
     {
         m_window = std::make_unique<QWidget>();
+        m_link.show({});
         m_window->resize(500, 400);
         m_commands = new Commands(m_window.get());
         m_selection = new Selection(m_window.get());
-        m_acts = new Acts(&m_link, m_commands, m_selection, m_window.get());
+        new Acts(&m_link, m_commands, m_selection, m_window.get());
         m_panel = new UpNextPanel(&m_link, m_selection, m_commands, m_window.get());
         m_panel->setTheme(Theme::light());
         m_panel->resize(m_window->size());
         m_actions.clear();
-        m_link.disconnect();
+        m_link.disconnect(this);
         connect(&m_link, &SessionLink::actionRequested, this,
                 [this](const Action &action) { m_actions.push_back(action); });
         m_window->show();
@@ -88,13 +88,13 @@ private Q_SLOTS:
     void tellsWhenWhoAndWhat()
     {
         const QModelIndex first = model()->index(0, 0);
-        QCOMPARE(first.data(UpNextModel::AtRole).toString(), QStringLiteral("1.286 1"));
+        QCOMPARE(first.data(UpNextModel::AtRole).toString(), QStringLiteral("1.286"));
         QCOMPARE(first.data(UpNextModel::WhoRole).toString(), QStringLiteral("S2 ← S3"));
         QCOMPARE(first.data(UpNextModel::WhatRole).toString(), QStringLiteral("heartbeat"));
         const QModelIndex election = model()->index(2, 0);
         QCOMPARE(election.data(UpNextModel::WhoRole).toString(), QStringLiteral("S1"));
         QCOMPARE(election.data(UpNextModel::WhatRole).toString(),
-                 QStringLiteral("starts an election"));
+                 QStringLiteral("may start an election"));
     }
 
     void marksWhatWaitsForTheUser()
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(reset.size(), 0);
         QCOMPARE(eighth.row(), 1);
         QCOMPARE(election.row(), 0);
-        QCOMPARE(election.data(UpNextModel::AtRole).toString(), QStringLiteral("1.287 0"));
+        QCOMPARE(election.data(UpNextModel::AtRole).toString(), QStringLiteral("1.287"));
         QCOMPARE(model()->rowCount(), 3);
     }
 
@@ -149,37 +149,10 @@ private Q_SLOTS:
         QCOMPARE(m_selection->chosen(), Hit());
     }
 
-    void dropsTheMessageUnderTheMouse()
-    {
-        pointAt(1);
-        QCOMPARE(m_selection->message(), std::optional(8U));
-        click("DropMessageButton");
-        QCOMPARE(m_actions.size(), std::size_t{1});
-        const auto *drop = std::get_if<act::Drop>(&m_actions.front());
-        QVERIFY(drop);
-        QCOMPARE(drop->match.ids, std::vector{8U});
-    }
-
-    /// The list moves on while a button is being aimed at; it must still do what it was offered for.
-    void aButtonKeepsItsMessageWhileTheListMovesOn()
-    {
-        pointAt(1);
-        m_selection->point({}); // as the canvas does with every frame
-        show({arrival(9, 1'287'000), arrival(8, 1'287'900), timer(NodeId{0}, 1'400'000)});
-        QCOMPARE(m_selection->message(), std::optional(8U));
-        m_selection->point(MessageHit{9});
-        click("DuplicateMessageButton");
-        QCOMPARE(m_actions.size(), std::size_t{1});
-        const auto *twice = std::get_if<act::Duplicate>(&m_actions.front());
-        QVERIFY(twice);
-        QCOMPARE(twice->match.ids, std::vector{8U});
-    }
-
     void aTimerCanBeFired()
     {
         list()->setCurrentIndex(model()->index(2, 0));
-        QVERIFY(!button("DropMessageButton")->isVisible());
-        click("TimeOutServerButton");
+        (*m_commands)[CommandId::TimeOutServer]->trigger();
         QCOMPARE(m_actions.size(), std::size_t{1});
         const auto *timeout = std::get_if<act::Timeout>(&m_actions.front());
         QVERIFY(timeout);
@@ -188,16 +161,14 @@ private Q_SLOTS:
 
     void takesTheKeysOfTheCommands()
     {
-        for (const CommandId id : {CommandId::DropMessage, CommandId::DeliverMessage})
-            m_window->addAction((*m_commands)[id]);
         list()->setFocus();
         QTest::keyClick(list(), Qt::Key_Down);
         QTest::keyClick(list(), Qt::Key_Down);
-        QTest::keyClick(list(), Qt::Key_D);
+        QTest::keyClick(list(), Qt::Key_Delete);
         QCOMPARE(m_actions.size(), std::size_t{1});
-        const auto *deliver = std::get_if<act::Deliver>(&m_actions.front());
-        QVERIFY(deliver);
-        QCOMPARE(deliver->match.ids, std::vector{m_selection->message().value()});
+        const auto *drop = std::get_if<act::Drop>(&m_actions.front());
+        QVERIFY(drop);
+        QCOMPARE(drop->match.ids, std::vector{m_selection->message().value()});
     }
 
     void offersTheSameInItsMenu()
@@ -213,22 +184,7 @@ private:
     void show(std::vector<Coming> upNext)
     {
         const Snapshot snapshot = with(std::move(upNext));
-        m_acts->showSnapshot(snapshot);
-        m_panel->showSnapshot(snapshot);
-    }
-    void pointAt(int row)
-    {
-        QTest::mouseMove(list()->viewport(), list()->viewport()->rect().bottomRight());
-        QTest::mouseMove(list()->viewport(), list()->visualRect(model()->index(row, 0)).center());
-    }
-    void click(const char *name)
-    {
-        QVERIFY(button(name)->isVisible());
-        QTest::mouseClick(button(name), Qt::LeftButton);
-    }
-    QToolButton *button(const char *name)
-    {
-        return m_panel->findChild<QToolButton *>(QLatin1StringView(name));
+        m_link.show(snapshot);
     }
     QListView *list() { return m_panel->findChild<QListView *>(QStringLiteral("upNextView")); }
     QAbstractItemModel *model() { return list()->model(); }
@@ -236,7 +192,6 @@ private:
     std::unique_ptr<QWidget> m_window;
     Commands *m_commands = nullptr;
     Selection *m_selection = nullptr;
-    Acts *m_acts = nullptr;
     UpNextPanel *m_panel = nullptr;
     std::vector<Action> m_actions;
     SessionLink m_link;

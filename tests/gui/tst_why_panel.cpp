@@ -47,6 +47,7 @@ private Q_SLOTS:
     void init()
     {
         m_panel.reset();
+        m_link.show({});
         m_window = std::make_unique<QWidget>();
         m_selection = std::make_unique<Selection>();
         m_panel = std::make_unique<WhyPanel>(&m_link, m_selection.get(),
@@ -60,7 +61,7 @@ private Q_SLOTS:
 
     void tellsTheChainOfACommit()
     {
-        m_panel->showSnapshot(snapshotOf(*m_run));
+        m_link.show(snapshotOf(*m_run));
         m_selection->choose(S2);
         m_selection->takeUp(EntryHit{S2, Index{3}});
         m_selection->ask();
@@ -82,7 +83,7 @@ private Q_SLOTS:
             perform(*m_run, act::Crash{id});
         Snapshot snapshot = snapshotOf(*m_run);
         snapshot.view = std::make_shared<ClusterView>(snapshot.timeline.at(m_run->now()));
-        m_panel->showSnapshot(snapshot);
+        m_link.show(snapshot);
         m_selection->takeUp(EntryHit{S3, Index{2}});
         m_selection->ask();
         QCOMPARE(title(), QStringLiteral("Why is entry 2 of S3 committed?"));
@@ -101,7 +102,7 @@ private Q_SLOTS:
         runFor(run, Duration::millis(100));
         Snapshot snapshot = snapshotOf(run);
         snapshot.violations = run.violations();
-        m_panel->showSnapshot(snapshot);
+        m_link.show(snapshot);
         QCOMPARE(title(), QStringLiteral("Election Safety is violated. Why?"));
         QVERIFY2(row(0).startsWith(QStringLiteral("S1 votes for itself, votes for S2")), qPrintable(row(0)));
         QVERIFY2(row(1).startsWith(QStringLiteral("The rule “One vote per term” is off.")),
@@ -126,7 +127,7 @@ private Q_SLOTS:
     void doesNotExplainWhatAClientNeverAsked()
     {
         const auto run = std::make_unique<Recorded>(clusterOf(3, 1));
-        m_panel->showSnapshot(snapshotOf(*run));
+        m_link.show(snapshotOf(*run));
         m_selection->choose(C1);
         m_selection->ask();
         QCOMPARE(title(), QStringLiteral("C1 has not sent a command yet"));
@@ -135,7 +136,7 @@ private Q_SLOTS:
 
     void goesToTheStepThatIsClicked()
     {
-        m_panel->showSnapshot(snapshotOf(*m_run));
+        m_link.show(snapshotOf(*m_run));
         m_selection->choose(S3);
         m_selection->ask();
         QSignalSpy looks(&m_link, &SessionLink::lookRequested);
@@ -158,7 +159,7 @@ private Q_SLOTS:
 
     void lightsTheChainAsLongAsItCanBeRead()
     {
-        m_panel->showSnapshot(snapshotOf(*m_run));
+        m_link.show(snapshotOf(*m_run));
         m_selection->choose(S2);
         m_selection->ask();
         const Lit lit = m_selection->lit();
@@ -180,7 +181,7 @@ private Q_SLOTS:
         perform(*m_run, act::Crash{S4});
         perform(*m_run, act::Crash{S5});
         perform(*m_run, act::Propose{S2, "waits"});
-        m_panel->showSnapshot(snapshotOf(*m_run));
+        m_link.show(snapshotOf(*m_run));
         m_selection->choose(S2);
         m_selection->takeUp(EntryHit{S2, m_run->server(S2).log.lastIndex()});
         m_selection->ask();
@@ -192,11 +193,11 @@ private Q_SLOTS:
             buttons().first()->click();
             perform(*m_run, acts.last()[0].value<Action>());
             runFor(*m_run, Duration::millis(1));
-            m_panel->showSnapshot(snapshotOf(*m_run));
+            m_link.show(snapshotOf(*m_run));
         }
         QVERIFY(pressed >= 1 && pressed < 5);
         runFor(*m_run, Duration::millis(300));
-        m_panel->showSnapshot(snapshotOf(*m_run));
+        m_link.show(snapshotOf(*m_run));
         QCOMPARE(title(), QStringLiteral("Why is entry 4 of S2 committed?"));
     }
 
@@ -209,7 +210,7 @@ private Q_SLOTS:
         perform(*m_run, act::Propose{S2, "waits"});
         Snapshot past = snapshotOf(*m_run);
         past.past = past.timeline.moment(past.timeline.end() - 1);
-        m_panel->showSnapshot(past);
+        m_link.show(past);
         m_selection->takeUp(EntryHit{S2, m_run->server(S2).log.lastIndex()});
         m_selection->ask();
         QVERIFY(!buttons().isEmpty());
@@ -218,7 +219,7 @@ private Q_SLOTS:
 
     void tellsOfALineOfWhatHappened()
     {
-        m_panel->showSnapshot(snapshotOf(*m_run));
+        m_link.show(snapshotOf(*m_run));
         const Timeline timeline = m_run->timeline();
         const auto commit = timeline.next(0, Mark::Commit);
         QVERIFY(commit);

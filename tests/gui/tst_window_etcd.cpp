@@ -109,8 +109,7 @@ private Q_SLOTS:
         run("CrashRandom");
         EVENTUALLY(bar()->text().contains(u"go back to a mark"));
         run("BackToMark");
-        EVENTUALLY(find<QAction>("SideBySide")->isEnabled());
-        run("SideBySide");
+        EVENTUALLY(m_window->shown().branches->all.size() == 2);
         run("PlayPause");
         EVENTUALLY(isCommitted("put x 1"));
         QVERIFY(view()->server(first)->up && !isCommitted("put y 2"));

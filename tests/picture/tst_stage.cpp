@@ -270,8 +270,7 @@ private Q_SLOTS:
             content.headline = {"A headline.", "A second line says what happens.", false};
             content.marks.showsIndexes = isDark;
             const Theme theme = themeOn(isDark ? Theme::Ground::Dark : Theme::Ground::Light);
-            mustBeAsItWas(painted(view, content, size, theme, {{}, false, isDark}),
-                          QString::fromLatin1(name));
+            mustBeAsItWas(painted(view, content, size, theme), QString::fromLatin1(name));
         };
         check("stage-5-light", sketch(), kStage, false);
         check("stage-5-dark", sketch(), kStage, true);

@@ -104,9 +104,42 @@ private Q_SLOTS:
         QCOMPARE(standOf(watched).place, RunPlace());
         QCOMPARE(watched.last.lastAct, QString());
         watched.session.undo(); // there is nothing left
-        QCOMPARE(watched.last.branches->all.size(), std::size_t(4));
-        QVERIFY(watched.last.branches->all[1].isUndo);
-        QCOMPARE(watched.last.branches->all[1].cause, QStringLiteral("crash S1"));
+        QCOMPARE(watched.last.branches->all.size(), std::size_t(1));
+        for (int i = 0; i < 4; ++i) // once too often
+            watched.session.redo();
+        QCOMPARE(standOf(watched).hash, before.hash);
+        QCOMPARE(standOf(watched).place, before.place);
+        QCOMPARE(watched.refused, QStringList());
+    }
+
+    /// The branch would be named after an action that it no longer has.
+    void undoRemovesTheBranchThatTheActionStarted()
+    {
+        Watched watched;
+        watched.session.open(plainRun(m_setup));
+        livesAWhile(watched);
+        const Stand original = standOf(watched);
+        watched.session.branchAt({30, original.timeline.moment(30).at}, act::Isolate{S2});
+        watched.session.act(act::Crash{S3});
+        const Stand branched = standOf(watched);
+        watched.session.undo();
+        QCOMPARE(watched.last.branches->all.size(), std::size_t(2));
+        watched.session.undo();
+        QCOMPARE(watched.last.branches->all.size(), std::size_t(1));
+        QCOMPARE(standOf(watched).hash, original.hash);
+        watched.session.redo();
+        watched.session.redo();
+        QCOMPARE(standOf(watched).hash, branched.hash);
+        QCOMPARE(watched.last.branches->all.size(), std::size_t(2));
+
+        const int id = watched.last.branches->current;
+        watched.session.nameBranch(id, QStringLiteral("mine"));
+        watched.session.undo();
+        watched.session.undo(); // a branch with a name stays
+        QCOMPARE(watched.last.branches->current, id);
+        QVERIFY(watched.last.branches->find(id)->isUndo);
+        watched.session.goToBranch(1);
+        QCOMPARE(watched.last.undoneAct, QString());
         QCOMPARE(watched.refused, QStringList());
     }
 

@@ -1,5 +1,3 @@
-#include "explain/comparison.h"
-#include "model/timeline_recorder.h"
 #include "servers/random_run.h"
 #include "sim/checkpoint.h"
 #include "sim/watched_engine.h"
@@ -33,38 +31,6 @@ void mustBeWhatTheyHad(const Timeline &timeline, const WatchedEngine &first, std
             mustBeSame(view, known->second, moment.number);
         return !QTest::currentTestFailed();
     });
-}
-
-/// A run in which a command is on its way to the followers, and what came of it with an act there and
-/// without.
-struct Ways {
-    WatchedEngine without{clusterOf(3, 1)};
-    std::unique_ptr<WatchedEngine> with;
-    Instant parting;
-
-    explicit Ways(const Action &act)
-    {
-        mustWork(without.start());
-        elect(without, S1);
-        perform(without, act::Submit{C1, "x=3", {}});
-        runFor(without, kDelay + Duration{1});
-        parting = without.now();
-        const EngineCheckpoint there = without.checkpoint();
-        with = std::make_unique<WatchedEngine>(there, without.timeline());
-        mustWork(with->start());
-        perform(*with, act);
-        for (WatchedEngine *way : {&without, with.get()})
-            runFor(*way, Duration::seconds(2));
-    }
-    [[nodiscard]] RunComparison at(Instant instant) const
-    {
-        return compare(with->timeline(), without.timeline(), instant);
-    }
-};
-
-QString costOf(const RunComparison &comparison, const char *act)
-{
-    return QString::fromStdString(costWords(comparison, act));
 }
 
 bool sameRows(const std::vector<LedgerRow> &a, const std::vector<LedgerRow> &b)
@@ -117,94 +83,6 @@ private Q_SLOTS:
         // What went another way has left the old one alone.
         QVERIFY(momentsOf(whole) == facts);
         mustBeWhatTheyHad(whole, old, whole.end(), old);
-    }
-
-    /// "What differs is told in a line: this one dropped message cost 412 ms and one election."
-    void tellsWhatADroppedMessageCost()
-    {
-        const Ways ways(act::Drop{}); // the entry on its way to both followers
-        const RunComparison comparison = ways.at(ways.with->now());
-        QCOMPARE(*comparison.parting, ways.parting);
-        QCOMPARE(comparison.elections, 0);
-        QVERIFY(comparison.delay);
-        QCOMPARE(comparison.delay->command->text, std::string("x=3"));
-        QCOMPARE(*comparison.delay->there, ways.parting + kDelay * 2 - Duration{1});
-        const Duration late = *comparison.delay->here - *comparison.delay->there;
-        QCOMPARE(comparison.delay->by, late);
-        QVERIFY(late > Duration{} && late <= Duration::millis(50)); // the next heartbeat has it
-        const QString words = QStringLiteral("“drop all” %1 %2 ms.");
-        const QString millis = QString::number(double((late.micros + 50) / 100) / 10);
-        QCOMPARE(costOf(comparison, "drop all"), words.arg(QStringLiteral("costs"), millis));
-        // The other way round, it is the act's absence that saved it.
-        const RunComparison other =
-            compare(ways.without.timeline(), ways.with->timeline(), ways.with->now());
-        QCOMPARE(costOf(other, "drop all"), words.arg(QStringLiteral("saves"), millis));
-    }
-
-    void tellsOfElectionsAndOfWhatStillWaits()
-    {
-        const Ways ways(act::Crash{S1});
-        const RunComparison comparison = ways.at(ways.with->now());
-        QCOMPARE(comparison.elections, 1);
-        QVERIFY(comparison.delay && comparison.delay->by > Duration::millis(150));
-        QVERIFY2(costOf(comparison, "crash S1").endsWith(u" ms and one election."),
-                 qPrintable(costOf(comparison, "crash S1")));
-        const Instant soon = ways.parting + Duration::millis(100);
-        const RunComparison early = ways.at(soon);
-        QVERIFY(early.delay && !early.delay->here);
-        QCOMPARE(early.delay->by, soon - *early.delay->there);
-        QCOMPARE(costOf(early, "crash S1"), QStringLiteral("“crash S1” costs 80 ms so far."));
-        QVERIFY(delayWords(early).starts_with("The command “x=3” is not committed yet"));
-    }
-
-    void saysWhereNothingDiffers()
-    {
-        const Ways ways(act::Heal{}); // of no cut link
-        QVERIFY(ways.at(ways.with->now()).isEven());
-        QVERIFY(!ways.at(ways.parting - Duration{1}).parting);
-        const Timeline same = ways.without.timeline();
-        QVERIFY(!compare(same, same, ways.without.now()).parting);
-        QVERIFY(delayWords(ways.at(ways.with->now())).empty());
-    }
-
-    /// A timeline lets go of its beginning when it has become too long.
-    void saysWhereThePartingIsForgotten()
-    {
-        PureEngine engine(clusterOf(3));
-        mustWork(engine.start());
-        const std::vector<RaftOptions> options(3);
-        const auto recorded = [&](std::int64_t moments) {
-            TimelineRecorder recorder(engine.voters(), 0);
-            const auto facts = [&](Instant now) {
-                return RunFacts{now,
-                                0,
-                                0,
-                                engine.names(),
-                                engine.servers(),
-                                engine.clients(),
-                                engine.links(),
-                                options,
-                                {}};
-            };
-            recorder.begin(facts({}), {});
-            for (std::int64_t at = 1; at <= moments; ++at)
-                recorder.acted(facts({at}));
-            return recorder.timeline({moments});
-        };
-        const Timeline whole = recorded(1000);
-        const Timeline end = recorded(300'000);
-        QVERIFY(end.first() > whole.end());
-        QVERIFY(compare(end, whole, whole.frontier()).isForgotten);
-        QVERIFY(compare(whole, end, whole.frontier()).isForgotten);
-        QVERIFY(compare(end, end, end.frontier()).isEven());
-    }
-
-    void whatFollowedTheActIsNotLaidToItAlone()
-    {
-        Ways ways(act::Crash{S1});
-        QVERIFY(ways.at(ways.with->now()).isAlone);
-        perform(*ways.with, act::Restart{{S1}});
-        QVERIFY(!ways.at(ways.with->now()).isAlone);
     }
 
     /// The options of an instant that has passed are those that held there.

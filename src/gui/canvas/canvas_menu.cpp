@@ -17,11 +17,12 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
         DeliverMessage, DropMessage, DelayMessage, DuplicateMessage, Hold, Inspect, Why,
     };
     static constexpr std::initializer_list<CommandId> kLink = {
-        CutLink, CutLinkOneWay, SlowLink, HealLink, Hold, Inspect,
+        CutLink, CutLinkOneWay, SlowLink, EditLink, HealLink, Hold, Inspect,
     };
     static constexpr std::initializer_list<CommandId> kCluster = {
-        SubmitSomething, CrashLeader,  CutAllPower, BringAllBack, Partition, HealAll,
-        AlignTimers,     SpreadTimers, ZoomToFit,   CopyPicture,  Print,
+        SubmitSomething, CrashLeader,  CutAllPower, BringAllBack, Partition,  HealAll,
+        AlignTimers,     SpreadTimers, AddClient,   ZoomToFit,    ExportFilm, CopyPicture,
+        Print,
     };
     return std::visit(Overload{
                           [](std::monostate) { return kCluster; },

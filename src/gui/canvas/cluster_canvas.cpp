@@ -48,7 +48,6 @@ void ClusterCanvas::setCommands(const Commands *commands)
     connect(on(CommandId::ZoomIn), &QAction::triggered, this, &ClusterCanvas::zoomIn);
     connect(on(CommandId::ZoomOut), &QAction::triggered, this, &ClusterCanvas::zoomOut);
     connect(on(CommandId::ZoomToFit), &QAction::triggered, this, &ClusterCanvas::zoomToFit);
-    connect(on(CommandId::Legend), &QAction::toggled, this, &ClusterCanvas::setLegendShown);
 }
 
 void ClusterCanvas::setTheme(const Theme &theme)
@@ -87,14 +86,6 @@ void ClusterCanvas::setReadOnly(bool isReadOnly)
 {
     if (std::exchange(m_isReadOnly, isReadOnly) != isReadOnly)
         update();
-}
-
-void ClusterCanvas::setDiffering(const Changes &differs)
-{
-    if (m_differs == differs)
-        return;
-    m_differs = differs;
-    update();
 }
 
 /// A mark is seen for a moment; it stays when nothing follows, so that a step shows what it did.
@@ -159,12 +150,6 @@ void ClusterCanvas::setTermColumns(std::uint32_t columns)
 {
     if (std::exchange(m_options.termColumns, columns) != columns)
         layOut();
-}
-
-void ClusterCanvas::setLegendShown(bool shown)
-{
-    m_options.hasLegend = shown;
-    layOut();
 }
 
 std::optional<NodeId> ClusterCanvas::chosenServer() const
@@ -290,8 +275,6 @@ void ClusterCanvas::layOut()
 /// What stands where on the screen has changed.
 void ClusterCanvas::lookAnew()
 {
-    if (!m_camera.isAtRest() || !m_options.wishes.moved.empty())
-        Q_EMIT rearranged();
     if (!m_press)
         pointAnew();
     update();
@@ -318,7 +301,6 @@ PaintOptions ClusterCanvas::paintOptions() const
 {
     PaintOptions options;
     options.changed = m_changed;
-    options.differs = m_differs;
     options.lit = m_selection->lit().endpoints;
     options.litMessages = m_selection->lit().messages;
     options.litLink = m_selection->lit().link;

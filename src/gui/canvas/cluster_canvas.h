@@ -35,7 +35,7 @@ public:
 
     /// Before anything else; they must outlive the canvas.
     void setSelection(Selection *selection);
-    /// For the context menus, the zoom and the legend.
+    /// For the context menus and the zoom.
     void setCommands(const Commands *commands);
     void setTheme(const Theme &theme);
     /// Null: there is nothing to show yet.
@@ -45,8 +45,6 @@ public:
     /// A trace is shown. No action on it is offered.
     void setReadOnly(bool isReadOnly);
     [[nodiscard]] bool isReadOnly() const { return m_isReadOnly; }
-    /// What is otherwise in the branch that is shown beside it; nothing: none is.
-    void setDiffering(const Changes &differs);
     /// Names the next event below the picture; "" while time runs.
     void setNext(const QString &words);
     /// Sets the words for the view; they need more of the run than the view has.
@@ -60,7 +58,6 @@ public:
     void setForLogs() { m_options.isForLogs = true; }
     /// As in LogTable.
     void setTermColumns(std::uint32_t columns);
-    void setLegendShown(bool shown);
     /// Leaves so many pixels at the right of the foot to a button.
     void setAside(int width);
     void setTask(std::optional<CanvasTask> task);
@@ -113,8 +110,6 @@ Q_SIGNALS:
     void activated(const flotilla::Hit &what);
     /// What was set last is on the screen.
     void viewPainted();
-    /// The user looks closer, or has moved something.
-    void rearranged();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -178,9 +173,8 @@ private:
     std::shared_ptr<const ClusterView> m_view;
     Changes m_changed;           ///< what changed a moment ago, or with the last step
     QElapsedTimer m_sinceChange; ///< on the wall
-    Changes m_differs;
     StageLayout m_stage;
-    StageOptions m_options{{}, true, false};
+    StageOptions m_options{{}, true};
     std::optional<Index> m_anchor; ///< as in LogColumns
     qreal m_scrolledPart = 0;      ///< of an entry, not scrolled yet
     GestureReader m_gestures;

@@ -110,9 +110,11 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent *event)
     const bool isClick =
         press.button == Qt::LeftButton && !press.drags && rect().contains(event->pos());
     if (isClick) {
-        m_selection->choose(press.what);
         const auto *id = std::get_if<NodeId>(&press.what);
-        const bool isFigure = (id && id->isServer()) || std::holds_alternative<EntryHit>(press.what);
+        const bool isServer = id && id->isServer();
+        // The click crashes or restarts a server. Selected, it would keep a second ring.
+        m_selection->choose(isServer && !m_task && !m_isReadOnly ? Hit() : press.what);
+        const bool isFigure = isServer || std::holds_alternative<EntryHit>(press.what);
         if (m_task ? !pressWordsOf(press.what).isEmpty() : isFigure && !press.isSecond)
             activate(press.what);
     }

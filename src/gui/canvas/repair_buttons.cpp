@@ -1,6 +1,7 @@
 #include "gui/canvas/repair_buttons.h"
 
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/commands.h"
 #include "gui/words.h"
 #include "picture/geometry.h"
 
@@ -26,13 +27,16 @@ bool hasCutLinks(const ClusterView &view)
 
 RepairButtons::RepairButtons(ClusterCanvas *canvas)
     : QObject(canvas), m_canvas(canvas),
-      m_join(add(tr("Heal links"), tr("Restore all links that are cut"), act::Heal{}))
+      m_join(add(Commands::nameOf((*canvas->commands())[CommandId::HealAll]),
+                 (*canvas->commands())[CommandId::HealAll]->statusTip()))
 {
+    connect(m_join, &QToolButton::clicked, (*canvas->commands())[CommandId::HealAll],
+            &QAction::trigger);
     m_join->setObjectName(QStringLiteral("joinButton"));
     canvas->installEventFilter(this);
 }
 
-QToolButton *RepairButtons::add(const QString &text, const QString &tip, const Action &action)
+QToolButton *RepairButtons::add(const QString &text, const QString &tip)
 {
     auto *button = new QToolButton(m_canvas);
     button->setProperty("repairs", true); // for the style sheet
@@ -41,8 +45,6 @@ QToolButton *RepairButtons::add(const QString &text, const QString &tip, const A
     button->setAccessibleName(tip);
     button->setFocusPolicy(Qt::NoFocus); // keys choose the server itself
     button->hide();
-    connect(button, &QToolButton::clicked, this,
-            [this, action] { Q_EMIT actionRequested(action); });
     return button;
 }
 
@@ -68,8 +70,9 @@ void RepairButtons::update()
             continue;
         QToolButton *&button = m_restart[server.id];
         if (!button) {
-            button = add(tr("Restart"), tr("Restart %1").arg(nameOf(*view, server.id)),
-                         act::Restart{{server.id}});
+            button = add(tr("Restart"), tr("Restart %1").arg(nameOf(*view, server.id)));
+            connect(button, &QToolButton::clicked, this,
+                    [this, id = server.id] { Q_EMIT actionRequested(act::Restart{{id}}); });
             button->setObjectName(QStringLiteral("restartButton"));
         }
         const QRectF disc = m_canvas->serverRect(server.id);

@@ -29,7 +29,7 @@ protected:
 
 private:
     void update();
-    QToolButton *add(const QString &text, const QString &tip, const Action &action);
+    QToolButton *add(const QString &text, const QString &tip);
     void place(QToolButton *button, std::initializer_list<QPointF> centres);
 
     ClusterCanvas *m_canvas;

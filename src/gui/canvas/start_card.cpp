@@ -2,6 +2,7 @@
 
 #include "gui/commands.h"
 #include "gui/widgets/key_button.h"
+#include "session/session_link.h"
 
 #include <QLabel>
 #include <QPushButton>
@@ -9,7 +10,7 @@
 
 namespace flotilla {
 
-StartCard::StartCard(const Commands *commands, QWidget *parent)
+StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidget *parent)
     : QFrame(parent), m_title(new QLabel(tr("Watch Raft at work"), this))
 {
     setObjectName(QStringLiteral("startCard"));
@@ -35,6 +36,14 @@ StartCard::StartCard(const Commands *commands, QWidget *parent)
     column->addWidget(m_ask);
     connect(m_ask, &QPushButton::clicked, search, &QAction::trigger);
     connect(learn, &QPushButton::clicked, this, &StartCard::lessonRequested);
+    connect(session, &SessionLink::switched, this, [this](const Snapshot &live, bool isOtherRun) {
+        if (isOtherRun)
+            setVisible(live.view && !live.isLesson() && live.turns == 0 && live.can.repeats);
+    });
+    connect(session, &SessionLink::frameChanged, this, [this](const Snapshot &shown) {
+        if (shown.playing || shown.past || (shown.view && shown.view->now > Instant{}))
+            hide();
+    });
     hide();
 }
 

@@ -8,13 +8,14 @@ class QPushButton;
 namespace flotilla {
 
 class Commands;
+class SessionLink;
 
 /// The ways to begin, shown above the events until time has run: let it run, take the first lesson, or ask.
 class StartCard : public QFrame {
     Q_OBJECT
 
 public:
-    StartCard(const Commands *commands, QWidget *parent);
+    StartCard(const SessionLink *session, const Commands *commands, QWidget *parent);
 
 Q_SIGNALS:
     void lessonRequested();

@@ -33,8 +33,8 @@ QString stateOf(const ClusterView &view, const WhyHit &about)
 
 } // namespace
 
-WhyButton::WhyButton(Selection *selection, ClusterCanvas *canvas, Seen seen)
-    : QToolButton(canvas), m_selection(selection), m_canvas(canvas), m_seen(std::move(seen))
+WhyButton::WhyButton(const SessionLink *session, Selection *selection, ClusterCanvas *canvas)
+    : QToolButton(canvas), m_session(session), m_selection(selection), m_canvas(canvas)
 {
     setObjectName(QStringLiteral("whyButton"));
     setFocusPolicy(Qt::TabFocus);
@@ -43,6 +43,8 @@ WhyButton::WhyButton(Selection *selection, ClusterCanvas *canvas, Seen seen)
     connect(&m_rest, &QTimer::timeout, this, &WhyButton::offer);
     connect(selection, &Selection::changed, &m_rest, qOverload<>(&QTimer::start));
     connect(this, &QToolButton::clicked, this, &WhyButton::ask);
+    connect(session, &SessionLink::aboutToSwitch, this, &WhyButton::forget);
+    connect(session, &SessionLink::textsChanged, this, &WhyButton::refresh);
     canvas->installEventFilter(this);
     hide();
 }
@@ -58,23 +60,24 @@ void WhyButton::forget()
 void WhyButton::offer()
 {
     const WhyHit about = m_selection->asks();
-    if (!std::holds_alternative<std::monostate>(about) && !underMouse() && m_seen().view)
+    if (!std::holds_alternative<std::monostate>(about) && !underMouse() && m_session->shown().view)
         offerAbout(about); // else the last question stays
 }
 
 void WhyButton::refresh()
 {
-    if (isVisible() && m_seen().view && stateOf(*m_seen().view, m_about) != m_state)
+    const ClusterView *view = m_session->shown().view.get();
+    if (isVisible() && view && stateOf(*view, m_about) != m_state)
         offerAbout(m_about);
 }
 
 void WhyButton::offerAbout(const WhyHit &about)
 {
-    const QString title = answerWhy(m_seen(), about).title;
+    const QString title = answerWhy(m_session->shown(), about).title;
     if (!title.contains(u'?') && !title.contains(u'？'))
         return forget(); // there is nothing to ask: the title says so
     m_about = about;
-    m_state = stateOf(*m_seen().view, about);
+    m_state = stateOf(*m_session->shown().view, about);
     setText(fontMetrics().elidedText(title, Qt::ElideRight,
                                      m_canvas->width() / 2 - 2 * fontInfo().pixelSize()));
     setAccessibleName(title);

@@ -1,12 +1,10 @@
 #pragma once
 
 #include "gui/selection.h"
-#include "session/snapshot.h"
+#include "session/session_link.h"
 
 #include <QTimer>
 #include <QToolButton>
-
-#include <functional>
 
 namespace flotilla {
 
@@ -17,27 +15,24 @@ class WhyButton : public QToolButton {
     Q_OBJECT
 
 public:
-    using Seen = std::function<const Snapshot &()>;
-    /// The canvas's child. seen: returns what the window shows.
-    WhyButton(Selection *selection, ClusterCanvas *canvas, Seen seen);
-
-    /// Another run has begun.
-    void forget();
-    /// Asks again if the thing that the question is about has changed.
-    void refresh();
+    /// The canvas's child.
+    WhyButton(const SessionLink *session, Selection *selection, ClusterCanvas *canvas);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    void forget();
+    /// Asks again if the thing that the question is about has changed.
+    void refresh();
     void offer();
     void offerAbout(const WhyHit &about);
     void ask();
     void place();
 
+    const SessionLink *m_session;
     Selection *m_selection;
     ClusterCanvas *m_canvas;
-    Seen m_seen;
     WhyHit m_about;
     QString m_state; ///< of the thing that it is about, as far as the question names it
     QTimer m_rest;   ///< the mouse passes over many things on its way to the button

@@ -1,7 +1,7 @@
 #include "gui/dialogs/new_cluster_dialog.h"
 
+#include "gui/dialogs/timing_advice.h"
 #include "gui/files/run_opener.h"
-#include "gui/panels/timing_advice.h"
 #include "gui/widgets/extension_rows.h"
 #include "gui/widgets/growing.h"
 #include "ui_new_cluster_dialog.h"
@@ -34,6 +34,8 @@ NewClusterDialog::NewClusterDialog(QWidget *parent)
     connect(m_ui->buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(this, &QDialog::accepted, this, [this] { Q_EMIT chosen(wished()); });
     advise();
+    m_ui->serversBox->setFocus(Qt::TabFocusReason);
+    m_ui->serversBox->selectAll(); // a number that is typed replaces it
 }
 
 NewClusterDialog::~NewClusterDialog() = default;

@@ -87,7 +87,6 @@ FileCommands::FileCommands(SessionLink *session, Commands *commands, RunOpener *
     when(CommandId::NewCluster, [this] { chooseCluster(); });
     when(CommandId::OpenFile, [this] { chooseFile(); });
     when(CommandId::OpenAssignment, [this] { chooseAssignment(); });
-    when(CommandId::CompareWithFile, [this] { chooseComparison(); });
     when(CommandId::SaveRun, [this] { saveRun(); });
     when(CommandId::ExportPicture, [this] { choosePicture(); });
     when(CommandId::ExportFilm, [this] { showFilmDialog(); });
@@ -143,7 +142,7 @@ void FileCommands::showSnapshot(const Snapshot &snapshot)
 {
     for (const CommandId command :
          {CommandId::SaveRun, CommandId::ExportPicture, CommandId::CopyPicture,
-          CommandId::ExportFilm, CommandId::Print, CommandId::CompareWithFile})
+          CommandId::ExportFilm, CommandId::Print})
         (*m_commands)[command]->setEnabled(snapshot.view != nullptr);
     (*m_commands)[CommandId::PreviousRun]->setEnabled(m_opener->canGoBack());
     (*m_commands)[CommandId::PreviousRun]->setText(m_opener->wayBack());
@@ -233,21 +232,6 @@ void FileCommands::openAssignment(const QString &file)
                            QString::fromStdString(assignment.error().message));
     m_recent->note(file);
     Q_EMIT assignmentRead(*assignment);
-}
-
-void FileCommands::chooseComparison()
-{
-    m_chooser->chooseToRead({tr("Compare with a recording or a trace"),
-                             {tr("Recordings and traces (*.raft *.ndjson)"), tr("All files (*)")},
-                             0,
-                             folder(),
-                             {}},
-                            [this](const QString &file) {
-                                readTrace(file, [this, file](const auto &trace) {
-                                    Q_EMIT comparisonRead(QFileInfo(file).fileName(),
-                                                          trace->timeline);
-                                });
-                            });
 }
 
 void FileCommands::readTrace(const QString &file, const TraceRead &then)

@@ -57,8 +57,6 @@ public:
 Q_SIGNALS:
     void recordingRequested();
     void assignmentRead(const flotilla::practice::Assignment &assignment);
-    /// Emitted with the run that is to be shown beside the open one.
-    void comparisonRead(const QString &name, const flotilla::Timeline &timeline);
     void told(flotilla::MessageBar::Tone tone, const QString &text);
 
 protected:
@@ -76,7 +74,6 @@ private:
     void copyPicture();
     using TraceRead = std::function<void(const std::shared_ptr<const ImportedTrace> &)>;
     void readTrace(const QString &file, const TraceRead &then);
-    void chooseComparison();
     void saveRun();
     void saveTrace(const QString &file, const RunRecord &run);
     void save(const QString &file, const QString &scenario);

@@ -51,6 +51,8 @@ RunFinder::RunFinder(SessionLink *session, RunOpener *opener, TimeCursor *cursor
       m_search(new RunSearch(this))
 {
     connect(session, &SessionLink::checkpointTaken, this, &RunFinder::showCheckpoint);
+    connect(session, &SessionLink::liveChanged, this, &RunFinder::showLive);
+    connect(session, &SessionLink::switched, this, &RunFinder::showOpened);
     connect(m_bar, &FinderBar::cancelled, m_search, &RunSearch::cancel);
     connect(m_bar, &FinderBar::showItRequested, m_search, &RunSearch::takeWhatIsFound);
     connect(m_bar, &FinderBar::againRequested, this, &RunFinder::watch);
@@ -189,7 +191,7 @@ void RunFinder::goToMove(int step)
     m_cursor->lookAt(std::min(next, m_found->end) - Duration{1});
 }
 
-void RunFinder::showSnapshot(const Snapshot &snapshot)
+void RunFinder::showLive(const Snapshot &snapshot)
 {
     m_broken = brokenIn(snapshot.options);
     if (snapshot.view)

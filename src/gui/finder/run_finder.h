@@ -17,7 +17,7 @@ namespace flotilla {
 class RunOpener;
 class TimeCursor;
 
-/// "Find a run that breaks it": has one looked for while the window goes on, opens it on real servers,
+/// "Search for a safety violation": has one looked for while the window goes on, opens it on real servers,
 /// and shows on the tape, in slow motion, how the property falls.
 class RunFinder : public QObject {
     Q_OBJECT
@@ -27,13 +27,13 @@ public:
 
     /// Searches for a shortest run of moves first, and then among random runs.
     void begin();
-    void showSnapshot(const Snapshot &snapshot);
-    /// Another run or branch is there: what was found, or one that has nothing to do with it.
-    void showOpened(const Snapshot &snapshot);
     /// The clock stands where the property that was found has fallen: it is not to go on by itself.
     [[nodiscard]] bool hasFallen(const Snapshot &present) const;
 
 private:
+    void showLive(const Snapshot &snapshot);
+    /// Another run or branch is there: what was found, or one that has nothing to do with it.
+    void showOpened(const Snapshot &snapshot);
     void beginRandom();
     void showCheckpoint(const SessionCheckpointPtr &checkpoint);
     void look(const SessionCheckpointPtr &from);

@@ -30,7 +30,9 @@ QString keyOrName(const CommandSpec &spec, const KeyBindings &bindings)
     QString key = keyText(bindings.of(spec.command).value(0));
     if (!key.isEmpty())
         return key;
-    return QCoreApplication::translate("KeyCap", "“%1” (Help > Ask or find)")
+    return (spec.menu == Menu::Selection
+                ? QCoreApplication::translate("KeyCap", "“%1” (in its context menu)")
+                : QCoreApplication::translate("KeyCap", "“%1” (Help > Ask or find)"))
         .arg(Commands::nameOf(saidInTable(spec.text)));
 }
 
@@ -45,7 +47,7 @@ QString withKeys(const QString &text)
             const QKeySequence key(name, QKeySequence::PortableText);
             return key[0].key() == Qt::Key_unknown ? match.captured() : keyText(key);
         }
-        const CommandSpec *spec = commandNamed(name);
+        const CommandSpec *spec = commandOrSuccessor(name);
         return spec != nullptr ? keyOrName(*spec, KeyBindings()) : match.captured();
     });
 }

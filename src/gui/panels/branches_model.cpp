@@ -52,16 +52,14 @@ QModelIndex BranchesModel::indexOf(int id) const
     return found.isEmpty() ? QModelIndex() : found.front();
 }
 
-void BranchesModel::show(const Snapshot &present)
+void BranchesModel::show(const BranchesPtr &branches, const ClusterView &live)
 {
-    if (!present.branches || !present.view)
-        return;
     const QScopedValueRollback writing(m_isWriting, true);
-    if (m_branches != present.branches) {
-        m_branches = present.branches;
+    if (m_branches != branches) {
+        m_branches = branches;
         build(*m_branches);
     }
-    write(livedNow(*m_branches->find(m_branches->current), *present.view), true);
+    write(livedNow(*m_branches->find(m_branches->current), live), true);
 }
 
 void BranchesModel::build(const Branches &branches)
@@ -85,17 +83,15 @@ void BranchesModel::write(const BranchFacts &branch, bool isCurrent)
             item->setData(value, role);
     };
     const QString title = branchTitle(branch);
-    QStringList words;
-    if (branch.parent != 0)
-        words << tr("starts at %1 s").arg(clockWords(branch.parting));
-    words << (isCurrent ? tr("now at %1 s") : tr("stopped at %1 s")).arg(clockWords(branch.end))
-          << (branch.leader.isEmpty()
-                  ? tr("no leader in term %1").arg(branch.term.value)
-                  : tr("%1 leads term %2").arg(branch.leader).arg(branch.term.value))
-          << tr("%1 entries committed").arg(QLocale().toString(branch.committed.value));
-    const QString line = words.join(QStringLiteral(" · "));
+    const QString span = tr("%1 to %2 s").arg(clockWords(branch.parting), clockWords(branch.end));
+    const QString leader = branch.leader.isEmpty()
+                               ? tr("no leader in term %1").arg(branch.term.value)
+                               : tr("%1 leads term %2").arg(branch.leader).arg(branch.term.value);
+    const QString brief = span + QStringLiteral(" · ") + leader;
+    const QString line = brief + QStringLiteral(" · ")
+                         + tr("%1 committed").arg(QLocale().toString(branch.committed.value));
     set(title, Qt::DisplayRole);
-    set(line, WordsRole);
+    set(brief, WordsRole);
     set(isCurrent, IsCurrentRole);
     set(tr("%1: %2").arg(title, line), Qt::AccessibleTextRole);
     set(plainTip(isCurrent ? tr("%1\n%2").arg(title, line)

@@ -15,8 +15,8 @@ public:
 
     explicit BranchesModel(QObject *parent);
 
-    /// Present: of the one that is lived now its view tells more than what is known of it.
-    void show(const Snapshot &present);
+    /// live: the state of the current branch.
+    void show(const BranchesPtr &branches, const ClusterView &live);
     void forget();
     [[nodiscard]] QModelIndex indexOf(int id) const;
 

@@ -12,7 +12,7 @@ namespace flotilla {
 namespace {
 
 /// Its title, and below what it has come to.
-Row describeBranch(const QModelIndex &index, bool)
+Row describeBranch(const QModelIndex &index)
 {
     using enum RowPart::Ink;
     return {{{index.data().toString(), Plain, index.data(BranchesModel::IsCurrentRole).toBool()}},
@@ -27,8 +27,6 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
       m_delegate(new RowDelegate(RowDelegate::Lines::Two, describeBranch, this)),
       m_tree(new QTreeView(this)), m_hint(new QLabel(this))
 {
-    m_hint->setText(tr("To start a branch, go back in the timeline and act there, for example "
-                       "crash a server. The original run stays as a branch of its own."));
     m_hint->setObjectName(QStringLiteral("branchesHint"));
     m_hint->setWordWrap(true);
     m_hint->setMargin(8);
@@ -42,12 +40,14 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
     m_tree->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_tree->setHeaderHidden(true);
+    m_tree->setRootIsDecorated(false);
+    m_tree->setItemsExpandable(false);
+    m_tree->setIndentation(fontInfo().pixelSize());
     m_tree->setItemDelegate(m_delegate);
     QAction *go = this->commands()[CommandId::GoToBranch];
     QAction *rename = this->commands()[CommandId::RenameBranch];
     QAction *remove = this->commands()[CommandId::DeleteBranch];
-    QAction *beside = this->commands()[CommandId::SideBySide];
-    for (QAction *action : {go, beside, rename, remove})
+    for (QAction *action : {go, rename, remove})
         m_tree->addAction(action);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -57,11 +57,6 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
 
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &BranchesPanel::updateCommands);
-    connect(m_tree, &QTreeView::clicked, this, [this] { Q_EMIT marked(markedId()); });
-    connect(beside, &QAction::toggled, this, [this](bool on) {
-        if (on && m_tree->hasFocus())
-            Q_EMIT marked(markedId());
-    });
     connect(m_tree, &QTreeView::activated, go, &QAction::trigger);
     connect(go, &QAction::triggered, this,
             [this] { Q_EMIT session().goToBranchRequested(markedId()); });
@@ -85,18 +80,21 @@ void BranchesPanel::beginRun()
 
 void BranchesPanel::showSnapshot(const Snapshot &snapshot)
 {
-    if (!snapshot.branches || snapshot.past)
+    if (!snapshot.branches)
         return;
     const bool isNew = m_branches != snapshot.branches;
     const int before = markedId();
     m_branches = snapshot.branches;
-    m_model->show(snapshot);
+    m_model->show(snapshot.branches, *session().live().view);
     if (!isNew)
         return;
     m_tree->expandAll();
     const QModelIndex same = m_model->indexOf(before);
     m_tree->setCurrentIndex(same.isValid() ? same : m_model->indexOf(m_branches->current));
-    m_hint->setVisible(m_branches->all.size() == 1);
+    m_hint->setText(m_branches->all.size() == 1 ? tr(
+                        "To start a branch, go back in the timeline and act there, for example "
+                        "crash a server. The original run stays as a branch of its own.")
+                                                : tr("Double-click a branch to continue it."));
     updateCommands();
 }
 

@@ -22,8 +22,6 @@ public:
     void setTheme(const Theme &theme) override;
 
 Q_SIGNALS:
-    /// The user looks at that one.
-    void marked(int id);
     void removeRequested(int id);
 
 private:

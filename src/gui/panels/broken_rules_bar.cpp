@@ -1,7 +1,9 @@
 #include "gui/panels/broken_rules_bar.h"
 
+#include "explain/disk_facts.h"
 #include "explain/rule_words.h"
 #include "gui/widgets/command_button.h"
+#include "model/check/broken_rules.h"
 
 #include <QLabel>
 #include <QToolButton>
@@ -9,7 +11,8 @@
 
 namespace flotilla {
 
-BrokenRulesBar::BrokenRulesBar(const Commands *commands, QWidget *parent)
+BrokenRulesBar::BrokenRulesBar(const SessionLink *session, const Commands *commands,
+                               QWidget *parent)
     : QFrame(parent), m_text(new QLabel(this)), m_buttons(new QWidget(this))
 {
     m_text->setObjectName(QStringLiteral("brokenRules"));
@@ -27,11 +30,14 @@ BrokenRulesBar::BrokenRulesBar(const Commands *commands, QWidget *parent)
         button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
         buttons->addWidget(button);
     }
+    connect(session, &SessionLink::textsChanged, this, &BrokenRulesBar::show);
     hide();
 }
 
-void BrokenRulesBar::show(RuleSet broken, bool isCached, bool inLesson)
+void BrokenRulesBar::show(const Snapshot &snapshot)
 {
+    const RuleSet broken = brokenIn(snapshot.options);
+    const bool isCached = snapshot.view && savesToCache(*snapshot.view);
     QStringList names;
     broken.forEach([&](Rule rule) { names << QString::fromStdString(wordsOf(rule).name); });
     QString text = names.size() == 1
@@ -44,7 +50,7 @@ void BrokenRulesBar::show(RuleSet broken, bool isCached, bool inLesson)
                                : tr("%1 Servers also reply before their state is on the disk.").arg(text);
     m_text->setText(text);
     m_text->setAccessibleName(text);
-    m_buttons->setHidden(inLesson);
+    m_buttons->setHidden(snapshot.isLesson()); // they would lead away from it
     setVisible(!broken.empty() || isCached);
 }
 

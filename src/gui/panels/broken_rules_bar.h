@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/rules.h"
 #include "gui/commands.h"
+#include "session/session_link.h"
 
 #include <QFrame>
 
@@ -14,12 +14,11 @@ class BrokenRulesBar : public QFrame {
     Q_OBJECT
 
 public:
-    BrokenRulesBar(const Commands *commands, QWidget *parent);
-
-    /// isCached: saves end in a cache. inLesson: without buttons, which would lead away from it.
-    void show(RuleSet broken, bool isCached, bool inLesson);
+    BrokenRulesBar(const SessionLink *session, const Commands *commands, QWidget *parent);
 
 private:
+    void show(const Snapshot &snapshot);
+
     QLabel *m_text;
     QWidget *m_buttons;
 };

@@ -2,6 +2,7 @@
 
 #include "gui/panels/feed_filter.h"
 #include "gui/panels/feed_model.h"
+#include "gui/panels/up_next_panel.h"
 #include "gui/widgets/empty_note.h"
 #include "gui/widgets/row_copier.h"
 #include "gui/widgets/row_delegate.h"
@@ -21,7 +22,7 @@ namespace flotilla {
 namespace {
 
 /// When, in which term, who, what.
-Row describeEvent(const QModelIndex &index, bool)
+Row describeEvent(const QModelIndex &index)
 {
     using enum RowPart::Ink;
     const auto kind = static_cast<FeedKind>(index.data(FeedModel::KindRole).toInt());
@@ -43,9 +44,11 @@ Row describeEvent(const QModelIndex &index, bool)
 FeedPanel::FeedPanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *parent)
     : Panel(link, selection, commands, parent), m_ui(std::make_unique<Ui::FeedPanel>()),
       m_model(new FeedModel(this)), m_filter(new FeedFilter(this)),
-      m_delegate(new RowDelegate(RowDelegate::Lines::Wrapped, describeEvent, this))
+      m_delegate(new RowDelegate(RowDelegate::Lines::Wrapped, describeEvent, this)),
+      m_upNext(new UpNextPanel(link, selection, commands, this))
 {
     m_ui->setupUi(this);
+    m_ui->column->insertWidget(0, m_upNext);
     m_filter->setSourceModel(m_model);
     QTableView *list = m_ui->feedView;
     list->setModel(m_filter);
@@ -91,6 +94,19 @@ bool FeedPanel::eventFilter(QObject *watched, QEvent *event)
                                m_delegate->heightOf(m_filter->index(row, 0), list->columnWidth(0)));
     }
     return Panel::eventFilter(watched, event);
+}
+
+void FeedPanel::resizeEvent(QResizeEvent *event)
+{
+    Panel::resizeEvent(event);
+    fitUpNext();
+}
+
+/// Before the first event, the card of the start has that room.
+void FeedPanel::fitUpNext()
+{
+    const bool isScheduled = shown().can.clock != Capabilities::Clock::Wall;
+    m_upNext->fit(isScheduled && m_model->rowCount() > 0 ? height() / 3 : 0);
 }
 
 /// Looks nowhere else: only takes up the line.
@@ -152,6 +168,8 @@ void FeedPanel::showSnapshot(const Snapshot &snapshot)
     if (snapshot.view)
         showEndpoints(*snapshot.view);
     m_model->append(snapshot.feed);
+    if (m_upNext->isHidden() == (m_model->rowCount() > 0))
+        fitUpNext();
     const auto seen = snapshot.past ? std::optional(snapshot.past->seq) : std::nullopt;
     if (std::exchange(m_seen, seen) == seen)
         return;
@@ -215,6 +233,8 @@ void FeedPanel::goTo(const QModelIndex &line)
 void FeedPanel::setTheme(const Theme &theme)
 {
     m_delegate->setTheme(theme);
+    m_upNext->setTheme(theme);
+    fitUpNext();
     QHeaderView *rows = m_ui->feedView->verticalHeader();
     rows->setMinimumSectionSize(1);
     rows->setDefaultSectionSize(static_cast<int>(theme.readingSize() * 2.2));

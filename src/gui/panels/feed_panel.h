@@ -16,9 +16,10 @@ class FeedPanel;
 class RowDelegate;
 class FeedFilter;
 class FeedModel;
+class UpNextPanel;
 
 /// What happened, in plain words, newest on top; all of it or what the user asks for. A click on a
-/// line goes there, and chooses whom it is about.
+/// line goes there, and chooses whom it is about. The next events are above them.
 class FeedPanel : public Panel {
     Q_OBJECT
 
@@ -35,12 +36,14 @@ public:
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void connectFilters();
     /// Whom lines can be of.
     void showEndpoints(const ClusterView &view);
     void showCount();
+    void fitUpNext();
     void goTo(const QModelIndex &line);
     void showMenu(QPoint at);
 
@@ -48,6 +51,7 @@ private:
     FeedModel *m_model;
     FeedFilter *m_filter;
     RowDelegate *m_delegate;
+    UpNextPanel *m_upNext;
     std::optional<std::uint64_t> m_seen; ///< none: the present is shown
     QStringList m_names;                 ///< that can be chosen among
 };

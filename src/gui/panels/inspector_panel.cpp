@@ -7,6 +7,7 @@
 #include "gui/widgets/row_copier.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHeaderView>
@@ -17,21 +18,27 @@ namespace flotilla {
 
 InspectorPanel::InspectorPanel(SessionLink *link, Selection *selection, Commands *commands,
                                QWidget *parent)
-    : Panel(link, selection, commands, parent), m_name(new ElidedLabel(this)),
+    : Panel(link, selection, commands, parent), m_fold(new QCheckBox(this)),
       m_kind(new ElidedLabel(this)), m_list(new QTreeView(this)), m_model(new InspectorModel(this))
 {
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(9, 0, 0, 0);
+    setAttribute(Qt::WA_StyledBackground);
+    column->setContentsMargins(9, 1, 0, 0);
     column->setSpacing(0);
-    for (ElidedLabel *label : {m_name, m_kind}) {
-        label->setTextFormat(Qt::PlainText); // commands stand in it
-        label->setContentsMargins(3, 0, 12, 0);
-        label->hide();
-        column->addWidget(label);
-    }
-    m_name->setObjectName(QStringLiteral("inspectedName"));
+    m_fold->setObjectName(QStringLiteral("inspectorFold"));
+    m_fold->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_kind->setObjectName(QStringLiteral("inspectedKind"));
-    column->addWidget(m_list);
+    m_kind->setTextFormat(Qt::PlainText); // commands stand in it
+    m_kind->setContentsMargins(3, 0, 12, 0);
+    column->addWidget(m_fold);
+    column->addWidget(m_kind);
+    column->addWidget(m_list, 1);
+    connect(m_fold, &QCheckBox::toggled, this, [this](bool isOpen) {
+        follow();
+        Q_EMIT unfolded(isOpen);
+    });
+    connect((*commands)[CommandId::Inspect], &QAction::triggered, this,
+            [this] { m_fold->setChecked(true); });
     setUpList();
     new EmptyNote(m_list, tr("Point at a server, message, link or client, or select one. This "
                              "panel shows its state."));
@@ -43,6 +50,7 @@ InspectorPanel::InspectorPanel(SessionLink *link, Selection *selection, Commands
         for (int row = 0; row < m_model->rowCount(); ++row)
             m_list->setFirstColumnSpanned(row, {}, m_model->line(row).isHeading);
     });
+    follow();
 }
 
 void InspectorPanel::setUpList()
@@ -81,42 +89,46 @@ void InspectorPanel::setUpList()
 
 void InspectorPanel::beginRun()
 {
-    m_snapshot = {};
     follow();
 }
 
-void InspectorPanel::showSnapshot(const Snapshot &snapshot)
+void InspectorPanel::showSnapshot(const Snapshot &)
 {
-    m_snapshot.view = snapshot.view;
-    m_snapshot.options = snapshot.options;
-    m_snapshot.diagnosis = snapshot.diagnosis;
     follow();
 }
 
 void InspectorPanel::setTheme(const Theme &theme)
 {
     m_model->setTheme(theme);
-    m_name->setFont(theme.font(theme.readingSize(), true));
     m_kind->setFont(theme.font(theme.readingSize()));
     m_list->header()->resizeSection(InspectorModel::FieldColumn,
                                     static_cast<int>(theme.readingSize() * 11));
     m_list->doItemsLayout();
 }
 
+void InspectorPanel::fold()
+{
+    m_fold->setChecked(false);
+}
+
 void InspectorPanel::follow()
 {
-    const Inspection inspection = inspect(m_snapshot, selection().current());
-    m_name->setText(inspection.name);
+    const Inspection inspection = inspect(shown(), selection().current());
+    const QString name = inspection.name.isEmpty() ? tr("State of the selection")
+                                                   : tr("State of %1").arg(inspection.name);
+    m_fold->setText(name);
+    m_fold->setAccessibleName(name);
+    m_list->setVisible(m_fold->isChecked());
     m_kind->setText(inspection.kind);
     m_kind->setToolTip(inspection.kind.isEmpty() ? QString() : plainTip(inspection.kind));
-    m_name->setVisible(!inspection.name.isEmpty());
-    m_kind->setVisible(!inspection.kind.isEmpty());
+    m_kind->setVisible(m_fold->isChecked() && !inspection.kind.isEmpty());
     m_model->show(inspection.lines);
 }
 
 QString InspectorPanel::text(bool selectedOnly) const
 {
-    QString text = selectedOnly ? QString() : m_name->text() + u'\t' + m_kind->text() + u'\n';
+    const Inspection all = inspect(shown(), selection().current());
+    QString text = selectedOnly ? QString() : all.name + u'\t' + all.kind + u'\n';
     const QItemSelectionModel *selected = m_list->selectionModel();
     for (int row = 0; row < m_model->rowCount(); ++row) {
         if (selectedOnly && !selected->isRowSelected(row))

@@ -2,6 +2,7 @@
 
 #include "gui/panel.h"
 
+class QCheckBox;
 class QTreeView;
 
 namespace flotilla {
@@ -9,7 +10,8 @@ namespace flotilla {
 class ElidedLabel;
 class InspectorModel;
 
-/// All that is to be known of what the user points at, else of what is chosen.
+/// The foot of the panel "Why?": the state of what the user points at, or else has selected. The command "Inspect"
+/// unfolds it.
 class InspectorPanel : public Panel {
     Q_OBJECT
 
@@ -20,18 +22,21 @@ public:
     void showSnapshot(const Snapshot &snapshot) override;
     void setTheme(const Theme &theme) override;
 
+    void fold();
     /// The selected lines, or all of them, a line each; field and value parted by a tab.
     [[nodiscard]] QString text(bool selectedOnly) const;
+
+Q_SIGNALS:
+    void unfolded(bool isOpen);
 
 private:
     void setUpList();
     void follow();
 
-    ElidedLabel *m_name;
+    QCheckBox *m_fold; ///< names the selection, and shows the list
     ElidedLabel *m_kind;
     QTreeView *m_list;
     InspectorModel *m_model;
-    Snapshot m_snapshot; ///< of the last one what is told here
 };
 
 } // namespace flotilla

@@ -15,6 +15,7 @@
 #include <QStyle>
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <utility>
 
@@ -22,16 +23,12 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the panel that a word of `look` names. The logs are on the stage.
+/// Returns the panel that a word of `look` names. The logs and the clients are on the stage.
 std::optional<CommandId> panelNamed(const QString &look)
 {
     if (look == u"ledger")
         return CommandId::ShowDisk;
-    if (look == u"clients")
-        return CommandId::ShowClients;
-    if (look == u"safety")
-        return CommandId::ShowSafety;
-    if (look == u"rules" || look.startsWith(u"rule."))
+    if (look == u"safety" || look == u"rules" || look.startsWith(u"rule."))
         return CommandId::ShowRules;
     return std::nullopt;
 }
@@ -120,6 +117,8 @@ LessonPanel::LessonPanel(SessionLink *link, Selection *selection, Commands *comm
             Q_EMIT session().helpRequested();
     });
     connect(m_ui->shelf, &LearnHome::lessonChosen, this, &LessonPanel::open);
+    connect(link, &SessionLink::aboutToSwitch, this,
+            [this](const Snapshot &, bool isOtherRun) { m_isOtherRun = isOtherRun; });
     showShelf();
     KeyBindings::follow(this, [this] { showPage(); });
 }
@@ -180,20 +179,19 @@ void LessonPanel::open(const QString &file)
 
 void LessonPanel::beginRun()
 {
-    m_snapshot = {};
+    m_cue.reset();
     m_looks.clear();
     selection().light({});
 }
 
 void LessonPanel::showSnapshot(const Snapshot &snapshot)
 {
-    const bool isFirst = !m_snapshot.view;
-    const bool isNews =
-        isFirst || snapshot.lesson != m_snapshot.lesson || snapshot.branches != m_snapshot.branches
-        || snapshot.playing != m_snapshot.playing || snapshot.past != m_snapshot.past
-        || snapshot.glidesTo != m_snapshot.glidesTo;
+    const bool isFirst = !m_cue;
+    const Cue cue{snapshot.lesson, snapshot.branches, snapshot.playing, snapshot.past,
+                  snapshot.glidesTo};
+    const bool isNews = std::exchange(m_cue, cue) != cue;
     const int branch = snapshot.branches ? snapshot.branches->current : 1;
-    const bool isTold = snapshot.lesson && !snapshot.lesson->pages.empty();
+    const bool isTold = snapshot.isLesson();
     const bool isTurned = isTold && m_telling != snapshot.lesson;
     const bool hasNewPage =
         isTold && (isFirst || !m_telling || m_telling->pages.size() < snapshot.lesson->pages.size());
@@ -203,14 +201,12 @@ void LessonPanel::showSnapshot(const Snapshot &snapshot)
     } else if (!snapshot.branches || branch == m_branch || !snapshot.branches->find(m_branch)) {
         m_telling.reset(); // another run, and no way back
     }
-    if (isFirst && (!snapshot.branches || snapshot.branches->all.size() <= 1))
-        m_predictions->forget(); // another run, not another branch
-    m_snapshot = snapshot;
-    m_snapshot.feed.clear();
+    if (isFirst && m_isOtherRun && (!snapshot.branches || snapshot.branches->all.size() <= 1))
+        m_predictions->forget();
     if (isTurned) {
         m_turnedTo = m_telling->pages.size() - 1;
         if (snapshot.traceFile.isEmpty()) // else all pages are there before they are read
-            keepProgress(*m_telling, !m_snapshot.can.isRealTime());
+            keepProgress(*m_telling, !shown().can.isRealTime());
     }
     if (isTold && isFirst)
         m_ui->stack->setCurrentWidget(m_ui->lesson);
@@ -225,8 +221,8 @@ std::size_t LessonPanel::pageNow() const
 {
     const auto &pages = m_telling->pages;
     std::size_t page = pages.size() - 1;
-    while (m_snapshot.past && page > 0
-           && pages[page].moment > m_snapshot.glidesTo.value_or(m_snapshot.past->number))
+    while (shown().past && page > 0
+           && pages[page].moment > shown().glidesTo.value_or(shown().past->number))
         --page;
     return m_turnedTo < pages.size() && pages[m_turnedTo].moment == pages[page].moment ? m_turnedTo
                                                                                        : page;
@@ -236,16 +232,16 @@ bool LessonPanel::isAstray() const
 {
     const auto &since = m_telling->strayedAt;
     return since
-           && (!m_snapshot.past || m_snapshot.glidesTo.value_or(m_snapshot.past->number) >= *since);
+           && (!shown().past || shown().glidesTo.value_or(shown().past->number) >= *since);
 }
 
 LessonPanel::Next LessonPanel::next() const
 {
-    if (m_telling != m_snapshot.lesson)
+    if (m_telling != shown().lesson)
         return Next::Return;
     if (isAstray() && !m_telling->isOver)
         return Next::Recover;
-    const bool isLive = !m_snapshot.past || m_snapshot.glidesTo == m_snapshot.timeline.end() - 1;
+    const bool isLive = !shown().past || shown().glidesTo == shown().timeline.end() - 1;
     if (!isLive || pageNow() + 1 < m_telling->pages.size())
         return Next::Turn;
     if (!m_telling->trouble.isEmpty())
@@ -254,7 +250,7 @@ LessonPanel::Next LessonPanel::next() const
         return lessonAfter(m_telling->file).isEmpty() ? Next::Shelf : Next::NextLesson;
     if (m_telling->waits == LessonState::Waits::Task)
         return Next::Nothing;
-    return m_snapshot.playing ? Next::Skip : Next::GoOn;
+    return shown().playing ? Next::Skip : Next::GoOn;
 }
 
 QString LessonPanel::nextWords() const
@@ -297,7 +293,7 @@ void LessonPanel::goNext()
     case Next::Turn:
         return turnTo(std::min(pageNow() + 1, m_telling->pages.size() - 1));
     case Next::GoOn:
-        if (m_snapshot.glidesTo)
+        if (shown().glidesTo)
             Q_EMIT session().instantRequested(Instant::never());
         return Q_EMIT session().playRequested();
     case Next::Skip:
@@ -320,9 +316,9 @@ void LessonPanel::turnTo(std::size_t page)
     m_turnedTo = page;
     const LessonState::Page &to = m_telling->pages[page];
     if (page + 1 == m_telling->pageCount)
-        keepProgress(*m_telling, !m_snapshot.can.isRealTime());
+        keepProgress(*m_telling, !shown().can.isRealTime());
     if (page + 1 == m_telling->pages.size())
-        Q_EMIT session().glideRequested(m_snapshot.timeline.end() - 1,
+        Q_EMIT session().glideRequested(shown().timeline.end() - 1,
                                         Instant::never()); // the present
     else
         Q_EMIT session().glideRequested(to.moment, to.at);
@@ -345,13 +341,13 @@ void LessonPanel::showPage()
         return pointAt({});
     }
     m_ui->titleLabel->setText(lessonText(m_telling->title));
-    const bool holds = m_telling == m_snapshot.lesson && !isAstray();
+    const bool holds = m_telling == shown().lesson && !isAstray();
     if (const QString text = holds ? lessonText(m_telling->pages[page].text) : QString();
         text != m_ui->textLabel->accessibleName()) {
         m_ui->textLabel->setAccessibleName(text);
         // A demonstration turns its pages itself, so the one before can still be read.
         QString html = airyText(text);
-        if (holds && page > 0 && isDemonstration(m_snapshot))
+        if (holds && page > 0 && isDemonstration(shown()))
             html += QStringLiteral("<hr><small>%1</small>").arg(tr("The page before:"))
                     + airyText(m_telling->pages[page - 1].text);
         m_ui->textLabel->setText(html);
@@ -380,11 +376,11 @@ void LessonPanel::showQuestion()
     const std::size_t page = isOpen() ? pageNow() : 0;
     // The pages about a trace are all there from the beginning.
     const bool mayAnswer =
-        isOpen() && m_telling == m_snapshot.lesson && m_telling->trouble.isEmpty()
-        && (!m_snapshot.traceFile.isEmpty()
-            || (page + 1 == m_telling->pages.size() && !m_snapshot.playing
+        isOpen() && m_telling == shown().lesson && m_telling->trouble.isEmpty()
+        && (!shown().traceFile.isEmpty()
+            || (page + 1 == m_telling->pages.size() && !shown().playing
                 && (m_telling->waits != LessonState::Waits::No || m_telling->isOver)));
-    const bool holds = isOpen() && m_telling == m_snapshot.lesson && !isAstray();
+    const bool holds = isOpen() && m_telling == shown().lesson && !isAstray();
     m_predictions->show(holds ? m_telling : nullptr, page, mayAnswer);
     commands()[CommandId::LessonAnswer]->setEnabled(!isAside() && m_predictions->open());
     const bool skips = !isAside() && m_predictions->isWaiting();
@@ -398,10 +394,10 @@ void LessonPanel::showQuestion()
 QString LessonPanel::openQuestion() const
 {
     const LessonState::Question *question = m_predictions->open();
-    if (!question || !m_snapshot.view || m_snapshot.playing)
+    if (!question || !shown().view || shown().playing)
         return {};
-    const bool isThen = m_snapshot.can.isRealTime() ? !m_snapshot.past
-                                                    : m_snapshot.view->now == question->at;
+    const bool isThen = shown().can.isRealTime() ? !shown().past
+                                                    : shown().view->now == question->at;
     return isThen ? lessonText(question->text) : QString();
 }
 
@@ -445,11 +441,10 @@ void LessonPanel::showTask()
     for (const QString &answer : page.answers)
         steps << actionWords(answer);
     const QString task = steps.join(tr(", then "));
-    const bool isBelowStage = width() > window()->width() / 2; // the page needs every row there
     m_help->setWords(offersPage                       ? tr("Back to the page")
-                     : task.isEmpty() || isBelowStage ? tr("Show me")
+                     : task.isEmpty() || isBelowStage() ? tr("Show me")
                                                       : task.front().toUpper() + task.mid(1));
-    if (isBelowStage)
+    if (isBelowStage()) // the page needs every row there
         m_ui->taskGrid->addWidget(m_help, 0, 1);
     else
         m_ui->taskGrid->addWidget(m_help, 2, 0, 1, 2);
@@ -458,11 +453,11 @@ void LessonPanel::showTask()
 
 Argument LessonPanel::argumentFor(const QString &look) const
 {
-    const Timeline &timeline = m_snapshot.timeline;
-    const ServerView *leader = m_snapshot.view->leader();
+    const Timeline &timeline = shown().timeline;
+    const ServerView *leader = shown().view->leader();
     if (leader == nullptr || timeline.isEmpty())
         return {};
-    const std::uint64_t moment = m_snapshot.past ? m_snapshot.past->number : timeline.end() - 1;
+    const std::uint64_t moment = shown().past ? shown().past->number : timeline.end() - 1;
     if (look == u"votes")
         return argumentOfLeader(timeline, moment, leader->id);
     const Index at{look.section(u'.', 1).toUInt()};
@@ -472,22 +467,27 @@ Argument LessonPanel::argumentFor(const QString &look) const
 
 void LessonPanel::pointAt(const QStringList &looks)
 {
-    const bool isStill = !m_snapshot.playing && !m_snapshot.glidesTo;
-    if (!m_snapshot.view || (m_looks == looks && (looks.isEmpty() || m_showsArgument == isStill)))
+    const bool isStill = !shown().playing && !shown().glidesTo;
+    if (!shown().view || (m_looks == looks && (looks.isEmpty() || m_showsArgument == isStill)))
         return;
     m_looks = looks;
     m_showsArgument = isStill;
     Lit lit;
     std::optional<CommandId> panel;
     for (const QString &look : looks) {
-        if (const auto endpoint = endpointNamed(*m_snapshot.view, look))
+        if (const auto endpoint = endpointNamed(*shown().view, look))
             lit.endpoints.push_back(*endpoint);
-        else if (const auto link = linkNamed(*m_snapshot.view, look))
+        else if (const auto link = linkNamed(*shown().view, look))
             lit.link = *link;
         else if (look == u"ledger")
             lit.endpoints.emplace_back(); // the row of leader_logs.db
         else if (look == u"votes" || look.startsWith(u"entry."))
             lit.argument = isStill ? argumentFor(look) : Argument{};
+        else if (look == u"clients")
+            std::ranges::transform(shown().view->clients, std::back_inserter(lit.endpoints),
+                                   &ClientView::id);
+        else if (look == u"safety")
+            lit.safety = true;
         else if (look == u"log")
             lit.logs = true;
         else if (look.startsWith(u"rule."))

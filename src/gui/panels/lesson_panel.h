@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <tuple>
 
 namespace flotilla {
 
@@ -91,6 +92,10 @@ private:
         Shelf,
     };
 
+    /// The page is shown again when one of these changes.
+    using Cue = std::tuple<LessonStatePtr, BranchesPtr, bool, std::optional<Moment>,
+                           std::optional<std::uint64_t>>;
+
     [[nodiscard]] std::size_t pageNow() const;
     [[nodiscard]] Next next() const;
     [[nodiscard]] QString nextWords() const;
@@ -114,7 +119,8 @@ private:
     Predictions *m_predictions = nullptr;
     LessonStatePtr m_telling;       ///< null: no lesson is open
     int m_branch = 1;           ///< that it is told on
-    Snapshot m_snapshot;        ///< the last one, without its feed
+    std::optional<Cue> m_cue;   ///< of the last frame; empty before the first one
+    bool m_isOtherRun = true;   ///< than before the first frame, and not only another branch
     std::size_t m_turnedTo = 0; ///< of pages that were told at one moment, the one to be shown
     AnswerButton *m_help;       ///< does the task
     bool m_showsArgument = false;

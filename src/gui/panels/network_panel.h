@@ -1,8 +1,13 @@
 #pragma once
 
 #include "gui/panel.h"
+#include "gui/widgets/edit_rest.h"
+
+#include <QStringList>
 
 #include <memory>
+#include <optional>
+#include <vector>
 
 namespace flotilla {
 
@@ -10,7 +15,7 @@ namespace Ui {
 class NetworkPanel;
 }
 
-/// The network: what every link does to messages, and which servers can talk to each other.
+/// Shows and changes what all links, or one, do to messages. It turns to the link that is selected on the stage.
 class NetworkPanel : public Panel {
     Q_OBJECT
 
@@ -21,16 +26,27 @@ public:
     void beginRun() override;
     void showSnapshot(const Snapshot &snapshot) override;
     [[nodiscard]] QScrollArea *optionsArea() const override;
-    void setTheme(const Theme &theme) override;
 
 private:
+    void listLinks(const ClusterView &view);
     void followSelection();
-    void partition();
-    void showGroups();
+    /// Empty: all links.
+    void turnTo(std::optional<LinkHit> link);
+    void showTraits();
+    [[nodiscard]] QString note() const;
+    /// Returns the direction of m_link that the fields show.
+    [[nodiscard]] LinkHit direction() const;
+    [[nodiscard]] const LinkTraits &traits() const;
+    /// Requests what was typed and turned, as one action.
+    void change();
 
     std::unique_ptr<Ui::NetworkPanel> m_ui;
-    std::shared_ptr<const ClusterView> m_view;
-    QString m_caption; ///< of the matrix, while no connection is in trouble
+    QStringList m_names;           ///< of the endpoints that m_links are between
+    std::vector<LinkHit> m_links;  ///< as in the list, below "all links"
+    std::optional<LinkHit> m_link; ///< empty: all links
+    Hit m_followed;                ///< the selection that was seen last
+    LinkTraits m_shown;            ///< in the fields, before the user changed them
+    EditRest m_rest;
 };
 
 } // namespace flotilla

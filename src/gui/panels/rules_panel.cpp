@@ -1,8 +1,10 @@
 #include "gui/panels/rules_panel.h"
 
 #include "explain/rule_words.h"
+#include "gui/command_table.h"
 #include "gui/panels/claim_delegate.h"
 #include "gui/panels/claim_model.h"
+#include "gui/panels/safety_panel.h"
 #include "gui/panels/safety_words.h"
 
 #include <QLabel>
@@ -30,7 +32,8 @@ Claim::Standing standingOf(Rule rule, const std::vector<RaftOptions> &servers)
 
 RulesPanel::RulesPanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *parent)
     : Panel(link, selection, commands, parent), m_list(new QListView(this)),
-      m_model(new ClaimModel(this)), m_delegate(new ClaimDelegate(this)), m_hint(new QLabel(this))
+      m_model(new ClaimModel(this)), m_delegate(new ClaimDelegate(this)), m_hint(new QLabel(this)),
+      m_safety(new SafetyPanel(link, selection, commands, this))
 {
     m_hint->setObjectName(QStringLiteral("rulesHint"));
     m_hint->setTextFormat(Qt::PlainText);
@@ -49,6 +52,12 @@ RulesPanel::RulesPanel(SessionLink *link, Selection *selection, Commands *comman
     column->setSpacing(0);
     column->addWidget(m_hint);
     column->addWidget(m_list, 1);
+    column->addWidget(m_safety);
+    connect(m_safety, &SafetyPanel::unfolded, this, [this](bool isOpen) {
+        m_showsSafety = isOpen;
+        shareRoom();
+    });
+    connect(link, &SessionLink::aboutToSwitch, this, &RulesPanel::fitTo);
     connect(m_model, &ClaimModel::switchRequested, this, [this](int row, bool on) {
         OptionsChange change;
         (on ? change.rulesOn : change.rulesOff).insert(static_cast<Rule>(row));
@@ -60,6 +69,34 @@ RulesPanel::RulesPanel(SessionLink *link, Selection *selection, Commands *comman
         if (m_lit)
             m_list->scrollTo(m_list->currentIndex(), QAbstractItemView::PositionAtTop);
     });
+}
+
+void RulesPanel::fitTo(const Snapshot &run)
+{
+    m_hasRules = !run.can.isRealTime() && run.can.takes(act::Set{});
+    m_safety->setAlone(!m_hasRules);
+    shareRoom();
+    constexpr CommandId kName = CommandId::ShowRules;
+    commands()[kName]->setText(
+        m_hasRules      ? saidInTable(commandTable()[static_cast<std::size_t>(kName)].text)
+        : run.diagnosis ? tr("Findings")
+                        : tr("Safety"));
+}
+
+/// Below the stage, there is room for the rules or for the properties.
+void RulesPanel::shareRoom()
+{
+    const bool showsRules = m_hasRules && !(m_showsSafety && isBelowStage());
+    m_hint->setVisible(showsRules && !isBelowStage());
+    m_list->setVisible(showsRules);
+    static_cast<QBoxLayout *>(layout())->setStretchFactor(m_safety,
+                                                          m_showsSafety || !m_hasRules ? 1 : 0);
+}
+
+void RulesPanel::resizeEvent(QResizeEvent *event)
+{
+    Panel::resizeEvent(event);
+    shareRoom();
 }
 
 void RulesPanel::beginRun()
@@ -95,6 +132,7 @@ void RulesPanel::showLit()
     m_lit = selection().lit().rule;
     if (!m_lit)
         return m_list->selectionModel()->clear();
+    m_safety->fold();
     const QModelIndex index = m_model->index(static_cast<int>(*m_lit));
     m_list->setCurrentIndex(index);
     m_list->scrollTo(index, QAbstractItemView::PositionAtTop);
@@ -103,6 +141,7 @@ void RulesPanel::showLit()
 void RulesPanel::setTheme(const Theme &theme)
 {
     m_delegate->setTheme(theme);
+    m_safety->setTheme(theme);
     m_hint->setFont(theme.font(theme.readingSize()));
     m_list->doItemsLayout();
 }

@@ -9,6 +9,7 @@
 #include "gui/words.h"
 #include "model/check/broken_rules.h"
 
+#include <QCheckBox>
 #include <QLabel>
 #include <QListView>
 #include <QVBoxLayout>
@@ -20,7 +21,8 @@ namespace flotilla {
 
 SafetyPanel::SafetyPanel(SessionLink *link, Selection *selection, Commands *commands,
                          QWidget *parent)
-    : Panel(link, selection, commands, parent), m_summary(new QLabel(this)),
+    : Panel(link, selection, commands, parent),
+      m_fold(new QCheckBox(tr("Safety properties"), this)), m_summary(new QLabel(this)),
       m_list(new QListView(this)), m_model(new ClaimModel(this)),
       m_delegate(new ClaimDelegate(this)), m_diagnosis(new DiagnosisView(this))
 {
@@ -38,11 +40,22 @@ SafetyPanel::SafetyPanel(SessionLink *link, Selection *selection, Commands *comm
     for (const auto signal : {&QListView::clicked, &QListView::activated})
         connect(m_list, signal, this, &SafetyPanel::goTo);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    column->setContentsMargins(0, 1, 0, 0);
     column->setSpacing(0);
+    column->addWidget(m_fold);
     column->addWidget(m_summary);
     column->addWidget(m_list, 1);
     column->addWidget(m_diagnosis, 1);
+    setAttribute(Qt::WA_StyledBackground);
+    m_fold->setObjectName(QStringLiteral("safetyFold"));
+    m_fold->setHidden(false);
+    m_fold->setAccessibleName(m_fold->text());
+    connect(m_fold, &QCheckBox::toggled, this, &SafetyPanel::showParts);
+    connect(m_fold, &QCheckBox::toggled, this, &SafetyPanel::unfolded);
+    connect(selection, &Selection::changed, this, [this, selection, wasLit = false]() mutable {
+        if (!std::exchange(wasLit, selection->lit().safety) && wasLit)
+            m_fold->setChecked(true);
+    });
     connect(m_diagnosis, &DiagnosisView::lookRequested, link, &SessionLink::lookRequested);
     beginRun();
 }
@@ -58,9 +71,33 @@ void SafetyPanel::beginRun()
 void SafetyPanel::showDiagnosis(const std::shared_ptr<const Diagnosis> &diagnosis)
 {
     m_diagnosis->setDiagnosis(diagnosis);
-    m_diagnosis->setVisible(diagnosis != nullptr);
-    m_summary->setVisible(!diagnosis);
-    m_list->setVisible(!diagnosis);
+    m_hasDiagnosis = diagnosis != nullptr;
+    showParts();
+}
+
+void SafetyPanel::setAlone(bool isAlone)
+{
+    m_fold->setHidden(isAlone);
+    showParts();
+}
+
+void SafetyPanel::fold()
+{
+    m_fold->setChecked(false);
+}
+
+void SafetyPanel::resizeEvent(QResizeEvent *event)
+{
+    Panel::resizeEvent(event);
+    showParts();
+}
+
+void SafetyPanel::showParts()
+{
+    const bool isOpen = m_fold->isChecked() || m_fold->isHidden();
+    m_diagnosis->setVisible(m_hasDiagnosis);
+    m_summary->setVisible(!m_hasDiagnosis && (!isBelowStage() || m_fold->isHidden()));
+    m_list->setVisible(!m_hasDiagnosis && isOpen);
 }
 
 void SafetyPanel::showSnapshot(const Snapshot &snapshot)
@@ -139,8 +176,10 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
         ++fallen;
     }
     m_model->show(lines);
-    if (fallen > 0 && m_first[0].seq != before)
+    if (fallen > 0 && m_first[0].seq != before) {
+        m_fold->setChecked(true);
         m_list->scrollToTop();
+    }
     if (fallen > 0)
         m_summary->setText(
             fallen == 1

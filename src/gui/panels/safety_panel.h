@@ -4,6 +4,7 @@
 
 #include <memory>
 
+class QCheckBox;
 class QLabel;
 class QListView;
 class QModelIndex;
@@ -14,9 +15,8 @@ class ClaimDelegate;
 class ClaimModel;
 class DiagnosisView;
 
-/// The properties that the monitor watches on every event: which hold, and which has fallen, when, and
-/// by what: that stands on top, what fell last first. A click goes to that instant. Of a recorded
-/// Raft it shows the findings instead.
+/// The foot of the panel "Break a rule": the safety properties, the violated ones first. A click goes to the
+/// violation. Of a recorded Raft it shows the findings instead.
 class SafetyPanel : public Panel {
     Q_OBJECT
 
@@ -26,16 +26,28 @@ public:
     void beginRun() override;
     void showSnapshot(const Snapshot &snapshot) override;
     void setTheme(const Theme &theme) override;
+    /// Without rules above it, it is always unfolded.
+    void setAlone(bool isAlone);
+    void fold();
+
+Q_SIGNALS:
+    void unfolded(bool isOpen);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void showParts();
     void showDiagnosis(const std::shared_ptr<const Diagnosis> &diagnosis);
     void goTo(const QModelIndex &index);
 
+    QCheckBox *m_fold;
     QLabel *m_summary;
     QListView *m_list;
     ClaimModel *m_model;
     ClaimDelegate *m_delegate;
     DiagnosisView *m_diagnosis;
+    bool m_hasDiagnosis = false;
     QList<Violation> m_first; ///< of each line; with no property where it holds
 };
 

@@ -1,6 +1,5 @@
 #include "gui/panels/timing_panel.h"
 
-#include "gui/panels/timing_advice.h"
 #include "gui/widgets/extension_rows.h"
 #include "ui_timing_panel.h"
 
@@ -16,11 +15,16 @@ bool isSameTiming(const RaftOptions &a, const RaftOptions &b)
            && a.electionTimeoutMax == b.electionTimeoutMax && a.heartbeat == b.heartbeat;
 }
 
-void take(RaftOptions &options, const RaftOptions &timing)
+/// Returns the timing of several servers: their shortest and longest timeout, their slowest heartbeat.
+RaftOptions joined(const std::vector<RaftOptions> &options)
 {
-    options.electionTimeoutMin = timing.electionTimeoutMin;
-    options.electionTimeoutMax = timing.electionTimeoutMax;
-    options.heartbeat = timing.heartbeat;
+    RaftOptions all = options.front();
+    for (const RaftOptions &one : options) {
+        all.electionTimeoutMin = std::min(all.electionTimeoutMin, one.electionTimeoutMin);
+        all.electionTimeoutMax = std::max(all.electionTimeoutMax, one.electionTimeoutMax);
+        all.heartbeat = std::max(all.heartbeat, one.heartbeat);
+    }
+    return all;
 }
 
 /// Only in what the two differ.
@@ -35,12 +39,6 @@ OptionsChange changeBetween(const RaftOptions &before, const RaftOptions &after)
     return change;
 }
 
-void setUp(QToolButton *button, QAction *command)
-{
-    button->setDefaultAction(command);
-    button->setAccessibleName(Commands::nameOf(command));
-}
-
 } // namespace
 
 TimingPanel::TimingPanel(SessionLink *link, Selection *selection, Commands *commands,
@@ -51,19 +49,14 @@ TimingPanel::TimingPanel(SessionLink *link, Selection *selection, Commands *comm
     m_ui->setupUi(this);
     m_extensions = new ExtensionRows(m_ui->form);
     connect(m_extensions, &ExtensionRows::changed, this, &TimingPanel::set);
-    m_ui->bars->setSelection(selection);
-    setUp(m_ui->alignButton, (*commands)[CommandId::AlignTimers]);
-    setUp(m_ui->spreadButton, (*commands)[CommandId::SpreadTimers]);
     keepInOrder(m_ui->timeoutMinBox, m_ui->timeoutMaxBox);
-    for (FigureBox *box : {m_ui->timeoutMinBox, m_ui->timeoutMaxBox, m_ui->heartbeatBox}) {
-        connect(box, &QDoubleSpinBox::valueChanged, this, &TimingPanel::advise);
+    for (FigureBox *box : {m_ui->timeoutMinBox, m_ui->timeoutMaxBox, m_ui->heartbeatBox})
         m_rest.watch(box);
-    }
     connect(&m_rest, &EditRest::settled, this, &TimingPanel::change);
     connect(m_ui->scopeBox, &QComboBox::activated, this, [this] {
         m_rest.forget();
         showOptions();
-        if (m_view)
+        if (!m_options.empty())
             m_extensions->show(shownOptions());
     });
     connect(m_ui->paperButton, &QToolButton::clicked, this, [this] {
@@ -81,13 +74,10 @@ TimingPanel::~TimingPanel() = default;
 
 void TimingPanel::beginRun()
 {
-    m_view.reset();
     m_options.clear();
     m_rest.forget();
-    m_ui->bars->show(nullptr, {});
     m_ui->scopeBox->clear();
-    for (QLabel *label : {m_ui->forecast, m_ui->advice, m_ui->note})
-        label->clear();
+    m_ui->note->clear();
     m_ui->content->setEnabled(false);
 }
 
@@ -100,14 +90,12 @@ void TimingPanel::showSnapshot(const Snapshot &snapshot)
 {
     if (!snapshot.view || snapshot.options.size() < snapshot.view->servers.size())
         return beginRun();
-    const bool first = !m_view;
-    m_view = snapshot.view;
+    const bool first = m_options.empty();
     m_options = snapshot.options;
-    m_options.resize(m_view->servers.size());
+    m_options.resize(snapshot.view->servers.size());
     m_ui->content->setEnabled(true);
-    m_ui->bars->show(m_view, m_options);
-    if (m_ui->scopeBox->count() != static_cast<int>(m_view->servers.size()) + 1)
-        showScope();
+    if (m_ui->scopeBox->count() != static_cast<int>(m_options.size()) + 1)
+        showScope(*snapshot.view);
     // Else what is being typed, or is on its way, would be taken back for a moment.
     if (first || (!m_rest.isPending() && !isSameTiming(shownOptions(), m_shown)))
         showOptions();
@@ -115,24 +103,19 @@ void TimingPanel::showSnapshot(const Snapshot &snapshot)
     showWords();
 }
 
-void TimingPanel::setTheme(const Theme &theme)
-{
-    m_ui->bars->setTheme(theme);
-}
-
-void TimingPanel::showScope()
+void TimingPanel::showScope(const ClusterView &view)
 {
     const int before = m_ui->scopeBox->currentIndex();
     m_ui->scopeBox->clear();
     m_ui->scopeBox->addItem(tr("all servers"));
-    for (const ServerView &server : m_view->servers)
+    for (const ServerView &server : view.servers)
         m_ui->scopeBox->addItem(tr("%1 only").arg(QString::fromStdString(server.name)));
     m_ui->scopeBox->setCurrentIndex(std::clamp(before, 0, m_ui->scopeBox->count() - 1));
 }
 
 void TimingPanel::showOptions()
 {
-    if (!m_view)
+    if (m_options.empty())
         return;
     m_shown = shownOptions();
     m_ui->timeoutMinBox->show(m_shown.electionTimeoutMin);
@@ -144,38 +127,17 @@ void TimingPanel::showOptions()
 
 void TimingPanel::showWords()
 {
-    m_ui->forecast->setText(forecastWords(*m_view));
     QStringList notes;
     if (m_ui->scopeBox->currentIndex() <= 0 && differ())
         notes << tr("The servers have different settings. The fields show the shortest and the "
                     "longest timeout. A change here applies to all servers.");
-    notes << tr("A change takes effect at once and restarts all election timers. Outline: range of "
-                "the random timeout. Tinted stripe: arrival of the next heartbeat or RequestVote.");
+    notes << tr("A change takes effect at once and restarts all election timers.");
     m_ui->note->setText(notes.join(QLatin1Char(' ')));
-    advise();
-}
-
-/// A timing that can't work is told, and may be tried: seeing it fail teaches too.
-void TimingPanel::advise()
-{
-    if (!m_view)
-        return;
-    std::vector<RaftOptions> options = m_options;
-    if (!isSameTiming(wished(), m_shown)) {
-        for (const NodeId id : servers())
-            take(options[id.value], wished());
-    }
-    const QString advice =
-        m_view->links.isManual() ? tr(
-            "Messages are held until you deliver them, so this panel cannot predict elections.")
-                                 : timingAdvice(joined(options), leadersLatency(*m_view));
-    m_ui->advice->setText(advice.isEmpty() ? QString() : QStringLiteral("⚠ ") + advice);
-    m_ui->advice->setVisible(!advice.isEmpty());
 }
 
 void TimingPanel::change()
 {
-    if (!m_view || isSameTiming(wished(), m_shown))
+    if (m_options.empty() || isSameTiming(wished(), m_shown))
         return;
     set(changeBetween(m_shown, wished()));
 }
@@ -192,8 +154,8 @@ std::vector<NodeId> TimingPanel::servers() const
     if (place >= 0)
         return {Names::serverId(static_cast<std::size_t>(place))};
     std::vector<NodeId> all;
-    for (const ServerView &server : m_view->servers)
-        all.push_back(server.id);
+    for (std::size_t i = 0; i < m_options.size(); ++i)
+        all.push_back(Names::serverId(i));
     return all;
 }
 

@@ -13,8 +13,7 @@ namespace Ui {
 class TimingPanel;
 }
 
-/// Election timeouts and heartbeats: how long the timers still run, what they are drawn from, and
-/// whether such a timing can work.
+/// Election timeouts and heartbeats, and the extensions of Raft, of all servers or of one.
 class TimingPanel : public Panel {
     Q_OBJECT
 
@@ -25,16 +24,14 @@ public:
     void beginRun() override;
     void showSnapshot(const Snapshot &snapshot) override;
     [[nodiscard]] QScrollArea *optionsArea() const override;
-    void setTheme(const Theme &theme) override;
 
 private:
-    void showScope();
+    void showScope(const ClusterView &view);
     void showOptions();
     void showWords();
     /// What was typed and turned goes out as one action.
     void change();
     void set(const OptionsChange &change);
-    void advise();
     /// Of the servers that are shown: all, or one.
     [[nodiscard]] std::vector<NodeId> servers() const;
     [[nodiscard]] RaftOptions shownOptions() const;
@@ -43,8 +40,7 @@ private:
 
     std::unique_ptr<Ui::TimingPanel> m_ui;
     ExtensionRows *m_extensions;
-    std::shared_ptr<const ClusterView> m_view;
-    std::vector<RaftOptions> m_options; ///< by server
+    std::vector<RaftOptions> m_options; ///< by server; empty without a run
     RaftOptions m_shown;                ///< in the boxes, before anybody turned them
     EditRest m_rest;
 };

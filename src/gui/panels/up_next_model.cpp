@@ -69,12 +69,11 @@ UpNextModel::Row UpNextModel::rowOf(const Coming &coming, const ClusterView &vie
         const ServerView *server = view.server(coming.endpoint);
         row.what = !server ? tr("sends its command to the next server")
                    : server->status.role == flotilla::Role::Leader ? tr("sends heartbeats")
-                                                                   : tr("starts an election");
+                                                                   : tr("may start an election");
     }
     switch (coming.waits) {
     case Coming::Waits::No:
-        row.at =
-            QStringLiteral("%1 %2").arg(clockWords(coming.at)).arg(coming.at.micros / 100 % 10);
+        row.at = clockWords(coming.at);
         break;
     case Coming::Waits::ForWord:
         row.at = tr("held");

@@ -2,17 +2,15 @@
 
 #include "gui/panel.h"
 
-#include <QPersistentModelIndex>
-
+class QLabel;
 class QListView;
 
 namespace flotilla {
 
-class UpNextButtons;
 class RowDelegate;
 class UpNextModel;
 
-/// The schedule: what happens next, and what can be done about it.
+/// The top of the panel "Events": the next events, and the commands for them.
 class UpNextPanel : public Panel {
     Q_OBJECT
 
@@ -22,24 +20,20 @@ public:
     void beginRun() override;
     void showSnapshot(const Snapshot &snapshot) override;
     void setTheme(const Theme &theme) override;
-
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
+    /// Sets its height to at most so many pixels, in whole rows. Without room for a row, it is hidden.
+    void fit(int room);
 
 private:
     void setUpList();
-    void point(const QModelIndex &index);
     void choose(const QModelIndex &index);
     void followSelection();
-    void offerButtons();
     void showMenu(QPoint at);
 
+    QLabel *m_heading;
     QListView *m_list;
     UpNextModel *m_model;
     RowDelegate *m_delegate;
-    UpNextButtons *m_buttons;
-    QPersistentModelIndex m_pointed; ///< the row that the mouse went to
-    bool m_following = false;        ///< rows change by themselves, nobody chooses
+    bool m_following = false; ///< rows change by themselves, nobody chooses
 };
 
 } // namespace flotilla

@@ -2,6 +2,7 @@
 
 #include "gui/keys/key_bindings.h"
 #include "gui/keys/keyboard.h"
+#include "gui/panels/inspector_panel.h"
 #include "gui/panels/why_delegate.h"
 #include "gui/panels/why_model.h"
 #include "gui/widgets/empty_note.h"
@@ -30,12 +31,18 @@ bool sameTexts(const std::vector<Remedy> &a, const std::vector<Remedy> &b)
 } // namespace
 
 WhyPanel::WhyPanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *parent)
-    : Panel(link, selection, commands, parent), m_title(new QLabel(this)),
-      m_list(new QListView(this)), m_model(new WhyModel(this)), m_delegate(new WhyDelegate(this)),
-      m_remedyTitle(new QLabel(this)), m_buttons(new QVBoxLayout),
-      m_export(new QPushButton(tr("Export as animation"), this))
+    : Panel(link, selection, commands, parent), m_causes(new QWidget(this)),
+      m_title(new QLabel(this)), m_list(new QListView(this)), m_model(new WhyModel(this)),
+      m_delegate(new WhyDelegate(this)), m_remedyTitle(new QLabel(this)),
+      m_buttons(new QVBoxLayout), m_export(new QPushButton(tr("Export as animation"), this)),
+      m_inspector(new InspectorPanel(link, selection, commands, this))
 {
-    auto *column = new QVBoxLayout(this);
+    auto *whole = new QVBoxLayout(this);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->setSpacing(0);
+    whole->addWidget(m_causes, 1);
+    whole->addWidget(m_inspector);
+    auto *column = new QVBoxLayout(m_causes);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     for (QLabel *label : {m_title, m_remedyTitle}) {
@@ -58,6 +65,11 @@ WhyPanel::WhyPanel(SessionLink *link, Selection *selection, Commands *commands, 
     row->setContentsMargins(12, 0, 12, 0);
     row->addWidget(m_export);
     column->addLayout(row);
+    connect(m_inspector, &InspectorPanel::unfolded, this, [this, whole](bool isOpen) {
+        whole->setStretchFactor(m_inspector, isOpen ? 1 : 0);
+        m_isInspecting = isOpen;
+        shareRoom();
+    });
     connect(m_export, &QPushButton::clicked, this, [this] {
         if (m_answer.story)
             Q_EMIT filmRequested(m_answer.story->first, m_answer.story->second);
@@ -94,7 +106,6 @@ void WhyPanel::beginRun()
     m_question = {};
     m_isAsked = false;
     m_violationsTold = 0;
-    m_snapshot = {};
     show({});
 }
 
@@ -102,15 +113,15 @@ void WhyPanel::ask(const WhyHit &question)
 {
     m_question = question;
     m_isAsked = true;
+    if (isBelowStage())
+        m_inspector->fold();
     if (isVisible())
         answer();
 }
 
 void WhyPanel::showSnapshot(const Snapshot &snapshot)
 {
-    const bool wasPast = m_snapshot.past.has_value();
-    m_snapshot = snapshot;
-    m_snapshot.feed.clear();
+    const bool wasPast = std::exchange(m_wasPast, snapshot.past.has_value());
     if (const std::size_t told = m_violationsTold; snapshot.violations.size() > told) {
         m_violationsTold = snapshot.violations.size();
         const Violation &first = snapshot.violations[told];
@@ -127,7 +138,7 @@ void WhyPanel::showSnapshot(const Snapshot &snapshot)
 
 std::uint64_t WhyPanel::momentShown() const
 {
-    return m_snapshot.past ? m_snapshot.past->number : m_snapshot.timeline.end() - 1;
+    return shown().past ? shown().past->number : shown().timeline.end() - 1;
 }
 
 /// The question is about the moment at which it was asked.
@@ -139,14 +150,20 @@ void WhyPanel::showTitle()
     m_title->setVisible(!m_answer.title.isEmpty());
 }
 
+/// Without an answer, and below the stage, the inspector has the whole panel.
+void WhyPanel::shareRoom()
+{
+    m_causes->setHidden(m_isInspecting && (m_answer.title.isEmpty() || isBelowStage()));
+}
+
 void WhyPanel::answer()
 {
-    if (!m_snapshot.view)
+    if (!shown().view)
         return;
     m_isAsked = false;
     m_answeredAt = momentShown();
-    m_askedAt = m_snapshot.view->now;
-    show(answerWhy(m_snapshot, m_question));
+    m_askedAt = shown().view->now;
+    show(answerWhy(shown(), m_question));
 }
 
 void WhyPanel::show(WhyAnswer answer)
@@ -156,6 +173,7 @@ void WhyPanel::show(WhyAnswer answer)
     m_answer = std::move(answer);
     showTitle();
     m_model->show(m_answer.lines);
+    shareRoom();
     m_export->setVisible(m_answer.story.has_value());
     selection().light(m_answer.lit);
     if (!same || m_answer.remedies.empty())
@@ -176,7 +194,7 @@ void WhyPanel::offerRemedies()
     for (const Remedy &remedy : m_answer.remedies) {
         auto *button = new QPushButton(QString::fromStdString(remedy.text), this);
         button->setObjectName(QStringLiteral("remedyButton"));
-        button->setEnabled(isFirst && !m_snapshot.past);
+        button->setEnabled(isFirst && !shown().past);
         connect(button, &QPushButton::clicked, this,
                 [this, action = remedy.action] { session().act(action); });
         m_buttons->addWidget(button);
@@ -197,6 +215,7 @@ void WhyPanel::goTo(const QModelIndex &index)
 void WhyPanel::setTheme(const Theme &theme)
 {
     m_delegate->setTheme(theme);
+    m_inspector->setTheme(theme);
     m_title->setFont(theme.font(theme.nameSize(), true));
     m_remedyTitle->setFont(theme.font(theme.readingSize()));
     m_list->doItemsLayout();

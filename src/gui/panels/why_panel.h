@@ -11,6 +11,7 @@ class QVBoxLayout;
 
 namespace flotilla {
 
+class InspectorPanel;
 class WhyDelegate;
 class WhyModel;
 
@@ -40,10 +41,12 @@ private:
     void answer();
     [[nodiscard]] std::uint64_t momentShown() const;
     void showTitle();
+    void shareRoom();
     void show(WhyAnswer answer);
     void offerRemedies();
     void goTo(const QModelIndex &index);
 
+    QWidget *m_causes; ///< all but the inspector
     QLabel *m_title;
     QListView *m_list;
     WhyModel *m_model;
@@ -51,6 +54,7 @@ private:
     QLabel *m_remedyTitle;
     QVBoxLayout *m_buttons;
     QPushButton *m_export;
+    InspectorPanel *m_inspector;
 
     WhyHit m_question;
     bool m_isAsked = false;         ///< and not answered yet
@@ -58,7 +62,8 @@ private:
     Instant m_askedAt;              ///< and its time
     std::size_t m_violationsTold = 0; ///< a new one is explained without a question
     WhyAnswer m_answer;
-    Snapshot m_snapshot; ///< the last one, without its feed
+    bool m_wasPast = false;
+    bool m_isInspecting = false;
 };
 
 } // namespace flotilla

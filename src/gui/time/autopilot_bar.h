@@ -1,11 +1,13 @@
 #pragma once
 
 #include "gui/widgets/edit_rest.h"
-#include "session/snapshot.h"
+#include "session/session_link.h"
 
 #include <QFrame>
 
 #include <memory>
+
+class QAction;
 
 namespace flotilla {
 
@@ -18,18 +20,16 @@ class AutopilotBar : public QFrame {
     Q_OBJECT
 
 public:
-    explicit AutopilotBar(QWidget *parent = nullptr);
+    /// toggle: the command that turns the autopilot on and off.
+    AutopilotBar(SessionLink *session, QAction *toggle, QWidget *parent);
     ~AutopilotBar() override;
 
-    void show(const Snapshot &snapshot);
-
-Q_SIGNALS:
-    void autopilotChosen(const flotilla::Autopilot &autopilot);
-
 private:
+    void show(const Snapshot &snapshot);
     [[nodiscard]] Autopilot chosen(bool on) const;
 
     std::unique_ptr<Ui::AutopilotBar> m_ui;
+    QAction *m_toggle;
     EditRest m_rest;
     Autopilot m_shown;
 };

@@ -8,7 +8,6 @@ namespace flotilla {
 BranchBin::BranchBin(SessionLink *session) : QObject(session), m_session(session)
 {
     connect(session, &SessionLink::branchRequested, this, &BranchBin::makeRoom);
-    connect(session, &SessionLink::undoRequested, this, &BranchBin::makeRoom);
 }
 
 void BranchBin::put(int id)

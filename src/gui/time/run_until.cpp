@@ -28,9 +28,12 @@ RunUntil::RunUntil(SessionLink *session, Commands *commands, TimeCursor *cursor,
     QAction *cancel = (*commands)[CommandId::Cancel];
     bar->setCancel(cancel);
     connect(session, &SessionLink::reached, this, &RunUntil::showReached);
+    connect(session, &SessionLink::aboutToSwitch, this, &RunUntil::beginRun);
+    connect(session, &SessionLink::textsChanged, this, &RunUntil::show);
+    connect(cancel, &QAction::triggered, session, &SessionLink::cancelRequested);
     connect(open, &QAction::triggered, this, [this] {
-        if (m_seen.view)
-            m_bar->open(*m_seen.view);
+        if (m_session->shown().view)
+            m_bar->open(*m_session->shown().view);
     });
     connect(cancel, &QAction::triggered, this, &RunUntil::cancel);
     connect(bar, &UntilBar::asked, this, &RunUntil::begin);
@@ -38,7 +41,7 @@ RunUntil::RunUntil(SessionLink *session, Commands *commands, TimeCursor *cursor,
     connect(&m_search, &TimeSearch::missed, this, &RunUntil::runOn);
     connect(&m_search, &TimeSearch::went, this, [this](Instant to) {
         m_bar->showProgress(tr("Searching the history: %1").arg(clockText(to)),
-                            partOf(to - m_from, m_seen.timeline.frontier() - m_from));
+                            partOf(to - m_from, m_session->shown().timeline.frontier() - m_from));
     });
 }
 
@@ -46,16 +49,15 @@ void RunUntil::beginRun()
 {
     cancel();
     m_runs = false;
-    m_seen = {};
     m_bar->showHint();
 }
 
 void RunUntil::begin(const QString &condition)
 {
-    if (!m_seen.view)
+    if (!m_session->shown().view)
         return;
     m_search.cancel();
-    const auto stop = StopCondition::parse(condition, namesNow(*m_seen.view));
+    const auto stop = StopCondition::parse(condition, namesNow(*m_session->shown().view));
     if (!stop) {
         m_bar->showProblem(QString::fromStdString(stop.error().message));
         return;
@@ -64,10 +66,10 @@ void RunUntil::begin(const QString &condition)
     m_stop = *stop;
     if (!m_cursor->isPast() || !m_stop.appliesToHistory)
         return runOn();
-    m_from = m_seen.view->now;
-    m_search.begin(m_seen.timeline, m_cursor->moment(), m_stop);
+    m_from = m_session->shown().view->now;
+    m_search.begin(m_session->shown().timeline, m_cursor->moment(), m_stop);
     m_bar->showProgress(tr("Searching the history"), 0);
-    Q_EMIT searching();
+    updateCancel();
 }
 
 void RunUntil::cancel()
@@ -76,13 +78,13 @@ void RunUntil::cancel()
         return;
     m_search.cancel();
     m_bar->showHint();
-    Q_EMIT searching();
+    updateCancel();
 }
 
 /// The servers go on from the present.
 void RunUntil::runOn()
 {
-    Q_EMIT searching();
+    updateCancel();
     m_cursor->toPresent();
     Q_EMIT m_session->runToRequested(m_stop);
 }
@@ -91,14 +93,13 @@ void RunUntil::finish(quint64 moment)
 {
     m_cursor->lookAtMoment(moment);
     tellHolds(m_cursor->instant(), m_cursor->instant() - m_from);
-    Q_EMIT searching();
+    updateCancel();
 }
 
 void RunUntil::show(const Snapshot &seen)
 {
-    m_seen = seen;
-    m_seen.feed.clear();
     (*m_commands)[CommandId::RunUntil]->setEnabled(seen.view != nullptr);
+    updateCancel();
     const bool runs = seen.view && seen.stop && seen.stop->isMet;
     if (std::exchange(m_runs, runs) && !runs)
         m_bar->showHint(); // what came of it is told by others
@@ -107,6 +108,11 @@ void RunUntil::show(const Snapshot &seen)
     const Duration gone = seen.view->now - seen.stopSince;
     m_bar->showProgress(tr("%1 of virtual time searched").arg(clockText(Instant{gone.micros})),
                         partOf(gone, seen.stop->within));
+}
+
+void RunUntil::updateCancel()
+{
+    (*m_commands)[CommandId::Cancel]->setEnabled(m_session->shown().stop || m_search.isActive());
 }
 
 void RunUntil::showReached(Instant at, Duration after)

@@ -24,16 +24,11 @@ public:
     RunUntil(SessionLink *session, Commands *commands, TimeCursor *cursor, UntilBar *bar,
              QObject *parent);
 
+private:
     void beginRun();
     void show(const Snapshot &seen);
     void showReached(Instant at, Duration after);
-    [[nodiscard]] bool isSearching() const { return m_search.isActive(); }
-
-Q_SIGNALS:
-    /// A search of the recording has begun or ended.
-    void searching();
-
-private:
+    void updateCancel();
     void begin(const QString &condition);
     void cancel();
     void runOn();
@@ -47,7 +42,6 @@ private:
     TimeSearch m_search;
     StopCondition m_stop; ///< the last one
     Instant m_from;                   ///< where the search began
-    Snapshot m_seen;                  ///< the last one
     bool m_runs = false;              ///< the servers run to it
 };
 

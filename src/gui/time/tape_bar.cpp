@@ -7,6 +7,7 @@
 
 #include <QAction>
 #include <QHBoxLayout>
+#include <QMenu>
 #include <QSet>
 #include <QToolButton>
 
@@ -37,8 +38,25 @@ TapeBar::TapeBar(QWidget *parent)
     row->addWidget(m_present, 0, Qt::AlignTop);
 }
 
-void TapeBar::setActions(QAction *stepBack, QAction *toPresent)
+void TapeBar::follow(SessionLink *session, const Commands *commands)
 {
+    using enum CommandId;
+    connect(session, &SessionLink::aboutToSwitch, this, &TapeBar::beginRun);
+    connect(session, &SessionLink::frameChanged, this, &TapeBar::show);
+    connect(m_tape, &TapeView::lookRequested, session, &SessionLink::instantRequested);
+    connect(m_tape, &TapeView::branchRequested, session, &SessionLink::goToBranchRequested);
+    connect(m_tape, &TapeView::stepRequested, this,
+            [commands](int by) { (*commands)[by < 0 ? StepBack : Step]->trigger(); });
+    m_tape->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_tape, &QWidget::customContextMenuRequested, this, [this, commands](QPoint at) {
+        auto *menu = new QMenu(m_tape);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        commands->fill(menu, {ToBeginning, BackToElection, BackToCommit, BackToMessage,
+                              RunToMessage, RunToCommit, RunToElection, ToPresent, Bookmark});
+        menu->popup(m_tape->mapToGlobal(at));
+    });
+    QAction *stepBack = (*commands)[StepBack];
+    QAction *toPresent = (*commands)[ToPresent];
     m_back->setDefaultAction(stepBack);
     m_back->setAccessibleName(Commands::nameOf(stepBack));
     m_back->setToolButtonStyle(Qt::ToolButtonIconOnly);

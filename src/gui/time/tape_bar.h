@@ -1,15 +1,15 @@
 #pragma once
 
 #include "picture/theme.h"
-#include "session/snapshot.h"
+#include "session/session_link.h"
 
 #include <QWidget>
 
-class QAction;
 class QToolButton;
 
 namespace flotilla {
 
+class Commands;
 class TapeView;
 
 /// The timeline below the cluster, with the way back to the live run and to other branches.
@@ -20,17 +20,17 @@ public:
     explicit TapeBar(QWidget *parent = nullptr);
 
     [[nodiscard]] TapeView &tape() const { return *m_tape; }
-    /// The window's own commands, shown here as buttons.
-    void setActions(QAction *stepBack, QAction *toPresent);
+    /// Shows the run of this session from now on. The commands must outlive the bar.
+    void follow(SessionLink *session, const Commands *commands);
     void setTheme(const Theme &theme);
-    void beginRun();
-    void show(const Snapshot &seen);
 
 Q_SIGNALS:
     /// Emitted when the user wants to see the list of branches.
     void branchesRequested();
 
 private:
+    void beginRun();
+    void show(const Snapshot &seen);
     void showBranches(const BranchesPtr &branches);
 
     TapeView *m_tape;

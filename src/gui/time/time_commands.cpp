@@ -5,6 +5,7 @@
 #include "gui/widgets/glyphs.h"
 
 #include <QAction>
+#include <QSettings>
 
 namespace flotilla {
 
@@ -48,6 +49,11 @@ TimeCommands::TimeCommands(SessionLink *session, const Commands *commands,
     }
     when(CommandId::ToBeginning, [this] { m_cursor->toBeginning(); });
     when(CommandId::ToPresent, [this] { m_cursor->toPresent(); });
+    when(CommandId::Follow, [this](bool follows) {
+        QSettings().setValue(QStringLiteral("follow"), follows);
+        Q_EMIT m_session->followRequested(follows);
+    });
+    connect(session, &SessionLink::textsChanged, this, &TimeCommands::update);
 }
 
 void TimeCommands::playPause()
@@ -56,7 +62,7 @@ void TimeCommands::playPause()
         m_cursor->pause();
     else if (m_cursor->isPast())
         m_cursor->play();
-    else if (m_isPlaying)
+    else if (m_session->shown().playing)
         Q_EMIT m_session->pauseRequested();
     else
         Q_EMIT m_session->playRequested();
@@ -92,16 +98,24 @@ QStringList TimeCommands::playWords()
     return {tr("Play"), tr("Pause")};
 }
 
-void TimeCommands::show(const Snapshot &seen, const Theme &theme)
+void TimeCommands::setTheme(const Theme &theme)
 {
-    m_isPlaying = seen.playing;
-    const bool some = seen.view != nullptr;
-    QAction &play = on(CommandId::PlayPause);
-    play.setText(playWords()[m_isPlaying ? 1 : 0]);
-    play.setIcon(glyph(m_isPlaying ? Glyph::Pause : Glyph::Play, theme.panel));
-    play.setEnabled(some);
+    m_theme = theme;
     on(CommandId::Step).setIcon(glyph(Glyph::Step, theme.ink));
     on(CommandId::StepBack).setIcon(glyph(Glyph::StepBack, theme.ink));
+    update();
+}
+
+void TimeCommands::update()
+{
+    const Snapshot &seen = m_session->shown();
+    const bool some = seen.view != nullptr;
+    QAction &play = on(CommandId::PlayPause);
+    play.setText(playWords()[seen.playing ? 1 : 0]);
+    play.setIcon(glyph(seen.playing ? Glyph::Pause : Glyph::Play, m_theme.panel));
+    for (const CommandId command : {CommandId::PlayPause, CommandId::Follow, CommandId::Bookmark})
+        on(command).setEnabled(some);
+    on(CommandId::Follow).setChecked(seen.following);
 
     const bool isDue = some && (m_cursor->isPast() || !seen.nextEvent.isEmpty());
     const bool hasPast = some && m_cursor->moment() > seen.timeline.first();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "gui/commands.h"
+#include "picture/theme.h"
 #include "session/session_link.h"
 
 #include <QObject>
@@ -10,7 +11,6 @@ namespace flotilla {
 
 class Selection;
 class TimeCursor;
-struct Theme;
 
 /// The commands that let time pass and go back: over what was recorded, and behind its end on the
 /// servers.
@@ -22,12 +22,12 @@ public:
     TimeCommands(SessionLink *session, const Commands *commands, const Selection *selection,
                  TimeCursor *cursor);
 
-    /// What the window shows by now; which of them can be carried out follows from it.
-    void show(const Snapshot &seen, const Theme &theme);
+    void setTheme(const Theme &theme);
     /// All that the command to play can be called.
     [[nodiscard]] static QStringList playWords();
 
 private:
+    void update();
     void playPause();
     /// marks: of what is meant; none: whatever happens at the chosen server.
     void runTo(StopCondition::Kind kind, Marks marks);
@@ -38,7 +38,7 @@ private:
     const Commands *m_commands;
     const Selection *m_selection;
     TimeCursor *m_cursor;
-    bool m_isPlaying = false;
+    Theme m_theme;
 };
 
 } // namespace flotilla

@@ -1,8 +1,11 @@
 #include "gui/time/transport_bar.h"
 
+#include "gui/commands.h"
 #include "gui/keys/key_texts.h"
+#include "gui/selection.h"
 #include "gui/widgets/glyphs.h"
 #include "gui/words.h"
+#include "model/command_label.h"
 #include "ui_transport_bar.h"
 
 #include <QAction>
@@ -74,10 +77,32 @@ bool TransportBar::eventFilter(QObject *watched, QEvent *event)
     return QWidget::eventFilter(watched, event);
 }
 
-void TransportBar::setActions(QAction *playPause, QAction *step)
+void TransportBar::follow(SessionLink *session, const Commands *commands,
+                          const Selection *selection)
 {
-    m_ui->playButton->setDefaultAction(playPause);
-    m_ui->stepButton->setDefaultAction(step);
+    m_session = session;
+    m_ui->playButton->setDefaultAction((*commands)[CommandId::PlayPause]);
+    m_ui->stepButton->setDefaultAction((*commands)[CommandId::Step]);
+    const auto when = [this, commands](CommandId command, auto slot) {
+        connect((*commands)[command], &QAction::triggered, this, slot);
+    };
+    SpeedSlider *slider = m_ui->speedSlider;
+    when(CommandId::Slower, [slider] { slider->setValue(slider->value() - 1); });
+    when(CommandId::Faster, [slider] { slider->setValue(slider->value() + 1); });
+    when(CommandId::SubmitCommand, [this] { focusSubmit(std::nullopt); });
+    connect(this, &TransportBar::speedChosen, session, &SessionLink::speedRequested);
+    connect(session, &SessionLink::aboutToSwitch, this, [this](const Snapshot &, bool isOtherRun) {
+        if (isOtherRun)
+            m_server = m_client = std::nullopt;
+    });
+    connect(session, &SessionLink::frameChanged, this, &TransportBar::showClock);
+    connect(session, &SessionLink::textsChanged, this, &TransportBar::show);
+    connect(selection, &Selection::changed, this, [this, selection] {
+        if (const auto *id = std::get_if<NodeId>(&selection->chosen()); id && id->isClient()) {
+            m_client = *id;
+            showPrompt();
+        }
+    });
 }
 
 void TransportBar::fitButtons(const QStringList &playWords)
@@ -133,11 +158,6 @@ void TransportBar::arrange()
     m_ui->submitEdit->setFixedHeight(height);
 }
 
-void TransportBar::beginRun()
-{
-    m_server.reset();
-}
-
 void TransportBar::showClock(const Snapshot &snapshot)
 {
     if (!snapshot.view)
@@ -152,23 +172,26 @@ void TransportBar::show(const Snapshot &snapshot)
 {
     if (!snapshot.view)
         return;
-    m_view = snapshot.view;
-    m_takesCommands =
-        !m_view->clients.empty() && snapshot.can.takes(act::Submit{{}, "put x 1", {}});
     m_ui->stepButton->setAccessibleDescription(snapshot.nextEvent.isEmpty()
                                                    ? tr("No event is scheduled")
                                                    : tr("Next: %1").arg(snapshot.nextEvent));
     m_ui->clockLabel->setToolTip(QStringLiteral("%1: %2").arg(
-        snapshot.can.repeats ? tr("virtual time") : tr("time"), clockText(m_view->now)));
+        snapshot.can.repeats ? tr("virtual time") : tr("time"), clockText(snapshot.view->now)));
     m_ui->speedSlider->setEnabled(snapshot.can.clock != Capabilities::Clock::Wall);
     m_ui->speedSlider->setSpeed(snapshot.speed);
     showSpeed(snapshot.speed, snapshot.effectiveSpeed);
     showPrompt();
 }
 
-void TransportBar::nudgeSpeed(int notches)
+const ClientView *TransportBar::sendingClient() const
 {
-    m_ui->speedSlider->setValue(m_ui->speedSlider->value() + notches);
+    const Snapshot &shown = m_session->shown();
+    if (!shown.view || shown.view->clients.empty()
+        || !shown.can.takes(act::Submit{{}, "put x 1", {}}))
+        return nullptr;
+    const auto &clients = shown.view->clients;
+    const auto chosen = std::ranges::find(clients, m_client.value_or(NodeId{}), &ClientView::id);
+    return chosen == clients.end() ? &clients.front() : &*chosen;
 }
 
 void TransportBar::focusSubmit(std::optional<NodeId> server)
@@ -181,10 +204,12 @@ void TransportBar::focusSubmit(std::optional<NodeId> server)
 void TransportBar::submit()
 {
     const QString text = m_ui->submitEdit->text();
-    if (text.isEmpty() || !m_takesCommands)
+    const ClientView *client = sendingClient();
+    if (text.isEmpty() || client == nullptr)
         return;
     m_ui->submitEdit->clear();
-    Q_EMIT submitted(m_view->clients.front().id, text, std::exchange(m_server, {}));
+    m_session->act(
+        act::Submit{client->id, typedCommand(text.toStdString()), std::exchange(m_server, {})});
     showPrompt();
 }
 
@@ -199,14 +224,18 @@ void TransportBar::showSpeed(double chosen, double effective)
 
 void TransportBar::showPrompt()
 {
-    const ServerView *server = m_view && m_server ? m_view->server(*m_server) : nullptr;
+    const ClientView *client = sendingClient();
     // A field that is disabled loses the focus, and the rest of a word would turn into commands.
-    m_ui->submitEdit->setEnabled(m_takesCommands || m_ui->submitEdit->hasFocus());
-    m_ui->submitButton->setEnabled(m_takesCommands);
+    m_ui->submitEdit->setEnabled(client != nullptr || m_ui->submitEdit->hasFocus());
+    m_ui->submitButton->setEnabled(client != nullptr);
+    if (client == nullptr)
+        return m_ui->submitEdit->setPlaceholderText(tr("This run takes no commands"));
+    const ClusterView &view = *m_session->shown().view;
+    const QString prompt = m_server && view.server(*m_server)
+                               ? tr("Send a command to %1").arg(nameOf(view, *m_server))
+                               : tr("Send a command, such as x=1");
     m_ui->submitEdit->setPlaceholderText(
-        !m_takesCommands ? tr("This run takes no commands")
-        : server         ? tr("Send a command to %1").arg(QString::fromStdString(server->name))
-                         : tr("Send a command, such as x=1"));
+        view.clients.size() > 1 ? tr("%1: %2").arg(nameOf(view, client->id), prompt) : prompt);
 }
 
 } // namespace flotilla

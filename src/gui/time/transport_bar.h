@@ -1,17 +1,17 @@
 #pragma once
 
 #include "core/types.h"
-#include "session/snapshot.h"
+#include "session/session_link.h"
 
 #include <QWidget>
 
 #include <memory>
 #include <optional>
 
-class QAction;
-
 namespace flotilla {
 
+class Commands;
+class Selection;
 namespace Ui {
 class TransportBar;
 }
@@ -25,17 +25,11 @@ public:
     explicit TransportBar(QWidget *parent = nullptr);
     ~TransportBar() override;
 
-    /// The window's own commands, shown here as buttons.
-    void setActions(QAction *playPause, QAction *step);
+    /// Shows the run of this session from now on. The field sends through the client that was selected last.
+    void follow(SessionLink *session, const Commands *commands, const Selection *selection);
     /// After a change of type: the signs are as large as the letters, and the play button as wide as the
     /// widest of the words that it says.
     void fitButtons(const QStringList &playWords);
-    /// What runs; show tells the rest.
-    void showClock(const Snapshot &snapshot);
-    void show(const Snapshot &snapshot);
-    void beginRun();
-    /// One notch of the slider up or down.
-    void nudgeSpeed(int notches);
     /// Goes to the field. The next command is sent to that server first; empty: as the client knows best.
     void focusSubmit(std::optional<flotilla::NodeId> server);
 
@@ -43,14 +37,16 @@ Q_SIGNALS:
     /// Emitted when the keys are for the stage again: after Esc in the field, or a click on Play or Step.
     void left();
     void speedChosen(double speed);
-    void submitted(flotilla::NodeId client, const QString &text,
-                   std::optional<flotilla::NodeId> at);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void showClock(const Snapshot &snapshot);
+    void show(const Snapshot &snapshot);
+    /// Returns nullptr if the run takes no commands.
+    [[nodiscard]] const ClientView *sendingClient() const;
     void arrange();
     void submit();
     void showSpeed(double chosen, double effective);
@@ -58,9 +54,9 @@ private:
 
     std::unique_ptr<Ui::TransportBar> m_ui;
     QStringList m_playWords;
-    std::shared_ptr<const ClusterView> m_view;
+    SessionLink *m_session = nullptr;
+    std::optional<NodeId> m_client; ///< that was selected last
     std::optional<NodeId> m_server; ///< that gets the next command first
-    bool m_takesCommands = false;
 };
 
 } // namespace flotilla

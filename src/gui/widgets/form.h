@@ -5,7 +5,7 @@
 namespace flotilla {
 
 /// The part of a panel that is filled in; the style sheet knows it by its name. Labels with the property
-/// "quiet" stand back, those with "heading" stand out.
+/// "quiet" stand back.
 class Form : public QWidget {
     Q_OBJECT
 

@@ -10,6 +10,13 @@
 
 namespace flotilla {
 
+namespace {
+
+constexpr int kNoticeMillis = 4000;
+constexpr int kMillisPerCharacter = 60;
+
+} // namespace
+
 MessageBar::MessageBar(QWidget *parent)
     : QFrame(parent), m_text(new QLabel(this)), m_button(new QPushButton(this))
 {
@@ -29,6 +36,12 @@ MessageBar::MessageBar(QWidget *parent)
     grid->addWidget(m_button, 1, 0, Qt::AlignLeft);
     connect(m_button, &QPushButton::clicked, this, &MessageBar::act);
     connect(dismiss, &QToolButton::clicked, this, &QWidget::hide);
+    connect(&m_reading, &QTimer::timeout, this, [this] {
+        if (underMouse() || isAncestorOf(window()->focusWidget()))
+            return;
+        m_reading.stop();
+        hide();
+    });
     hide();
 }
 
@@ -45,7 +58,17 @@ void MessageBar::tell(Tone tone, const QString &text, const QString &actionText,
     m_button->setText(actionText);
     m_button->setVisible(!actionText.isEmpty());
     m_action = std::move(action);
+    if (tone == Tone::Problem || m_action)
+        m_reading.stop();
+    else
+        m_reading.start(kNoticeMillis + kMillisPerCharacter * static_cast<int>(text.size()));
     show();
+}
+
+void MessageBar::endWhen(std::function<bool()> isOver)
+{
+    m_reading.stop();
+    m_isOver = std::move(isOver);
 }
 
 void MessageBar::check()

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QFrame>
+#include <QTimer>
 
 #include <functional>
 
@@ -9,7 +10,8 @@ class QPushButton;
 
 namespace flotilla {
 
-/// A message or an offer to the user, shown among the notices.
+/// A message or an offer to the user, shown among the notices. It goes away when there was time to read it, unless
+/// it is a problem or has a button.
 class MessageBar : public QFrame {
     Q_OBJECT
 
@@ -21,8 +23,8 @@ public:
     /// Shows a text and, if actionText is not empty, a button that runs the action and closes the message.
     void tell(Tone tone, const QString &text, const QString &actionText = {},
               std::function<void()> action = {});
-    /// Lets the current message end as soon as check() finds that this returns true.
-    void endWhen(std::function<bool()> isOver) { m_isOver = std::move(isOver); }
+    /// Lets the current message end as soon as check() finds that this returns true, and not by itself.
+    void endWhen(std::function<bool()> isOver);
     void check();
     /// Closes the message if it is an offer.
     void withdrawOffer();
@@ -35,6 +37,7 @@ private:
     QPushButton *m_button;
     std::function<void()> m_action;
     std::function<bool()> m_isOver;
+    QTimer m_reading;
     Tone m_tone = Tone::Offer;
 };
 

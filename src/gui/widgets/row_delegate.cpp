@@ -14,7 +14,6 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kNarrow = 31;        ///< in sizes of type
 constexpr qreal kRowSpace = 0.3;     ///< above and below the text, in lines
 constexpr qreal kWrappedSpace = 0.4; ///< likewise, of wrapped rows
 constexpr qreal kLeading = 1.12;     ///< from one wrapped line to the next, in lines
@@ -58,12 +57,6 @@ RowDelegate::RowDelegate(Lines lines, Describe describe, QObject *parent)
 {
 }
 
-void RowDelegate::setOffered(const QModelIndex &index, int width)
-{
-    m_offered = index;
-    m_offeredWidth = width;
-}
-
 qreal RowDelegate::lineHeight() const
 {
     return QFontMetricsF(m_theme.font(m_theme.readingSize())).height();
@@ -103,7 +96,7 @@ const QTextLayout &RowDelegate::wrapped(const RowPart &part, qreal width) const
 
 int RowDelegate::heightOf(const QModelIndex &index, int width) const
 {
-    const std::vector<RowPart> parts = m_describe(index, false).first;
+    const std::vector<RowPart> parts = m_describe(index).first;
     qreal room = width - m_theme.readingSize() * (kLeftSpace + kRightSpace);
     for (std::size_t i = 0; i + 1 < parts.size(); ++i)
         room -= widthOf(parts[i]);
@@ -111,19 +104,10 @@ int RowDelegate::heightOf(const QModelIndex &index, int width) const
     return static_cast<int>(lineHeight() * (1 + (lines - 1) * kLeading + 2 * kWrappedSpace));
 }
 
-QRect RowDelegate::buttonRoom(const QRect &row, int width) const
+QSize RowDelegate::sizeHint(const QStyleOptionViewItem &, const QModelIndex &) const
 {
-    const int height = std::min(static_cast<int>(lineHeight() * (1 + 2 * kRowSpace)), row.height());
-    return {row.right() - width - static_cast<int>(m_theme.readingSize() * 0.3),
-            row.bottom() - height + 1, width, height};
-}
-
-QSize RowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const
-{
-    const bool isHigh =
-        m_lines == Lines::Two
-        || (option.widget != nullptr && option.widget->width() < m_theme.readingSize() * kNarrow);
-    return {100, static_cast<int>(lineHeight() * ((isHigh ? 2 : 1) + 2 * kRowSpace))};
+    return {100,
+            static_cast<int>(lineHeight() * ((m_lines == Lines::Two ? 2 : 1) + 2 * kRowSpace))};
 }
 
 void RowDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
@@ -139,31 +123,16 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
 {
     const qreal em = m_theme.readingSize();
     const qreal height = lineHeight();
-    const bool isHigh = option.rect.height() > height * 2;
-    const bool isOffered = m_offered == index;
-    const Row row = m_describe(index, isHigh);
+    const Row row = m_describe(index);
     painter->save();
     if (row.isFaint)
         painter->setOpacity(kFaint);
-    QStyleOptionViewItem ground = option;
-    ground.state.setFlag(QStyle::State_Selected,
-                         isOffered || option.state.testFlag(QStyle::State_Selected));
-    paintChosenRow(*painter, ground, m_theme);
+    paintChosenRow(*painter, option, m_theme);
 
     const qreal above = height * (m_lines == Lines::Wrapped ? kWrappedSpace : kRowSpace);
     QRectF line = QRectF(option.rect).adjusted(em * kLeftSpace, above, -em * kRightSpace, 0);
     line.setHeight(height);
-    if (!isOffered) // else the buttons stand there
-        write(*painter, line.translated(0, height), row.second);
-    else if (!isHigh)
-        line.setRight(line.right() - m_offeredWidth - em * 0.4);
-    if (!row.aside.isEmpty()) {
-        painter->setFont(m_theme.font(em));
-        painter->setPen(m_theme.quiet);
-        painter->drawText(line, Qt::AlignRight | Qt::AlignVCenter, row.aside);
-        line.setRight(line.right() - QFontMetricsF(painter->font()).horizontalAdvance(row.aside)
-                      - em * 0.6);
-    }
+    write(*painter, line.translated(0, height), row.second);
     write(*painter, line, row.first);
     painter->restore();
 }

@@ -4,7 +4,6 @@
 #include "picture/theme.h"
 
 #include <QCache>
-#include <QPersistentModelIndex>
 #include <QStyledItemDelegate>
 #include <QTextLayout>
 
@@ -31,27 +30,22 @@ struct RowPart {
 struct Row {
     std::vector<RowPart> first;
     std::vector<RowPart> second = {}; ///< below
-    QString aside = {};               ///< at the right of the first line
     bool isFaint = false;
 };
 
 /// Paints the rows of all lists that are not drawings: one line or two of texts, terms and signs.
 class RowDelegate : public QStyledItemDelegate {
 public:
-    /// Returns what a row shows; isHigh: there is room for two lines.
-    using Describe = std::function<Row(const QModelIndex &index, bool isHigh)>;
+    /// Returns what a row shows.
+    using Describe = std::function<Row(const QModelIndex &index)>;
     /// Wrapped: the last part of the first line takes as many lines as it needs.
-    enum class Lines { Two, TwoIfNarrow, Wrapped };
+    enum class Lines { One, Two, Wrapped };
 
     RowDelegate(Lines lines, Describe describe, QObject *parent);
 
     void setTheme(const Theme &theme) { m_theme = theme; }
-    /// Texts of this row give way to buttons at its right, so many pixels wide.
-    void setOffered(const QModelIndex &index, int width);
     /// Returns the height of a wrapped row that is so many pixels wide.
     [[nodiscard]] int heightOf(const QModelIndex &index, int width) const;
-    /// Returns where the buttons of a row stand.
-    [[nodiscard]] QRect buttonRoom(const QRect &row, int width) const;
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
@@ -70,8 +64,6 @@ private:
     Lines m_lines;
     Describe m_describe;
     Theme m_theme;
-    QPersistentModelIndex m_offered;
-    int m_offeredWidth = 0;
     mutable QCache<std::pair<QString, int>, QTextLayout> m_wrapped{256}; ///< by text and width
 };
 

@@ -106,9 +106,6 @@ public:
             drawTimer();
             drawBadges();
         }
-        if (options.differs.any(id))
-            drawUnequal(m_painter, badge({-1, -1}, m_theme.ink), badgeRadius() * 0.6,
-                        m_theme.paper);
         if (std::ranges::count(options.picked, Hit(id)) > 0)
             drawPickedMark(m_drawing, onRim({1, -1}), badgeRadius() * 1.2);
     }

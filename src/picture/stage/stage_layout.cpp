@@ -1,7 +1,6 @@
 #include "picture/stage/stage_layout.h"
 
 #include "explain/tally.h"
-#include "picture/legend.h"
 #include "picture/move.h"
 #include "picture/stage/circle_layout.h"
 
@@ -18,7 +17,7 @@ constexpr qreal kLineHeight = 1.36;
 
 qreal labelSizeIn(QSizeF size, const Theme &theme)
 {
-    // Two runs side by side are high and narrow, and need no smaller type than one.
+    // A stage that is high and narrow needs no smaller type than a wide one.
     const qreal growth = std::min(std::max(size.width(), size.height() * 1.4) / kUsualStage.width(),
                                   size.height() / kUsualStage.height());
     // A larger window is to show more entries, so the type grows less than the room.
@@ -135,9 +134,6 @@ StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect, const The
     if (options.hasFoot)
         layout.foot =
             takeStrip(room, Qt::BottomEdge, em * kLineHeight * (options.isPresented ? 1 : 2));
-    if (options.hasLegend)
-        layout.legend = takeStrip(room, Qt::BottomEdge,
-                                  legendHeight(kMessageLegend, theme, em, room.width()) + em / 2);
     layout.body = room.adjusted(0, 0, 0, -em * 0.3);
 
     const QFontMetricsF metrics(theme.font(em, true));

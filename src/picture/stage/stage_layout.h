@@ -11,7 +11,6 @@ inline constexpr qreal kSmallestRow = 10;  ///< legible pitch of the logs, in pi
 struct StageOptions {
     LayoutWishes wishes;       ///< moved servers and clients, as shares of the circle's rectangle
     bool hasFoot = false;      ///< the window's lines about the selection
-    bool hasLegend = false;    ///< the signs of messages
     bool isForLogs = false;    ///< an exercise: the logs get room before the circle
     bool hidesCommits = false; ///< as in PaintOptions
     bool isPresented = false;  ///< the circle gets all room that the lines of text can spare
@@ -36,7 +35,6 @@ struct StageLayout {
     ClusterLayout circle;
     LogTable table;
     bool hasLogs = true; ///< false: the table is neither drawn nor hit
-    QRectF legend;
     QRectF foot;
 };
 

@@ -1,6 +1,5 @@
 #include "picture/stage/stage_painter.h"
 
-#include "picture/legend.h"
 #include "picture/stage/disk_marks.h"
 #include "picture/stage/stage_parts.h"
 
@@ -52,8 +51,6 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
         painter.fillRect(QRectF(QPointF(all.left(), layout.body.bottom()), all.bottomRight()),
                          theme.paper);
     }
-    if (!layout.legend.isEmpty())
-        drawLegend(drawing, kMessageLegend, layout.legend);
     paintHeadline(painter, theme, layout, content);
     painter.restore();
 }

@@ -26,7 +26,6 @@ struct BranchFacts {
     QString leader;      ///< "": nobody led
     Term term;           ///< the highest
     Index committed;     ///< the highest
-    Timeline timeline;   ///< all that happened in it until it was left; of the one lived now: none
 };
 
 /// All ways that a run has gone.

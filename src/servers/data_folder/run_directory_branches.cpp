@@ -65,8 +65,11 @@ void addUnlistedBranches(const RunDirectory &directory, const std::map<int, QStr
 
 void RunDirectory::setBranches(const Branches &branches) const
 {
-    if (branches.all.size() == 1 && !QFile::exists(branchesFile()))
-        return; // most runs need no such file
+    if (branches.all.size() == 1 && !QFile::exists(branchesFile())) { // most runs need no such file
+        if (const QString undone = journalFile(branches.current); QFile::exists(undone))
+            removeFile(undone);
+        return;
+    }
     editIniFile(branchesFile(), [&](QSettings &ini) {
         ini.clear();
         ini.setValue(branches_ini::kCurrent, branches.current);

@@ -1,4 +1,4 @@
-#include "gui/panels/timing_advice.h"
+#include "gui/dialogs/timing_advice.h"
 
 #include "model/time_text.h"
 

@@ -1,0 +1,85 @@
+#include "gui/run_notices.h"
+
+#include "gui/acts.h"
+#include "gui/widgets/message_bar.h"
+#include "gui/words.h"
+
+namespace flotilla {
+
+namespace {
+
+/// A refusal within this time after an action is the answer to it.
+constexpr qint64 kAnswerMillis = 2000;
+
+} // namespace
+
+RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
+    : QObject(bar), m_session(session), m_acts(acts), m_bar(bar)
+{
+    connect(session, &SessionLink::actionRequested, this, &RunNotices::countClick);
+    connect(session, &SessionLink::branchRequested, this, &RunNotices::countClick);
+    connect(session, &SessionLink::undoRequested, this, &RunNotices::countClick);
+    connect(session, &SessionLink::refused, this, &RunNotices::showRefusal);
+    connect(session, &SessionLink::staysDown, this, &RunNotices::showDown);
+    connect(session, &SessionLink::liveChanged, this, &RunNotices::showLive);
+    connect(session, &SessionLink::frameChanged, bar, &MessageBar::check);
+    connect(session, &SessionLink::aboutToSwitch, this,
+            [this](const Snapshot &next, bool isOtherRun) {
+                if (!isOtherRun)
+                    showBranch(next);
+            });
+}
+
+void RunNotices::countClick()
+{
+    ++m_clicks;
+    m_sinceClick.start();
+}
+
+void RunNotices::showRefusal(const QString &message)
+{
+    m_bar->tell(MessageBar::Tone::Problem, message);
+    // It is over when the user has done something else. Other problems stay.
+    if (m_sinceClick.isValid() && !m_sinceClick.hasExpired(kAnswerMillis))
+        m_bar->endWhen([this, clicks = m_clicks] { return m_clicks != clicks; });
+}
+
+void RunNotices::showDown(NodeId server, const QString &name, const QString &why)
+{
+    m_bar->tell(MessageBar::Tone::Problem, tr("%1 stays down: %2").arg(name, why),
+                tr("Rebuild it from the leader"), [this, server] { m_acts->rebuild(server); });
+    m_bar->endWhen([this, server] {
+        const ClusterView *view = m_session->live().view.get();
+        const ServerView *now = view != nullptr ? view->server(server) : nullptr;
+        return now != nullptr && now->up;
+    });
+}
+
+void RunNotices::showLive(const Snapshot &live, const Snapshot &before)
+{
+    if (live.clientPort == 0 || before.clientPort != 0)
+        return;
+    m_bar->tell(MessageBar::Tone::Note,
+                tr("External clients can connect now: flotilla-cli client 127.0.0.1:%1")
+                    .arg(live.clientPort));
+    m_bar->endWhen([this] { return m_session->live().clientPort == 0; });
+}
+
+/// An Undo keeps the branch or removes it, and needs no notice.
+void RunNotices::showBranch(const Snapshot &next)
+{
+    const Branches *before = m_session->live().branches.get();
+    const Branches &now = *next.branches;
+    if (before == nullptr || before->current == now.current || now.find(before->current) == nullptr)
+        return m_bar->withdrawOffer();
+    const QString time = clockWords(next.view->now);
+    const QString title = branchTitle(*now.find(now.current));
+    m_bar->tell(MessageBar::Tone::Offer,
+                before->find(now.current) != nullptr
+                    ? tr("Branch “%1” continues at %2 s.").arg(title, time)
+                    : tr("A new branch starts at %1 s: %2. The other branches are kept in the "
+                         "panel “Branches”.")
+                          .arg(time, title));
+}
+
+} // namespace flotilla

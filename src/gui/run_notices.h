@@ -1,0 +1,36 @@
+#pragma once
+
+#include "session/session_link.h"
+
+#include <QElapsedTimer>
+#include <QObject>
+
+namespace flotilla {
+
+class Acts;
+class MessageBar;
+
+/// Tells the user of refusals, servers that stay down, open ports and new branches, as long as
+/// they matter.
+class RunNotices : public QObject {
+    Q_OBJECT
+
+public:
+    /// The bar's child.
+    RunNotices(SessionLink *session, Acts *acts, MessageBar *bar);
+
+private:
+    void countClick();
+    void showRefusal(const QString &message);
+    void showDown(NodeId server, const QString &name, const QString &why);
+    void showLive(const Snapshot &live, const Snapshot &before);
+    void showBranch(const Snapshot &next);
+
+    SessionLink *m_session;
+    Acts *m_acts;
+    MessageBar *m_bar;
+    QElapsedTimer m_sinceClick;
+    int m_clicks = 0; ///< the actions and Undos that the user has requested
+};
+
+} // namespace flotilla
