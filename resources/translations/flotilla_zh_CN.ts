@@ -822,85 +822,6 @@
     </message>
 </context>
 <context>
-    <name>Compare</name>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>one election</source>
-        <translation>一次选举</translation>
-    </message>
-    <message>
-        <source>%1 elections</source>
-        <translation>%1 次选举</translation>
-    </message>
-    <message>
-        <source>No difference yet: “%1” happens later.</source>
-        <translation>目前没有不同：“%1”在后面才发生。</translation>
-    </message>
-    <message>
-        <source>“%1”</source>
-        <translation>“%1”</translation>
-    </message>
-    <message>
-        <source>“%1” with all later actions</source>
-        <translation>“%1”以及之后的所有操作</translation>
-    </message>
-    <message>
-        <source>%1 costs nothing so far.</source>
-        <translation>到目前为止，%1没有造成影响。</translation>
-    </message>
-    <message>
-        <source>%1 costs %2.</source>
-        <translation>%1的代价是 %2。</translation>
-    </message>
-    <message>
-        <source>%1 saves %2.</source>
-        <translation>%1省下了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 so far</source>
-        <translation>目前 %1</translation>
-    </message>
-    <message>
-        <source>%1 costs %2 and %3.</source>
-        <translation>%1的代价是 %2 和%3。</translation>
-    </message>
-    <message>
-        <source>%1 saves %2 and %3.</source>
-        <translation>%1省下了 %2 和%3。</translation>
-    </message>
-    <message>
-        <source>%1 costs %2 and saves %3.</source>
-        <translation>%1的代价是 %2，但省下了%3。</translation>
-    </message>
-    <message>
-        <source>%1 saves %2 and costs %3.</source>
-        <translation>%1省下了 %2，代价是%3。</translation>
-    </message>
-    <message>
-        <source>The command “%1” is not committed yet. In the other branch it was committed at %2.</source>
-        <translation>命令“%1”尚未提交。在另一个分支中，它在 %2 提交。</translation>
-    </message>
-    <message>
-        <source>The command “%1” was committed at %2. In the other branch it is not committed yet.</source>
-        <translation>命令“%1”在 %2 提交。在另一个分支中，它尚未提交。</translation>
-    </message>
-    <message>
-        <source>The command “%1” was committed at %2. In the other branch it was committed at %3.</source>
-        <translation>命令“%1”在 %2 提交。在另一个分支中，它在 %3 提交。</translation>
-    </message>
-    <message>
-        <source>The branches separated too long ago. That part of the history is no longer in memory.</source>
-        <translation>两个分支分叉太早，那段历史已不在内存中。</translation>
-    </message>
-</context>
-<context>
     <name>CorrectionWatch</name>
     <message>
         <source>a server does not vote until the lease that it has granted is over</source>
@@ -2180,6 +2101,10 @@
     <message>
         <source>Menu</source>
         <translation>菜单键</translation>
+    </message>
+    <message>
+        <source>“%1” (in its context menu)</source>
+        <translation>“%1”（在它的右键菜单中）</translation>
     </message>
 </context>
 <context>
@@ -5712,30 +5637,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>图片每边应为 64 到 %1 像素，而不是 %2 × %3。</translation>
     </message>
     <message>
-        <source>heartbeat</source>
-        <translation>心跳</translation>
-    </message>
-    <message>
-        <source>asks for a vote</source>
-        <translation>请求投票</translation>
-    </message>
-    <message>
-        <source>answers: yes, no</source>
-        <translation>回复：是、否</translation>
-    </message>
-    <message>
-        <source>waits for delivery</source>
-        <translation>等待送达</translation>
-    </message>
-    <message>
-        <source>will be lost</source>
-        <translation>将会丢失</translation>
-    </message>
-    <message>
-        <source>time to an election</source>
-        <translation>距选举超时</translation>
-    </message>
-    <message>
         <source>paused</source>
         <translation>已暂停</translation>
     </message>
@@ -6010,10 +5911,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>blocked</source>
         <translation>被阻塞</translation>
-    </message>
-    <message>
-        <source>entries, with their index</source>
-        <translation>条目，数字为索引</translation>
     </message>
     <message>
         <source>%1 retries in %2 ms</source>
@@ -11312,14 +11209,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>修复所有链路(&amp;H)</translation>
     </message>
     <message>
-        <source>Spread &amp;timers</source>
-        <translation>错开计时器(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Diver&amp;ged logs</source>
-        <translation>不一致的日志(&amp;G)</translation>
-    </message>
-    <message>
         <source>A&amp;dd a server</source>
         <translation>添加服务器(&amp;D)</translation>
     </message>
@@ -11418,14 +11307,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>C&amp;ancel</source>
         <translation>取消(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Legend</source>
-        <translation>图例(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Show what shapes and colours mean</source>
-        <translation>显示形状和颜色的含义</translation>
     </message>
     <message>
         <source>Like the &amp;system</source>
@@ -11592,14 +11473,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>打开场景、已保存的运行或跟踪文件</translation>
     </message>
     <message>
-        <source>S&amp;ide by side</source>
-        <translation>并排显示(&amp;I)</translation>
-    </message>
-    <message>
-        <source>&amp;Find a run that breaks it</source>
-        <translation>搜索反例(&amp;F)</translation>
-    </message>
-    <message>
         <source>&amp;All lessons</source>
         <translation>所有课程(&amp;A)</translation>
     </message>
@@ -11720,10 +11593,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>恢复所有断开的链路</translation>
     </message>
     <message>
-        <source>Al&amp;ign timers</source>
-        <translation>对齐计时器(&amp;I)</translation>
-    </message>
-    <message>
         <source>Let all election timers expire at the same time: this causes a split vote</source>
         <translation>让所有选举计时器同时到期：这会造成选票瓜分</translation>
     </message>
@@ -11832,10 +11701,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>让选中链路上的消息耗时变为十倍</translation>
     </message>
     <message>
-        <source>Heal it co&amp;mpletely</source>
-        <translation>完全修复(&amp;M)</translation>
-    </message>
-    <message>
         <source>Restore the selected link in both directions, with the usual delay and losses</source>
         <translation>双向恢复选中的链路，延迟和丢失率恢复正常</translation>
     </message>
@@ -11916,10 +11781,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>显示服务器现在的状态</translation>
     </message>
     <message>
-        <source>Show another branch beside this one, at the same time, and how they differ</source>
-        <translation>在旁边显示另一个分支的同一时刻，以及二者的差异</translation>
-    </message>
-    <message>
         <source>Switch to the &amp;branch</source>
         <translation>切换到该分支(&amp;B)</translation>
     </message>
@@ -11964,16 +11825,8 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>停止运行到某个事件或条件</translation>
     </message>
     <message>
-        <source>List the events, newest first</source>
-        <translation>列出事件，最新的在前</translation>
-    </message>
-    <message>
         <source>Show the lesson that is open, or the list of lessons</source>
         <translation>显示打开的课程，或课程列表</translation>
-    </message>
-    <message>
-        <source>Show how something came about, step by step</source>
-        <translation>逐步显示某件事的来龙去脉</translation>
     </message>
     <message>
         <source>&amp;Space-time</source>
@@ -11992,56 +11845,16 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>查看各服务器的 SQLite 文件和 leader_logs.db</translation>
     </message>
     <message>
-        <source>&amp;Up next</source>
-        <translation>接下来(&amp;U)</translation>
-    </message>
-    <message>
-        <source>List the events that are scheduled, and change them</source>
-        <translation>列出已安排的事件，并可更改它们</translation>
-    </message>
-    <message>
-        <source>&amp;Inspector</source>
-        <translation>检查器(&amp;I)</translation>
-    </message>
-    <message>
-        <source>S&amp;afety</source>
-        <translation>安全性(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Show which properties of Raft are satisfied or violated</source>
-        <translation>显示 Raft 的哪些性质得到满足或被违反</translation>
-    </message>
-    <message>
         <source>&amp;Break a rule</source>
         <translation>打破规则(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Disable a rule of Raft to see what it is for</source>
-        <translation>关闭一条 Raft 规则，看看它的作用</translation>
     </message>
     <message>
         <source>&amp;Network</source>
         <translation>网络(&amp;N)</translation>
     </message>
     <message>
-        <source>Cut and slow links, and split the cluster into groups</source>
-        <translation>断开或减慢链路，把集群分成几组</translation>
-    </message>
-    <message>
         <source>&amp;Timing</source>
         <translation>时间参数(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Change the election timeouts and heartbeats, and see which timer expires first</source>
-        <translation>更改选举超时和心跳，查看哪个计时器最先到期</translation>
-    </message>
-    <message>
-        <source>&amp;Clients</source>
-        <translation>客户端(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Show each client&apos;s commands and their results</source>
-        <translation>显示每个客户端的命令及其结果</translation>
     </message>
     <message>
         <source>B&amp;ranches</source>
@@ -12180,10 +11993,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>扣留所选消息或所选链路上的所有消息，或将其放行</translation>
     </message>
     <message>
-        <source>Show a recording or a trace beside this run, at the same time</source>
-        <translation>在本次运行旁边显示一份记录或跟踪的同一时刻</translation>
-    </message>
-    <message>
         <source>Keep a ma&amp;rk</source>
         <translation>保存标记(&amp;R)</translation>
     </message>
@@ -12232,20 +12041,8 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>后退一步(&amp;B)</translation>
     </message>
     <message>
-        <source>Com&amp;pare with a file…</source>
-        <translation>与文件比较(&amp;P)…</translation>
-    </message>
-    <message>
         <source>&amp;Events</source>
         <translation>事件(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;Faults</source>
-        <translation>故障(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Crash servers, cut the network, change the timing or break a rule</source>
-        <translation>让服务器崩溃、断开网络、修改时间参数或打破规则</translation>
     </message>
     <message>
         <source>etcd lo&amp;g</source>
@@ -12414,6 +12211,62 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>Ask a question about Raft, or find a command, a lesson or a section of the manual</source>
         <translation>询问 Raft 的问题，或查找命令、课程和手册章节</translation>
+    </message>
+    <message>
+        <source>Let the timers expire to&amp;gether</source>
+        <translation>让计时器同时到期(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Let the &amp;timers expire far apart</source>
+        <translation>让计时器错开到期(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Search &amp;for a safety violation</source>
+        <translation>搜索违反安全性质的运行(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Open the logs of Figure 7</source>
+        <translation>打开图 7 的日志</translation>
+    </message>
+    <message>
+        <source>Add a client</source>
+        <translation>添加客户端</translation>
+    </message>
+    <message>
+        <source>Start another client. Click a client to send commands through it</source>
+        <translation>再启动一个客户端。点击某个客户端，即可通过它发送命令</translation>
+    </message>
+    <message>
+        <source>Change its &amp;latency and loss…</source>
+        <translation>修改延迟和丢包率(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Show the selected link in the panel “Network”</source>
+        <translation>在“网络”面板中显示所选链路</translation>
+    </message>
+    <message>
+        <source>&amp;Heal the link</source>
+        <translation>修复链路(&amp;H)</translation>
+    </message>
+    <message>
+        <source>List the next events, and those that have happened</source>
+        <translation>列出接下来的事件和已发生的事件</translation>
+    </message>
+    <message>
+        <source>Show how something came about, and the state of the selection</source>
+        <translation>显示事情的起因，以及所选对象的状态</translation>
+    </message>
+    <message>
+        <source>Disable a rule of Raft, and see which safety properties are satisfied</source>
+        <translation>关闭 Raft 的一条规则，看看哪些安全性质仍然满足</translation>
+    </message>
+    <message>
+        <source>Change the latency and the loss of all links or of one</source>
+        <translation>修改所有链路或某条链路的延迟和丢包率</translation>
+    </message>
+    <message>
+        <source>Change the election timeouts and heartbeats, and turn on extensions such as pre-vote</source>
+        <translation>修改选举超时和心跳，启用预投票等扩展</translation>
     </message>
 </context>
 <context>
@@ -12669,13 +12522,6 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     </message>
 </context>
 <context>
-    <name>flotilla::BesideBar</name>
-    <message>
-        <source>Show only this branch</source>
-        <translation>只显示这个分支</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::Bookmarks</name>
     <message>
         <source>Bookmark</source>
@@ -12687,26 +12533,7 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     </message>
 </context>
 <context>
-    <name>flotilla::BranchPicture</name>
-    <message>
-        <source>This side is a recording. Its servers are not running.</source>
-        <translation>这一侧是记录，它的服务器没有运行。</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::BranchesModel</name>
-    <message>
-        <source>starts at %1 s</source>
-        <translation>从 %1 s 开始</translation>
-    </message>
-    <message>
-        <source>now at %1 s</source>
-        <translation>现在 %1 s</translation>
-    </message>
-    <message>
-        <source>stopped at %1 s</source>
-        <translation>停在 %1 s</translation>
-    </message>
     <message>
         <source>no leader in term %1</source>
         <translation>任期 %1 没有领导者</translation>
@@ -12714,10 +12541,6 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>%1 leads term %2</source>
         <translation>%1 领导任期 %2</translation>
-    </message>
-    <message>
-        <source>%1 entries committed</source>
-        <translation>已提交 %1 个条目</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -12737,6 +12560,14 @@ Double-click: continue this branch</source>
 %2
 双击：继续这个分支</translation>
     </message>
+    <message>
+        <source>%1 to %2 s</source>
+        <translation>%1 到 %2 秒</translation>
+    </message>
+    <message>
+        <source>%1 committed</source>
+        <translation>已提交 %1 条</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::BranchesPanel</name>
@@ -12747,6 +12578,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Branches of the run</source>
         <translation>运行的分支</translation>
+    </message>
+    <message>
+        <source>Double-click a branch to continue it.</source>
+        <translation>双击一个分支即可继续运行它。</translation>
     </message>
 </context>
 <context>
@@ -12972,104 +12807,6 @@ Double-click: continue this branch</source>
     <message>
         <source>it sent a message that clients do not send</source>
         <translation>它发送了客户端不会发送的消息</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::ClientsModel</name>
-    <message>
-        <source>no reply in time, result unknown; sends it to %1</source>
-        <translation>没有及时回复，结果未知；改发给 %1</translation>
-    </message>
-    <message>
-        <source>waits for %1</source>
-        <translation>等待 %1</translation>
-    </message>
-    <message>
-        <source>waits: %1 knows no leader</source>
-        <translation>等待：%1 不知道领导者</translation>
-    </message>
-    <message>
-        <source>waits for %1, redirected by %2</source>
-        <translation>等待 %1，由 %2 转来</translation>
-    </message>
-    <message>
-        <source>committed at index %1; sends the next command to %2</source>
-        <translation>提交于索引 %1；下一条命令发给 %2</translation>
-    </message>
-    <message>
-        <source>no command yet; will send it to %1</source>
-        <translation>还没有命令；将发给 %1</translation>
-    </message>
-    <message>
-        <source>%1 queued</source>
-        <translation>%1 条排队</translation>
-    </message>
-    <message>
-        <source>%1 done</source>
-        <translation>%1 条完成</translation>
-    </message>
-    <message>
-        <source>answered by %1</source>
-        <translation>由 %1 回复</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::ClientsPanel</name>
-    <message>
-        <source>State of each client</source>
-        <translation>每个客户端的状态</translation>
-    </message>
-    <message>
-        <source>Command to submit</source>
-        <translation>要发送的命令</translation>
-    </message>
-    <message>
-        <source>Command, for example x=3</source>
-        <translation>命令，例如 x=3</translation>
-    </message>
-    <message>
-        <source>Send</source>
-        <translation>发送</translation>
-    </message>
-    <message>
-        <source>Send the command</source>
-        <translation>发送命令</translation>
-    </message>
-    <message>
-        <source>Client that sends the command</source>
-        <translation>发送它的客户端</translation>
-    </message>
-    <message>
-        <source>Server that gets the command first</source>
-        <translation>最先收到命令的服务器</translation>
-    </message>
-    <message>
-        <source>Add a client</source>
-        <translation>添加客户端</translation>
-    </message>
-    <message>
-        <source>Add a client that sends its commands to the selected server first</source>
-        <translation>再加一个客户端，它的命令先发给选中的服务器</translation>
-    </message>
-    <message>
-        <source>This run has no client. A client sends commands to the servers, from outside the cluster.</source>
-        <translation>这次运行没有客户端。客户端从集群之外向服务器发送命令。</translation>
-    </message>
-    <message>
-        <source>by %1</source>
-        <translation>由 %1</translation>
-    </message>
-    <message>
-        <source>to the server it knows</source>
-        <translation>发给它知道的服务器</translation>
-    </message>
-    <message>
-        <source>to %1 first</source>
-        <translation>先发给 %1</translation>
-    </message>
-    <message>
-        <source>A run has at most %1 clients</source>
-        <translation>一次运行最多有 %1 个客户端</translation>
     </message>
 </context>
 <context>
@@ -13700,25 +13437,6 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
-    <name>flotilla::FaultsPanel</name>
-    <message>
-        <source>Servers</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation>网络</translation>
-    </message>
-    <message>
-        <source>Election timers</source>
-        <translation>选举计时器</translation>
-    </message>
-    <message>
-        <source>Random faults</source>
-        <translation>随机故障</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::FeedPanel</name>
     <message>
         <source>Events, newest first</source>
@@ -13901,14 +13619,6 @@ Double-click: continue this branch</source>
     <message>
         <source>Export animation</source>
         <translation>导出动画</translation>
-    </message>
-    <message>
-        <source>Compare with a recording or a trace</source>
-        <translation>与记录或跟踪比较</translation>
-    </message>
-    <message>
-        <source>Recordings and traces (*.raft *.ndjson)</source>
-        <translation>记录和跟踪 (*.raft *.ndjson)</translation>
     </message>
     <message>
         <source>Scenarios, traces and assignments (*.flotilla *.ndjson *.raft *.assignment)</source>
@@ -14221,33 +13931,6 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
-    <name>flotilla::GroupsView</name>
-    <message>
-        <source>Groups of connected servers</source>
-        <translation>互相连通的服务器组</translation>
-    </message>
-    <message>
-        <source>new group</source>
-        <translation>新的组</translation>
-    </message>
-    <message>
-        <source>group %1 · majority</source>
-        <translation>第 %1 组 · 多数派</translation>
-    </message>
-    <message>
-        <source>group %1</source>
-        <translation>第 %1 组</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1、%2</translation>
-    </message>
-    <message>
-        <source>Drag the server to another group, or press the number of the group</source>
-        <translation>把服务器拖到另一组，或按该组的数字键</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::Handshake</name>
     <message>
         <source>it expects another server at this port</source>
@@ -14299,6 +13982,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Copy all lines of the inspector</source>
         <translation>复制检查器中的所有行</translation>
+    </message>
+    <message>
+        <source>State of %1</source>
+        <translation>%1 的状态</translation>
     </message>
 </context>
 <context>
@@ -14507,262 +14194,6 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
-    <name>flotilla::LinkDelegate</name>
-    <message>
-        <source>one way</source>
-        <translation>单向</translation>
-    </message>
-    <message>
-        <source>cut</source>
-        <translation>断开</translation>
-    </message>
-    <message>
-        <source>manual</source>
-        <translation>手动</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::LinkEditor</name>
-    <message>
-        <source>Change all links</source>
-        <translation>更改所有链路</translation>
-    </message>
-    <message>
-        <source>All links</source>
-        <translation>所有链路</translation>
-    </message>
-    <message>
-        <source>Change all links, including those with their own settings</source>
-        <translation>更改所有链路，包括有自己设置的链路</translation>
-    </message>
-    <message>
-        <source>Change the selected link</source>
-        <translation>更改选中的链路</translation>
-    </message>
-    <message>
-        <source>Selected link</source>
-        <translation>选中的链路</translation>
-    </message>
-    <message>
-        <source>Change the link that is selected in the table or in the drawing</source>
-        <translation>更改在表格或图中选中的链路</translation>
-    </message>
-    <message>
-        <source>Both directions of the link</source>
-        <translation>链路的两个方向</translation>
-    </message>
-    <message>
-        <source>Also change the other direction of the link</source>
-        <translation>同时更改链路的另一方向</translation>
-    </message>
-    <message>
-        <source>&amp;both directions</source>
-        <translation>两个方向(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Latency</source>
-        <translation>延迟(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Shortest latency of a message</source>
-        <translation>消息的最短延迟</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
-    <message>
-        <source>to</source>
-        <translation>到</translation>
-    </message>
-    <message>
-        <source>Longest latency of a message</source>
-        <translation>消息的最长延迟</translation>
-    </message>
-    <message>
-        <source>L&amp;oss</source>
-        <translation>丢失(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Percentage of messages that are dropped</source>
-        <translation>被丢弃的消息所占百分比</translation>
-    </message>
-    <message>
-        <source> %</source>
-        <translation> %</translation>
-    </message>
-    <message>
-        <source>&amp;duplicated</source>
-        <translation>重复(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Percentage of messages that arrive twice</source>
-        <translation>到达两次的消息所占百分比</translation>
-    </message>
-    <message>
-        <source>&amp;Reordered</source>
-        <translation>乱序(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Percentage of messages that can arrive after later ones</source>
-        <translation>可能晚于后发消息到达的消息所占百分比</translation>
-    </message>
-    <message>
-        <source>Long delay for reordered messages</source>
-        <translation>乱序消息的长延迟</translation>
-    </message>
-    <message>
-        <source>Delay reordered messages for a long time</source>
-        <translation>让乱序的消息延迟很久</translation>
-    </message>
-    <message>
-        <source>lon&amp;g delay</source>
-        <translation>长延迟(&amp;G)</translation>
-    </message>
-    <message>
-        <source>Cut the selected link</source>
-        <translation>断开选中的链路</translation>
-    </message>
-    <message>
-        <source>Cut</source>
-        <translation>断开</translation>
-    </message>
-    <message>
-        <source>Cut the selected link in one direction</source>
-        <translation>单向断开选中的链路</translation>
-    </message>
-    <message>
-        <source>Cut one way</source>
-        <translation>单向断开</translation>
-    </message>
-    <message>
-        <source>Heal</source>
-        <translation>修复</translation>
-    </message>
-    <message>
-        <source>Hold all messages until you deliver them</source>
-        <translation>扣留所有消息，直到你送达</translation>
-    </message>
-    <message>
-        <source>Messages wait at the receiver until you deliver them in the panel “Up next”</source>
-        <translation>消息在接收者处等待，直到你在“接下来”面板中送达它们</translation>
-    </message>
-    <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>Heal all</source>
-        <translation>全部修复</translation>
-    </message>
-    <message>
-        <source>Restore every link that is cut</source>
-        <translation>恢复每条断开的链路</translation>
-    </message>
-    <message>
-        <source>Drop all messages between %1 and %2</source>
-        <translation>丢弃 %1 与 %2 之间的所有消息</translation>
-    </message>
-    <message>
-        <source>Drop all messages from %1 to %2, but not from %2 to %1</source>
-        <translation>丢弃从 %1 到 %2 的所有消息，但不丢弃从 %2 到 %1 的消息</translation>
-    </message>
-    <message>
-        <source>Restore the link, with the same settings as all links</source>
-        <translation>恢复链路，设置与所有链路相同</translation>
-    </message>
-    <message>
-        <source>&amp;Hold all messages</source>
-        <translation>扣留所有消息(&amp;H)</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::LinkMatrix</name>
-    <message>
-        <source>Links: each row sends, each column receives</source>
-        <translation>链路：每行发送，每列接收</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::LinkModel</name>
-    <message>
-        <source>%1 is down: messages to it are dropped</source>
-        <translation>%1 已宕机：发给它的消息会被丢弃</translation>
-    </message>
-    <message>
-        <source>Messages from %1</source>
-        <translation>来自 %1 的消息</translation>
-    </message>
-    <message>
-        <source>Messages to %1</source>
-        <translation>发给 %1 的消息</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::LinkWords</name>
-    <message>
-        <source>messages are held until you deliver them</source>
-        <translation>消息被扣留，直到你送达</translation>
-    </message>
-    <message>
-        <source>latency %1 ms</source>
-        <translation>延迟 %1 ms</translation>
-    </message>
-    <message>
-        <source>latency %1 to %2 ms</source>
-        <translation>延迟 %1 到 %2 ms</translation>
-    </message>
-    <message>
-        <source>%1 % dropped</source>
-        <translation>丢弃 %1 %</translation>
-    </message>
-    <message>
-        <source>%1 % duplicated</source>
-        <translation>重复 %1 %</translation>
-    </message>
-    <message>
-        <source>%1 % reordered with a long delay</source>
-        <translation>乱序 %1 %，长延迟</translation>
-    </message>
-    <message>
-        <source>%1 % reordered</source>
-        <translation>乱序 %1 %</translation>
-    </message>
-    <message>
-        <source>no loss</source>
-        <translation>无丢失</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>，</translation>
-    </message>
-    <message>
-        <source>cut, all messages are dropped</source>
-        <translation>已断开，所有消息都被丢弃</translation>
-    </message>
-    <message>
-        <source>From %1 to %2: %3.</source>
-        <translation>从 %1 到 %2：%3。</translation>
-    </message>
-    <message>
-        <source>Between %1 and %2, both directions: %3.</source>
-        <translation>%1 与 %2 之间，双向：%3。</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>one sentence for each way</comment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>All links: %1.</source>
-        <translation>所有链路：%1。</translation>
-    </message>
-    <message>
-        <source>Most links: %1. Directions that are cut or have other settings: %2.</source>
-        <translation>多数链路：%1。断开或设置不同的方向：%2。</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::Listener</name>
     <message>
         <source>it did not authenticate within %1 s</source>
@@ -14792,18 +14223,6 @@ Double-click: continue this branch</source>
         <translation>%1 – Flotilla</translation>
     </message>
     <message>
-        <source>Show both side by side</source>
-        <translation>并排显示两者</translation>
-    </message>
-    <message>
-        <source>%1 stays down: %2</source>
-        <translation>%1 无法启动：%2</translation>
-    </message>
-    <message>
-        <source>Rebuild it from the leader</source>
-        <translation>从领导者重建它</translation>
-    </message>
-    <message>
         <source>The servers and the messages between them. Tab and arrow keys select a server or client, {key:PgDown} and {key:PgUp} a message in flight, {key:Ctrl+Left} and {key:Ctrl+Right} a link of the selected server, {key:Ctrl+Down} its other direction. {key:Return} crashes or restarts a server, delivers a message, cuts or heals a link; {key:Menu} opens a menu; Escape clears the selection.</source>
         <translation>服务器以及它们之间的消息。Tab 和方向键选择服务器或客户端，{key:PgDown} 和 {key:PgUp} 选择途中的消息，{key:Ctrl+Left} 和 {key:Ctrl+Right} 选择所选服务器的链路，{key:Ctrl+Down} 选择它的另一方向。{key:Return} 让服务器崩溃或重启、送达消息、断开或修复链路；{key:Menu} 打开菜单；Esc 取消选择。</translation>
     </message>
@@ -14824,18 +14243,6 @@ Double-click: continue this branch</source>
     <message>
         <source>{key:PgDown}: next. {key:PgUp}: back. B: slower. Esc: end the presentation.</source>
         <translation>{key:PgDown}：下一步。{key:PgUp}：返回。B：放慢。Esc：结束演示。</translation>
-    </message>
-    <message>
-        <source>Branch “%1” continues at %2 s.</source>
-        <translation>分支“%1”从 %2 秒处继续。</translation>
-    </message>
-    <message>
-        <source>A new branch starts at %1 s: %2. The other branches are kept in the panel “Branches”.</source>
-        <translation>新分支从 %1 秒处开始：%2。其他分支保留在“分支”面板中。</translation>
-    </message>
-    <message>
-        <source>External clients can connect now: flotilla-cli client 127.0.0.1:%1</source>
-        <translation>外部客户端现在可以连接：flotilla-cli client 127.0.0.1:%1</translation>
     </message>
     <message>
         <source>Practice</source>
@@ -14941,64 +14348,124 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::NetworkPanel</name>
     <message>
-        <source>Rows: senders. Columns: receivers. Latency in ms, loss in %.</source>
-        <translation>行：发送者。列：接收者。延迟单位 ms，丢失单位 %。</translation>
+        <source>&amp;For</source>
+        <translation>适用于(&amp;F)</translation>
     </message>
     <message>
-        <source>Partition</source>
-        <translation>分区</translation>
+        <source>Link that is shown and changed</source>
+        <translation>要显示和修改的链路</translation>
     </message>
     <message>
-        <source>Partition into these groups</source>
-        <translation>按这些组分区</translation>
+        <source>D&amp;irection</source>
+        <translation>方向(&amp;I)</translation>
     </message>
     <message>
-        <source>Cut all links between the groups and heal all links within a group</source>
-        <translation>断开各组之间的所有链路，修复组内的所有链路</translation>
+        <source>Direction of the link that is changed</source>
+        <translation>要修改的链路方向</translation>
     </message>
     <message>
-        <source>Reset the groups</source>
-        <translation>重置分组</translation>
+        <source>&amp;Latency</source>
+        <translation>延迟(&amp;L)</translation>
     </message>
     <message>
-        <source>Reset groups</source>
-        <translation>重置分组</translation>
+        <source>Shortest latency of a message</source>
+        <translation>消息的最短延迟</translation>
     </message>
     <message>
-        <source>Discard your changes and show the current groups</source>
-        <translation>放弃更改，显示当前的组</translation>
+        <source> ms</source>
+        <translation> ms</translation>
     </message>
     <message>
-        <source>Heal all links</source>
-        <translation>修复所有链路</translation>
+        <source>to</source>
+        <translation>到</translation>
     </message>
     <message>
-        <source>Heal</source>
-        <translation>修复</translation>
+        <source>Longest latency of a message</source>
+        <translation>消息的最长延迟</translation>
     </message>
     <message>
-        <source>Press “Partition” to cut the links between these groups.</source>
-        <translation>按“分区”可断开这些组之间的链路。</translation>
+        <source>Dr&amp;opped</source>
+        <translation>丢弃(&amp;O)</translation>
     </message>
     <message>
-        <source>Press “Partition” to heal all links: there is only one group.</source>
-        <translation>按“分区”可修复所有链路：只有一组。</translation>
+        <source>Percentage of messages that are dropped</source>
+        <translation>被丢弃的消息所占百分比</translation>
     </message>
     <message>
-        <source>All links between these groups are cut.</source>
-        <translation>这些组之间的所有链路都已断开。</translation>
+        <source> %</source>
+        <translation> %</translation>
     </message>
     <message>
-        <source>Between these groups, every link is cut in at least one direction. Some links differ from a full partition.</source>
-        <translation>这些组之间，每条链路至少在一个方向上断开。有些链路与完全分区不同。</translation>
+        <source>&amp;Duplicated</source>
+        <translation>重复(&amp;D)</translation>
     </message>
     <message>
-        <source>Some links are cut, but other links still connect all servers. Drag a server to another group to partition the cluster.</source>
-        <translation>有些链路断开了，但其他链路仍连接所有服务器。把服务器拖到另一组即可将集群分区。</translation>
+        <source>Percentage of messages that arrive twice</source>
+        <translation>到达两次的消息所占百分比</translation>
     </message>
     <message>
-        <source>All servers are connected. Drag a server to another group to partition the cluster.</source>
-        <translation>所有服务器互相连通。把服务器拖到另一组即可将集群分区。</translation>
+        <source>&amp;Reordered</source>
+        <translation>乱序(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Percentage of messages that can arrive after later ones</source>
+        <translation>可能晚于后发消息到达的消息所占百分比</translation>
+    </message>
+    <message>
+        <source>Long delay for reordered messages</source>
+        <translation>乱序消息的长延迟</translation>
+    </message>
+    <message>
+        <source>Delay reordered messages for a long time</source>
+        <translation>让乱序的消息延迟很久</translation>
+    </message>
+    <message>
+        <source>With a lon&amp;g delay</source>
+        <translation>长延迟(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Hold all messages until you deliver them</source>
+        <translation>扣留所有消息，直到你送达</translation>
+    </message>
+    <message>
+        <source>Messages wait at the receiver until you deliver them, on the stage or under “Up next”</source>
+        <translation>消息在接收方等待，直到你在画面上或“接下来”中送达</translation>
+    </message>
+    <message>
+        <source>&amp;Hold all messages</source>
+        <translation>扣留所有消息(&amp;H)</translation>
+    </message>
+    <message>
+        <source>all links</source>
+        <translation>所有链路</translation>
+    </message>
+    <message>
+        <source>the link %1 – %2</source>
+        <translation>链路 %1 – %2</translation>
+    </message>
+    <message>
+        <source>both</source>
+        <translation>双向</translation>
+    </message>
+    <message>
+        <source>only %1 → %2</source>
+        <translation>仅 %1 → %2</translation>
+    </message>
+    <message>
+        <source>This link is cut, in one direction or both.</source>
+        <translation>这条链路已单向或双向断开。</translation>
+    </message>
+    <message>
+        <source>The two directions differ. The fields show %1 → %2.</source>
+        <translation>两个方向的设置不同。这里显示的是 %1 → %2。</translation>
+    </message>
+    <message>
+        <source>Some links have settings of their own. A change here applies to all.</source>
+        <translation>有些链路有单独的设置。在这里修改会应用到所有链路。</translation>
+    </message>
+    <message>
+        <source>To change one link, click it on the stage. Its context menu cuts it.</source>
+        <translation>要修改某条链路，请在画面上点击它。用它的右键菜单可以断开它。</translation>
     </message>
 </context>
 <context>
@@ -16451,14 +15918,6 @@ Double-click: continue this branch</source>
         <source>Restart %1</source>
         <translation>重启 %1</translation>
     </message>
-    <message>
-        <source>Heal links</source>
-        <translation>修复链路</translation>
-    </message>
-    <message>
-        <source>Restore all links that are cut</source>
-        <translation>恢复所有断开的链路</translation>
-    </message>
 </context>
 <context>
     <name>flotilla::Role</name>
@@ -16814,6 +16273,14 @@ Here is a short run of three servers that always decide as you did.</source>
         <source>Disable a rule and see which safety property is violated.</source>
         <translation>关闭一条规则，看看哪个安全性质被违反。</translation>
     </message>
+    <message>
+        <source>Findings</source>
+        <translation>检查结果</translation>
+    </message>
+    <message>
+        <source>Safety</source>
+        <translation>安全性</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::RunFinder</name>
@@ -16852,6 +16319,29 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>%1 is violated: %2. With %3 servers, this takes only %4 moves.</source>
         <translation>%1被违反：%2。在 %3 台服务器上，这只需要 %4 步。</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::RunNotices</name>
+    <message>
+        <source>%1 stays down: %2</source>
+        <translation>%1 无法启动：%2</translation>
+    </message>
+    <message>
+        <source>Rebuild it from the leader</source>
+        <translation>从领导者重建它</translation>
+    </message>
+    <message>
+        <source>External clients can connect now: flotilla-cli client 127.0.0.1:%1</source>
+        <translation>外部客户端现在可以连接：flotilla-cli client 127.0.0.1:%1</translation>
+    </message>
+    <message>
+        <source>Branch “%1” continues at %2 s.</source>
+        <translation>分支“%1”从 %2 秒处继续。</translation>
+    </message>
+    <message>
+        <source>A new branch starts at %1 s: %2. The other branches are kept in the panel “Branches”.</source>
+        <translation>新分支从 %1 秒处开始：%2。其他分支保留在“分支”面板中。</translation>
     </message>
 </context>
 <context>
@@ -17181,45 +16671,18 @@ Here is a short run of three servers that always decide as you did.</source>
     </message>
 </context>
 <context>
-    <name>flotilla::SideBySide</name>
-    <message>
-        <source>Another branch: %1</source>
-        <translation>另一个分支：%1</translation>
-    </message>
-    <message>
-        <source>Left: %1</source>
-        <translation>左：%1</translation>
-    </message>
-    <message>
-        <source>Right: %1, which ends at %2 s</source>
-        <translation>右：%1，它在 %2 秒处结束</translation>
-    </message>
-    <message>
-        <source>Right: %1, at the same time</source>
-        <translation>右：%1，同一时刻</translation>
-    </message>
-    <message>
-        <source>Compared with “%1”: %2</source>
-        <translation>与“%1”相比：%2</translation>
-    </message>
-    <message>
-        <source>These are separate runs, so some differences are chance.</source>
-        <translation>这是两次独立的运行，有些差异是偶然的。</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::SidePanel</name>
     <message>
         <source>More</source>
         <translation>更多</translation>
     </message>
     <message>
-        <source>Actions</source>
-        <translation>操作</translation>
+        <source>Faults</source>
+        <translation>故障</translation>
     </message>
     <message>
-        <source>Findings</source>
-        <translation>发现的问题</translation>
+        <source>Change the network or the timing, or break a rule</source>
+        <translation>修改网络或时间参数，或者打破规则</translation>
     </message>
 </context>
 <context>
@@ -17854,72 +17317,6 @@ Here is a short run of three servers that always decide as you did.</source>
     </message>
 </context>
 <context>
-    <name>flotilla::TimerBars</name>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>Remaining time of each server&apos;s timer</source>
-        <translation>每台服务器计时器的剩余时间</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::TimerForecast</name>
-    <message>
-        <source>No election timer is running, so no server can start an election.</source>
-        <translation>没有选举计时器在运行，所以没有服务器能发起选举。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader. Its next heartbeat restarts the election timers of the other servers.</source>
-        <translation>%1 是领导者。它的下一次心跳会重置其他服务器的选举计时器。</translation>
-    </message>
-    <message>
-        <source>%1 may start an election before the heartbeat arrives.</source>
-        <translation>%1 可能在心跳到达之前发起选举。</translation>
-    </message>
-    <message>
-        <source>The heartbeat arrives before any election timer expires.</source>
-        <translation>心跳在任何选举计时器到期之前到达。</translation>
-    </message>
-    <message>
-        <source>%1 may also start an election before the RequestVote arrives. Then the vote can be split.</source>
-        <translation>%1 也可能在 RequestVote 到达之前发起选举。那时选票可能被瓜分。</translation>
-    </message>
-    <message>
-        <source>Its RequestVote arrives before another server starts an election.</source>
-        <translation>它的 RequestVote 在另一台服务器发起选举之前到达。</translation>
-    </message>
-    <message>
-        <source>%1 receives no heartbeat: the link is cut.</source>
-        <translation>%1 收不到心跳：链路已断开。</translation>
-    </message>
-    <message>
-        <source>%1 does not receive it: the link is cut.</source>
-        <translation>%1 收不到它：链路已断开。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader, but it sends no heartbeats.</source>
-        <translation>%1 是领导者，但它不发送心跳。</translation>
-    </message>
-    <message>
-        <source>There is no leader.</source>
-        <translation>没有领导者。</translation>
-    </message>
-    <message>
-        <source>%1 starts the next election.</source>
-        <translation>%1 将发起下一次选举。</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::TimingPanel</name>
     <message>
         <source>&amp;For</source>
@@ -17990,12 +17387,8 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>各服务器的设置不同。这里显示最短和最长的超时。在此更改会应用于所有服务器。</translation>
     </message>
     <message>
-        <source>A change takes effect at once and restarts all election timers. Outline: range of the random timeout. Tinted stripe: arrival of the next heartbeat or RequestVote.</source>
-        <translation>更改立刻生效，并重置所有选举计时器。边框：随机超时的范围。色条：下一次心跳或 RequestVote 的到达时间。</translation>
-    </message>
-    <message>
-        <source>Messages are held until you deliver them, so this panel cannot predict elections.</source>
-        <translation>消息被扣留，直到你送达，因此此面板无法预测选举。</translation>
+        <source>A change takes effect at once and restarts all election timers.</source>
+        <translation>修改立即生效，并重置所有选举计时器。</translation>
     </message>
 </context>
 <context>
@@ -18079,6 +17472,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Send a command, such as x=1</source>
         <translation>发送命令，例如 x=1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -18169,29 +17566,6 @@ Here is a short run of three servers that always decide as you did.</source>
     </message>
 </context>
 <context>
-    <name>flotilla::UpNextButtons</name>
-    <message>
-        <source>now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>drop</source>
-        <translation>丢弃</translation>
-    </message>
-    <message>
-        <source>delay</source>
-        <translation>延迟</translation>
-    </message>
-    <message>
-        <source>duplicate</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>expire now</source>
-        <translation>立即到期</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::UpNextModel</name>
     <message>
         <source>sends its command to the next server</source>
@@ -18202,16 +17576,16 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>发送心跳</translation>
     </message>
     <message>
-        <source>starts an election</source>
-        <translation>发起选举</translation>
-    </message>
-    <message>
         <source>held</source>
         <translation>扣留</translation>
     </message>
     <message>
         <source>paused</source>
         <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>may start an election</source>
+        <translation>可能发起选举</translation>
     </message>
 </context>
 <context>
@@ -18223,6 +17597,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Scheduled events, next one first</source>
         <translation>已安排的事件，最先的在上</translation>
+    </message>
+    <message>
+        <source>Up next</source>
+        <translation>接下来</translation>
     </message>
 </context>
 <context>
