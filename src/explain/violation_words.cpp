@@ -301,8 +301,7 @@ std::string uncheckedWords(const Unchecked &gap)
     case Unchecked::Cause::ChecksOff:
         return phrase("Violation", "Safety was not checked while the checks were turned off.");
     case Unchecked::Cause::RuleOff:
-        return phrase("Violation",
-                      "%1 was not checked on %2, because a rule that ensures it is off.")
+        return phrase("Violation", "%1 is not checked on %2, while a rule that ensures it is off.")
             .arg(gap.property, subjects);
     case Unchecked::Cause::Overlap:
         return phrase("Violation",

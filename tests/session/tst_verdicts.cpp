@@ -112,7 +112,7 @@ private Q_SLOTS:
             "");
         add("the checks were off", "cluster 3\nrun 1ms\nset invariants=off\nset invariants=on\n",
             "Safety was not checked", "");
-        const char *unsaved = "Saved Before Sent was not checked on S2";
+        const char *unsaved = "Saved Before Sent is not checked on S2";
         add("a rule is off",
             "cluster 3 noop=off\nset S2 rule.persistVote=off\ntimeout S1\nrun 100ms\ncrash S2\n",
             unsaved, unsaved);

@@ -9,6 +9,7 @@
 #include "gui/words.h"
 #include "model/check/broken_rules.h"
 
+#include <QCheckBox>
 #include <QLabel>
 #include <QListView>
 #include <QVBoxLayout>
@@ -18,9 +19,30 @@
 
 namespace flotilla {
 
+namespace {
+
+/// Says where a property is or was not checked; "" if it is checked everywhere.
+QString gapWords(const Snapshot &snapshot, const std::string &property)
+{
+    Unchecked ofRules{Unchecked::Cause::RuleOff, propertyTitle(property)};
+    for (const ServerView &server : snapshot.view->servers)
+        if (server.id.value < snapshot.options.size()
+            && saysWhatIsBroken(property, snapshot.options[server.id.value].broken))
+            ofRules.subjects.push_back(server.name);
+    if (!ofRules.subjects.empty())
+        return QString::fromStdString(uncheckedWords(ofRules));
+    const auto gap = std::ranges::find_if(snapshot.unchecked, [&](const Unchecked &one) {
+        return one.property == property || (one.property.empty() && property != "Ledger");
+    });
+    return gap == snapshot.unchecked.end() ? QString() : QString::fromStdString(uncheckedWords(*gap));
+}
+
+} // namespace
+
 SafetyPanel::SafetyPanel(SessionLink *link, Selection *selection, Commands *commands,
                          QWidget *parent)
-    : Panel(link, selection, commands, parent), m_summary(new QLabel(this)),
+    : Panel(link, selection, commands, parent),
+      m_fold(new QCheckBox(tr("Safety properties"), this)), m_summary(new QLabel(this)),
       m_list(new QListView(this)), m_model(new ClaimModel(this)),
       m_delegate(new ClaimDelegate(this)), m_diagnosis(new DiagnosisView(this))
 {
@@ -38,11 +60,22 @@ SafetyPanel::SafetyPanel(SessionLink *link, Selection *selection, Commands *comm
     for (const auto signal : {&QListView::clicked, &QListView::activated})
         connect(m_list, signal, this, &SafetyPanel::goTo);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    column->setContentsMargins(0, 1, 0, 0);
     column->setSpacing(0);
+    column->addWidget(m_fold);
     column->addWidget(m_summary);
     column->addWidget(m_list, 1);
     column->addWidget(m_diagnosis, 1);
+    setAttribute(Qt::WA_StyledBackground);
+    m_fold->setObjectName(QStringLiteral("safetyFold"));
+    m_fold->setHidden(false);
+    m_fold->setAccessibleName(m_fold->text());
+    connect(m_fold, &QCheckBox::toggled, this, &SafetyPanel::showParts);
+    connect(m_fold, &QCheckBox::toggled, this, &SafetyPanel::unfolded);
+    connect(selection, &Selection::changed, this, [this, selection, wasLit = false]() mutable {
+        if (!std::exchange(wasLit, selection->lit().safety) && wasLit)
+            m_fold->setChecked(true);
+    });
     connect(m_diagnosis, &DiagnosisView::lookRequested, link, &SessionLink::lookRequested);
     beginRun();
 }
@@ -58,9 +91,33 @@ void SafetyPanel::beginRun()
 void SafetyPanel::showDiagnosis(const std::shared_ptr<const Diagnosis> &diagnosis)
 {
     m_diagnosis->setDiagnosis(diagnosis);
-    m_diagnosis->setVisible(diagnosis != nullptr);
-    m_summary->setVisible(!diagnosis);
-    m_list->setVisible(!diagnosis);
+    m_hasDiagnosis = diagnosis != nullptr;
+    showParts();
+}
+
+void SafetyPanel::setAlone(bool isAlone)
+{
+    m_fold->setHidden(isAlone);
+    showParts();
+}
+
+void SafetyPanel::fold()
+{
+    m_fold->setChecked(false);
+}
+
+void SafetyPanel::resizeEvent(QResizeEvent *event)
+{
+    Panel::resizeEvent(event);
+    showParts();
+}
+
+void SafetyPanel::showParts()
+{
+    const bool isOpen = m_fold->isChecked() || m_fold->isHidden();
+    m_diagnosis->setVisible(m_hasDiagnosis);
+    m_summary->setVisible(!m_hasDiagnosis && (!isBelowStage() || m_fold->isHidden()));
+    m_list->setVisible(!m_hasDiagnosis && isOpen);
 }
 
 void SafetyPanel::showSnapshot(const Snapshot &snapshot)
@@ -72,7 +129,6 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
         return;
     const bool isTrace = !snapshot.traceFile.isEmpty();
     const Capabilities::Safety safety = snapshot.can.safety;
-    const RuleSet broken = brokenIn(snapshot.options);
     const quint64 before = std::exchange(m_first, {}).value(0).seq;
     QList<Claim> lines;
     int holding = 0;
@@ -108,10 +164,10 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
                                    && std::string_view(words.property) != "Linearizability");
         if (line.standing == Claim::Standing::Holds && !isChecked) {
             line.standing = Claim::Standing::NotWatched;
-        } else if (line.standing == Claim::Standing::Holds
-                   && saysWhatIsBroken(words.property, broken)) {
+        } else if (const QString gap = gapWords(snapshot, words.property);
+                   line.standing == Claim::Standing::Holds && !gap.isEmpty()) {
             line.standing = Claim::Standing::NotWatched;
-            line.trouble = tr("Not checked: the rule that ensures it is off.");
+            line.trouble = gap;
         } else if (std::string_view(words.property) == "Saved Before Sent"
                    && savesToCache(*snapshot.view)) {
             line.standing = Claim::Standing::NotWatched;
@@ -139,8 +195,10 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
         ++fallen;
     }
     m_model->show(lines);
-    if (fallen > 0 && m_first[0].seq != before)
+    if (fallen > 0 && m_first[0].seq != before) {
+        m_fold->setChecked(true);
         m_list->scrollToTop();
+    }
     if (fallen > 0)
         m_summary->setText(
             fallen == 1
@@ -150,6 +208,8 @@ void SafetyPanel::showSnapshot(const Snapshot &snapshot)
         m_summary->setText(tr("This is a trace. The panel shows the violations that it records."));
     else if (safety == Capabilities::Safety::None)
         m_summary->setText(tr("Nothing is checked, because messages and logs are not known."));
+    else if (!snapshot.unchecked.empty())
+        m_summary->setText(tr("No violation was found, but not everything was checked."));
     else
         m_summary->setText(
             tr("Checked after every event. %1 properties are satisfied.").arg(holding));
