@@ -23,7 +23,7 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
-find_package(Qt6 6.4.2 REQUIRED COMPONENTS Core Gui Network PrintSupport Sql Svg Test Widgets)
+find_package(Qt6 6.4.2 REQUIRED COMPONENTS Core Gui Network Sql Svg Test Widgets)
 qt_standard_project_setup()
 set(CMAKE_AUTOUIC_SEARCH_PATHS "${CMAKE_SOURCE_DIR}/ui")
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc need not wait for the libraries that a target links

@@ -117,7 +117,5 @@ flotilla_unit(flotilla_gui panels "/gui/panels/[^/]*$")
 flotilla_unit(flotilla_gui stage "/gui/(canvas|keys|time|widgets)/[^/]*$")
 flotilla_unit(flotilla_gui files "/gui/(dialogs|files|finder)/[^/]*$")
 flotilla_unit(flotilla_gui practice "/gui/(practice|situation)/[^/]*$|mocs_compilation")
-# Its headers are included by their whole path, so that only one file depends on it.
-target_link_libraries(flotilla_gui PRIVATE $<LINK_ONLY:Qt6::PrintSupport>)
 
 add_subdirectory(app)

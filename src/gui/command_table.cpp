@@ -52,8 +52,6 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Copy the picture of the cluster to the clipboard")},
     {COMMAND(ExportFilm), Menu::File, 3, "Ctrl+Shift+E", false, SAYS("Export ani&mation…"),
      SAYS("Save a time range of the run as a GIF or as PNG frames")},
-    {COMMAND(Print), Menu::File, 3, "Ctrl+P", false, SAYS("Pr&int picture…"),
-     SAYS("Print the picture of the cluster on one page")},
     {COMMAND(Preferences), Menu::File, 4, "Ctrl+,", false, SAYS("&Preferences…"),
      SAYS("Change the look of the window, the keys, and how runs are written to disk")},
     {COMMAND(Quit), Menu::File, 5, "Ctrl+Q", false, SAYS("&Quit"),

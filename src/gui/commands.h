@@ -30,7 +30,6 @@ enum class CommandId {
     ExportPicture,
     CopyPicture,
     ExportFilm,
-    Print,
     Preferences,
     Quit,
     // Cluster

@@ -9,7 +9,6 @@
 #include <QtCore>
 #include <QtGui>
 #include <QtNetwork>
-#include <QtPrintSupport/QPrinter>
 #include <QtSql>
 #include <QtSvg>
 #include <QtTest>

@@ -1,6 +1,5 @@
 #include "formats/scenario/recording.h"
 #include "gui/dialogs/new_cluster_dialog.h"
-#include "gui/files/print_picture.h"
 #include "gui/files/recent_files.h"
 #include "gui/main_window.h"
 #include "gui/panels/timing_advice.h"
@@ -28,7 +27,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QUrl>
-#include <QtPrintSupport/QPrinter>
 
 using namespace flotilla;
 
@@ -187,21 +185,6 @@ private Q_SLOTS:
         QCOMPARE(QFileInfo(dialog->selectedFiles().value(0)).fileName(),
                  QStringLiteral("two leaders.flotilla"));
         dialog->close();
-    }
-
-    void printsThePictureOnOnePage()
-    {
-        QPrinter printer;
-        const QString file = m_folder->filePath(QStringLiteral("printed.pdf"));
-        printer.setOutputFileName(file);
-        QVERIFY(printPicture(somePicture(), printer));
-        const QByteArray pdf = bytesOf(file);
-        QVERIFY(pdf.startsWith("%PDF"));
-        QCOMPARE(pdf.count("/Type /Page\n"), 1);
-        printer.setOutputFileName(QStringLiteral("/nowhere/at/all.pdf"));
-        const auto nowhere = printPicture(somePicture(), printer);
-        QVERIFY(!nowhere);
-        QVERIFY(QString::fromStdString(nowhere.error().message).contains(u"export the picture"));
     }
 
     /// A file that has gone is said to have gone, and is offered no more.

@@ -140,6 +140,18 @@ private Q_SLOTS:
                  QStringList(QStringLiteral("committed 1")));
     }
 
+    void aKeyOfARemovedCommandIsIgnored()
+    {
+        QSettings().clear();
+        QSettings().setValue(QStringLiteral("shortcuts/Print"), QStringLiteral("Ctrl+S"));
+        QSettings().setValue(QStringLiteral("shortcuts/Quit"), QStringLiteral("Ctrl+P"));
+        open();
+        QCOMPARE(m_window->commands()[CommandId::SaveRun]->shortcut(),
+                 QKeySequence(QStringLiteral("Ctrl+S")));
+        QCOMPARE(m_window->commands()[CommandId::Quit]->shortcut(),
+                 QKeySequence(QStringLiteral("Ctrl+P")));
+    }
+
     void cleanup()
     {
         m_window.reset();

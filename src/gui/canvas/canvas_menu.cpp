@@ -20,8 +20,8 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
         CutLink, CutLinkOneWay, SlowLink, HealLink, Hold, Inspect,
     };
     static constexpr std::initializer_list<CommandId> kCluster = {
-        SubmitSomething, CrashLeader,  CutAllPower, BringAllBack, Partition, HealAll,
-        AlignTimers,     SpreadTimers, ZoomToFit,   CopyPicture,  Print,
+        SubmitSomething, CrashLeader, CutAllPower,  BringAllBack, Partition,
+        HealAll,         AlignTimers, SpreadTimers, ZoomToFit,    CopyPicture,
     };
     return std::visit(Overload{
                           [](std::monostate) { return kCluster; },

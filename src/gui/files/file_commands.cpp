@@ -10,7 +10,6 @@
 #include "gui/files/errand.h"
 #include "gui/files/file_chooser.h"
 #include "gui/files/past_runs_menu.h"
-#include "gui/files/print_picture.h"
 #include "gui/files/recent_files.h"
 #include "gui/files/run_opener.h"
 #include "gui/files/test_list.h"
@@ -103,14 +102,12 @@ FileCommands::FileCommands(SessionLink *session, Commands *commands, RunOpener *
         m_opener->openScenario(QStringLiteral(":/flotilla/scenarios/figure-7.flotilla"));
     });
     when(CommandId::PreviousRun, [this] { m_opener->goBack(); });
-    when(CommandId::Print, [this] { choosePrinter(); });
     auto *menu = commands->topMenuOf(CommandId::PreviousRun);
     const auto *runs = new PastRunsMenu(opener, window);
     for (QMenu *each : {m_recent->menu(), runs->menu(), builtInScenarios()})
         menu->insertMenu((*commands)[CommandId::PreviousRun], each);
     m_recent->menu()->menuAction()->setVisible(m_chooser->hasDisk());
-    for (const CommandId command : {CommandId::Print, CommandId::Quit}) // the browser has both
-        (*commands)[command]->setVisible(m_chooser->hasDisk());
+    (*commands)[CommandId::Quit]->setVisible(m_chooser->hasDisk()); // the browser has its own
     connect(session, &SessionLink::saved, this, &FileCommands::endSaving);
     qApp->installEventFilter(this);
 }
@@ -143,7 +140,7 @@ void FileCommands::showSnapshot(const Snapshot &snapshot)
 {
     for (const CommandId command :
          {CommandId::SaveRun, CommandId::ExportPicture, CommandId::CopyPicture,
-          CommandId::ExportFilm, CommandId::Print, CommandId::CompareWithFile})
+          CommandId::ExportFilm, CommandId::CompareWithFile})
         (*m_commands)[command]->setEnabled(snapshot.view != nullptr);
     (*m_commands)[CommandId::PreviousRun]->setEnabled(m_opener->canGoBack());
     (*m_commands)[CommandId::PreviousRun]->setText(m_opener->wayBack());
@@ -409,19 +406,6 @@ void FileCommands::savePicture(const QString &file, qreal scale)
         Q_EMIT told(MessageBar::Tone::Problem, QString::fromStdString(result.error().message));
     else
         tellSaved(file);
-}
-
-void FileCommands::choosePrinter()
-{
-    const Picture picture = m_picture();
-    if (!picture.view)
-        return;
-    askForPrinter(picture, QFileInfo(proposed(QStringLiteral("pdf"))).completeBaseName(), m_window,
-                  [this](const Result<Done> &printed) {
-                      if (!printed)
-                          Q_EMIT told(MessageBar::Tone::Problem,
-                                      QString::fromStdString(printed.error().message));
-                  });
 }
 
 void FileCommands::copyPicture()

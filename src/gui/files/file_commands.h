@@ -72,7 +72,6 @@ private:
     void chooseAssignment();
     void openAssignment(const QString &file);
     void choosePicture();
-    void choosePrinter();
     void copyPicture();
     using TraceRead = std::function<void(const std::shared_ptr<const ImportedTrace> &)>;
     void readTrace(const QString &file, const TraceRead &then);

@@ -21,7 +21,7 @@ struct StageContent {
 /// can use again.
 class StagePainter {
 public:
-    /// Pixels are quicker from the second frame on. Vectors are for SVG, PDF and printers.
+    /// Pixels are quicker from the second frame on. Vectors are for SVG and PDF.
     enum class Medium { Pixels, Vectors };
 
     explicit StagePainter(Medium medium = Medium::Pixels) : m_medium(medium) {}
