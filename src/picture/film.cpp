@@ -93,7 +93,7 @@ private:
 Result<Done> writeGif(const Film &film, const QString &name, const FilmProgress &goOn)
 {
     bool isCancelled = false;
-    const auto saved = saveFile(name, [&](QSaveFile &file) {
+    const auto saved = saveOrStream(name, [&](QFileDevice &file) {
         Projector projector(film);
         GifWriter gif((QSizeF(film.size) * film.scale).toSize(),
                       [&](const QByteArray &bytes) { return file.write(bytes) == bytes.size(); });
@@ -198,7 +198,7 @@ Result<Done> writeFilm(const Film &film, const QString &name, const FilmProgress
         return *error;
     const bool gif =
         QFileInfo(name).suffix().compare(QStringLiteral("gif"), Qt::CaseInsensitive) == 0;
-    return gif ? writeGif(film, name, goOn) : writeFrames(film, name, goOn);
+    return gif || name == u"-" ? writeGif(film, name, goOn) : writeFrames(film, name, goOn);
 }
 
 } // namespace flotilla

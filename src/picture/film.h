@@ -42,8 +42,8 @@ struct Film {
 /// Asked before each frame, with how many there are and how many are done; false breaks it off.
 using FilmProgress = std::function<bool(int done, int all)>;
 
-/// To a file that ends in .gif, or as PNG frames into a folder that is new or empty. What is broken
-/// off, as Refused, leaves no file behind.
+/// To a file that ends in .gif or to "-" as a GIF, or as PNG frames into a folder that is new or empty.
+/// What is broken off, as Refused, leaves no file behind.
 [[nodiscard]] Result<Done> writeFilm(const Film &film, const QString &name,
                                      const FilmProgress &goOn = {});
 

@@ -143,7 +143,7 @@ Result<Done> exportPicture(const Picture &picture, const QString &file, qreal sc
     QByteArray bytes;
     if (kind == QStringLiteral("png"))
         bytes = pngOf(picture, scale);
-    else if (kind == QStringLiteral("svg"))
+    else if (kind == QStringLiteral("svg") || file == u"-")
         bytes = svgOf(picture);
     else if (kind == QStringLiteral("pdf"))
         bytes = pdfOf(picture);
@@ -154,7 +154,7 @@ Result<Done> exportPicture(const Picture &picture, const QString &file, qreal sc
                 .arg(name)
                 .toStdString(),
             Fault::BadInput};
-    if (const auto saved = saveFile(file, bytes); !saved)
+    if (const auto saved = saveOrStream(file, bytes); !saved)
         return Error{ExportText::tr("%1 cannot be written: %2. Choose another place.")
                          .arg(name, whyUnsaved(saved))
                          .toStdString(),

@@ -36,7 +36,7 @@ void paintPicture(QPainter &painter, const Picture &picture);
 [[nodiscard]] QByteArray svgOf(const Picture &picture);
 /// As an image and as SVG, for whoever takes it from the clipboard.
 [[nodiscard]] std::unique_ptr<QMimeData> mimeOf(const Picture &picture);
-/// To a file whose name ends in .png, .svg or .pdf; scale: of a PNG.
+/// To a file whose name ends in .png, .svg or .pdf, or as SVG to "-"; scale: of a PNG.
 [[nodiscard]] Result<Done> exportPicture(const Picture &picture, const QString &file, qreal scale);
 
 } // namespace flotilla

@@ -1,4 +1,5 @@
 #include "formats/files/held_files.h"
+#include "formats/full_disk.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -74,6 +75,32 @@ private Q_SLOTS:
         QVERIFY(contentOf(m_file).contains("old"));
     }
 
+    /// The new file has 327 bytes.
+    void aFullDiskLeavesTheOldFileOrTheWholeNewOne()
+    {
+#ifdef Q_OS_UNIX
+        const QByteArray old = contentOf(m_file);
+        const QByteArray whole = "[General]\ntitle=old\nwords=" + QByteArray(300, 'x') + '\n';
+        const QString source = m_folder->filePath(QStringLiteral("source"));
+        QVERIFY(saveFile(source, whole));
+        const auto edit = [](QSettings &ini) { ini.setValue("words", QString(300, u'x')); };
+        const std::function<Result<Done>()> writers[] = {[&] { return saveFile(m_file, whole); },
+                                                         [&] { return saveCopy(source, m_file); },
+                                                         [&] { return editIniFile(m_file, edit); }};
+        for (const auto &write : writers) {
+            for (const qsizetype room : {0, 10, 150, 320, 326, 327}) {
+                QVERIFY(saveFile(m_file, old));
+                const bool isSaved = [&] {
+                    const test::FullDisk full(static_cast<rlim_t>(room));
+                    return write().ok();
+                }();
+                QCOMPARE(isSaved, room >= whole.size());
+                QCOMPARE(contentOf(m_file), isSaved ? whole : old);
+            }
+        }
+#endif
+    }
+
     void replacesAFileThatIsScanned()
     {
         const Scanner scanner(m_file);
@@ -84,7 +111,8 @@ private Q_SLOTS:
     void changesAnIniFileThatIsScanned()
     {
         const Scanner scanner(m_file);
-        editIniFile(m_file, [](QSettings &ini) { ini.setValue("title", QStringLiteral("new")); });
+        QVERIFY(editIniFile(m_file,
+                            [](QSettings &ini) { ini.setValue("title", QStringLiteral("new")); }));
         QVERIFY(contentOf(m_file).contains("title=new"));
     }
 

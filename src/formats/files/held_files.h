@@ -7,12 +7,20 @@
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
 #include <QSaveFile>
 #include <QSettings>
+#include <QTemporaryDir>
 #include <QThread>
 
+#include <cerrno>
 #include <chrono>
+#include <cstdio>
 #include <functional>
+
+#ifdef Q_OS_UNIX
+#include <unistd.h>
+#endif
 
 namespace flotilla {
 
@@ -39,6 +47,11 @@ inline bool retryWhileHeld(const std::function<bool()> &attempt,
     return false;
 }
 
+[[nodiscard]] inline Error fileError(const QString &why)
+{
+    return {why.toStdString(), Fault::Environment};
+}
+
 /// Writes a file whole, or leaves it as it was. `write` returns false if it fails, and is called
 /// again if the file was held. The error has only the system's reason.
 [[nodiscard]] inline Result<Done> saveFile(const QString &name,
@@ -47,9 +60,16 @@ inline bool retryWhileHeld(const std::function<bool()> &attempt,
     Result<Done> saved = Done{};
     retryWhileHeld([&] {
         QSaveFile file(name);
-        const bool isWritten = file.open(QIODevice::WriteOnly) && write(file) && file.commit();
-        saved = isWritten ? Result<Done>(Done{})
-                          : Error{file.errorString().toStdString(), Fault::Environment};
+        // Before Qt 6.8.2, commit() ignores a failed flush (QTBUG-132332).
+        const bool isWritten = file.open(QIODevice::WriteOnly) && write(file) && file.flush();
+#ifdef Q_OS_UNIX // It also ignores a failed sync, which is how a network share says that it is full.
+        if (isWritten && ::fsync(file.handle()) != 0
+            && (errno == ENOSPC || errno == EDQUOT || errno == EIO)) {
+            saved = fileError(qt_error_string(errno));
+            return true;
+        }
+#endif
+        saved = isWritten && file.commit() ? Result<Done>(Done{}) : fileError(file.errorString());
         return file.error() != QFileDevice::RenameError;
     });
     return saved;
@@ -60,21 +80,93 @@ inline bool retryWhileHeld(const std::function<bool()> &attempt,
     return saveFile(name, [&](QSaveFile &file) { return file.write(content) == content.size(); });
 }
 
+/// True for "-", which is standard output, and for pipes and devices.
+[[nodiscard]] inline bool isStream(const QString &name)
+{
+    const QFileInfo file(name);
+    return name == u"-" || (file.exists() && !file.isFile() && !file.isDir());
+}
+
+/// Opens a file for writing in place, or standard output if its name is "-".
+[[nodiscard]] inline bool openOutput(QFile &file)
+{
+    return file.fileName() == u"-" ? file.open(stdout, QIODevice::WriteOnly)
+                                   : file.open(QIODevice::WriteOnly);
+}
+
+/// The same as saveFile() for a name that the user has given, which can be a stream.
+[[nodiscard]] inline Result<Done> saveOrStream(const QString &name,
+                                               const std::function<bool(QFileDevice &)> &write)
+{
+    if (!isStream(name))
+        return saveFile(name, write);
+    QFile stream(name);
+    if (openOutput(stream) && write(stream) && stream.flush())
+        return Done{};
+    return fileError(stream.errorString());
+}
+
+[[nodiscard]] inline Result<Done> saveOrStream(const QString &name, const QByteArray &content)
+{
+    return saveOrStream(name, [&](QFileDevice &to) { return to.write(content) == content.size(); });
+}
+
 /// Returns the reason of a saveFile() that has failed.
 [[nodiscard]] inline QString whyUnsaved(const Result<Done> &saved)
 {
     return QString::fromStdString(saved.error().message);
 }
 
-/// Changes an INI file. `edit` is called again if the file was held.
-inline void editIniFile(const QString &name, const std::function<void(QSettings &)> &edit)
+/// Copies a file with its permissions, as saveFile() does. QFile::copy() ignores a failed flush.
+[[nodiscard]] inline Result<Done> saveCopy(const QString &from, const QString &to)
 {
-    retryWhileHeld([&] {
-        QSettings ini(name, QSettings::IniFormat);
-        edit(ini);
-        ini.sync();
-        return ini.status() != QSettings::AccessError;
+    constexpr qint64 kPiece = qint64{1} << 20;
+    QFile source(from);
+    if (!retryWhileHeld([&] { return source.open(QIODevice::ReadOnly); }))
+        return fileError(source.errorString());
+    return saveFile(to, [&](QSaveFile &copy) {
+        bool ok = source.seek(0);
+        while (ok && !source.atEnd())
+            ok = copy.write(source.read(kPiece)) > 0;
+        if (ok && copy.flush()) // some file systems have no permissions
+            copy.setPermissions(source.permissions() | QFile::WriteOwner);
+        return ok;
     });
+}
+
+/// Returns the content of a file; nothing if it cannot be read.
+[[nodiscard]] inline QByteArray bytesOfFile(const QString &name)
+{
+    QFile file(name);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+/// Changes an INI file whole, or leaves it as it was. The error has only the reason.
+[[nodiscard]] inline Result<Done> editIniFile(const QString &name,
+                                              const std::function<void(QSettings &)> &edit)
+{
+    const QTemporaryDir folder;
+    if (!folder.isValid())
+        return fileError(QDir::tempPath() + QStringLiteral(": ") + folder.errorString());
+    const QString draft = folder.filePath(QStringLiteral("draft.ini"));
+    if (auto copied = QFile::exists(name) ? saveCopy(name, draft) : Done{}; !copied)
+        return copied;
+    QSettings ini(draft, QSettings::IniFormat);
+    edit(ini);
+    const qsizetype keys = ini.allKeys().size();
+    const bool isSynced = retryWhileHeld([&] {
+        QSettings attempt(draft, QSettings::IniFormat); // the status of an object never recovers
+        attempt.sync();
+        return attempt.status() != QSettings::AccessError;
+    });
+    const QByteArray content = bytesOfFile(draft);
+    // Before Qt 6.8.2, QSettings takes a file that a full disk has shortened for a success.
+    qsizetype values = 0;
+    for (const QByteArray &line : content.left(content.lastIndexOf('\n') + 1).split('\n'))
+        values += line.contains('=') ? 1 : 0;
+    if (!isSynced || values < keys)
+        return fileError(QStringLiteral("%1 is full").arg(QDir::tempPath()));
+    return saveFile(name, content);
 }
 
 /// Returns true if the file is gone, also if there was none.

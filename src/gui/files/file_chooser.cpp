@@ -104,12 +104,8 @@ void PageChooser::chooseToRead(const FileQuestion &question, const Chosen &chose
                                     [chosen](const QString &name, const QByteArray &content) {
                                         if (name.isEmpty())
                                             return; // cancelled
-                                        QFile copy(inMemory(name));
-                                        if (copy.open(QIODevice::WriteOnly)
-                                            && copy.write(content) == content.size()) {
-                                            copy.close();
-                                            chosen(copy.fileName());
-                                        }
+                                        if (saveFile(inMemory(name), content))
+                                            chosen(inMemory(name));
                                     });
 }
 

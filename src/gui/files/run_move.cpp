@@ -7,7 +7,6 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QLockFile>
-#include <QSaveFile>
 
 #include <memory>
 #include <vector>
@@ -15,8 +14,6 @@
 namespace flotilla {
 
 namespace {
-
-constexpr qint64 kPiece = 1 << 20; ///< bytes that are copied at once
 
 using Locks = std::vector<std::unique_ptr<QLockFile>>;
 
@@ -54,20 +51,6 @@ bool lockRun(const QString &folder, Locks &locks)
     return true;
 }
 
-bool copyFile(const QString &from, const QString &to)
-{
-    QFile source(from);
-    const auto copyAll = [&](QSaveFile &copy) {
-        bool ok = source.seek(0);
-        while (ok && !source.atEnd()) {
-            const QByteArray piece = source.read(kPiece);
-            ok = !piece.isEmpty() && copy.write(piece) == piece.size();
-        }
-        return ok;
-    };
-    return source.open(QIODevice::ReadOnly) && saveFile(to, copyAll); // it waits for the disk
-}
-
 bool copyFolder(const QString &from, const QString &to)
 {
     if (!QDir().mkpath(to))
@@ -77,7 +60,7 @@ bool copyFolder(const QString &from, const QString &to)
         if (entry.fileName() == RunDirectory::lockName())
             continue;
         if (!(entry.isDir() ? copyFolder(entry.filePath(), copy)
-                            : copyFile(entry.filePath(), copy)))
+                            : saveCopy(entry.filePath(), copy).ok()))
             return false;
     }
     return true;

@@ -232,7 +232,8 @@ bool RunOpener::showOpened()
     setState(State::Open);
     m_isPlayed = false;
     m_snapshot = {};
-    directory().create(m_run.setup);
+    m_isUnnotedTold = false;
+    const auto failure = directory().create(m_run.setup);
     name(m_run.title);
     RunNotice notice = std::exchange(m_run.notice, {});
     if (m_previous && !notice.action && !std::holds_alternative<KeptRun>(m_run.source.run)) {
@@ -242,6 +243,7 @@ bool RunOpener::showOpened()
     }
     if (!notice.text.isEmpty())
         tell(notice);
+    tellUnnoted(failure);
     return true;
 }
 
@@ -313,10 +315,19 @@ void RunOpener::tell(const RunNotice &notice)
     Q_EMIT told(notice.tone, notice.text, notice.actionText, notice.action);
 }
 
+void RunOpener::tellUnnoted(const std::optional<Error> &failure)
+{
+    if (failure && !std::exchange(m_isUnnotedTold, true))
+        tell({MessageBar::Tone::Problem,
+              tr("The title and bookmarks of this run are not stored: %1. Free some space, or "
+                 "save the run in another place.")
+                  .arg(QString::fromStdString(failure->message))});
+}
+
 void RunOpener::name(const QString &title)
 {
     m_run.title = title;
-    directory().setTitle(title);
+    tellUnnoted(directory().setTitle(title));
     Q_EMIT titled(title);
 }
 
@@ -345,18 +356,20 @@ bool RunOpener::isOnlyInMemory() const
            && !m_snapshot.dataFolder.isEmpty() && !isOnDisk();
 }
 
-void RunOpener::note() const
+void RunOpener::note()
 {
     if (m_isPlayed && !isOpening() && m_snapshot.view && isOnDisk())
-        directory().setProgress(m_snapshot.dataFolder, std::max(m_snapshot.view->now, Instant{1}));
+        tellUnnoted(directory().setProgress(m_snapshot.dataFolder,
+                                            std::max(m_snapshot.view->now, Instant{1})));
 }
 
 void RunOpener::note(const std::vector<RunBookmark> &bookmarks)
 {
     if (isOpening())
         return;
+    m_isUnnotedTold = m_isUnnotedTold && bookmarks.size() <= m_run.bookmarks.size();
     m_run.bookmarks = bookmarks;
-    directory().setBookmarks(bookmarks);
+    tellUnnoted(directory().setBookmarks(bookmarks));
 }
 
 } // namespace flotilla

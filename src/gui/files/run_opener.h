@@ -105,7 +105,7 @@ public:
     /// To be called when a run has failed. Returns true if it could not start, and so there is none.
     bool failed(const QString &message);
     /// Stores how far the run has come, for the offer at the next start.
-    void note() const;
+    void note();
     void note(const std::vector<RunBookmark> &bookmarks);
 
 Q_SIGNALS:
@@ -134,6 +134,8 @@ private:
 
     void setState(State state);
     void tell(const RunNotice &notice);
+    /// Tells the first failure to write the run's run.ini.
+    void tellUnnoted(const std::optional<Error> &failure);
     /// Makes the current run the one to go back to. Returns false if it is not worth keeping.
     bool keep();
     [[nodiscard]] bool isOwn() const;
@@ -153,6 +155,7 @@ private:
     std::optional<Previous> m_previous;
     Snapshot m_snapshot;     ///< the last one, without its feed
     bool m_isPlayed = false; ///< time has run since the run was opened
+    bool m_isUnnotedTold = false;
     QElapsedTimer m_sinceNoted;
 };
 

@@ -185,15 +185,14 @@ bool Journal::leave(int branch, const Engine &run)
         return true;
     const bool isComplete = append(run);
     const QString kept = m_directory.journalFile(branch);
-    removeFile(kept);
-    return (isComplete && retryWhileHeld([&] { return QFile::copy(m_file.fileName(), kept); }))
+    return (isComplete && saveCopy(m_file.fileName(), kept))
            || fail(QStringLiteral("%1 cannot be written").arg(kept));
 }
 
-void Journal::setBranches(const Branches &branches) const
+void Journal::setBranches(const Branches &branches)
 {
-    if (isOpen())
-        m_directory.setBranches(branches);
+    if (const auto failure = isOpen() ? m_directory.setBranches(branches) : std::nullopt)
+        fail(QString::fromStdString(failure->message));
 }
 
 Result<QString> Journal::keepCopy(const QString &files)

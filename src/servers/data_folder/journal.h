@@ -34,7 +34,7 @@ public:
     bool append(const Engine &run);
     /// Keeps the file as the journal of this branch, before rewrite() replaces it by another branch's.
     bool leave(int branch, const Engine &run);
-    void setBranches(const Branches &branches) const;
+    void setBranches(const Branches &branches);
     /// Copies the stored run, with the servers' files in `files`, before rewrite() replaces it. Returns
     /// the folder of the copy. If that fails, nothing is written until the next open().
     [[nodiscard]] Result<QString> keepCopy(const QString &files);

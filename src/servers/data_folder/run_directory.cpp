@@ -212,37 +212,48 @@ QDateTime RunDirectory::lastPlayed() const
                             : QFileInfo(filePath(stored_name::kRunIni)).lastModified();
 }
 
-void RunDirectory::create(const RunSetup &setup) const
+std::optional<Error> RunDirectory::editIni(const QString &file,
+                                           const std::function<void(QSettings &)> &edit)
+{
+    const auto saved = editIniFile(file, edit);
+    if (saved)
+        return std::nullopt;
+    return fileError(QStringLiteral("%1 cannot be written (%2)")
+                         .arg(QDir::toNativeSeparators(file), whyUnsaved(saved)));
+}
+
+std::optional<Error> RunDirectory::create(const RunSetup &setup) const
 {
     if (m_path.isEmpty())
-        return;
+        return std::nullopt;
     QDir().mkpath(m_path);
-    editIniFile(filePath(stored_name::kRunIni),
-                [&](QSettings &ini) { ini.setValue(run_ini::kSetup, setUpLinesOf(setup)); });
+    return editIni(filePath(stored_name::kRunIni),
+                   [&](QSettings &ini) { ini.setValue(run_ini::kSetup, setUpLinesOf(setup)); });
 }
 
-void RunDirectory::setTitle(const QString &title) const
-{
-    if (lastPlayed().isValid())
-        editIniFile(filePath(stored_name::kRunIni),
-                    [&](QSettings &ini) { ini.setValue(run_ini::kTitle, title); });
-}
-
-void RunDirectory::setProgress(const QString &liveFolder, Instant end) const
+std::optional<Error> RunDirectory::setTitle(const QString &title) const
 {
     if (!lastPlayed().isValid())
-        return;
-    editIniFile(filePath(stored_name::kRunIni), [&](QSettings &ini) {
+        return std::nullopt;
+    return editIni(filePath(stored_name::kRunIni),
+                   [&](QSettings &ini) { ini.setValue(run_ini::kTitle, title); });
+}
+
+std::optional<Error> RunDirectory::setProgress(const QString &liveFolder, Instant end) const
+{
+    if (!lastPlayed().isValid())
+        return std::nullopt;
+    return editIni(filePath(stored_name::kRunIni), [&](QSettings &ini) {
         ini.setValue(run_ini::kLiveFolder, QDir(m_path).relativeFilePath(liveFolder));
         ini.setValue(run_ini::kEnd, QVariant::fromValue(end.micros));
     });
 }
 
-void RunDirectory::setBookmarks(const std::vector<RunBookmark> &bookmarks) const
+std::optional<Error> RunDirectory::setBookmarks(const std::vector<RunBookmark> &bookmarks) const
 {
     if (!lastPlayed().isValid())
-        return;
-    editIniFile(filePath(stored_name::kRunIni), [&](QSettings &ini) {
+        return std::nullopt;
+    return editIni(filePath(stored_name::kRunIni), [&](QSettings &ini) {
         if (bookmarks.empty() && !ini.childGroups().contains(run_ini::kBookmarks))
             return;
         ini.remove(run_ini::kBookmarks);
@@ -320,11 +331,11 @@ Result<QString> RunDirectory::copyAside(const RunDirectory &files) const
         sources << QFileInfo(filePath(name));
     const QDir earlier = makeEarlierFolder();
     for (const QFileInfo &source : std::as_const(sources))
-        if (QFile file(source.filePath());
-            !retryWhileHeld([&] { return file.copy(earlier.filePath(source.fileName())); }))
+        if (const auto copied = saveCopy(source.filePath(), earlier.filePath(source.fileName()));
+            !copied)
             return Error{QStringLiteral("%1 cannot be copied to %2 (%3)")
                              .arg(source.fileName(), QDir::toNativeSeparators(earlier.path()),
-                                  file.errorString())
+                                  whyUnsaved(copied))
                              .toStdString(),
                          Fault::Environment};
     return earlier.path();

@@ -12,10 +12,13 @@
 #include <QDir>
 #include <QString>
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
+
+class QSettings;
 
 namespace flotilla {
 
@@ -67,12 +70,12 @@ public:
     [[nodiscard]] PastBranches readBranches() const;
 
     /// Creates the directory if necessary, and writes the setup to run.ini. The next three
-    /// functions do nothing until run.ini exists.
-    void create(const RunSetup &setup) const;
-    void setTitle(const QString &title) const;
-    void setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
+    /// functions do nothing until run.ini exists. All four return why it cannot be written.
+    std::optional<Error> create(const RunSetup &setup) const;
+    std::optional<Error> setTitle(const QString &title) const;
+    std::optional<Error> setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
     /// Stores which folder has the current files of the servers, and the time that was reached.
-    void setProgress(const QString &liveFolder, Instant end) const;
+    std::optional<Error> setProgress(const QString &liveFolder, Instant end) const;
     /// Returns when run.ini was last written; invalid if there is none.
     [[nodiscard]] QDateTime lastPlayed() const;
 
@@ -82,7 +85,8 @@ public:
     void setMemberList(const MemberList &list) const;
 
     /// Replaces branches.ini, and deletes the journals of branches that were deleted or resumed.
-    void setBranches(const Branches &branches) const;
+    /// Returns why it cannot be written; then all files stay.
+    [[nodiscard]] std::optional<Error> setBranches(const Branches &branches) const;
     /// Returns an unused path for the servers' files of a branch. Its number is at least `lowest`.
     [[nodiscard]] QString newBranchFolder(std::uint32_t lowest) const;
 
@@ -113,6 +117,8 @@ public:
 private:
     [[nodiscard]] QString filePath(const QString &name) const;
     [[nodiscard]] QString branchesFile() const;
+    [[nodiscard]] static std::optional<Error> editIni(const QString &file,
+                                                      const std::function<void(QSettings &)> &edit);
     [[nodiscard]] std::map<int, QString> branchJournals() const;
     [[nodiscard]] QString liveFolder(const QString &noted) const;
     [[nodiscard]] QStringList recordFiles() const;

@@ -63,11 +63,11 @@ void addUnlistedBranches(const RunDirectory &directory, const std::map<int, QStr
 
 } // namespace
 
-void RunDirectory::setBranches(const Branches &branches) const
+std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
 {
     if (branches.all.size() == 1 && !QFile::exists(branchesFile()))
-        return; // most runs need no such file
-    editIniFile(branchesFile(), [&](QSettings &ini) {
+        return std::nullopt; // most runs need no such file
+    auto failure = editIni(branchesFile(), [&](QSettings &ini) {
         ini.clear();
         ini.setValue(branches_ini::kCurrent, branches.current);
         ini.beginWriteArray(branches_ini::kBranches);
@@ -83,8 +83,9 @@ void RunDirectory::setBranches(const Branches &branches) const
         ini.endArray();
     });
     for (const auto &[id, file] : branchJournals())
-        if (id == branches.current || !branches.find(id))
+        if (!failure && (id == branches.current || !branches.find(id)))
             removeFile(file);
+    return failure;
 }
 
 PastBranches RunDirectory::readBranches() const
