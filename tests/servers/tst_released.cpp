@@ -2,7 +2,9 @@
 #include "formats/trace/trace_check.h"
 #include "own_raft/diagnose.h"
 #include "released/released.h"
+#include "servers/data_folder/journal.h"
 #include "servers/data_folder/run_directory.h"
+#include "servers/data_folder/stored_disks.h"
 #include "servers/real_run.h"
 #include "session/backend/trace_file.h"
 #include "session/builtin/replay.h"
@@ -134,6 +136,34 @@ private Q_SLOTS:
         const auto correction = replay(run.begun, run.actions, run.end, run.revision)->correction;
         QVERIFY(correction && correction->why.contains(u"noop"));
         QVERIFY(!replay(run.begun, run.actions, run.end, run.revision + 1)->correction);
+    }
+
+    void journalsOfRevision3RepeatUnchanged()
+    {
+        const ReleasedFolder folder(QStringLiteral("bf5bebe"), QStringLiteral("window"));
+        for (const char *name : {"/run.flotilla", "/left-1.flotilla"}) {
+            const auto journal = readJournalFile(folder.path() + QLatin1StringView(name));
+            QVERIFY(journal && !journal->endIsMissing);
+            const RunRecord &run = journal->run;
+            QCOMPARE(run.revision, 3);
+            const auto state = replay(run.begun, run.actions, run.end, run.revision);
+            QVERIFY(state && !state->correction && !state->omission);
+        }
+    }
+
+    void disksKeepTheirOptions()
+    {
+        const ReleasedFolder folder(QStringLiteral("bf5bebe"), QStringLiteral("disks"));
+        const RunDirectory directory(folder.path());
+        const Names names = directory.storedSetup()->setup.names();
+        const auto actions = storedDisks(directory, names);
+        QVERIFY(actions);
+        std::string lines;
+        for (const act::Disk &action : *actions)
+            lines += actionText(action, names) + '\n';
+        QCOMPARE(QByteArray::fromStdString(lines), bytesOf(directory.disksFile()));
+        const RealRun run(clusterOf(3), inFolder(folder.path(), true));
+        QCOMPARE(run.cluster->server(S1).log.lastIndex(), Index{2});
     }
 
     void recordingsKeepTheirVerdicts()
