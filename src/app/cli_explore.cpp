@@ -294,9 +294,8 @@ QString repeatLine(const explore::Plan &plan)
     return line;
 }
 
-int tellFinding(const WantedSearch &wanted, const explore::SearchResult &result)
+int tellFinding(QTextStream &out, const WantedSearch &wanted, const explore::SearchResult &result)
 {
-    QTextStream out(stdout);
     const explore::Plan &plan = result.plan;
     const std::uint64_t before = result.finding->turns;
     out << "seed " << plan.seed << ", " << profileName(plan.profile)
@@ -304,24 +303,29 @@ int tellFinding(const WantedSearch &wanted, const explore::SearchResult &result)
         << QString::fromStdString(result.finding->violation.property) << ": "
         << QString::fromStdString(violationSentence(result.finding->violation))
         << "\nrepeat: " << repeatLine(plan) << Qt::endl;
-    const explore::Finding shrunk =
-        explore::shrink(*result.finding, [](const explore::Finding &) { return true; });
     const QString name = !wanted.out.isEmpty()
                              ? wanted.out
                              : QStringLiteral("found-%1-%2.flotilla")
                                    .arg(plan.seed)
                                    .arg(QLatin1StringView(profileName(plan.profile)));
+    const auto save = [&](const explore::Finding &finding) {
+        return saveOrStream(name, scenarioOf(finding, repeatLine(plan)).toUtf8());
+    };
+    if (!isStream(name)) { // shortening can take long, and be interrupted
+        if (const auto saved = save(*result.finding); !saved)
+            return cannotWriteRun(name, whyUnsaved(saved));
+        out << "saved before shortening: " << name << Qt::endl;
+    }
+    const explore::Finding shrunk =
+        explore::shrink(*result.finding, [](const explore::Finding &) { return true; });
     out << "shortened: " << shrunk.turns << " events, " << shrunk.story.actions.size()
         << " actions, " << shrunk.story.setup.servers.size() << " servers (were " << before << ", "
         << result.finding->story.actions.size() << ", "
         << result.finding->story.setup.servers.size() << ")\n  "
         << QString::fromStdString(shrunk.violation.property) << ": "
-        << QString::fromStdString(violationSentence(shrunk.violation)) << '\n';
-    const QByteArray text = scenarioOf(shrunk, repeatLine(plan)).toUtf8();
-    if (const auto saved = saveFile(name, text); !saved) {
-        out.flush();
+        << QString::fromStdString(violationSentence(shrunk.violation)) << Qt::endl;
+    if (const auto saved = save(shrunk); !saved)
         return cannotWriteRun(name, whyUnsaved(saved));
-    }
     out << "written: " << name << " (open it with flotilla, or flotilla-cli run)\n";
     return 3;
 }
@@ -339,7 +343,7 @@ int runExplore(const QStringList &arguments)
         return fail(wanted.error());
     // Found out now rather than after hours.
     if (QSaveFile attempt(wanted->out);
-        !wanted->out.isEmpty() && !attempt.open(QIODevice::WriteOnly))
+        !wanted->out.isEmpty() && !isStream(wanted->out) && !attempt.open(QIODevice::WriteOnly))
         return cannotWriteRun(wanted->out, attempt.errorString());
     if (wanted->shortest)
         return runShortest(*wanted->shortest);
@@ -355,10 +359,11 @@ int runExplore(const QStringList &arguments)
         return !wanted->hours || static_cast<double>(clock.elapsed()) < *wanted->hours * 3'600'000;
     };
     const explore::SearchResult result = explore::explore(wanted->search, goOn);
-    QTextStream(stdout) << countsText(result.counts) << Qt::endl;
+    QTextStream report(wanted->out == u"-" ? stderr : stdout);
+    report << countsText(result.counts) << Qt::endl;
     if (result.finding)
-        return tellFinding(*wanted, result);
-    QTextStream(stdout) << "no property was violated\n";
+        return tellFinding(report, *wanted, result);
+    report << "no property was violated\n";
     return 0;
 }
 

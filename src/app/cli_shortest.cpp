@@ -35,10 +35,10 @@ std::string depthSentence(const search::Progress &progress)
            + " moves violates a property";
 }
 
-void printMovesOf(const search::StagedRun &run)
+void printMovesOf(std::FILE *report, const search::StagedRun &run)
 {
     for (std::size_t i = 0; i < run.moves.size(); ++i)
-        say(stdout,
+        say(report,
             QStringLiteral("%1. %2 %3")
                 .arg(i + 1, 3)
                 .arg(QString::fromStdString(moveText(run.moves[i].move, run.setup.names())), -26)
@@ -78,7 +78,7 @@ std::optional<QString> writeShortest(const search::StagedRun &run, const QString
     const std::string title =
         run.violations.front().property + " is violated in " + numeral(run.moves.size()) + " moves";
     const QByteArray text = scenarioOf(run, QString::fromStdString(title)).toUtf8();
-    const auto saved = saveFile(name, text);
+    const auto saved = saveOrStream(name, text);
     return saved ? std::nullopt : std::optional(whyUnsaved(saved));
 }
 
@@ -117,23 +117,24 @@ int runShortest(const WantedShortest &wanted)
     if (const auto why = isFound ? writeShortest(run, file) : std::nullopt)
         return cannotWriteRun(file, *why);
 
+    std::FILE *const report = file == u"-" ? stderr : stdout;
     if (wanted.json) {
-        say(stdout, shortestAsJson(wanted, answer, run, file));
+        say(report, shortestAsJson(wanted, answer, run, file));
     } else {
-        say(stdout, "bounds: " + boundsSentence(wanted.breaking));
-        say(stdout, answer.finish == search::Finish::Exhausted
+        say(report, "bounds: " + boundsSentence(wanted.breaking));
+        say(report, answer.finish == search::Finish::Exhausted
                         ? numeral(answer.progress.states)
                               + " states; no run within these bounds violates a property"
                         : depthSentence(answer.progress));
     }
     if (answer.finish == search::Finish::Exhausted && !wanted.json)
-        say(stdout, "The moves have no clocks, clients, snapshots, changes of members or damaged "
+        say(report, "The moves have no clocks, clients, snapshots, changes of members or damaged "
                     "files. For rules about these, leave out --shortest.");
     if (isFound && !wanted.json) {
-        printMovesOf(run);
-        say(stdout,
+        printMovesOf(report, run);
+        say(report,
             run.violations.front().property + ": " + violationSentence(run.violations.front()));
-        say(stdout,
+        say(report,
             "written: " + file.toStdString() + " (open it with flotilla, or flotilla-cli run)");
     }
     if (isFound || answer.finish == search::Finish::Exhausted)
