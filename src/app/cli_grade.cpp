@@ -1,5 +1,7 @@
 #include "app/cli_practice.h"
 #include "app/terminal.h"
+#include "formats/files/held_files.h"
+#include "formats/input/text_input.h"
 #include "practice/grade_tables.h"
 #include "practice/roster.h"
 
@@ -16,7 +18,7 @@ namespace {
 struct GradeChoices {
     QCommandLineOption out{QStringLiteral("out"),
                            QStringLiteral("File for the table (default: standard output)."),
-                           QStringLiteral("FILE")};
+                           QStringLiteral("FILE"), QStringLiteral("-")};
     QCommandLineOption separator{
         QStringLiteral("separator"),
         QStringLiteral("Between the cells (default: comma). Spreadsheets in countries with a "
@@ -45,13 +47,6 @@ CliVerb gradeVerb(const GradeChoices &choices)
                        "table cannot be written.")};
 }
 
-bool isSameGradeFile(const QString &one, const QString &other)
-{
-    return QFileInfo::exists(one)
-               ? QFileInfo(one) == QFileInfo(other)
-               : QFileInfo(one).absoluteFilePath() == QFileInfo(other).absoluteFilePath();
-}
-
 std::optional<Error> whyNotGraded(const CliVerb &verb, const GradeChoices &choices)
 {
     if (verb.files().size() != 2)
@@ -66,30 +61,26 @@ std::optional<Error> whyNotGraded(const CliVerb &verb, const GradeChoices &choic
             QStringLiteral("--separator must be comma or semicolon, not \"%1\"").arg(name));
     if (verb.isSet(choices.gradebook) && !verb.isSet(choices.roster))
         return verb.wrong(QStringLiteral("--gradebook needs --roster"));
-    QStringList taken = verb.files();
-    for (const QCommandLineOption &option : {choices.roster, choices.out, choices.gradebook}) {
-        const auto name = verb.nameIn(option);
-        if (!name)
+    for (const QCommandLineOption &option : {choices.roster, choices.out, choices.gradebook})
+        if (const auto name = verb.nameIn(option); !name)
             return name.error();
-        if (name->isEmpty())
-            continue;
-        for (const QString &other : std::as_const(taken))
-            if (isSameGradeFile(*name, other))
-                return verb.wrong(QStringLiteral("%1 is named twice; choose another file for --%2")
-                                      .arg(other, option.names().constFirst()));
-        taken << *name;
-    }
-    return std::nullopt;
+    const auto distinct = checkOutputs({verb.value(choices.out), verb.value(choices.gradebook)},
+                                       verb.files() << verb.value(choices.roster));
+    return distinct ? std::nullopt : std::optional(distinct.error());
 }
 
-Result<Done> writeGrades(const QString &out, const QByteArray &csv)
+/// True if a table would replace a file among the hand-ins. An earlier table may be replaced: it
+/// begins with the same cell, and has no hand-in.
+bool replacesHandIn(const QString &file, const QByteArray &table, const QString &handIns)
 {
-    if (!out.isEmpty())
-        return saveOutput(out, csv);
-    const auto size = static_cast<std::size_t>(csv.size());
-    if (std::fwrite(csv.constData(), 1, size, stdout) != size || std::fflush(stdout) != 0)
-        return Error{"the table cannot be written; name a file with --out", Fault::Environment};
-    return Done{};
+    if (!isFileIn(file, handIns))
+        return false;
+    const auto firstCell = [](QByteArray text) {
+        text = utf8Of(text).value_or(text).replace(';', ',').replace('"', "");
+        return text.left(text.indexOf(','));
+    };
+    const QByteArray old = bytesOfFile(file);
+    return firstCell(old) != firstCell(table) || !practice::HandIn::read(old).empty();
 }
 
 /// Names of files and students could have escape sequences for the terminal.
@@ -159,11 +150,16 @@ int runGrade(const QStringList &arguments)
     if (!files)
         return fail(files.error());
     const QChar separator = verb.value(choices.separator) == u"comma" ? u',' : u';';
-    auto written = writeGrades(out, gradesCsv(*assignment, *files, separator, roster));
-    if (written && !gradebook.isEmpty())
-        written = saveOutput(gradebook, gradebookCsv(*assignment, *files, *listed));
-    if (!written)
-        return fail(written.error());
+    QList<std::pair<QString, QByteArray>> tables{
+        {out, gradesCsv(*assignment, *files, separator, roster)}};
+    if (!gradebook.isEmpty())
+        tables.append({gradebook, gradebookCsv(*assignment, *files, *listed)});
+    for (const auto &[file, table] : std::as_const(tables))
+        if (replacesHandIn(file, table, verb.files().at(1)))
+            return fail(wouldOverwrite(file));
+    for (const auto &[file, table] : std::as_const(tables))
+        if (const auto written = saveOutput(file, table); !written)
+            return fail(written.error());
     return reportGrades(*assignment, *files) ? 1 : 0;
 }
 

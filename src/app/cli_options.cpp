@@ -2,8 +2,6 @@
 
 #include "app/cli_verb.h"
 
-#include <QFileInfo>
-
 namespace flotilla {
 
 namespace {
@@ -145,9 +143,6 @@ Result<CliOptions> readCliOptions(const QString &name, const QStringList &argume
     if (!runs && options.traceFile == u"-")
         return verb.wrong(QStringLiteral("--trace - is not possible here, because the answers go "
                                          "to standard output; give --trace a file name"));
-    if (QFileInfo::exists(options.file) && QFileInfo(options.file) == QFileInfo(options.traceFile))
-        return verb.wrong(
-            QStringLiteral("--trace would overwrite the scenario; choose another file name"));
     return options;
 }
 

@@ -1,9 +1,6 @@
 #include "app/cli_practice.h"
 
-#include "formats/files/held_files.h"
-
 #include <QCoreApplication>
-#include <QDir>
 #include <QTranslator>
 
 #include <memory>
@@ -28,17 +25,6 @@ Result<Done> useLanguage(const CliVerb &verb)
             QStringLiteral("--language must be en or zh_CN, not \"%1\"").arg(language));
     QCoreApplication::installTranslator(translator.release());
     return Done{};
-}
-
-Result<Done> saveOutput(const QString &fileName, const QByteArray &content)
-{
-    const auto saved = saveFile(fileName, content);
-    if (saved)
-        return Done{};
-    return Error{QStringLiteral("%1 cannot be written: %2; choose another file")
-                     .arg(QDir::toNativeSeparators(fileName), whyUnsaved(saved))
-                     .toStdString(),
-                 Fault::Environment};
 }
 
 } // namespace flotilla

@@ -2,7 +2,6 @@
 
 #include "app/cli_verb.h"
 
-#include <QByteArray>
 #include <QStringList>
 
 namespace flotilla {
@@ -16,7 +15,5 @@ int runSheet(const QStringList &arguments);
 [[nodiscard]] QCommandLineOption languageOption();
 /// Installs the translation that this option names.
 [[nodiscard]] Result<Done> useLanguage(const CliVerb &verb);
-/// Replaces a file, or leaves it as it was.
-[[nodiscard]] Result<Done> saveOutput(const QString &fileName, const QByteArray &content);
 
 } // namespace flotilla

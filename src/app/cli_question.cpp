@@ -166,7 +166,8 @@ int runQuestion(const QStringList &arguments)
                                    .arg(verb.value(choices.answer), answerForm(*question))));
     const practice::Feedback feedback =
         isAnswered ? judge(*question, *answer) : solution(*question);
-    QTextStream(stdout) << feedback.verdict << '\n' << feedback.reason << '\n';
+    QTextStream(verb.reportStream({choices.out})) << feedback.verdict << '\n'
+                                                  << feedback.reason << '\n';
     if (!out->isEmpty())
         if (const auto saved = saveOutput(*out, feedback.scenario.toUtf8()); !saved)
             return fail(saved.error());

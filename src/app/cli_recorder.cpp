@@ -101,26 +101,20 @@ QByteArray withTypesOf(const QByteArray &replaced, QByteArray recorder)
         "\tTimer             time.Time   // changes when the election timer is set\n");
 }
 
-Result<Done> writeRecorder(const Language &language, const QDir &folder)
+Result<Done> writeRecorder(const Language &language, const QDir &folder, bool prints)
 {
     const QString name = QString::fromLatin1(language.file);
-    QFile file(folder.filePath(name));
+    const QFile file(folder.filePath(name));
     const QByteArray replaced = contentOf(file.fileName());
     const QByteArray recorder = name.endsWith(u".go")
                                     ? withTypesOf(replaced, inPackageOf(folder, joinedGoFiles()))
                                     : contentOf(QStringLiteral(":/flotilla/recorders/") + name);
-    if (file.exists() && !replaced.left(2000).contains("Flotilla's recorder"))
+    if (!prints && file.exists() && !replaced.left(2000).contains("Flotilla's recorder"))
         return Error{
             file.fileName().toStdString()
                 + ": there is another file of this name; move it, or choose another folder",
             Fault::BadInput};
-    if (!file.open(QIODevice::WriteOnly) || file.write(recorder) != recorder.size()
-        || !file.flush())
-        return Error{QStringLiteral("%1 cannot be written (%2); choose a writable folder")
-                         .arg(file.fileName(), file.errorString())
-                         .toStdString(),
-                     Fault::Environment};
-    return Done{};
+    return saveOutput(prints ? QStringLiteral("-") : file.fileName(), recorder);
 }
 
 } // namespace
@@ -140,11 +134,14 @@ int runRecorder(const QStringList &arguments)
         return fail({"recorder needs a language: go, cpp or python, for example: flotilla-cli "
                      "recorder go",
                      Fault::BadInput});
-    const QDir folder(arguments.value(1, QStringLiteral(".")));
+    const bool prints = arguments.value(1) == u"-";
+    const QDir folder(prints ? QStringLiteral(".") : arguments.value(1, QStringLiteral(".")));
     if (!folder.exists())
         return fail({"there is no folder " + folder.path().toStdString(), Fault::BadInput});
-    if (const auto written = writeRecorder(*language, folder); !written)
+    if (const auto written = writeRecorder(*language, folder, prints); !written)
         return fail(written.error());
+    if (prints)
+        return 0;
     say(stdout, folder.filePath(QString::fromLatin1(language->file)).toStdString()
                     + " is written. Its first lines show how to use it");
     return 0;

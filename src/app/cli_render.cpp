@@ -35,7 +35,8 @@ struct RenderChoices {
                           QStringLiteral("T")};
     QCommandLineOption out{QStringLiteral("out"),
                            QStringLiteral("Output file. With --at: .svg, .png or .pdf. With --from "
-                                          "or --to: .gif, or a new folder for PNG frames."),
+                                          "or --to: .gif, or a new folder for PNG frames. - is "
+                                          "standard output, as SVG or GIF."),
                            QStringLiteral("OUT")};
     QCommandLineOption size{QStringLiteral("size"),
                             QStringLiteral("Size in pixels (default: 960x640)."),
@@ -209,6 +210,8 @@ Result<RenderOptions> readOptions(const QStringList &arguments)
     options.out = render.value(choices.out);
     if (options.out.isEmpty())
         return usage(QStringLiteral("no output given; add --out FILE"));
+    if (auto distinct = checkOutputs({options.out}, {options.file}); !distinct)
+        return distinct.error();
     if (auto error = readInstants(render, choices, options))
         return *error;
     if (auto error = readLook(render, choices, options.film))

@@ -84,7 +84,7 @@ void appendResult(const QString &recording, bool hasFailed, const QString &outpu
     });
     line += '\n';
     QFile file(recording);
-    if (!file.open(QIODevice::Append) || file.write(line.c_str()) < 0)
+    if (!file.open(QIODevice::Append) || file.write(line.c_str()) < 0 || !file.flush())
         complain(recording.toStdString()
                  + ": the result of the test cannot be added: " + file.errorString().toStdString());
 }

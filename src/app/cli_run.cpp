@@ -4,6 +4,7 @@
 #include "app/cli_teller.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
+#include "formats/input/file_kind.h"
 #include "formats/scenario/parser.h"
 #include "model/time_text.h"
 #include "practice/puzzle.h"
@@ -65,10 +66,15 @@ CliSession::CliSession()
     });
 }
 
-Result<Done> CliSession::addTrace(const QString &name)
+Result<Done> CliSession::addTrace(const QString &name, const QStringList &inputs,
+                                  const QString &dataFolder)
 {
     if (name.isEmpty())
         return Done{};
+    if (auto distinct = checkOutputs({name}, inputs); !distinct)
+        return distinct;
+    if (isFileIn(name, dataFolder) && kindOfFile(name).kind != FileType::Trace)
+        return wouldOverwrite(name);
     auto opened = TraceFile::open(name);
     if (!opened)
         return opened.error();
@@ -111,8 +117,10 @@ int playLoadedScript(const CliOptions &options, Script script)
     Teller teller;
     CliSession cli;
     Session &session = cli.session();
+    const QStringList inputs{options.file,
+                             options.settings.value(QStringLiteral("program")).toString()};
     for (const QString &name : {options.traceFile, checked})
-        if (const auto added = cli.addTrace(name); !added)
+        if (const auto added = cli.addTrace(name, inputs, options.cluster.dataFolder); !added)
             return fail(added.error());
     const bool tells = !options.quiet && options.traceFile != u"-";
     if (tells) {
@@ -181,7 +189,9 @@ int runScenario(const CliOptions &options)
 int runDrive(const CliOptions &options)
 {
     CliSession cli;
-    if (const auto added = cli.addTrace(options.traceFile); !added)
+    if (const auto added =
+            cli.addTrace(options.traceFile, {QStringLiteral("-")}, options.cluster.dataFolder);
+        !added)
         return fail(added.error());
     Drive drive(cli.session(), [&](Script script) { return options.sourceFor(std::move(script)); });
     const auto tell = [](const std::string &answer) {

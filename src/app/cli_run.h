@@ -16,7 +16,9 @@ class CliSession {
 public:
     CliSession();
     /// Adds a trace file, before the run starts. "-" is standard output; "" adds none.
-    Result<Done> addTrace(const QString &name);
+    /// Refuses to overwrite one of the inputs, or a file of the stored run in `dataFolder`.
+    Result<Done> addTrace(const QString &name, const QStringList &inputs,
+                          const QString &dataFolder);
     /// Ends the run and its traces. Returns the exit code: this one, or 4 if it is 0 and a trace cannot be written.
     int finish(int code);
 

@@ -248,7 +248,9 @@ Result<int> runService(const WantedService &wanted)
 {
     CliSession cli;
     Session &session = cli.session();
-    if (const auto added = cli.addTrace(wanted.traceFile); !added)
+    if (const auto added =
+            cli.addTrace(wanted.traceFile, {QStringLiteral("-")}, wanted.cluster.dataFolder);
+        !added)
         return added.error();
     Drive drive(session, [&](Script script) {
         RunSource source = RunSource::of(std::move(script));

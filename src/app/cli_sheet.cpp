@@ -5,7 +5,6 @@
 #include "formats/scenario/parser.h"
 #include "practice/roster.h"
 
-#include <QFileInfo>
 #include <QTextStream>
 
 namespace flotilla {
@@ -97,9 +96,15 @@ Result<Done> writeSheets(const CliVerb &verb, const SheetChoices &choices)
     const QString key = verb.isSet(choices.key)
                             ? verb.value(choices.key)
                             : out.left(out.size() - 4) + QStringLiteral("-key.pdf");
-    if (!out.endsWith(u".pdf", Qt::CaseInsensitive) || !key.endsWith(u".pdf", Qt::CaseInsensitive)
-        || QFileInfo(out).absoluteFilePath() == QFileInfo(key).absoluteFilePath())
-        return verb.wrong(QStringLiteral("--out and --key must be two files that end in .pdf"));
+    if (out == u"-" && !verb.isSet(choices.key))
+        return verb.wrong(QStringLiteral("--out - needs --key FILE"));
+    for (const QString &name : {out, key})
+        if (name != u"-" && !name.endsWith(u".pdf", Qt::CaseInsensitive))
+            return verb.wrong(QStringLiteral("--out and --key must be two files that end in .pdf"));
+    if (auto distinct =
+            checkOutputs({out, key}, {verb.files().constFirst(), verb.value(choices.students)});
+        !distinct)
+        return distinct;
     const auto students = sheetStudents(verb, choices);
     if (!students)
         return students.error();
@@ -122,7 +127,8 @@ Result<Done> writeSheets(const CliVerb &verb, const SheetChoices &choices)
                            "install a font for its script, such as Noto")
                 .arg(pdfs.unprintable)
                 .toStdString());
-    say(stdout, QStringLiteral("written: %1 and %2").arg(out, key).toStdString());
+    say(verb.reportStream({choices.out, choices.key}),
+        QStringLiteral("written: %1 and %2").arg(out, key).toStdString());
     return Done{};
 }
 

@@ -97,27 +97,27 @@ std::string jsonOf(const Verdicts &verdicts)
     return text;
 }
 
-void sayLines(const QString &text)
+void sayLines(std::FILE *to, const QString &text)
 {
     for (const QString &line : text.split(u'\n'))
-        say(stdout, line.toStdString());
+        say(to, line.toStdString());
 }
 
-void printAnswers(const Verdicts &verdicts)
+void printAnswers(std::FILE *to, const Verdicts &verdicts)
 {
     const Situation &situation = verdicts.situation;
-    sayLines(textOf(situation));
-    say(stdout, headlineOf(verdicts));
-    say(stdout, verdicts.isImpossible() ? verdicts.flaw.text : existenceOf(verdicts));
+    sayLines(to, textOf(situation));
+    say(to, headlineOf(verdicts));
+    say(to, verdicts.isImpossible() ? verdicts.flaw.text : existenceOf(verdicts));
     if (verdicts.isImpossible())
         return;
-    say(stdout, "");
-    say(stdout, winnersOf(verdicts));
-    situation.all().forEach([&](NodeId id) { say(stdout, "  " + reasonOf(situation, id).text); });
-    say(stdout, "");
+    say(to, "");
+    say(to, winnersOf(verdicts));
+    situation.all().forEach([&](NodeId id) { say(to, "  " + reasonOf(situation, id).text); });
+    say(to, "");
     for (const JudgedEntry &entry : verdicts.entries) {
-        say(stdout, entryWords(entry.key) + ": " + fateWords(entry.fate));
-        say(stdout, "  " + reasonOf(verdicts, entry).text);
+        say(to, entryWords(entry.key) + ": " + fateWords(entry.fate));
+        say(to, "  " + reasonOf(verdicts, entry).text);
     }
 }
 
@@ -172,6 +172,10 @@ Result<Reading> wantedSituation(const CliVerb &verb, const SituationChoices &cho
         return verb.wrong(QStringLiteral("--show needs --out"));
     if (verb.isSet(choices.answers) && !verb.isSet(choices.figure))
         return verb.wrong(QStringLiteral("--answers needs --figure"));
+    if (auto distinct =
+            checkOutputs({verb.value(choices.figure), verb.value(choices.out)}, verb.files());
+        !distinct)
+        return distinct.error();
     if (auto language = useLanguage(verb); !language)
         return language.error();
     const QString file = verb.files().constFirst();
@@ -240,15 +244,16 @@ int runSituation(const QStringList &arguments)
     const auto verdicts = judge(reading->situation);
     if (!verdicts)
         return fail(verdicts.error());
+    std::FILE *const report = verb.reportStream({choices.out, choices.figure});
     if (verb.isSet(choices.as)) {
         const auto text = convertedText(verb, verb.value(choices.as), reading->situation);
         if (!text)
             return fail(text.error());
-        sayLines(*text);
+        sayLines(report, *text);
     } else if (verb.isSet(choices.json)) {
-        say(stdout, jsonOf(*verdicts));
+        say(report, jsonOf(*verdicts));
     } else {
-        printAnswers(*verdicts);
+        printAnswers(report, *verdicts);
     }
     if (const auto written = writeFiles(verb, choices, *verdicts); !written)
         return fail(written.error());

@@ -1,12 +1,23 @@
 #include "app/cli_trace_file.h"
 
-#include <cstdio>
+#include "formats/files/held_files.h"
+
+#include <QFileInfo>
+
+#include <utility>
 
 namespace flotilla {
 
 TraceFile::TraceFile(const QString &name)
     : m_file(name), m_name(name), m_writer([this](std::string_view piece) { write(piece); })
 {
+}
+
+TraceFile::~TraceFile()
+{
+    m_file.close();
+    if (!m_old.isEmpty() && removeFile(m_file.fileName()))
+        renamePath(m_old, m_file.fileName());
 }
 
 Error TraceFile::failure() const
@@ -21,11 +32,19 @@ Error TraceFile::failure() const
 Result<std::unique_ptr<TraceFile>> TraceFile::open(const QString &name)
 {
     std::unique_ptr<TraceFile> file(new TraceFile(name));
-    const bool opened = name == u"-"
-                            ? file->m_file.open(stdout, QIODevice::WriteOnly)
-                            : file->m_file.open(QIODevice::WriteOnly | QIODevice::Truncate);
-    if (!opened)
+    if (const QFileInfo old(name); name != u"-" && !name.startsWith(u"/dev/") && old.isFile()
+                                   && old.isWritable() && old.size() > 0) {
+        const QString path = old.canonicalFilePath();
+        const QString aside = path + QStringLiteral(".flotilla-old");
+        if (removeFile(aside) && renamePath(path, aside)) { // else only the file is writable
+            file->m_file.setFileName(path);
+            file->m_old = aside;
+        }
+    }
+    if (!openOutput(file->m_file))
         return file->failure();
+    if (!file->m_old.isEmpty())
+        file->m_file.setPermissions(QFile::permissions(file->m_old));
     return file;
 }
 
@@ -44,6 +63,8 @@ Result<Done> TraceFile::close()
     if (m_failed)
         return failure();
     m_file.close();
+    if (!m_old.isEmpty())
+        removeFile(std::exchange(m_old, {}));
     return Done{};
 }
 

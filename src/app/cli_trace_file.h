@@ -11,10 +11,14 @@
 namespace flotilla {
 
 /// A trace on its way to a file; what can't be written is remembered and told at the end.
+///
+/// Others read it while it grows, so it is written in place. An old file waits under another name,
+/// and comes back unless close() succeeds.
 class TraceFile {
 public:
     /// name: "-" is standard output.
     static Result<std::unique_ptr<TraceFile>> open(const QString &name);
+    ~TraceFile();
 
     [[nodiscard]] TraceSink *sink() { return &m_writer; }
     /// Writes what is left.
@@ -27,6 +31,7 @@ private:
 
     QFile m_file;
     QString m_name;
+    QString m_old; ///< where the old file waits; empty if there is none
     bool m_failed = false;
     TraceWriter m_writer;
 };

@@ -1,9 +1,40 @@
 #include "app/cli_verb.h"
 
 #include "app/terminal.h"
+#include "formats/files/held_files.h"
 #include "formats/scenario/nearest.h"
 
+#include <QDir>
+#include <QFileInfo>
+
+#include <algorithm>
+#include <utility>
+
 namespace flotilla {
+
+namespace {
+
+/// Returns a path without links, also of a file that does not exist yet.
+QString realPathOf(const QString &name)
+{
+    const QFileInfo file(name);
+    if (file.exists())
+        return file.canonicalFilePath();
+    return file.dir().exists() ? QDir(file.dir().canonicalPath()).filePath(file.fileName())
+                               : file.absoluteFilePath();
+}
+
+bool isSamePath(const QString &one, const QString &other)
+{
+    if (one == u"-" || other == u"-" || other.isEmpty())
+        return one == other;
+    // QFileInfo knows whether the system ignores the case of letters.
+    return !isStream(one)
+           && (QFileInfo::exists(one) ? QFileInfo(one) == QFileInfo(other)
+                                      : realPathOf(one) == realPathOf(other));
+}
+
+} // namespace
 
 CliVerb::CliVerb(QString name, QList<QCommandLineOption> options, const QString &about)
     : m_name(std::move(name)), m_options(std::move(options)),
@@ -54,6 +85,12 @@ Result<std::uint64_t> CliVerb::seedIn(const QCommandLineOption &option) const
     return seed;
 }
 
+std::FILE *CliVerb::reportStream(const QList<QCommandLineOption> &outputs) const
+{
+    const auto isDash = [this](const QCommandLineOption &option) { return value(option) == u"-"; };
+    return std::ranges::any_of(outputs, isDash) ? stderr : stdout;
+}
+
 Error CliVerb::wrong(const QString &text) const
 {
     return {QStringLiteral("%1 (see flotilla-cli %2 --help)").arg(text, m_name).toStdString(),
@@ -70,6 +107,52 @@ QString CliVerb::help(const QStringList &usage) const
 bool asksForHelp(const QStringList &arguments)
 {
     return arguments.contains(QStringLiteral("--help")) || arguments.contains(QStringLiteral("-h"));
+}
+
+Result<Done> checkOutputs(const QStringList &outputs, const QStringList &inputs)
+{
+    QStringList earlier;
+    for (const QString &output : outputs) {
+        if (output.isEmpty())
+            continue;
+        for (const QString &input : inputs)
+            if (QFileInfo::exists(output)
+                && isSamePath(output, input == u"-" ? QStringLiteral("/dev/stdin") : input))
+                return wouldOverwrite(output);
+        for (const QString &other : std::as_const(earlier))
+            if (isSamePath(output, other))
+                return Error{output.toStdString()
+                                 + " is named twice; choose another file for one of the outputs",
+                             Fault::BadInput};
+        earlier << output;
+    }
+    return Done{};
+}
+
+bool isFileIn(const QString &file, const QString &folder)
+{
+    if (file == u"-" || QFileInfo(file).size() == 0 || !QFileInfo(folder).isDir())
+        return false;
+    const QString path = QDir(realPathOf(folder)).relativeFilePath(realPathOf(file));
+    return QDir::isRelativePath(path) && !path.startsWith(u"../");
+}
+
+Error wouldOverwrite(const QString &output)
+{
+    return {"the output would overwrite the input " + output.toStdString()
+                + "; choose another file for the output",
+            Fault::BadInput};
+}
+
+Result<Done> saveOutput(const QString &fileName, const QByteArray &content)
+{
+    const auto saved = saveOrStream(fileName, content);
+    if (saved)
+        return Done{};
+    const QString name =
+        fileName == u"-" ? QStringLiteral("standard output") : QDir::toNativeSeparators(fileName);
+    return fileError(QStringLiteral("%1 cannot be written: %2; choose another file")
+                         .arg(name, whyUnsaved(saved)));
 }
 
 int fail(const Error &error)

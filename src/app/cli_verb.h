@@ -8,6 +8,7 @@
 #include <QStringList>
 
 #include <cstdint>
+#include <cstdio>
 #include <memory>
 
 namespace flotilla {
@@ -41,6 +42,9 @@ public:
     [[nodiscard]] Result<QString> nameIn(const QCommandLineOption &option) const;
     [[nodiscard]] Result<std::uint64_t> seedIn(const QCommandLineOption &option) const;
 
+    /// Returns the stream for messages to people: standard error if one of these outputs is "-".
+    [[nodiscard]] std::FILE *reportStream(const QList<QCommandLineOption> &outputs) const;
+
     /// Bad usage, with where to read more.
     [[nodiscard]] Error wrong(const QString &text) const;
     /// usage: its first lines, as in "run FILE [options]".
@@ -53,6 +57,15 @@ private:
 };
 
 [[nodiscard]] bool asksForHelp(const QStringList &arguments);
+/// Refuses an output that is one of the inputs or another output, under whatever name. "-" is a
+/// standard stream; empty names are ignored.
+[[nodiscard]] Result<Done> checkOutputs(const QStringList &outputs, const QStringList &inputs);
+/// True if `file` exists in `folder` or below it, and has content.
+[[nodiscard]] bool isFileIn(const QString &file, const QString &folder);
+/// Returns the error for an output that is an input.
+[[nodiscard]] Error wouldOverwrite(const QString &output);
+/// Replaces a file, or leaves it as it was. "-" is standard output.
+[[nodiscard]] Result<Done> saveOutput(const QString &fileName, const QByteArray &content);
 /// Says why on standard error, and gives back the exit code for it.
 int fail(const Error &error);
 

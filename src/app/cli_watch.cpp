@@ -120,7 +120,8 @@ int runWatch(const QStringList &arguments)
         const QString time =
             once ? QString() : QTime::currentTime().toString() + QStringLiteral("  ");
         say(stdout, (time + member + QStringLiteral("  ") + words).toStdString());
-        std::fflush(stdout);
+        if (std::fflush(stdout) != 0)
+            QCoreApplication::exit(0); // main() reports it
     };
     QObject::connect(&watch, &ClusterWatch::changed, print);
     QObject::connect(&watch, &ClusterWatch::noted, print);

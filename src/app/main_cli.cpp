@@ -21,12 +21,15 @@
 #include <QTextStream>
 
 #include <algorithm>
+#include <cstdio>
 #include <memory>
 #include <string_view>
 
 namespace {
 
 using namespace flotilla;
+
+constexpr int kEnvironmentFailed = 4;
 
 QStringList verbs()
 {
@@ -90,18 +93,8 @@ std::unique_ptr<QCoreApplication> makeApplication(int &argc, char **argv)
     return std::make_unique<QGuiApplication>(argc, argv);
 }
 
-} // namespace
-
-int main(int argc, char **argv)
+int runVerb(const QStringList &arguments)
 {
-    joinTerminal();
-    raiseFileLimit();
-    keepTimersExact();
-    matchWithoutJit();
-    const auto app = makeApplication(argc, argv);
-    QCoreApplication::setApplicationName(QStringLiteral("flotilla-cli"));
-    QCoreApplication::setApplicationVersion(QStringLiteral(FLOTILLA_VERSION));
-    const QStringList arguments = QCoreApplication::arguments().mid(1);
     const QString verb = arguments.value(0);
     if (verb == u"--help" || verb == u"-h" || verb == u"help") {
         QTextStream(stdout) << generalHelp();
@@ -147,4 +140,23 @@ int main(int argc, char **argv)
                   .arg(verbs().join(QStringLiteral(", ")))
             : QStringLiteral("unknown command \"%1\".%2").arg(verb, suggestion(verb, verbs()));
     return fail({why.toStdString() + " (see flotilla-cli --help)", Fault::BadInput});
+}
+
+} // namespace
+
+int main(int argc, char **argv)
+{
+    joinTerminal();
+    raiseFileLimit();
+    keepTimersExact();
+    matchWithoutJit();
+    const auto app = makeApplication(argc, argv);
+    QCoreApplication::setApplicationName(QStringLiteral("flotilla-cli"));
+    QCoreApplication::setApplicationVersion(QStringLiteral(FLOTILLA_VERSION));
+    const int code = runVerb(QCoreApplication::arguments().mid(1));
+    if ((std::fflush(stdout) == 0 && std::ferror(stdout) == 0) || code == kEnvironmentFailed)
+        return code;
+    complain("standard output cannot be written, so it is incomplete; check the free space, or "
+             "the program that reads it");
+    return code == 0 ? kEnvironmentFailed : code;
 }

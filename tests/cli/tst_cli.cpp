@@ -320,7 +320,7 @@ const std::vector<TestCli::BadInput> &TestCli::badInputs()
         {"a file to drive", "drive file", 2, {"standard input"}},
         {"a trace among answers", "drive --trace -", 2, {"standard output"}},
         {"a trace nowhere", "run FILE --trace /no/such/t", 4, {"/no/such/t", "folder"}},
-        {"a trace over its scenario", "run FILE --trace FILE", 2, {"overwrite the scenario"}},
+        {"a trace over its scenario", "run FILE --trace FILE", 2, {"overwrite the input"}},
 #ifdef Q_OS_WIN
         {"a bench on Windows", "bench", 2, {"POSIX"}},
 #else
