@@ -1,6 +1,7 @@
 #include "app/exact_timers.h"
 #include "app/terminal.h"
 #include "app/window_measure.h"
+#include "formats/files/held_files.h"
 #include "formats/input/run_link.h"
 #include "formats/input/text_input.h"
 #include "formats/scenario/parser.h"
@@ -9,12 +10,14 @@
 #include "gui/keys/keyboard.h"
 #include "gui/language.h"
 #include "gui/main_window.h"
+#include "practice/progress.h"
 #include "session/backend/trace_file.h"
 #include "session/session_thread.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QDir>
+#include <QFileInfo>
 #include <QFontDatabase>
 #include <QIcon>
 #include <QSettings>
@@ -157,6 +160,34 @@ void moveRunsFromRoamingProfile()
              RunBook::usualRoot(), QDeadlineTimer(kMost));
 }
 
+/// At the end of the program, tells if the settings cannot be written. Before Qt 6.8.2, a full disk
+/// empties their file: then a mark in it is gone, and the file of the start is put back.
+class SettingsGuard {
+public:
+    SettingsGuard()
+    {
+        if (QSettings settings; !settings.contains(kMark))
+            settings.setValue(kMark, true);
+    }
+    ~SettingsGuard()
+    {
+        QSettings settings;
+        settings.sync();
+        const QString name = settings.fileName();
+        const bool isEmptied =
+            name.endsWith(u".conf") && QFileInfo::exists(name) && !settings.contains(kMark);
+        const bool isKept = !isEmptied || saveFile(name, m_before);
+        if (isEmptied || settings.status() == QSettings::AccessError)
+            say(stderr, "flotilla: " + name.toStdString() + " cannot be written, so "
+                            + (isKept ? "the latest changes of the settings" : "the settings")
+                            + " are lost; check the free space and the permissions");
+    }
+
+private:
+    static constexpr QLatin1StringView kMark{"whole/mark"};
+    QByteArray m_before = bytesOfFile(QSettings().fileName());
+};
+
 /// Takes Chinese characters from a font file, for systems without fonts of their own.
 void addFont(const QString &file)
 {
@@ -213,12 +244,14 @@ int main(int argc, char **argv)
     QApplication::setWindowIcon(QIcon(QStringLiteral(":/flotilla/icons/flotilla.svg")));
     QApplication::setDesktopFileName(QStringLiteral("flotilla"));
     mendSettingsFile(QSettings().fileName());
+    const SettingsGuard settingsGuard;
     installLanguage(QSettings().value(languageKey()).toString());
 
     const Arguments arguments = readArguments(app);
     if (!arguments.font.isEmpty())
         addFont(arguments.font);
     moveRunsFromRoamingProfile();
+    progress::adoptSettings(QSettings());
     MainWindow window(RunBook(RunBook::usualRoot()), arguments.begin);
     SessionThread session;
     session.serve(window.session());

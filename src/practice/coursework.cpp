@@ -2,16 +2,26 @@
 
 #include "core/hash.h"
 #include "practice/answer.h"
+#include "practice/kept_work.h"
 
 #include <QCoreApplication>
-#include <QSettings>
+#include <QDateTime>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace flotilla::practice {
 
 namespace {
+
+constexpr QLatin1StringView kAnswerItems("/answer/");
+constexpr QLatin1StringView kHintItems("/hints/");
+
+QString taskItemKey(const QString &work, QLatin1StringView items, std::size_t task)
+{
+    return work + items + QString::number(task + 1);
+}
 
 class TaskQuiz : public Quiz {
     Q_DECLARE_TR_FUNCTIONS(flotilla::Round)
@@ -78,17 +88,28 @@ Coursework::Coursework(Assignment assignment, const QString &student)
       m_tasks(m_assignment.tasksOf(student)), m_handIn{m_assignment.id(), student, {}},
       m_marks(m_tasks.size())
 {
-    const auto kept = HandIn::read(QSettings().value(settingsKey()).toString().toUtf8());
-    if (kept.empty() || !kept.front())
+    refresh();
+}
+
+void Coursework::refresh()
+{
+    HandIn kept{m_handIn.assignment, m_handIn.student, {}};
+    const KeptWork::Items items = KeptWork::instance().items(workKey());
+    for (std::size_t task = 0; task < m_tasks.size(); ++task) {
+        if (const QString key = taskItemKey(workKey(), kAnswerItems, task); items.contains(key))
+            kept.answers[task] = items[key].text;
+        if (const QString key = taskItemKey(workKey(), kHintItems, task); items.contains(key))
+            kept.hints[task] = static_cast<int>(items[key].rank);
+    }
+    if (kept == m_handIn)
         return;
-    if (auto marks = marksOf(m_assignment, *kept.front())) {
-        m_handIn.answers = kept.front()->answers;
-        m_handIn.hints = kept.front()->hints;
+    if (auto marks = marksOf(m_assignment, kept)) {
+        m_handIn = std::move(kept);
         m_marks = *std::move(marks);
     }
 }
 
-QString Coursework::settingsKey() const
+QString Coursework::workKey() const
 {
     const std::string student = studentKey(m_handIn.student).toStdString();
     return QStringLiteral("assignments/%1/%2")
@@ -97,8 +118,9 @@ QString Coursework::settingsKey() const
 
 void Coursework::answer(std::size_t task, const QString &text, bool isRight)
 {
-    if (!m_marks[task].isAnswered)
-        keep(task, text, isRight);
+    refresh();
+    if (!m_marks[task].isAnswered) // the earlier answer ranks higher
+        keep(task, text, isRight, -QDateTime::currentMSecsSinceEpoch());
 }
 
 void Coursework::predict(const QString &lesson, int number, std::optional<std::size_t> option)
@@ -114,21 +136,25 @@ void Coursework::predict(const QString &lesson, int number, std::optional<std::s
 
 void Coursework::solve(std::size_t task, const std::vector<search::Move> &moves)
 {
+    refresh();
     const auto count = static_cast<int>(moves.size());
     if (m_marks[task].isRight && count >= m_marks[task].moves)
         return;
     m_marks[task].moves = count;
-    keep(task, movesText(moves), true);
+    keep(task, movesText(moves), true, -count);
 }
 
 void Coursework::countHint(std::size_t task)
 {
+    refresh();
     m_handIn.hints[task] = ++m_marks[task].hints;
+    KeptWork::instance().offer(taskItemKey(workKey(), kHintItems, task), {m_marks[task].hints});
     save(task);
 }
 
-void Coursework::keep(std::size_t task, const QString &text, bool isRight)
+void Coursework::keep(std::size_t task, const QString &text, bool isRight, qint64 rank)
 {
+    KeptWork::instance().offer(taskItemKey(workKey(), kAnswerItems, task), {rank, text});
     m_handIn.answers[task] = text;
     m_marks[task].isAnswered = true;
     m_marks[task].isRight = isRight;
@@ -139,7 +165,22 @@ void Coursework::save(std::size_t task)
 {
     TaskMark &mark = m_marks[task];
     mark.points = mark.isRight ? pointsFor(m_assignment, m_tasks[task], mark.hints) : 0;
-    QSettings().setValue(settingsKey(), QString::fromUtf8(m_handIn.write(m_assignment.title)));
+    KeptWork::instance().store();
+}
+
+bool adoptHandIn(const QString &key, const QByteArray &text)
+{
+    const auto read = HandIn::read(text);
+    if (read.empty() || !read.front())
+        return false;
+    // They have no time, so they only fill gaps. A shorter solution of a puzzle can replace them.
+    for (const auto &[task, answer] : read.front()->answers)
+        if (const QString item = taskItemKey(key, kAnswerItems, task);
+            !KeptWork::instance().item(item))
+            KeptWork::instance().offer(item, {std::numeric_limits<qint64>::min(), answer});
+    for (const auto &[task, count] : read.front()->hints)
+        KeptWork::instance().offer(taskItemKey(key, kHintItems, task), {count});
+    return true;
 }
 
 std::unique_ptr<Quiz> makeTaskQuiz(std::shared_ptr<Coursework> work, std::size_t task)

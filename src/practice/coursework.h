@@ -12,7 +12,7 @@
 
 namespace flotilla::practice {
 
-/// One student's work on an assignment. Every answer is kept in the settings at once.
+/// One student's work on an assignment. Every answer is stored in KeptWork at once.
 class Coursework {
 public:
     /// Continues the work that is kept under this name. student: passes whyNotStudent().
@@ -24,6 +24,8 @@ public:
     [[nodiscard]] const std::vector<TaskMark> &marks() const { return m_marks; }
     [[nodiscard]] const HandIn &handIn() const { return m_handIn; }
 
+    /// Adds the work of other windows.
+    void refresh();
     /// Keeps the answer to a question, unless there is an earlier one.
     void answer(std::size_t task, const QString &text, bool isRight);
     /// Keeps a prediction in the lesson of a file name, unless there is an earlier one or the lesson
@@ -34,8 +36,8 @@ public:
     void countHint(std::size_t task);
 
 private:
-    [[nodiscard]] QString settingsKey() const;
-    void keep(std::size_t task, const QString &text, bool isRight);
+    [[nodiscard]] QString workKey() const;
+    void keep(std::size_t task, const QString &text, bool isRight, qint64 rank);
     void save(std::size_t task);
 
     Assignment m_assignment;
@@ -43,6 +45,9 @@ private:
     HandIn m_handIn;
     std::vector<TaskMark> m_marks;
 };
+
+/// Offers the answers of a hand-in that the settings have under `key`. Returns false if it is damaged.
+bool adoptHandIn(const QString &key, const QByteArray &text);
 
 /// Returns the quiz of one task, which is neither a puzzle nor a prediction.
 [[nodiscard]] std::unique_ptr<Quiz> makeTaskQuiz(std::shared_ptr<Coursework> work,

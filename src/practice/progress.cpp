@@ -3,6 +3,8 @@
 #include "formats/input/text_input.h"
 #include "model/text/json_reader.h"
 #include "model/text/json_writer.h"
+#include "practice/coursework.h"
+#include "practice/kept_work.h"
 
 #include <QCoreApplication>
 #include <QMap>
@@ -31,10 +33,11 @@ bool isProgress(const QString &key)
     return form.match(key).hasMatch();
 }
 
-bool isBetter(const QString &key, int number)
+/// Fewer moves rank higher. Returns true if the number is better than the one that is kept.
+bool offerNumber(const QString &key, int number)
 {
-    const int kept = of(key);
-    return number > 0 && (kept == 0 || (key.endsWith(u"/moves") ? number < kept : number > kept));
+    return number > 0
+           && KeptWork::instance().offer(key, {key.endsWith(u"/moves") ? -number : number});
 }
 
 } // namespace
@@ -66,21 +69,18 @@ QString roleKey()
 
 int of(const QString &key)
 {
-    const QVariant kept = QSettings().value(key);
-    return key.endsWith(u"/done") ? int{kept.toBool()} : std::max(0, kept.toInt());
+    return static_cast<int>(qAbs(KeptWork::instance().item(key).value_or(KeptWork::Item{}).rank));
 }
 
 int predictionsOf(const QString &lesson)
 {
-    QSettings settings;
-    settings.beginGroup(predictionKey(lesson, 1).section(u'/', 0, -2));
-    return static_cast<int>(settings.childKeys().size());
+    return static_cast<int>(KeptWork::instance().items(predictionKey(lesson, 1).chopped(1)).size());
 }
 
 void improve(const QString &key, int number)
 {
-    if (isBetter(key, number))
-        QSettings().setValue(key, key.endsWith(u"/done") ? QVariant(true) : QVariant(number));
+    if (offerNumber(key, number))
+        KeptWork::instance().store();
 }
 
 void countUp(const QString &key)
@@ -94,8 +94,8 @@ QByteArray exported()
     JsonWriter json(out);
     json.object([&] {
         json.field("format", kFormat).key("progress").object([&] {
-            for (const QString &key : QSettings().allKeys())
-                if (isProgress(key) && of(key) > 0)
+            for (const QString &key : KeptWork::instance().items().keys())
+                if (isProgress(key))
                     json.field(key.toStdString(), of(key));
         });
     });
@@ -129,13 +129,32 @@ Result<int> merge(const QString &fileName, const QByteArray &content)
         return Error{why.arg(fileName).toStdString(), Fault::BadInput};
     }
     int improved = 0;
-    for (auto each = numbers.cbegin(); each != numbers.cend(); ++each) {
-        if (!isProgress(each.key()) || !isBetter(each.key(), each.value()))
-            continue;
-        improve(each.key(), each.value());
-        ++improved;
-    }
+    for (auto each = numbers.cbegin(); each != numbers.cend(); ++each)
+        improved += isProgress(each.key()) && offerNumber(each.key(), each.value()) ? 1 : 0;
+    KeptWork::instance().store();
     return improved;
+}
+
+QString ownLogsKey()
+{
+    return QStringLiteral("ownLogs");
+}
+
+void adoptSettings(const QSettings &settings)
+{
+    KeptWork &work = KeptWork::instance();
+    for (const QString &key : settings.allKeys()) {
+        const QVariant value = settings.value(key);
+        if (isProgress(key))
+            offerNumber(key, key.endsWith(u"/done") ? int{value.toBool()} : value.toInt());
+        else if (key == ownLogsKey())
+            work.offer(key, {0, value.toString()});
+        else if (key.startsWith(u"assignments/")
+                 && !practice::adoptHandIn(key, value.toString().toUtf8())
+                 && work.offer(QStringLiteral("damaged/") + key, {0, value.toString()}))
+            work.noteDamaged(settings.fileName());
+    }
+    work.store();
 }
 
 } // namespace flotilla::progress

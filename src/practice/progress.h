@@ -5,9 +5,11 @@
 #include <QByteArray>
 #include <QString>
 
+class QSettings;
+
 namespace flotilla::progress {
 
-// What a student has achieved, kept in the settings. Each achievement is a number under a key that
+// What a student has achieved, kept in KeptWork. Each achievement is a number under a key that
 // names a kind of question or a file, never a position in a list. A number only ever improves.
 
 /// Returns the key of the questions of a kind and grade that were right at the first try.
@@ -34,5 +36,11 @@ void countUp(const QString &key);
 /// Adds the content of such a file, and returns how many numbers it has improved. A bad file
 /// changes nothing.
 [[nodiscard]] Result<int> merge(const QString &fileName, const QByteArray &content);
+
+/// Returns the key of the user's own logs in KeptWork.
+[[nodiscard]] QString ownLogsKey();
+/// Adds the progress, answers and own logs that earlier versions kept in the settings. They stay
+/// there too, as a copy. A second call changes nothing.
+void adoptSettings(const QSettings &settings);
 
 } // namespace flotilla::progress

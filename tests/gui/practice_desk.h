@@ -4,6 +4,7 @@
 #include "gui/main_window.h"
 #include "gui/practice/practice_commands.h"
 #include "gui/widget_faults.h"
+#include "practice/no_work.h"
 #include "practice/question.h"
 #include "session/session_thread.h"
 
@@ -29,6 +30,7 @@ public:
         QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
         QCoreApplication::setApplicationName(QLatin1StringView(QTest::currentTestFunction()));
         QSettings().clear();
+        forgetWork();
         m_window.emplace(RunBook(path("runs")), MainWindow::Begin{file, {}});
         m_session.emplace().serve(m_window->session());
         m_window->resize(1366, 768);

@@ -1,10 +1,12 @@
 #include "gui/practice_desk.h"
+#include "practice/coursework.h"
 #include "practice/grading.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileDialog>
 #include <QLineEdit>
+#include <QMessageBox>
 
 using namespace flotilla;
 using namespace flotilla::practice;
@@ -128,6 +130,29 @@ private Q_SLOTS:
 
         desk.click("leadButton");
         QVERIFY(desk.shown("undoButton") != nullptr && desk.shown("hintButton") == nullptr);
+    }
+
+    void anAnswerThatIsNotStoredIsToldAlsoOnClosing()
+    {
+        PracticeDesk desk;
+        QVERIFY(blockWork());
+        const auto assignment = Assignment::read({}, "assignment \"A\"\nquestions electable\n");
+        Coursework(*assignment, QStringLiteral("Ada")).answer(0, QStringLiteral("S1"), false);
+        const auto answerBox = [&](QMessageBox::StandardButton button) {
+            QTRY_VERIFY(qobject_cast<QMessageBox *>(QApplication::activeModalWidget()) != nullptr);
+            auto *box = qobject_cast<QMessageBox *>(QApplication::activeModalWidget());
+            QVERIFY2(box->text().contains(u"only in memory"), qPrintable(box->text()));
+            box->button(button)->click();
+        };
+        answerBox(QMessageBox::Ok);
+        QVERIFY(!desk.window().close());
+        answerBox(QMessageBox::Retry);
+        answerBox(QMessageBox::Cancel);
+        QVERIFY(!desk.window().close());
+        QVERIFY(QFile::remove(KeptWork::folder()));
+        answerBox(QMessageBox::Retry);
+        QTRY_VERIFY(!desk.window().isVisible());
+        QCOMPARE(KeptWork().items(QStringLiteral("assignments/")).size(), 1);
     }
 };
 

@@ -1,5 +1,7 @@
+#include "formats/input/run_link.h"
 #include "gui/practice_desk.h"
 #include "gui/situation/situation_stage.h"
+#include "practice/progress.h"
 
 #include <QClipboard>
 #include <QFile>
@@ -99,6 +101,25 @@ private Q_SLOTS:
         QVERIFY(!desk.shown("copyButton")->isEnabled());
         QVERIFY(desk.window().opener().openLink(link));
         QCOMPARE(logsIn(desk), u"S1: 1 2;S2: 1");
+    }
+
+    void aLinkReplacesTheOwnLogsOnlyOnRequest()
+    {
+        PracticeDesk desk;
+        paste(desk, "mine: 1 2\nb: 1");
+        QAction *own = desk.window().commands()[CommandId::OwnLogs];
+        const QString link = *linkTo(LinkedLogs{QStringLiteral("theirs: 1\nb: 1\n")}, {});
+        QVERIFY(desk.window().opener().openLink(link));
+        desk.click("addButton");
+        QVERIFY(logsIn(desk).startsWith(u"theirs"));
+        own->trigger();
+        QCOMPARE(logsIn(desk), u"mine: 1 2;b: 1");
+
+        QVERIFY(desk.window().opener().openLink(link));
+        desk.click("keepButton");
+        own->trigger();
+        QCOMPARE(logsIn(desk), u"theirs: 1;b: 1");
+        QTRY_VERIFY(KeptWork().items()[progress::ownLogsKey()].text.startsWith(u"theirs"));
     }
 };
 

@@ -9,6 +9,7 @@
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
 #include "own_raft/recording_script.h"
+#include "practice/no_work.h"
 #include "session/session_thread.h"
 #include "sim/pure_engine.h"
 
@@ -38,6 +39,7 @@ private Q_SLOTS:
         QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
         QCoreApplication::setApplicationName(QStringLiteral("tst_trace_window"));
         QSettings().clear();
+        test::forgetWork();
         QSettings().setValue(QStringLiteral("follow"), false);
         QVERIFY(m_folder.isValid());
         writeTrace();

@@ -4,6 +4,7 @@
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
 #include "gui/time/time_cursor.h"
+#include "practice/no_work.h"
 #include "session/backend/trace_file.h"
 #include "session/backend_list.h"
 #include "session/session_thread.h"
@@ -54,6 +55,7 @@ private Q_SLOTS:
         QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
         QCoreApplication::setApplicationName(QStringLiteral("tst_window_etcd"));
         QSettings().clear();
+        test::forgetWork();
         m_window = std::make_unique<MainWindow>(RunBook(m_folder.path()), MainWindow::Begin{});
         m_session = std::make_unique<SessionThread>();
         m_session->serve(m_window->session());

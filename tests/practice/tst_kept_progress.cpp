@@ -1,14 +1,23 @@
+#include "formats/files/held_files.h"
+#include "formats/full_disk.h"
+#include "practice/coursework.h"
+#include "practice/no_work.h"
 #include "practice/progress.h"
 
 #include <QJsonDocument>
 #include <QSettings>
+#include <QSignalSpy>
 #include <QStandardPaths>
 #include <QStringEncoder>
 #include <QTest>
 
+#include <future>
+#include <map>
+#include <vector>
+
 using namespace flotilla;
 
-/// A student's progress only improves, also through export and import.
+/// A student's progress only improves, also through export and import. No work is lost silently.
 class TestKeptProgress : public QObject {
     Q_OBJECT
 
@@ -24,7 +33,11 @@ private Q_SLOTS:
         QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
         QCoreApplication::setApplicationName(QStringLiteral("tst_kept_progress"));
     }
-    void init() { QSettings().clear(); }
+    void init()
+    {
+        QSettings().clear();
+        test::forgetWork();
+    }
 
     void aWorseResultChangesNothing()
     {
@@ -48,20 +61,20 @@ private Q_SLOTS:
         QFETCH(const bool, isResaved);
         progress::improve(m_puzzle, 5);
         progress::improve(m_asked, 3);
-        QSettings().setValue(m_lesson, true);
+        progress::improve(m_lesson, 1);
         QSettings().setValue(QStringLiteral("theme"), 2);
         QByteArray file = progress::exported();
         QVERIFY(!file.contains("theme"));
         if (isResaved)
             file = QStringEncoder(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom)(
                 QString::fromUtf8(QJsonDocument::fromJson(file).toJson().replace("\n", "\r\n")));
-        QSettings().clear();
+        test::forgetWork();
         progress::improve(m_puzzle, 6);
         progress::improve(m_asked, 4);
         QCOMPARE(*progress::merge(m_name, file), 2);
         QCOMPARE(progress::of(m_puzzle), 5);
         QCOMPARE(progress::of(m_asked), 4);
-        QVERIFY(QSettings().value(m_lesson).toBool());
+        QCOMPARE(progress::of(m_lesson), 1);
         QCOMPARE(*progress::merge(m_name, file), 0);
     }
 
@@ -70,7 +83,8 @@ private Q_SLOTS:
         QVERIFY(progress::merge(
             m_name, "{\"format\":\"flotilla-progress/1\",\"new\":[1],\"progress\":"
                     "{\"practice/duels/won\":3,\"theme\":2,\"practice/../etcd/program\":1}}"));
-        QCOMPARE(QSettings().allKeys(), QStringList{QStringLiteral("practice/duels/won")});
+        QCOMPARE(KeptWork().items().keys(), QStringList{QStringLiteral("practice/duels/won")});
+        QCOMPARE(QSettings().allKeys(), QStringList());
         QVERIFY(progress::exported().contains("\"practice/duels/won\":3"));
     }
 
@@ -84,8 +98,84 @@ private Q_SLOTS:
             QVERIFY(!merged);
             QVERIFY(merged.error().message.starts_with(file == cut ? "p.json is damaged"
                                                                    : "p.json is not a file"));
-            QCOMPARE(QSettings().allKeys(), QStringList());
+            QVERIFY(KeptWork().items().isEmpty());
         }
+    }
+
+    void twoWindowsKeepAllAnswersAndTheFirstOneCounts()
+    {
+        using namespace practice;
+        const auto assignment =
+            Assignment::read(m_name, "assignment \"A\"\nquestions electable count=3\n");
+        Coursework one(*assignment, QStringLiteral("Ada"));
+        Coursework other(*assignment, QStringLiteral("Ada"));
+        one.answer(0, QStringLiteral("S1"), false);
+        other.answer(1, QStringLiteral("S2"), false);
+        other.answer(0, QStringLiteral("S3"), false);
+        one.answer(2, QStringLiteral("S3"), false);
+        const std::map<std::size_t, QString> all{
+            {0, QStringLiteral("S1")}, {1, QStringLiteral("S2")}, {2, QStringLiteral("S3")}};
+        QVERIFY(Coursework(*assignment, QStringLiteral("Ada")).handIn().answers == all);
+        QVERIFY(one.handIn().answers == all);
+    }
+
+    /// Each thread has its own KeptWork, as a process has.
+    void writersAtTheSameTimeLoseNothing()
+    {
+        constexpr int kWriters = 4;
+        constexpr int kItems = 25;
+        std::vector<std::future<bool>> writers;
+        writers.reserve(kWriters);
+        for (int writer = 0; writer < kWriters; ++writer)
+            writers.push_back(std::async(std::launch::async, [writer] {
+                KeptWork work;
+                bool ok = true;
+                for (int item = 0; item < kItems; ++item)
+                    ok = work.offer(QStringLiteral("%1/%2").arg(writer).arg(item), {1})
+                         && work.store() && ok;
+                return ok && work.takeDamaged().isEmpty();
+            }));
+        for (auto &writer : writers)
+            QVERIFY(writer.get());
+        QCOMPARE(KeptWork().items().size(), kWriters * kItems);
+    }
+
+    void aFullDiskKeepsTheOldWorkAndTheNewOneFollows()
+    {
+#ifdef Q_OS_UNIX
+        progress::improve(m_puzzle, 5);
+        const QSignalSpy troubled(&KeptWork::instance(), &KeptWork::troubled);
+        {
+            const test::FullDisk full(20);
+            progress::improve(m_asked, 3);
+        }
+        QCOMPARE(troubled.size(), 1);
+        QCOMPARE(progress::of(m_asked), 3);
+        QCOMPARE(KeptWork().items().keys(), QStringList{m_puzzle});
+        QVERIFY(KeptWork::instance().store());
+        QCOMPARE(KeptWork().items().size(), 2);
+#endif
+    }
+
+    void damageIsToldAndTheRestIsKept()
+    {
+        progress::improve(m_puzzle, 5);
+        progress::improve(m_asked, 3);
+        const QFileInfoList files = QDir(KeptWork::folder()).entryInfoList(QDir::Files);
+        QCOMPARE(files.size(), 1);
+        const QString file = files.front().filePath();
+        const QByteArray whole = bytesOfFile(file);
+        const QByteArray changed = QByteArray(whole).replace("right 3", "right 9");
+        for (const QByteArray &damaged : {whole.left(whole.indexOf('\n') + 1), changed}) {
+            QVERIFY(saveFile(file, damaged));
+            KeptWork work;
+            QCOMPARE(work.items().keys(), QStringList{m_puzzle});
+            QCOMPARE(work.takeDamaged(), QStringList{file});
+        }
+        KeptWork work;
+        QVERIFY(work.offer(m_lesson, {1}) && work.store());
+        QCOMPARE(bytesOfFile(file + QStringLiteral("-damaged")), changed);
+        QCOMPARE(KeptWork().items().keys(), (QStringList{m_lesson, m_puzzle}));
     }
 };
 

@@ -1,7 +1,9 @@
 #include "formats/input/run_link.h"
 #include "formats/scenario/parser.h"
+#include "formats/situation/situation_text.h"
 #include "practice/coursework.h"
 #include "practice/grade_tables.h"
+#include "practice/no_work.h"
 #include "practice/progress.h"
 #include "practice/puzzle.h"
 #include "released/released.h"
@@ -24,6 +26,11 @@ QString releasedFile(const char *name)
     return releasedRoot() + QStringLiteral("/e99721c/") + QLatin1StringView(name);
 }
 
+QString ownMaterial(const char *name)
+{
+    return releasedRoot() + QStringLiteral("/bf5bebe/") + QLatin1StringView(name);
+}
+
 } // namespace
 
 /// The files of students and teachers that an earlier version wrote still mean the same.
@@ -37,7 +44,7 @@ private Q_SLOTS:
         QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
         QCoreApplication::setApplicationName(QStringLiteral("tst_released_practice"));
     }
-    void init() { QSettings().clear(); }
+    void init() { forgetWork(); }
 
     void handInsKeepTheirPoints()
     {
@@ -60,13 +67,56 @@ private Q_SLOTS:
 
     void settingsKeepProgressAndAnswers()
     {
-        const QSettings released(releasedFile("settings.conf"), QSettings::IniFormat);
-        for (const QString &key : released.allKeys())
-            QSettings().setValue(key, released.value(key));
+        progress::adoptSettings(QSettings(releasedFile("settings.conf"), QSettings::IniFormat));
         compareProgress();
         const Coursework work(*Assignment::load(releasedFile("class/week3.assignment")),
                               QStringLiteral("Ada Lovelace"));
         QCOMPARE(std::ranges::count(work.marks(), true, &TaskMark::isRight), 7);
+    }
+
+    void handInsWithOwnMaterialKeepTheirTable()
+    {
+        const auto assignment = Assignment::load(ownMaterial("class/own.assignment"));
+        QVERIFY(assignment);
+        const auto files = gradeHandIns(*assignment, ownMaterial("class/hand-ins"));
+        QCOMPARE(gradesCsv(*assignment, *files, u',').replace("\r", ""),
+                 bytesOf(ownMaterial("class/grades.csv")).replace("\r", ""));
+    }
+
+    void courseworkLeavesTheSettingsWholeAndACopyStays()
+    {
+        const QByteArray before = bytesOf(ownMaterial("coursework.conf"));
+        const QSettings settings(ownMaterial("coursework.conf"), QSettings::IniFormat);
+        const auto assignment = Assignment::load(ownMaterial("class/own.assignment"));
+        progress::adoptSettings(settings);
+        Coursework work(*assignment, QStringLiteral("Ada Lovelace"));
+        QCOMPARE(work.handIn().write(assignment->title),
+                 bytesOf(ownMaterial("class/hand-ins/ada.txt")));
+        QCOMPARE(KeptWork().items()[progress::ownLogsKey()].text.toUtf8(),
+                 bytesOf(ownMaterial("logs/logs.txt")).trimmed());
+        QCOMPARE(bytesOf(ownMaterial("coursework.conf")), before);
+
+        work.countHint(2);
+        work.answer(3, work.handIn().answers.at(0), false);
+        progress::adoptSettings(settings); // at the next start
+        const Coursework again(*assignment, QStringLiteral("Ada Lovelace"));
+        QCOMPARE(again.handIn().answers.size(), std::size_t{4});
+        QCOMPARE(again.marks()[2].hints, 2);
+    }
+
+    void tablesOfLogsAndTheirLinkAreReadWhole()
+    {
+        const auto textIn = [](const char *name) {
+            return QString::fromUtf8(bytesOf(ownMaterial(name)));
+        };
+        const auto linked = targetOf(textIn("logs/link.txt").trimmed());
+        QVERIFY(linked);
+        for (const QString &text : {textIn("logs/logs.txt"), textIn("logs/logs.md"),
+                                    std::get<LinkedLogs>(*linked).text}) {
+            const auto read = situation::readSituation(text);
+            QVERIFY(read && read->notes.isEmpty());
+            QCOMPARE(textOf(read->situation), textIn("logs/logs.txt"));
+        }
     }
 
     void linksOpenTheSame()

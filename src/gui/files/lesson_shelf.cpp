@@ -2,6 +2,7 @@
 
 #include "formats/scenario/lexer.h"
 #include "gui/keys/key_texts.h"
+#include "practice/progress.h"
 #include "session/player/lesson_state.h"
 
 #include <QCoreApplication>
@@ -109,7 +110,7 @@ QString lessonAfter(const QString &file)
 
 bool isLessonDone(const QString &file)
 {
-    return QSettings().value(doneKey(file)).toBool();
+    return progress::of(doneKey(file)) > 0;
 }
 
 std::size_t lessonPage(const QString &file)
@@ -121,12 +122,11 @@ void keepProgress(const LessonState &telling, bool canResume)
 {
     if (!isOnShelf(telling.file))
         return;
-    QSettings settings;
     const bool isRead = telling.isOver && telling.trouble.isEmpty();
     if (isRead)
-        settings.setValue(doneKey(telling.file), true);
-    settings.setValue(pageKey(telling.file),
-                      isRead || !canResume ? 1U : static_cast<unsigned>(telling.pages.size()));
+        progress::improve(doneKey(telling.file), 1);
+    QSettings().setValue(pageKey(telling.file),
+                         isRead || !canResume ? 1U : static_cast<unsigned>(telling.pages.size()));
 }
 
 void noteOpenLesson(const QString &file)

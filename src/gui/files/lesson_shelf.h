@@ -27,7 +27,7 @@ struct ShelfLesson {
 /// The file of the one after it; "": it is the last, or none of these.
 [[nodiscard]] QString lessonAfter(const QString &file);
 
-// How far the user has come is kept in the settings.
+// That a lesson was read is part of the progress. The page is kept in the settings.
 [[nodiscard]] bool isLessonDone(const QString &file);
 /// The page, from 1, to go on from.
 [[nodiscard]] std::size_t lessonPage(const QString &file);

@@ -1,6 +1,7 @@
 #include "gui/practice/assignment_pane.h"
 
 #include "gui/files/file_chooser.h"
+#include "practice/kept_work.h"
 #include "ui_assignment_pane.h"
 
 #include <QFileInfo>
@@ -101,6 +102,7 @@ QString AssignmentPane::rowOf(std::size_t place) const
 
 void AssignmentPane::listTasks()
 {
+    m_work->refresh();
     const std::vector<practice::TaskMark> &marks = m_work->marks();
     m_ui->taskList->clear();
     for (std::size_t place = 0; place < marks.size(); ++place)
@@ -120,6 +122,9 @@ void AssignmentPane::listTasks()
     };
     if (open > 0 && std::ranges::any_of(m_assignment.tasks, isPrediction))
         lines << tr("A prediction that you skip counts as wrong.");
+    if (!KeptWork::instance().store())
+        lines << tr("Your latest answers are not stored. Save the hand-in in another place "
+                    "before you close the window.");
     m_ui->exerciseText->setText(lines.join(u'\n'));
 }
 
@@ -127,11 +132,13 @@ void AssignmentPane::lead()
 {
     if (m_work == nullptr)
         return takeName();
+    m_work->refresh();
     Q_EMIT taskChosen(m_work, static_cast<std::size_t>(m_ui->taskList->currentRow()));
 }
 
 void AssignmentPane::save(const QString &file)
 {
+    listTasks(); // with the answers of other windows
     if (const auto saved = m_chooser->save(file, m_work->handIn().write(m_assignment.title));
         !saved)
         return m_ui->verdictCard->tell(

@@ -2,11 +2,15 @@
 
 #include "gui/commands.h"
 #include "gui/files/file_chooser.h"
+#include "practice/kept_work.h"
 #include "practice/progress.h"
 
 #include <QDir>
+#include <QEvent>
 #include <QFile>
 #include <QFileInfo>
+#include <QMessageBox>
+#include <QTimer>
 
 namespace flotilla {
 
@@ -17,7 +21,7 @@ constexpr qint64 kLargestProgressFile = qint64{1} << 20;
 } // namespace
 
 ProgressCommands::ProgressCommands(const Commands *commands, QWidget *window)
-    : QObject(window), m_chooser(FileChooser::make(window))
+    : QObject(window), m_window(window), m_chooser(FileChooser::make(window))
 {
     const QStringList filters{tr("Progress (*.json)")};
     connect((*commands)[CommandId::ExportProgress], &QAction::triggered, this, [this, filters] {
@@ -30,9 +34,68 @@ ProgressCommands::ProgressCommands(const Commands *commands, QWidget *window)
             {tr("Import progress"), filters + QStringList{tr("All files (*)")}, 0, {}, {}},
             [this](const QString &file) { importFrom(file); });
     });
+    window->installEventFilter(this);
+    connect(&KeptWork::instance(), &KeptWork::troubled, this, &ProgressCommands::tellTrouble,
+            Qt::QueuedConnection);
+    QTimer::singleShot(0, this, &ProgressCommands::tellTrouble); // from before there was a window
 }
 
 ProgressCommands::~ProgressCommands() = default;
+
+bool ProgressCommands::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::Close || KeptWork::instance().store() || m_discards)
+        return QObject::eventFilter(watched, event);
+    askToStore(true);
+    event->ignore();
+    return true;
+}
+
+/// It uses dialogs, because an exercise hides the notices.
+void ProgressCommands::tellTrouble()
+{
+    if (const QStringList files = KeptWork::instance().takeDamaged(); !files.isEmpty()) {
+        auto *box = new QMessageBox(
+            QMessageBox::Warning, tr("Some of your work cannot be read"),
+            tr("%1 is damaged or cannot be read. Its readable part is used, so some progress or "
+               "answers may be missing. Check your assignments before you hand them in.")
+                .arg(QDir::toNativeSeparators(files.join(QStringLiteral(", ")))),
+            QMessageBox::Ok, m_window);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        box->open();
+    }
+    if (!KeptWork::instance().whyUnstored().isEmpty() && m_question == nullptr)
+        askToStore(false);
+}
+
+void ProgressCommands::askToStore(bool isClosing)
+{
+    if (m_question != nullptr)
+        m_question->close();
+    auto *box = new QMessageBox(
+        QMessageBox::Warning, tr("Your work is not stored"),
+        tr("Your latest answers, progress or logs are only in memory, because %1 cannot be "
+           "written: %2.\n\nThey are lost when you close the window. Free some space or make the "
+           "folder writable, and try again. You can also save your hand-in, or export your "
+           "progress or logs, to another place.")
+            .arg(QDir::toNativeSeparators(KeptWork::folder()), KeptWork::instance().whyUnstored()),
+        isClosing ? QMessageBox::Retry | QMessageBox::Discard | QMessageBox::Cancel
+                  : QMessageBox::Retry | QMessageBox::Ok,
+        m_window);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setDefaultButton(QMessageBox::Retry);
+    box->setEscapeButton(isClosing ? QMessageBox::Cancel : QMessageBox::Ok);
+    connect(box, &QDialog::finished, this, [this, isClosing](int choice) {
+        m_question = nullptr;
+        m_discards = choice == QMessageBox::Discard;
+        if (choice == QMessageBox::Retry && !KeptWork::instance().store())
+            askToStore(isClosing);
+        else if (isClosing && (m_discards || choice == QMessageBox::Retry))
+            QTimer::singleShot(0, m_window, &QWidget::close);
+    });
+    m_question = box;
+    box->open();
+}
 
 void ProgressCommands::exportTo(const QString &file)
 {

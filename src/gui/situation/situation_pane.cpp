@@ -4,14 +4,18 @@
 #include "formats/situation/situation_text.h"
 #include "gui/situation/situation_exports.h"
 #include "gui/situation/situation_stage.h"
+#include "practice/kept_work.h"
+#include "practice/progress.h"
 #include "sim/situation/answers.h"
 #include "sim/situation/proofs.h"
 #include "ui_situation_pane.h"
 
+#include <QDateTime>
 #include <QPromise>
-#include <QSettings>
 #include <QThreadPool>
 
+#include <algorithm>
+#include <chrono>
 #include <utility>
 
 namespace flotilla {
@@ -21,10 +25,7 @@ namespace {
 /// A few milliseconds, for the answers that come with the keystroke.
 constexpr std::uint64_t kKeystrokeSteps = situation::kSearchSteps / 200;
 
-QString ownLogsKey()
-{
-    return QStringLiteral("ownLogs");
-}
+constexpr std::chrono::milliseconds kStoreLogsAfter{500}; ///< the last keystroke
 
 /// Figure 8 (c) of the paper.
 QString exampleLogs()
@@ -48,10 +49,18 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
     m_ui->setupUi(this);
     m_ui->copyButton->setMenu(m_exports->copyMenu());
     m_ui->exportButton->setMenu(m_exports->exportMenu());
-    m_ui->logsEdit->setPlainText(QSettings().value(ownLogsKey(), exampleLogs()).toString());
-    if (text) // undo brings the text before it back
+    const auto own = KeptWork::instance().item(progress::ownLogsKey());
+    m_ui->logsEdit->setPlainText(own ? own->text : exampleLogs());
+    m_ui->keepButton->setVisible(text && own && own->text != exampleLogs()
+                                 && own->text.trimmed() != text->trimmed());
+    m_storing.setSingleShot(true);
+    m_storing.callOnTimeout(&KeptWork::instance(), &KeptWork::store);
+    if (text) { // undo brings the text before it back
         replaceText(*text);
+        keepText();
+    }
     setFocusProxy(m_stage);
+    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::keepText);
     connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::read);
     connect(m_stage, &SituationStage::edited, this,
             [this](const situation::Situation &logs) { replaceText(textOf(logs)); });
@@ -69,6 +78,8 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
 SituationPane::~SituationPane()
 {
     stopJudging();
+    if (m_storing.isActive())
+        KeptWork::instance().store();
     delete m_stage.data();
 }
 
@@ -84,6 +95,11 @@ void SituationPane::connectButtons()
     when(m_ui->vanishButton, [this] { watch(showFate(*m_verdicts, *selectedEntry(), false)); });
     when(m_ui->leadButton,
          [this] { Q_EMIT playRequested(scenarioOf(showLive(*m_verdicts)), tr("Your own logs")); });
+    when(m_ui->keepButton, [this] {
+        m_ui->keepButton->hide();
+        keepText();
+        tell({});
+    });
     when(m_ui->crashButton, [this] { m_stage->toggleCrashed(); });
     when(m_ui->leaderButton, [this] { m_stage->toggleLeader(); });
     when(m_ui->removeButton, [this] { m_stage->removeServer(); });
@@ -123,12 +139,23 @@ void SituationPane::replaceText(const QString &text)
     cursor.endEditBlock();
 }
 
+/// Stores the text as the user's own logs, unless it came from elsewhere and would replace them.
+void SituationPane::keepText()
+{
+    const QString text = m_ui->logsEdit->toPlainText();
+    if (!m_ui->keepButton->isHidden() || text.size() > situation::kLongestText || isLink(text))
+        return;
+    KeptWork &work = KeptWork::instance();
+    const qint64 before = work.item(progress::ownLogsKey()).value_or(KeptWork::Item{}).rank;
+    work.offer(progress::ownLogsKey(),
+               {std::max(before + 1, QDateTime::currentMSecsSinceEpoch()), text});
+    m_storing.start(kStoreLogsAfter);
+}
+
 void SituationPane::read()
 {
     stopJudging();
     QString text = m_ui->logsEdit->toPlainText();
-    if (text.size() <= situation::kLongestText)
-        QSettings().setValue(ownLogsKey(), text);
     if (const auto target = isLink(text) ? targetOf(text) : Error{};
         target && std::holds_alternative<LinkedLogs>(*target))
         text = std::get<LinkedLogs>(*target).text;
@@ -248,7 +275,9 @@ void SituationPane::showSelection()
 
 void SituationPane::tell(const QString &note)
 {
-    showText(m_ui->logsNote, note.toStdString());
+    const QString unkept =
+        m_ui->keepButton->isHidden() ? QString() : tr("These logs are not stored. Yours are kept.");
+    showText(m_ui->logsNote, (note + u'\n' + unkept).trimmed().toStdString());
 }
 
 void SituationPane::watch(const situation::Demonstration &run)

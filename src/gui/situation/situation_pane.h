@@ -5,6 +5,7 @@
 
 #include <QFutureWatcher>
 #include <QPointer>
+#include <QTimer>
 
 #include <atomic>
 #include <memory>
@@ -45,6 +46,7 @@ Q_SIGNALS:
 private:
     void connectButtons();
     void replaceText(const QString &text);
+    void keepText();
     void read();
     void judgeInBackground();
     void stopJudging();
@@ -58,6 +60,7 @@ private:
     std::unique_ptr<Ui::SituationPane> m_ui;
     QPointer<SituationStage> m_stage;
     SituationExports *m_exports;
+    QTimer m_storing;
     situation::Situation m_logs; ///< of the last text that could be read
     std::optional<situation::Verdicts> m_verdicts;
     QFutureWatcher<situation::Verdicts> m_judging;

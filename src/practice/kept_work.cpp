@@ -1,0 +1,173 @@
+#include "practice/kept_work.h"
+
+#include "formats/files/held_files.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QFile>
+#include <QStandardPaths>
+#include <QUuid>
+
+#include <tuple>
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+constexpr QLatin1StringView kWorkSuffix(".work");
+
+bool keepHigher(KeptWork::Items &items, const QString &key, const KeptWork::Item &item)
+{
+    const auto old = items.constFind(key);
+    if (old != items.cend() && std::tie(old->rank, old->text) >= std::tie(item.rank, item.text))
+        return false;
+    items.insert(key, item);
+    return true;
+}
+
+QByteArray workLine(const QString &key, const KeptWork::Item &item)
+{
+    constexpr qsizetype kDigits = 8;
+    const QByteArray line = key.toUtf8().toPercentEncoding("/") + ' '
+                            + QByteArray::number(item.rank) + ' '
+                            + item.text.toUtf8().toPercentEncoding(",;[]:") + ' ';
+    return line + QCryptographicHash::hash(line, QCryptographicHash::Sha256).toHex().left(kDigits);
+}
+
+QByteArray lastWorkLine(qsizetype items)
+{
+    return "flotilla-work/1 " + QByteArray::number(items);
+}
+
+/// Adds the items whose checksum is right. Returns false if the file had others, or lacks some.
+bool readWorkLines(QByteArray content, KeptWork::Items &items)
+{
+    const QByteArrayList lines = content.replace('\r', "").trimmed().split('\n');
+    qsizetype right = 0;
+    for (const QByteArray &line : lines) {
+        const QByteArrayList words = line.split(' ');
+        const auto textAt = [&](qsizetype place) {
+            return QString::fromUtf8(QByteArray::fromPercentEncoding(words.value(place)));
+        };
+        if (const KeptWork::Item item{words.value(1).toLongLong(), textAt(2)};
+            line == workLine(textAt(0), item)) {
+            keepHigher(items, textAt(0), item);
+            ++right;
+        }
+    }
+    return lines.size() == right + 1 && lines.last() == lastWorkLine(right);
+}
+
+QStringList workFiles()
+{
+    const QDir folder(KeptWork::folder());
+    QStringList files;
+    for (const QString &name : folder.entryList({QStringLiteral("*") + kWorkSuffix}, QDir::Files))
+        files << folder.filePath(name);
+    return files;
+}
+
+} // namespace
+
+KeptWork &KeptWork::instance()
+{
+    static KeptWork work;
+    return work;
+}
+
+QString KeptWork::folder()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)
+           + QStringLiteral("/work");
+}
+
+KeptWork::Items KeptWork::items(const QString &prefix)
+{
+    read();
+    Items found;
+    for (const Items &part : {m_stored, m_offered})
+        for (auto each = part.lowerBound(prefix);
+             each != part.cend() && each.key().startsWith(prefix); ++each)
+            keepHigher(found, each.key(), each.value());
+    return found;
+}
+
+std::optional<KeptWork::Item> KeptWork::item(const QString &key)
+{
+    const Items found = items(key);
+    return found.contains(key) ? std::optional(found[key]) : std::nullopt;
+}
+
+bool KeptWork::offer(const QString &key, const Item &item)
+{
+    Items known = items(key);
+    return keepHigher(known, key, item) && keepHigher(m_offered, key, item);
+}
+
+bool KeptWork::store()
+{
+    const Result<Done> written = m_offered.isEmpty() ? Done{} : write();
+    const bool wasStored = m_whyUnstored.isEmpty();
+    m_whyUnstored = written ? QString() : whyUnsaved(written);
+    if (!written && wasStored)
+        Q_EMIT troubled();
+    return written.ok();
+}
+
+QStringList KeptWork::takeDamaged()
+{
+    return std::exchange(m_damaged, {});
+}
+
+void KeptWork::noteDamaged(const QString &file)
+{
+    if (m_knownDamaged.contains(file))
+        return;
+    m_knownDamaged << file;
+    m_damaged << file;
+    Q_EMIT troubled();
+}
+
+void KeptWork::read()
+{
+    constexpr int kMostAttempts = 100; // another window may replace a file before it is read
+    for (int attempt = 0; attempt < kMostAttempts; ++attempt) {
+        QStringList listed = workFiles();
+        if (listed == m_listed)
+            return;
+        m_listed = std::move(listed);
+        m_merged.clear();
+        m_stored.clear();
+        for (const QString &file : std::as_const(m_listed)) {
+            if (readWorkLines(bytesOfFile(file), m_stored))
+                m_merged << file;
+            else if (QFile::exists(file))
+                noteDamaged(file);
+        }
+    }
+}
+
+/// A file never changes, and is deleted only when a new one has all its items. So no lock is needed.
+Result<Done> KeptWork::write()
+{
+    const Items all = items();
+    QByteArray content;
+    for (auto each = all.cbegin(); each != all.cend(); ++each)
+        content += workLine(each.key(), each.value()) + '\n';
+    const QString name =
+        QDir(folder()).filePath(QUuid::createUuid().toString(QUuid::Id128) + kWorkSuffix);
+    if (!QDir().mkpath(folder()))
+        return fileError(tr("the folder cannot be created"));
+    if (auto saved = saveFile(name, content + lastWorkLine(all.size()) + '\n'); !saved)
+        return saved;
+    m_offered.clear();
+    for (const QString &file : std::as_const(m_listed))
+        if (m_merged.contains(file))
+            removeFile(file);
+        else if (QFile(file).open(QIODevice::ReadOnly)) // else it may be whole, and readable later
+            renamePath(file, file + QStringLiteral("-damaged"));
+    return Done{};
+}
+
+} // namespace flotilla
