@@ -11668,14 +11668,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>把运行的一段时间保存为 GIF 或 PNG 帧</translation>
     </message>
     <message>
-        <source>Pr&amp;int picture…</source>
-        <translation>打印图片(&amp;I)…</translation>
-    </message>
-    <message>
-        <source>Print the picture of the cluster on one page</source>
-        <translation>把集群的图片打印在一页纸上</translation>
-    </message>
-    <message>
         <source>Change the look of the window, the keys, and how runs are written to disk</source>
         <translation>更改窗口外观、快捷键和运行的落盘方式</translation>
     </message>
@@ -12608,6 +12600,10 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>A prediction that you skip counts as wrong.</source>
         <translation>跳过的预测算作答错。</translation>
+    </message>
+    <message>
+        <source>Your latest answers are not stored. Save the hand-in in another place before you close the window.</source>
+        <translation>你最新的答案没有保存下来。关闭窗口之前，请把答卷保存到其他位置。</translation>
     </message>
 </context>
 <context>
@@ -14299,6 +14295,13 @@ Double-click: continue this branch</source>
     <message>
         <source>Copy all lines of the inspector</source>
         <translation>复制检查器中的所有行</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::KeptWork</name>
+    <message>
+        <source>the folder cannot be created</source>
+        <translation>无法创建该文件夹</translation>
     </message>
 </context>
 <context>
@@ -16128,21 +16131,6 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
-    <name>flotilla::PrintWords</name>
-    <message>
-        <source>The picture was not printed: the printer reports an error.</source>
-        <translation>图片没有打印出来：打印机报告了错误。</translation>
-    </message>
-    <message>
-        <source>The picture cannot be printed: %1 accepts no pages. Choose another printer, or export the picture as PDF.</source>
-        <translation>无法打印图片：%1 不接受页面。请选择其他打印机，或把图片导出为 PDF。</translation>
-    </message>
-    <message>
-        <source>The picture cannot be printed: there is no printer. Export it as PDF instead.</source>
-        <translation>无法打印图片：没有打印机。请改为把图片导出为 PDF。</translation>
-    </message>
-</context>
-<context>
     <name>flotilla::Progress</name>
     <message>
         <source>%1 is damaged. Export your progress again.</source>
@@ -16186,6 +16174,26 @@ Double-click: continue this branch</source>
     <message>
         <source>Your progress already includes the file&apos;s.</source>
         <translation>你的进度已经包含文件中的进度。</translation>
+    </message>
+    <message>
+        <source>Some of your work cannot be read</source>
+        <translation>你的部分成果无法读取</translation>
+    </message>
+    <message>
+        <source>%1 is damaged or cannot be read. Its readable part is used, so some progress or answers may be missing. Check your assignments before you hand them in.</source>
+        <translation>%1 已损坏或无法读取。程序使用了其中可读的部分，因此可能缺少一些进度或答案。交答卷之前，请检查你的作业。</translation>
+    </message>
+    <message>
+        <source>Your work is not stored</source>
+        <translation>你的成果没有保存</translation>
+    </message>
+    <message>
+        <source>Your latest answers, progress or logs are only in memory, because %1 cannot be written: %2.
+
+They are lost when you close the window. Free some space or make the folder writable, and try again. You can also save your hand-in, or export your progress or logs, to another place.</source>
+        <translation>你最新的答案、进度或日志只在内存中，因为无法写入 %1：%2。
+
+关闭窗口后它们就会丢失。请腾出空间或让该文件夹可写，然后重试。你也可以把答卷保存到其他位置，或把进度、日志导出到其他位置。</translation>
     </message>
 </context>
 <context>
@@ -16924,6 +16932,10 @@ Here is a short run of three servers that always decide as you did.</source>
         <source>Back to &amp;your run</source>
         <translation>回到你的运行(&amp;Y)</translation>
     </message>
+    <message>
+        <source>The title and bookmarks of this run are not stored: %1. Free some space, or save the run in another place.</source>
+        <translation>这次运行的标题和书签没有保存：%1。请腾出空间，或把运行保存到其他位置。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::RunUntil</name>
@@ -17410,6 +17422,18 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Back to your logs</source>
         <translation>返回你的日志</translation>
+    </message>
+    <message>
+        <source>Replace your logs</source>
+        <translation>替换你的日志</translation>
+    </message>
+    <message>
+        <source>Store these logs in place of the ones that you had</source>
+        <translation>保存这些日志，取代你原有的日志</translation>
+    </message>
+    <message>
+        <source>These logs are not stored. Yours are kept.</source>
+        <translation>这些日志没有保存。你原有的日志仍然保留。</translation>
     </message>
 </context>
 <context>
