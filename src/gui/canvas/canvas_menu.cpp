@@ -22,7 +22,6 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
     static constexpr std::initializer_list<CommandId> kCluster = {
         SubmitSomething, CrashLeader,  CutAllPower, BringAllBack, Partition,  HealAll,
         AlignTimers,     SpreadTimers, AddClient,   ZoomToFit,    ExportFilm, CopyPicture,
-        Print,
     };
     return std::visit(Overload{
                           [](std::monostate) { return kCluster; },

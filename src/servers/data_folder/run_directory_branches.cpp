@@ -63,14 +63,14 @@ void addUnlistedBranches(const RunDirectory &directory, const std::map<int, QStr
 
 } // namespace
 
-void RunDirectory::setBranches(const Branches &branches) const
+std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
 {
     if (branches.all.size() == 1 && !QFile::exists(branchesFile())) { // most runs need no such file
         if (const QString undone = journalFile(branches.current); QFile::exists(undone))
             removeFile(undone);
-        return;
+        return std::nullopt;
     }
-    editIniFile(branchesFile(), [&](QSettings &ini) {
+    auto failure = editIni(branchesFile(), [&](QSettings &ini) {
         ini.clear();
         ini.setValue(branches_ini::kCurrent, branches.current);
         ini.beginWriteArray(branches_ini::kBranches);
@@ -86,8 +86,9 @@ void RunDirectory::setBranches(const Branches &branches) const
         ini.endArray();
     });
     for (const auto &[id, file] : branchJournals())
-        if (id == branches.current || !branches.find(id))
+        if (!failure && (id == branches.current || !branches.find(id)))
             removeFile(file);
+    return failure;
 }
 
 PastBranches RunDirectory::readBranches() const
