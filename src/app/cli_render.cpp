@@ -56,8 +56,9 @@ struct RenderChoices {
         QStringLiteral("NAME"), QStringLiteral("servers")};
     QCommandLineOption pace{
         QStringLiteral("pace"),
-        QStringLiteral("Virtual seconds per second of the animation (default: 0.02)."),
-        QStringLiteral("N"), QStringLiteral("0.02")};
+        QStringLiteral("Virtual seconds per second of the animation (default: 0.02); auto: "
+                       "time waits until each headline can be read."),
+        QStringLiteral("N|auto"), QStringLiteral("0.02")};
     QCommandLineOption fps{QStringLiteral("fps"),
                            QStringLiteral("Frames per second, 1 to 50 (default: 25)."),
                            QStringLiteral("N"), QStringLiteral("25")};
@@ -153,7 +154,9 @@ std::optional<Error> readLook(const CliVerb &render, const RenderChoices &choice
                 .arg(render.value(choices.size)));
     const auto theme = themeNamed(render.value(choices.theme));
     const auto scale = numberIn(QStringLiteral("scale"), render.value(choices.scale), 0.25, 8);
-    const auto pace = numberIn(QStringLiteral("pace"), render.value(choices.pace), 1e-6, 1e6);
+    const auto pace = render.value(choices.pace) == u"auto"
+                          ? Result<double>(0.0)
+                          : numberIn(QStringLiteral("pace"), render.value(choices.pace), 1e-6, 1e6);
     const auto fps = numberIn(QStringLiteral("fps"), render.value(choices.fps), 1, 50);
     if (fps && *fps != std::floor(*fps))
         return usage(QStringLiteral("--fps must be a whole number, not \"%1\"")

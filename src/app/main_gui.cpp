@@ -269,7 +269,7 @@ int main(int argc, char **argv)
     window.appear();
 #endif
     if (!arguments.quitAfterFirstFrame && !arguments.measure)
-        window.offerFirstSteps();
+        Q_EMIT window.session().followRequested(true);
     tellBadScenario(arguments.begin.file);
     return QApplication::exec();
 }

@@ -31,6 +31,7 @@ HelpCommands::HelpCommands(Commands *commands, RunOpener *opener, QMainWindow *w
     });
     when(CommandId::CheatSheet, [this] { switchSheet(); });
     when(CommandId::Manual, [this] { openManual(QStringLiteral("README")); });
+    when(CommandId::FirstSteps, [this] { openManual(QStringLiteral("stage")); });
     when(CommandId::ScenarioLanguage, [this] { openManual(QStringLiteral("scenario")); });
     when(CommandId::TraceFormat, [this] { openManual(QStringLiteral("trace")); });
     KeyBindings::follow(this, [this] { delete m_sheet; }); // it would show the old key

@@ -1,7 +1,6 @@
 #include "gui/main_window.h"
 
 #include "gui/acts.h"
-#include "gui/canvas/run_stage.h"
 #include "gui/etcd_commands.h"
 #include "gui/files/file_commands.h"
 #include "gui/focus_keys.h"
@@ -77,11 +76,6 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
 }
 
 MainWindow::~MainWindow() = default;
-
-void MainWindow::offerFirstSteps()
-{
-    m_stage->offerFirstSteps();
-}
 
 void MainWindow::appear()
 {

@@ -19,7 +19,6 @@ class FileCommands;
 class PracticeCommands;
 class Presentation;
 class RunFinder;
-class RunStage;
 class SidePanel;
 class TimeCursor;
 class WindowPlace;
@@ -51,8 +50,6 @@ public:
     [[nodiscard]] PracticeCommands &practice() { return *m_practice; }
     /// Shows the window as it was left; at the first start on a small screen it fills the screen.
     void appear();
-    /// Explains signs that the user has not seen before, and begins at a pace that the eye can follow.
-    void offerFirstSteps();
 
     // Results of the session:
     void showOpened(const flotilla::Snapshot &snapshot);
@@ -108,7 +105,6 @@ private:
     BranchBin *m_bin;
     MessageBar *m_messages;
     SidePanel *m_side = nullptr;
-    RunStage *m_stage = nullptr;
     FileCommands *m_files = nullptr;
     RunFinder *m_finder = nullptr;
     PracticeCommands *m_practice = nullptr;

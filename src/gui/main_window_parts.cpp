@@ -77,7 +77,7 @@ void MainWindow::makeStage()
     connect(cut, &CutTool::closed, this, &MainWindow::focusStage);
     connect(cut, &CutTool::partitionRequested, this,
             [this](const auto &groups) { m_session->act(act::Partition{groups}); });
-    m_stage = new RunStage(m_session, m_selection, m_opener, lesson, canvas);
+    new RunStage(m_session, m_selection, m_opener, lesson, canvas);
 }
 
 void MainWindow::makeTime()
@@ -87,7 +87,6 @@ void MainWindow::makeTime()
     head->follow(m_session, m_commands, m_selection);
     connect(&m_appearance, &Appearance::changed, head,
             [head] { head->fitButtons(TimeCommands::playWords()); });
-    connect(head, &TransportBar::speedChosen, m_stage, &RunStage::endOpeningPace);
     connect(head, &TransportBar::left, this, &MainWindow::focusStage);
     connect(m_acts, &Acts::submitHereRequested, head, &TransportBar::focusSubmit);
     m_ui->tapeBar->follow(m_session, m_commands);

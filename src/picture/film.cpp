@@ -1,5 +1,6 @@
 #include "picture/film.h"
 
+#include "explain/narration.h"
 #include "formats/files/held_files.h"
 #include "model/time_text.h"
 #include "picture/gif_writer.h"
@@ -37,7 +38,7 @@ Error brokenOff()
 /// Draws its frames one after the other.
 class Projector {
 public:
-    explicit Projector(const Film &film) : m_film(film) {}
+    explicit Projector(const Film &film) : m_film(film), m_shots(film.shots()) {}
 
     [[nodiscard]] QImage frame(int number)
     {
@@ -45,9 +46,10 @@ public:
         image.setDevicePixelRatio(m_film.scale);
         QPainter painter(&image);
         painter.setRenderHint(QPainter::Antialiasing);
-        const ClusterView view = m_film.timeline.at(m_film.instantOf(number));
+        const Film::Shot &shot = m_shots[static_cast<std::size_t>(number)];
+        const ClusterView view = m_film.timeline.at(shot.at);
         if (m_film.isStage)
-            paintStage(painter, view);
+            paintStage(painter, view, shot.news);
         else
             paintServers(painter, view);
         return image;
@@ -56,12 +58,13 @@ public:
 private:
     [[nodiscard]] QRectF rect() const { return {QPointF(), QSizeF(m_film.size)}; }
 
-    void paintStage(QPainter &painter, const ClusterView &view)
+    void paintStage(QPainter &painter, const ClusterView &view, const News &news)
     {
         const Timeline &timeline = m_film.timeline;
         StageContent content;
         content.headline = headlineOf(view, timeline.options(timeline.lastUpTo(view.now)),
                                       m_film.violations, &timeline);
+        content.headline = withNews(std::move(content.headline), news);
         content.corner = Text::tr("%1 s").arg(QString::fromStdString(inSeconds(view.now)));
         m_stage.paint(painter, view, m_film.theme,
                       stageLayoutOf(view, rect(), m_film.theme, {m_film.wishes}), content);
@@ -86,6 +89,7 @@ private:
     }
 
     const Film &m_film;
+    std::vector<Film::Shot> m_shots;
     MovingPicture m_picture;
     StagePainter m_stage;
 };
@@ -157,15 +161,37 @@ Result<Done> writeFrames(const Film &film, const QString &name, const FilmProgre
 
 int Film::frames() const
 {
+    if (pace == 0)
+        return static_cast<int>(shots().size());
     const double seconds = double((to - from).micros) / 1e6 / pace;
     const double count = std::floor(seconds * framesPerSecond + 1e-9) + 1;
     return count > kMostFrames ? kMostFrames + 1 : static_cast<int>(count);
 }
 
-Instant Film::instantOf(int frame) const
+std::vector<Film::Shot> Film::shots() const
 {
-    const double micros = double(frame) / framesPerSecond * pace * 1e6;
-    return std::min(to, from + Duration{std::llround(micros)});
+    const double seconds = 1.0 / framesPerSecond;
+    Narration narration;
+    narration.restartAt(timeline.lastUpTo(from));
+    std::vector<Shot> all{{from, {}}};
+    const Instant end = std::min(to, timeline.frontier());
+    const auto isOver = [&] {
+        if (pace > 0)
+            return std::ssize(all) >= frames();
+        return std::ssize(all) > kMostFrames || (all.back().at >= end && narration.secondsLeft() == 0);
+    };
+    while (!isOver()) {
+        Instant at = std::min(to, from + Duration{std::llround(double(all.size()) * seconds * pace * 1e6)});
+        if (pace == 0 && all.back().at < end) {
+            at = narration.replay(timeline, all.back().at, end, seconds);
+        } else {
+            at = pace == 0 ? all.back().at : at;
+            narration.pass(seconds, false);
+            narration.follow(timeline, timeline.lastUpTo(at));
+        }
+        all.push_back({at, narration.current()});
+    }
+    return all;
 }
 
 std::optional<Error> Film::whyNot() const
@@ -182,7 +208,7 @@ std::optional<Error> Film::whyNot() const
                        .arg(kMostSide)
                        .arg(pixels.width())
                        .arg(pixels.height()));
-    if (!(pace > 0) || !std::isfinite(pace) || framesPerSecond < 1 || framesPerSecond > 50)
+    if (!(pace >= 0) || !std::isfinite(pace) || framesPerSecond < 1 || framesPerSecond > 50)
         return bad(Text::tr(
             "The speed must be above 0, and the frame rate from 1 to 50 frames per second."));
     if (frames() > kMostFrames)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/result.h"
+#include "explain/news.h"
 #include "model/timeline.h"
 #include "model/violation.h"
 #include "picture/layout.h"
@@ -30,11 +31,16 @@ struct Film {
     bool isStage = false; ///< the whole stage; otherwise only its circle
     Instant from;
     Instant to;
-    double pace = 0.02;       ///< virtual time a time
+    double pace = 0.02;       ///< virtual time a time; 0: the automatic speed
     int framesPerSecond = 25; ///< 1 to 50
 
+    struct Shot {
+        Instant at;
+        News news;
+    };
+    /// Returns what each frame shows. If there are too many, it stops after kMostFrames + 1.
+    [[nodiscard]] std::vector<Shot> shots() const;
     [[nodiscard]] int frames() const;
-    [[nodiscard]] Instant instantOf(int frame) const;
     /// Why it can't be made; none where it can.
     [[nodiscard]] std::optional<Error> whyNot() const;
 };

@@ -67,7 +67,33 @@ bool hasNewsForOne(const ServerView &leader, const Engine &engine)
     });
 }
 
+bool mayBeNews(const Upcoming &next, const Engine &engine)
+{
+    if (next.key.endpoint.isClient())
+        return true;
+    const Status &status = engine.server(next.key.endpoint).status;
+    if (!next.message)
+        return status.role != Role::Leader;
+    if (next.message->term != status.currentTerm || seeksVotes(status.role))
+        return true;
+    if (const auto *append = std::get_if<AppendEntries>(&next.message->body))
+        return std::ranges::any_of(append->entries, [&](const Entry &entry) {
+            return entry.command || append->prevLogIndex < status.lastLogIndex
+                   || append->leaderCommit > status.lastLogIndex;
+        });
+    const auto *reply = std::get_if<AppendEntriesReply>(&next.message->body);
+    return reply ? reply->matchIndex > status.commitIndex : !isReply(*next.message);
+}
+
 } // namespace
+
+Instant nextPossibleNews(const Engine &engine)
+{
+    for (const Upcoming &next : engine.upcoming(kMostAhead))
+        if (mayBeNews(next, engine))
+            return std::max(next.key.instant, engine.now());
+    return Instant::never();
+}
 
 void Interest::take(const Event &event, const Names &)
 {

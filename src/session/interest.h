@@ -21,5 +21,7 @@ private:
 /// When the next thing worth being watched comes, as far as the schedule tells: now where it is under
 /// way already; never where none can be seen coming.
 [[nodiscard]] Instant nextOfInterest(const Engine &engine);
+/// Returns the time of the first scheduled event that may be worth a headline; never if there is none.
+[[nodiscard]] Instant nextPossibleNews(const Engine &engine);
 
 } // namespace flotilla

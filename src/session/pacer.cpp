@@ -1,5 +1,7 @@
 #include "session/pacer.h"
 
+#include "explain/narration.h"
+
 #include <algorithm>
 
 namespace flotilla {
@@ -13,8 +15,9 @@ constexpr double kMostWallMicros = 100'000;
 /// More virtual time than can pass in one frame: as fast as it can.
 constexpr double kMostOwedMicros = 1e12;
 
-/// An idle stretch passes so many times faster than chosen.
+/// A wait passes so many times faster, and heartbeats without end so many times.
 constexpr double kMostFactor = 20;
+constexpr double kCalmFactor = 4;
 /// The eye stays so long with what has happened.
 constexpr double kLingerMicros = 400'000;
 /// The factor grows e-fold in so long, and shrinks e-fold ahead of something.
@@ -30,9 +33,10 @@ double FollowPace::take(double wallMicros, double chosenSpeed, Duration ahead)
     m_calmMicros += wallMicros;
     if (m_calmMicros < kLingerMicros)
         return m_factor = 1;
-    double most = kMostFactor;
+    double most = kCalmFactor;
     if (ahead.micros > 0)
-        most = std::min(most, static_cast<double>(ahead.micros) / (chosenSpeed * kBrakeMicros));
+        most =
+            std::min(kMostFactor, static_cast<double>(ahead.micros) / (chosenSpeed * kBrakeMicros));
     m_factor = std::min(m_factor * std::exp(wallMicros / kGatherMicros), std::max(most, 1.0));
     return m_factor;
 }
@@ -46,6 +50,7 @@ void FollowPace::stop()
 void Pacer::setSpeed(double speed, bool hurries)
 {
     m_hurries = hurries;
+    m_follows = m_follows && hurries;
     m_speed = speed;
     m_owedMicros = 0; // it was earned at another speed
 }
@@ -54,6 +59,14 @@ void Pacer::setFollowing(bool follows)
 {
     m_follows = follows;
     m_followPace.stop();
+    if (follows && !m_hurries)
+        m_speed = Narration::kSpeed;
+}
+
+void Pacer::forgetSuggestion()
+{
+    m_hurries = m_hurries && !m_follows;
+    setFollowing(m_follows);
 }
 
 void Pacer::restart()
@@ -63,18 +76,24 @@ void Pacer::restart()
     m_wall.start();
 }
 
-void Pacer::beginFrame(Duration ahead)
+double Pacer::beginFrame(Duration ahead)
 {
     const double wallMicros =
         std::min(static_cast<double>(m_wall.nsecsElapsed()) / 1000, kMostWallMicros);
     m_wall.start();
     if (m_owedMicros >= kSliceMicros) // what could not be done in one frame is not owed
         m_owedMicros = 0;
-    if (!m_follows && ahead < Duration{}) // nobody waits for anything
+    if (m_hurries && ahead < Duration{}) // the script knows what is worth watching
         ahead = {};
     const double factor = looksAhead() ? m_followPace.take(wallMicros, m_speed, ahead) : 1;
     m_owedMicros =
         std::isinf(m_speed) ? kMostOwedMicros : m_owedMicros + wallMicros * m_speed * factor;
+    return wallMicros / 1e6;
+}
+
+void Pacer::limitTo(Duration most)
+{
+    m_owedMicros = std::min(m_owedMicros, static_cast<double>(most.micros));
 }
 
 Duration Pacer::takeSlice()

@@ -27,17 +27,20 @@ private:
     double m_calmMicros = 0; ///< on the wall, since there was something to watch
 };
 
-/// How much virtual time passes in a frame: at the speed that the user chose, and faster while there is
-/// nothing to watch, if they wish so.
+/// How much virtual time passes in a frame: at the speed that the user chose, or at the automatic one, which is
+/// faster while there is nothing to watch.
 class Pacer {
 public:
     /// Returns virtual time per wall-clock time; infinity: as fast as it can.
     [[nodiscard]] double speed() const { return m_speed; }
     [[nodiscard]] double effectiveSpeed() const { return m_speed * m_followPace.factor(); }
     [[nodiscard]] bool follows() const { return m_follows; }
-    /// hurries: waits for a timer pass quickly, since the user has not chosen this speed.
+    /// hurries: waits for a timer pass quickly, since the user has not chosen this speed. Otherwise the
+    /// automatic speed ends.
     void setSpeed(double speed, bool hurries = false);
     void setFollowing(bool follows);
+    /// Another run begins. The automatic speed no longer starts from what a script has suggested.
+    void forgetSuggestion();
     /// Time begins to run, or stops.
     void restart();
 
@@ -47,7 +50,10 @@ public:
         return (m_follows || m_hurries) && !std::isinf(m_speed);
     }
     /// Adds what the wall clock has earned since the last frame. ahead: as in FollowPace::take().
-    void beginFrame(Duration ahead);
+    /// Returns the seconds since then.
+    double beginFrame(Duration ahead);
+    /// Lets this frame run at most so much virtual time.
+    void limitTo(Duration most);
     /// Returns the virtual time to be run next; 0: this frame has run all that it may.
     [[nodiscard]] Duration takeSlice();
     /// Something to watch has come: no more haste.

@@ -104,6 +104,7 @@ Result<Done> Session::start(const RunSource &source)
         return run.error();
     m_run = *std::move(run);
     m_frames->setInterval(m_run->isInteractive ? kWindowFrame : kServiceFrame);
+    m_pacer.forgetSuggestion();
     m_next = Next::Opened;
     if (auto started = m_run->backend->start(); !started) {
         m_run.reset();
@@ -209,6 +210,10 @@ void Session::beginRun(SessionRun &run)
     run.violationsSeen = backend.state().violations.size();
     setPlaying(run.can().clock == Capabilities::Clock::Wall);
     auto plan = std::exchange(run.plan, std::nullopt);
+    const Timeline past = backend.timeline();
+    const bool isNew = m_pacer.follows() && past.end() == 1 && !(plan && plan->script)
+                       && !leaderAmong(backend.state().servers) && run.can().repeats;
+    run.narration.restartAt(past.isEmpty() ? 0 : past.end() - 1, isNew ? introduction() : News());
     if (!plan || !plan->script)
         return;
     run.driver = Driver(Runner(*std::move(plan->script), backend, plan->firstPage, m_listener));
@@ -320,6 +325,8 @@ void Session::applyActions(SessionRun &run)
         if ((done || recorded() > undo.place) && run.driver.takeAction(*run.backend))
             setPlaying(true);
         check(run, isFatal ? Result<Done>(done.error()) : Done{});
+        run.narrate();
+        run.narration.skipReading(); // the user's own action is told at once
     }
 }
 
@@ -384,6 +391,9 @@ void Session::update()
     if (!run.isInteractive)
         return;
     run.backend->setSpeed(currentSpeed(run));
+    run.narrate();
+    if (!m_isPlaying)
+        run.narration.skipReading();
     const Next next = std::exchange(m_next, Next::Update);
     if (next == Next::Update)
         return offerSnapshot();
@@ -426,6 +436,7 @@ Snapshot Session::snapshot()
     now.speed = isRealTime ? run.realTimeSpeed : m_pacer.speed();
     now.effectiveSpeed = isRealTime ? run.realTimeSpeed : m_pacer.effectiveSpeed();
     now.following = !isRealTime && m_pacer.follows();
+    now.news = run.narration.current();
     if (m_stop) {
         now.stop = m_stop->condition;
         now.stopSince = m_stop->since;

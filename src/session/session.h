@@ -59,11 +59,12 @@ public:
     void play();
     void pause();
     void step();
-    /// Sets the run's time per wall-clock time, from 1/1000 to infinity. Real time is at most 1.
+    /// Sets the run's time per wall-clock time, from 1/1000 to infinity. Real time is at most 1. It ends the
+    /// automatic speed.
     void setSpeed(double speed);
     /// As setSpeed(), for a speed that the user has not chosen: waits for a timer pass quickly.
     void suggestSpeed(double speed);
-    /// Lets idle time pass quickly.
+    /// Sets the automatic speed: the clock waits until the headline is read, and idle time passes quickly.
     void setFollowing(bool follows);
     /// Plays as fast as possible until the condition is met. Emits reached() or refused().
     void runTo(const StopCondition &stop);
@@ -152,6 +153,7 @@ private:
     [[nodiscard]] double currentSpeed(SessionRun &run) const;
     void frame(SessionRun &run);
     void advancePaced(SessionRun &run);
+    [[nodiscard]] bool advanceToNews(SessionRun &run, Instant until);
     void advanceToStop(SessionRun &run);
     void advanceInRealTime(SessionRun &run);
     void playTo(SessionRun &run, Instant until);

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "explain/narration.h"
 #include "session/backend/run_source.h"
 #include "session/branch_tree.h"
 #include "session/interest.h"
@@ -38,6 +39,7 @@ struct SessionRun {
     std::optional<NewRun> plan; ///< until the back end has started
     bool isRecorded = false;    ///< its stored actions and branches have yet to be taken over
 
+    Narration narration;
     Driver driver;
     Player player; ///< for Session::execute()
     /// Of the user; they wait while the back end is busy. True: it is of the same click as the one before.
@@ -55,6 +57,12 @@ struct SessionRun {
 
     [[nodiscard]] const Capabilities &can() const { return backend->can(); }
     [[nodiscard]] Instant now() const { return backend->state().now; }
+    /// Gives the narration what has happened since the last call.
+    void narrate()
+    {
+        if (const Timeline timeline = backend->timeline(); can().repeats && !timeline.isEmpty())
+            narration.follow(timeline, timeline.end() - 1);
+    }
 };
 
 } // namespace flotilla

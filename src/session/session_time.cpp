@@ -21,6 +21,18 @@ Duration aheadOfInterest(const SessionRun &run)
     return next.isNever() ? Duration{-1} : next - engine.now();
 }
 
+/// Returns the virtual time that may pass in this share of the time left for reading. So the clock creeps up to the
+/// next possible news. A script may act at any time, so its clock stands still.
+Duration wayWhileReading(SessionRun &run, double share)
+{
+    if (run.narration.isBehind() || run.driver.script())
+        return {};
+    const Instant next =
+        std::min(nextPossibleNews(*run.backend->engine()), run.driver.nextAction());
+    const auto micros = static_cast<double>((next - run.now()).micros);
+    return {static_cast<std::int64_t>(micros * std::min(share, 1.0))};
+}
+
 } // namespace
 
 bool Session::canPlay(const SessionRun &run)
@@ -69,6 +81,8 @@ void Session::step()
         else if (run.backend->phase() == Backend::Phase::Ready)
             if (const auto stepped = run.backend->step(Instant::never()); !stepped)
                 check(run, stepped.error());
+        if (const Timeline past = run.backend->timeline(); run.can().repeats && !past.isEmpty())
+            run.narration.restartAt(past.end() - 1, newsOf(past, past.end() - 1));
     });
 }
 
@@ -192,7 +206,14 @@ void Session::frame(SessionRun &run)
 void Session::advancePaced(SessionRun &run)
 {
     const bool looksAhead = m_pacer.looksAhead() && run.can().repeats;
-    m_pacer.beginFrame(looksAhead ? aheadOfInterest(run) : Duration{});
+    const bool waitsForReader = looksAhead && m_pacer.follows();
+    const Duration ahead = looksAhead ? aheadOfInterest(run) : Duration{};
+    const double seconds = m_pacer.beginFrame(ahead);
+    const double reading = run.narration.secondsLeft();
+    run.narration.pass(seconds, ahead < Duration{});
+    if (waitsForReader && run.narration.secondsLeft() > 0)
+        m_pacer.limitTo(
+            wayWhileReading(run, seconds / std::max(reading, run.narration.secondsLeft())));
     QElapsedTimer work;
     work.start();
     while (m_isPlaying && work.nsecsElapsed() < kFrameWorkNanos) {
@@ -200,13 +221,31 @@ void Session::advancePaced(SessionRun &run)
         if (slice.micros == 0)
             return;
         const std::uint64_t seen = run.interest.count();
-        const auto done = run.driver.advance(*run.backend, run.now() + slice);
+        const Instant until = run.now() + slice;
+        if (waitsForReader && advanceToNews(run, until))
+            return m_pacer.slowDown();
+        const auto done = run.driver.advance(*run.backend, until);
         if (holdsOn(run, done))
             return;
         check(run, done);
         if (looksAhead && (run.interest.count() > seen || aheadOfInterest(run).micros == 0))
             m_pacer.slowDown();
     }
+}
+
+/// Handles the events before a time one by one. Returns true if it has stopped at one that has to be read,
+/// or that has paused the run.
+bool Session::advanceToNews(SessionRun &run, Instant until)
+{
+    const News told = run.narration.current();
+    for (std::uint64_t events = 0; events == 0;) {
+        events = 1;
+        check(run, run.driver.advance(*run.backend, until, events));
+        run.narrate();
+        if (!m_isPlaying || run.narration.isBehind() || run.narration.current() != told)
+            return true;
+    }
+    return false;
 }
 
 /// Handles one event after the other, so that the run stops right after the awaited one.
@@ -298,10 +337,8 @@ void Session::check(SessionRun &run, const Result<Done> &result)
         setPlaying(false);
     run.driver.watchPage(*run.backend);
     const TimeWish wish = run.driver.lesson() ? run.driver.lesson()->takeWish() : TimeWish{};
-    if (wish.speed) {
+    if (wish.speed)
         changeSpeed(run, *wish.speed, true);
-        m_pacer.setFollowing(false); // the script knows what is worth watching
-    }
     if (wish.stops)
         setPlaying(false);
 }

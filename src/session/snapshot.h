@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "explain/news.h"
 #include "servers/data_folder/branches.h"
 #include "session/backend/backend_report.h"
 #include "session/player/autopilot.h"
@@ -26,7 +27,8 @@ struct Snapshot : BackendReport {
     LessonStatePtr lesson;      ///< null if no script has a reader
     double speed = 0.02; ///< the run's time per wall-clock time; infinity: as fast as possible
     double effectiveSpeed = 0.02;      ///< higher than speed while idle time is skipped
-    bool following = false;            ///< idle time is skipped
+    bool following = false;            ///< the speed is automatic
+    News news;                         ///< what the headline tells
     std::optional<StopCondition> stop; ///< empty unless the run plays up to one
     Instant stopSince;                 ///< when it was set
     Autopilot autopilot;

@@ -1,15 +1,9 @@
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/canvas/hint_line.h"
 #include "gui/canvas/start_card.h"
 #include "gui/dialogs/about_dialog.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
 #include "gui/side_panel.h"
-#include "gui/time/opening_pace.h"
-#include "picture/stories.h"
-#include "session/interest.h"
-#include "session/pacer.h"
-#include "sim/pure_engine.h"
 
 #include <QDir>
 #include <QPushButton>
@@ -83,108 +77,6 @@ private Q_SLOTS:
         m_window->resize(1366, 768);
         QTRY_VERIFY(canvas()->width() > 1366 * 7 / 10);
         QVERIFY(m_window->side().isVisible());
-    }
-
-    /// Each hint is shown once, and not again at the next start.
-    void explainsASignWhenItAppears()
-    {
-        ViewMaker make(5);
-        make.view.now = Instant{1'000};
-        make.lead(3);
-        HintLine hints;
-        hints.setView(std::make_shared<const ClusterView>(make.view));
-        QCOMPARE(hints.words(), QString()); // it is off until somebody new is there
-        hints.begin();
-        const QString crown = hints.words();
-        QVERIFY2(crown.startsWith(QStringLiteral("S3 is filled and has a crown")), qPrintable(crown));
-        HintLine nextStart;
-        nextStart.setView(std::make_shared<const ClusterView>(make.view));
-        nextStart.begin();
-        QVERIFY(nextStart.words() != crown);
-        hints.setSilent(true);
-        QCOMPARE(hints.words(), QString());
-    }
-
-    void aHintEndsWithItsFact()
-    {
-        m_window->offerFirstSteps();
-        const auto hintFor = [this](const ClusterView &view) {
-            Snapshot snapshot;
-            snapshot.view = std::make_shared<const ClusterView>(view);
-            m_window->showSnapshot(snapshot);
-            return m_window->findChild<HintLine *>()->words();
-        };
-        ViewMaker make(5);
-        make.view.now = Instant{1'000};
-        const ClusterView allUp = make.view;
-        make.crash(3);
-        QVERIFY(hintFor(make.view).startsWith(QStringLiteral("S3 is hollow: it has crashed")));
-        QVERIFY(!hintFor(allUp).contains(QStringLiteral("crashed")));
-    }
-
-    /// A message that explains itself is in flight for at least two seconds.
-    void slowsDownForAnElection()
-    {
-        ViewMaker make(5);
-        const double waiting = OpeningPace::paceFor(make.view, false);
-        make.stand(2, 5, 1);
-        for (ServerView &server : make.view.servers)
-            server.status.commitIndex = server.status.lastApplied = {}; // it is the first one
-        const double election = OpeningPace::paceFor(make.view, false);
-        QVERIFY(waiting > election);
-        QVERIFY(election <= 1.0 / 200);
-        make = ViewMaker(5);
-        make.lead(3);
-        make.server(3).status.commitIndex = make.server(3).log.lastIndex();
-        const double heartbeats = OpeningPace::paceFor(make.view, false);
-        QVERIFY(heartbeats > election && heartbeats < waiting);
-    }
-
-    /// The frames of a first start are counted, so that the load of this machine does not matter.
-    void aCommandAfterTheLeadersCrashIsCommittedWithinTenSeconds()
-    {
-        constexpr double kFrameMicros = 16'000;
-        for (const bool waitsForLeader : {true, false}) {
-            PureEngine engine(plainSetup(5, RunOpener::kUsualSeed));
-            QVERIFY(engine.start() && engine.act(act::Submit{Names::clientId(0), "put x 1", {}}));
-            QVERIFY(engine.run(Instant{} + Duration::millis(800)));
-            QVERIFY(engine.act(act::Crash{leaderAmong(engine.servers())->id}));
-            QVERIFY(engine.run(engine.now() + Duration::millis(waitsForLeader ? 400 : 0)));
-            QVERIFY(engine.act(act::Submit{Names::clientId(0), "put x 2", {}}));
-            QStringList titles;
-            FollowPace haste;
-            int frames = 0;
-            for (; engine.ledger().size() < 4; ++frames) {
-                const ClusterView view = engine.view();
-                titles << QString::fromStdString(headlineOf(view).title);
-                const double speed = OpeningPace::paceFor(view, true);
-                const Instant next = nextOfInterest(engine);
-                const double factor = haste.take(kFrameMicros, speed,
-                                                 next.isNever() ? Duration{} : next - engine.now());
-                QVERIFY(engine.run(engine.now()
-                                   + Duration{std::llround(kFrameMicros * speed * factor)}));
-            }
-            qInfo("committed after %.1f s", frames * kFrameMicros / 1e6);
-            QVERIFY(frames * kFrameMicros < 10e6);
-            for (const char *told : {"waits for its timer", "tries", "redirects"})
-                QVERIFY2(titles.filter(QLatin1StringView(told)).size() > 15, told);
-        }
-    }
-
-    /// A speed that the user has chosen is never changed.
-    void leavesTheSpeedToTheUser()
-    {
-        SessionLink link;
-        OpeningPace pace(&link);
-        QSignalSpy asked(&link, &SessionLink::speedSuggested);
-        Snapshot playing = oneServer();
-        playing.playing = true;
-        pace.begin();
-        pace.show(playing, false);
-        QCOMPARE(asked.size(), 1);
-        pace.end();
-        pace.show(playing, false);
-        QCOMPARE(asked.size(), 1);
     }
 
     void copiesWhereTheRunsAre()

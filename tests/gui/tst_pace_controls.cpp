@@ -110,27 +110,9 @@ private Q_SLOTS:
         QVERIFY((asked[0][0].value<Autopilot>() == Autopilot{false, 2.5, 9}));
     }
 
-    /// A first start follows; who wants it otherwise is asked no more.
-    void followsFromTheFirstStartUnlessToldOtherwise()
-    {
-        QSignalSpy asked(&m_window->session(), &SessionLink::followRequested);
-        m_window->showOpened(threeServers());
-        QCOMPARE(asked.size(), 1);
-        QCOMPARE(asked[0][0].toBool(), true);
-        Snapshot snapshot = threeServers();
-        snapshot.following = true;
-        m_window->showOpened(snapshot);
-        QCOMPARE(asked.size(), 1);
-        m_window->commands()[CommandId::Follow]->trigger(); // off
-        QCOMPARE(asked.size(), 2);
-        m_window->showOpened(threeServers());
-        QCOMPARE(asked.size(), 2);
-    }
-
     void tellsTheSpeedThatTimeReallyHas()
     {
         Snapshot snapshot = threeServers();
-        snapshot.following = true;
         snapshot.speed = 1.0 / 50;
         snapshot.effectiveSpeed = 1.0 / 5;
         m_window->showSnapshot(snapshot);
@@ -140,6 +122,9 @@ private Q_SLOTS:
         snapshot.effectiveSpeed = snapshot.speed;
         m_window->showSnapshot(snapshot);
         QCOMPARE(label->text(), QStringLiteral("50 × slower"));
+        snapshot.following = true;
+        m_window->showSnapshot(snapshot);
+        QCOMPARE(label->text(), QStringLiteral("automatic"));
     }
 
     /// "The virtual clock always in sight", whatever the size of window and type.

@@ -1,6 +1,5 @@
 #include "explain/action_words.h"
 #include "explain/headline.h"
-#include "explain/hints.h"
 #include "explain/majorities.h"
 #include "explain/story.h"
 #include "gui/claims.h"
@@ -251,59 +250,6 @@ const Claims<On> &headlineClaims()
     return all;
 }
 
-const Claims<On> &hintClaims()
-{
-    static const auto leads = [](const Found &m, On s) {
-        return s.in(Role::Leader).contains(s.server(m.captured(1)).id);
-    };
-    static const Claims<On> all{
-        {"TimeoutNow: (\\S+) tells (\\S+) to start.*",
-         [](const Found &m, On s) { return s.flies<TimeoutNow>(m.captured(1), m.captured(2)); }},
-        {"Pre-vote: (\\S+) raises its term only.*",
-         [](const Found &m, On s) {
-             return s.in(Role::PreCandidate).contains(s.server(m.captured(1)).id);
-         }},
-        {"The stack is a snapshot: (\\S+) sends (\\S+) .*",
-         [](const Found &m, On s) {
-             return s.flies<InstallSnapshot>(m.captured(1), m.captured(2));
-         }},
-        {"A diamond is a RequestVote, in the colour of its term: (\\S+) asks for a vote\\.",
-         [](const Found &m, On s) { return s.flies<RequestVote>(m.captured(1), {}); }},
-        {"Hollow shapes are replies\\. ✓ means yes: a vote for (\\S+)\\.",
-         [](const Found &m, On s) {
-             return s.flies<RequestVoteReply>({}, m.captured(1), &RequestVoteReply::voteGranted);
-         }},
-        {"(\\S+) is hollow: it has crashed.*",
-         [](const Found &m, On s) { return !s.server(m.captured(1)).up; }},
-        {"(\\S+) stands outside the circle: it is not a member.*",
-         [](const Found &m, On s) {
-             return !s.view.members.members().contains(s.server(m.captured(1)).id);
-         }},
-        {"The capsule is a client's command, on its way to (\\S+)\\.",
-         [](const Found &m, On s) { return s.flies<ClientRequest>({}, m.captured(1)); }},
-        {"The ring of (\\S+) is its lease.*",
-         [](const Found &m, On s) {
-             return leads(m, s) && s.server(m.captured(1)).lease.due > s.view.now;
-         }},
-        {"(\\S+) is filled and has a crown.*", leads},
-        {"(\\S+) sends heartbeats.*", leads},
-        {"Your turn: click (\\S+) to crash the leader.*", leads},
-        {"A large square is an AppendEntries: (\\S+) sends.*",
-         [](const Found &m, On s) {
-             return s.flies<AppendEntries>(m.captured(1), {}, [](const AppendEntries &append) {
-                 return !append.entries.empty();
-             });
-         }},
-        {"The ring around a follower is its election timer.*",
-         [](const Found &, On s) { return !s.in(Role::Follower).empty(); }},
-        {"(?:Each row is the log of a server|The bar in a row is commitIndex).*",
-         [](const Found &, On s) { return s.committed > Index{}; }},
-        {"leader_logs\\.db is an SQLite file.*",
-         [](const Found &, On s) { return s.view.history.ledger.rowCount() > 0; }},
-    };
-    return all;
-}
-
 /// A step of a story: the state after it, and the state before.
 struct Step : Facts {
     const ClusterView &before;
@@ -439,23 +385,6 @@ private Q_SLOTS:
                 return headlineClaims().firstLie(title + u' ' + detail, stage);
             });
         });
-    }
-
-    void everyHintIsTrue()
-    {
-        std::set<std::string> shown;
-        forEveryRun(kSeeds / 2, [&shown](const PlayedRun &run) {
-            return firstLieOnStage(run, [&shown](On stage, const Headline &) {
-                QString lie;
-                for (const std::string &topic : hintTopics())
-                    if (const std::string words = hintOn(topic, stage.view); !words.empty()) {
-                        shown.insert(topic);
-                        lie += hintClaims().firstLie(QString::fromStdString(words), stage);
-                    }
-                return lie;
-            });
-        });
-        QCOMPARE(shown.size(), hintTopics().size());
     }
 
     /// A shape has only servers that have cast that vote or have had that entry, and they are a majority.

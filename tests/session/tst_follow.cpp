@@ -2,11 +2,9 @@
 #include "session/pacer.h"
 #include "session/watched.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 #include <cmath>
-#include <optional>
 
 using namespace flotilla;
 using namespace flotilla::test;
@@ -26,7 +24,7 @@ double idleFor(FollowPace &pace, int frames, double speed = 0.02)
 
 } // namespace
 
-/// "Follow the action: idle stretches pass quickly, elections and commits slowly."
+/// At the automatic speed, idle stretches pass quickly.
 class TestFollow : public QObject {
     Q_OBJECT
 
@@ -40,7 +38,7 @@ private Q_SLOTS:
             QVERIFY(now >= before && now <= before * 1.1);
             before = now;
         }
-        QVERIFY(before > 10);
+        QCOMPARE(before, 4.0);
     }
 
     void staysAWhileWithWhatHasHappened()
@@ -71,10 +69,10 @@ private Q_SLOTS:
     void stopsAtOnceForWhatComesUnannounced()
     {
         FollowPace pace;
-        QVERIFY(idleFor(pace, 200) > 10);
+        QVERIFY(idleFor(pace, 200) > 3);
         pace.stop();
         QCOMPARE(pace.factor(), 1.0);
-        QVERIFY(idleFor(pace, 200) > 10);
+        QVERIFY(idleFor(pace, 200) > 3);
         QCOMPARE(pace.take(kFrameMicros, 0.02, Duration{0}), 1.0);
     }
 
@@ -160,60 +158,14 @@ private Q_SLOTS:
 watched.session.open(plainRun(clusterOf(3, 1)));
             watched.session.setFollowing(follows);
             watched.session.setAutopilot({true, 2, 5});
-            watched.session.setSpeed(follows ? 1 : kAsFastAsItCan);
+            watched.session.suggestSpeed(follows ? 1 : kAsFastAsItCan);
             watched.session.play();
-            QTRY_VERIFY_WITH_TIMEOUT(watched.now() > Instant{} + Duration::seconds(3), 20'000);
+            QTRY_VERIFY_WITH_TIMEOUT(trace.text().find("\"commit\"") != std::string::npos, 60'000);
             watched.session.pause();
             traces[follows] = trace.text();
         }
-        QVERIFY(traces[1].find("\"commit\"") != std::string::npos);
         const bool isShorter = traces[1].size() < traces[0].size();
         QVERIFY(traces[isShorter ? 0 : 1].starts_with(traces[isShorter ? 1 : 0]));
-    }
-
-    void idleStretchesPassQuicklyAndActionAsItWasChosen()
-    {
-        Watched watched;
-        watched.session.open(plainRun(clusterOf(3, 1)));
-        watched.session.setFollowing(true);
-        watched.session.setSpeed(0.05);
-        watched.session.play();
-        double fastest = 0;
-        bool slowInElection = false;
-        bool tooFast = false;
-        // What really passes, in stretches in which the election goes on.
-        double wallMicros = 0;
-        double virtualMicros = 0;
-        std::optional<Instant> before;
-        QElapsedTimer wall;
-        QObject::connect(
-            &watched.session, &Session::snapshotTaken, [&](const Snapshot &snapshot) {
-                const bool isElection =
-                    snapshot.upNext.size() > 0 && snapshot.upNext[0].message
-                    && std::holds_alternative<RequestVote>(snapshot.upNext[0].message->body);
-                if (isElection && before) {
-                    wallMicros += static_cast<double>(wall.nsecsElapsed()) / 1000;
-                    virtualMicros += static_cast<double>((snapshot.view->now - *before).micros);
-                }
-                before.reset();
-                if (isElection)
-                    before = snapshot.view->now;
-                wall.start();
-                slowInElection = slowInElection || isElection;
-                tooFast = tooFast || (isElection && snapshot.effectiveSpeed > 0.05);
-                fastest = std::max(fastest, snapshot.effectiveSpeed);
-            });
-        QTRY_VERIFY_WITH_TIMEOUT(slowInElection && fastest > 0.5, 20'000);
-        QVERIFY(!tooFast);
-        QVERIFY(virtualMicros > 0);
-        QVERIFY2(virtualMicros < 0.05 * 1.5 * wallMicros + 2000,
-                 qPrintable(QString::number(virtualMicros / wallMicros)));
-        QVERIFY(watched.last.following);
-        watched.session.act(act::Submit{C1, "x", {}});
-        QTRY_COMPARE(watched.last.effectiveSpeed, 0.05);
-        watched.session.setFollowing(false);
-        QTRY_VERIFY(!watched.last.following);
-        QCOMPARE(watched.last.effectiveSpeed, 0.05);
     }
 
     void asFastAsItCanIsNoFaster()

@@ -1,6 +1,5 @@
 #include "gui/canvas/narrator.h"
 
-#include "explain/client_wait.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/files/run_loader.h"
 #include "model/committed.h"
@@ -29,14 +28,13 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
     const bool isScripted = isDemonstration(snapshot);
     if (isScripted && m_headline.isWait) // its pages decide which timer expires
         m_headline.detail.clear();
-    m_isBusy = isScripted || m_headline.isBroken
-               || (m_view && m_view->leader() != nullptr && clientWaitOf(*m_view));
-    tell();
-}
-
-void Narrator::setHint(const QString &hint)
-{
-    m_hint = hint;
+    const ServerView *leader = m_view ? m_view->leader() : nullptr;
+    if (leader != nullptr && snapshot.following && snapshot.can.repeats && snapshot.acts == 0
+        && !snapshot.lesson && !snapshot.past && !m_headline.isBroken)
+        m_headline.detail = tr("Your turn: send a command such as x=1, or click %1 to crash it.")
+                                .arg(QString::fromStdString(leader->name))
+                                .toStdString();
+    m_headline = withNews(std::move(m_headline), snapshot.news);
     tell();
 }
 
@@ -84,9 +82,6 @@ void Narrator::tell()
         headline.title = tr("What do you predict?").toStdString();
         headline.detail = m_question.toStdString();
         headline.isBroken = false;
-    } else if (!m_hint.isEmpty() && !m_isBusy) {
-        headline.detail =
-            (headline.isWait ? headline.detail + ' ' : std::string()) + m_hint.toStdString();
     }
     // An explanation may be about a time at which the run had servers that it has not now.
     const Argument &explained = m_selection->lit().argument;

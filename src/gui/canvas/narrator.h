@@ -13,8 +13,8 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// Gives the stage its headline and its argument: those of the run, with the hint for a newcomer, the
-/// question of a lesson, and the majority of what is pointed at or explained.
+/// Gives the stage its headline and its argument: the news or the state of the run, the question of a lesson,
+/// and the majority of what is pointed at or explained.
 class Narrator : public QObject {
     Q_OBJECT
 
@@ -24,12 +24,8 @@ public:
 
     /// whyUnreachable: why Raft cannot reach the run's start, which a violation is then blamed on.
     void show(const Snapshot &snapshot, const std::optional<std::string> &whyUnreachable = {});
-    /// "" for none.
-    void setHint(const QString &hint);
     /// Sets a question that the headline must not give away; "" for none.
     void setQuestion(const QString &question);
-    /// True if the headline says something that a hint must not replace.
-    [[nodiscard]] bool isBusy() const { return m_isBusy; }
 
 private:
     void tell();
@@ -41,8 +37,6 @@ private:
     std::shared_ptr<const ClusterView> m_view;
     std::uint64_t m_moment = 0;
     Headline m_headline; ///< of the run
-    bool m_isBusy = false;
-    QString m_hint;
     QString m_question;
     Hit m_pointed;
     Term m_pointedTerm; ///< of that leader or committed entry; 0 if it is none

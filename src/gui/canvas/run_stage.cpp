@@ -1,17 +1,13 @@
 #include "gui/canvas/run_stage.h"
 
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/canvas/hint_line.h"
 #include "gui/canvas/narrator.h"
 #include "gui/canvas/repair_buttons.h"
 #include "gui/canvas/why_button.h"
-#include "gui/commands.h"
 #include "gui/files/run_loader.h"
 #include "gui/files/run_opener.h"
 #include "gui/panels/lesson_panel.h"
-#include "gui/time/opening_pace.h"
 
-#include <QSettings>
 #include <QTimer>
 
 namespace flotilla {
@@ -27,49 +23,21 @@ constexpr int kSpacetimeMillis = 16;
 RunStage::RunStage(SessionLink *session, Selection *selection, const RunOpener *opener,
                    LessonPanel *lesson, ClusterCanvas *canvas)
     : QObject(canvas), m_session(session), m_opener(opener), m_lesson(lesson), m_canvas(canvas),
-      m_narrator(new Narrator(selection, canvas)), m_hints(new HintLine(this)),
-      m_opening(new OpeningPace(session))
+      m_narrator(new Narrator(selection, canvas))
 {
     new WhyButton(session, selection, canvas);
     connect(new RepairButtons(canvas), &RepairButtons::actionRequested, session, &SessionLink::act);
     connect(canvas, &ClusterCanvas::viewPainted, session, &SessionLink::snapshotShown);
     connect(lesson, &LessonPanel::stageTaskChanged, canvas,
             [canvas, lesson] { canvas->setTask(lesson->stageTask()); });
-    connect(m_hints, &HintLine::changed, m_narrator, &Narrator::setHint);
-    const Commands &commands = *canvas->commands();
-    connect(commands[CommandId::FirstSteps], &QAction::triggered, m_hints, &HintLine::beginAgain);
-    connect(commands[CommandId::Follow], &QAction::triggered, m_opening, &OpeningPace::end);
     connect(session, &SessionLink::aboutToSwitch, this,
             [this, selection](const Snapshot &next, bool isOtherRun) {
                 if (!isOtherRun || !next.view)
                     return;
                 selection->choose({});
-                beginRun(next);
+                m_canvas->zoomToFit();
             });
     connect(session, &SessionLink::frameChanged, this, &RunStage::showFrame);
-}
-
-void RunStage::offerFirstSteps()
-{
-    m_hints->begin();
-    m_opening->begin();
-}
-
-void RunStage::endOpeningPace()
-{
-    m_opening->end();
-}
-
-void RunStage::beginRun(const Snapshot &next)
-{
-    m_canvas->zoomToFit();
-    if (next.isLesson() || next.scriptRunning || next.turns > 0 || next.can.isRealTime())
-        m_opening->end();
-    const bool follows =
-        !m_opening->isOn() && QSettings().value(QStringLiteral("follow"), true).toBool();
-    if (follows != next.following && !next.isLesson()) // a lesson has a pace of its own
-        Q_EMIT m_session->followRequested(follows);
-    m_hints->setSilent(next.isLesson() || !next.can.repeats);
 }
 
 void RunStage::showFrame(const Snapshot &snapshot)
@@ -79,8 +47,6 @@ void RunStage::showFrame(const Snapshot &snapshot)
     m_canvas->setReadOnly(!snapshot.can.takes(act::Crash{}));
     m_narrator->show(snapshot, m_opener->whyUnreachable());
     m_narrator->setQuestion(snapshot.isLesson() ? m_lesson->openQuestion() : QString());
-    m_hints->setView(m_narrator->isBusy() ? nullptr : snapshot.view);
-    m_opening->show(snapshot, m_hints->isExplaining());
     m_canvas->setNext(snapshot.playing || snapshot.isLesson() ? QString() : snapshot.nextEvent);
     m_canvas->setLogsShown(!m_lesson->showsCircleAlone());
     m_canvas->setTermColumns(isDemonstration(snapshot) ? kDemonstrationColumns : 0);

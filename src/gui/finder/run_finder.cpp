@@ -224,7 +224,7 @@ void RunFinder::watch()
     m_cursor->lookAt(m_found->begin);
     showMove();
     m_isToPlay = true; // once the speed is there: at the old one it may be over in a blink
-    Q_EMIT m_session->speedRequested(m_found->speed);
+    Q_EMIT m_session->speedSuggested(m_found->speed);
 }
 
 void RunFinder::forget()

@@ -5,7 +5,6 @@
 #include "gui/widgets/glyphs.h"
 
 #include <QAction>
-#include <QSettings>
 
 namespace flotilla {
 
@@ -49,10 +48,7 @@ TimeCommands::TimeCommands(SessionLink *session, const Commands *commands,
     }
     when(CommandId::ToBeginning, [this] { m_cursor->toBeginning(); });
     when(CommandId::ToPresent, [this] { m_cursor->toPresent(); });
-    when(CommandId::Follow, [this](bool follows) {
-        QSettings().setValue(QStringLiteral("follow"), follows);
-        Q_EMIT m_session->followRequested(follows);
-    });
+    when(CommandId::Follow, [this](bool follows) { Q_EMIT m_session->followRequested(follows); });
     connect(session, &SessionLink::textsChanged, this, &TimeCommands::update);
 }
 

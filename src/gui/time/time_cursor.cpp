@@ -25,9 +25,6 @@ constexpr int kLeastGlideMillis = 700;
 constexpr int kMostGlideMillis = 3000;
 /// How many coming events the past tells.
 constexpr std::size_t kMostComing = 100;
-/// What is worth to be seen at the speed that is set.
-constexpr Marks kInterest = Mark::Election | Mark::Leader | Mark::Commit | Mark::Crash
-                            | Mark::Restart | Mark::Act | Mark::Violation;
 /// Moments that are looked through at once, backwards.
 constexpr std::uint64_t kStretch = Timeline::kChunk;
 
@@ -94,6 +91,7 @@ Snapshot TimeCursor::asSeen(const Snapshot &present) const
     seen.ledgerRows = m_past->moment.ledgerRows;
     seen.options = m_timeline.options(m_past->moment.number);
     seen.playing = isPlaying();
+    seen.news = m_past->news;
     std::erase_if(seen.violations, [this](const Violation &violation) {
         return violation.seq > m_past->moment.seq;
     });
@@ -108,6 +106,10 @@ void TimeCursor::show(std::uint64_t number, Instant at)
     ClusterView view = m_timeline.at(number);
     view.now = past.at;
     past.view = std::make_shared<const ClusterView>(std::move(view));
+    if (isPlaying())
+        past.news = m_narration.current();
+    else if (past.at == past.moment.at && !m_glideEnd)
+        past.news = newsOf(m_timeline, number);
     m_past = std::move(past);
     Q_EMIT moved();
 }
@@ -270,7 +272,7 @@ void TimeCursor::play()
         return;
     m_glideEnd.reset();
     m_wall.start();
-    m_followPace.stop();
+    m_played = Instant::never();
     m_timer.start();
     Q_EMIT moved();
 }
@@ -291,11 +293,17 @@ void TimeCursor::advance()
     double speed = std::isinf(m_speed) ? kFastest : m_speed;
     if (m_isRecording && !std::isinf(m_speed))
         speed = evenSpeed();
-    else if (m_follows && !m_keepsPace && !std::isinf(m_speed))
-        speed *= m_followPace.take(wall, m_speed, aheadOfInterest());
-    const Instant next{m_past->at.micros + std::max<std::int64_t>(1, std::llround(wall * speed))};
-    if (next < m_now)
-        return lookAt(next);
+    if (m_played != m_past->at) // the user has moved the cursor
+        m_narration.restartAt(moment(), m_past->news);
+    if (m_follows && !m_keepsPace && !m_isRecording && !std::isinf(m_speed)) {
+        m_played = m_narration.replay(m_timeline, m_past->at, m_now, wall / 1e6);
+    } else {
+        m_played = m_past->at + Duration{std::max<std::int64_t>(1, std::llround(wall * speed))};
+        m_narration.pass(wall / 1e6, false);
+        m_narration.follow(m_timeline, m_timeline.lastUpTo(m_played));
+    }
+    if (m_played < m_now)
+        return lookAt(m_played);
     toPresent();
     Q_EMIT arrived();
 }
@@ -311,13 +319,6 @@ double TimeCursor::evenSpeed() const
         static_cast<double>((m_timeline.moment(next).at - m_past->moment.at).micros);
     const double wall = std::clamp(micros / kUsualSpeed, kLeastWallMicros, kMostWallOfMoment);
     return std::max(micros, 1.0) / wall * (m_speed / kUsualSpeed);
-}
-
-/// As FollowPace wants it.
-Duration TimeCursor::aheadOfInterest() const
-{
-    const auto next = m_timeline.next(m_past->moment.number, kInterest);
-    return next ? m_timeline.moment(*next).at - m_past->at : Duration{-1};
 }
 
 } // namespace flotilla

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "session/pacer.h"
+#include "explain/narration.h"
 #include "session/snapshot.h"
 
 #include <QElapsedTimer>
@@ -75,12 +75,12 @@ private:
         Moment moment;
         Instant at; ///< from the moment's on, before the next one's
         std::shared_ptr<const ClusterView> view;
+        News news;
     };
 
     void show(std::uint64_t number, Instant at);
     void land();
     void advance();
-    [[nodiscard]] Duration aheadOfInterest() const;
     [[nodiscard]] double evenSpeed() const;
 
     Timeline m_timeline;
@@ -93,7 +93,8 @@ private:
     std::optional<Past> m_past; ///< none: the present is shown
     QTimer m_timer;             ///< of the frames while it plays
     QElapsedTimer m_wall;
-    FollowPace m_followPace;
+    Narration m_narration;
+    Instant m_played; ///< by the last frame
     QVariantAnimation m_glide;
     std::optional<std::pair<std::uint64_t, Instant>> m_glideEnd; ///< empty while it does not glide
 };

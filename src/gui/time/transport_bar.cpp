@@ -180,6 +180,10 @@ void TransportBar::show(const Snapshot &snapshot)
     m_ui->speedSlider->setEnabled(snapshot.can.clock != Capabilities::Clock::Wall);
     m_ui->speedSlider->setSpeed(snapshot.speed);
     showSpeed(snapshot.speed, snapshot.effectiveSpeed);
+    if (snapshot.following) {
+        m_ui->speedLabel->setText(tr("automatic"));
+        m_ui->speedLabel->setToolTip(tr("Time waits for the headline. Move the slider to choose a speed"));
+    }
     showPrompt();
 }
 
