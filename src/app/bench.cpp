@@ -1,4 +1,4 @@
-#include "app/bench.h"
+#include "app/cli_verbs.h"
 
 #include "app/bench_figures.h"
 #include "formats/scenario/nearest.h"

@@ -1,4 +1,4 @@
-#include "app/cli_check.h"
+#include "app/cli_verbs.h"
 
 #include "app/cli_recordings.h"
 #include "app/cli_verb.h"

@@ -1,4 +1,4 @@
-#include "app/cli_explore.h"
+#include "app/cli_verbs.h"
 
 #include "app/cli_shortest.h"
 #include "app/cli_verb.h"

@@ -1,4 +1,5 @@
 #include "app/cli_practice.h"
+#include "app/cli_verbs.h"
 #include "app/terminal.h"
 #include "formats/files/held_files.h"
 #include "formats/input/text_input.h"

@@ -1,4 +1,5 @@
 #include "app/cli_practice.h"
+#include "app/cli_verbs.h"
 #include "formats/scenario/nearest.h"
 #include "practice/answer.h"
 #include "practice/question_table.h"

@@ -1,4 +1,4 @@
-#include "app/cli_render.h"
+#include "app/cli_verbs.h"
 
 #include "app/cli_verb.h"
 #include "app/terminal.h"

@@ -1,4 +1,4 @@
-#include "app/cli_serve.h"
+#include "app/cli_verbs.h"
 
 #include "app/cli_run.h"
 #include "app/cli_verb.h"

@@ -1,4 +1,5 @@
 #include "app/cli_practice.h"
+#include "app/cli_verbs.h"
 #include "app/cli_puzzle.h"
 #include "app/cli_sheet_pdf.h"
 #include "app/terminal.h"

@@ -1,4 +1,4 @@
-#include "app/cli_situation.h"
+#include "app/cli_verbs.h"
 
 #include "app/cli_practice.h"
 #include "app/terminal.h"

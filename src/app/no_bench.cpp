@@ -1,4 +1,4 @@
-#include "app/bench.h"
+#include "app/cli_verbs.h"
 
 #include <QTextStream>
 

@@ -211,6 +211,7 @@ private Q_SLOTS:
         PureEngine engine(clusterOf(3));
         QVERIFY(engine.start());
         Snapshot snapshot = snapshotOf(engine);
+        snapshot.options.resize(3);
         snapshot.options[1].broken.insert(Rule::Majority);
         snapshot.unchecked = {{Unchecked::Cause::Overlap, "Linearizability", {"x"}, 8}};
         panel.showSnapshot(snapshot);
