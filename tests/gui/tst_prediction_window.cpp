@@ -1,4 +1,5 @@
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/time/time_cursor.h"
@@ -112,6 +113,26 @@ private Q_SLOTS:
 
         open("#lesson=8&page=3", "3 of 6");
         QCOMPARE(shown("nextButton"), QStringLiteral("Skip question"));
+    }
+
+    void anAnswerOutlastsAnUndo()
+    {
+        open("#lesson=8&page=3", "3 of 6");
+        answers().last()->click();
+        m_window->session().act(act::Pause{NodeId{1}});
+        QTRY_VERIFY(canvas()->view()->servers[1].paused);
+        m_window->commands()[CommandId::UndoAct]->trigger();
+        QTRY_VERIFY(!canvas()->view()->servers[1].paused);
+        QCOMPARE(shown("nextButton"), QStringLiteral("Next"));
+    }
+
+    void lessonsAreInOrderAndLeadPastEtcd()
+    {
+        const QList<ShelfLesson> all = shelfLessons();
+        for (int i = 0; i < all.size(); ++i)
+            QCOMPARE(all[i].number, i + 1);
+        QCOMPARE(lessonAfter(all[15].file), all[22].file);
+        QCOMPARE(lessonAfter(all[16].file), all[17].file);
     }
 
     void aClickOnAServerAnswersAndDoesNotCrashIt()

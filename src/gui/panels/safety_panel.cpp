@@ -78,6 +78,7 @@ void SafetyPanel::showDiagnosis(const std::shared_ptr<const Diagnosis> &diagnosi
 void SafetyPanel::setAlone(bool isAlone)
 {
     m_fold->setHidden(isAlone);
+    setAttribute(Qt::WA_StyledBackground, !isAlone); // it has the line below the rules
     showParts();
 }
 

@@ -154,6 +154,13 @@ void WhyPanel::showTitle()
 void WhyPanel::shareRoom()
 {
     m_causes->setHidden(m_isInspecting && (m_answer.title.isEmpty() || isBelowStage()));
+    m_inspector->setHidden(!m_isInspecting && isBelowStage()); // the causes need its row
+}
+
+void WhyPanel::resizeEvent(QResizeEvent *event)
+{
+    Panel::resizeEvent(event);
+    shareRoom();
 }
 
 void WhyPanel::answer()
