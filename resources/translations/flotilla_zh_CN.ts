@@ -1927,77 +1927,6 @@
     </message>
 </context>
 <context>
-    <name>Hint</name>
-    <message>
-        <source>TimeoutNow: %1 tells %2 to start an election at once.</source>
-        <translation>TimeoutNow：%1 让 %2 立即发起选举。</translation>
-    </message>
-    <message>
-        <source>Pre-vote: %1 raises its term only if a majority would vote for it.</source>
-        <translation>预投票：只有多数派愿意投票给 %1 时，它才提高任期。</translation>
-    </message>
-    <message>
-        <source>The stack is a snapshot: %1 sends %2 its values in place of old entries.</source>
-        <translation>这一叠是快照：%1 不再发送旧条目，而是把状态机的值发给 %2。</translation>
-    </message>
-    <message>
-        <source>A diamond is a RequestVote, in the colour of its term: %1 asks for a vote.</source>
-        <translation>菱形是 RequestVote，颜色表示任期：%1 正在请求投票。</translation>
-    </message>
-    <message>
-        <source>Hollow shapes are replies. ✓ means yes: a vote for %2.</source>
-        <translation>空心图形是回复。✓ 表示同意：投给 %2 的一票。</translation>
-    </message>
-    <message>
-        <source>%1 is hollow: it has crashed, and keeps only what is on its disk. Click it to restart it.</source>
-        <translation>空心的 %1 已崩溃，只剩磁盘上的数据。点击即可重启。</translation>
-    </message>
-    <message>
-        <source>%1 stands outside the circle: it is not a member. Only a leader can add it.</source>
-        <translation>%1 在圆圈之外：它不是成员。只有领导者能添加它。</translation>
-    </message>
-    <message>
-        <source>The capsule is a client&apos;s command, on its way to %2.</source>
-        <translation>胶囊是客户端的命令，正在发往 %2。</translation>
-    </message>
-    <message>
-        <source>The ring of %1 is its lease. Until it expires, reads need no messages to other servers.</source>
-        <translation>%1 的圆环是租约。租约期内，处理读请求不必联系其他服务器。</translation>
-    </message>
-    <message>
-        <source>%1 is filled and has a crown: it is a leader. Its colour is its term.</source>
-        <translation>实心、戴王冠的 %1 是领导者。颜色表示任期。</translation>
-    </message>
-    <message>
-        <source>A large square is an AppendEntries: %1 sends entries of its log.</source>
-        <translation>大方块是 AppendEntries：%1 在发送日志中的条目。</translation>
-    </message>
-    <message>
-        <source>The ring around a follower is its election timer. Each one starts with a random timeout.</source>
-        <translation>跟随者外面的圆环是选举计时器。每次的超时时间都是随机的。</translation>
-    </message>
-    <message>
-        <source>Each row is the log of a server. A solid entry is committed, a dashed one is not.</source>
-        <translation>每一行是一台服务器的日志。实心的条目已提交，虚线的条目未提交。</translation>
-    </message>
-    <message>
-        <source>%1 sends heartbeats, the small squares, so that no election timer expires.</source>
-        <translation>%1 不断发送心跳（小方块），让选举计时器不会到期。</translation>
-    </message>
-    <message>
-        <source>Your turn: click %1 to crash the leader. {UndoAct} takes it back.</source>
-        <translation>轮到你了：点击 %1 让领导者崩溃。{UndoAct} 可以撤销。</translation>
-    </message>
-    <message>
-        <source>The bar in a row is commitIndex: the server knows that the entries before it are committed.</source>
-        <translation>每行的竖线是 commitIndex：这台服务器知道竖线之前的条目已提交。</translation>
-    </message>
-    <message>
-        <source>leader_logs.db is an SQLite file. A leader writes each entry there when it commits it.</source>
-        <translation>leader_logs.db 是一个 SQLite 文件。领导者每提交一个条目，就把它写进去。</translation>
-    </message>
-</context>
-<context>
     <name>Json</name>
     <message>
         <source>each line must be one JSON object that begins with {</source>
@@ -5453,6 +5382,257 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>Entry %1 of term %2 is deleted from every log, although it was committed.</source>
         <translation>任期 %2 的条目 %1 虽然已经提交，却从所有日志中被删除了。</translation>
+    </message>
+</context>
+<context>
+    <name>News</name>
+    <message>
+        <source>%1 restarts.</source>
+        <translation>%1 重启。</translation>
+    </message>
+    <message>
+        <source>It begins as a follower in term %1, with the log on its disk.</source>
+        <translation>它带着磁盘上的日志，从任期 %1 的跟随者开始。</translation>
+    </message>
+    <message>
+        <source>%1 crashes.</source>
+        <translation>%1 崩溃。</translation>
+    </message>
+    <message>
+        <source>It keeps only what is on its disk.</source>
+        <translation>它只保留磁盘上的内容。</translation>
+    </message>
+    <message>
+        <source>%1, the leader, crashes.</source>
+        <translation>领导者 %1 崩溃。</translation>
+    </message>
+    <message>
+        <source>Its heartbeats no longer restart the election timers.</source>
+        <translation>不再有它的心跳来重置选举计时器。</translation>
+    </message>
+    <message>
+        <source>%1 is elected leader of term %2.</source>
+        <translation>%1 当选任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 steps down.</source>
+        <translation>%1 退位。</translation>
+    </message>
+    <message>
+        <source>It has seen term %1, which is higher than its term %2.</source>
+        <translation>它看到了任期 %1，高于自己的任期 %2。</translation>
+    </message>
+    <message>
+        <source>No majority has answered its heartbeats in time.</source>
+        <translation>没有多数派及时回复它的心跳。</translation>
+    </message>
+    <message>
+        <source>%1 has lost the election.</source>
+        <translation>%1 落选。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, so %3 follows it.</source>
+        <translation>%1 是任期 %2 的领导者，所以 %3 跟随它。</translation>
+    </message>
+    <message>
+        <source>It has the votes of %1: %2, a majority.</source>
+        <translation>它得到了 %1 的选票：%2，是多数派。</translation>
+    </message>
+    <message>
+        <source>%1 starts an election for term %2.</source>
+        <translation>%1 发起任期 %2 的选举。</translation>
+    </message>
+    <message>
+        <source>%1 hands its leadership over.</source>
+        <translation>%1 移交领导权。</translation>
+    </message>
+    <message>
+        <source>It votes for itself, and asks the others for their votes.</source>
+        <translation>它投票给自己，并向其他服务器请求投票。</translation>
+    </message>
+    <message>
+        <source>Its timer ran out before a leader restarted it. It votes for itself, and asks the others for their votes.</source>
+        <translation>还没有领导者来重置，它的计时器就到期了。它投票给自己，并向其他服务器请求投票。</translation>
+    </message>
+    <message>
+        <source>The votes of term %1 were split between %2.</source>
+        <translation>任期 %1 的选票被 %2 瓜分。</translation>
+    </message>
+    <message>
+        <source>It had only %2 votes when term %1 timed out.</source>
+        <translation>任期 %1 超时的时候，它的票数只有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 appends %2 to its log.</source>
+        <translation>%1 把 %2 追加到日志。</translation>
+    </message>
+    <message>
+        <source>The entry is dashed: it is not committed, and can still be lost.</source>
+        <translation>条目是虚线的：它尚未提交，仍可能丢失。</translation>
+    </message>
+    <message>
+        <source>%1 installs a snapshot.</source>
+        <translation>%1 安装快照。</translation>
+    </message>
+    <message>
+        <source>%1 has sent it in place of the entries up to %2.</source>
+        <translation>%1 发来快照，代替 %2 及之前的条目。</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2.</source>
+        <translation>%1 删除 %2。</translation>
+    </message>
+    <message>
+        <source>Its leader %1 has another entry %2.</source>
+        <translation>它的领导者 %1 有另一个条目 %2。</translation>
+    </message>
+    <message>
+        <source>It was not committed, and its leader %1 has another entry %2.</source>
+        <translation>该条目没有提交，而领导者 %1 有另一个条目 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has caught up.</source>
+        <translation>%1 已追上。</translation>
+    </message>
+    <message>
+        <source>%1 has sent the committed entries that it had missed.</source>
+        <translation>%1 发来了它错过的已提交条目。</translation>
+    </message>
+    <message>
+        <source>%1 stores %2.</source>
+        <translation>%1 存储 %2。</translation>
+    </message>
+    <message>
+        <source>It will confirm that to %1, which counts the copies.</source>
+        <translation>它会向 %1 确认，由后者统计副本。</translation>
+    </message>
+    <message>
+        <source>%1 is committed</source>
+        <translation>%1 已提交</translation>
+    </message>
+    <message>
+        <source>%1 commands are committed, up to %2.</source>
+        <translation>%1 条命令已提交，最后一条是 %2。</translation>
+    </message>
+    <message>
+        <source>Stored on %1: %2, a majority. So every later leader will have it.</source>
+        <translation>已存储在 %1 上：%2，是多数派。所以以后的每个领导者都会有它。</translation>
+    </message>
+    <message>
+        <source>Stored on %1: %2, a majority.</source>
+        <translation>已存储在 %1 上：%2，是多数派。</translation>
+    </message>
+    <message>
+        <source>%1 gets the answer to %2.</source>
+        <translation>%1 收到 %2 的回复。</translation>
+    </message>
+    <message>
+        <source>%1 has replied %2.</source>
+        <translation>%1 回复了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 sends %2 to %3.</source>
+        <translation>%1 向 %3 发送 %2。</translation>
+    </message>
+    <message>
+        <source>A client asks any server, but only a leader takes commands.</source>
+        <translation>客户端可以问任何服务器，但只有领导者接受命令。</translation>
+    </message>
+    <message>
+        <source>%1 knew no leader.</source>
+        <translation>%1 不知道谁是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 has not answered in time.</source>
+        <translation>%1 没有及时回复。</translation>
+    </message>
+    <message>
+        <source>%1 sends AppendEntries.</source>
+        <translation>%1 发送 AppendEntries。</translation>
+    </message>
+    <message>
+        <source>Its heartbeat interval is over.</source>
+        <translation>它的心跳间隔已到。</translation>
+    </message>
+    <message>
+        <source>%1 → %2: %3 is lost.</source>
+        <translation>%1 → %2：%3 丢失。</translation>
+    </message>
+    <message>
+        <source>%1 → %2: %3 arrives.</source>
+        <translation>%1 → %2：%3 到达。</translation>
+    </message>
+    <message>
+        <source>Its term %1 is lower than the term %2 of %3.</source>
+        <translation>它的任期 %1 低于 %3 的任期 %2。</translation>
+    </message>
+    <message>
+        <source>matchIndex of %1 is %2.</source>
+        <translation>%1 的 matchIndex 是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has refused, and its nextIndex is %3.</source>
+        <translation>%1 拒绝了，它的 nextIndex 是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 votes.</source>
+        <translation>%1 的票数是 %2。</translation>
+    </message>
+    <message>
+        <source>prevLogIndex is %2, and %1 lacks that entry.</source>
+        <translation>prevLogIndex 是 %2，而 %1 没有该条目。</translation>
+    </message>
+    <message>
+        <source>prevLogTerm is %3, but entry %2 of %1 has another term.</source>
+        <translation>prevLogTerm 是 %3，但 %1 的条目 %2 属于另一个任期。</translation>
+    </message>
+    <message>
+        <source>leaderCommit is %2, so the commitIndex of %1 becomes %3.</source>
+        <translation>leaderCommit 是 %2，所以 %1 的 commitIndex 变为 %3。</translation>
+    </message>
+    <message>
+        <source>prevLogIndex %2 fits, so %1 stores the entries up to %3.</source>
+        <translation>prevLogIndex %2 匹配，所以 %1 存储 %3 及之前的条目。</translation>
+    </message>
+    <message>
+        <source>%1 restarts its election timer.</source>
+        <translation>%1 重置选举计时器。</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2.</source>
+        <translation>%1 投票给 %2。</translation>
+    </message>
+    <message>
+        <source>%1 refuses to vote for %2.</source>
+        <translation>%1 拒绝投票给 %2。</translation>
+    </message>
+    <message>
+        <source>It has voted for no other server in term %1, and its own log is not more up to date.</source>
+        <translation>它在任期 %1 没有投票给别的服务器，自己的日志也不比对方的新。</translation>
+    </message>
+    <message>
+        <source>Its own log is more up to date: it ends with entry %1 of term %2.</source>
+        <translation>它自己的日志更新：最后是任期 %2 的条目 %1。</translation>
+    </message>
+    <message>
+        <source>It has already voted for %2 in term %1.</source>
+        <translation>它在任期 %1 已经投票给了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 redirects %2 to %3.</source>
+        <translation>%1 把 %2 重定向到 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is not the leader, so it names the one that it knows.</source>
+        <translation>%1 不是领导者，所以告知它所知道的领导者。</translation>
+    </message>
+    <message>
+        <source>With Raft, servers agree on one log of commands, even if some fail.</source>
+        <translation>有了 Raft，即使部分服务器故障，各服务器也能就同一份命令日志达成一致。</translation>
+    </message>
+    <message>
+        <source>First they elect a leader. The ring around each server is its election timer.</source>
+        <translation>它们先选出领导者。每台服务器周围的圆环是它的选举计时器。</translation>
     </message>
 </context>
 <context>
@@ -9599,6 +9779,34 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <source>no order of the calls explains that %1 got %2 for %3</source>
         <translation>这些调用的任何顺序都无法解释 %1 执行 %3 时得到 %2</translation>
     </message>
+    <message>
+        <source>Safety was not checked while the checks were turned off.</source>
+        <translation>检查关闭期间，没有检查安全性。</translation>
+    </message>
+    <message>
+        <source>%1 is not checked on %2, while a rule that ensures it is off.</source>
+        <translation>保证它的规则关闭期间，不在 %2 上检查 %1。</translation>
+    </message>
+    <message>
+        <source>Linearizability was not checked for %1 of the replies about %2, because too many calls overlapped.</source>
+        <translation>重叠的调用太多，关于 %2 的回复中有 %1 个没有检查线性一致性。</translation>
+    </message>
+    <message>
+        <source>Leader Completeness was not checked for old leaders, because a commit became known after their logs were forgotten.</source>
+        <translation>没有检查旧领导者的领导者完整性，因为得知某次提交时，它们的日志已被遗忘。</translation>
+    </message>
+    <message>
+        <source>The values in snapshots were not checked on %1, because they or their entries are unknown.</source>
+        <translation>没有检查 %1 上快照中的值，因为这些值或其条目未知。</translation>
+    </message>
+    <message>
+        <source>Ledger was not checked, because a trace lacks the rows that its run began with.</source>
+        <translation>没有检查 leader_logs.db，因为跟踪文件中没有运行开始时已有的行。</translation>
+    </message>
+    <message>
+        <source>The rest of the trace was not checked: %1</source>
+        <translation>跟踪文件的其余部分没有检查：%1</translation>
+    </message>
 </context>
 <context>
     <name>VoteReplyCase</name>
@@ -10259,6 +10467,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>%1 crashed. Its machine kept running, so its cache was not lost</source>
         <translation>%1 崩溃了。它的机器仍在运行，所以缓存没有丢失</translation>
+    </message>
+    <message>
+        <source>%1 had asked %3 in vain, so it sent its command to %2 first</source>
+        <translation>%1 问过 %3 而没有结果，所以先把命令发给了 %2</translation>
     </message>
 </context>
 <context>
@@ -11301,10 +11513,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>加快(&amp;F)</translation>
     </message>
     <message>
-        <source>Foll&amp;ow the action</source>
-        <translation>跳过空闲时间(&amp;O)</translation>
-    </message>
-    <message>
         <source>C&amp;ancel</source>
         <translation>取消(&amp;A)</translation>
     </message>
@@ -11491,10 +11699,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>Explain the &amp;signs</source>
         <translation>解释图中的符号(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Explain each sign in the picture when it appears, as at the first start</source>
-        <translation>像第一次启动时那样，在图中的符号出现时逐个解释</translation>
     </message>
     <message>
         <source>&amp;Selection</source>
@@ -11807,10 +12011,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>Speed time up by one step</source>
         <translation>把时间加快一档</translation>
-    </message>
-    <message>
-        <source>Pass idle time quickly, and elections and commits at the speed that you set</source>
-        <translation>空闲时间快速掠过，选举和提交按你设定的速度播放</translation>
     </message>
     <message>
         <source>Stop a run to an event or to a condition</source>
@@ -12259,6 +12459,18 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>Change the election timeouts and heartbeats, and turn on extensions such as pre-vote</source>
         <translation>修改选举超时和心跳，启用预投票等扩展</translation>
+    </message>
+    <message>
+        <source>Aut&amp;omatic speed</source>
+        <translation>自动速度(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Wait until each headline can be read, and pass idle time quickly</source>
+        <translation>等到每条标题都能读完，并快速略过空闲时间</translation>
+    </message>
+    <message>
+        <source>Open the page of the manual that lists all signs of the stage</source>
+        <translation>打开手册中列出画面中所有标记的页面</translation>
     </message>
 </context>
 <context>
@@ -12791,10 +13003,6 @@ Double-click: continue this branch</source>
     <message>
         <source>it expects another server at this port</source>
         <translation>它在此端口期待的是另一台服务器</translation>
-    </message>
-    <message>
-        <source>another client has taken its name</source>
-        <translation>另一个客户端已占用它的名字</translation>
     </message>
     <message>
         <source>a run has at most %1 clients</source>
@@ -13719,6 +13927,10 @@ Double-click: continue this branch</source>
         <source>Only one frame: choose a longer time range, or let the run continue first</source>
         <translation>只有一帧：请选择更长的时间范围，或先让运行继续</translation>
     </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::FinderBar</name>
@@ -14346,6 +14558,10 @@ Double-click: continue this branch</source>
     <message>
         <source>What do you predict?</source>
         <translation>你的预测是什么？</translation>
+    </message>
+    <message>
+        <source>Your turn: send a command such as x=1, or click %1 to crash it.</source>
+        <translation>轮到你了：发送一条命令，例如 x=1，或点击 %1 让它崩溃。</translation>
     </message>
 </context>
 <context>
@@ -16461,10 +16677,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>%1 秒：%2</translation>
     </message>
     <message>
-        <source>Not checked: the rule that ensures it is off.</source>
-        <translation>未检查：保证它的规则已关闭。</translation>
-    </message>
-    <message>
         <source>1 property is violated. Click it to see the event.</source>
         <translation>1 个性质被违反。点击可查看该事件。</translation>
     </message>
@@ -16487,6 +16699,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Not checked for a power failure: saves end in the cache.</source>
         <translation>断电时不检查：写入只到达缓存。</translation>
+    </message>
+    <message>
+        <source>No violation was found, but not everything was checked.</source>
+        <translation>没有发现违反，但并非全部都检查过。</translation>
     </message>
 </context>
 <context>
@@ -17500,6 +17716,14 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Time waits for the headline. Move the slider to choose a speed</source>
+        <translation>时间会等待标题。移动滑块可以自选速度</translation>
     </message>
 </context>
 <context>
