@@ -9599,6 +9599,34 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <source>no order of the calls explains that %1 got %2 for %3</source>
         <translation>这些调用的任何顺序都无法解释 %1 执行 %3 时得到 %2</translation>
     </message>
+    <message>
+        <source>Safety was not checked while the checks were turned off.</source>
+        <translation>检查关闭期间，没有检查安全性。</translation>
+    </message>
+    <message>
+        <source>%1 is not checked on %2, while a rule that ensures it is off.</source>
+        <translation>保证它的规则关闭期间，不在 %2 上检查 %1。</translation>
+    </message>
+    <message>
+        <source>Linearizability was not checked for %1 of the replies about %2, because too many calls overlapped.</source>
+        <translation>重叠的调用太多，关于 %2 的回复中有 %1 个没有检查线性一致性。</translation>
+    </message>
+    <message>
+        <source>Leader Completeness was not checked for old leaders, because a commit became known after their logs were forgotten.</source>
+        <translation>没有检查旧领导者的领导者完整性，因为得知某次提交时，它们的日志已被遗忘。</translation>
+    </message>
+    <message>
+        <source>The values in snapshots were not checked on %1, because they or their entries are unknown.</source>
+        <translation>没有检查 %1 上快照中的值，因为这些值或其条目未知。</translation>
+    </message>
+    <message>
+        <source>Ledger was not checked, because a trace lacks the rows that its run began with.</source>
+        <translation>没有检查 leader_logs.db，因为跟踪文件中没有运行开始时已有的行。</translation>
+    </message>
+    <message>
+        <source>The rest of the trace was not checked: %1</source>
+        <translation>跟踪文件的其余部分没有检查：%1</translation>
+    </message>
 </context>
 <context>
     <name>VoteReplyCase</name>
@@ -10259,6 +10287,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>%1 crashed. Its machine kept running, so its cache was not lost</source>
         <translation>%1 崩溃了。它的机器仍在运行，所以缓存没有丢失</translation>
+    </message>
+    <message>
+        <source>%1 had asked %3 in vain, so it sent its command to %2 first</source>
+        <translation>%1 问过 %3 而没有结果，所以先把命令发给了 %2</translation>
     </message>
 </context>
 <context>
@@ -12791,10 +12823,6 @@ Double-click: continue this branch</source>
     <message>
         <source>it expects another server at this port</source>
         <translation>它在此端口期待的是另一台服务器</translation>
-    </message>
-    <message>
-        <source>another client has taken its name</source>
-        <translation>另一个客户端已占用它的名字</translation>
     </message>
     <message>
         <source>a run has at most %1 clients</source>
@@ -16461,10 +16489,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>%1 秒：%2</translation>
     </message>
     <message>
-        <source>Not checked: the rule that ensures it is off.</source>
-        <translation>未检查：保证它的规则已关闭。</translation>
-    </message>
-    <message>
         <source>1 property is violated. Click it to see the event.</source>
         <translation>1 个性质被违反。点击可查看该事件。</translation>
     </message>
@@ -16487,6 +16511,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Not checked for a power failure: saves end in the cache.</source>
         <translation>断电时不检查：写入只到达缓存。</translation>
+    </message>
+    <message>
+        <source>No violation was found, but not everything was checked.</source>
+        <translation>没有发现违反，但并非全部都检查过。</translation>
     </message>
 </context>
 <context>
