@@ -5435,10 +5435,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>%1 是任期 %2 的领导者，所以 %3 跟随它。</translation>
     </message>
     <message>
-        <source>It has the votes of %1: %2, a majority.</source>
-        <translation>它得到了 %1 的选票：%2，是多数派。</translation>
-    </message>
-    <message>
         <source>%1 starts an election for term %2.</source>
         <translation>%1 发起任期 %2 的选举。</translation>
     </message>
@@ -5515,14 +5511,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>%1 条命令已提交，最后一条是 %2。</translation>
     </message>
     <message>
-        <source>Stored on %1: %2, a majority. So every later leader will have it.</source>
-        <translation>已存储在 %1 上：%2，是多数派。所以以后的每个领导者都会有它。</translation>
-    </message>
-    <message>
-        <source>Stored on %1: %2, a majority.</source>
-        <translation>已存储在 %1 上：%2，是多数派。</translation>
-    </message>
-    <message>
         <source>%1 gets the answer to %2.</source>
         <translation>%1 收到 %2 的回复。</translation>
     </message>
@@ -5533,10 +5521,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>%1 sends %2 to %3.</source>
         <translation>%1 向 %3 发送 %2。</translation>
-    </message>
-    <message>
-        <source>A client asks any server, but only a leader takes commands.</source>
-        <translation>客户端可以问任何服务器，但只有领导者接受命令。</translation>
     </message>
     <message>
         <source>%1 knew no leader.</source>
@@ -5633,6 +5617,22 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>First they elect a leader. The ring around each server is its election timer.</source>
         <translation>它们先选出领导者。每台服务器周围的圆环是它的选举计时器。</translation>
+    </message>
+    <message>
+        <source>It has counted the votes of %1: %2, a majority.</source>
+        <translation>它已统计到 %1 的选票：%2，是多数派。</translation>
+    </message>
+    <message>
+        <source>%3 has counted the copies on %1: %2, a majority. So every later leader will have it.</source>
+        <translation>%3 已统计到 %1 上的副本：%2，是多数派。所以以后的每个领导者都会有它。</translation>
+    </message>
+    <message>
+        <source>%3 has counted the copies on %1: %2, a majority.</source>
+        <translation>%3 已统计到 %1 上的副本：%2，是多数派。</translation>
+    </message>
+    <message>
+        <source>A client may ask any server, but only a leader takes commands.</source>
+        <translation>客户端可以问任何服务器，但只有领导者接受命令。</translation>
     </message>
 </context>
 <context>

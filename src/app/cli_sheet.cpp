@@ -1,7 +1,7 @@
 #include "app/cli_practice.h"
-#include "app/cli_verbs.h"
 #include "app/cli_puzzle.h"
 #include "app/cli_sheet_pdf.h"
+#include "app/cli_verbs.h"
 #include "app/terminal.h"
 #include "formats/scenario/parser.h"
 #include "practice/roster.h"

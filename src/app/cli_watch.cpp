@@ -1,5 +1,5 @@
-#include "app/cli_verbs.h"
 #include "app/cli_verb.h"
+#include "app/cli_verbs.h"
 #include "app/terminal.h"
 #include "etcd/cluster_watch.h"
 

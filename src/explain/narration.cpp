@@ -10,7 +10,7 @@ namespace {
 constexpr double kLeastReading = 2.1;
 /// After so long beyond its reading, a sentence makes room for the state: in an idle cluster, and in any.
 constexpr double kIdleLinger = 1;
-constexpr double kMostLinger = 6;
+constexpr double kMostLinger = 2;
 
 /// Calls visit(moment, news) for the moments after one and up to another, until it returns false.
 template <typename Visit>

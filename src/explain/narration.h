@@ -18,7 +18,7 @@ namespace flotilla {
 class Narration {
 public:
     /// The run's time per wall-clock time at the automatic speed, while nothing has to be read.
-    static constexpr double kSpeed = 1.0 / 100;
+    static constexpr double kSpeed = 1.0 / 70;
 
     /// Returns what to tell. Without a title, that is the state.
     [[nodiscard]] const News &current() const { return m_current; }

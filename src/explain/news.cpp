@@ -142,8 +142,27 @@ private:
         votes = votes & membersFor(m_after, leader).allVoters();
         if (!isMajorityOf(membersFor(m_after, leader), votes))
             return {};
-        return phrase("News", "It has the votes of %1: %2, a majority.")
+        return phrase("News", "It has counted the votes of %1: %2, a majority.")
             .arg(names(votes), count(leader, votes));
+    }
+
+    /// Returns the candidates of this one's term, if their votes leave no majority for another server.
+    [[nodiscard]] NodeSet splitBetween(const ServerView &candidate) const
+    {
+        const Configuration members = membersFor(m_before, candidate);
+        NodeSet rivals;
+        NodeSet free = members.allVoters();
+        for (const ServerView &voter : m_before.servers) {
+            const ServerView *chosen =
+                voter.status.votedFor ? m_before.server(*voter.status.votedFor) : nullptr;
+            if (chosen != nullptr && chosen->status.role == Role::Candidate
+                && chosen->status.currentTerm == candidate.status.currentTerm
+                && voter.status.currentTerm == candidate.status.currentTerm) {
+                rivals.insert(chosen->id);
+                free.erase(voter.id);
+            }
+        }
+        return isMajorityOf(members, free) ? NodeSet() : rivals;
     }
 
     [[nodiscard]] News election(const ServerView &was, const ServerView &is) const
@@ -151,11 +170,7 @@ private:
         News news{Kind::Election, is.id,
                   phrase("News", "%1 starts an election for term %2.")
                       .arg(is.name, numeral(is.status.currentTerm))};
-        NodeSet rivals;
-        for (const ServerView &other : m_before.servers)
-            if (other.status.role == Role::Candidate
-                && other.status.currentTerm == was.status.currentTerm)
-                rivals.insert(other.id);
+        const NodeSet rivals = splitBetween(was);
         const std::string before = numeral(was.status.currentTerm);
         if (received<TimeoutNow>(is.id) != nullptr) {
             news.detail =
@@ -244,11 +259,10 @@ private:
         if (!isMajorityOf(members, copies))
             return news;
         const bool isSafe = brokenIn(m_options).empty() && !savesToCache(m_after);
-        news.detail =
-            (isSafe ? phrase("News", "Stored on %1: %2, a majority. So every later leader "
-                                     "will have it.")
-                    : phrase("News", "Stored on %1: %2, a majority."))
-                .arg(names(copies), count(leader, copies));
+        news.detail = (isSafe ? phrase("News", "%3 has counted the copies on %1: %2, a majority. "
+                                               "So every later leader will have it.")
+                              : phrase("News", "%3 has counted the copies on %1: %2, a majority."))
+                          .arg(names(copies), count(leader, copies), leader.name);
         return news;
     }
 
@@ -266,8 +280,9 @@ private:
         const std::string sends =
             phrase("News", "%1 sends %2 to %3.").arg(is.name, label(is.command), server);
         if (is.status.op != was.status.op)
-            return {Kind::Sent, is.id, sends,
-                    phrase("News", "A client asks any server, but only a leader takes commands.")};
+            return {
+                Kind::Sent, is.id, sends,
+                phrase("News", "A client may ask any server, but only a leader takes commands.")};
         if (m_moment.who != is.id || !m_moment.marks.contains(Mark::Timer))
             return {};
         return {Kind::Retry, is.id, sends,
@@ -349,9 +364,9 @@ private:
         const ServerView &candidate = *m_after.server(m_message->from);
         const std::string term = numeral(m_message->term);
         const Verdict verdict = verdictOnVote(*m_message, was.status, was.log);
-        const bool isGranted =
-            is.status.currentTerm == m_message->term && is.status.votedFor == candidate.id;
-        if (isGranted != (verdict == Verdict::Granted)) // it has a lease, or a rule is off
+        const bool isGranted = is.status.votedFor == candidate.id;
+        // It has a lease, it waits for its disk, or a rule is off.
+        if (is.status.currentTerm != m_message->term || isGranted != (verdict == Verdict::Granted))
             return news;
         news.title = (isGranted ? phrase("News", "%1 votes for %2.")
                                 : phrase("News", "%1 refuses to vote for %2."))

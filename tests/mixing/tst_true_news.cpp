@@ -37,7 +37,7 @@ struct Past {
     }
     [[nodiscard]] static std::pair<Index, std::uint64_t> keyOf(const ServerView &one, Index at)
     {
-        return {at, one.log.termAt(at).value_or(Term{}).value};
+        return {at, one.log.termAt(at).value};
     }
 };
 
@@ -105,7 +105,7 @@ const Claims<At> &claimsOfRoles()
              return s.is(m.captured(1), Role::Leader, m.captured(2))
                     && !s.before.is(m.captured(1), Role::Leader, m.captured(2));
          }},
-        {"It has the votes of ([^:]+): (.+), a majority\\.",
+        {"It has counted the votes of ([^:]+): (.+), a majority\\.",
          [](const Found &m, At s) {
              const NodeSet named = s.named(m.captured(1));
              const NodeSet cast = s.past.votes[{s.it().status.currentTerm, s.it().id}];
@@ -141,7 +141,7 @@ const Claims<At> &claimsOfRoles()
          }},
         {"It has seen term (\\d+), which is higher than its term (\\d+)\\.",
          [](const Found &m, At s) {
-             return s.message != nullptr && s.message->term.value == numberIn(m, 1)
+             return s.it().status.currentTerm.value == numberIn(m, 1)
                     && s.was().status.currentTerm.value == numberIn(m, 2)
                     && numberIn(m, 1) > numberIn(m, 2);
          }},
@@ -214,7 +214,8 @@ const Claims<At> &claimsOfCommands()
          [](const Found &m, At s) {
              return s.isFrom(m.captured(1)) && s.it().log.hash() != s.was().log.hash();
          }},
-        {"Stored on ([^:]+): (.+?), a majority\\.( So every later leader will have it\\.)?",
+        {"\\S+ has counted the copies on ([^:]+): (.+?), a majority\\.( So every later leader will "
+         "have it\\.)?",
          [](const Found &m, At s) {
              const ServerView &leader = *s.committer();
              const NodeSet named = s.named(m.captured(1));
@@ -234,7 +235,7 @@ const Claims<At> &claimsOfCommands()
              const ClientStatus &status = s.client(s.view, s.subject).status;
              return status.open && status.server == s.server(m.captured(1)).id;
          }},
-        {"A client (?:asks|may ask) any server, but only a leader takes commands\\.", isRule},
+        {"A client may ask any server, but only a leader takes commands\\.", isRule},
         {"(\\S+) (?:knew no leader|has not answered in time)\\.",
          [](const Found &m, At s) {
              return s.client(s.before.view, s.subject).status.server == s.server(m.captured(1)).id;
@@ -245,7 +246,7 @@ const Claims<At> &claimsOfCommands()
              return s.body<ClientRequest>() && s.it().status.role != Role::Leader
                     && s.it().leader == s.server(m.captured(1)).id;
          }},
-        {".*? (?:is committed\\.|commands are committed, up to .*?\\.)(?= Stored|$)",
+        {".*? (?:is committed\\.|commands are committed, up to .*?\\.)(?= \\S+ has counted|$)",
          [](const Found &, At s) { return s.committer() != nullptr; }},
     };
     return all;
@@ -286,7 +287,7 @@ const Claims<At> &claimsOfMessages()
         {"prevLogTerm is (\\d+), but entry (\\d+) of \\S+ has another term\\.",
          [](const Found &m, At s) {
              const auto term = receiver(s.before, s).log.termAt(Index{numberIn(m, 2)});
-             return term && term->value != numberIn(m, 1);
+             return term != Term{} && term.value != numberIn(m, 1);
          }},
         {"leaderCommit is (\\d+), so the commitIndex of \\S+ becomes (\\d+)\\.",
          [](const Found &m, At s) {
@@ -299,8 +300,8 @@ const Claims<At> &claimsOfMessages()
          }},
         {"\\S+ restarts its election timer\\.",
          [](const Found &, At s) {
-             return receiver(s, s).timer.due != receiver(s.before, s).timer.due
-                    || receiver(s, s).timer.since != receiver(s.before, s).timer.since;
+             return receiver(s, s).timer != receiver(s.before, s).timer
+                    && receiver(s, s).status.role == Role::Follower;
          }},
     };
     return all;
