@@ -185,7 +185,7 @@ void Timeline::Reading::readFlightsOfAction(const OpenCommands &open)
         if (!flight)
             continue;
         if (stays)
-            flight->arrives = arrives;
+            flight->arriveAt(arrives, m_state.now);
         tell(*flight, stays                             ? Fate::UnderWay
                       : change == FlightChange::Handled ? Fate::Arrived
                                                         : Fate::Lost);
@@ -280,6 +280,8 @@ ClusterView Timeline::Reading::view() const
         if (!flight.arrives.isNever())
             message.arrives = flight.arrives;
         message.doomed = flight.doomed;
+        message.delay = flight.delay;
+        message.flown = flight.flown;
     });
     view.history = history();
     return view;

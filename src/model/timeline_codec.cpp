@@ -541,6 +541,8 @@ void writeFlight(ByteWriter &out, const FlightState &flight, Instant now)
     out.number(flight.term.value);
     writeInstant(out, flight.sent, now);
     writeInstant(out, flight.arrives, now);
+    out.number(static_cast<std::uint64_t>(flight.delay.micros));
+    out.number(static_cast<std::uint64_t>(flight.flown.micros));
     writeBody(out, flight, {});
 }
 
@@ -556,6 +558,8 @@ FlightState readFlight(ByteReader &in, Instant now)
     flight.term.value = in.number();
     flight.sent = readInstant(in, now);
     flight.arrives = readInstant(in, now);
+    flight.delay.micros = static_cast<std::int64_t>(in.number());
+    flight.flown.micros = static_cast<std::int64_t>(in.number());
     readBody(in, flight, {});
     return flight;
 }

@@ -555,7 +555,7 @@ bool TimelineRecorder::actedOnFlights(const RunFacts &facts, const OpenCommands 
             m_out.number(flight.id);
             m_out.byte(static_cast<std::uint8_t>(FlightChange::OtherArrival));
             writeInstant(m_out, due, facts.now);
-            flight.arrives = due;
+            flight.arriveAt(due, facts.now);
             changed = true;
         }
     });

@@ -51,6 +51,20 @@ struct FlightState {
     std::uint32_t b = 0;
     std::uint32_t c = 0;
     std::uint32_t d = 0;
+    Duration delay; ///< as in MessageView
+    Duration flown;
+
+    /// Changes its arrival, and keeps how far it has come. A held message is at its receiver.
+    void arriveAt(Instant due, Instant now)
+    {
+        if (!due.isNever() && arrives.isNever()) {
+            flown = due - sent;
+        } else if (!due.isNever() && due > arrives) {
+            flown = std::max(flown, now - (sent + delay));
+            delay = delay + (due - arrives);
+        }
+        arrives = due;
+    }
 };
 
 struct ClientState {

@@ -117,8 +117,11 @@ struct MessageView {
     /// None: it waits until told to be delivered.
     std::optional<Instant> arrives;
     bool doomed = false; ///< its receiver was down when it was sent: it will be lost
+    // Only views from a Timeline have these two.
+    Duration delay = {}; ///< by which actions have put off its arrival
+    Duration flown = {}; ///< the part of its flight that was over by then
 
-    /// Equal in every field, whoever holds the message.
+    /// Compares all but delay and flown, whoever holds the message.
     bool operator==(const MessageView &other) const;
 };
 
