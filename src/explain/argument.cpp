@@ -34,6 +34,51 @@ Argument::Group storedGroup(NodeSet servers, Term term, Index at)
     return {servers, term, phrase("Argument", "stored entry %1").arg(numeral(at))};
 }
 
+/// Returns a majority that stands alone, with its count. label: has %1 for "3 of 5".
+Argument::Group countedGroup(const Majority &majority, const Phrase &label)
+{
+    return {majority.servers, majority.term,
+            label.arg(talliesWords(talliesOf(majority.members, majority.servers)))};
+}
+
+Argument::Group committedGroup(const Majority &copies)
+{
+    return countedGroup(copies, phrase("Argument", "%1: committed"));
+}
+
+Argument::Group wonGroup(const Majority &votes)
+{
+    return countedGroup(votes, phrase("Argument", "%1: elected"));
+}
+
+/// Returns the majority of a leader's last decision, for a short time after it. It is empty once
+/// the leader has a new entry to commit, or a link was cut.
+std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const ServerView &leader,
+                                           const Timeline &timeline)
+{
+    constexpr Duration kNews = Duration::millis(50);
+    const std::uint64_t now = timeline.lastUpTo(view.now);
+    const auto isNews = [&](std::optional<std::uint64_t> moment) {
+        return moment && view.now - timeline.moment(*moment).at <= kNews;
+    };
+    const Term term = leader.status.currentTerm;
+    const Index at = leader.status.commitIndex;
+    if (!isNews(timeline.previous(now + 1, Mark::Leader | Mark::Commit)))
+        return {};
+    std::optional<Majority> majority = at == Index{} ? std::nullopt : storersOf(timeline, now, at);
+    const bool hasCommitted = majority && majority->leader == leader.id && majority->term == term;
+    if (!hasCommitted)
+        majority = electorsOf(timeline, now, leader.id, term);
+    if (!majority || !isNews(majority->moment))
+        return {};
+    const auto cut = timeline.next(majority->moment, Mark::Cut);
+    if ((cut && *cut <= now)
+        || timeline.at(majority->moment).server(leader.id)->log.lastIndex()
+               < leader.log.lastIndex())
+        return {};
+    return {hasCommitted ? committedGroup(*majority) : wonGroup(*majority)};
+}
+
 std::string votedWords(const ClusterView &view, NodeId candidate)
 {
     return phrase("Argument", "voted %1").arg(view.server(candidate)->name);
@@ -187,23 +232,10 @@ Argument argumentOfState(const ClusterView &view, const Timeline *timeline)
     argument.isOfState = true;
     noteOpenVotes(argument, view);
     const ServerView *leader = view.leader();
-    if (view.members.isJoint()) {
+    if (view.members.isJoint())
         addJointGroups(argument, view);
-    } else if (leader != nullptr && isNewLeader(view, *leader)) {
-        if (timeline != nullptr && !timeline->isEmpty())
-            if (const auto votes = electorsOf(*timeline, timeline->lastUpTo(view.now), leader->id,
-                                              leader->status.currentTerm))
-                argument.groups = {electedGroup(view, *votes)};
-    } else if (leader != nullptr) {
-        const Index at = leader->status.commitIndex;
-        const NodeSet copies = confirmersOf(*leader, at);
-        const bool isNews = reachesOneThat(view, *leader, [&](const ServerView &other) {
-            return copies.contains(other.id) && other.status.commitIndex < at;
-        });
-        if (at == leader->log.lastIndex() && isNews
-            && isMajorityOf(membersFor(view, *leader), copies))
-            argument.groups = {storedGroup(copies, leader->log.termAt(at), at)};
-    }
+    else if (leader != nullptr && timeline != nullptr && !timeline->isEmpty())
+        argument.groups = newMajorityOf(view, *leader, *timeline);
     return argument;
 }
 
@@ -215,7 +247,7 @@ Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment, NodeId
     if (server == nullptr || !server->up || server->status.role != Role::Leader)
         return argument;
     if (const auto votes = electorsOf(timeline, moment, leader, server->status.currentTerm)) {
-        argument.groups = {electedGroup(view, *votes)};
+        argument.groups = {wonGroup(*votes)};
         noteVoters(argument, view, *votes);
     }
     return argument;
@@ -230,7 +262,7 @@ Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment, NodeId 
         return argument;
     if (owner == nullptr || isCommitted(view, *owner, at)) {
         if (const auto copies = storersOf(timeline, moment, at))
-            argument.groups = {storedGroup(copies->servers, copies->term, at)};
+            argument.groups = {committedGroup(*copies)};
         return argument;
     }
     NodeSet holders;

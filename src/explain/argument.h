@@ -41,15 +41,16 @@ struct Argument {
     std::vector<Cell> cells = {};
     NodeSet stressed = {};     ///< servers and clients on which it turns
     bool isBroken = false;     ///< what is stressed contradicts each other
-    bool isOfState = false;    ///< nobody has asked for it, so the sides of a partition come first
+    bool isOfState = false;    ///< nobody has asked for it
     std::string sentence = {}; ///< says what two groups show; may be empty
 
     [[nodiscard]] bool isEmpty() const { return *this == Argument{}; }
     bool operator==(const Argument &) const = default;
 };
 
-/// Returns the votes and the majority that matter in a state: of a running election, of a leader or
-/// commit that is new, or of joint consensus. timeline: may be null.
+/// Returns the votes and the majority that matter in a state: of a running election, of joint
+/// consensus, or of an election or commit that has just happened. timeline: may be null; only it
+/// knows the last two.
 [[nodiscard]] Argument argumentOfState(const ClusterView &view, const Timeline *timeline);
 /// Returns the majority that has elected a server, if it leads at that moment.
 [[nodiscard]] Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment,

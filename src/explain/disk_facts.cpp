@@ -7,6 +7,54 @@
 
 namespace flotilla {
 
+namespace {
+
+/// Returns the first index of a log that a later log lacks, or else the index behind its end.
+Index firstLostOf(const Log &before, const Log &after)
+{
+    Index kept = std::min(after.lastIndex(), before.lastIndex());
+    while (before.has(kept) && !after.mayHold(kept, before.hashAt(kept)))
+        kept = kept.previous();
+    return kept.next();
+}
+
+/// Returns the entries that the last change of each running server's log has removed, if it is new.
+std::vector<LostEntries> overwrittenEntriesOf(const ClusterView &view, const Timeline &timeline)
+{
+    constexpr std::int64_t kNewsMicros = 100'000;
+    constexpr std::uint64_t kMostMoments = 256;
+    const std::uint64_t end = timeline.lastUpTo(view.now) + 1;
+    const std::uint64_t begin = std::max(timeline.lastUpTo(Instant{view.now.micros - kNewsMicros}),
+                                         end - std::min(end, kMostMoments));
+    // This runs for every frame. A log that ended in its server's present term can only have grown.
+    std::vector<ServerView> before = timeline.at(begin).servers;
+    std::erase_if(before, [&](const ServerView &was) {
+        const ServerView *is = view.server(was.id);
+        return is == nullptr || !is->up || is->log == was.log
+               || was.log.lastTerm() == is->status.currentTerm;
+    });
+    std::vector<LostEntries> all;
+    if (before.empty())
+        return all;
+    NodeSet done; // their logs are those of the view
+    timeline.forEachView(begin + 1, end, [&](const Moment &, const ClusterView &then) {
+        for (ServerView &was : before) {
+            const ServerView &next = *then.server(was.id);
+            if (!done.contains(was.id) && next.log == view.server(was.id)->log) {
+                done.insert(was.id);
+                const Index first = firstLostOf(was.log, next.log);
+                if (next.up && was.log.has(first))
+                    all.push_back({was.id, first, was.log});
+            }
+            was.log = next.log;
+        }
+        return done.size() < before.size();
+    });
+    return all;
+}
+
+} // namespace
+
 EntryPlace placeOf(const ServerView &server, Index at)
 {
     const DiskRef &disk = server.disk;
@@ -27,9 +75,11 @@ bool savesToCache(const ClusterView &view)
 
 std::vector<LostEntries> lostEntriesOf(const ClusterView &view, const Timeline &timeline)
 {
-    std::vector<LostEntries> all;
+    if (timeline.isEmpty())
+        return {};
+    std::vector<LostEntries> all = overwrittenEntriesOf(view, timeline);
     for (const ServerView &server : view.servers) {
-        if (server.up || !server.disk || timeline.isEmpty())
+        if (server.up || !server.disk)
             continue;
         // It may have got its last entries in the microsecond of its crash.
         LostEntries lost{server.id, {}, {}};
@@ -40,11 +90,8 @@ std::vector<LostEntries> lostEntriesOf(const ClusterView &view, const Timeline &
                                      lost.before = was->log;
                                  return true;
                              });
-        Index kept = std::min(server.log.lastIndex(), lost.before.lastIndex());
-        while (lost.before.has(kept) && !server.log.mayHold(kept, lost.before.hashAt(kept)))
-            kept = kept.previous();
-        lost.first = kept.next();
-        if (kept < lost.before.lastIndex())
+        lost.first = firstLostOf(lost.before, server.log);
+        if (lost.first <= lost.before.lastIndex())
             all.push_back(std::move(lost));
     }
     return all;

@@ -21,7 +21,8 @@ enum class EntryPlace {
 /// True if a save of some server ends in the cache, which Raft does not allow.
 [[nodiscard]] bool savesToCache(const ClusterView &view);
 
-/// The entries that a server had when it went down, and that its file lacks.
+/// The entries that a server had when it went down, and that its file lacks. Of a server that is
+/// up: the entries that a leader has just overwritten.
 struct LostEntries {
     NodeId server;
     Index first;
@@ -30,7 +31,8 @@ struct LostEntries {
     bool operator==(const LostEntries &) const = default;
 };
 
-/// Returns the losses of the servers that are down and have a DiskView.
+/// Returns the losses of the servers that are down and have a DiskView, and the entries that were
+/// overwritten in the last 100 ms.
 [[nodiscard]] std::vector<LostEntries> lostEntriesOf(const ClusterView &view,
                                                      const Timeline &timeline);
 

@@ -390,8 +390,9 @@ private:
 };
 
 /// Says what a failure has taken: right after it, and as long as no server leads. Returns "" otherwise.
-std::string lossWords(const ClusterView &view, const std::vector<LostEntries> &losses)
+std::string lossWords(const ClusterView &view, std::vector<LostEntries> losses)
 {
+    std::erase_if(losses, [&](const LostEntries &lost) { return view.server(lost.server)->up; });
     constexpr std::size_t kMostNamed = 3;
     constexpr Duration kRecent = Duration::millis(150);
     std::vector<std::string> names;

@@ -5,12 +5,31 @@
 #include "picture/stage/stage_parts.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace flotilla {
 
 namespace {
 
-constexpr std::size_t kFewServers = 7;
+/// Takes the room of the held messages. Returns the counts of their stacks.
+std::vector<Label> countsOf(const Drawing &drawing, const std::vector<MessagePlace> &places,
+                            Room &room)
+{
+    std::vector<Label> counts;
+    for (const MessagePlace &place : places)
+        if (!place.isBuried && !place.count.isNull() && room.fits(place.count))
+            counts.push_back({place.count,
+                              QStringLiteral("×%1").arg(place.stacked),
+                              {place.count.height() * 0.68, true},
+                              drawing.theme.ink,
+                              drawing.theme.quiet});
+    for (const MessagePlace &place : places)
+        if (place.waits && !place.isBuried) {
+            room.take(place.figure);
+            room.take(place.count);
+        }
+    return counts;
+}
 
 } // namespace
 
@@ -51,34 +70,50 @@ void paintGround(QPainter &painter, const ClusterView &view, const Theme &theme,
 }
 
 void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const Theme &theme,
-                 const ClusterLayout &layout, const PaintOptions &options, Stamps *stamps)
+                 const ClusterLayout &layout, const PaintOptions &options, Stamps *stamps,
+                 const std::vector<LinkSign> *signs)
 {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     Lettering lettering(painter, theme);
     const Drawing drawing{painter,          view,  at, theme, layout, options, lettering,
                           newestTerm(view), stamps};
-    drawSets(drawing);
+    // What stands still gets a place of its own, and messages in flight pass behind it.
+    std::vector<QRectF> above = options.buttons;
+    for (const ServerView &server : view.servers)
+        above.push_back(crownAbove(drawing, server));
+    Room room(layout);
+    for (const QRectF &box : above)
+        room.take(box);
+    std::vector<MessagePlace> places = placeMessages(layout, view, at);
+    std::vector<Label> labels = countsOf(drawing, places, room);
+    std::vector<LinkSign> worded = signs != nullptr ? *signs : placeLinkSigns(layout, view, theme);
+    std::erase_if(
+        worded, [&](const LinkSign &sign) { return sign.text.isEmpty() || !room.fits(sign.box); });
+    for (const LinkSign &sign : worded) {
+        room.take(sign.box);
+        above.push_back(sign.box);
+    }
+    std::ranges::move(drawSets(drawing, room), std::back_inserter(labels));
+    for (const Label &label : labels)
+        above.push_back(label.box);
+
     drawLinkMarks(drawing);
     const std::size_t clients = std::min(view.clients.size(), layout.clients.size());
     for (std::size_t i = 0; i < clients; ++i)
         drawClientWay(drawing, view.clients[i]);
+    drawMessages(drawing, std::move(places), above);
     for (const ServerView &server : view.servers) {
         if (layout.has(server.id))
             drawServerDisc(drawing, server);
     }
-    for (const MessagePlace &place : placeMessages(layout, view, at))
-        drawMessage(drawing, view.inFlight[place.index], place);
-    // In a large cluster, the leader's own messages would bury it.
-    if (const ServerView *leader = view.leader();
-        leader != nullptr && layout.servers.size() > kFewServers && layout.has(leader->id))
-        drawServerDisc(drawing, *leader);
     for (const ServerView &server : view.servers)
         drawSave(drawing, server);
-    // Words last: a message passes behind them.
     for (std::size_t i = 0; i < clients; ++i)
         drawClientCard(drawing, view.clients[i], layout.clients[i]);
-    drawNotes(drawing);
+    for (const LinkSign &sign : worded)
+        drawLinkSign(drawing, sign);
+    drawLabels(drawing, labels);
     painter.restore();
 }
 

@@ -2,6 +2,7 @@
 
 #include "explain/argument.h"
 #include "picture/hit.h"
+#include "picture/link_signs.h"
 
 #include <QPainter>
 #include <QStringList>
@@ -40,6 +41,7 @@ struct PaintOptions {
     bool hidesCommits = false;
     bool hidesReach = false; ///< likewise: who can reach a majority
     QStringList timeouts;    ///< by server: those that a question gives, such as "150 ms"
+    std::vector<QRectF> buttons; ///< that lie on the picture; its texts keep clear of them
     bool background = true; ///< the paper is painted too
 };
 
@@ -49,10 +51,10 @@ struct PaintOptions {
 /// The paper and the links.
 void paintGround(QPainter &painter, const ClusterView &view, const Theme &theme,
                  const ClusterLayout &layout, const PaintOptions &options = {});
-/// Servers, clients and messages. stamps: where their figures are kept for the next frame;
-/// null: all are drawn as vectors.
+/// Servers, clients, messages and all words. stamps: where their figures are kept for the next
+/// frame; null: all are drawn as vectors. signs: of the links, if they have been placed before.
 void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const Theme &theme,
                  const ClusterLayout &layout, const PaintOptions &options = {},
-                 Stamps *stamps = nullptr);
+                 Stamps *stamps = nullptr, const std::vector<LinkSign> *signs = nullptr);
 
 } // namespace flotilla

@@ -13,19 +13,6 @@ QPointF turned(QPointF v, QPointF heading)
     return {QPointF::dotProduct(v, heading), QPointF::dotProduct(v, {-heading.y(), heading.x()})};
 }
 
-bool covers(const ClusterLayout &layout, const Message &message, const MessagePlace &place,
-            QPointF point)
-{
-    const MessageSizes &sizes = layout.message;
-    if (message.from.isClient()) {
-        const QPointF off = point - place.centre;
-        return std::abs(off.x()) <= sizes.capsule.width() / 2 + kSlop
-               && std::abs(off.y()) <= sizes.capsule.height() / 2 + kSlop;
-    }
-    const QPointF off = turned(point - place.centre, place.heading);
-    return std::abs(off.x()) <= sizes.along + kSlop && std::abs(off.y()) <= sizes.across + kSlop;
-}
-
 /// The upright box around a message's figure.
 QRectF boxOf(const ClusterLayout &layout, const Message &message, const MessagePlace &place)
 {
@@ -66,17 +53,22 @@ Hit linkAt(const ClusterLayout &layout, QPointF point)
 
 Hit hit(const ClusterLayout &layout, const ClusterView &view, Instant at, QPointF point)
 {
+    const auto serverWithin = [&](qreal radius) {
+        for (std::size_t i = 0; i < layout.servers.size(); ++i)
+            if (QLineF(layout.servers[i].centre, point).length() <= radius)
+                return Names::serverId(i);
+        return NodeId{};
+    };
+    if (const NodeId server = serverWithin(layout.discRadius); server.isServer())
+        return server;
     const std::vector<MessagePlace> places = placeMessages(layout, view, at);
     for (auto place = places.rbegin(); place != places.rend(); ++place) { // the uppermost first
-        const MessageView &message = view.inFlight[place->index];
-        if (covers(layout, *message.message, *place, point))
-            return MessageHit{message.id};
+        if (!place->isBuried
+            && (place->figure.distanceTo(point) <= kSlop || place->count.contains(point)))
+            return MessageHit{view.inFlight[place->index].id};
     }
-    for (std::size_t i = 0; i < layout.servers.size(); ++i) {
-        const ServerPlace &server = layout.servers[i];
-        if (QLineF(server.centre, point).length() <= layout.discRadius * 1.2 + kSlop)
-            return Names::serverId(i);
-    }
+    if (const NodeId server = serverWithin(layout.discRadius * 1.2 + kSlop); server.isServer())
+        return server;
     for (std::size_t i = 0; i < layout.clients.size(); ++i) {
         if (layout.clients[i].box.contains(point))
             return Names::clientId(i);

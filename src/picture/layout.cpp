@@ -1,10 +1,12 @@
 #include "picture/layout.h"
 
+#include "picture/geometry.h"
+
 #include <QtMath>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
-#include <tuple>
 
 namespace flotilla {
 
@@ -47,72 +49,104 @@ qreal inset(const ClusterLayout &layout, NodeId id, QPointF heading, QPointF asi
     return wayOut(box + message, aside, heading) + 2;
 }
 
-/// A message's box, turned into its way.
-struct Box {
-    QPointF centre;
-    QPointF heading;
-    qreal along;
-    qreal across;
+/// True if the shadows of two boxes on an axis of the first one are apart.
+bool areApart(const TurnedBox &one, const TurnedBox &other, QPointF axis, qreal half)
+{
+    const qreal shadow =
+        other.along * std::abs(QPointF::dotProduct(other.heading, axis))
+        + other.across * std::abs(QPointF::dotProduct(rightOf(other.heading), axis));
+    return std::abs(QPointF::dotProduct(other.centre - one.centre, axis)) >= half + shadow;
+}
 
-    /// Whether the other's shadow on one of this one's axes leaves this one's alone.
-    [[nodiscard]] bool isApartFrom(const Box &other, QPointF axis, qreal half) const
-    {
-        const qreal shadow =
-            other.along * std::abs(QPointF::dotProduct(other.heading, axis))
-            + other.across * std::abs(QPointF::dotProduct(rightOf(other.heading), axis));
-        return std::abs(QPointF::dotProduct(other.centre - centre, axis)) >= half + shadow + 1;
-    }
-    [[nodiscard]] bool covers(const Box &other) const
-    {
-        return !isApartFrom(other, heading, along) && !isApartFrom(other, rightOf(heading), across)
-               && !other.isApartFrom(*this, other.heading, other.along)
-               && !other.isApartFrom(*this, rightOf(other.heading), other.across);
-    }
-};
+/// Puts a message, and the count of its stack behind it, at a point.
+void putAt(MessagePlace &place, QPointF centre, const ClusterLayout &layout, bool isCommand)
+{
+    const MessageSizes &sizes = layout.message;
+    place.centre = centre;
+    place.figure = {centre, place.heading, sizes.along + 1.3, sizes.across + 1};
+    if (isCommand)
+        place.figure = {centre, {1, 0}, sizes.capsule.width() / 2, sizes.capsule.height() / 2};
+    if (place.stacked < 2)
+        return;
+    const qreal height = std::clamp(sizes.across * 1.3, 12.0, 20.0);
+    const qreal digits = std::floor(std::log10(static_cast<qreal>(place.stacked))) + 1;
+    place.count.setSize({height * (1 + 0.5 * digits), height});
+    const qreal behind = isCommand ? reach(sizes.capsule, place.heading) : sizes.along;
+    place.count.moveCenter(centre
+                           - place.heading * (behind + reach(place.count.size(), place.heading)));
+}
 
-/// Messages that wait stand in line from the receiver back, then in a further line to the right;
-/// each in the first place where it covers none that waits already.
-class WaitingLines {
-public:
-    explicit WaitingLines(const ClusterLayout &layout) : m_layout(layout) {}
-
-    QPointF next(NodeId from, NodeId to, const Lane &lane, QPointF heading)
-    {
-        const MessageSizes &sizes = m_layout.message;
-        Box box{lane.p2(), heading, sizes.along, sizes.across};
-        if (from.isClient())
-            box = {lane.p2(), {1, 0}, sizes.capsule.width() / 2, sizes.capsule.height() / 2};
-        const qreal step = std::max(1.0, sizes.across / 2);
-        const int steps = qFloor(lane.length() * 0.9 / step);
-        for (int line = 0; line < kMostLines; ++line) {
-            const QPointF aside = rightOf(heading) * (line * (2 * sizes.across + 2));
-            int &free = m_free[{from, to, line}]; // before it this lane's own are waiting
-            for (; free <= steps; ++free) {
-                box.centre = lane.p2() + aside - heading * (step * free);
-                if (isFree(box)) {
-                    m_taken.push_back(box);
-                    return box.centre;
-                }
+/// Puts a stack at the first free place in its receiver's half: on its lane, else beside it.
+void putStack(MessagePlace &place, const Lane &lane, Room &room, const ClusterLayout &layout,
+              bool isCommand)
+{
+    const qreal step = std::max(4.0, layout.message.across * 0.7);
+    for (int line = 0; line < 24; ++line)
+        for (int back = 0; back * step <= lane.length() * 0.45; ++back) {
+            const QPointF centre =
+                lane.p2() + (rightOf(place.heading) * line - place.heading * back) * step;
+            putAt(place, centre, layout, isCommand);
+            if (layout.rect.contains(centre) && room.isFree(place.figure, 1)
+                && (place.count.isNull() || room.fits(place.count))) {
+                room.take(place.figure);
+                room.take(place.count);
+                return;
             }
         }
-        return lane.p2();
-    }
-
-private:
-    static constexpr int kMostLines = 16;
-
-    [[nodiscard]] bool isFree(const Box &box) const
-    {
-        return std::none_of(m_taken.begin(), m_taken.end(),
-                            [&box](const Box &other) { return other.covers(box); });
-    }
-
-    const ClusterLayout &m_layout;
-    std::vector<Box> m_taken;
-    std::map<std::tuple<NodeId, NodeId, int>, int> m_free;
-};
+    putAt(place, lane.p2(), layout, isCommand);
+    place.count = {};
+}
 
 } // namespace
+
+TurnedBox TurnedBox::of(const QRectF &level)
+{
+    return {level.center(), {1, 0}, level.width() / 2, level.height() / 2};
+}
+
+bool TurnedBox::touches(const TurnedBox &other) const
+{
+    const qreal most = along + across + other.along + other.across;
+    return std::abs(other.centre.x() - centre.x()) < most
+           && std::abs(other.centre.y() - centre.y()) < most
+           && !areApart(*this, other, heading, along)
+           && !areApart(*this, other, rightOf(heading), across)
+           && !areApart(other, *this, other.heading, other.along)
+           && !areApart(other, *this, rightOf(other.heading), other.across);
+}
+
+qreal TurnedBox::distanceTo(QPointF point) const
+{
+    const auto beyond = [&](QPointF axis, qreal half) {
+        return std::max(0.0, std::abs(QPointF::dotProduct(point - centre, axis)) - half);
+    };
+    return distance(QPointF(), QPointF(beyond(heading, along), beyond(rightOf(heading), across)));
+}
+
+void Room::take(const QRectF &box)
+{
+    if (!box.isNull())
+        take(TurnedBox::of(box));
+}
+
+bool Room::isFree(const TurnedBox &box, qreal rim, std::size_t ignored) const
+{
+    const auto touchesServer = [&](const ServerPlace &server) {
+        return box.distanceTo(server.centre) < m_layout.discRadius + rim;
+    };
+    const auto touchesClient = [&](const ClientPlace &client) {
+        return box.touches(TurnedBox::of(client.box));
+    };
+    return std::none_of(m_taken.begin() + static_cast<std::ptrdiff_t>(ignored), m_taken.end(),
+                        [&](const TurnedBox &other) { return box.touches(other); })
+           && std::ranges::none_of(m_layout.servers, touchesServer)
+           && std::ranges::none_of(m_layout.clients, touchesClient);
+}
+
+bool Room::fits(const QRectF &box) const
+{
+    return m_layout.rect.adjusted(-8, -4, 8, 4).contains(box) && isFree(TurnedBox::of(box), 1);
+}
 
 bool ClusterLayout::has(NodeId id) const
 {
@@ -182,7 +216,14 @@ std::vector<MessagePlace> placeMessages(const ClusterLayout &layout, const Clust
 {
     std::vector<MessagePlace> places;
     places.reserve(view.inFlight.size());
-    WaitingLines lines(layout);
+    Room room(layout);
+    std::map<std::pair<NodeId, NodeId>, MessagePlace> stacks;
+    for (const MessageView &flight : view.inFlight)
+        if (!flight.arrives) {
+            const auto [stack, isNew] =
+                stacks.try_emplace({flight.message->from, flight.message->to});
+            stack->second.stacked += isNew ? 0 : 1;
+        }
     for (std::size_t i = 0; i < view.inFlight.size(); ++i) {
         const MessageView &flight = view.inFlight[i];
         const NodeId from = flight.message->from;
@@ -190,12 +231,20 @@ std::vector<MessagePlace> placeMessages(const ClusterLayout &layout, const Clust
         if (!layout.has(from) || !layout.has(to) || from == to)
             continue;
         const Lane lane = layout.laneOf(from, to);
-        MessagePlace place;
+        MessagePlace place = flight.arrives ? MessagePlace{} : stacks[{from, to}];
         place.index = i;
-        place.waits = !flight.arrives;
         place.heading = unit(layout.centreOf(to) - layout.centreOf(from));
-        place.centre = flight.arrives ? messagePosition(lane, flight.sent, *flight.arrives, at)
-                                      : lines.next(from, to, lane, place.heading);
+        if (flight.arrives) {
+            const Instant start = flight.sent + flight.delay; // it stands still for its delay
+            putAt(place,
+                  messagePosition(lane, start, *flight.arrives, std::max(at, start + flight.flown)),
+                  layout, from.isClient());
+        } else if (std::exchange(place.waits, true)) {
+            place.isBuried = true;
+        } else {
+            putStack(place, lane, room, layout, from.isClient());
+            stacks[{from, to}] = place;
+        }
         place.travelled = QLineF(lane.p1(), place.centre).length();
         places.push_back(place);
     }

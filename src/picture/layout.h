@@ -74,13 +74,47 @@ struct LayoutWishes {
 /// counts as on the border.
 [[nodiscard]] QPointF shareOf(const QRectF &rect, QPointF point);
 
-/// Where one message in flight is.
+/// A rectangle that is turned into a heading.
+struct TurnedBox {
+    QPointF centre;
+    QPointF heading; ///< unit vector
+    qreal along = 0; ///< half of its length
+    qreal across = 0;
+
+    [[nodiscard]] static TurnedBox of(const QRectF &level);
+    [[nodiscard]] bool touches(const TurnedBox &other) const;
+    [[nodiscard]] qreal distanceTo(QPointF point) const;
+};
+
+/// The room of a circle, as one thing after another takes its place. Servers and clients have theirs.
+class Room {
+public:
+    explicit Room(const ClusterLayout &layout) : m_layout(layout) {}
+
+    void take(const TurnedBox &box) { m_taken.push_back(box); }
+    void take(const QRectF &box);
+    /// True if a box touches nothing. rim: the distance to keep from servers, in pixels. ignored:
+    /// the number of boxes, from the first one taken, that do not count.
+    [[nodiscard]] bool isFree(const TurnedBox &box, qreal rim, std::size_t ignored = 0) const;
+    /// True if a box is free, and inside the picture.
+    [[nodiscard]] bool fits(const QRectF &box) const;
+
+private:
+    const ClusterLayout &m_layout;
+    std::vector<TurnedBox> m_taken;
+};
+
+/// Where one message in flight is. The held messages of a link's direction are one stack.
 struct MessagePlace {
     std::size_t index = 0; ///< in ClusterView::inFlight
     QPointF centre;
-    QPointF heading;     ///< unit vector
-    qreal travelled = 0; ///< from where it left its sender, in pixels
-    bool waits = false;  ///< held beside its receiver until told to be delivered
+    QPointF heading;         ///< unit vector
+    qreal travelled = 0;     ///< from where it left its sender, in pixels
+    bool waits = false;      ///< held beside its receiver until told to be delivered
+    bool isBuried = false;   ///< under an older message of its stack
+    std::size_t stacked = 1; ///< the number of messages in its stack
+    TurnedBox figure;
+    QRectF count; ///< the place for that number; null for a single message, or without room
 };
 
 /// Along its lane in proportion to the virtual time between sending and arrival.

@@ -18,12 +18,13 @@ class LinkPainter {
 public:
     explicit LinkPainter(const Drawing &drawing)
         : m_drawing(drawing), m_painter(drawing.painter), m_theme(drawing.theme),
-          m_sizes(drawing.layout), m_walls(wallsBetween(drawing.layout, partitionOf(drawing.view)))
+          m_sizes(drawing.layout)
     {
     }
 
     void draw()
     {
+        m_walls = wallsBetween(m_drawing.layout, partitionOf(m_drawing.view));
         const std::size_t count = m_drawing.layout.servers.size();
         for (std::size_t i = 0; i < count; ++i) {
             for (std::size_t j = i + 1; j < count; ++j)
@@ -31,8 +32,17 @@ public:
         }
         for (const LinkSign &sign :
              placeLinkSigns(m_drawing.layout, m_drawing.view, m_drawing.theme))
-            drawSign(sign);
+            if (sign.text.isEmpty())
+                drawSign(sign);
         drawWalls(m_drawing, m_walls);
+    }
+
+    void drawSign(const LinkSign &sign)
+    {
+        if (sign.trouble.cut)
+            drawCut(sign);
+        else
+            drawTag(sign);
     }
 
 private:
@@ -76,14 +86,6 @@ private:
                           trouble.cut ? m_theme.alarm : m_theme.quiet);
     }
 
-    void drawSign(const LinkSign &sign)
-    {
-        if (sign.trouble.cut)
-            drawCut(sign);
-        else
-            drawTag(sign);
-    }
-
     void drawCut(const LinkSign &sign)
     {
         const QPointF heading =
@@ -125,6 +127,11 @@ private:
 void drawLinks(const Drawing &drawing)
 {
     LinkPainter(drawing).draw();
+}
+
+void drawLinkSign(const Drawing &drawing, const LinkSign &sign)
+{
+    LinkPainter(drawing).drawSign(sign);
 }
 
 void drawLinkMarks(const Drawing &drawing)

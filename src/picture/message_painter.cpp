@@ -69,6 +69,8 @@ struct Shape {
     qreal half = 0;
     bool doomed = false;
     std::optional<QColor> mark = std::nullopt;
+    const Room *room = nullptr; ///< with everything that is drawn; null if nothing can cover it
+    std::size_t below = 0;      ///< the number of its boxes that are not above this figure
 };
 
 /// One message in flight.
@@ -97,9 +99,25 @@ public:
         if (const auto *append = std::get_if<AppendEntries>(&m_message.body);
             append != nullptr && !append->entries.empty())
             writeIndex(*append);
+        else if (const auto *request = std::get_if<RequestVote>(&m_message.body))
+            write(m_centre, QStringLiteral("?"), {m_half * (request->preVote ? 0.9 : 1.25), true},
+                  filled().ink);
     }
 
 private:
+    /// Writes a text, unless a part of it would be covered.
+    void write(QPointF at, const QString &text, Lettering::Type type, const QColor &ink)
+    {
+        const TurnedBox box{at,
+                            {1, 0},
+                            m_drawing.lettering.width(text, type) / 2,
+                            type.pixels * (type.bold ? 0.4 : 0.65)};
+        const qreal radius = m_drawing.layout.discRadius;
+        const qreal badges = radius * 0.1 + std::max(5.0, radius * 0.24); // they stick out so far
+        if (m_figure.room == nullptr || m_figure.room->isFree(box, badges, m_figure.below))
+            m_drawing.lettering.draw(at, text, type, ink);
+    }
+
     /// All that drawFigure looks at, of what servers say.
     [[nodiscard]] Stamps::Look look() const
     {
@@ -146,14 +164,7 @@ private:
     /// One that only asks whether it could win is a small lozenge: no vote is at stake.
     void drawBody(const RequestVote &request)
     {
-        const Ink look = filled();
-        if (request.preVote) {
-            figure(kLozenge, m_half * kPreVote, look);
-            m_drawing.lettering.draw(m_centre, QStringLiteral("?"), {m_half * 0.9, true}, look.ink);
-            return;
-        }
-        figure(kLozenge, m_half, look);
-        m_drawing.lettering.draw(m_centre, QStringLiteral("?"), {m_half * 1.25, true}, look.ink);
+        figure(kLozenge, m_half * (request.preVote ? kPreVote : 1), filled());
     }
 
     void drawBody(const RequestVoteReply &reply)
@@ -184,8 +195,7 @@ private:
         if (text.size() > 3)
             text = u'…' + QString::number(last.value).right(2);
         const qreal size = text.size() == 1 ? 1.25 : text.size() == 2 ? 1.1 : 0.9;
-        m_drawing.lettering.draw(m_centre - m_heading * (m_half * 0.1), text, {m_half * size, true},
-                                 filled().ink);
+        write(m_centre - m_heading * (m_half * 0.1), text, {m_half * size, true}, filled().ink);
     }
 
     void drawBody(const AppendEntriesReply &reply)
@@ -257,9 +267,8 @@ private:
             request.command ? std::string_view(request.command->text) : std::string_view();
         const QString text = commandText(all);
         const Lettering::Type type{m_drawing.layout.readingSize * 0.92};
-        m_drawing.lettering.draw(
-            m_centre, m_drawing.lettering.fitted(text, type, size.width() - size.height() * 0.6),
-            type, look.ink);
+        write(m_centre, m_drawing.lettering.fitted(text, type, size.width() - size.height() * 0.6),
+              type, look.ink);
     }
 
     void drawBody(const ClientReply &reply)
@@ -373,18 +382,31 @@ void drawFigure(const Drawing &drawing, const Message &message, QPointF centre, 
     MessagePainter(drawing, message, {centre, heading, half, doomed}).draw(tail);
 }
 
-void drawMessage(const Drawing &drawing, const MessageView &message, const MessagePlace &place)
+void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
+                  const std::vector<QRectF> &above)
 {
-    std::optional<QColor> mark;
-    const auto &lit = drawing.options.litMessages;
-    if (drawing.options.focusedMessage == message.id
-        || std::binary_search(lit.begin(), lit.end(), message.id))
-        mark = drawing.theme.accent;
-    else if (drawing.options.hoveredMessage == message.id)
-        mark = drawing.theme.quiet;
-    const Shape figure{place.centre, place.heading, drawing.layout.message.across, message.doomed,
-                       mark};
-    MessagePainter(drawing, *message.message, figure).draw(place.waits ? 0 : place.travelled);
+    const auto markOf = [&](const MessagePlace &place) -> std::optional<QColor> {
+        const std::uint32_t id = drawing.view.inFlight[place.index].id;
+        const PaintOptions &options = drawing.options;
+        if (options.focusedMessage == id || std::ranges::binary_search(options.litMessages, id))
+            return drawing.theme.accent;
+        return options.hoveredMessage == id ? std::optional(drawing.theme.quiet) : std::nullopt;
+    };
+    // A message that is marked comes to the top of its stack.
+    std::erase_if(places, [&](const MessagePlace &one) { return one.isBuried && !markOf(one); });
+    Room room(drawing.layout);
+    for (const MessagePlace &place : places)
+        room.take(place.figure);
+    for (const QRectF &box : above)
+        room.take(box);
+    std::size_t below = 0;
+    for (const MessagePlace &place : places) {
+        const MessageView &message = drawing.view.inFlight[place.index];
+        const Shape figure{place.centre,   place.heading, drawing.layout.message.across,
+                           message.doomed, markOf(place), &room,
+                           ++below};
+        MessagePainter(drawing, *message.message, figure).draw(place.waits ? 0 : place.travelled);
+    }
 }
 
 } // namespace flotilla

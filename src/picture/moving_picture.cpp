@@ -52,7 +52,7 @@ void MovingPicture::paint(QPainter &painter, QSize size, const ClusterView &view
     if (!m_inked.isEmpty())
         painter.drawImage(QPointF(m_inked.topLeft()) / ratio, m_ground, m_inked);
     painter.setTransform(camera, true);
-    paintMoving(painter, view, view.now, theme, layout, options, &m_stamps);
+    paintMoving(painter, view, view.now, theme, layout, options, &m_stamps, &m_signs);
     painter.restore();
 }
 
@@ -72,6 +72,7 @@ void MovingPicture::renewGround(const ClusterView &view, const ClusterLayout &la
     m_links = view.links;
     m_members = view.members;
     m_camera = camera;
+    m_signs = placeLinkSigns(layout, view, m_theme);
     m_ground.fill(m_theme.paper);
     QPainter painter(&m_ground);
     painter.setTransform(camera);

@@ -27,6 +27,7 @@ private:
     Stamps m_stamps;
     QImage m_ground; ///< the paper and the links; null: paint it anew
     QRect m_inked;   ///< the part of it with the links, in its pixels
+    std::vector<LinkSign> m_signs;
     // What they were painted of.
     Theme m_theme;
     ClusterLayout m_layout;

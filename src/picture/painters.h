@@ -28,10 +28,15 @@ void drawStamped(const Drawing &drawing, const Stamps::Look &look, const QRectF 
 /// Of the servers that are up.
 [[nodiscard]] Term newestTerm(const ClusterView &view);
 
+/// Draws the links, and those of their signs that have no text.
 void drawLinks(const Drawing &drawing);
+void drawLinkSign(const Drawing &drawing, const LinkSign &sign);
 /// The direction of a link that the user points at or has chosen.
 void drawLinkMarks(const Drawing &drawing);
-void drawMessage(const Drawing &drawing, const MessageView &message, const MessagePlace &place);
+/// Draws the messages in flight. A message has no text while that would be partly behind another
+/// message, a server, a client or one of the boxes that are drawn above.
+void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
+                  const std::vector<QRectF> &above);
 
 /// A message's figure at any place; half: half its width across its way.
 void drawFigure(const Drawing &drawing, const Message &message, QPointF centre, QPointF heading,

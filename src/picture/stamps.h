@@ -15,7 +15,7 @@ namespace flotilla {
 /// its place.
 class Stamps {
 public:
-    enum class Figure { Message, Disc, Cell, Ring, Card };
+    enum class Figure { Message, Disc, Cell, Ring, Card, Label };
     /// A figure, and all that its look hangs on besides the theme: the same look, the same pixels.
     using Look = std::array<std::uint64_t, 8>;
     template <typename... Words>

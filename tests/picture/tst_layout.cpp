@@ -45,8 +45,8 @@ private Q_SLOTS:
     void aMessageIsWhereItsTimeIs();
     void theTwoDirectionsOfALinkStandApart_data() { serversStayApart_data(); }
     void theTwoDirectionsOfALinkStandApart();
-    void waitingMessagesDoNotCoverEachOther_data();
-    void waitingMessagesDoNotCoverEachOther();
+    void heldMessagesAreOneStackPerLink_data();
+    void heldMessagesAreOneStackPerLink();
     void nothingMovesWhenTheStateChanges();
     void aTinyRectangleStillGetsALayout();
     void aHitFindsWhatIsDrawn();
@@ -163,7 +163,7 @@ void TestLayout::theTwoDirectionsOfALinkStandApart()
     }
 }
 
-void TestLayout::waitingMessagesDoNotCoverEachOther_data()
+void TestLayout::heldMessagesAreOneStackPerLink_data()
 {
     QTest::addColumn<int>("servers");
     QTest::addColumn<int>("each");
@@ -173,7 +173,7 @@ void TestLayout::waitingMessagesDoNotCoverEachOther_data()
     }
 }
 
-void TestLayout::waitingMessagesDoNotCoverEachOther()
+void TestLayout::heldMessagesAreOneStackPerLink()
 {
     QFETCH(int, servers);
     QFETCH(int, each);
@@ -188,10 +188,20 @@ void TestLayout::waitingMessagesDoNotCoverEachOther()
     const auto places = placeMessages(layout, make.view, make.view.now);
     for (std::size_t i = 0; i < places.size(); ++i) {
         QVERIFY(places[i].waits);
+        QCOMPARE(places[i].stacked, static_cast<std::size_t>(each));
+        QCOMPARE(places[i].count.isNull(), each == 1);
+        const Message &message = *make.view.inFlight[places[i].index].message;
+        std::size_t oldest = i;
         for (std::size_t j = 0; j < i; ++j) {
+            const Message &other = *make.view.inFlight[places[j].index].message;
             const qreal apart = QLineF(places[i].centre, places[j].centre).length();
-            QVERIFY(apart >= 2 * layout.message.across);
+            const bool isSameStack = message.from == other.from && message.to == other.to;
+            QVERIFY(isSameStack ? apart == 0 : apart >= 2 * layout.message.across);
+            oldest = isSameStack ? std::min(oldest, j) : oldest;
         }
+        QVERIFY2(hit(layout, make.view, make.view.now, places[i].centre)
+                     == Hit(MessageHit{make.view.inFlight[places[oldest].index].id}),
+                 "a click delivers the oldest");
         const NodeId to = make.view.inFlight[places[i].index].message->to;
         const NodeId from = make.view.inFlight[places[i].index].message->from;
         QVERIFY2(each > 1

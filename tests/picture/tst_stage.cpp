@@ -263,6 +263,86 @@ private Q_SLOTS:
         QVERIFY(row(run.leader()) != row({}));
     }
 
+    /// From the very event on, and never again once it has gone.
+    void aShapeHoldsTheServersThatWereCounted()
+    {
+        StageRun run;
+        run.commit("put x 1");
+        run.act(act::Isolate{run.follower()});
+        run.run(20);
+        run.act(act::Heal{});
+        run.run(100);
+        const Timeline timeline = run.timeline();
+        QStringList labels;
+        std::vector<Argument::Group> before;
+        timeline.forEachView(0, timeline.end(), [&](const Moment &moment, const ClusterView &view) {
+            const auto groups = headlineOf(view, {}, {}, &timeline).argument.groups;
+            if (moment.marks.touches(Mark::Leader | Mark::Commit))
+                labels << (groups.size() == 1 && groups[0].servers.size() == 3
+                               ? QString::fromStdString(groups[0].label)
+                               : QStringLiteral("no majority"));
+            else if (!groups.empty() && groups != before)
+                labels << QStringLiteral("a shape without an event");
+            before = groups;
+            return true;
+        });
+        QCOMPARE(labels.join(u'|'),
+                 QStringLiteral("3 of 5: elected|3 of 5: committed|3 of 5: committed"));
+        QVERIFY(before.empty());
+    }
+
+    void anOverwrittenEntryIsSeenToGo()
+    {
+        StageRun run;
+        const NodeId first = run.leader();
+        run.act(act::Isolate{first});
+        run.act(act::Propose{first, "put z 9"});
+        run.run(1000);
+        run.act(act::Heal{});
+        run.run(500);
+        const Timeline timeline = run.timeline();
+        std::uint64_t moment = timeline.end() - 1;
+        while (timeline.at(moment - 1).server(first)->log == run.view().server(first)->log)
+            --moment;
+        const auto lossesAt = [&](std::uint64_t number) {
+            return headlineOf(timeline.at(number), {}, {}, &timeline).losses;
+        };
+        QVERIFY(lossesAt(moment - 1).empty() && lossesAt(timeline.end() - 1).empty());
+        const ClusterView view = timeline.at(moment);
+        StageContent content;
+        content.headline = headlineOf(view, {}, {}, &timeline);
+        QCOMPARE(content.headline.losses.size(), std::size_t{1});
+        const LostEntries &lost = content.headline.losses.front();
+        QVERIFY(lost.server == first && lost.before.at(lost.first).value() == "put z 9");
+        QVERIFY(content.headline.detail.find("disk") == std::string::npos);
+        content.headline.title = "A headline.";
+        content.headline.detail.clear();
+        mustBeAsItWas(painted(view, content), QStringLiteral("overwritten-5-light"));
+    }
+
+    void aDelayedMessageWaitsWhereItIs()
+    {
+        StageRun run(3);
+        run.act(act::Heartbeat{run.leader()});
+        run.run(3);
+        const MessageView flying = run.view().inFlight.back();
+        const auto place = [&] {
+            return figureOf(laidOut(run.view()).circle, run.view(), run.view().now,
+                            MessageHit{flying.id});
+        };
+        const QRectF before = place();
+        act::Delay delay{{}, Duration::millis(50)};
+        delay.match.ids = {flying.id};
+        run.act(delay);
+        QCOMPARE(place(), before);
+        for (std::uint32_t i = 0; i <= Timeline::kChunk; ++i) // the next chunk has to know it too
+            run.act(act::Heal{});
+        run.run(50);
+        QCOMPARE(place(), before);
+        run.run(1);
+        QVERIFY(!place().isNull() && place() != before);
+    }
+
     void looksAsItDid()
     {
         const auto check = [](const char *name, const ClusterView &view, QSize size, bool isDark) {

@@ -16,7 +16,7 @@ struct CanvasTask {
     /// Returns what a click on this does, such as "choose S2"; "" if it does nothing.
     std::function<QString(const Hit &)> pressWords;
     QString prompt;            ///< at the foot, while nothing is pointed at
-    std::vector<Hit> picked;   ///< marked with a tick
+    std::vector<Hit> picked;   ///< marked with a dot
     Hit asked;                 ///< the entry or server that a question is about
     bool hidesCommits = false; ///< as in PaintOptions
     bool hidesReach = false;

@@ -141,6 +141,13 @@ void drawDiskLine(const Drawing &drawing, const LogTable &table, const LogColumn
         writeBehind(drawing, table, columns, server.id, last, word, drawing.theme.quiet);
 }
 
+bool isReplaced(const LostEntries &lost, const ServerView &server, const LogColumn &column)
+{
+    const Index at = column.first;
+    return lost.server == server.id && server.up && at == column.last && at >= lost.first
+           && lost.before.has(at) && server.log.has(at);
+}
+
 void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                      const LostEntries &lost)
 {
@@ -149,19 +156,23 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
     if (server == nullptr)
         return;
     for (const LogColumn &column : columns.all()) {
-        if (column.first < lost.first || column.first > last
-            || column.first <= server->log.lastIndex())
+        const Index at = column.first;
+        QRectF box = columns.cell(lost.server, column);
+        if (isReplaced(lost, *server, column))
+            box.setHeight(std::floor(box.height() / 2) - 1);
+        else if (at < lost.first || at > last || at <= server->log.lastIndex())
             continue;
-        const bool hasText = column.kind == LogColumn::Kind::Wide && lost.before.has(column.first);
-        drawVoidCell(drawing, columns.cell(lost.server, column),
-                     hasText ? entryText(drawing.view, lost.before.at(column.first), column.first,
-                                         lost.before)
-                             : QString(),
-                     table.type);
+        QString text;
+        if (column.kind == LogColumn::Kind::Wide && lost.before.has(at) && box.height() >= 9)
+            text = table.termColumns > 0
+                       ? QString::number(lost.before.termAt(at).value)
+                       : entryText(drawing.view, lost.before.at(at), at, lost.before);
+        drawVoidCell(drawing, box, text, std::min(table.type, box.height() * 0.85));
     }
-    if (last >= server->log.lastIndex())
-        writeBehind(drawing, table, columns, lost.server, last, Text::tr("lost"),
-                    drawing.theme.alarm);
+    const Index end = std::max(last, server->log.lastIndex());
+    if (server->up ? placeOf(*server, server->log.lastIndex()) == EntryPlace::Disk : end == last)
+        writeBehind(drawing, table, columns, lost.server, end,
+                    server->up ? Text::tr("overwritten") : Text::tr("lost"), drawing.theme.alarm);
 }
 
 void drawSaveBadge(const Drawing &drawing, QPointF centre, qreal radius, qreal progress)

@@ -11,7 +11,10 @@ namespace flotilla {
 /// Draws the line below a server's entries, which says where each of them is, and marks an unreadable one.
 void drawDiskLine(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                   const ServerView &server);
-/// Draws the outlines of entries that a failure has taken.
+/// True if the entry in this column has just replaced a lost one. Each then has half of the cell.
+[[nodiscard]] bool isReplaced(const LostEntries &lost, const ServerView &server,
+                              const LogColumn &column);
+/// Draws the outlines of entries that a failure has taken, or that were overwritten.
 void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                      const LostEntries &lost);
 /// Draws one stretch of that line. progress: of a save, from 0 to 1.

@@ -33,19 +33,21 @@ public:
     {
     }
 
-    void draw(AppliedValues &values)
+    void draw(AppliedValues &values, const std::vector<LostEntries> &losses)
     {
         drawTitles();
         for (const ServerView &server : m_view.servers) {
             drawPlate(server.id);
             drawName(server);
-            drawLog(server);
+            drawLog(server, losses);
             drawDiskLine(m_drawing, m_table, m_columns, server);
             if (m_table.hasLedger)
                 drawValues(server, values.of(m_view, server));
             else
                 drawTimeout(server.id);
         }
+        for (const LostEntries &lost : losses)
+            drawLostEntries(m_drawing, m_table, m_columns, lost);
         drawPicked();
         if (m_drawing.options.hidesCommits)
             return drawOutlines();
@@ -170,7 +172,7 @@ private:
         return cell;
     }
 
-    void drawLog(const ServerView &server) const
+    void drawLog(const ServerView &server, const std::vector<LostEntries> &losses) const
     {
         const Log &log = server.log;
         const QRectF row = m_table.row(server.id);
@@ -181,7 +183,7 @@ private:
         }
         QRectF snapshot;
         for (const LogColumn &column : m_columns.all()) {
-            const QRectF box = m_columns.cell(server.id, column);
+            QRectF box = m_columns.cell(server.id, column);
             const Index at = std::min(column.last, log.lastIndex());
             LogCell cell;
             if (at >= column.first && !log.has(at)) {
@@ -192,7 +194,13 @@ private:
                 cell = cellOf(column, log.at(at), at, log);
                 cell.isCommitted = isCommitted(m_view, server, at);
             }
-            drawLogCell(m_drawing, box, cell, m_type);
+            qreal type = m_type;
+            for (const LostEntries &lost : losses)
+                if (isReplaced(lost, server, column)) {
+                    box.setTop(box.top() + qFloor(box.height() / 2));
+                    type = std::min(type, box.height() * 0.85);
+                }
+            drawLogCell(m_drawing, box, cell, type);
         }
         if (const Index last = log.firstIndex().previous(); !snapshot.isNull())
             drawLogCell(m_drawing, snapshot,
@@ -388,9 +396,9 @@ private:
 } // namespace
 
 void drawLogTable(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                  AppliedValues &values)
+                  AppliedValues &values, const std::vector<LostEntries> &losses)
 {
-    TablePainter(drawing, table, columns).draw(values);
+    TablePainter(drawing, table, columns).draw(values, losses);
 }
 
 } // namespace flotilla

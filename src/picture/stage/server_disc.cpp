@@ -14,6 +14,9 @@ namespace flotilla {
 
 namespace {
 
+constexpr qreal kRadiusForWords = 29; ///< in pixels
+constexpr qreal kRadiusForNotes = 36;
+
 /// Returns "follower", "leader", "crashed", "learner" and so on.
 QString roleWord(const ClusterView &view, const ServerView &server)
 {
@@ -91,6 +94,9 @@ public:
           m_leads(server.up && server.status.role == Role::Leader),
           m_hasWords(m_radius >= kRadiusForWords)
     {
+        for (const Argument::Note &note : drawing.options.argument.notes)
+            if (note.server == server.id && isInsideDisc(drawing, note))
+                m_word = QString::fromStdString(note.text);
     }
 
     void draw()
@@ -112,8 +118,6 @@ public:
     }
 
 private:
-    static constexpr qreal kRadiusForWords = 29; ///< in pixels
-
     [[nodiscard]] QRectF square(qreal half) const
     {
         return {m_place.centre - QPointF(half, half), QSizeF(2 * half, 2 * half)};
@@ -287,6 +291,24 @@ private:
 };
 
 } // namespace
+
+bool isInsideDisc(const Drawing &drawing, const Argument::Note &note)
+{
+    const ServerView *server = drawing.view.server(note.server);
+    return !note.isStressed && drawing.layout.discRadius >= kRadiusForNotes && server != nullptr
+           && server->up && server->status.role == Role::Follower
+           && discWord(drawing, *server).isEmpty();
+}
+
+QRectF crownAbove(const Drawing &drawing, const ServerView &server)
+{
+    const qreal radius = drawing.layout.discRadius;
+    if (!server.up || server.status.role != Role::Leader || radius >= kRadiusForWords
+        || !drawing.layout.has(server.id))
+        return {};
+    return {drawing.layout.centreOf(server.id) - QPointF(0.45, 1.5) * radius,
+            QSizeF(0.9, 0.7) * radius};
+}
 
 void drawServerDisc(const Drawing &drawing, const ServerView &server)
 {

@@ -38,14 +38,16 @@ Argument::Group groupOfSide(const ClusterView &view, NodeSet side, bool &hasMajo
     return {side, {}, words.arg(count).toStdString()};
 }
 
-/// Returns the groups of the argument, or else the sides of a partition.
+/// Returns the groups of the argument, or else the sides of a partition. These also replace the
+/// groups of joint consensus, which may last for long.
 std::vector<DrawnSet> setsOf(const Drawing &drawing)
 {
     const Argument &argument = drawing.options.argument;
     const qreal radius = drawing.layout.discRadius;
     std::vector<DrawnSet> sets;
     const std::vector<NodeSet> sides = partitionOf(drawing.view);
-    if (!sides.empty() && (argument.groups.empty() || argument.isOfState)) {
+    if (!sides.empty()
+        && (argument.groups.empty() || (argument.isOfState && argument.groups.size() > 1))) {
         for (const NodeSet side : sides) {
             DrawnSet &set = sets.emplace_back();
             set.group = groupOfSide(drawing.view, side, set.isBold);
@@ -61,40 +63,42 @@ std::vector<DrawnSet> setsOf(const Drawing &drawing)
     return sets;
 }
 
-Lettering::Type noteType(const Drawing &drawing)
+QSizeF labelSize(const Drawing &drawing, const QString &text, Lettering::Type type)
 {
-    return {std::clamp(drawing.layout.discRadius * 0.4, 9.0, drawing.layout.readingSize * 0.9),
-            true};
+    return {drawing.lettering.width(text, type) + type.pixels, type.pixels * 1.55};
 }
 
-QRectF noteBox(const Drawing &drawing, const Argument::Note &note)
+/// Returns a free place at the rim of a server, as far out of the circle as possible; or a null
+/// rectangle.
+QRectF placeBeside(const ClusterLayout &layout, const Room &room, NodeId server, QSizeF size)
 {
-    const Lettering::Type type = noteType(drawing);
-    const QRectF &room = drawing.layout.rect;
-    QRectF box(0, 0, drawing.lettering.width(QString::fromStdString(note.text), type) + type.pixels,
-               type.pixels * 1.55);
-    box.moveCenter(drawing.layout.centreOf(note.server)
-                   + QPointF(0, drawing.layout.discRadius + box.height() * 0.2));
-    box.moveLeft(std::max(room.left() - 4, std::min(box.left(), room.right() + 4 - box.width())));
-    return box;
+    const QPointF centre = layout.centreOf(server);
+    const QPointF out = centre - layout.rect.center();
+    const int outwards = qRound(std::atan2(out.y(), out.x()) / (std::numbers::pi / 8));
+    QRectF box({}, size);
+    for (int i = 1; i <= 16; ++i) {
+        const qreal angle = (outwards + (i % 2 == 0 ? i : 1 - i) / 2) * std::numbers::pi / 8;
+        const QPointF way(std::cos(angle), std::sin(angle));
+        box.moveCenter(centre + way * layout.discRadius);
+        while (distance(box, centre) < layout.discRadius + 1.5)
+            box.translate(way);
+        if (room.fits(box))
+            return box;
+    }
+    return {};
 }
 
 /// Finds the places of the labels: in or beside their own shape, where they cover the least.
 class LabelPlacer {
 public:
-    LabelPlacer(const Drawing &drawing, const std::vector<DrawnSet> &sets)
-        : m_layout(drawing.layout), m_sets(sets),
+    LabelPlacer(const Drawing &drawing, const std::vector<DrawnSet> &sets, const Room &room)
+        : m_layout(drawing.layout), m_sets(sets), m_room(room),
           m_walls(wallsBetween(drawing.layout, partitionOf(drawing.view)))
     {
-        for (const ClientPlace &client : m_layout.clients)
-            m_taken.push_back(client.box);
-        for (const Argument::Note &note : drawing.options.argument.notes)
-            if (m_layout.has(note.server))
-                m_taken.push_back(noteBox(drawing, note));
     }
 
     /// Returns a null rectangle if there is no room.
-    [[nodiscard]] QRectF place(const DrawnSet &set, QSizeF size)
+    [[nodiscard]] QRectF place(const DrawnSet &set, QSizeF size) const
     {
         constexpr int kRings = 12;
         constexpr int kPlacesPerRing = 16;
@@ -113,7 +117,6 @@ public:
                 }
             }
         }
-        m_taken.push_back(best);
         return best;
     }
 
@@ -139,13 +142,7 @@ private:
     [[nodiscard]] qreal costOf(const DrawnSet &set, const QRectF &box, QPointF anchor) const
     {
         const qreal radius = m_layout.discRadius;
-        const auto coversServer = [&](const ServerPlace &server) {
-            return distance(box, server.centre) < radius + 2;
-        };
-        if (!m_layout.rect.adjusted(-8, -4, 8, 4).contains(box)
-            || std::ranges::any_of(m_layout.servers, coversServer)
-            || std::ranges::any_of(m_taken,
-                                   [&](const QRectF &other) { return other.intersects(box); }))
+        if (!m_room.fits(box))
             return kNoPlace;
         qreal cost = 0;
         for (const Wall &wall : m_walls)
@@ -170,14 +167,19 @@ private:
 
     const ClusterLayout &m_layout;
     const std::vector<DrawnSet> &m_sets;
+    const Room &m_room;
     std::vector<Wall> m_walls;
-    std::vector<QRectF> m_taken;
 };
 
 void drawShapeOf(const Drawing &drawing, const Argument::Group &group, const QPainterPath &shape)
 {
     const Theme &theme = drawing.theme;
     const bool isPlain = group.term == Term{};
+    if (!isPlain && !group.isSupposed && drawing.options.argument.groups.size() == 1) {
+        // The servers have the tint of this term, and would vanish in a shape of that tint.
+        drawing.painter.strokePath(shape, QPen(theme.ink, drawing.line(1.8)));
+        return;
+    }
     QColor fill = isPlain ? theme.quiet : theme.termColour(group.term);
     fill.setAlphaF(isPlain ? 0.12F : 0.22F);
     QPen edge(mixed(theme.termEdge(group.term), theme.paper, 0.6), drawing.line(1.2));
@@ -202,32 +204,47 @@ void drawWalls(const Drawing &drawing, const std::vector<Wall> &walls)
             drawing.painter.drawLine(wall.line);
 }
 
-void drawSets(const Drawing &drawing)
+std::vector<Label> drawSets(const Drawing &drawing, Room &room)
 {
+    const Theme &theme = drawing.theme;
+    const ClusterLayout &layout = drawing.layout;
+    const Argument &argument = drawing.options.argument;
+    std::vector<Label> labels;
+    const auto add = [&](const Label &label) {
+        room.take(label.box);
+        if (!label.box.isNull())
+            labels.push_back(label);
+        return !label.box.isNull();
+    };
+    const auto addNotes = [&](bool areStressed) {
+        const Lettering::Type type{
+            std::clamp(layout.discRadius * 0.4, 9.0, layout.readingSize * 0.9), true};
+        const QColor ink = areStressed && argument.isBroken ? theme.alarm : theme.ink;
+        for (const Argument::Note &note : argument.notes)
+            if (const QString text = QString::fromStdString(note.text);
+                note.isStressed == areStressed && layout.has(note.server)
+                && !isInsideDisc(drawing, note))
+                add({placeBeside(layout, room, note.server, labelSize(drawing, text, type)), text,
+                     type, ink, areStressed ? ink : theme.thin});
+    };
+    addNotes(true);
     const std::vector<DrawnSet> sets = setsOf(drawing);
-    for (const DrawnSet &set : sets)
-        drawShapeOf(drawing, set.group, set.shape);
-    if (sets.empty())
-        return;
-    LabelPlacer placer(drawing, sets);
+    const LabelPlacer placer(drawing, sets, room);
     for (const DrawnSet &set : sets) {
-        const QString label = QString::fromStdString(set.group.label);
-        for (const qreal scale : {1.0, 0.85}) {
-            const Lettering::Type type{drawing.layout.readingSize * scale, set.isBold};
-            const QRectF box = label.isEmpty()
-                                   ? QRectF()
-                                   : placer.place(set, {drawing.lettering.width(label, type) + 4,
-                                                        type.pixels * 1.4});
-            if (!box.isNull()) {
-                drawing.lettering.draw(box.center(), label, type,
-                                       set.isBold ? drawing.theme.ink : drawing.theme.quiet);
+        drawShapeOf(drawing, set.group, set.shape);
+        const QString text = QString::fromStdString(set.group.label);
+        for (const qreal scale : {1.0, 0.85})
+            if (const Lettering::Type type{layout.readingSize * scale, set.isBold};
+                text.isEmpty()
+                || add({placer.place(set, labelSize(drawing, text, type)), text, type,
+                        set.isBold ? theme.ink : theme.quiet, theme.thin}))
                 break;
-            }
-        }
     }
+    addNotes(false);
+    return labels;
 }
 
-void drawNotes(const Drawing &drawing)
+void drawLabels(const Drawing &drawing, const std::vector<Label> &labels)
 {
     const Theme &theme = drawing.theme;
     const Argument &argument = drawing.options.argument;
@@ -243,15 +260,17 @@ void drawNotes(const Drawing &drawing)
             painter.drawRoundedRect(figure, drawing.layout.readingSize * 0.55,
                                     drawing.layout.readingSize * 0.55);
     });
-    for (const Argument::Note &note : argument.notes) {
-        if (!drawing.layout.has(note.server))
-            continue;
-        const QRectF box = noteBox(drawing, note);
-        painter.setPen(QPen(note.isStressed ? stress : theme.thin, drawing.line(1)));
-        painter.setBrush(theme.panel);
-        painter.drawRoundedRect(box, box.height() / 2, box.height() / 2);
-        drawing.lettering.draw(box.center(), QString::fromStdString(note.text), noteType(drawing),
-                               note.isStressed ? stress : theme.ink);
+    for (const Label &label : labels) {
+        const QRectF &box = label.box;
+        drawStamped(drawing,
+                    Stamps::look(Stamps::Figure::Label, qRound(box.width() * 8),
+                                 qRound(box.height() * 8), label.edge.rgba()),
+                    box.adjusted(-2, -2, 2, 2), [&](const Drawing &on) {
+                        on.painter.setPen(QPen(label.edge, on.line(1)));
+                        on.painter.setBrush(theme.panel);
+                        on.painter.drawRoundedRect(box, box.height() / 2, box.height() / 2);
+                    });
+        drawing.lettering.draw(box.center(), label.text, label.type, label.ink);
     }
 }
 

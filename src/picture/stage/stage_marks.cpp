@@ -84,7 +84,8 @@ void drawPickedMark(const Drawing &drawing, QPointF centre, qreal radius)
     drawing.painter.setPen(QPen(drawing.theme.paper, 1));
     drawing.painter.setBrush(drawing.theme.accent);
     drawing.painter.drawEllipse(centre, radius, radius);
-    drawTick(drawing.painter, centre, radius * 0.55, drawing.theme.panel);
+    drawing.painter.setBrush(drawing.theme.panel);
+    drawing.painter.drawEllipse(centre, radius * 0.35, radius * 0.35);
 }
 
 void drawCommitMark(const Drawing &drawing, qreal x, const QRectF &row)

@@ -1,6 +1,5 @@
 #include "picture/stage/stage_painter.h"
 
-#include "picture/stage/disk_marks.h"
 #include "picture/stage/stage_parts.h"
 
 #include <cmath>
@@ -39,9 +38,7 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
     painter.setTransform(content.camera, true);
     if (layout.hasLogs) {
         const LogColumns columns(layout.table, view, content.anchor);
-        drawLogTable(drawing, layout.table, columns, m_values);
-        for (const LostEntries &lost : content.headline.losses)
-            drawLostEntries(drawing, layout.table, columns, lost);
+        drawLogTable(drawing, layout.table, columns, m_values, content.headline.losses);
     }
     painter.restore();
     if (!content.camera.isIdentity()) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "explain/disk_facts.h"
 #include "model/applied_values.h"
 #include "picture/painters.h"
 #include "picture/stage/log_table.h"
@@ -9,12 +10,25 @@ namespace flotilla {
 
 // The parts that StagePainter draws.
 
-/// Draws the shapes behind the servers, with their labels: the argument's groups, or else the sides
-/// of a partition.
-void drawSets(const Drawing &drawing);
+/// A few words in the circle, on a plate of their own.
+struct Label {
+    QRectF box;
+    QString text;
+    Lettering::Type type;
+    QColor ink;
+    QColor edge;
+};
+
+/// Draws the shapes behind the servers: the argument's groups, or else the sides of a partition.
+/// Returns their labels and the argument's notes, as far as there is room, and takes that room.
+[[nodiscard]] std::vector<Label> drawSets(const Drawing &drawing, Room &room);
 void drawWalls(const Drawing &drawing, const std::vector<Wall> &walls);
-/// Draws the argument's words and marks at the servers.
-void drawNotes(const Drawing &drawing);
+/// Draws labels, and the frames of what the argument stresses.
+void drawLabels(const Drawing &drawing, const std::vector<Label> &labels);
+/// True if a note is written inside its server, and needs no label.
+[[nodiscard]] bool isInsideDisc(const Drawing &drawing, const Argument::Note &note);
+/// Returns the box of a crown that stands above its server; a null rectangle if there is none.
+[[nodiscard]] QRectF crownAbove(const Drawing &drawing, const ServerView &server);
 /// Draws a server as a disc with its name and term inside.
 void drawServerDisc(const Drawing &drawing, const ServerView &server);
 /// Draws a thin line to the server that a client has asked.
@@ -23,7 +37,7 @@ void drawClientWay(const Drawing &drawing, const ClientView &client);
 void drawClientCard(const Drawing &drawing, const ClientView &client, const ClientPlace &place);
 /// Draws the logs, leader_logs.db and the values.
 void drawLogTable(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                  AppliedValues &values);
+                  AppliedValues &values, const std::vector<LostEntries> &losses);
 
 /// Draws the background of something that is pointed at, selected or highlighted. isRound:
 /// it is a disc.
@@ -34,7 +48,7 @@ void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF 
                    const QColor &colour, const QColor &track = Qt::transparent);
 /// Draws an entry without text: solid if it is committed, dashed and tinted if not.
 void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool isCommitted);
-/// Draws the tick on a server or entry that is part of a student's answer.
+/// Draws the dot on a server or entry that is part of a student's answer, right or wrong.
 void drawPickedMark(const Drawing &drawing, QPointF centre, qreal radius);
 void drawCommitMark(const Drawing &drawing, qreal x, const QRectF &row);
 void drawMatchIndexMark(const Drawing &drawing, QPointF centre, qreal half);

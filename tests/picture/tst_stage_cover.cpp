@@ -1,0 +1,201 @@
+#include "picture/geometry.h"
+#include "picture/golden.h"
+#include "picture/stage/stage_painter.h"
+#include "picture/stage_run.h"
+
+#include <QFontMetricsF>
+#include <QPaintEngine>
+#include <QPainterPath>
+#include <QTest>
+
+#include <random>
+
+using namespace flotilla;
+
+namespace {
+
+/// A text or an opaque shape.
+struct Ink {
+    QPainterPath shape;
+    QRectF box;
+    QString text;
+};
+
+/// Lists the texts and opaque shapes of a drawing, from the lowest to the uppermost.
+class InkRecorder : public QPaintEngine {
+public:
+    InkRecorder() : QPaintEngine(AllFeatures) {}
+
+    bool begin(QPaintDevice *) override { return true; }
+    bool end() override { return true; }
+    void updateState(const QPaintEngineState &) override {}
+    [[nodiscard]] Type type() const override { return User; }
+    void drawPixmap(const QRectF &, const QPixmap &, const QRectF &) override {}
+
+    void drawPath(const QPainterPath &path) override
+    {
+        if (painter()->brush().isOpaque())
+            add(path, {});
+    }
+    using QPaintEngine::drawPolygon;
+    void drawPolygon(const QPointF *points, int count, PolygonDrawMode mode) override
+    {
+        QPainterPath path;
+        path.addPolygon(QList<QPointF>(points, points + count));
+        if (mode != PolylineMode)
+            drawPath(path);
+    }
+    void drawTextItem(const QPointF &at, const QTextItem &item) override
+    {
+        QPainterPath path;
+        path.addRect(QFontMetricsF(item.font()).tightBoundingRect(item.text()).translated(at));
+        if (!item.text().trimmed().isEmpty())
+            add(path, item.text());
+    }
+
+    std::vector<Ink> inks;
+
+private:
+    void add(const QPainterPath &path, const QString &text)
+    {
+        const QPainterPath shape = painter()->transform().map(path);
+        inks.push_back({shape, shape.boundingRect(), text});
+    }
+};
+
+class InkSheet : public QPaintDevice {
+public:
+    [[nodiscard]] QPaintEngine *paintEngine() const override { return &recorder; }
+
+    mutable InkRecorder recorder;
+
+protected:
+    [[nodiscard]] int metric(PaintDeviceMetric which) const override
+    {
+        if (which == PdmWidth || which == PdmHeight)
+            return 2000;
+        if (which >= PdmDpiX && which <= PdmPhysicalDpiY)
+            return 96;
+        return which <= PdmDevicePixelRatio ? 1 : QPaintDevice::metric(which);
+    }
+};
+
+QString inkWords(const Ink &ink)
+{
+    return QStringLiteral("%1 at %2,%3")
+        .arg(ink.text.isEmpty() ? QStringLiteral("a shape") : u'"' + ink.text + u'"')
+        .arg(qRound(ink.box.center().x()))
+        .arg(qRound(ink.box.center().y()));
+}
+
+/// Returns the first text that something is drawn over; "" if all can be read.
+QString coveredText(const std::vector<Ink> &inks)
+{
+    for (auto text = inks.begin(); text != inks.end(); ++text) {
+        const QRectF letters = text->box.adjusted(1, 1, -1, -1); // the box is rounded outwards
+        if (text->text.isEmpty() || letters.isEmpty())
+            continue;
+        for (auto over = text + 1; over != inks.end(); ++over)
+            if (over->box.intersects(letters) && over->shape.intersects(letters))
+                return inkWords(*over) + QStringLiteral(" covers ") + inkWords(*text);
+    }
+    return {};
+}
+
+/// Returns the first server that something is drawn over, apart from its own small signs.
+QString coveredServer(const std::vector<Ink> &inks, const ClusterLayout &circle)
+{
+    const qreal radius = circle.discRadius;
+    for (const ServerPlace &server : circle.servers) {
+        QPainterPath disc;
+        disc.addEllipse(server.centre, radius - 2, radius - 2);
+        bool isDrawn = false;
+        for (const Ink &ink : inks) {
+            const qreal away = distance(ink.box.center(), server.centre);
+            const bool isOwn =
+                away < radius * 0.8 || (away < radius * 1.2 && ink.box.width() < radius);
+            if (isDrawn && !isOwn && ink.box.intersects(disc.boundingRect())
+                && ink.shape.intersects(disc))
+                return inkWords(ink) + QStringLiteral(" covers ") + server.name;
+            isDrawn = isDrawn || (away < 0.01 && ink.box.width() > radius);
+        }
+    }
+    return {};
+}
+
+void actAtRandom(StageRun &run, std::mt19937 &random, int step)
+{
+    const ClusterView view = run.view();
+    const std::size_t count = view.servers.size();
+    const ServerView &one = view.servers[random() % count];
+    const NodeId other = Names::serverId((one.id.value + 1 + random() % (count - 1)) % count);
+    std::vector<std::vector<NodeId>> sides(2);
+    const std::size_t few = 1 + random() % (count / 2);
+    for (std::size_t i = 0; i < count; ++i)
+        sides[i < few ? 0 : 1].push_back(Names::serverId((one.id.value + i) % count));
+    TraitsChange slow;
+    slow.delay = {Duration::millis(40), Duration::millis(40)};
+    const std::vector<Action> actions{
+        act::Partition{sides},
+        act::Heal{},
+        act::SetLink{one.id, other, false, random() % 2 == 0},
+        act::NetLink{one.id, other, slow},
+        one.up ? Action(act::Crash{one.id}) : Action(act::Restart{{one.id}}),
+        act::Submit{Names::clientId(0), "put x " + std::to_string(step), {}}};
+    run.act(actions[random() % actions.size()]);
+    run.act(act::Net{step % 8 >= 6, {}});
+    run.run(static_cast<std::int64_t>(random() % 150));
+    if (const ServerView now = *run.view().server(one.id);
+        now.up && now.status.role != Role::Leader && random() % 3 == 0)
+        run.act(act::Timeout{one.id});
+    run.run(static_cast<std::int64_t>(random() % 30));
+}
+
+} // namespace
+
+/// Each thing on the stage has its place, in random runs with partitions and held messages.
+class TestStageCover : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void noTextOrServerIsCovered_data()
+    {
+        QTest::addColumn<std::size_t>("servers");
+        for (std::size_t servers = 3; servers <= 15; ++servers)
+            QTest::addRow("%d servers", static_cast<int>(servers)) << servers;
+    }
+
+    void noTextOrServerIsCovered()
+    {
+        QFETCH(std::size_t, servers);
+        const Theme theme =
+            Theme::make(Theme::Ground::Light, Theme::Palette::Standard, pinnedFont());
+        std::mt19937 random(static_cast<std::uint32_t>(servers));
+        StageRun run(servers);
+        for (int step = 0; step < 24; ++step) {
+            actAtRandom(run, random, step);
+            const Timeline timeline = run.timeline();
+            const ClusterView view = run.view();
+            StageContent content;
+            content.headline = headlineOf(view, {}, {}, &timeline);
+            for (const QSize size : {QSize(390, 560), QSize(980, 540), QSize(1480, 880)}) {
+                const StageLayout layout = stageLayoutOf(view, QRectF(QPointF(), size), theme);
+                InkSheet sheet;
+                QPainter painter(&sheet);
+                StagePainter(StagePainter::Medium::Vectors)
+                    .paint(painter, view, theme, layout, content);
+                painter.end();
+                const std::vector<Ink> &inks = sheet.recorder.inks;
+                QVERIFY(std::ranges::count(inks, QStringLiteral("S3"), &Ink::text) >= 2);
+                const QString fault = coveredText(inks) + coveredServer(inks, layout.circle);
+                QVERIFY2(fault.isEmpty(), qPrintable(QStringLiteral("step %1, width %2: %3")
+                                                         .arg(step)
+                                                         .arg(size.width())
+                                                         .arg(fault)));
+            }
+        }
+    }
+};
+
+QTEST_MAIN(TestStageCover)
+#include "tst_stage_cover.moc"
