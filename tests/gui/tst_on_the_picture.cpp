@@ -86,6 +86,34 @@ private Q_SLOTS:
         QVERIFY(groups.empty());
     }
 
+    void theProposedLineCutsOffTheLeaderAndOneMore()
+    {
+        ClusterView view = fiveServers();
+        std::swap(view.servers[0].status.role, view.servers[2].status.role);
+        m_desk->show(view);
+        CutTool tool(m_desk->canvas);
+        tool.open();
+        QVERIFY(tool.accessibleDescription().split(QStringLiteral("  |  ")).contains(u"S3 S4"));
+    }
+
+    void aButtonReleasesHeldMessages()
+    {
+        RepairButtons buttons(m_desk->canvas);
+        std::vector<Action> actions;
+        connect(&buttons, &RepairButtons::actionRequested, this,
+                [&actions](const Action &action) { actions.push_back(action); });
+        ClusterView view = fiveServers();
+        view.links.setManual(true);
+        const Message heartbeat{NodeId{0}, NodeId{1}, Term{4}, AppendEntries{}};
+        view.inFlight = {{1, std::make_shared<const Message>(heartbeat), view.now, {}}};
+        m_desk->show(view);
+        QTRY_VERIFY(button("releaseButton")->isVisible());
+        button("releaseButton")->click();
+        QVERIFY(!std::get<act::Net>(actions.back()).manual);
+        m_desk->show(fiveServers());
+        QTRY_VERIFY(!button("releaseButton")->isVisible());
+    }
+
     void aButtonRestartsWhatHasCrashed()
     {
         RepairButtons buttons(m_desk->canvas);

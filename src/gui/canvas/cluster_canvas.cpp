@@ -9,6 +9,7 @@
 
 #include <QApplication>
 #include <QPainter>
+#include <QToolButton>
 
 #include <algorithm>
 #include <cmath>
@@ -314,6 +315,10 @@ PaintOptions ClusterCanvas::paintOptions() const
         options.hidesReach = m_task->hidesReach;
         options.timeouts = m_task->timeouts;
     }
+    for (const auto *button : findChildren<QToolButton *>(Qt::FindDirectChildrenOnly))
+        if (!button->isHidden())
+            options.buttons.push_back(
+                m_camera.transform().inverted().mapRect(QRectF(button->geometry())));
     markHit(options, m_selection->current(), false);
     if (hasFocus())
         markHit(options, m_selection->chosen(), true);

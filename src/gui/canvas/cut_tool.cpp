@@ -54,7 +54,8 @@ void CutTool::open()
     if (servers().size() < 2)
         return;
     setGeometry(m_canvas->rect());
-    propose(0);
+    const ServerView *leader = m_canvas->view()->leader();
+    propose(leader != nullptr ? leader->id.value : 0);
     show();
     raise();
     setFocus(Qt::OtherFocusReason);
@@ -77,13 +78,13 @@ void CutTool::propose(int first)
     if (count < 2)
         return hide(); // another run has begun meanwhile
     m_first = (first % count + count) % count;
-    std::array<QPointF, 2> middles;
-    const int some = count / 2;
-    for (int i = 0; i < count; ++i) {
-        const QPointF centre = centres[static_cast<std::size_t>((m_first + i) % count)];
-        middles[i < some ? 0 : 1] += centre / (i < some ? some : count - some);
-    }
-    QLineF across(middles[0], middles[1]);
+    const auto centreOf = [&](int place) {
+        return centres[static_cast<std::size_t>((m_first + place) % count)];
+    };
+    // It runs between two servers, or one in a small cluster, and their neighbours on both sides.
+    const int some = std::min(2, count / 2);
+    const QLineF across((centreOf(0) + centreOf(some - 1)) / 2,
+                        (centreOf(some) + centreOf(count - 1)) / 2);
     const QPointF middle = across.center();
     const QLineF normal = across.normalVector().unitVector();
     const QSizeF room = m_canvas->stage().circle.rect.size();

@@ -28,8 +28,11 @@ bool hasCutLinks(const ClusterView &view)
 RepairButtons::RepairButtons(ClusterCanvas *canvas)
     : QObject(canvas), m_canvas(canvas),
       m_join(add(Commands::nameOf((*canvas->commands())[CommandId::HealAll]),
-                 (*canvas->commands())[CommandId::HealAll]->statusTip()))
+                 (*canvas->commands())[CommandId::HealAll]->statusTip())),
+      m_release(add(tr("Release all"), tr("Stop holding messages, and let them arrive")))
 {
+    connect(m_release, &QToolButton::clicked, this, [this] { Q_EMIT actionRequested(act::Net{}); });
+    m_release->setObjectName(QStringLiteral("releaseButton"));
     connect(m_join, &QToolButton::clicked, (*canvas->commands())[CommandId::HealAll],
             &QAction::trigger);
     m_join->setObjectName(QStringLiteral("joinButton"));
@@ -63,8 +66,11 @@ void RepairButtons::update()
         if (!server || server->up)
             button->hide();
     }
+    placeInCorner(m_join, view && hasCutLinks(*view));
+    placeInCorner(m_release,
+                  view && !m_isScripted && view->links.isManual() && !view->inFlight.empty());
     if (!view)
-        return m_join->hide();
+        return;
     for (const ServerView &server : view->servers) {
         if (server.up)
             continue;
@@ -80,12 +86,17 @@ void RepairButtons::update()
         place(button, {{disc.center().x(), disc.bottom() + half - 2},
                        {disc.center().x(), disc.top() - half + 2}});
     }
-    if (!hasCutLinks(*view))
-        return m_join->hide();
-    const QPointF half(m_join->sizeHint().width() / 2.0 + 1, m_join->sizeHint().height() / 2.0 + 1);
+}
+
+void RepairButtons::placeInCorner(QToolButton *button, bool isNeeded)
+{
+    if (!isNeeded)
+        return button->hide();
+    const QPointF half(button->sizeHint().width() / 2.0 + 1, button->sizeHint().height() / 2.0 + 1);
     const QRectF corners =
         m_canvas->stage().circle.rect.adjusted(half.x(), half.y(), -half.x(), -half.y());
-    place(m_join, {corners.topRight(), corners.topLeft(), corners.bottomRight()});
+    place(button,
+          {corners.topRight(), corners.topLeft(), corners.bottomRight(), corners.bottomLeft()});
 }
 
 /// Shows a button at the first of these centres where it covers nothing. Without such a place it
@@ -94,23 +105,30 @@ void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> ce
 {
     const ClusterView &view = *m_canvas->view();
     QRect rect(QPoint(), button->sizeHint());
+    const bool isInCorner = button == m_join || button == m_release;
     const auto covers = [&](const auto &endpoint) {
         const QRectF figure = m_canvas->rectOf(endpoint.id);
         const qreal radius = figure.width() / 2;
-        return endpoint.id.isServer() ? distance(rect, figure.center())
-                                            < (button == m_join ? radius * 1.4 : radius - 3)
-                                      : figure.intersects(rect);
+        return endpoint.id.isServer()
+                   ? distance(rect, figure.center()) < (isInCorner ? radius * 1.4 : radius - 3)
+                   : figure.intersects(rect);
     };
-    const auto coversButton = [&](const auto &other) {
-        return other.second != button && !other.second->isHidden()
-               && other.second->geometry().intersects(rect);
+    const auto coversButton = [&](const QToolButton *other) {
+        return other != button && !other->isHidden() && other->geometry().intersects(rect);
+    };
+    const auto stacks = view.links.isManual()
+                            ? placeMessages(m_canvas->stage().circle, view, view.now)
+                            : std::vector<MessagePlace>();
+    const auto coversStack = [&](const MessagePlace &stack) {
+        return stack.figure.touches(TurnedBox::of(rect)) || stack.count.intersects(rect);
     };
     for (const QPointF &centre : centres) {
         rect.moveCenter(centre.toPoint());
         if (!m_canvas->pictureRect().contains(rect) || m_canvas->stage().table.rect.intersects(rect)
             || std::ranges::any_of(view.servers, covers)
             || std::ranges::any_of(view.clients, covers)
-            || std::ranges::any_of(m_restart, coversButton))
+            || std::ranges::any_of(m_canvas->findChildren<QToolButton *>(), coversButton)
+            || std::ranges::any_of(stacks, coversStack))
             continue;
         button->setGeometry(rect);
         return button->show();

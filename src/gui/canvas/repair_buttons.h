@@ -13,13 +13,16 @@ namespace flotilla {
 class ClusterCanvas;
 
 /// A button on everything that is broken, which repairs it: a server that is down is restarted, cut links
-/// are joined again.
+/// are joined again, held messages are released.
 class RepairButtons : public QObject {
     Q_OBJECT
 
 public:
     /// The canvas's child.
     explicit RepairButtons(ClusterCanvas *canvas);
+
+    /// Hides the button for held messages, as in a lesson that delivers them itself.
+    void setScripted(bool isScripted) { m_isScripted = isScripted; }
 
 Q_SIGNALS:
     void actionRequested(const flotilla::Action &action);
@@ -30,11 +33,14 @@ protected:
 private:
     void update();
     QToolButton *add(const QString &text, const QString &tip);
+    void placeInCorner(QToolButton *button, bool isNeeded);
     void place(QToolButton *button, std::initializer_list<QPointF> centres);
 
     ClusterCanvas *m_canvas;
     std::map<NodeId, QToolButton *> m_restart; ///< by server
     QToolButton *m_join;
+    QToolButton *m_release;
+    bool m_isScripted = false;
 };
 
 } // namespace flotilla
