@@ -117,6 +117,8 @@ private Q_SLOTS:
     void aClickOnAServerAnswersAndDoesNotCrashIt()
     {
         open("#lesson=7&page=2", "2 of 7");
+        QCOMPARE(canvas()->view()->inFlight.size(), std::size_t{4}); // "this message"
+        QVERIFY(canvas()->stage().table.termColumns > 0);
         for (const NodeId id : {NodeId{4}, NodeId{2}})
             QTest::mouseClick(canvas(), Qt::LeftButton, {},
                               canvas()->rectOf(id).center().toPoint());

@@ -54,7 +54,7 @@ Parser::Reading Parser::readLook()
     static const QStringList panels{QStringLiteral("ledger"),  QStringLiteral("log"),
                                     QStringLiteral("clients"), QStringLiteral("rules"),
                                     QStringLiteral("safety"),  QStringLiteral("votes"),
-                                    QStringLiteral("circle")};
+                                    QStringLiteral("circle"),  QStringLiteral("terms")};
     const bool isRule = what.startsWith(u"rule.") && ruleNamed(what.mid(5).toStdString());
     const bool isEntry = what.startsWith(u"entry.") && what.mid(6).toUInt() > 0;
     bool known = word->isPlain() && (isKnown(what) || panels.contains(what) || isRule || isEntry);
@@ -66,7 +66,7 @@ Parser::Reading Parser::readLook()
         return complain(
             word->column,
             QStringLiteral("\"%1\" is not possible here: write a server, a link such as S1-S2, "
-                           "ledger, log, votes, an entry such as entry.2, circle, "
+                           "ledger, log, terms, votes, an entry such as entry.2, circle, "
                            "clients, rules, a rule such as rule.oneVote, or safety")
                 .arg(what));
     return line::Look{what};

@@ -31,7 +31,10 @@ RunStage::RunStage(SessionLink *session, Selection *selection, const RunOpener *
       m_opening(new OpeningPace(session))
 {
     new WhyButton(session, selection, canvas);
-    connect(new RepairButtons(canvas), &RepairButtons::actionRequested, session, &SessionLink::act);
+    auto *repairs = new RepairButtons(canvas);
+    connect(repairs, &RepairButtons::actionRequested, session, &SessionLink::act);
+    connect(session, &SessionLink::frameChanged, repairs,
+            [repairs](const Snapshot &snapshot) { repairs->setScripted(snapshot.isLesson()); });
     connect(canvas, &ClusterCanvas::viewPainted, session, &SessionLink::snapshotShown);
     connect(lesson, &LessonPanel::stageTaskChanged, canvas,
             [canvas, lesson] { canvas->setTask(lesson->stageTask()); });
@@ -83,7 +86,8 @@ void RunStage::showFrame(const Snapshot &snapshot)
     m_opening->show(snapshot, m_hints->isExplaining());
     m_canvas->setNext(snapshot.playing || snapshot.isLesson() ? QString() : snapshot.nextEvent);
     m_canvas->setLogsShown(!m_lesson->showsCircleAlone());
-    m_canvas->setTermColumns(isDemonstration(snapshot) ? kDemonstrationColumns : 0);
+    m_canvas->setTermColumns(
+        isDemonstration(snapshot) || m_lesson->showsTerms() ? kDemonstrationColumns : 0);
     if (!m_canvas->isVisibleTo(m_canvas->window())) // it paints nothing that it could report
         QTimer::singleShot(kSpacetimeMillis, m_session, &SessionLink::snapshotShown);
 }

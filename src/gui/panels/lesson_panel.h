@@ -52,6 +52,8 @@ public:
 
     /// True if the page is about the circle alone.
     [[nodiscard]] bool showsCircleAlone() const { return m_looks.contains(u"circle"); }
+    /// True if the page is about the terms of entries, so that they are drawn large.
+    [[nodiscard]] bool showsTerms() const { return m_looks.contains(u"terms"); }
     /// Returns the question that the reader is to answer at the time that is shown; "" if there is none.
     [[nodiscard]] QString openQuestion() const;
     /// Returns what the stage does while a click on a server answers that question.
