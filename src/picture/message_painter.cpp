@@ -112,9 +112,7 @@ private:
                             {1, 0},
                             m_drawing.lettering.width(text, type) / 2,
                             type.pixels * (type.bold ? 0.4 : 0.65)};
-        const qreal radius = m_drawing.layout.discRadius;
-        const qreal badges = radius * 0.1 + std::max(5.0, radius * 0.24); // they stick out so far
-        if (m_figure.room == nullptr || m_figure.room->isFree(box, badges, m_figure.below))
+        if (m_figure.room == nullptr || m_figure.room->isFree(box, 1, m_figure.below))
             m_drawing.lettering.draw(at, text, type, ink);
     }
 
@@ -399,6 +397,13 @@ void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
         room.take(place.figure);
     for (const QRectF &box : above)
         room.take(box);
+    const qreal radius = drawing.layout.discRadius;
+    const qreal half = radius * 0.8 + std::max(5.0, radius * 0.24); // badges stick out so far
+    for (const ServerView &server : drawing.view.servers)
+        if (drawing.layout.has(server.id)
+            && (server.paused || server.status.role == Role::PreCandidate
+                || drawing.view.reach(server.id) != Reach::Majority))
+            room.take(TurnedBox{drawing.layout.centreOf(server.id), {1, 0}, half, half});
     std::size_t below = 0;
     for (const MessagePlace &place : places) {
         const MessageView &message = drawing.view.inFlight[place.index];

@@ -69,14 +69,15 @@ QSizeF labelSize(const Drawing &drawing, const QString &text, Lettering::Type ty
 }
 
 /// Returns a free place at the rim of a server, as far out of the circle as possible; or a null
-/// rectangle.
-QRectF placeBeside(const ClusterLayout &layout, const Room &room, NodeId server, QSizeF size)
+/// rectangle. directions: how many of 16 to try.
+QRectF placeBeside(const ClusterLayout &layout, const Room &room, NodeId server, QSizeF size,
+                   int directions = 16)
 {
     const QPointF centre = layout.centreOf(server);
     const QPointF out = centre - layout.rect.center();
     const int outwards = qRound(std::atan2(out.y(), out.x()) / (std::numbers::pi / 8));
     QRectF box({}, size);
-    for (int i = 1; i <= 16; ++i) {
+    for (int i = 1; i <= directions; ++i) {
         const qreal angle = (outwards + (i % 2 == 0 ? i : 1 - i) / 2) * std::numbers::pi / 8;
         const QPointF way(std::cos(angle), std::sin(angle));
         box.moveCenter(centre + way * layout.discRadius);
@@ -100,10 +101,17 @@ public:
     /// Returns a null rectangle if there is no room.
     [[nodiscard]] QRectF place(const DrawnSet &set, QSizeF size) const
     {
+        // A lone shape has its label outside, where no messages are.
+        QRectF best;
+        set.group.servers.forEach([&](NodeId id) {
+            if (m_sets.size() == 1 && best.isNull() && m_layout.has(id))
+                best = placeBeside(m_layout, m_room, id, size, 9);
+        });
+        if (!best.isNull())
+            return best;
         constexpr int kRings = 12;
         constexpr int kPlacesPerRing = 16;
         const QPointF anchor = anchorOf(set);
-        QRectF best;
         qreal leastCost = kNoPlace;
         for (int ring = 0; ring <= kRings; ++ring) {
             const qreal away = ring * m_layout.discRadius * 0.4;
