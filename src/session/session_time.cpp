@@ -41,9 +41,12 @@ void Session::setPlaying(bool playing)
 
 void Session::play()
 {
-    withRun([this](const SessionRun &run) {
+    withRun([this](SessionRun &run) {
         m_stop.reset();
-        setPlaying(canPlay(run));
+        if (const Runner *script = run.driver.script(); script && script->needsAction(*run.backend))
+            Q_EMIT refused(tr("The lesson waits for you. Time continues when you do its task."));
+        else
+            setPlaying(canPlay(run));
     });
 }
 

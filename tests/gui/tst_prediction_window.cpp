@@ -49,10 +49,31 @@ private Q_SLOTS:
         QVERIFY(!canvas()->stage().hasLogs);
         m_window->session().act(act::Crash{NodeId{2}});
         QTRY_COMPARE(shown("nextButton"), QStringLiteral("Back to the page"));
-        QVERIFY(!shown("textLabel").contains(u"S3"));
+        QVERIFY(shown("textLabel").contains(u"S3 is still the leader") && isDimmed());
+        QVERIFY2(shown("taskLabel").startsWith(u"In the lesson, S3 is running.")
+                     && shown("taskLabel").endsWith(u"S3 is down."),
+                 qPrintable(shown("taskLabel")));
         m_window->commands()[CommandId::LessonNext]->trigger();
-        QTRY_VERIFY(shown("textLabel").contains(u"S3 is still the leader"));
-        QVERIFY(canvas()->view()->servers[2].up);
+        QTRY_VERIFY(!isDimmed() && shown("textLabel").contains(u"S3 is still the leader"));
+        QTRY_VERIFY(canvas()->view()->servers[2].up);
+    }
+
+    void playWaitsForTheTaskAndTheOldTextIsDimmed()
+    {
+        open("#lesson=4&page=1", "1 of 6");
+        QTRY_VERIFY(!m_window->shown().playing && !isDimmed());
+        const Instant before = canvas()->view()->now;
+        QSignalSpy refused(&m_window->session(), &SessionLink::refused);
+        m_window->commands()[CommandId::PlayPause]->trigger();
+        QTRY_COMPARE(refused.size(), 1);
+        QVERIFY(!m_window->shown().playing && canvas()->view()->now == before);
+
+        open("#lesson=1&page=2", "2 of 7");
+        QTRY_VERIFY(!m_window->shown().playing && !isDimmed());
+        m_window->commands()[CommandId::PlayPause]->trigger();
+        QTRY_VERIFY(isDimmed());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->shown().playing && !isDimmed(), 60'000);
+        QVERIFY(shown("placeLabel") != u"2 of 7");
     }
 
     void aTaskHasItsControlAndItsMajorities()
@@ -185,6 +206,12 @@ private:
         return m_window->findChild<ClusterCanvas *>(QStringLiteral("canvas"));
     }
     LessonPanel *panel() { return m_window->findChild<LessonPanel *>(); }
+    bool isDimmed()
+    {
+        const auto *text = panel()->findChild<QWidget *>(QStringLiteral("textLabel"));
+        const auto *title = panel()->findChild<QWidget *>(QStringLiteral("titleLabel"));
+        return text->palette().windowText() != title->palette().windowText();
+    }
     QList<QAbstractButton *> answers()
     {
         return panel()->findChildren<QAbstractButton *>(QStringLiteral("answerButton"));

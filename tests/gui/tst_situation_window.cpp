@@ -66,8 +66,25 @@ private Q_SLOTS:
         QTRY_COMPARE(desk.window().opener().title(),
                      u"Entry 2 of term 2 is deleted from every log");
         QVERIFY(logsIn(desk).isEmpty());
+        const std::vector<Argument::Cell> &marked = desk.window().selection().lit().argument.cells;
+        QTRY_VERIFY(!marked.empty());
+        for (const Argument::Cell &cell : marked)
+            QVERIFY(cell.index == Index{2}
+                    && desk.window().shown().view->server(cell.server)->log.termAt(cell.index)
+                           == Term{2});
         desk.click(desk.shown("wayBackToPractice")->findChild<QPushButton *>());
         QTRY_COMPARE(logsIn(desk), before);
+    }
+
+    void aHistoryStopsAtTheLogs()
+    {
+        PracticeDesk desk;
+        paste(desk, "a: 1\nb: 1\nc: 1");
+        desk.click("historyButton");
+        const Snapshot &shown = desk.window().shown();
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isLesson() && shown.lesson->isOver, 60'000);
+        QVERIFY(!shown.playing);
+        QCOMPARE(shown.view->now, shown.lesson->pages.back().at);
     }
 
     void playsFromHereAndEditsTheStage()

@@ -56,7 +56,8 @@ Parser::Reading Parser::readLook()
                                     QStringLiteral("safety"),  QStringLiteral("votes"),
                                     QStringLiteral("circle")};
     const bool isRule = what.startsWith(u"rule.") && ruleNamed(what.mid(5).toStdString());
-    const bool isEntry = what.startsWith(u"entry.") && what.mid(6).toUInt() > 0;
+    const bool isEntry = what.startsWith(u"entry.") && what.section(u'.', 1, 1).toUInt() > 0
+                         && (what.count(u'.') == 1 || what.section(u'.', 2).toUInt() > 0);
     bool known = word->isPlain() && (isKnown(what) || panels.contains(what) || isRule || isEntry);
     // Names may hold dashes themselves, so each of them may be the link's.
     for (qsizetype dash = what.indexOf(u'-'); !known && dash >= 0;

@@ -44,6 +44,15 @@ QString airyText(const QString &text)
     return html.replace(address, QStringLiteral("<a href='\\1'>\\1</a>"));
 }
 
+/// Sets a property that the style sheet depends on.
+void setLook(QWidget &widget, const char *property, bool isOn)
+{
+    if (widget.property(property).toBool() == isOn)
+        return;
+    widget.setProperty(property, isOn);
+    widget.style()->polish(&widget);
+}
+
 std::optional<NodeId> endpointNamed(const ClusterView &view, const QString &name)
 {
     const std::string wanted = name.toStdString();
@@ -235,6 +244,16 @@ bool LessonPanel::isAstray() const
            && (!shown().past || shown().glidesTo.value_or(shown().past->number) >= *since);
 }
 
+bool LessonPanel::isBetweenPages() const
+{
+    if (isDemonstration(shown()) || shown().glidesTo) // such a page tells what is being played
+        return false;
+    const LessonState::Page &page = m_telling->pages[pageNow()];
+    if (shown().past)
+        return shown().past->number > page.moment && shown().view->now > page.at;
+    return !m_telling->isOver && (shown().playing || m_telling->waits == LessonState::Waits::No);
+}
+
 LessonPanel::Next LessonPanel::next() const
 {
     if (m_telling != shown().lesson)
@@ -342,7 +361,8 @@ void LessonPanel::showPage()
     }
     m_ui->titleLabel->setText(lessonText(m_telling->title));
     const bool holds = m_telling == shown().lesson && !isAstray();
-    if (const QString text = holds ? lessonText(m_telling->pages[page].text) : QString();
+    setLook(*m_ui->textLabel, "quiet", !holds || isBetweenPages());
+    if (const QString text = lessonText(m_telling->pages[page].text);
         text != m_ui->textLabel->accessibleName()) {
         m_ui->textLabel->setAccessibleName(text);
         // A demonstration turns its pages itself, so the one before can still be read.
@@ -383,11 +403,7 @@ void LessonPanel::showQuestion()
     const bool holds = isOpen() && m_telling == shown().lesson && !isAstray();
     m_predictions->show(holds ? m_telling : nullptr, page, mayAnswer);
     commands()[CommandId::LessonAnswer]->setEnabled(!isAside() && m_predictions->open());
-    const bool skips = !isAside() && m_predictions->isWaiting();
-    if (m_ui->nextButton->property("skips").toBool() != skips) {
-        m_ui->nextButton->setProperty("skips", skips);
-        m_ui->nextButton->style()->polish(m_ui->nextButton);
-    }
+    setLook(*m_ui->nextButton, "skips", !isAside() && m_predictions->isWaiting());
     Q_EMIT stageTaskChanged();
 }
 
@@ -426,7 +442,9 @@ void LessonPanel::showTask()
         words = tr("This branch is not part of the lesson. The lesson is kept where you left it.");
     } else if (isAstray()) {
         caption = tr("The run has left the lesson");
-        words = tr("This page was written for another state of the servers. Play on as you like.");
+        words = m_telling->difference.isEmpty()
+                    ? tr("This page was written for another state of the servers.")
+                    : m_telling->difference;
     } else if (leads == Next::Restart) {
         caption = tr("The run no longer fits the lesson");
         words = tr("Your last action led to a different result than this lesson expects. Undo it, "
@@ -453,6 +471,14 @@ void LessonPanel::showTask()
 
 Argument LessonPanel::argumentFor(const QString &look) const
 {
+    const Index at{look.section(u'.', 1, 1).toUInt()};
+    if (const Term term{look.section(u'.', 2).toUInt()}; term != Term{}) {
+        Argument copies;
+        for (const ServerView &server : shown().view->servers)
+            if (server.log.has(at) && server.log.termAt(at) == term)
+                copies.cells.push_back({server.id, at});
+        return copies;
+    }
     const Timeline &timeline = shown().timeline;
     const ServerView *leader = shown().view->leader();
     if (leader == nullptr || timeline.isEmpty())
@@ -460,7 +486,6 @@ Argument LessonPanel::argumentFor(const QString &look) const
     const std::uint64_t moment = shown().past ? shown().past->number : timeline.end() - 1;
     if (look == u"votes")
         return argumentOfLeader(timeline, moment, leader->id);
-    const Index at{look.section(u'.', 1).toUInt()};
     const Argument safety = argumentOfSafety(timeline, moment, at);
     return safety.isEmpty() ? argumentOfEntry(timeline, moment, leader->id, at) : safety;
 }
@@ -482,7 +507,7 @@ void LessonPanel::pointAt(const QStringList &looks)
         else if (look == u"ledger")
             lit.endpoints.emplace_back(); // the row of leader_logs.db
         else if (look == u"votes" || look.startsWith(u"entry."))
-            lit.argument = isStill ? argumentFor(look) : Argument{};
+            lit.argument = isStill || look.count(u'.') > 1 ? argumentFor(look) : Argument{};
         else if (look == u"clients")
             std::ranges::transform(shown().view->clients, std::back_inserter(lit.endpoints),
                                    &ClientView::id);

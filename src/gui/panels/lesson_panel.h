@@ -105,6 +105,8 @@ private:
     [[nodiscard]] bool isQuestionBelow() const;
     /// True if the time that is shown is not one that the page was written for.
     [[nodiscard]] bool isAstray() const;
+    /// True if the run has moved on from the state that the page describes.
+    [[nodiscard]] bool isBetweenPages() const;
     void comeBack();
     void goNext();
     void turnTo(std::size_t page);

@@ -177,12 +177,13 @@ void Lesson::end(const QString &trouble)
     m_isUnread = false;
 }
 
-void Lesson::stray(std::uint64_t moment)
+void Lesson::stray(std::uint64_t moment, const QString &difference)
 {
     // A page that nobody has read is not passed over.
     m_wish.stops = std::exchange(m_isUnread, false);
-    change([moment](LessonState &state) {
+    change([&](LessonState &state) {
         state.strayedAt = moment;
+        state.difference = difference;
         state.waits = LessonState::Waits::No;
     });
 }

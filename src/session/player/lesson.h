@@ -40,7 +40,7 @@ public:
     void end(const QString &trouble = {});
 
     /// The reader has led the run away from the last page.
-    void stray(std::uint64_t moment);
+    void stray(std::uint64_t moment, const QString &difference);
     void setAnswers(const QStringList &answers);
     /// Returns all that the last page says.
     [[nodiscard]] QString wordsOfPage() const;

@@ -53,7 +53,8 @@ struct LessonState {
     bool isOver = false;
     /// The moment since which the reader has led the run away from the last page.
     std::optional<std::uint64_t> strayedAt;
-    QString trouble; ///< why it could not continue as written; "" if it could
+    QString difference; ///< from the lesson's own run at that moment, in words; may be empty
+    QString trouble;    ///< why it could not continue as written; "" if it could
 };
 using LessonStatePtr = std::shared_ptr<const LessonState>;
 

@@ -1,5 +1,8 @@
 #include "session/player/page_facts.h"
 
+#include "explain/rule_words.h"
+#include "model/text/phrases.h"
+#include "model/time_text.h"
 #include "session/backend/engine_backend.h"
 #include "session/player/runner.h"
 #include "sim/pure_engine.h"
@@ -7,6 +10,8 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <array>
+#include <string>
 #include <tuple>
 
 namespace flotilla {
@@ -17,6 +22,40 @@ bool isNamedIn(const QString &text, const QString &name)
 {
     return text.contains(QRegularExpression(
         QStringLiteral("(?<![A-Za-z0-9])%1(?![A-Za-z0-9])").arg(QRegularExpression::escape(name))));
+}
+
+/// Returns the facts as clauses, the most visible ones first. servers: how many to describe.
+std::vector<std::string> clausesOf(const PageFacts &facts, std::size_t servers)
+{
+    std::vector<std::string> all;
+    for (std::size_t i = 0; i < kRules; ++i) {
+        const auto rule = static_cast<Rule>(i);
+        all.push_back((facts.broken.contains(rule) ? phrase("Lesson", "the rule “%1” is off")
+                                                   : phrase("Lesson", "the rule “%1” is on"))
+                          .arg(wordsOf(rule).name));
+    }
+    constexpr std::size_t kKinds = 5;
+    all.resize(kRules + kKinds * servers);
+    for (std::size_t i = 0; i < servers; ++i) {
+        const PageFacts::Server &server = facts.servers[i];
+        const std::array<Phrase, kKinds> kinds{
+            !server.setting.up      ? phrase("Lesson", "%1 is down")
+            : server.setting.paused ? phrase("Lesson", "%1 is paused")
+                                    : phrase("Lesson", "%1 is running"),
+            server.setting.cutLinks == 0 ? phrase("Lesson", "all links of %1 are up")
+                                         : phrase("Lesson", "%1 has %2 of its links cut"),
+            server.role == Role::Leader     ? phrase("Lesson", "%1 leads term %3")
+            : server.role == Role::Follower ? phrase("Lesson", "%1 is a follower in term %3")
+                                            : phrase("Lesson", "%1 asks for votes in term %3"),
+            phrase("Lesson", "the log of %1 ends at index %4 in term %5"),
+            phrase("Lesson", "the commitIndex of %1 is %6")};
+        for (std::size_t kind = 0; kind < kKinds; ++kind)
+            all[kRules + kind * servers + i] = kinds.at(kind).arg(
+                server.name.toStdString(), std::to_string(server.setting.cutLinks),
+                numeral(server.term), numeral(server.logEnd.index), numeral(server.logEnd.term),
+                numeral(server.commitIndex));
+    }
+    return all;
 }
 
 } // namespace
@@ -90,6 +129,20 @@ bool PageFacts::isBetween(const PageFacts &one, const PageFacts &other, const QS
             return false;
     }
     return broken == one.broken || broken == other.broken;
+}
+
+QString PageFacts::differenceFrom(const PageFacts &one, const PageFacts &other, Instant now) const
+{
+    const std::size_t count = std::min({servers.size(), one.servers.size(), other.servers.size()});
+    const auto actual = clausesOf(*this, count);
+    const auto expected = clausesOf(one, count);
+    const auto allowed = clausesOf(other, count);
+    for (std::size_t i = 0; i < actual.size(); ++i)
+        if (actual[i] != expected[i] && actual[i] != allowed[i])
+            return QString::fromStdString(
+                phrase("Lesson", "In the lesson, %1. In your run, at %3 s, %2.")
+                    .arg(expected[i], actual[i], inSeconds(now)));
+    return {};
 }
 
 std::vector<RehearsedPage> rehearse(const Script &script)

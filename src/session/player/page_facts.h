@@ -48,6 +48,9 @@ struct PageFacts {
     /// True if the rules and each server that a text names are set as in one of the two.
     [[nodiscard]] bool isBetween(const PageFacts &one, const PageFacts &other,
                                  const QString &text) const;
+    /// Names the most visible fact that is as in neither of the two; "" if there is none.
+    [[nodiscard]] QString differenceFrom(const PageFacts &one, const PageFacts &other,
+                                         Instant now) const;
 };
 
 /// A page as it is in the run that the script plays without a reader.

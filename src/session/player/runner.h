@@ -11,6 +11,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string>
 
 namespace flotilla {
 
@@ -54,6 +55,8 @@ public:
     bool takeAction(Backend &backend);
     /// The same after time has passed at a task or behind the last page.
     void watchPage(Backend &backend);
+    /// True if a task is open that time alone does not finish.
+    [[nodiscard]] bool needsAction(Backend &backend) const;
 
     /// Returns how the script ended; nothing while it is playing.
     [[nodiscard]] std::optional<Ending> ending() const { return m_ending; }
@@ -75,7 +78,8 @@ private:
     /// To be called when a `say` or a `try` has begun.
     void beginPage(Backend &backend, const Statement &statement);
     [[nodiscard]] bool wouldFinishTask(Backend &backend, bool withAnswers) const;
-    void stray(Backend &backend);
+    /// Leaves the lesson. expected: the facts of the page. cause: for the reader, if they all hold.
+    void stray(Backend &backend, const PageFacts &expected, const std::string &cause = {});
 
     std::shared_ptr<const Script> m_script; ///< one for all copies
     Listener m_listener;

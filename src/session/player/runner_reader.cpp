@@ -1,5 +1,7 @@
 #include "session/player/runner.h"
 
+#include "explain/action_words.h"
+#include "model/text/phrases.h"
 #include "session/backend/engine_backend.h"
 #include "sim/pure_engine.h"
 
@@ -31,12 +33,19 @@ const RehearsedPage *Runner::rehearsedPage()
     return count <= m_rehearsal->size() ? &(*m_rehearsal)[count - 1] : nullptr;
 }
 
-void Runner::stray(Backend &backend)
+void Runner::stray(Backend &backend, const PageFacts &expected, const std::string &cause)
 {
     if (!m_ending)
         m_ending = Ending::Failed;
+    const bool hasTask = m_lesson->state()->waits == LessonState::Waits::Task;
+    const RehearsedPage *page = hasTask ? rehearsedPage() : nullptr;
+    const QString difference =
+        PageFacts::of(*backend.engine())
+            .differenceFrom(expected, page != nullptr ? page->solved : expected,
+                            backend.state().now);
     const Timeline timeline = backend.timeline();
-    m_lesson->stray(timeline.isEmpty() ? 0 : timeline.end() - 1);
+    m_lesson->stray(timeline.isEmpty() ? 0 : timeline.end() - 1,
+                    difference.isEmpty() ? QString::fromStdString(cause) : difference);
 }
 
 void Runner::beginPage(Backend &backend, const Statement &statement)
@@ -53,7 +62,7 @@ void Runner::beginPage(Backend &backend, const Statement &statement)
     } else if (m_hasHadTask) {
         const RehearsedPage *page = rehearsedPage();
         if (page != nullptr && !m_shown.fits(page->shown, m_lesson->wordsOfPage()))
-            stray(backend);
+            stray(backend, page->shown);
     }
 }
 
@@ -91,9 +100,22 @@ bool Runner::takeAction(Backend &backend)
     const bool isPartOfTask =
         mayHold && now.hasRolesOf(m_shown)
         && (page == nullptr || now.isBetween(m_shown, page->solved, now.names()));
-    if (!m_isOnCourse && (!isPartOfTask || !wouldFinishTask(backend, true)))
-        stray(backend);
+    if (!m_isOnCourse && (!isPartOfTask || !wouldFinishTask(backend, true))) {
+        const Engine &engine = *backend.engine();
+        stray(backend, m_shown,
+              engine.recording().empty()
+                  ? std::string()
+                  : phrase("Lesson", "The lesson does not expect you to %1.")
+                        .arg(actionWords(
+                            actionText(engine.recording().back().action, engine.names()))));
+    }
     return m_isOnCourse;
+}
+
+bool Runner::needsAction(Backend &backend) const
+{
+    return isGuarded(backend) && m_lesson->state()->waits == LessonState::Waits::Task
+           && !m_isOnCourse && !wouldFinishTask(backend, false);
 }
 
 void Runner::watchPage(Backend &backend)
@@ -109,16 +131,16 @@ void Runner::watchPage(Backend &backend)
     const bool holds = facts.hasRolesOf(m_shown);
     if (!hasTask) {
         if (!holds || !facts.isBetween(m_shown, m_shown, facts.names()))
-            stray(backend);
+            stray(backend, m_shown);
     } else if (!holds) {
         m_isOnCourse = wouldFinishTask(backend, false);
         if (!m_isOnCourse)
-            stray(backend);
+            stray(backend, m_shown);
     } else if (now >= m_nextLook) {
         m_nextLook =
             now + std::max(kLeastBetweenLooks, Duration{(now - state.pages.back().at).micros / 4});
         if (!wouldFinishTask(backend, true))
-            stray(backend);
+            stray(backend, facts, phrase("Lesson", "Too much time has passed for the task."));
     }
 }
 

@@ -49,7 +49,7 @@ void begin(Director &director, const std::string &title)
     director.add("speed 1/30");
 }
 
-/// Adds checks of all logs and the last page, and lets the cluster go on with ordinary timers.
+/// Adds checks of all logs and the last page, and gives the cluster ordinary timers for whoever plays on.
 Demonstration finished(Director &director, const RunSetup &setup, const std::string &lastPage)
 {
     for (const ServerView &server : director.servers()) {
@@ -59,7 +59,6 @@ Demonstration finished(Director &director, const RunSetup &setup, const std::str
         director.add("expect " + server.name + " log=" + terms
                      + " currentTerm=" + numeral(server.status.currentTerm));
     }
-    director.say(lastPage);
     const RaftOptions live = liveOptions();
     act::Set set;
     set.change.electionTimeout = {live.electionTimeoutMin, live.electionTimeoutMax};
@@ -67,14 +66,17 @@ Demonstration finished(Director &director, const RunSetup &setup, const std::str
     set.change.replicate = live.replicate;
     set.change.maxEntries = live.maxEntries;
     director.perform(set);
+    director.say(lastPage); // as the last line, it stops the time
     return {setup, director.lines(), director.servers()};
 }
 
 /// Plays what can follow a situation.
 class FuturePlay {
 public:
-    FuturePlay(const Verdicts &verdicts, const std::string &title)
-        : m_situation(verdicts.situation),
+    /// marked: the entry that each page marks.
+    FuturePlay(const Verdicts &verdicts, const std::string &title,
+               std::optional<EntryKey> marked = {})
+        : m_situation(verdicts.situation), m_marked(marked),
           m_setup(presetSetup(verdicts, search::underControl(liveOptions()))), m_director(m_setup)
     {
         (m_situation.all() - m_situation.up()).forEach([&](NodeId id) {
@@ -88,7 +90,7 @@ public:
         const NodeSet crashed = m_situation.all() - m_situation.up();
         if (crashed.empty())
             return;
-        m_director.say(phrase("Situation", "All crashed servers restart."));
+        say(phrase("Situation", "All crashed servers restart."));
         m_director.perform(act::Restart{idsOf(crashed)});
     }
 
@@ -97,8 +99,8 @@ public:
         std::uint32_t term = 1;
         m_situation.all().forEach(
             [&](NodeId id) { term = std::max(term, m_director.termOf(id) + 1); });
-        m_director.say(phrase("Situation", "%1 starts an election for term %2.")
-                           .arg(m_situation[candidate].name, numeral(term)));
+        say(phrase("Situation", "%1 starts an election for term %2.")
+                .arg(m_situation[candidate].name, numeral(term)));
         m_director.stand(candidate, term, {.asked = asked, .hearsReplies = true});
         m_elected = candidate;
     }
@@ -107,9 +109,9 @@ public:
     {
         if (gift.isElected && m_elected != gift.leader)
             elect(gift.leader, m_situation.all());
-        m_director.say(phrase("Situation", "%1 sends %2 its log up to index %3, and no more.")
-                           .arg(m_situation[gift.leader].name, m_situation[gift.follower].name,
-                                numeral(length)));
+        say(phrase("Situation", "%1 sends %2 its log up to index %3, and no more.")
+                .arg(m_situation[gift.leader].name, m_situation[gift.follower].name,
+                     numeral(length)));
         PerServer<std::uint32_t> upTo;
         upTo[gift.follower] = length;
         m_director.replicate(gift.leader, upTo, Director::Acks::Dropped);
@@ -119,8 +121,8 @@ public:
     {
         if (m_elected != leader)
             elect(leader, m_situation.all());
-        m_director.say(phrase("Situation", "%1 leads. It appends an entry, and replicates its log.")
-                           .arg(m_situation[leader].name));
+        say(phrase("Situation", "%1 leads. It appends an entry, and replicates its log.")
+                .arg(m_situation[leader].name));
         const Index last = m_director[leader].log.lastIndex().next();
         m_director.perform(
             act::Propose{leader, search::commandText(Term{m_director.termOf(leader)}, last)});
@@ -133,11 +135,25 @@ public:
 
     Demonstration finish(const std::string &lastPage)
     {
-        return finished(m_director, m_setup, lastPage);
+        Demonstration shown = finished(m_director, m_setup, lastPage);
+        shown.lines += m_marked ? lookLine() + '\n' : std::string();
+        return shown;
     }
 
 private:
+    [[nodiscard]] std::string lookLine() const
+    {
+        return "look entry." + numeral(m_marked->index) + '.' + numeral(m_marked->term);
+    }
+    void say(const std::string &text)
+    {
+        m_director.say(text);
+        if (m_marked)
+            m_director.add(lookLine());
+    }
+
     const Situation &m_situation;
+    std::optional<EntryKey> m_marked;
     RunSetup m_setup;
     Director m_director;
     std::optional<NodeId> m_elected;
@@ -200,7 +216,7 @@ Demonstration showFate(const Verdicts &verdicts, const JudgedEntry &entry, bool 
                                     .arg(entryWords(entry.key));
     const Succession &succession = verdicts.successions[isKept ? *entry.keptBy : *entry.lostBy];
     const LogTree tree(verdicts.situation);
-    FuturePlay play(verdicts, outcome);
+    FuturePlay play(verdicts, outcome, entry.key);
     play.restartAll();
     for (const Gift &gift : succession.gifts)
         play.give(gift, tree.length(gift.prefix));
