@@ -245,7 +245,7 @@ private:
         const QString title = sheetTitle(m_lead, task.puzzle->title);
         return {title + sheetTag("p", SheetText::tr("Solve this puzzle in Flotilla.")),
                 title
-                    + sheetTag("p", SheetText::tr("A shortest solution has %1 moves.")
+                    + sheetTag("p", SheetText::tr("Moves in a shortest solution: %1")
                                         .arg(task.puzzle->par.value_or(0)))};
     }
 

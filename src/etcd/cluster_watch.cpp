@@ -289,6 +289,8 @@ ClusterWatch::Lag ClusterWatch::lagOf(std::uint64_t memberId) const
 
 QString ClusterWatch::lagWords(Lag lag)
 {
+    if (lag.entries == 1)
+        return QStringLiteral("  1 entry behind");
     return lag.entries == 0 ? QString() : QStringLiteral("  %1 entries behind").arg(lag.entries);
 }
 

@@ -116,11 +116,14 @@ std::string linkNoun(const ActionLine &line)
 /// Names the messages that a match selects.
 std::string matchNoun(const ActionLine &line)
 {
-    if (const std::string ids = line.option("id"); !ids.empty())
-        return phrase("Action", "message %1").arg(spacedList(ids));
+    const std::string ids = line.option("id");
+    const bool isOne = !ids.empty() && ids.find(',') == std::string::npos;
     const std::string types = spacedList(line.option("type"));
     std::string noun =
-        types.empty() ? phrase("Action", "messages") : phrase("Action", "%1 messages").arg(types);
+        (types.empty() ? isOne ? phrase("Action", "a message") : phrase("Action", "messages")
+         : isOne ? phrase("Action", "the %1")
+                       : phrase("Action", "%1 messages"))
+            .arg(types);
     if (const std::string from = line.option("from"); !from.empty())
         noun = phrase("Action", "%1 from %2").arg(noun, spacedList(from));
     if (const std::string to = line.option("to"); !to.empty())
@@ -173,8 +176,9 @@ std::string timeWords(const ActionLine &line)
     const std::string rest =
         line.words.empty() ? "" : listWords({line.words.begin() + 1, line.words.end()});
     if (line.verb == "advance")
-        return (rest.empty() ? phrase("Action", "move all clocks forward by %1")
-                             : phrase("Action", "move the clock of %2 forward by %1"))
+        return (rest.empty()            ? phrase("Action", "move all clocks forward by %1")
+                : line.words.size() > 2 ? phrase("Action", "move the clocks of %2 forward by %1")
+                                        : phrase("Action", "move the clock of %2 forward by %1"))
             .arg(spacedTimes(first), rest);
     if (line.verb == "timers")
         return first == "align" ? phrase("Action", "let election timers expire together")

@@ -5,6 +5,8 @@
 #include "explain/story.h"
 #include "explain/tally.h"
 #include "explain/violation_words.h"
+#include "explain/way_there.h"
+#include "model/check/broken_rules.h"
 #include "model/committed.h"
 #include "model/text/phrases.h"
 
@@ -39,7 +41,7 @@ public:
         if (!m_view.servers.front().traits.showsLog)
             return {m_leader ? leadsWords()
                              : phrase("Headline", "None of the watched members leads."),
-                    phrase("Headline", "%1 of %2 members reply to status requests.")
+                    phrase("Headline", "Members that reply to status requests: %1 of %2.")
                         .arg(numeral((m_running & m_view.voters).size()),
                              numeral(m_view.voters.size()))};
         if (const NodeSet candidates = newestCandidates(); !candidates.empty())
@@ -147,7 +149,7 @@ private:
         const std::string term = numeral(first.status.currentTerm);
         if (candidates.size() == 1)
             return {phrase("Headline", "%1 is a candidate for term %2.").arg(first.name, term),
-                    followedBy(votesWords(first), obstacleOf(first))};
+                    followedBy(votesWords(first), isRefused(first) ? "" : obstacleOf(first))};
         return {candidates.size() > kMostNamed
                     ? phrase("Headline", "%1 servers are candidates for term %2.")
                           .arg(numeral(candidates.size()), term)
@@ -157,11 +159,49 @@ private:
                                    "a new election follows.")};
     }
 
+    /// True if the server has reached the candidate's term, and the candidate cannot get its vote.
+    [[nodiscard]] bool refuses(const ServerView &voter, const ServerView &candidate) const
+    {
+        const Term term = candidate.status.currentTerm;
+        const auto isItsVote = [&](const MessageView &flying) {
+            const auto *reply = std::get_if<RequestVoteReply>(&flying.message->body);
+            return reply != nullptr && reply->voteGranted && flying.message->from == voter.id
+                   && flying.message->to == candidate.id;
+        };
+        if (!voter.up || voter.status.currentTerm < term || !brokenIn(m_options).empty()
+            || candidate.status.votesGranted.contains(voter.id)
+            || std::ranges::any_of(m_view.inFlight, isItsVote))
+            return false;
+        return voter.status.votedFor ? voter.status.votedFor != candidate.id
+                                     : !wouldVoteFor(voter, candidate);
+    }
+
+    [[nodiscard]] bool isRefused(const ServerView &candidate) const
+    {
+        return !isEnough(
+            candidate, where([&](const ServerView &voter) { return !refuses(voter, candidate); }));
+    }
+
+    [[nodiscard]] std::string reachWords(const ServerView &server) const
+    {
+        const NodeSet reached = reachedBy(server);
+        if (reached.size() == 1)
+            return phrase("Headline", "It cannot reach any other server.");
+        return (membersFor(m_view, server).allVoters().contains(server.id)
+                    ? phrase("Headline", "It can reach only %1, counting itself.")
+                    : phrase("Headline", "It can reach only %1."))
+            .arg(serversWords(count(server, reached)));
+    }
+
     [[nodiscard]] std::string votesWords(const ServerView &candidate) const
     {
         const std::vector<Tally> votes = count(candidate, candidate.status.votesGranted);
         if (candidate.status.votesGranted.empty()) // another program has not reported them
             return phrase("Headline", "It needs the votes of a majority.");
+        if (isRefused(candidate))
+            return phrase("Headline", "It has %1 votes. Too many servers refuse theirs, so it gets "
+                                      "no majority in this term.")
+                .arg(talliesWords(votes));
         if (votes.size() > 1)
             return phrase("Headline", "It has %1 votes, and needs both majorities.")
                 .arg(talliesWords(votes));
@@ -174,8 +214,7 @@ private:
         if (!candidate.voter && membersFor(m_view, candidate).allVoters().contains(candidate.id))
             return phrase("Headline", "It is not a voter, but its own log says that it is.");
         if (!isEnough(candidate, reachedBy(candidate)))
-            return phrase("Headline", "It can reach only %1.")
-                .arg(serversWords(count(candidate, reachedBy(candidate))));
+            return reachWords(candidate);
         return {};
     }
 
@@ -185,9 +224,11 @@ private:
         const bool areTooFew = !isEnough(server, m_running);
         const std::vector<Tally> some = count(server, areTooFew ? m_running : reachedBy(server));
         return followedBy(
-            (areTooFew ? phrase("Headline", "Only %1 are running.")
-                       : phrase("Headline", "It can reach only %1."))
-                .arg(serversWords(some)),
+            !areTooFew ? reachWords(server)
+                       : (some.size() == 1 && some.front().has == 1
+                              ? phrase("Headline", "Only %1 is running.")
+                              : phrase("Headline", "Only %1 are running."))
+                             .arg(serversWords(some)),
             some.size() > 1
                 ? phrase("Headline", "A decision needs both majorities.")
                 : phrase("Headline", "A decision needs %1.").arg(numeral(some.front().needs)));

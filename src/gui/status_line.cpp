@@ -154,7 +154,7 @@ void StatusLine::showCheck(const Snapshot &snapshot)
         m_check->setText(
             tr("Differs from the reference simulation: %1").arg(report.firstDifference));
     else if (report.turnsCompared == 0) // also where a branch or a stored run continues
-        m_check->setText(tr("New events are checked"));
+        m_check->setText(tr("No events checked yet"));
     else
         m_check->setText(
             report.turnsCompared == 1

@@ -139,10 +139,9 @@ QString stretchWords(Duration stretch)
     return QString::fromStdString(inMillis(stretch) + " ms");
 }
 
-QString clockText(Instant at)
+QString clockText(Instant at, int digits)
 {
-    const QString digits = QString::fromStdString(inSeconds(at, 6));
-    return digits.chopped(3) + u' ' + digits.right(3) + QStringLiteral(" s");
+    return QString::fromStdString(inSeconds(at, digits)) + QStringLiteral(" s");
 }
 
 QString clockWords(Instant at)

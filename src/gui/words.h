@@ -7,8 +7,8 @@
 
 namespace flotilla {
 
-/// "1.284 310 s".
-[[nodiscard]] QString clockText(Instant at);
+/// "1.284 s". digits: after the point.
+[[nodiscard]] QString clockText(Instant at, int digits = 3);
 /// "1.284": seconds to the millisecond, for lists.
 [[nodiscard]] QString clockWords(Instant at);
 /// "3.2 ms".

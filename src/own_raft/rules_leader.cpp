@@ -83,7 +83,7 @@ void RuleJudge::checkLeader(const JudgedStep &section)
         m_evidence.report(
             RuleId::LeaderAppendOnly, at,
             phrase("Recording",
-                   "%1 leads term %2 and changes its own log: it had %3 entries and has %4")
+                   "%1 leads term %2 and changes its own log: its length was %3 and is %4")
                 .arg(name(step.server), ruleText(after.term), ruleText(before.lastIndex()),
                      ruleText(after.lastIndex())),
             {.entries = {before.firstUnshared(after), before.lastIndex()},

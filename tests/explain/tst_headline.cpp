@@ -69,6 +69,46 @@ private Q_SLOTS:
                                        u"are running. A decision needs 3.");
     }
 
+    void countsTheOthersThatALeaderReaches()
+    {
+        Recorded engine(clusterOf(5));
+        perform(engine, act::Net{true, {}});
+        perform(engine, act::Timeout{S1});
+        perform(engine, act::DeliverAll{});
+        perform(engine, act::Isolate{S1});
+        QVERIFY(headlineText(engine).contains(u"It cannot reach any other server."));
+        perform(engine, act::SetLink{S1, S2, true, false});
+        QVERIFY(headlineText(engine).contains(u"only 2 of 5 servers, counting itself."));
+        for (const NodeId server : {S2, S3, S4, S5})
+            perform(engine, act::Crash{server});
+        QVERIFY(headlineText(engine).contains(u"Only 1 of 5 servers is running."));
+    }
+
+    void givesARefusedCandidateNoHope()
+    {
+        Recorded engine(clusterOf(5));
+        perform(engine, act::Net{true, {}});
+        perform(engine, act::Timeout{S1});
+        perform(engine, act::Isolate{S5});
+        perform(engine, act::DeliverAll{});
+        perform(engine, act::Heal{});
+        perform(engine, act::Crash{S1});
+        perform(engine, act::Timeout{S5});
+        perform(engine, act::Timeout{S5});
+        deliver(engine, S5, S2);
+        deliver(engine, S5, S3);
+        QVERIFY(headlineText(engine).endsWith(u"It has 1 of 5 votes, and needs 3."));
+        deliver(engine, S5, S4);
+        QVERIFY(headlineText(engine).endsWith(u"so it gets no majority in this term."));
+    }
+
+    void namesAMessageAndNotItsNumber()
+    {
+        QCOMPARE(actionWords(std::string("drop from=S1 to=S2 type=AppendEntries id=377")),
+                 std::string("drop the AppendEntries from S1 addressed to S2"));
+        QCOMPARE(actionWords(std::string("drop id=377")), std::string("drop a message"));
+    }
+
     void countsAsAServerWithoutTheRuleDoes()
     {
         Recorded engine(clusterOf(5));

@@ -112,7 +112,7 @@ private Q_SLOTS:
         const Inspection told = inspect(of(maker), NodeId{0});
         QCOMPARE(valueOf(told, QStringLiteral("currentTerm")), QStringLiteral("4"));
         QCOMPARE(valueOf(told, QStringLiteral("commitIndex")), QStringLiteral("(none)"));
-        QCOMPARE(valueOf(told, QStringLiteral("down since")), QStringLiteral("0.902 000 s"));
+        QCOMPARE(valueOf(told, QStringLiteral("down since")), QStringLiteral("0.902 s"));
     }
 
     void tellsEveryFieldOfAMessage()

@@ -127,7 +127,7 @@ private Q_SLOTS:
         m_present.playing = false;
         m_window->showSnapshot(m_present);
         QVERIFY(!progress->isVisible());
-        QVERIFY2(words().contains(QStringLiteral("0.012 000 s of virtual time")),
+        QVERIFY2(words().contains(QStringLiteral("0.012 s of virtual time")),
                  qPrintable(words()));
     }
 

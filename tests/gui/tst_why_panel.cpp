@@ -201,6 +201,22 @@ private Q_SLOTS:
         QCOMPARE(title(), QStringLiteral("Why is entry 4 of S2 committed?"));
     }
 
+    void offersARepeatedActionOnce()
+    {
+        perform(*m_run, act::Crash{S5});
+        for (int i = 0; i < 3; ++i)
+            perform(*m_run, act::Timeout{S3});
+        runFor(*m_run, Duration::millis(1));
+        m_link.show(snapshotOf(*m_run));
+        m_selection->point(S4);
+        m_selection->ask();
+        QStringList texts;
+        for (const QPushButton *button : buttons())
+            texts << button->text();
+        QVERIFY2(texts.removeDuplicates() == 0 && !texts.filter(QStringLiteral(" times")).isEmpty(),
+                 qPrintable(title() + texts.join(u';')));
+    }
+
     /// The past stays as it is.
     void doesNothingInThePast()
     {

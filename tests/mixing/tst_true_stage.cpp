@@ -144,12 +144,31 @@ const Claims<On> &headlineClaims()
          [](const Found &, On s) {
              return !s.view.voters.contains(s.it.id) && s.it.members.allVoters().contains(s.it.id);
          }},
-        {"It can reach only ([^.]+) (?:servers|voters)\\.(?: A decision needs [^.]+\\.)?",
+        {"It has ([^.]+) votes\\. Too many servers refuse theirs[^.]+\\.",
          [](const Found &m, On s) {
-             return s.isCount(m.captured(1), s.reached(), s.it)
+             const Term term = s.it.status.currentTerm;
+             const NodeSet possible = s.where([&](const ServerView &one) {
+                 return one.status.currentTerm < term || one.status.votedFor == s.it.id
+                        || (!one.status.votedFor && endOf(one.log) <= endOf(s.it.log))
+                        || s.flies<RequestVoteReply>(QString::fromStdString(one.name),
+                                                     QString::fromStdString(s.it.name),
+                                                     &RequestVoteReply::voteGranted);
+             });
+             return s.isCount(m.captured(1), s.it.status.votesGranted, s.it)
+                    && !areMostOf(possible | s.it.status.votesGranted, s.it.members);
+         }},
+        {"It cannot reach any other server\\.(?: A decision needs [^.]+\\.)?",
+         [](const Found &, On s) {
+             return s.reached().size() == 1 && !areMostOf(s.reached(), s.it.members);
+         }},
+        {"It can reach only ([^.]+) (?:servers|voters)(, counting itself)?\\.(?: A decision needs "
+         "[^.]+\\.)?",
+         [](const Found &m, On s) {
+             return s.isCount(m.captured(1), s.reached(), s.it) && s.reached().size() > 1
+                    && m.hasCaptured(2) == s.it.members.allVoters().contains(s.it.id)
                     && !areMostOf(s.reached(), s.it.members);
          }},
-        {"Only ([^.]+) (?:servers|voters) are running\\. A decision needs (?:(\\d+)|both "
+        {"Only ([^.]+) (?:servers|voters) (?:is|are) running\\. A decision needs (?:(\\d+)|both "
          "majorities)\\.",
          [](const Found &m, On s) {
              return std::ranges::any_of(s.view.servers, [&](const ServerView &by) {

@@ -467,7 +467,7 @@ Sentences ofStaleRead()
         {"The value could be stale.", HOLDS(!s.answerIs("yes"))},
         {"You have missed a reason.", HOLDS(!isPart(static_cast<int>(*s.question.right.parts[0].begin()), chosenIndex(s)))},
         {"A reason that you chose does not apply.", HOLDS(!isPart(chosenIndex(s), static_cast<int>(*s.question.right.parts[0].begin())))},
-        {"Including itself, # of # servers have confirmed since the read that @ leads.", HOLDS(v == QList{sizeOf(s.set("repliedAfter")) + 1, s.now.size(), s.server("leader")})},
+        {"Including itself, # of # servers confirmed after the read that @ leads.", HOLDS(v == QList{sizeOf(s.set("repliedAfter")) + 1, s.now.size(), s.server("leader")})},
         {"That is a majority, so no later leader was elected before the read (§8).", HOLDS(isConfirmed(s))},
         {"Replies to earlier heartbeats do not count.", HOLDS(s.set("repliedBefore") != 0)},
         {"The others may have elected a new leader, which has changed x (§8).", HOLDS(s.now.isMajority(s.now.all() & ~s.set("repliedAfter") & ~(1 << s.server("leader"))))},

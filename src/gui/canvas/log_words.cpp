@@ -80,7 +80,7 @@ QString snapshotWords(const ServerView &server)
             lines << QString::fromStdString(plainText(key) + " = "
                                             + plainText(std::string(value.view())));
     if (left < 0)
-        lines << LogPhrases::tr("and %1 more values").arg(-left);
+        lines << LogPhrases::tr("and %1 more").arg(-left);
     for (const auto &[client, session] : state.sessions)
         lines << LogPhrases::tr("last command of %1: number %2")
                      .arg(QString::fromStdString(client))

@@ -61,8 +61,8 @@ RunFinder::RunFinder(SessionLink *session, RunOpener *opener, TimeCursor *cursor
     connect(m_cursor, &TimeCursor::moved, this, &RunFinder::showMove);
     connect(m_search, &RunSearch::deepening, this,
             [this](const search::Progress &progress, quint64 servers) {
-                m_bar->showLooking(tr("Searching for a shortest run with %1 servers. Runs of up to "
-                                      "%2 moves are checked, %3 states.")
+                m_bar->showLooking(tr("Searching for a shortest run with %1 servers. Runs up to "
+                                      "move %2 are checked, %3 states.")
                                        .arg(grouped(servers), grouped(progress.depth),
                                             grouped(progress.states)));
             });

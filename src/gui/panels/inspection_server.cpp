@@ -36,9 +36,9 @@ QString logWords(const Log &log)
     if (log.lastIndex().value == 0)
         return ServerPhrases::tr("empty");
     if (log.firstIndex() > Index{1})
-        return ServerPhrases::tr("snapshot up to %1, then %2 entries, last one of term %3")
+        return ServerPhrases::tr("snapshot up to %1; the log ends at index %2 in term %3")
             .arg(log.firstIndex().previous().value)
-            .arg(log.count())
+            .arg(log.lastIndex().value)
             .arg(log.lastTerm().value);
     if (log.lastIndex().value == 1)
         return ServerPhrases::tr("1 entry (term %1)").arg(log.lastTerm().value);

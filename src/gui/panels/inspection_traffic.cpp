@@ -15,6 +15,12 @@ namespace flotilla {
 
 namespace {
 
+/// A message can take less than a millisecond.
+int digitsOf(Instant at)
+{
+    return at.micros % 1000 == 0 ? 3 : 6;
+}
+
 constexpr std::size_t kMostEntries = 64; ///< of one message that are told one by one
 
 struct TrafficPhrases {
@@ -25,9 +31,9 @@ void tellWay(InspectionMaker &maker, const ClusterView &view, const MessageView 
 {
     const Message &said = *message.message;
     maker.heading(TrafficPhrases::tr("Delivery"));
-    maker.line(TrafficPhrases::tr("sent at"), clockText(message.sent));
+    maker.line(TrafficPhrases::tr("sent at"), clockText(message.sent, digitsOf(message.sent)));
     if (message.arrives) {
-        maker.line(TrafficPhrases::tr("arrives at"), clockText(*message.arrives));
+        maker.line(TrafficPhrases::tr("arrives at"), clockText(*message.arrives, digitsOf(*message.arrives)));
         maker.line(TrafficPhrases::tr("remaining"),
                    stretchWords(std::max(*message.arrives - view.now, Duration())));
     } else {

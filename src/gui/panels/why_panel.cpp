@@ -190,16 +190,21 @@ void WhyPanel::offerRemedies()
         item->widget()->deleteLater();
         delete item;
     }
-    bool isFirst = true;
-    for (const Remedy &remedy : m_answer.remedies) {
-        auto *button = new QPushButton(QString::fromStdString(remedy.text), this);
+    const auto &remedies = m_answer.remedies;
+    for (std::size_t next = 0; next < remedies.size();) {
+        const bool isFirst = next == 0;
+        const std::string &words = remedies[next].text;
+        std::vector<Action> same; // a repeated action has one button
+        for (; next < remedies.size() && remedies[next].text == words; ++next)
+            same.push_back(remedies[next].action);
+        const QString text = QString::fromStdString(words);
+        auto *button = new QPushButton(
+            same.size() == 1 ? text : tr("%1 %2 times").arg(text).arg(same.size()), this);
         button->setObjectName(QStringLiteral("remedyButton"));
         button->setEnabled(isFirst && !shown().past);
-        connect(button, &QPushButton::clicked, this,
-                [this, action = remedy.action] { session().act(action); });
+        connect(button, &QPushButton::clicked, this, [this, same] { session().actAll(same); });
         m_buttons->addWidget(button);
         button->show();
-        isFirst = false;
     }
 }
 

@@ -323,7 +323,7 @@ void PuzzlePane::showHint()
         words.title = tr("No allowed moves lead from here to the goal.");
     } else {
         words.title = tr("The search has found no way within its memory.");
-        words.reason = tr("A solution from here needs more than %1 moves.").arg(hint.movesLeft);
+        words.reason = tr("No solution from here ends by move %1.").arg(hint.movesLeft);
     }
     if (hint.kind != Kind::Move && !m_game.moves().empty())
         words.button = tr("Undo the last move");

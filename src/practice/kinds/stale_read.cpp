@@ -106,7 +106,7 @@ private:
 
     [[nodiscard]] QString confirmationWords() const
     {
-        const QString count = tr("Including itself, %1 of %2 servers have confirmed since the read "
+        const QString count = tr("Including itself, %1 of %2 servers confirmed after the read "
                                  "that %3 leads.")
                                   .arg(m_confirmed.size() + 1)
                                   .arg(m_empty.size())

@@ -38,10 +38,9 @@ Reason whySafe(const Situation &situation, EntryKey key)
                                     "leader never deletes its entries (§5.3)."),
                 spotsOf(situation, key)};
     return blocked(situation, others,
-                   phrase("Situation",
-                          "Every later leader has it. The best log without it, on %1, "
-                          "gets only %2 of %3 votes: the logs of %4 have the entry and "
-                          "stay more up to date (§5.4.1)."));
+                   phrase("Situation", "Every later leader has it. The best log without it, on %1, "
+                                       "gets only %2 of %3 votes: it stays less up to date than "
+                                       "that of %4, with the entry (§5.4.1)."));
 }
 
 Reason whyDoomed(const Verdicts &verdicts, EntryKey key)
@@ -62,8 +61,8 @@ Reason whyDoomed(const Verdicts &verdicts, EntryKey key)
     return blocked(situation, holders,
                    phrase("Situation",
                           "No later leader has it. The best log with it, on %1, gets "
-                          "only %2 of %3 votes: the logs of %4 are more up to date, and "
-                          "no leader can shorten enough of them (§5.4.1)."));
+                          "only %2 of %3 votes: it is less up to date than that of %4, "
+                          "and no leader can shorten enough logs (§5.4.1)."));
 }
 
 std::string successionWords(const Situation &situation, const Succession &succession, bool isKept)
@@ -79,10 +78,11 @@ std::string successionWords(const Situation &situation, const Succession &succes
         givers.insert(gift.leader);
         changed.insert(gift.follower);
     }
-    return (isKept ? phrase("Situation", "If %2 as leader gives only a part of its log to %3, then "
-                                         "%1 can be elected and commit it.")
-                   : phrase("Situation", "If %2 as leader gives only a part of its log to %3, then "
-                                         "%1 can be elected and replace it."))
+    return (isKept
+                ? phrase("Situation", "If only a part of the log of %2 as leader reaches %3, then "
+                                      "%1 can be elected and commit it.")
+                : phrase("Situation", "If only a part of the log of %2 as leader reaches %3, then "
+                                      "%1 can be elected and replace it."))
         .arg(name, namesOf(situation, givers), namesOf(situation, changed));
 }
 
