@@ -286,6 +286,10 @@ WhyNot Asking::ask(const why::Waiting &asked)
     say(phrase("WhyNot", "%1 has sent %3 to %2 and has received no reply yet")
             .arg(who, name(server), commandWords(commandLabel(client->command))),
         "§8");
+    if (client->status.waiting > 0)
+        say(phrase("WhyNot", "%1 sends one command at a time, and keeps %2 more until it has the reply")
+                .arg(who, numeral(client->status.waiting)),
+            "§8");
     const ServerView *leader = m_view.leader();
     if (!leader)
         say(phrase("WhyNot", "There is no leader that could accept its command"), "§5.2");

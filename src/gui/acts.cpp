@@ -19,12 +19,33 @@ namespace {
 constexpr Duration kDelay = Duration::millis(50);
 /// A slow link takes so many times as long as the others.
 constexpr std::int64_t kSlow = 10;
+/// With so many clients, a further command waits at one of them.
+constexpr std::size_t kMostClientsForCommands = 5;
 
-Match only(std::uint32_t messageId)
+/// Selects one message. Its type and its ends are for the words of the action.
+Match only(const ClusterView &view, std::uint32_t messageId)
 {
     Match match;
     match.ids = {messageId};
+    if (const auto found = std::ranges::find(view.inFlight, messageId, &MessageView::id);
+        found != view.inFlight.end()) {
+        match.from = {found->message->from};
+        match.to = {found->message->to};
+        match.types = {typeName(*found->message)};
+    }
     return match;
+}
+
+/// C2, C3 …: the first name that is free.
+Action furtherClient(const ClusterView &view, std::optional<NodeId> at)
+{
+    std::size_t number = view.clients.size();
+    std::string name;
+    do {
+        name = "C" + std::to_string(++number);
+    } while (std::ranges::count(view.clients, name, &ClientView::name) > 0
+             || std::ranges::count(view.servers, name, &ServerView::name) > 0);
+    return act::AddClient{name, at, false, kUsualClient};
 }
 
 bool isCut(const ServerView &server, const ClusterView &view)
@@ -66,10 +87,33 @@ bool isLink(const LinkHit &link)
 
 } // namespace
 
+std::vector<Action> submission(const Snapshot &run, const std::string &command,
+                               std::optional<NodeId> at)
+{
+    const ClusterView &view = *run.view;
+    const ClientView &first = view.clients.front();
+    if (run.isLesson() || first.status.done())
+        return {act::Submit{first.id, command, at}};
+    // External clients have other names, and send only their own commands.
+    for (const ClientView &client : view.clients)
+        if (client.name.starts_with('C') && client.status.done())
+            return {act::Submit{client.id, command, at}};
+    if (view.clients.size() >= kMostClientsForCommands || !run.can.takes(act::AddClient{}))
+        return {act::Submit{first.id, command, at}};
+    return {furtherClient(view, view.leader() ? view.leader()->id : first.status.server),
+            act::Submit{Names::clientId(view.clients.size()), command, at}};
+}
+
 Acts::Acts(SessionLink *session, Commands *commands, Selection *selection, QObject *parent)
     : QObject(parent), m_session(session), m_commands(commands), m_selection(selection)
 {
     connect(session, &SessionLink::frameChanged, this, &Acts::showFrame);
+    connect(session, &SessionLink::aboutToSwitch, this, [this](const Snapshot &, bool isOtherRun) {
+        if (isOtherRun) {
+            m_givenCommands = 0;
+            m_lastGiven = {};
+        }
+    });
     connect(new MemberCommands(session, commands, selection, this),
             &MemberCommands::resizeRequested, this, &Acts::resizeRequested);
     new DiskCommands(session, commands, selection, this);
@@ -119,8 +163,8 @@ const MessageView *Acts::message() const
 
 void Acts::activate(const Hit &what)
 {
-    if (const auto *message = std::get_if<MessageHit>(&what)) {
-        act(act::Deliver{only(message->id)});
+    if (const auto *message = std::get_if<MessageHit>(&what); message && view()) {
+        act(act::Deliver{only(*view(), message->id)});
         return;
     }
     if (const auto *link = std::get_if<LinkHit>(&what); link && view() && isLink(*link)) {
@@ -134,7 +178,7 @@ void Acts::activate(const Hit &what)
     if (!hit)
         return;
     if (hit->up)
-        act(act::Crash{hit->id});
+        crash(hit->id);
     else
         act(act::Restart{{hit->id}});
 }
@@ -144,16 +188,25 @@ void Acts::connectCluster()
     const auto when = [this](CommandId command, auto slot) {
         connect(&on(command), &QAction::triggered, this, slot);
     };
-    when(CommandId::SubmitSomething, [this] { submitSomething(); });
+    when(CommandId::SubmitSomething, [this] {
+        if (!view() || view()->clients.empty())
+            return;
+        const ServerView *leader = view()->leader();
+        m_session->actAll(submission(m_session->shown(), exampleCommand(),
+                                     leader ? std::optional(leader->id) : std::nullopt));
+    });
     when(CommandId::CrashLeader, [this] {
         if (const ServerView *leader = view() ? view()->leader() : nullptr)
-            act(act::Crash{leader->id});
+            crash(leader->id);
     });
     when(CommandId::RestartLeader, [this] { restartLeader(); });
     when(CommandId::CrashRandom, [this] { crashRandom(); });
     when(CommandId::BringAllBack, [this] { bringAllBack(); });
     when(CommandId::HealAll, [this] { healAll(); });
-    when(CommandId::AddClient, [this] { addClient(); });
+    when(CommandId::AddClient, [this] {
+        if (view())
+            act(furtherClient(*view(), std::nullopt));
+    });
     when(CommandId::AlignTimers, [this] { act(act::Timers{true, {}}); });
     when(CommandId::SpreadTimers, [this] { act(act::Timers{false, {}}); });
     when(CommandId::UndoAct, [this] { Q_EMIT m_session->undoRequested(); });
@@ -193,6 +246,11 @@ void Acts::connectServer()
     when(CommandId::TakeSnapshot, [this](const ServerView &s) { act(act::Compact{s.id}); });
     when(CommandId::IsolateServer, [this](const ServerView &s) { act(act::Isolate{s.id}); });
     when(CommandId::HealServer, [this](const ServerView &s) { act(act::Heal{s.id}); });
+    when(CommandId::GiveCommand, [this](const ServerView &s) {
+        m_lastGiven = {s.id, view()->now};
+        act(act::Propose{s.id, exampleCommand()});
+        ++m_givenCommands;
+    });
     when(CommandId::SubmitHere, [this](const ServerView &s) { Q_EMIT submitHereRequested(s.id); });
 }
 
@@ -201,7 +259,7 @@ void Acts::connectMessage()
     const auto when = [this](CommandId command, auto make) {
         connect(&on(command), &QAction::triggered, this, [this, make] {
             if (const MessageView *chosen = message())
-                act(make(only(chosen->id)));
+                act(make(only(*view(), chosen->id)));
         });
     };
     when(CommandId::DeliverMessage, [](Match m) -> Action { return act::Deliver{std::move(m)}; });
@@ -300,31 +358,31 @@ void Acts::bringAllBack()
     m_session->actAll(all);
 }
 
-/// x=1, x=2 …: what the leader's log would call its next entry.
-void Acts::submitSomething()
+/// A leader that gets a command and crashes in the same instant has saved the entry, and not sent it.
+void Acts::crash(NodeId server)
 {
-    const ServerView *leader = view() ? view()->leader() : nullptr;
-    if (!view() || view()->clients.empty())
-        return;
-    const ClientView &client = view()->clients.front();
-    const std::string text = "put x "
-                             + std::to_string(client.status.answered + client.status.waiting
-                                              + (client.status.open ? 2 : 1));
-    act(act::Submit{client.id, text, leader ? std::optional(leader->id) : std::nullopt});
+    Match unsent;
+    if (m_lastGiven == std::pair(server, view()->now))
+        for (const MessageView &flying : view()->inFlight)
+            if (flying.message->from == server && flying.sent == view()->now
+                && std::holds_alternative<AppendEntries>(flying.message->body)) {
+                unsent.ids.push_back(flying.id);
+                unsent.from = {server};
+                unsent.types = {typeName(*flying.message)};
+            }
+    if (unsent.ids.empty())
+        act(act::Crash{server});
+    else
+        m_session->actAll({act::Crash{server}, act::Drop{unsent}});
 }
 
-/// C2, C3 …: the first name that is free.
-void Acts::addClient()
+/// Returns x=1, x=2 …, counted over all clients.
+std::string Acts::exampleCommand() const
 {
-    if (!view())
-        return;
-    std::size_t number = view()->clients.size();
-    std::string name;
-    do {
-        name = "C" + std::to_string(++number);
-    } while (std::ranges::count(view()->clients, name, &ClientView::name) > 0
-             || std::ranges::count(view()->servers, name, &ServerView::name) > 0);
-    act(act::AddClient{name, std::nullopt, false, kUsualClient});
+    std::uint64_t before = m_givenCommands;
+    for (const ClientView &client : view()->clients)
+        before += client.status.answered + client.status.waiting + (client.status.open ? 1 : 0);
+    return "put x " + std::to_string(before + 1);
 }
 
 void Acts::healAll()
@@ -388,6 +446,7 @@ void Acts::update()
         .setEnabled(awake && chosen->status.lastApplied > chosen->status.snapshotIndex);
     on(CommandId::IsolateServer).setEnabled(chosen && now->servers.size() > 1);
     on(CommandId::HealServer).setEnabled(chosen && isCut(*chosen, *now));
+    on(CommandId::GiveCommand).setEnabled(awake && chosen->status.role == Role::Leader);
     on(CommandId::SubmitHere).setEnabled(chosen && !now->clients.empty());
     on(CommandId::RunToChosen).setEnabled(chosen);
     on(CommandId::BackToChosen).setEnabled(chosen);

@@ -7,8 +7,16 @@
 #include <QObject>
 
 #include <optional>
+#include <string>
+#include <utility>
+#include <vector>
 
 namespace flotilla {
+
+/// Returns the actions that send a command. A client sends one command at a time, so this takes a client
+/// that is idle, or adds one. A lesson keeps to its first client. at: the server to ask first.
+[[nodiscard]] std::vector<Action> submission(const Snapshot &run, const std::string &command,
+                                             std::optional<NodeId> at);
 
 /// What the commands do to a run: turns each, with the selection, into actions, and offers only those
 /// that can be done now.
@@ -45,8 +53,8 @@ private:
     void crashRandom();
     void restartLeader();
     void bringAllBack();
-    void submitSomething();
-    void addClient();
+    void crash(NodeId server);
+    [[nodiscard]] std::string exampleCommand() const;
     void healAll();
     void timeOut(const ServerView &server);
     [[nodiscard]] Action slowed(const LinkHit &link, bool slow) const;
@@ -57,6 +65,8 @@ private:
     Commands *m_commands;
     Selection *m_selection;
     std::optional<NodeId> m_toRebuild; ///< waits for a leader
+    std::uint64_t m_givenCommands = 0; ///< in this run
+    std::pair<NodeId, Instant> m_lastGiven; ///< to whom, and when
 };
 
 } // namespace flotilla

@@ -64,6 +64,7 @@ enum class CommandId {
     TakeSnapshot,
     IsolateServer,
     HealServer,
+    GiveCommand,
     SubmitHere,
     SlowDisk,
     StallDisk,

@@ -10,6 +10,7 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
             commands[command]->setVisible(isPossible);
     };
     show(can.takes(act::Submit{{}, "put x 1", {}}), {SubmitCommand, SubmitSomething, SubmitHere});
+    show(can.takes(act::Propose{}), {GiveCommand});
     show(can.takes(act::Crash{}),
          {CrashLeader, RestartLeader, CrashRandom, BringAllBack, ToggleServer, PauseServer});
     show(can.takes(act::Heal{}), {Partition, HealAll, IsolateServer, HealServer, CutLink,

@@ -152,6 +152,9 @@ private Q_SLOTS:
         while (run.view().clients.front().status.open)
             run.act(act::DeliverRound{});
         QCOMPARE(text(), QStringLiteral("get y → no value"));
+        for (const char *command : {"put x 1", "put x 2", "put x 3"})
+            run.act(act::Submit{Names::clientId(0), command, run.leader()});
+        QCOMPARE(text(), QStringLiteral("x=1 first, then 2 more"));
     }
 
     void aRemovedServerStandsOutsideTheCircle()

@@ -1,5 +1,6 @@
 #include "gui/time/transport_bar.h"
 
+#include "gui/acts.h"
 #include "gui/commands.h"
 #include "gui/keys/key_texts.h"
 #include "gui/selection.h"
@@ -25,11 +26,6 @@ constexpr Instant kLatestUsual{999'999'999};
 /// Of the field for commands, in sizes of type; other parts give way to keep it.
 constexpr int kLeastField = 13;
 
-QString clockFace(Instant at)
-{
-    return clockWords(at) + QStringLiteral(" s");
-}
-
 QString paceWords(double speed)
 {
     if (std::isinf(speed))
@@ -48,7 +44,7 @@ TransportBar::TransportBar(QWidget *parent)
 {
     m_ui->setupUi(this);
     m_ui->submitButton->setToolTip(withKeys(m_ui->submitButton->toolTip()));
-    m_ui->clockLabel->setText(clockFace({}));
+    m_ui->clockLabel->setText(clockText({}));
     showSpeed(m_ui->speedSlider->speed(), m_ui->speedSlider->speed());
     connect(m_ui->speedSlider, &SpeedSlider::speedChosen, this,
             [this](double speed) { showSpeed(speed, speed); });
@@ -67,8 +63,15 @@ TransportBar::~TransportBar() = default;
 
 bool TransportBar::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::KeyPress
-        && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Escape) {
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
+    // The field keeps the focus for the next command, and no command begins with a space.
+    if (QAction *play = m_ui->playButton->defaultAction();
+        key == Qt::Key_Space && m_ui->submitEdit->text().isEmpty() && play != nullptr
+        && play->shortcuts().contains(QKeySequence(Qt::Key_Space))) {
+        play->trigger();
+        return true;
+    }
+    if (key == Qt::Key_Escape) {
         m_server.reset();
         showPrompt();
         Q_EMIT left();
@@ -134,7 +137,7 @@ void TransportBar::arrange()
         pace = std::max(pace, fontMetrics().horizontalAdvance(paceWords(speed)) + 2);
     DigitsLabel *clock = m_ui->clockLabel;
     const int digits =
-        std::max(clock->widthOf(clock->text()), clock->widthOf(clockFace(kLatestUsual)));
+        std::max(clock->widthOf(clock->text()), clock->widthOf(clockText(kLatestUsual)));
     clock->setContentsMargins(0, 0, em / 2, 0);
     clock->setFixedSize(digits + em / 2, height);
     const int gap = layout()->spacing();
@@ -163,7 +166,7 @@ void TransportBar::showClock(const Snapshot &snapshot)
     if (!snapshot.view)
         return;
     DigitsLabel *clock = m_ui->clockLabel;
-    clock->setText(clockFace(snapshot.view->now));
+    clock->setText(clockText(snapshot.view->now));
     if (clock->widthOf(clock->text()) > clock->contentsRect().width())
         arrange();
 }
@@ -175,8 +178,7 @@ void TransportBar::show(const Snapshot &snapshot)
     m_ui->stepButton->setAccessibleDescription(snapshot.nextEvent.isEmpty()
                                                    ? tr("No event is scheduled")
                                                    : tr("Next: %1").arg(snapshot.nextEvent));
-    m_ui->clockLabel->setToolTip(QStringLiteral("%1: %2").arg(
-        snapshot.can.repeats ? tr("virtual time") : tr("time"), clockText(snapshot.view->now)));
+    m_ui->clockLabel->setToolTip(snapshot.can.repeats ? tr("virtual time") : tr("time"));
     m_ui->speedSlider->setEnabled(snapshot.can.clock != Capabilities::Clock::Wall);
     m_ui->speedSlider->setSpeed(snapshot.speed);
     showSpeed(snapshot.speed, snapshot.effectiveSpeed);
@@ -208,8 +210,12 @@ void TransportBar::submit()
     if (text.isEmpty() || client == nullptr)
         return;
     m_ui->submitEdit->clear();
-    m_session->act(
-        act::Submit{client->id, typedCommand(text.toStdString()), std::exchange(m_server, {})});
+    const std::string command = typedCommand(text.toStdString());
+    const std::optional<NodeId> at = std::exchange(m_server, {});
+    if (client->id == m_client)
+        m_session->act(act::Submit{client->id, command, at});
+    else
+        m_session->actAll(submission(m_session->shown(), command, at));
     showPrompt();
 }
 
@@ -234,8 +240,10 @@ void TransportBar::showPrompt()
     const QString prompt = m_server && view.server(*m_server)
                                ? tr("Send a command to %1").arg(nameOf(view, *m_server))
                                : tr("Send a command, such as x=1");
-    m_ui->submitEdit->setPlaceholderText(
-        view.clients.size() > 1 ? tr("%1: %2").arg(nameOf(view, client->id), prompt) : prompt);
+    const bool isSettled = client->id == m_client || m_session->shown().isLesson();
+    m_ui->submitEdit->setPlaceholderText(view.clients.size() > 1 && isSettled
+                                             ? tr("%1: %2").arg(nameOf(view, client->id), prompt)
+                                             : prompt);
 }
 
 } // namespace flotilla

@@ -25,7 +25,8 @@ public:
     explicit TransportBar(QWidget *parent = nullptr);
     ~TransportBar() override;
 
-    /// Shows the run of this session from now on. The field sends through the client that was selected last.
+    /// Shows the run of this session from now on. The field sends through the client that was selected last,
+    /// or else through one that is idle.
     void follow(SessionLink *session, const Commands *commands, const Selection *selection);
     /// After a change of type: the signs are as large as the letters, and the play button as wide as the
     /// widest of the words that it says.

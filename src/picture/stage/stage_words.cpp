@@ -106,10 +106,11 @@ QString clientText(const ClusterView &view, const ClientView &client)
     if (status.open) {
         const ServerView *server = view.server(status.server);
         const QString name = server != nullptr ? QString::fromStdString(server->name) : QString();
-        const QString text =
-            (status.unknown ? Text::tr("%1 retries at %2") : Text::tr("%1 waits for %2"))
-                .arg(commandText(client.command), name);
-        return status.waiting == 0 ? text : Text::tr("%1, +%2").arg(text).arg(status.waiting);
+        const QString command = commandText(client.command);
+        if (status.waiting > 0)
+            return Text::tr("%1 first, then %2 more").arg(command, QString::number(status.waiting));
+        return (status.unknown ? Text::tr("%1 again to %2") : Text::tr("%1 waits for %2"))
+            .arg(command, name);
     }
     if (status.unknown)
         return Text::tr("outcome unknown");
