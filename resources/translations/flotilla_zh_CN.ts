@@ -152,10 +152,6 @@
         <translation>%1 与 %2 之间的链路</translation>
     </message>
     <message>
-        <source>message %1</source>
-        <translation>消息 %1</translation>
-    </message>
-    <message>
         <source>messages</source>
         <translation>消息</translation>
     </message>
@@ -378,6 +374,18 @@
     <message>
         <source>cut the last %2 entries from the file of %1</source>
         <translation>从 %1 的文件中截去最后 %2 个条目</translation>
+    </message>
+    <message>
+        <source>a message</source>
+        <translation>一条消息</translation>
+    </message>
+    <message>
+        <source>the %1</source>
+        <translation>该 %1</translation>
+    </message>
+    <message>
+        <source>move the clocks of %2 forward by %1</source>
+        <translation>把 %2 的时钟向前拨 %1</translation>
     </message>
 </context>
 <context>
@@ -1686,10 +1694,6 @@
         <translation>被观察的成员都不是领导者。</translation>
     </message>
     <message>
-        <source>%1 of %2 members reply to status requests.</source>
-        <translation>%2 个成员中有 %1 个回复状态请求。</translation>
-    </message>
-    <message>
         <source>%1 servers</source>
         <translation>%1 台服务器</translation>
     </message>
@@ -1924,6 +1928,26 @@
     <message>
         <source>%1 does not have them all yet, and waits for the next heartbeat.</source>
         <translation>%1 的日志还没追上，正在等下一次心跳。</translation>
+    </message>
+    <message>
+        <source>Members that reply to status requests: %1 of %2.</source>
+        <translation>%2 个成员中有 %1 个回复状态请求。</translation>
+    </message>
+    <message>
+        <source>It cannot reach any other server.</source>
+        <translation>它无法连通任何其他服务器。</translation>
+    </message>
+    <message>
+        <source>It can reach only %1, counting itself.</source>
+        <translation>包括它自己在内，它只能连通 %1。</translation>
+    </message>
+    <message>
+        <source>It has %1 votes. Too many servers refuse theirs, so it gets no majority in this term.</source>
+        <translation>它有 %1 张选票。拒绝投票的服务器太多，所以它在本任期得不到多数派。</translation>
+    </message>
+    <message>
+        <source>Only %1 is running.</source>
+        <translation>只有 %1 在运行。</translation>
     </message>
 </context>
 <context>
@@ -5269,6 +5293,66 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <source>Raft keeps copies of the same data and needs a majority, while two-phase commit joins different data in one transaction and needs every participant. Large systems use both: one replicated group for each shard, and two-phase commit between the groups. Flotilla cannot show several groups: see §2.2 of the dissertation, https://github.com/ongardie/dissertation</source>
         <translation>Raft 维护同一份数据的多个副本，只需要多数派；两阶段提交把不同的数据纳入一个事务，需要所有参与者。大型系统两者都用：每个分片一个复制组，组与组之间用两阶段提交。Flotilla 无法演示多个组，请看博士论文 §2.2：https://github.com/ongardie/dissertation</translation>
     </message>
+    <message>
+        <source>the rule “%1” is off</source>
+        <translation>规则“%1”已关闭</translation>
+    </message>
+    <message>
+        <source>the rule “%1” is on</source>
+        <translation>规则“%1”已启用</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 已暂停</translation>
+    </message>
+    <message>
+        <source>%1 is running</source>
+        <translation>%1 正在运行</translation>
+    </message>
+    <message>
+        <source>all links of %1 are up</source>
+        <translation>%1 的所有链路都正常</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of its links cut</source>
+        <translation>%1 有 %2 条链路断开</translation>
+    </message>
+    <message>
+        <source>%1 leads term %3</source>
+        <translation>%1 是任期 %3 的领导者</translation>
+    </message>
+    <message>
+        <source>%1 is a follower in term %3</source>
+        <translation>%1 是任期 %3 的跟随者</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in term %3</source>
+        <translation>%1 在任期 %3 请求投票</translation>
+    </message>
+    <message>
+        <source>the log of %1 ends at index %4 in term %5</source>
+        <translation>%1 的日志结束于任期 %5 的索引 %4</translation>
+    </message>
+    <message>
+        <source>the commitIndex of %1 is %6</source>
+        <translation>%1 的 commitIndex 是 %6</translation>
+    </message>
+    <message>
+        <source>In the lesson, %1. In your run, at %3 s, %2.</source>
+        <translation>在课程中，%1。在你的运行中，%3 秒时，%2。</translation>
+    </message>
+    <message>
+        <source>The lesson does not expect you to %1.</source>
+        <translation>课程没有预料到你会%1。</translation>
+    </message>
+    <message>
+        <source>Too much time has passed for the task.</source>
+        <translation>时间过去太久，任务已无法完成。</translation>
+    </message>
 </context>
 <context>
     <name>LessonShelf</name>
@@ -5609,10 +5693,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>候选者</translation>
     </message>
     <message>
-        <source>%1, +%2</source>
-        <translation>%1，+%2</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
@@ -5869,10 +5949,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>%1 已完成</translation>
     </message>
     <message>
-        <source>%1 retries at %2</source>
-        <translation>%1 正在向 %2 重试</translation>
-    </message>
-    <message>
         <source>%1 waits for %2</source>
         <translation>%1 正在等待 %2</translation>
     </message>
@@ -5948,6 +6024,14 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>timeout</source>
         <translation>超时</translation>
+    </message>
+    <message>
+        <source>%1 first, then %2 more</source>
+        <translation>先 %1，之后还有 %2 条</translation>
+    </message>
+    <message>
+        <source>%1 again to %2</source>
+        <translation>%1 已重发给 %2</translation>
     </message>
 </context>
 <context>
@@ -6259,10 +6343,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>Leader Append-Only</source>
         <translation>领导者只追加</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 and changes its own log: it had %3 entries and has %4</source>
-        <translation>%1 是任期 %2 的领导者，却更改了自己的日志：原有 %3 个条目，现有 %4 个</translation>
     </message>
     <message>
         <source>Commit on a majority</source>
@@ -7660,6 +7740,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <source>%1 is no candidate any more, so no harm is done this time</source>
         <translation>%1 已不再是候选者，所以这次没有造成损害</translation>
     </message>
+    <message>
+        <source>%1 leads term %2 and changes its own log: its length was %3 and is %4</source>
+        <translation>%1 是任期 %2 的领导者，却更改了自己的日志：原有 %3 个条目，现有 %4 个</translation>
+    </message>
 </context>
 <context>
     <name>RepairCase</name>
@@ -8337,10 +8421,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>请在 Flotilla 中解这个谜题。</translation>
     </message>
     <message>
-        <source>A shortest solution has %1 moves.</source>
-        <translation>最短的解法有 %1 步。</translation>
-    </message>
-    <message>
         <source>(points: %1)</source>
         <translation>（%1 分）</translation>
     </message>
@@ -8351,6 +8431,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>Read this lesson in Flotilla.</source>
         <translation>请在 Flotilla 中学习这节课。</translation>
+    </message>
+    <message>
+        <source>Moves in a shortest solution: %1</source>
+        <translation>最短的解法有 %1 步。</translation>
     </message>
 </context>
 <context>
@@ -8376,16 +8460,8 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>每台服务器都有它，所以以后的每位领导者都有它，而领导者从不删除自己的条目（§5.3）。</translation>
     </message>
     <message>
-        <source>Every later leader has it. The best log without it, on %1, gets only %2 of %3 votes: the logs of %4 have the entry and stay more up to date (§5.4.1).</source>
-        <translation>以后的每位领导者都有它。没有它的日志中最新的在 %1 上，只能得到 %3 票中的 %2 票：%4 的日志有该条目，而且始终更新（§5.4.1）。</translation>
-    </message>
-    <message>
         <source>Every later leader has entry %1 of term %2. A log with this entry has term %3 at that index, so its server cannot be elected (§5.4.1).</source>
         <translation>以后的每位领导者都有任期 %2 的条目 %1。含有本条目的日志在该索引处的任期是 %3，所以它的服务器不能当选（§5.4.1）。</translation>
-    </message>
-    <message>
-        <source>No later leader has it. The best log with it, on %1, gets only %2 of %3 votes: the logs of %4 are more up to date, and no leader can shorten enough of them (§5.4.1).</source>
-        <translation>以后的领导者都没有它。有它的日志中最新的在 %1 上，只能得到 %3 票中的 %2 票：%4 的日志更新，而且没有领导者能截短其中足够多的日志（§5.4.1）。</translation>
     </message>
     <message>
         <source>%1 has it, can be elected, and can commit it.</source>
@@ -8394,14 +8470,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>%1 lacks it, can be elected, and can replace it.</source>
         <translation>%1 没有它，可以当选并替换它。</translation>
-    </message>
-    <message>
-        <source>If %2 as leader gives only a part of its log to %3, then %1 can be elected and commit it.</source>
-        <translation>如果 %2 作为领导者只把一部分日志发给 %3，那么 %1 可以当选并提交它。</translation>
-    </message>
-    <message>
-        <source>If %2 as leader gives only a part of its log to %3, then %1 can be elected and replace it.</source>
-        <translation>如果 %2 作为领导者只把一部分日志发给 %3，那么 %1 可以当选并替换它。</translation>
     </message>
     <message>
         <source>It is on a majority, but that is not enough (§5.4.2, Figure 8).</source>
@@ -8731,6 +8799,22 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <source>These logs end, change their term or are committed at %1 different entries, and at most %2 can be judged. Use fewer terms.</source>
         <translation>这些日志在 %1 个不同的条目处结束、改变任期或被提交，最多只能判定 %2 个。请减少任期。</translation>
     </message>
+    <message>
+        <source>Every later leader has it. The best log without it, on %1, gets only %2 of %3 votes: it stays less up to date than that of %4, with the entry (§5.4.1).</source>
+        <translation>以后的每位领导者都有它。没有它的日志中最新的在 %1 上，只能得到 %3 票中的 %2 票：%4 的日志有该条目，而且始终更新（§5.4.1）。</translation>
+    </message>
+    <message>
+        <source>No later leader has it. The best log with it, on %1, gets only %2 of %3 votes: it is less up to date than that of %4, and no leader can shorten enough logs (§5.4.1).</source>
+        <translation>以后的领导者都没有它。有它的日志中最新的在 %1 上，只能得到 %3 票中的 %2 票：%4 的日志更新，而且没有领导者能截短其中足够多的日志（§5.4.1）。</translation>
+    </message>
+    <message>
+        <source>If only a part of the log of %2 as leader reaches %3, then %1 can be elected and commit it.</source>
+        <translation>如果 %2 作为领导者只把一部分日志发给 %3，那么 %1 可以当选并提交它。</translation>
+    </message>
+    <message>
+        <source>If only a part of the log of %2 as leader reaches %3, then %1 can be elected and replace it.</source>
+        <translation>如果 %2 作为领导者只把一部分日志发给 %3，那么 %1 可以当选并替换它。</translation>
+    </message>
 </context>
 <context>
     <name>SituationReader</name>
@@ -8890,10 +8974,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>观看这次读取</translation>
     </message>
     <message>
-        <source>Including itself, %1 of %2 servers have confirmed since the read that %3 leads.</source>
-        <translation>读取之后，包括它自己在内，%2 台服务器中有 %1 台确认了 %3 是领导者。</translation>
-    </message>
-    <message>
         <source>That is a majority, so no later leader was elected before the read (§8).</source>
         <translation>这是多数派，所以在读取之前没有选出更晚的领导者（§8）。</translation>
     </message>
@@ -8932,6 +9012,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>In this run, it answers all the same.</source>
         <translation>在这次运行中，它仍然作了回答。</translation>
+    </message>
+    <message>
+        <source>Including itself, %1 of %2 servers confirmed after the read that %3 leads.</source>
+        <translation>读取之后，包括它自己在内，%2 台服务器中有 %1 台确认了 %3 是领导者。</translation>
     </message>
 </context>
 <context>
@@ -10411,6 +10495,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <source>%1 is saving %2, which counts only after the save</source>
         <translation>%1 正在持久化%2，持久化之后才算数</translation>
     </message>
+    <message>
+        <source>%1 sends one command at a time, and keeps %2 more until it has the reply</source>
+        <translation>%1 一次只发送一条命令，另外 %2 条要等它收到回复后再发送</translation>
+    </message>
 </context>
 <context>
     <name>Wording</name>
@@ -11565,10 +11653,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>发送示例命令(&amp;X)</translation>
     </message>
     <message>
-        <source>Let the client send a command such as x=1 to the leader</source>
-        <translation>让客户端向领导者发送一条命令，例如 x=1</translation>
-    </message>
-    <message>
         <source>Crash the leader and restart it at once: it keeps what is on its disk</source>
         <translation>让领导者崩溃并立即重启：它保留磁盘上的内容</translation>
     </message>
@@ -12268,6 +12352,18 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <source>Change the election timeouts and heartbeats, and turn on extensions such as pre-vote</source>
         <translation>修改选举超时和心跳，启用预投票等扩展</translation>
     </message>
+    <message>
+        <source>Let a client send a command such as x=1 to the leader</source>
+        <translation>让一个客户端向领导者发送一条命令，例如 x=1</translation>
+    </message>
+    <message>
+        <source>&amp;Give it a command</source>
+        <translation>给它一条命令(&amp;G)</translation>
+    </message>
+    <message>
+        <source>The selected leader appends a command such as x=1 at once, without a client&apos;s request</source>
+        <translation>所选的领导者立即追加一条命令，例如 x=1，不经过客户端的请求</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AboutDialog</name>
@@ -12795,10 +12891,6 @@ Double-click: continue this branch</source>
     <message>
         <source>it expects another server at this port</source>
         <translation>它在此端口期待的是另一台服务器</translation>
-    </message>
-    <message>
-        <source>another client has taken its name</source>
-        <translation>另一个客户端已占用它的名字</translation>
     </message>
     <message>
         <source>a run has at most %1 clients</source>
@@ -14150,16 +14242,16 @@ Double-click: continue this branch</source>
         <translation>运行已偏离课程</translation>
     </message>
     <message>
-        <source>This page was written for another state of the servers. Play on as you like.</source>
-        <translation>这一页是为服务器的另一种状态写的。你可以随意继续。</translation>
-    </message>
-    <message>
         <source>, then </source>
         <translation>，然后</translation>
     </message>
     <message>
         <source>The page before:</source>
         <translation>上一页：</translation>
+    </message>
+    <message>
+        <source>This page was written for another state of the servers.</source>
+        <translation>这一页是为服务器的另一种状态写的。</translation>
     </message>
 </context>
 <context>
@@ -15291,16 +15383,8 @@ Double-click: continue this branch</source>
         <translation>是：已存储这一块</translation>
     </message>
     <message>
-        <source>snapshot up to %1, then %2 entries, last one of term %3</source>
-        <translation>快照直到 %1，之后有 %2 个条目，最后一个属于任期 %3</translation>
-    </message>
-    <message>
         <source>%1, snapshot of entries 1 to %2, the last one of term %3</source>
         <translation>%1，条目 1 到 %2 的快照，最后一个条目属于任期 %3</translation>
-    </message>
-    <message>
-        <source>and %1 more values</source>
-        <translation>还有 %1 个值</translation>
     </message>
     <message>
         <source>last command of %1: number %2</source>
@@ -15409,6 +15493,14 @@ Double-click: continue this branch</source>
     <message>
         <source>election timeout %1</source>
         <translation>选举超时 %1</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>还有 %1 个</translation>
+    </message>
+    <message>
+        <source>snapshot up to %1; the log ends at index %2 in term %3</source>
+        <translation>快照直到 %1；日志结束于任期 %3 的索引 %2</translation>
     </message>
 </context>
 <context>
@@ -15762,10 +15854,6 @@ Double-click: continue this branch</source>
         <translation>搜索在内存限制内没有找到解法。</translation>
     </message>
     <message>
-        <source>A solution from here needs more than %1 moves.</source>
-        <translation>从这里出发的解法需要多于 %1 步。</translation>
-    </message>
-    <message>
         <source>Undo the last move</source>
         <translation>撤销上一步</translation>
     </message>
@@ -15804,6 +15892,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Hint (−1 point)</source>
         <translation>提示（−1 分）</translation>
+    </message>
+    <message>
+        <source>No solution from here ends by move %1.</source>
+        <translation>从这里出发的解法需要多于 %1 步。</translation>
     </message>
 </context>
 <context>
@@ -16313,12 +16405,12 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>所有规则都已启用，预计不会出现违反。已尝试 %1 次运行，共 %2 小时虚拟时间。</translation>
     </message>
     <message>
-        <source>Searching for a shortest run with %1 servers. Runs of up to %2 moves are checked, %3 states.</source>
-        <translation>正在搜索 %1 台服务器的最短运行。已检查不超过 %2 步的运行，共 %3 个状态。</translation>
-    </message>
-    <message>
         <source>%1 is violated: %2. With %3 servers, this takes only %4 moves.</source>
         <translation>%1被违反：%2。在 %3 台服务器上，这只需要 %4 步。</translation>
+    </message>
+    <message>
+        <source>Searching for a shortest run with %1 servers. Runs up to move %2 are checked, %3 states.</source>
+        <translation>正在搜索 %1 台服务器的最短运行。已检查不超过 %2 步的运行，共 %3 个状态。</translation>
     </message>
 </context>
 <context>
@@ -16447,10 +16539,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>%1 s: %2</source>
         <translation>%1 秒：%2</translation>
-    </message>
-    <message>
-        <source>Not checked: the rule that ensures it is off.</source>
-        <translation>未检查：保证它的规则已关闭。</translation>
     </message>
     <message>
         <source>1 property is violated. Click it to see the event.</source>
@@ -16593,6 +16681,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>the next page</source>
         <translation>下一页</translation>
+    </message>
+    <message>
+        <source>The lesson waits for you. Time continues when you do its task.</source>
+        <translation>课程在等你。完成它的任务后，时间才会继续。</translation>
     </message>
 </context>
 <context>
@@ -17046,12 +17138,12 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>规则“%1”在 %2 s 被违反：%3</translation>
     </message>
     <message>
-        <source>New events are checked</source>
-        <translation>逐个核对新事件</translation>
-    </message>
-    <message>
         <source>At %2 s, %1: %3</source>
         <translation>%2 秒时，%1：%3</translation>
+    </message>
+    <message>
+        <source>No events checked yet</source>
+        <translation>尚未核对事件</translation>
     </message>
 </context>
 <context>
@@ -17717,6 +17809,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Save these steps as a GIF that ends on the violation</source>
         <translation>把这些步骤保存为 GIF，结束于违反安全性的那一刻</translation>
+    </message>
+    <message>
+        <source>%1 %2 times</source>
+        <translation>%1（%2 次）</translation>
     </message>
 </context>
 <context>
