@@ -63,6 +63,7 @@ enum class CommandId {
     TakeSnapshot,
     IsolateServer,
     HealServer,
+    GiveCommand,
     SubmitHere,
     SlowDisk,
     StallDisk,
