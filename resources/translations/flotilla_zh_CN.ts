@@ -511,11 +511,11 @@
     </message>
     <message>
         <source>%1: committed</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：已提交</translation>
     </message>
     <message>
         <source>%1: elected</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：当选</translation>
     </message>
 </context>
 <context>
@@ -6215,7 +6215,7 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     </message>
     <message>
         <source>overwritten</source>
-        <translation type="unfinished"></translation>
+        <translation>被覆盖</translation>
     </message>
     <message>
         <source>%1 first, then %2 more</source>
@@ -16252,11 +16252,11 @@ They are lost when you close the window. Free some space or make the folder writ
     </message>
     <message>
         <source>Release all</source>
-        <translation type="unfinished"></translation>
+        <translation>全部放行</translation>
     </message>
     <message>
         <source>Stop holding messages, and let them arrive</source>
-        <translation type="unfinished"></translation>
+        <translation>不再扣留消息，让它们到达</translation>
     </message>
 </context>
 <context>
