@@ -454,6 +454,14 @@
         <translation>存储了条目 %1</translation>
     </message>
     <message>
+        <source>%1: committed</source>
+        <translation>%1：已提交</translation>
+    </message>
+    <message>
+        <source>%1: elected</source>
+        <translation>%1：当选</translation>
+    </message>
+    <message>
         <source>voted %1</source>
         <translation>投给 %1</translation>
     </message>
@@ -5907,6 +5915,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>lost</source>
         <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>已被覆盖</translation>
     </message>
     <message>
         <source>blocked</source>
@@ -15917,6 +15929,14 @@ Double-click: continue this branch</source>
     <message>
         <source>Restart %1</source>
         <translation>重启 %1</translation>
+    </message>
+    <message>
+        <source>Release all</source>
+        <translation>全部放行</translation>
+    </message>
+    <message>
+        <source>Stop holding messages, and let them arrive</source>
+        <translation>不再扣留消息，让它们送达</translation>
     </message>
 </context>
 <context>
