@@ -462,6 +462,14 @@
         <translation>存储了条目 %1</translation>
     </message>
     <message>
+        <source>%1: committed</source>
+        <translation>%1：已提交</translation>
+    </message>
+    <message>
+        <source>%1: elected</source>
+        <translation>%1：当选</translation>
+    </message>
+    <message>
         <source>voted %1</source>
         <translation>投给 %1</translation>
     </message>
@@ -6171,6 +6179,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>lost</source>
         <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>已被覆盖</translation>
     </message>
     <message>
         <source>blocked</source>
