@@ -517,14 +517,6 @@
         <source>%1 stored entry %3. Every later leader needs the vote of one of them, here of %2. None of them votes for a log that lacks it.</source>
         <translation>%1 存储了条目 %3。以后的每个领导者都需要其中一台的选票，这里是 %2。它们都不会投票给缺少该条目的日志。</translation>
     </message>
-    <message>
-        <source>%1: committed</source>
-        <translation>%1：已提交</translation>
-    </message>
-    <message>
-        <source>%1: elected</source>
-        <translation>%1：当选</translation>
-    </message>
 </context>
 <context>
     <name>AssignmentReader</name>
@@ -6224,10 +6216,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>timeout</source>
         <translation>超时</translation>
-    </message>
-    <message>
-        <source>overwritten</source>
-        <translation>被覆盖</translation>
     </message>
     <message>
         <source>%1 first, then %2 more</source>

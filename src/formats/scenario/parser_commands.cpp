@@ -107,7 +107,8 @@ const std::vector<Parser::Verb> &Parser::verbs()
         {"title", &Parser::readTitle, When::Always, "name a lesson", "title \"TEXT\""},
         {"say", &Parser::readSay, When::Always, "start a page of a lesson", "say \"TEXT\""},
         {"look", &Parser::readLook, When::SetUp, "highlight something",
-         "look S1|S1-S2|log|terms|ledger|votes|entry.N[.TERM]|circle|clients|rules|rule.NAME|safety"},
+         "look "
+         "S1|S1-S2|log|terms|ledger|votes|entry.N[.TERM]|circle|clients|rules|rule.NAME|safety"},
         {"bookmark", &Parser::readBookmark, When::Always, "put a flag on the timeline",
          "bookmark \"TEXT\""},
         {"speed", &Parser::readSpeed, When::Always, "set the window's speed", "speed 1/50|max"},
