@@ -466,10 +466,6 @@
         <translation>%1：已提交</translation>
     </message>
     <message>
-        <source>%1: elected</source>
-        <translation>%1：当选</translation>
-    </message>
-    <message>
         <source>voted %1</source>
         <translation>投给 %1</translation>
     </message>
@@ -516,6 +512,14 @@
     <message>
         <source>%1 stored entry %3. Every later leader needs the vote of one of them, here of %2. None of them votes for a log that lacks it.</source>
         <translation>%1 存储了条目 %3。以后的每个领导者都需要其中一台的选票，这里是 %2。它们都不会投票给缺少该条目的日志。</translation>
+    </message>
+    <message>
+        <source>%1 votes</source>
+        <translation>得票 %1</translation>
+    </message>
+    <message>
+        <source>%1: no-op committed</source>
+        <translation>%1：no-op 已提交</translation>
     </message>
 </context>
 <context>
@@ -5583,10 +5587,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
         <translation>%1 已追上。</translation>
     </message>
     <message>
-        <source>%1 has sent the committed entries that it had missed.</source>
-        <translation>%1 发来了它错过的已提交条目。</translation>
-    </message>
-    <message>
         <source>%1 stores %2.</source>
         <translation>%1 存储 %2。</translation>
     </message>
@@ -5725,6 +5725,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>A client may ask any server, but only a leader takes commands.</source>
         <translation>客户端可以问任何服务器，但只有领导者接受命令。</translation>
+    </message>
+    <message>
+        <source>%1 has sent the committed entries that %2 had missed.</source>
+        <translation>%1 发来了 %2 错过的已提交条目。</translation>
     </message>
 </context>
 <context>
@@ -16683,6 +16687,10 @@ Here is a short run of three servers that always decide as you did.</source>
         <source>A new branch starts at %1 s: %2. The other branches are kept in the panel “Branches”.</source>
         <translation>新分支从 %1 秒处开始：%2。其他分支保留在“分支”面板中。</translation>
     </message>
+    <message>
+        <source>The lesson waits for you. Time continues when you do its task.</source>
+        <translation>课程在等你。完成它的任务后，时间才会继续。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::RunOpener</name>
@@ -16937,10 +16945,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>the next page</source>
         <translation>下一页</translation>
-    </message>
-    <message>
-        <source>The lesson waits for you. Time continues when you do its task.</source>
-        <translation>课程在等你。完成它的任务后，时间才会继续。</translation>
     </message>
 </context>
 <context>

@@ -48,7 +48,7 @@ Argument::Group committedGroup(const Majority &copies)
 
 Argument::Group wonGroup(const Majority &votes)
 {
-    return countedGroup(votes, phrase("Argument", "%1: elected"));
+    return countedGroup(votes, phrase("Argument", "%1 votes"));
 }
 
 /// Returns the majority of a leader's last decision, for a short time after it. It is empty once
@@ -76,6 +76,9 @@ std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Server
         || timeline.at(majority->moment).server(leader.id)->log.lastIndex()
                < leader.log.lastIndex())
         return {};
+    if (hasCommitted && leader.log.has(at) && !leader.log.at(at).command
+        && !leader.log.at(at).configuration())
+        return {countedGroup(*majority, phrase("Argument", "%1: no-op committed"))};
     return {hasCommitted ? committedGroup(*majority) : wonGroup(*majority)};
 }
 

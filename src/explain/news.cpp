@@ -229,8 +229,8 @@ private:
                         .arg(leader, numeral(gone))};
         if (append->leaderCommit > was.log.lastIndex() && last >= append->leaderCommit)
             return {Kind::CatchUp, is.id, phrase("News", "%1 has caught up.").arg(is.name),
-                    phrase("News", "%1 has sent the committed entries that it had missed.")
-                        .arg(leader)};
+                    phrase("News", "%1 has sent the committed entries that %2 had missed.")
+                        .arg(leader, is.name)};
         if (!is.log.has(last))
             return {};
         const bool isAwaited = is.log.at(last).command && !isCommitted(m_after, is, last);

@@ -23,6 +23,11 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
     connect(session, &SessionLink::branchRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::undoRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::refused, this, &RunNotices::showRefusal);
+    connect(session, &SessionLink::waitsForTask, this, [this] {
+        m_bar->tell(MessageBar::Tone::Note,
+                    tr("The lesson waits for you. Time continues when you do its task."));
+        m_bar->endWhen([this, clicks = m_clicks] { return m_clicks != clicks; });
+    });
     connect(session, &SessionLink::staysDown, this, &RunNotices::showDown);
     connect(session, &SessionLink::liveChanged, this, &RunNotices::showLive);
     connect(session, &SessionLink::frameChanged, bar, &MessageBar::check);

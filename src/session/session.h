@@ -109,6 +109,8 @@ Q_SIGNALS:
     void checkpointTaken(const flotilla::SessionCheckpointPtr &checkpoint);
     /// Emitted if a request cannot be carried out, and for warnings of the back end.
     void refused(const QString &message);
+    /// Emitted instead of playing while a lesson needs an action of its reader.
+    void waitsForTask();
     /// Emitted if the run cannot start or continue.
     void failed(const QString &message);
     void closed();

@@ -92,6 +92,7 @@ Q_SIGNALS:
     void reached(flotilla::Instant at, flotilla::Duration after);
     void checkpointTaken(const flotilla::SessionCheckpointPtr &checkpoint);
     void refused(const QString &message);
+    void waitsForTask();
     void failed(const QString &message);
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
     void printed(const QString &text);

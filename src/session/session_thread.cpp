@@ -71,6 +71,7 @@ void SessionThread::serve(SessionLink &link)
     show(&Session::snapshotTaken, &SessionLink::snapshotTaken);
     show(&Session::reached, &SessionLink::reached);
     show(&Session::refused, &SessionLink::refused);
+    show(&Session::waitsForTask, &SessionLink::waitsForTask);
     show(&Session::failed, &SessionLink::failed);
     show(&Session::staysDown, &SessionLink::staysDown);
     show(&Session::printed, &SessionLink::printed);

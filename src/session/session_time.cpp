@@ -56,7 +56,7 @@ void Session::play()
     withRun([this](SessionRun &run) {
         m_stop.reset();
         if (const Runner *script = run.driver.script(); script && script->needsAction(*run.backend))
-            Q_EMIT refused(tr("The lesson waits for you. Time continues when you do its task."));
+            Q_EMIT waitsForTask();
         else
             setPlaying(canPlay(run));
     });

@@ -64,9 +64,9 @@ private Q_SLOTS:
         open("#lesson=4&page=1", "1 of 6");
         QTRY_VERIFY(!m_window->shown().playing && !isDimmed());
         const Instant before = canvas()->view()->now;
-        QSignalSpy refused(&m_window->session(), &SessionLink::refused);
+        QSignalSpy waits(&m_window->session(), &SessionLink::waitsForTask);
         m_window->commands()[CommandId::PlayPause]->trigger();
-        QTRY_COMPARE(refused.size(), 1);
+        QTRY_COMPARE(waits.size(), 1);
         QVERIFY(!m_window->shown().playing && canvas()->view()->now == before);
 
         open("#lesson=1&page=2", "2 of 7");

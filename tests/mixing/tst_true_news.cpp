@@ -205,7 +205,7 @@ const Claims<At> &claimsOfCommands()
                     && (m.captured(1) == u"Its"
                         || !s.past.committed.contains(Past::keyOf(s.was(), at)));
          }},
-        {"\\S+ has caught up\\. (\\S+) has sent the committed entries that it had missed\\.",
+        {"\\S+ has caught up\\. (\\S+) has sent the committed entries that \\S+ had missed\\.",
          [](const Found &m, At s) {
              return s.isFrom(m.captured(1)) && s.it().status.commitIndex > s.was().log.lastIndex()
                     && s.it().status.commitIndex == s.body<AppendEntries>()->leaderCommit;

@@ -290,7 +290,7 @@ private Q_SLOTS:
             return true;
         });
         QCOMPARE(labels.join(u'|'),
-                 QStringLiteral("3 of 5: elected|3 of 5: committed|3 of 5: committed"));
+                 QStringLiteral("3 of 5 votes|3 of 5: no-op committed|3 of 5: committed"));
         QVERIFY(before.empty());
     }
 

@@ -67,13 +67,20 @@ void drawClientCard(const Drawing &drawing, const ClientView &client, const Clie
         write(start, place.name + QStringLiteral(": ") + text, false, theme.ink);
         return;
     }
+    // A narrow card leaves the countdown to its ring, and the server to its line.
+    const auto fits = [&](const QString &words, bool isBold) {
+        return lettering.width(words, {em * 0.85, isBold}) <= box.width() - em * 1.3 - ringRoom;
+    };
+    const Duration left = waits ? std::max(client.timer.due - drawing.at, Duration{}) : Duration{};
+    const QString countdown = Text::tr("%1 retries in %2 ms");
     write(start - QPointF(0, em * 0.7),
-          waits ? Text::tr("%1 retries in %2 ms")
-                      .arg(place.name, QString::fromStdString(inMillis(
-                                           std::max(client.timer.due - drawing.at, Duration{}), 0)))
-                : Text::tr("Client %1").arg(place.name),
+          waits && fits(countdown.arg(place.name, QStringLiteral("000")), true)
+              ? countdown.arg(place.name, QString::fromStdString(inMillis(left, 0)))
+              : Text::tr("Client %1").arg(place.name),
           true, theme.quiet);
-    write(start + QPointF(0, em * 0.7), text, false, theme.ink);
+    const bool isShort = waits && client.status.waiting == 0 && !fits(text, false);
+    write(start + QPointF(0, em * 0.7), isShort ? commandText(client.command) : text, false,
+          theme.ink);
 }
 
 } // namespace flotilla
