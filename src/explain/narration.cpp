@@ -44,7 +44,9 @@ void Narration::follow(const Timeline &timeline, std::uint64_t moment)
     if (moment <= after || !hasNews(timeline))
         return;
     if (moment - after <= kMostMoments)
-        return forEachNews(timeline, after, moment, [this](const Moment &, News news) {
+        return forEachNews(timeline, after, moment, [this](const Moment &step, News news) {
+            if (news.kind == News::Kind::Election && step.marks.contains(Mark::Act))
+                m_repeated.clear(); // somebody has asked for it
             hear(std::move(news));
             return true;
         });

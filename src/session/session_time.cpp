@@ -342,8 +342,11 @@ void Session::check(SessionRun &run, const Result<Done> &result)
     const TimeWish wish = run.driver.lesson() ? run.driver.lesson()->takeWish() : TimeWish{};
     if (wish.speed)
         changeSpeed(run, *wish.speed, true);
-    if (wish.stops)
-        setPlaying(false);
+    if (!wish.stops)
+        return;
+    setPlaying(false);
+    if (const Timeline past = run.backend->timeline(); !past.isEmpty()) // the page tells the rest
+        run.narration.restartAt(past.end() - 1);
 }
 
 /// Without a window, time stops after a disk error until the disk works again. Returns true while it is stopped.

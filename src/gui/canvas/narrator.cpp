@@ -34,7 +34,11 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
         m_headline.detail = tr("Your turn: send a command such as x=1, or click %1 to crash it.")
                                 .arg(QString::fromStdString(leader->name))
                                 .toStdString();
-    m_headline = withNews(std::move(m_headline), snapshot.news);
+    const bool restsAtPage = // its text is about the state
+        snapshot.lesson && !snapshot.playing
+        && std::ranges::count(snapshot.lesson->pages, m_moment, &LessonState::Page::moment) > 0;
+    if (!restsAtPage)
+        m_headline = withNews(std::move(m_headline), snapshot.news);
     tell();
 }
 
