@@ -29,12 +29,12 @@ void forEachNews(const Timeline &timeline, std::uint64_t after, std::uint64_t la
 
 } // namespace
 
-void Narration::restartAt(std::uint64_t moment, News news)
+void Narration::restartAt(std::uint64_t moment, News news, bool isRead)
 {
     m_heard = m_ahead = moment;
     m_waiting.reset();
     m_repeated.clear();
-    begin(std::move(news), 0);
+    begin(std::move(news), isRead ? 0 : kLeastReading);
 }
 
 void Narration::follow(const Timeline &timeline, std::uint64_t moment)
@@ -103,11 +103,18 @@ Instant Narration::replay(const Timeline &timeline, Instant now, Instant end, do
     constexpr std::uint64_t kMostAhead = 2000;
     constexpr double kLongestWay = 3; // in seconds, from one sentence to the next
     constexpr double kShortestWay = 0.3;
+    if (isBehind()) {
+        pass(seconds, false);
+        return now;
+    }
     if (m_ahead <= m_heard) {
         m_ahead = std::min(m_heard + kMostAhead, timeline.lastUpTo(end));
         forEachNews(timeline, m_heard, m_ahead, [this](const Moment &moment, const News &news) {
-            m_ahead = news.kind == News::Kind::Routine ? m_ahead : moment.number;
-            return news.kind == News::Kind::Routine;
+            const bool isOld = news.kind == News::Kind::Routine
+                               || (m_repeated.contains({news.kind, news.about})
+                                   && !moment.marks.contains(Mark::Act));
+            m_ahead = isOld ? m_ahead : moment.number;
+            return isOld;
         });
     }
     const Instant goal = m_ahead > m_heard ? timeline.moment(m_ahead).at : end;
@@ -115,11 +122,12 @@ Instant Narration::replay(const Timeline &timeline, Instant now, Instant end, do
     const double way =
         std::min(micros / 1e6 / kSpeed, std::max(kShortestWay, kLongestWay - m_shown));
     const double rest = std::max(secondsLeft(), way);
-    pass(seconds, false);
+    m_shown += seconds; // the way is too short for the state to return
     if (rest > seconds)
         return now + Duration{static_cast<std::int64_t>(micros * seconds / rest)};
     m_heard = std::max(m_heard + 1, m_ahead) - 1;
     follow(timeline, std::max(m_ahead, timeline.lastUpTo(goal)));
+    pass(0, false); // without news, the state may return now
     return goal;
 }
 

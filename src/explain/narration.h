@@ -27,8 +27,8 @@ public:
     /// True if other news wait, so that the stage is ahead of the headline.
     [[nodiscard]] bool isBehind() const { return m_waiting.has_value(); }
 
-    /// Tells this at once, as if it had been read, and goes on behind a moment.
-    void restartAt(std::uint64_t moment, News news = {});
+    /// Tells this at once, and goes on behind a moment. isRead: the next news need not wait for it.
+    void restartAt(std::uint64_t moment, News news = {}, bool isRead = true);
     /// Takes the news of the moments up to this one.
     void follow(const Timeline &timeline, std::uint64_t moment);
     /// Shows the news that wait, if there are any.

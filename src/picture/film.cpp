@@ -172,7 +172,7 @@ std::vector<Film::Shot> Film::shots() const
 {
     const double seconds = 1.0 / framesPerSecond;
     Narration narration;
-    narration.restartAt(timeline.lastUpTo(from));
+    narration.restartAt(timeline.lastUpTo(from), {}, pace > 0);
     std::vector<Shot> all{{from, {}}};
     const Instant end = std::min(to, timeline.frontier());
     const auto isOver = [&] {

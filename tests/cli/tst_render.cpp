@@ -132,6 +132,22 @@ private Q_SLOTS:
         QCOMPARE(millis, 1000 + 1000); // and the last one for a second
     }
 
+    /// 300 ms have an election, whose three sentences take three seconds each.
+    void theAutomaticPaceWaitsForTheReader()
+    {
+        const QString file = path(QStringLiteral("auto.gif"));
+        QCOMPARE(render(QStringLiteral("--from 0 --to 300ms --pace auto --fps 2 --view stage "
+                                       "--size 320x240 --out ")
+                        + file)
+                     .code,
+                 0);
+        QImageReader reader(file);
+        int millis = 0;
+        while (!reader.read().isNull())
+            millis += reader.nextImageDelay();
+        QVERIFY2(millis > 9'000 && millis < 40'000, QByteArray::number(millis).constData());
+    }
+
     void saysWhatIsWrong_data()
     {
         QTest::addColumn<QString>("options");

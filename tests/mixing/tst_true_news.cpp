@@ -350,7 +350,8 @@ QString firstFalseNews(const PlayedRun &run, std::set<News::Kind> &seen)
     return lie;
 }
 
-/// Plays a run as an animation does. Returns the first sentence that was shown for less than 2 s.
+/// Plays a run as an animation does. Returns the first sentence that was shown for less than 2 s, or that
+/// the automatic speed has told after its time.
 QString firstFlash(const PlayedRun &run, std::optional<Duration> chosenPerFrame, int &sentences)
 {
     constexpr double kFrame = 0.1;
@@ -372,6 +373,9 @@ QString firstFlash(const PlayedRun &run, std::optional<Duration> chosenPerFrame,
         if (seconds < 2)
             return QStringLiteral("%1 s: %2").arg(seconds).arg(QString::fromStdString(shown.title));
         shown = narration.current();
+        if (!chosenPerFrame && !shown.title.empty()
+            && timeline.moment(timeline.lastUpTo(now)).at != now)
+            return QStringLiteral("too late: ") + QString::fromStdString(shown.title);
         seconds = 0;
         ++sentences;
     }

@@ -115,7 +115,7 @@ window() {
 }
 
 animation() {
-    local film=(../../scenarios/take-over.flotilla --from 235ms --to 595ms --pace 0.04 --size 880x500 --fps 16)
+    local film=(../../scenarios/take-over.flotilla --from 235ms --to 595ms --pace auto --size 880x500 --fps 10)
     render "${film[@]}" --out take-over.gif
     render "${film[@]}" --theme dark --out take-over-dark.gif
 }
