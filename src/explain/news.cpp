@@ -197,7 +197,7 @@ private:
     {
         const Index last = is.log.lastIndex();
         if (is.status.role == Role::Leader) {
-            if (const News news = commit(was, is); news.kind != Kind::Routine)
+            if (News news = commit(was, is); news.kind != Kind::Routine)
                 return news;
             if (last <= was.log.lastIndex() || !is.log.has(last) || !is.log.at(last).command)
                 return {};

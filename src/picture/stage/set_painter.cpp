@@ -78,7 +78,8 @@ QRectF placeBeside(const ClusterLayout &layout, const Room &room, NodeId server,
     const int outwards = qRound(std::atan2(out.y(), out.x()) / (std::numbers::pi / 8));
     QRectF box({}, size);
     for (int i = 1; i <= directions; ++i) {
-        const qreal angle = (outwards + (i % 2 == 0 ? i : 1 - i) / 2) * std::numbers::pi / 8;
+        const int aside = (i % 2 == 0 ? i : 1 - i) / 2;
+        const qreal angle = (outwards + aside) * std::numbers::pi / 8;
         const QPointF way(std::cos(angle), std::sin(angle));
         box.moveCenter(centre + way * layout.discRadius);
         while (distance(box, centre) < layout.discRadius + 1.5)
