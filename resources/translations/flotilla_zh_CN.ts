@@ -9601,6 +9601,10 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 拒绝了一个从日志开头开始的请求</translation>
     </message>
     <message>
+        <source>%1 appends “%4” as entry %2 of term %3, and had “%5” there in the same term before its restart</source>
+        <translation>%1 把“%4”追加为任期 %3 的条目 %2，而它重启前在同一位置、同一任期存的是“%5”</translation>
+    </message>
+    <message>
         <source>%1 stores “%4” as entry %2, and %3 has “%5” there in the same term</source>
         <translation>%1 把“%4”存为条目 %2，而 %3 在同一位置、同一任期存的是“%5”</translation>
     </message>

@@ -66,8 +66,11 @@ void LogSafety::checkMatching(const JudgedStep &section)
         const std::int64_t term = after.termAt(index);
         const std::size_t first =
             term == 0 ? at : m_firstStored.try_emplace({index, term}, at).first->second;
-        if (m_evidence.step(first).server == step.server)
+        if (m_evidence.step(first).server == step.server) {
+            if (!checkAppendedAgain(section, index, first))
+                return;
             continue;
+        }
         const PastState &other = stateAfter(first);
         const std::int64_t own = after.termAt(index - 1);
         const std::int64_t theirs = other.termAt(index - 1);
@@ -84,6 +87,29 @@ void LogSafety::checkMatching(const JudgedStep &section)
         if (!checkCommand(section, index, first))
             return;
     }
+}
+
+/// Returns false after a finding. A server that has forgotten its state can lead a term again, and
+/// append another command at the same index. As a leader, it has recorded both in the same way.
+bool LogSafety::checkAppendedAgain(const JudgedStep &section, std::int64_t index, std::size_t first)
+{
+    const auto &[at, step, before, after, who] = section;
+    const PastState &earlier = stateAfter(first);
+    const bool isAppended = after.role == Role::Leader && after.termAt(index) == after.term
+                            && index > before.lastIndex();
+    if (!isAppended || earlier.role != Role::Leader || earlier.madeAt == stateAfter(at).madeAt)
+        return true;
+    const std::string_view command = recordedCommand(after, index);
+    const std::string_view forgotten = recordedCommand(earlier, index);
+    if (command == forgotten)
+        return true;
+    m_evidence.report(RuleId::LogMatching, at,
+                      phrase("Recording", "%1 appends “%4” as entry %2 of term %3, and had “%5” "
+                                          "there in the same term before its restart")
+                          .arg(who, ruleText(index), ruleText(after.term), std::string(command),
+                               std::string(forgotten)),
+                      {.entries = {index, after.lastIndex()}, .isFromStates = true});
+    return false;
 }
 
 /// Returns false after a finding. Two servers may record one command differently, so a difference

@@ -26,6 +26,8 @@ private:
     };
 
     void checkMatching(const JudgedStep &section);
+    [[nodiscard]] bool checkAppendedAgain(const JudgedStep &section, std::int64_t index,
+                                          std::size_t first);
     [[nodiscard]] bool checkCommand(const JudgedStep &section, std::int64_t index,
                                     std::size_t first);
     void checkCommitted(const JudgedStep &section);

@@ -82,6 +82,32 @@ private Q_SLOTS:
         QCOMPARE(script.found(), "safety log-matching");
     }
 
+    void aLeaderThatForgetsItsStateAppendsAnotherCommand_data()
+    {
+        QTest::addColumn<QString>("role");
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<bool>("isViolated");
+        QTest::newRow("another command") << "Leader"
+                                         << "y" << true;
+        QTest::newRow("the same command") << "Leader"
+                                          << "x" << false;
+        QTest::newRow("another text, read from the disk") << "Follower"
+                                                          << "(x)" << false;
+    }
+
+    void aLeaderThatForgetsItsStateAppendsAnotherCommand()
+    {
+        QFETCH(QString, role);
+        QFETCH(QString, command);
+        QFETCH(bool, isViolated);
+        RecordingScript script = committed();
+        script.line("kill", 0);
+        script.make(0, "'term':0,'vote':-1,'snap':0,'applied':0,'log':[1,[]]");
+        script.line("st", 0, "'term':1,'vote':0,'role':'" + role.toStdString() + "'");
+        script.line("st", 0, "'log':[1,[[1,'" + command.toStdString() + "']]]");
+        QVERIFY2(script.found().contains("safety log-matching") == isViolated, script.found());
+    }
+
     void matchIndexIsToldAsTheProgramCounts()
     {
         RecordingScript script;
