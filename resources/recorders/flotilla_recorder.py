@@ -543,13 +543,13 @@ def _fields(message: Any) -> _Line:
 
 
 def _reply(reply: Any) -> _Line:
-    if type(reply) in (tuple, list) and len(reply) >= 2 and {type(value) for value in reply[:2]} == {int, bool}:
-        reply = {"term" if type(value) is int else "success": value for value in reply[:2]}
-    elif callable(getattr(reply, "json", None)) and hasattr(reply, "status_code"):  # a response of requests or httpx
+    if callable(getattr(reply, "json", None)) and hasattr(reply, "status_code"):  # a response of requests or httpx
         with contextlib.suppress(ValueError):
             reply = reply.json()
     elif callable(getattr(reply, "get_json", None)):  # a response of Flask
         reply = reply.get_json(silent=True)
+    if type(reply) in (tuple, list) and len(reply) >= 2 and {type(value) for value in reply[:2]} == {int, bool}:
+        reply = {"term" if type(value) is int else "success": value for value in reply[:2]}
     return {key: value for key, value in _fields(reply).items() if key in ("term", "yes")}
 
 

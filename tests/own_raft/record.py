@@ -155,8 +155,11 @@ def processes(folder: Folder, command: list[str]) -> list[str]:
 
 
 def web_handlers(folder: Folder) -> list[str]:
-    """A term as text is read, and a term that cannot be read is said."""
+    """A term as text and a response whose JSON is a list are read. A term that cannot be read is said."""
     printed = folder.run(sys.executable, "web_handlers.py", FLOTILLA="web").stdout
+    recorded = Path(folder.path, "web", "run.raft").read_text()
+    if '"reply":{"yes":false,"term":7}' not in recorded:
+        return [f"web_handlers.py has lost the reply to its call: {recorded}"]
     found = [finding["id"] for finding in accusations(folder.verdicts(os.path.join(folder.path, "web"))[0])]
     is_right = found[:2] == ["request-vote-1", "setup-recorder"] and "term of AppendEntries cannot be read" in printed
     return [] if is_right else [f"web_handlers.py has {found}, and printed: {printed}"]
