@@ -92,6 +92,8 @@ void joinTerminal()
     for (std::FILE *stream : {stdin, stdout, stderr})
         if (_fileno(stream) >= 0)
             _setmode(_fileno(stream), _O_BINARY); // else "\n" becomes "\r\n"
+    // Into a pipe or a file, as in Git Bash, warnings and questions would wait for the program's end.
+    std::setvbuf(stderr, nullptr, _IONBF, 0);
     SetConsoleCP(CP_UTF8);
     SetConsoleOutputCP(CP_UTF8);
 #endif

@@ -287,7 +287,7 @@ private Q_SLOTS:
                 QVERIFY(process.waitForReadyRead(30'000));
             QVERIFY(process.readLine().startsWith("{\"ok\":true,"));
         }
-        QVERIFY(process.waitForFinished(30'000));
+        QTRY_COMPARE(process.state(), QProcess::NotRunning); // it may have ended with its last answer
         QCOMPARE(process.exitCode(), 0);
     }
 };

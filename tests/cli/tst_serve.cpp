@@ -42,12 +42,18 @@ public:
         return m_lines;
     }
     /// -1 where it does not end.
-    int code() { return m_process.waitForFinished() ? m_process.exitCode() : -1; }
-    QString errors() { return QString::fromUtf8(m_process.readAllStandardError()); }
+    int code()
+    {
+        const bool hasEnded = m_process.state() == QProcess::NotRunning || m_process.waitForFinished();
+        return hasEnded && m_process.error() != QProcess::FailedToStart ? m_process.exitCode() : -1;
+    }
+    /// All that it has written to standard error.
+    QString errors() { return QString::fromUtf8(m_errors += m_process.readAllStandardError()); }
 
 private:
     QProcess m_process;
     QList<QByteArray> m_lines;
+    QByteArray m_errors;
 };
 
 QByteArray contents(const QString &name)
@@ -220,10 +226,11 @@ private Q_SLOTS:
         Program client({QStringLiteral("client"),
                         QString::fromUtf8(cluster.lines().front().split(' ').last())});
         client.say(QByteArray(70'000, 'a'));
+        // It says so at once, and not only when it ends.
+        QTRY_VERIFY(client.errors().contains(u"has 70000 bytes; a command can have at most 65536"));
         client.say("b");
         client.sayNoMore();
         QCOMPARE(client.code(), 1);
-        QVERIFY(client.errors().contains(u"has 70000 bytes; a command can have at most 65536"));
         QVERIFY(client.lines().front().startsWith("\"b\": committed"));
         cluster.sayLast("end"); // as a file may end
         QCOMPARE(cluster.code(), 0);
