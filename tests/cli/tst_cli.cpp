@@ -287,7 +287,8 @@ private Q_SLOTS:
                 QVERIFY(process.waitForReadyRead(30'000));
             QVERIFY(process.readLine().startsWith("{\"ok\":true,"));
         }
-        QTRY_COMPARE(process.state(), QProcess::NotRunning); // it may have ended with its last answer
+        // It may have ended with its last answer.
+        QTRY_COMPARE(process.state(), QProcess::NotRunning);
         QCOMPARE(process.exitCode(), 0);
     }
 };

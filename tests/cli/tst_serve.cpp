@@ -44,7 +44,8 @@ public:
     /// -1 where it does not end.
     int code()
     {
-        const bool hasEnded = m_process.state() == QProcess::NotRunning || m_process.waitForFinished();
+        const bool hasEnded =
+            m_process.state() == QProcess::NotRunning || m_process.waitForFinished();
         return hasEnded && m_process.error() != QProcess::FailedToStart ? m_process.exitCode() : -1;
     }
     /// All that it has written to standard error.
