@@ -4,7 +4,7 @@
 # `packaging/pack.sh AppImage` builds first and then calls this. Usage: appimage.sh BUILD
 set -euo pipefail
 
-build=$1
+build=$(realpath "$1")
 dir=$build/Flotilla.AppDir
 # Every desktop has these, and its drivers want its own.
 system='ld-linux.*|lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\+\+|z|expat|fontconfig|freetype|harfbuzz)'
