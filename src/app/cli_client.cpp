@@ -87,10 +87,8 @@ public:
         if (m_failure)
             return;
         const std::string text = typedCall(typed);
-        if (callKindNamed(text.substr(0, text.find(' '))) && !callIn(text))
-            complain(commandWords(text)
-                     + " is only appended to the log, and reads or sets no value; write get KEY, put "
-                       "KEY VALUE, append KEY VALUE or cas KEY NEW OLD, with \"quotes\" around spaces");
+        if (const std::string advice = spellingAdvice(text); !advice.empty())
+            complain("warning: " + advice);
         if (text.size() > kMaxCommandBytes) {
             complain(commandWords(text) + " has " + std::to_string(text.size())
                      + " bytes; a command can have at most " + std::to_string(kMaxCommandBytes)
@@ -129,7 +127,7 @@ private:
         m_open.reset();
         m_hasFailed = m_hasFailed || answer.outcome != Outcome::Ok;
         QTextStream out(stdout);
-        out << QString::fromStdString(commandWords(answer.command)) << ": ";
+        out << QString::fromStdString(commandWords(commandLabel(answer.command->text))) << ": ";
         if (answer.outcome != Outcome::Ok)
             out << outcomeName(answer.outcome) << ", "
                 << QString::fromStdString(plainText(answer.value));
@@ -175,7 +173,7 @@ int runClient(const QStringList &arguments)
 
     const QString text = arguments.value(1, QStringLiteral("-"));
     if (text.isEmpty())
-        return refuse(QStringLiteral("the command is empty; write a text such as \"x=3\""));
+        return refuse(QStringLiteral("the command is empty; write one such as \"put x 3\""));
     ClientSession session(where, *port);
     if (text != u"-") {
         session.send(text.toStdString());

@@ -3,7 +3,6 @@
 #include "explain/action_line.h"
 #include "explain/message_words.h"
 #include "explain/rule_words.h"
-#include "model/command_label.h"
 #include "model/text/phrases.h"
 
 #include <algorithm>
@@ -264,7 +263,7 @@ std::string commandActionWords(const ActionLine &line, std::string_view whole)
 {
     if (line.verb == "propose")
         return phrase("Action", "give %1 the command %2")
-            .arg(line.word(0), commandWords(commandLabel(line.word(1))));
+            .arg(line.word(0), commandPhrase(line.word(1)));
     if (line.verb != "submit" && line.verb != "call")
         return {};
     std::string command = line.word(1);
@@ -272,8 +271,7 @@ std::string commandActionWords(const ActionLine &line, std::string_view whole)
         whole.remove_prefix(std::min(whole.size(), line.verb.size() + line.word(0).size() + 2));
         command = whole.substr(0, line.option("at").empty() ? whole.size() : whole.rfind(" at="));
     }
-    return phrase("Action", "let %1 send %2")
-        .arg(line.word(0), commandWords(commandLabel(command)));
+    return phrase("Action", "let %1 send %2").arg(line.word(0), commandPhrase(command));
 }
 
 std::string serverActionWords(const ActionLine &line)

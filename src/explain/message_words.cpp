@@ -48,9 +48,33 @@ std::string answerWords(const ClientReply &reply, const Names &names)
 
 } // namespace
 
+std::string commandNoun(const std::string &shown)
+{
+    if (shown.empty())
+        return phrase("Words", "an empty command");
+    return shown.starts_with("get ") || shown.starts_with("cas ") ? '"' + shown + '"' : shown;
+}
+
+std::string commandPhrase(std::string_view command)
+{
+    const std::string shown = shownCommand(command, 40);
+    return shown.empty() ? commandWords(command) : commandNoun(shown);
+}
+
 std::string commandWords(const CommandPtr &command)
 {
-    return commandWords(command ? commandLabel(command->text) : std::string());
+    return commandPhrase(command ? command->text : std::string_view());
+}
+
+std::string spellingAdvice(std::string_view command)
+{
+    const auto call = callMeantBy(command);
+    if (!call)
+        return {};
+    return (call->kind == Call::Kind::Get
+                ? phrase("Words", "%1 is stored as text and reads no value. Write: %2")
+                : phrase("Words", "%1 is stored as text and changes no value. Write: %2"))
+        .arg(commandPhrase(command), beginningOf(callText(*call), 80));
 }
 
 std::string entryNoun(const Entry &entry)
@@ -59,10 +83,7 @@ std::string entryNoun(const Entry &entry)
         return phrase("Words", "a change of members");
     if (!entry.command)
         return phrase("Words", "a no-op");
-    std::string text = shortText(commandLabel(entry.value()));
-    if (text.find_first_not_of(' ') == std::string::npos)
-        return phrase("Words", "an empty command");
-    return text;
+    return commandNoun(shownCommand(entry.value(), 20));
 }
 
 std::string listWords(const std::vector<std::string> &items)

@@ -15,7 +15,13 @@ namespace flotilla {
 /// What a message is, in fewer: "vote request", "heartbeat".
 [[nodiscard]] std::string messageNoun(const Message &message);
 
+/// Returns a result of shownCommand() as it stands in a sentence. Only an assignment has no quotation marks.
+[[nodiscard]] std::string commandNoun(const std::string &shown);
+/// Returns the first 40 characters of a command in that form.
+[[nodiscard]] std::string commandPhrase(std::string_view command);
 [[nodiscard]] std::string commandWords(const CommandPtr &command);
+/// Says that a text such as `set x 5` is no call, and how to write that call. Empty for other commands.
+[[nodiscard]] std::string spellingAdvice(std::string_view command);
 /// Returns what an entry says, short and never empty: "x=3", "no-op", "a change of members".
 [[nodiscard]] std::string entryNoun(const Entry &entry);
 

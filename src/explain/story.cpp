@@ -7,7 +7,6 @@
 #include "explain/tally.h"
 #include "explain/violation_words.h"
 #include "model/check/broken_rules.h"
-#include "model/command_label.h"
 #include "model/past.h"
 #include "model/text/phrases.h"
 
@@ -298,7 +297,7 @@ private:
                 stepAt(std::min(timeline.lastUpTo(at), m_last), client, std::move(text)));
         };
         for (const CalledSpan &call : m_violation.calls) {
-            const std::string command = commandWords(commandLabel(call.command));
+            const std::string command = commandPhrase(call.command);
             add(call.from, call.client,
                 phrase("Story", "%1 sends %2.").arg(call.clientName, command));
             if (call.to && call.answer)

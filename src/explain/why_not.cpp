@@ -5,7 +5,6 @@
 #include "explain/message_words.h"
 #include "explain/tally.h"
 #include "explain/way_there.h"
-#include "model/command_label.h"
 #include "model/committed.h"
 #include "model/text/phrases.h"
 
@@ -283,7 +282,7 @@ WhyNot Asking::ask(const why::Waiting &asked)
     const std::string &who = name(asked.client);
     const NodeId server = client->status.server;
     say(phrase("WhyNot", "%1 has sent %3 to %2 and has received no reply yet")
-            .arg(who, name(server), commandWords(commandLabel(client->command))),
+            .arg(who, name(server), commandPhrase(client->command)),
         "§8");
     if (client->status.waiting > 0)
         say(phrase("WhyNot",

@@ -1,5 +1,6 @@
 #include "gui/run_notices.h"
 
+#include "explain/message_words.h"
 #include "explain/violation_words.h"
 #include "gui/acts.h"
 #include "gui/widgets/message_bar.h"
@@ -22,6 +23,9 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
     connect(session, &SessionLink::actionRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::branchRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::undoRequested, this, &RunNotices::countClick);
+    connect(session, &SessionLink::actionRequested, this, &RunNotices::showAdvice);
+    connect(session, &SessionLink::branchRequested, this,
+            [this](const BranchPoint &, const Action &action) { showAdvice(action); });
     connect(session, &SessionLink::refused, this, &RunNotices::showRefusal);
     connect(session, &SessionLink::waitsForTask, this, [this] {
         m_bar->tell(MessageBar::Tone::Note,
@@ -48,6 +52,18 @@ void RunNotices::countClick()
     m_sinceClick.start();
     if (m_session->live().real.files == RealParts::Files::Locked) // the action has to wait
         showFilesProblem();
+}
+
+void RunNotices::showAdvice(const Action &action)
+{
+    const auto *submit = std::get_if<act::Submit>(&action);
+    m_advice = submit != nullptr && m_session->live().can.repeats // etcd refuses plain text
+                   ? QString::fromStdString(spellingAdvice(submit->text))
+                   : QString();
+    if (m_advice.isEmpty() || m_session->live().real.files == RealParts::Files::Locked)
+        return;
+    m_bar->tell(MessageBar::Tone::Note, m_advice);
+    m_bar->endWhen([this, clicks = m_clicks] { return m_clicks != clicks; });
 }
 
 void RunNotices::showFilesProblem()
@@ -99,6 +115,8 @@ void RunNotices::showBranch(const Snapshot &next)
     const Branches &now = *next.branches;
     if (before == nullptr || before->current == now.current || now.find(before->current) == nullptr)
         return m_bar->withdrawOffer();
+    if (m_bar->isVisible() && m_bar->text() == m_advice && before->find(now.current) == nullptr)
+        return; // the advice on the branch's first command matters more
     const QString time = clockWords(next.view->now);
     const QString title = branchTitle(*now.find(now.current));
     m_bar->tell(MessageBar::Tone::Offer,

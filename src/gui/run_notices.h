@@ -10,8 +10,8 @@ namespace flotilla {
 class Acts;
 class MessageBar;
 
-/// Tells the user of refusals, servers that stay down, open ports and new branches, as long as
-/// they matter.
+/// Tells the user of refusals, misspelt commands, servers that stay down, open ports and new
+/// branches, as long as they matter.
 class RunNotices : public QObject {
     Q_OBJECT
 
@@ -21,6 +21,7 @@ public:
 
 private:
     void countClick();
+    void showAdvice(const Action &action);
     void showFilesProblem();
     void showRefusal(const QString &message);
     void showDown(NodeId server, const QString &name, const QString &why);
@@ -31,6 +32,7 @@ private:
     Acts *m_acts;
     MessageBar *m_bar;
     QElapsedTimer m_sinceClick;
+    QString m_advice; ///< on the last action; empty if it needs none
     int m_clicks = 0; ///< the actions and Undos that the user has requested
 };
 

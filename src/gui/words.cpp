@@ -1,9 +1,9 @@
 #include "gui/words.h"
 
+#include "explain/message_words.h"
 #include "core/key_value.h"
 #include "explain/action_words.h"
 #include "gui/saving_words.h"
-#include "model/command_label.h"
 #include "model/text/plain_text.h"
 #include "model/time_text.h"
 
@@ -21,12 +21,17 @@ QString text(std::string_view utf8)
                                         : whole.left(kMostLetters).simplified() + QChar(0x2026);
 }
 
+QString commandInText(std::string_view command)
+{
+    return QString::fromStdString(commandPhrase(command));
+}
+
 QString entriesWords(const std::vector<Entry> &entries)
 {
     if (entries.empty())
         return Phrases::tr("no entries: a heartbeat");
     const Entry &first = entries.front();
-    const QString value = first.command ? u'“' + text(commandLabel(first.value())) + u'”' : Phrases::tr("no-op");
+    const QString value = first.command ? commandInText(first.value()) : Phrases::tr("no-op");
     return entries.size() == 1
                ? Phrases::tr("1 entry: %1 of term %2").arg(value).arg(first.term.value)
                : Phrases::tr("%n entries, the first %1 of term %2", nullptr,
@@ -115,8 +120,8 @@ QString bodyWords(const ClusterView &view, const Message &message)
                 return m.conflict ? conflictWords(*m.conflict) : Phrases::tr("no");
             },
             [](const ClientRequest &m) {
-                return Phrases::tr("asks for “%1”")
-                    .arg(m.command ? text(commandLabel(m.command->text)) : QString());
+                return Phrases::tr("asks for %1")
+                    .arg(QString::fromStdString(commandWords(m.command)));
             },
             [&](const ClientReply &m) { return replyWords(view, message, m); },
         },
@@ -246,8 +251,8 @@ QString inspectClient(const ClusterView &view, const ClientView &client)
     if (outcome.isEmpty())
         return Phrases::tr("Client %1 has sent no command yet. It would ask %2")
             .arg(name, nameOf(view, client.status.server));
-    return client.status.open ? Phrases::tr("Client %1 waits for “%2”: %3")
-                                    .arg(name, text(commandLabel(client.command)), outcome)
+    return client.status.open ? Phrases::tr("Client %1 waits for %2: %3")
+                                    .arg(name, commandInText(client.command), outcome)
                               : Phrases::tr("Client %1: %2").arg(name, outcome);
 }
 

@@ -1,9 +1,10 @@
 #include "model/command_label.h"
 
-#include "core/key_value.h"
+#include "model/text/plain_text.h"
 
 #include <algorithm>
-#include <optional>
+#include <array>
+#include <utility>
 #include <vector>
 
 namespace flotilla {
@@ -44,16 +45,52 @@ std::optional<std::vector<std::string>> typedWords(std::string_view text)
     return words;
 }
 
+std::string labelOf(const Call &call)
+{
+    if (call.kind == Call::Kind::Put)
+        return call.key + '=' + call.value;
+    return call.kind == Call::Kind::Append ? call.key + "+=" + call.value : callText(call);
+}
+
+/// Also knows the verbs of other stores, and capital letters.
+std::optional<Call::Kind> kindMeantBy(std::string verb)
+{
+    constexpr std::array<std::pair<std::string_view, Call::Kind>, 4> kOthers{
+        {{"set", Call::Kind::Put},
+         {"let", Call::Kind::Put},
+         {"write", Call::Kind::Put},
+         {"read", Call::Kind::Get}}};
+    for (char &letter : verb)
+        if (letter >= 'A' && letter <= 'Z')
+            letter = static_cast<char>(letter - 'A' + 'a');
+    for (const auto &[other, kind] : kOthers)
+        if (verb == other)
+            return kind;
+    return callKindNamed(verb);
+}
+
+/// Removes the first word from a text, and returns it.
+std::string takeFirstWord(std::string_view &text)
+{
+    const std::string_view word = text.substr(0, text.find(' '));
+    text = withoutOuterSpaces(text.substr(word.size()));
+    return std::string(word);
+}
+
 } // namespace
 
 std::string commandLabel(std::string_view command)
 {
     const auto call = callIn(command);
-    if (call && call->kind == Call::Kind::Put)
-        return call->key + '=' + call->value;
-    if (call && call->kind == Call::Kind::Append)
-        return call->key + "+=" + call->value;
-    return std::string(command);
+    return call ? labelOf(*call) : std::string(command);
+}
+
+std::string shownCommand(std::string_view command, std::size_t characters)
+{
+    if (const auto call = callIn(command))
+        return beginningOf(call->key.starts_with('"') ? command : labelOf(*call), characters);
+    return withoutOuterSpaces(command).empty() ? std::string()
+                                               : '"' + beginningOf(command, characters) + '"';
 }
 
 std::string typedCommand(std::string_view text)
@@ -79,6 +116,34 @@ std::string typedCall(std::string_view text)
     const auto kind = callKindNamed(words[0]);
     const std::string call = kind ? callText({*kind, words[1], words[2], words[3]}) : "";
     return callIn(call) && typedWords(call)->size() == count ? call : std::string(text);
+}
+
+std::optional<Call> callMeantBy(std::string_view text)
+{
+    if (callIn(text))
+        return std::nullopt;
+    std::string_view rest = withoutOuterSpaces(text);
+    if (auto typed = callIn(typedCommand(rest)))
+        return typed;
+    const std::string first = takeFirstWord(rest);
+    const auto kind = kindMeantBy(first);
+    if (!kind) {
+        const std::string arrow = takeFirstWord(rest);
+        if (arrow != "<-" && arrow != "←" && arrow != ":=")
+            return std::nullopt;
+        return Call{Call::Kind::Put, first, std::string(rest), {}};
+    }
+    if (auto respelt = callIn(typedCommand(rest)); respelt && *kind == Call::Kind::Put)
+        return respelt; // set x=5
+    if (auto respelt = callIn(typedCall(callName(*kind) + (' ' + std::string(rest)))))
+        return respelt;
+    // Some words are missing, or there are too many.
+    const std::string key = rest.empty() ? "KEY" : takeFirstWord(rest);
+    if (*kind == Call::Kind::Cas)
+        return Call{*kind, key, "NEW", "OLD"};
+    if (rest.starts_with("to "))
+        takeFirstWord(rest);
+    return Call{*kind, key, rest.empty() ? "VALUE" : std::string(rest), {}};
 }
 
 } // namespace flotilla

@@ -1,13 +1,20 @@
 #pragma once
 
+#include "core/key_value.h"
+
+#include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 
 namespace flotilla {
 
-/// Returns a command as the stage shows it: `x=1` for `put x 1`, `x+=a` for `append x a`. Other
-/// commands are unchanged.
+/// Returns `x=1` for `put x 1`, and `x+=a` for `append x a`. Other commands are unchanged.
 [[nodiscard]] std::string commandLabel(std::string_view command);
+
+/// Returns the beginning of a command as people see it: the label of a call, or other text in
+/// quotation marks, so that `"x=1"` differs from `x=1`. Empty if the command has only spaces.
+[[nodiscard]] std::string shownCommand(std::string_view command, std::size_t characters);
 
 /// Returns the command that typed text stands for: `put x 1` for `x=1`, `append x a` for `x+=a`.
 /// Other text is as of typedCall().
@@ -16,5 +23,9 @@ namespace flotilla {
 /// Returns a call with the quotes and spaces that the key-value store needs: `put p "/var/lib"` for
 /// `put p /var/lib`. Other text is unchanged.
 [[nodiscard]] std::string typedCall(std::string_view text);
+
+/// Returns the call that a plain text reads like: `put x 5` for `set x 5` or `x=5`. Empty for a
+/// call, and for text such as `hello world`.
+[[nodiscard]] std::optional<Call> callMeantBy(std::string_view text);
 
 } // namespace flotilla

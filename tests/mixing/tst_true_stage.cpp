@@ -398,7 +398,8 @@ const Claims<const Step &> &storyClaims()
          [](const Found &m, At s) {
              return s.server(m.captured(1)).status.snapshotIndex.value >= m.captured(2).toUInt();
          }},
-        {"\\S+ (?:sends|gets the reply to) \".*", [](const Found &, At) { return true; }},
+        {"\\S+ (?:sends|gets the reply to) (?:\"|\\w+\\+?=).*",
+         [](const Found &, At) { return true; }},
     };
     return all;
 }
@@ -561,7 +562,7 @@ private Q_SLOTS:
     /// Each has words of its own, without the options, braces and units of the language.
     void actionsAreInTheUsersWords()
     {
-        const QRegularExpression quoted(QStringLiteral("\".*\""));
+        const QRegularExpression quoted(QStringLiteral("\".*\"|(send|command) \\w+\\+?=.*"));
         const QRegularExpression language(QStringLiteral("[={}]|\\d(ms|us)|\\.\\.|\\b[a-z]+[A-Z]"));
         forEveryRun(kSeeds, [&](const PlayedRun &run) {
             const auto &recording = run.engine.recording();

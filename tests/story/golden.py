@@ -89,6 +89,22 @@ class Stories(unittest.TestCase):
         self.assertIn("false waited", plant("paused-leader", "elected", waited=15000))
         self.assertIn("missing: delete", plant("repair", "delete", kind="store"))
 
+    def test_a_text_that_looks_like_a_call_is_told_as_text(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "text.flotilla")
+            file.write_text(
+                'cluster 3\nclient C1\nrun 1s\ncall C1 put x 1\nrun 1s\nsubmit C1 "x=2"\nrun 1s\n'
+                'submit C1 "hello"\nrun 1s\npropose leader "put x 3"\n'
+            )
+            done = run(file, "--engine", "pure", "--story")
+            advice = '"x=2" is stored as text and changes no value. Write: put x 2'
+            for words in " x=1 is committed", ' "x=2" is committed', advice:
+                self.assertIn(words, done.stdout)
+            self.assertEqual(done.stdout.count("no value"), 1)
+            first, second = done.stderr.splitlines()[:2]
+            self.assertIn(advice, first)
+            self.assertIn("without a client. Write: call C1 put x 3", second)
+
     def test_a_measure_that_is_met_at_once_warns(self) -> None:
         with tempfile.TemporaryDirectory() as folder:
             file = Path(folder, "failover.flotilla")

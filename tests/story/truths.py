@@ -26,14 +26,18 @@ class Truth:
 
 def label(command: str) -> str:
     """Returns the beginning of a command as people read it."""
-    words = command.split(" ", 2)
+    verb, *words = command.split(" ")
     signs = {"put": "=", "append": "+="}
-    return (words[1] + signs[words[0]] + words[2] if len(words) == 3 and words[0] in signs else command)[:20]
+    is_call = len(words) == {"get": 1, "put": 2, "append": 2, "cas": 3}.get(verb)
+    is_call = is_call and all(re.fullmatch(r"[\w.-]+", word) for word in words)
+    text = signs[verb].join(words) if is_call and verb in signs else command
+    beginning = text[:20] + ("…" if len(text) > 20 else "")
+    return beginning if is_call else f'"{beginning}"' if text.strip(" ") else ""
 
 
 def names_command(command: str) -> Callable[[Json], bool]:
     is_plain = command.isascii() and command.isprintable() and '"' not in command and "\\" not in command
-    return lambda fact: not is_plain or fact.get("command", "").rstrip("…") == label(command)
+    return lambda fact: not is_plain or fact.get("command", "") == label(command)
 
 
 def entry_keys(entry: Entry | None) -> Json:

@@ -4,6 +4,18 @@
 
 namespace flotilla {
 
+namespace {
+
+/// shown: as of fact::shortLabel().
+std::string adviceOn(const std::string &shown)
+{
+    return shown.size() > 2 && shown.starts_with('"') && shown.ends_with('"')
+               ? spellingAdvice(shown.substr(1, shown.size() - 2))
+               : std::string();
+}
+
+} // namespace
+
 News DeedTeller::say(const fact::Sent &sent) const
 {
     using Cause = fact::Sent::Cause;
@@ -74,6 +86,8 @@ News DeedTeller::say(const fact::Answered &answered) const
             .arg(doer(), command, durationWords(answered.took));
     switch (answered.result) {
     case Kind::Done:
+        if (std::string advice = adviceOn(answered.command); !advice.empty())
+            return {title, std::move(advice)};
         return {title,
                 phrase("News", "A command is confirmed only after it is committed and applied.")};
     case Kind::Read:

@@ -6,15 +6,6 @@
 
 namespace flotilla {
 
-std::string commandNoun(const std::string &label)
-{
-    if (label.find_first_not_of(' ') == std::string::npos)
-        return phrase("Words", "an empty command");
-    const bool isAssignment =
-        label.find('=') != std::string::npos && label.find(' ') == std::string::npos;
-    return isAssignment ? label : '"' + label + '"';
-}
-
 std::string nounOf(const fact::EntryName &entry)
 {
     using Type = fact::EntryName::Type;

@@ -9,8 +9,6 @@
 
 namespace flotilla {
 
-/// Returns a command as it stands in a sentence: `x=1`, or any other text in quotation marks.
-[[nodiscard]] std::string commandNoun(const std::string &label);
 /// Returns a command, "the no-op", "the joint configuration" or "entry 7".
 [[nodiscard]] std::string nounOf(const fact::EntryName &entry);
 /// Returns "3 of 5" for the smallest majority, or one such count for each set of voters.

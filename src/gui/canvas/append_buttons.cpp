@@ -1,10 +1,10 @@
 #include "gui/canvas/append_buttons.h"
 
 #include "explain/headline.h"
+#include "explain/message_words.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
 #include "gui/words.h"
-#include "picture/stage/stage_words.h"
 
 #include <QAction>
 #include <QCoreApplication>
@@ -142,9 +142,9 @@ void pointToAppend(Headline &headline, const ClusterCanvas &canvas)
         || plusRectOf(canvas, view->leader()).isEmpty())
         return;
     headline.detail =
-        AppendButtons::tr("Without a majority, “%1” gets no answer, and further commands wait "
+        AppendButtons::tr("Without a majority, %1 gets no answer, and further commands wait "
                           "at %2. Click + in the log of %3 to give it commands directly.")
-            .arg(commandText(stuck->command), nameOf(*view, stuck->id),
+            .arg(QString::fromStdString(commandPhrase(stuck->command)), nameOf(*view, stuck->id),
                  nameOf(*view, view->leader()->id))
             .toStdString();
 }

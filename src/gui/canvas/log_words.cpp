@@ -87,7 +87,8 @@ QString contentWords(const ClusterView &view, const Entry &entry)
     if (const auto members = entry.configuration())
         return Phrases::tr("members: %1")
             .arg(QString::fromStdString(membersWords(*members, namesNow(view))));
-    return entry.command ? u'“' + commandText(entry.value()) + u'”' : Phrases::tr("no-op");
+    return entry.command ? QString::fromStdString(commandWords(entry.command))
+                         : Phrases::tr("no-op");
 }
 
 QStringList entryWords(const ClusterView &view, const ServerView &server, Index at)

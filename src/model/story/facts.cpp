@@ -2,7 +2,6 @@
 
 #include "core/hash.h"
 #include "model/command_label.h"
-#include "model/text/plain_text.h"
 
 namespace flotilla {
 
@@ -28,7 +27,7 @@ bool fact::Quorum::isMetBy(NodeSet some) const
 
 std::string fact::shortLabel(std::string_view command)
 {
-    return shortText(commandLabel(command));
+    return shownCommand(command, 20);
 }
 
 fact::EntryName fact::EntryName::of(const Log &log, Index at)

@@ -92,8 +92,6 @@ std::string plainText(std::string_view text)
     return out;
 }
 
-namespace {
-
 std::string beginningOf(std::string_view text, std::size_t characters)
 {
     std::string_view rest = text;
@@ -101,8 +99,6 @@ std::string beginningOf(std::string_view text, std::size_t characters)
         rest.remove_prefix(std::max<std::size_t>(utf8Length(rest), 1));
     return plainText(text.substr(0, text.size() - rest.size())) + (rest.empty() ? "" : "…");
 }
-
-} // namespace
 
 std::string commandWords(std::string_view command)
 {

@@ -21,6 +21,9 @@ namespace flotilla {
 /// direction of what follows. Bytes that are no UTF-8 become U+FFFD.
 [[nodiscard]] std::string plainText(std::string_view text);
 
+/// Returns so many characters as plain text, and an ellipsis if there are more.
+[[nodiscard]] std::string beginningOf(std::string_view text, std::size_t characters);
+
 /// A command's text as it is shown: in quotes, control characters escaped, cut at 40 characters.
 [[nodiscard]] std::string commandWords(std::string_view command);
 

@@ -63,14 +63,18 @@ QString answerText(const ClientAnswer &answer)
 
 QString commandText(std::string_view command)
 {
-    return oneShortLine(commandLabel(command));
+    return QString::fromStdString(shownCommand(command, 80)).simplified();
 }
 
 QString entryText(const ClusterView &view, const Entry &entry, Index at, const Log &log)
 {
     if (const auto members = entry.configuration())
         return changeText(view, *members, at, log);
-    return entry.command ? commandText(entry.value()) : Text::tr("no-op");
+    if (!entry.command)
+        return Text::tr("no-op");
+    // Another program's command may well set a value.
+    return view.history.ledger.exists() ? commandText(entry.value())
+                                        : oneShortLine(commandLabel(entry.value()));
 }
 
 bool isToldByTerm(const ClusterView &view, const Entry &entry, Index at)

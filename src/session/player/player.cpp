@@ -1,6 +1,8 @@
 #include "session/player/player.h"
 
 #include "core/hash.h"
+#include "explain/message_words.h"
+#include "model/command_label.h"
 #include "model/time_text.h"
 
 #include <algorithm>
@@ -29,10 +31,26 @@ Result<bool> countedStep(Backend &backend, Instant before, std::uint64_t &events
     return stepped;
 }
 
+/// Returns a warning if an action looks as if it set a value, and does not. etcd reads `x=1` itself.
+std::string valueWarning(const Action &action)
+{
+    if (const auto *submit = std::get_if<act::Submit>(&action))
+        return spellingAdvice(submit->text);
+    const auto *propose = std::get_if<act::Propose>(&action);
+    if (propose == nullptr)
+        return {};
+    const auto call = callIn(propose->text) ? callIn(propose->text) : callMeantBy(propose->text);
+    return !call ? std::string()
+                 : commandWords(propose->text) + " changes no value without a client. Write: call C1 "
+                       + beginningOf(callText(*call), 80);
+}
+
 Result<ActionResult> applyAndWarn(Backend &backend, const Action &action)
 {
     if (const auto why = backend.engine() ? backend.engine()->whyIgnored(action) : std::nullopt)
         Q_EMIT backend.logged(QString::fromStdString(why->message));
+    if (const std::string warning = valueWarning(action); backend.engine() && !warning.empty())
+        Q_EMIT backend.logged(QString::fromStdString("warning: " + warning));
     return backend.apply(action);
 }
 
