@@ -136,6 +136,8 @@ void MainWindow::switchTo(const Snapshot &live, bool isOtherRun)
         if (const auto look = m_opener->look(live))
             m_cursor->lookAt(*look);
     }
+    if (live.undoneAt)
+        m_cursor->lookAtPoint(*live.undoneAt, live.news);
     Q_EMIT m_session->switched(live, isOtherRun);
 }
 

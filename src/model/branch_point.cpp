@@ -23,4 +23,14 @@ RunPlace placeOf(const Timeline &timeline, std::size_t actions, const BranchPoin
     return place;
 }
 
+std::optional<BranchPoint> pointBefore(const Timeline &timeline, std::size_t fromEnd)
+{
+    std::optional<std::uint64_t> action = timeline.end();
+    for (std::size_t i = 0; action && i < fromEnd; ++i)
+        action = timeline.previous(*action, Mark::Act);
+    if (!action || *action <= timeline.first())
+        return std::nullopt;
+    return BranchPoint{*action - 1, timeline.moment(*action).at};
+}
+
 } // namespace flotilla

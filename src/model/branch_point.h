@@ -4,6 +4,7 @@
 #include "model/timeline.h"
 
 #include <cstdint>
+#include <optional>
 
 namespace flotilla {
 
@@ -18,5 +19,9 @@ struct BranchPoint {
 /// is under way still: losing it goes with the turn that follows. actions: done in the whole run.
 [[nodiscard]] RunPlace placeOf(const Timeline &timeline, std::size_t actions,
                                const BranchPoint &point);
+
+/// Returns the point right before one of the last actions; 1 is the very last. Empty if the timeline
+/// does not reach back that far.
+[[nodiscard]] std::optional<BranchPoint> pointBefore(const Timeline &timeline, std::size_t fromEnd);
 
 } // namespace flotilla

@@ -403,10 +403,13 @@ void Session::update()
     if (next == Next::Update)
         return offerSnapshot();
     m_isShown = m_isStale = false;
+    Snapshot first = snapshot();
+    if (isUndo && run.undone.back().hasEndedBranch)
+        first.undoneAt = run.undone.back().point;
     if (next == Next::Opened)
-        Q_EMIT opened(snapshot());
+        Q_EMIT opened(first);
     else
-        Q_EMIT branched(snapshot());
+        Q_EMIT branched(first);
 }
 
 void Session::shown()

@@ -84,12 +84,14 @@ public:
     /// Confirms that the window has shown the last snapshot.
     void shown();
 
-    /// Goes back to the time before the user's last action. A branch that it has started is removed.
+    /// Goes back to the time before the user's last action. A branch that it has started is removed; the
+    /// branch before is live again, and Snapshot::undoneAt has that time.
     void undo();
     /// Returns to the state that undo() has left, unless the user has acted or switched branches since.
     void redo();
     /// Starts a branch with an action at a point of the history. The script does not continue there.
-    void branchAt(const BranchPoint &point, const Action &action);
+    /// plays: time runs on after the action.
+    void branchAt(const BranchPoint &point, const Action &action, bool plays = false);
     /// Emits checkpointTaken() with the current state.
     void takeCheckpoint();
     /// Emits rerunsPrepared() for a wait of the current branch.

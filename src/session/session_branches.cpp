@@ -135,6 +135,8 @@ void Session::undo()
             return refuse(before.error());
         if (last.driver && !endsBranch)
             before->driver = *last.driver;
+        const auto point =
+            pointBefore(run.backend->timeline(), engine.recording().size() - last.place);
         auto left = switchTo(run, *before);
         if (!left)
             return;
@@ -148,7 +150,7 @@ void Session::undo()
             without.parting = undone.at;
             run.branches.change(without);
         }
-        run.undone.push_back({*std::move(left), here, line, endsBranch});
+        run.undone.push_back({*std::move(left), here, line, endsBranch, point});
         beginRun(run);
     });
 }
@@ -177,9 +179,9 @@ void Session::redo()
     });
 }
 
-void Session::branchAt(const BranchPoint &point, const Action &action)
+void Session::branchAt(const BranchPoint &point, const Action &action, bool plays)
 {
-    withRun([this, point, action](SessionRun &run) {
+    withRun([this, point, action, plays](SessionRun &run) {
         if (!run.can().takes(act::Crash{})) // the back end says why
             return act(action);
         run.isClickRefused = true;
@@ -198,6 +200,7 @@ void Session::branchAt(const BranchPoint &point, const Action &action)
             return;
         run.isClickRefused = false;
         run.actions.emplace_back(action, false);
+        setPlaying(plays);
         applyActions(run);
     });
 }

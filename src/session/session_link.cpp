@@ -4,9 +4,12 @@ namespace flotilla {
 
 void SessionLink::act(const Action &action)
 {
+    if (m_isOpening)
+        return;
     if (m_shown.past)
-        actAt({m_shown.past->number, m_shown.view->now}, action);
-    else if (!m_isOpening)
+        Q_EMIT branchRequested({m_shown.past->number, m_shown.view->now}, action,
+                               m_shown.playing && !m_shown.isStepping);
+    else
         Q_EMIT actionRequested(action);
 }
 
@@ -26,12 +29,6 @@ void SessionLink::actAll(const std::vector<Action> &actions)
         else
             actAlso(action);
     }
-}
-
-void SessionLink::actAt(const BranchPoint &point, const Action &action)
-{
-    if (!m_isOpening)
-        Q_EMIT branchRequested(point, action);
 }
 
 void SessionLink::setLive(const Snapshot &snapshot)

@@ -32,8 +32,6 @@ public:
     void actAlso(const Action &action);
     /// Requests the actions of one click.
     void actAll(const std::vector<Action> &actions);
-    /// Requests a branch that starts with a user's action.
-    void actAt(const BranchPoint &point, const Action &action);
     /// While another run is being opened, actions are dropped: they were meant for the old one.
     void setOpening(bool isOpening) { m_isOpening = isOpening; }
 
@@ -70,7 +68,8 @@ Q_SIGNALS:
     void snapshotShown();
     void undoRequested();
     void redoRequested();
-    void branchRequested(const flotilla::BranchPoint &point, const flotilla::Action &action);
+    void branchRequested(const flotilla::BranchPoint &point, const flotilla::Action &action,
+                         bool plays);
     void checkpointRequested();
     void rerunsRequested(const flotilla::Wait &wait);
     void playBranchRequested(const flotilla::ScriptedBranch &branch);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "explain/telling/step_clock.h"
+#include "model/branch_point.h"
 #include "session/backend/run_source.h"
 #include "session/branch_tree.h"
 #include "session/forecast.h"
@@ -29,6 +30,7 @@ struct SessionRun {
         BranchFacts branch;
         QString action;              ///< in the scenario language
         bool hasEndedBranch = false; ///< the action had started the branch, which is gone with it
+        std::optional<BranchPoint> point; ///< of the action; empty if the history has let it go
     };
 
     EventCounter counter;

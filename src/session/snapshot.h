@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "explain/telling/news.h"
+#include "model/branch_point.h"
 #include "servers/data_folder/branches.h"
 #include "session/backend/backend_report.h"
 #include "session/player/autopilot.h"
@@ -33,6 +34,8 @@ struct Snapshot : BackendReport {
     Autopilot autopilot;
     QString lastAct;   ///< what undo takes back, in the scenario language; "" if nothing
     QString undoneAct; ///< what redo brings back, likewise
+    /// In the first snapshot after an Undo that has removed a branch: where its action was.
+    std::optional<BranchPoint> undoneAt;
     BranchesPtr branches;
     std::vector<Instant> marks; ///< with Capabilities::marks: times to go back to
 

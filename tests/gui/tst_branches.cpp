@@ -99,6 +99,42 @@ private Q_SLOTS:
         QVERIFY(view().servers[0].up);
     }
 
+    void anActionInThePastKeepsPlayGoingAndUndoReturnsToIt()
+    {
+        action(CommandId::ToBeginning)->trigger();
+        action(CommandId::PlayPause)->trigger();
+        QTRY_VERIFY(view().now > Instant{});
+        const Instant at = view().now;
+        m_window->selection().choose(Names::serverId(0));
+        action(CommandId::ToggleServer)->trigger();
+        QTRY_COMPARE(rows(), 2);
+        QTRY_VERIFY(view().now > at && !view().servers[0].up);
+        QVERIFY(m_window->shown().playing);
+        action(CommandId::UndoAct)->trigger();
+        QTRY_COMPARE(rows(), 1);
+        QCOMPARE(view().now, at);
+        QCOMPARE(m_window->shown().news.title, std::string("Undone: crash S1."));
+        action(CommandId::RedoAct)->trigger();
+        QTRY_VERIFY(view().now > at && !view().servers[0].up);
+    }
+
+    /// The branch before has another action at the same time, which is not shown yet.
+    void undoReturnsToThePlaceWithinAnInstant()
+    {
+        const auto toggle = [this](std::size_t server) {
+            m_window->selection().choose(Names::serverId(server));
+            action(CommandId::ToggleServer)->trigger();
+            QTRY_VERIFY(!view().servers[server].up);
+        };
+        toggle(0);
+        action(CommandId::StepBack)->trigger();
+        toggle(1);
+        QVERIFY(!m_window->shown().playing);
+        action(CommandId::UndoAct)->trigger();
+        QTRY_COMPARE(rows(), 1);
+        QVERIFY(view().servers[0].up && view().servers[1].up);
+    }
+
     /// What gathers tells the branch's own story.
     void theFeedIsTheBranchsOwn()
     {

@@ -116,7 +116,7 @@ void TimeCursor::show(std::uint64_t number, Instant at, News news)
         m_clock.forgetAim();
     const bool isTooFast =
         m_glideEnd || (isPlaying() && !playsSteps() && !m_follows && m_speed > kFastestTold);
-    if (number == 0)
+    if (number == 0 && news.title.empty())
         past.news = m_firstNews;
     else if (!news.title.empty() || isTooFast)
         past.news = std::move(news);
@@ -144,6 +144,13 @@ void TimeCursor::lookAtMoment(quint64 number)
     const std::uint64_t last = m_timeline.end() - 1;
     number = std::clamp<std::uint64_t>(number, m_timeline.first(), last);
     show(number, m_timeline.moment(number).at);
+}
+
+void TimeCursor::lookAtPoint(const BranchPoint &point, const News &news)
+{
+    const bool isPresent = point.moment + 1 >= m_timeline.end() && point.at >= m_now;
+    if (!isPresent && point.moment >= m_timeline.first() && point.moment < m_timeline.end())
+        show(point.moment, point.at, news);
 }
 
 void TimeCursor::lookAtEvent(Instant at, quint64 seq)

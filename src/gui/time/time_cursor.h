@@ -60,6 +60,8 @@ public Q_SLOTS:
     void toPreviousStep();
 
 public:
+    /// Shows a point of the history with this headline, unless it is the present.
+    void lookAtPoint(const BranchPoint &point, const News &news);
     /// One step back to a moment with one of these marks, or any. False: there is none.
     bool stepBack(std::optional<Marks> marks = std::nullopt);
     /// The same forth; false: there is none in what was recorded, and the present is shown.
