@@ -45,17 +45,33 @@ QToolButton *tabIn(QWidget *row, const QString &text)
     return tab;
 }
 
+/// Returns a row of buttons for the faults that are no setting of a panel.
+QWidget *rowOfFaults(const Commands &commands, QWidget *parent)
+{
+    QWidget *row = rowOfTabs("faultButtons", parent);
+    row->layout()->setContentsMargins(8, 0, 8, 4);
+    row->layout()->setSpacing(6);
+    for (const CommandId name : {CommandId::CrashLeader, CommandId::Partition}) {
+        QToolButton *button = commandButton(commands[name], row);
+        button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+        row->layout()->addWidget(button);
+    }
+    return row;
+}
+
 } // namespace
 
 SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *stage,
                      QWidget *parent)
     : QWidget(parent), m_selection(selection), m_commands(commands), m_stage(stage),
       m_tabs(rowOfTabs("sideTabs", parent)), m_faultTabs(rowOfTabs("faultTabs", this)),
-      m_title(new QLabel(this)), m_stack(new QStackedWidget(this)), m_menu(new QMenu(this))
+      m_faultButtons(rowOfFaults(*commands, this)), m_title(new QLabel(this)),
+      m_stack(new QStackedWidget(this)), m_menu(new QMenu(this))
 {
     setObjectName(QStringLiteral("sidePanel"));
     m_title->setObjectName(QStringLiteral("panelTitle"));
     auto *column = columnIn(this, {0, 8, 0, 0}, 2);
+    column->addWidget(m_faultButtons);
     column->addWidget(m_faultTabs);
     column->addWidget(m_title);
     column->addWidget(m_stack, 1);
@@ -69,7 +85,8 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     add(m_why, ShowWhy, Offer::Tab);
     m_faults = tabIn(m_tabs, tr("Faults"));
     m_faults->setObjectName(QStringLiteral("faultsTab"));
-    m_faults->setToolTip(tr("Change the network or the timing, or break a rule"));
+    m_faults->setToolTip(
+        tr("Crash the leader, partition or slow the network, change the timing, or break a rule"));
     connect(m_faults, &QToolButton::clicked, this, [this] {
         const QList<CommandId> some = faultPanels();
         choose(some.contains(m_lastFault) ? m_lastFault : some.front());
@@ -215,6 +232,8 @@ void SidePanel::turnTo(std::optional<CommandId> name)
     if (offer == Offer::Faults)
         m_lastFault = *name;
     m_faultTabs->setVisible(offer == Offer::Faults && faultPanels().size() > 1);
+    m_faultButtons->setVisible(offer == Offer::Faults
+                               && (*m_commands)[CommandId::CrashLeader]->isVisible());
     m_more->setChecked(offer == Offer::More);
     m_title->setVisible(offer == Offer::More);
     (*m_commands)[CommandId::HidePanel]->setChecked(!name);

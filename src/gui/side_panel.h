@@ -72,6 +72,7 @@ private:
     QWidget *m_stage;
     QWidget *m_tabs;
     QWidget *m_faultTabs;
+    QWidget *m_faultButtons;
     QLabel *m_title; ///< of a panel from the menu
     QStackedWidget *m_stack;
     QMenu *m_menu;

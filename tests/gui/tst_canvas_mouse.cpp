@@ -103,8 +103,13 @@ private Q_SLOTS:
         QVERIFY(m_desk->only<act::Crash>());
     }
 
-    void aDragOnEmptyGroundPans()
+    void aDragOnEmptyGroundPansOnlyAZoomedStage()
     {
+        const QPoint home = m_desk->at(NodeId{0});
+        m_desk->drag(m_desk->emptyGround(), m_desk->emptyGround() + QPoint(50, 30));
+        QCOMPARE(m_desk->at(NodeId{0}), home);
+        QVERIFY(!m_desk->canvas->isZoomed());
+        m_desk->canvas->zoomIn();
         const QPoint before = m_desk->at(NodeId{0});
         const QPoint ground = m_desk->emptyGround();
         m_desk->drag(ground, ground + QPoint(50, 30));

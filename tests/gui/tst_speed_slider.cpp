@@ -2,6 +2,7 @@
 #include "gui/words.h"
 
 #include <QSignalSpy>
+#include <QStyleOptionSlider>
 #include <QTest>
 
 #include <cmath>
@@ -54,6 +55,26 @@ private Q_SLOTS:
         QTest::keyClick(&slider, Qt::Key_Right);
         QCOMPARE(chosen.size(), 1);
         QCOMPARE(chosen.front().front().toDouble(), 2.0);
+    }
+
+    void aClickGoesToItsPlace()
+    {
+        SpeedSlider slider;
+        slider.resize(104, 30);
+        QStyleOptionSlider option;
+        option.initFrom(&slider);
+        option.maximum = slider.maximum();
+        option.sliderPosition = slider.value();
+        const QPoint notch =
+            slider.style()
+                ->subControlRect(QStyle::CC_Slider, &option, QStyle::SC_SliderHandle, &slider)
+                .center();
+        for (const int aside : {-3, 0, 3}) {
+            QTest::mouseClick(&slider, Qt::LeftButton, {}, {slider.width() - 2, notch.y()});
+            QVERIFY(std::isinf(slider.speed()));
+            QTest::mouseClick(&slider, Qt::LeftButton, {}, notch + QPoint(aside, aside));
+            QCOMPARE(slider.speed(), 0.02);
+        }
     }
 
     void saysSpeedsAsPeopleDo()

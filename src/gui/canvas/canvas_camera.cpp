@@ -59,13 +59,16 @@ void CanvasCamera::reset()
     m_offset = {};
 }
 
-/// The middle of what is seen lies in the picture, so that nobody gets lost.
+/// An enlarged picture covers its place, and a smaller one stays within it. So the picture cannot
+/// move without zoom.
 void CanvasCamera::keepInSight(const QRectF &rect)
 {
-    const QPointF middle = toPicture(rect.center());
-    const QPointF kept(std::clamp(middle.x(), rect.left(), rect.right()),
-                       std::clamp(middle.y(), rect.top(), rect.bottom()));
-    m_offset += (middle - kept) * m_scale;
+    const auto between = [](qreal value, qreal one, qreal other) {
+        return std::clamp(value, std::min(one, other), std::max(one, other));
+    };
+    const qreal rest = 1 - m_scale;
+    m_offset = {between(m_offset.x(), rect.left() * rest, rect.right() * rest),
+                between(m_offset.y(), rect.top() * rest, rect.bottom() * rest)};
 }
 
 } // namespace flotilla

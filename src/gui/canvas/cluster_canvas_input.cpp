@@ -44,7 +44,8 @@ void ClusterCanvas::keepPointing()
 
 void ClusterCanvas::updateCursor()
 {
-    if (m_press && m_press->drags) {
+    if (m_press && m_press->drags
+        && (std::holds_alternative<NodeId>(m_press->what) || !m_camera.isAtRest())) {
         setCursor(Qt::ClosedHandCursor);
         return;
     }

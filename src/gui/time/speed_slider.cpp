@@ -2,6 +2,7 @@
 
 #include "explain/telling/step_clock.h"
 
+#include <QMouseEvent>
 #include <QPainter>
 #include <QSignalBlocker>
 #include <QStyleOptionSlider>
@@ -39,21 +40,46 @@ SpeedSlider::SpeedSlider(QWidget *parent) : QSlider(Qt::Horizontal, parent)
     setRange(0, static_cast<int>(kSpeeds.size()) - 1);
     setPageStep(1);
     setValue(placeOf(kNormalSpeed));
-    setToolTip(tr("Left is slower, right is faster. A double click returns to the notch"));
+    setToolTip(tr("Left is slower, right is faster. The notch is the normal pace"));
     connect(this, &QSlider::valueChanged, this,
             [this](int place) { Q_EMIT speedChosen(speedAt(place)); });
 }
 
-void SpeedSlider::paintEvent(QPaintEvent *event)
+QRect SpeedSlider::handleAt(int place) const
 {
     QStyleOptionSlider option;
     initStyleOption(&option);
-    option.sliderPosition = placeOf(kNormalSpeed);
-    const QRect handle =
-        style()->subControlRect(QStyle::CC_Slider, &option, QStyle::SC_SliderHandle, this);
+    option.sliderPosition = place;
+    return style()->subControlRect(QStyle::CC_Slider, &option, QStyle::SC_SliderHandle, this);
+}
+
+void SpeedSlider::paintEvent(QPaintEvent *event)
+{
+    const QRect handle = handleAt(placeOf(kNormalSpeed));
     QPainter(this).fillRect(handle.center().x(), handle.top() + 1, 2, handle.height() - 2,
                             palette().placeholderText());
     QSlider::paintEvent(event);
+}
+
+/// The places are only a few pixels apart, so a click near the notch means the notch.
+void SpeedSlider::mousePressEvent(QMouseEvent *event)
+{
+    const int x = event->position().toPoint().x();
+    const auto wayTo = [&](int place) { return std::abs(handleAt(place).center().x() - x); };
+    const QRect handle = handleAt(value());
+    const int normal = placeOf(kNormalSpeed);
+    const bool isOnNotch = wayTo(normal) <= handle.width() / 4 && wayTo(normal) < wayTo(value());
+    if (event->button() == Qt::LeftButton && (isOnNotch || x < handle.left() || x > handle.right())) {
+        int nearest = normal;
+        for (int place = minimum(); !isOnNotch && place <= maximum(); ++place)
+            if (wayTo(place) < wayTo(nearest))
+                nearest = place;
+        setValue(nearest);
+    }
+    // At the height of the handle, so that this begins a drag and no page step.
+    QMouseEvent onHandle(event->type(), QPointF(x, handle.center().y()), event->globalPosition(),
+                         event->button(), event->buttons(), event->modifiers());
+    QSlider::mousePressEvent(&onHandle);
 }
 
 void SpeedSlider::mouseDoubleClickEvent(QMouseEvent *)

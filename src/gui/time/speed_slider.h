@@ -5,7 +5,7 @@
 namespace flotilla {
 
 /// The speed of virtual time on a log scale: 1, 2, 5 a decade from 1/1000 to 100, then as fast as it can.
-/// A notch marks the normal pace, and a double click returns there.
+/// A click moves the handle to its place. A notch marks the normal pace, and a double click returns there.
 class SpeedSlider : public QSlider {
     Q_OBJECT
 
@@ -25,7 +25,11 @@ Q_SIGNALS:
 
 protected:
     void paintEvent(QPaintEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
     void mouseDoubleClickEvent(QMouseEvent *event) override;
+
+private:
+    [[nodiscard]] QRect handleAt(int place) const;
 };
 
 } // namespace flotilla
