@@ -2126,6 +2126,10 @@
 <context>
     <name>KeyCap</name>
     <message>
+        <source>“%1” (in the menu %2)</source>
+        <translation>“%1”（在“%2”菜单中）</translation>
+    </message>
+    <message>
         <source>“%1” (Help &gt; Ask or find)</source>
         <translation>“%1”（帮助 &gt; 提问或查找）</translation>
     </message>
@@ -2161,20 +2165,20 @@
         <translation>每台服务器每个任期只有一票，先到先得。带勾的空心菱形是回复，表示同意。</translation>
     </message>
     <message>
-        <source>Let the election timer of S1 expire: point at S1 and press {TimeOutServer}.</source>
-        <translation>让 S1 的选举计时器到期：指向 S1，按 {TimeOutServer}。</translation>
+        <source>Let the election timer of S1 expire: right-click S1 and choose “Let the timer expire”.</source>
+        <translation>让 S1 的选举计时器到期：右键点击 S1，选择“让计时器到期”。</translation>
     </message>
     <message>
         <source>Heartbeats</source>
         <translation>心跳</translation>
     </message>
     <message>
-        <source>Pause the leader: point at it and press {PauseServer}. A paused server neither sends nor handles messages, but it keeps its state.</source>
-        <translation>暂停领导者：指向它，按 {PauseServer}。暂停的服务器不收发消息，但状态都还在。</translation>
+        <source>Pause the leader: right-click it and choose “Pause”. A paused server neither sends nor handles messages, but it keeps its state.</source>
+        <translation>暂停领导者：右键点击它，选择“暂停”。暂停的服务器不收发消息，但状态都还在。</translation>
     </message>
     <message>
-        <source>Resume the old leader: point at it and press {PauseServer} again.</source>
-        <translation>恢复旧领导者：指向它，再按一次 {PauseServer}。</translation>
+        <source>Resume the old leader: right-click it and choose “Resume”.</source>
+        <translation>恢复旧领导者：右键点击它，选择“恢复”。</translation>
     </message>
     <message>
         <source>It continued as leader of term 1. Then it received a message of term 2 and became a follower.
@@ -2201,8 +2205,8 @@ So there can be two leaders for a short time, but never two in the same term.</s
         <translation>领导者崩溃</translation>
     </message>
     <message>
-        <source>Crash the leader: click it, or press {CrashLeader}.</source>
-        <translation>让领导者崩溃：点击它，或按 {CrashLeader}。</translation>
+        <source>Crash the leader: click it.</source>
+        <translation>让领导者崩溃：点击它。</translation>
     </message>
     <message>
         <source>The client sent its command to the old leader first and got no reply. So it tried another server, which now redirects it to the new leader.</source>
@@ -2213,16 +2217,16 @@ So there can be two leaders for a short time, but never two in the same term.</s
         <translation>虽然有一台服务器宕机，命令还是提交了。选举和提交都只需要多数派。</translation>
     </message>
     <message>
-        <source>Restart the crashed server: click it, or press {BringAllBack}.</source>
-        <translation>重启崩溃的服务器：点击它，或按 {BringAllBack}。</translation>
+        <source>Restart the crashed server: click it.</source>
+        <translation>重启崩溃的服务器：点击它。</translation>
     </message>
     <message>
         <source>A split vote</source>
         <translation>选票瓜分</translation>
     </message>
     <message>
-        <source>Let all election timers expire at the same time: press {AlignTimers}.</source>
-        <translation>让所有选举计时器同时到期：按 {AlignTimers}。</translation>
+        <source>Let all election timers expire at the same time: right-click the background and choose “Let the timers expire together”.</source>
+        <translation>让所有选举计时器同时到期：右键点击空白处，选择“让计时器同时到期”。</translation>
     </message>
     <message>
         <source>Now there are four candidates. Each has voted for itself and asks the other three for their votes. A majority is three of four votes.</source>
@@ -2261,8 +2265,8 @@ Raft 的作者起初试过给服务器排优先级，但每种方案都会带来
         <translation>客户端等不到 S2 的回复，就改发给另一侧的服务器。那一侧有五台中的三台存储了 x=2，所以提交成功。</translation>
     </message>
     <message>
-        <source>Heal the network: press {HealAll}.</source>
-        <translation>修复网络：按 {HealAll}。</translation>
+        <source>Heal the network: click “Heal all links”.</source>
+        <translation>修复网络：点击“修复所有链路”。</translation>
     </message>
     <message>
         <source>S2 received the newer term and became a follower. The uncommitted entry in its log was replaced by the entries of the new leader.
@@ -2289,8 +2293,8 @@ Its first messages name the entry before the next one: entry 10 of term 6.</sour
         <translation>每被拒绝一次，领导者就回退一个任期，直到找到两份日志最后一个相同的条目，再把之后的条目全部发过去。</translation>
     </message>
     <message>
-        <source>Send a command to the leader: press {SubmitSomething}.</source>
-        <translation>向领导者发送一条命令：按 {SubmitSomething}。</translation>
+        <source>Send a command to the leader: type y=1 and click “Send”.</source>
+        <translation>向领导者发送一条命令：输入 y=1，点击“发送”。</translation>
     </message>
     <message>
         <source>Why a majority isn&apos;t enough</source>
@@ -2329,8 +2333,8 @@ The entry “three” waits for this.</source>
 “three”正在等这样一个条目。</translation>
     </message>
     <message>
-        <source>Send S5 a command, which becomes an entry of its own term: press {SubmitSomething}.</source>
-        <translation>向 S5 发送一条命令，它会成为本任期的条目：按 {SubmitSomething}。</translation>
+        <source>Send S5 a command, which becomes an entry of its own term: type five and click “Send”.</source>
+        <translation>向 S5 发送一条命令，它会成为本任期的条目：输入 five，点击“发送”。</translation>
     </message>
     <message>
         <source>One entry of term 5 is on a majority, so all three entries are committed.
@@ -2353,8 +2357,8 @@ Press Next and follow the command.</source>
 按“下一页”，跟踪这条命令。</translation>
     </message>
     <message>
-        <source>Drop the reply: point at it and press {DropMessage}.</source>
-        <translation>丢弃回复：指向它，按 {DropMessage}。</translation>
+        <source>Drop the reply: right-click it and choose “Drop”.</source>
+        <translation>丢弃回复：右键点击它，选择“丢弃”。</translation>
     </message>
     <message>
         <source>C1 receives no reply. It cannot know whether the command or the reply was lost. So it waits half a second and sends the command again.</source>
@@ -2405,8 +2409,8 @@ The second rule: each command of a client has a serial number.</source>
 第二条规则：客户端的每条命令都有序列号。</translation>
     </message>
     <message>
-        <source>Drop the reply: point at it and press {DropMessage}. Then wait until C1 sends the command again.</source>
-        <translation>丢弃回复：指向它，按 {DropMessage}。然后等 C1 再次发送命令。</translation>
+        <source>Drop the reply: right-click it and choose “Drop”. Then wait until C1 sends the command again.</source>
+        <translation>丢弃回复：右键点击它，选择“丢弃”。然后等 C1 再次发送命令。</translation>
     </message>
     <message>
         <source>C1 sent the command again, and no server recognised it. So the log has “pay 5” twice, and it was applied twice. The guarantee “Applied once” is violated.</source>
@@ -2421,8 +2425,8 @@ The second rule: each command of a client has a serial number.</source>
         <translation>领导者崩溃了，S5 的链路已修复，但 S5 还没有那两条命令。这条规则启用时，它一票也拿不到。</translation>
     </message>
     <message>
-        <source>Let the election timer of S5 expire: point at S5 and press {TimeOutServer}.</source>
-        <translation>让 S5 的选举计时器到期：指向 S5，按 {TimeOutServer}。</translation>
+        <source>Let the election timer of S5 expire: right-click S5 and choose “Let the timer expire”.</source>
+        <translation>让 S5 的选举计时器到期：右键点击 S5，选择“让计时器到期”。</translation>
     </message>
     <message>
         <source>Figure 7: a leader repairs its followers&apos; logs</source>
@@ -2705,8 +2709,8 @@ Most production systems work this way. “Snapshots, members, fast reads” in t
         <translation>领导权转移</translation>
     </message>
     <message>
-        <source>Crash S1: click it, or press {CrashLeader}.</source>
-        <translation>让 S1 崩溃：点击它，或按 {CrashLeader}。</translation>
+        <source>Crash S1: click it.</source>
+        <translation>让 S1 崩溃：点击它。</translation>
     </message>
     <message>
         <source>There was no leader until the election timer of another server expired. Until then, no client got a reply.
@@ -2721,8 +2725,8 @@ S1 已完成升级，以跟随者身份重新加入。</translation>
         <translation>新领导者也要重启。这一次它先交接再停止：把另一台服务器缺少的条目补齐，再发送 TimeoutNow。对方收到后立即发起选举。</translation>
     </message>
     <message>
-        <source>Transfer the leadership to S1: point at S1 and press {TransferLeadership}.</source>
-        <translation>把领导权转移给 S1：指向 S1，按 {TransferLeadership}。</translation>
+        <source>Right-click S1, and choose “Transfer leadership to S1”.</source>
+        <translation>右键点击 S1，选择“把领导权转移给 S1”。</translation>
     </message>
     <message>
         <source>Disable “A vote counts once” in the panel “Break a rule”.</source>
@@ -2733,8 +2737,8 @@ S1 已完成升级，以跟随者身份重新加入。</translation>
         <translation>S1 已通知 S2 接任，但这时发生了网络分区，只有 S3 收到 S2 的请求。空心菱形是 S3 的选票：加上自己的一票，S2 有五票中的两票。</translation>
     </message>
     <message>
-        <source>Duplicate the vote: point at the hollow diamond and press {DuplicateMessage}.</source>
-        <translation>复制这张选票：指向空心菱形，按 {DuplicateMessage}。</translation>
+        <source>Duplicate the vote: right-click the hollow diamond and choose “Duplicate”.</source>
+        <translation>复制这张选票：右键点击空心菱形，选择“复制”。</translation>
     </message>
     <message>
         <source>S2 has counted the vote of S3 twice and leads with two votes. On the other side, S1 does not know that and still leads three servers. Now C1 sends a command.</source>
@@ -2765,8 +2769,8 @@ There is a cheaper way. It is switched on now.</source>
         <translation>在“打破规则”面板中关闭“领导者读取前先确认”。</translation>
     </message>
     <message>
-        <source>Read x at S1: point at S1, press {SubmitHere}, type get x and press {key:Return}.</source>
-        <translation>在 S1 读取 x：指向 S1，按 {SubmitHere}，输入 get x，按 {key:Return}。</translation>
+        <source>Read x at S1: right-click S1, choose “Submit here”, type get x and press {key:Return}.</source>
+        <translation>在 S1 读取 x：右键点击 S1，选择“向它发送命令”，输入 get x，按 {key:Return}。</translation>
     </message>
     <message>
         <source>S1 answered with 1, although x was 2 already. With the heartbeat, it would have noticed that no majority follows it, and given no answer.</source>
@@ -2781,8 +2785,8 @@ The ring around S1 shows what is left of it. Each heartbeat renews it.</source>
 S1 外面的圆环显示租约的剩余时间。每次心跳都会续租。</translation>
     </message>
     <message>
-        <source>Isolate S1: point at it and press {IsolateServer}. Watch its ring.</source>
-        <translation>隔离 S1：指向它，按 {IsolateServer}。观察它的圆环。</translation>
+        <source>Isolate S1: right-click it and choose “Isolate”. Watch its ring.</source>
+        <translation>隔离 S1：右键点击它，选择“隔离”。观察它的圆环。</translation>
     </message>
     <message>
         <source>No majority answered S1 any more, so its lease expired. Only after that can another server be elected and change x.
@@ -2797,8 +2801,8 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>快照</translation>
     </message>
     <message>
-        <source>Let S1 take a snapshot: point at S1 and press {TakeSnapshot}.</source>
-        <translation>让 S1 生成快照：指向 S1，按 {TakeSnapshot}。</translation>
+        <source>Let S1 take a snapshot: right-click S1 and choose “Take a snapshot”.</source>
+        <translation>让 S1 生成快照：右键点击 S1，选择“生成快照”。</translation>
     </message>
     <message>
         <source>S1 sent its snapshot in several parts. Each stack was a bit fuller than the one before. With the last part, S3 has the same values as the others, without having seen the entries.</source>
@@ -2813,8 +2817,8 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>S1 已被隔离，只有它存储了“pay 5”。这个条目没有提交，可能被下一任领导者覆盖。</translation>
     </message>
     <message>
-        <source>Let S1 take a snapshot now: point at S1 and press {TakeSnapshot}.</source>
-        <translation>现在让 S1 生成快照：指向 S1，按 {TakeSnapshot}。</translation>
+        <source>Let S1 take a snapshot now: right-click S1 and choose “Take a snapshot”.</source>
+        <translation>现在让 S1 生成快照：右键点击 S1，选择“生成快照”。</translation>
     </message>
     <message>
         <source>The snapshot of S1 includes an entry that no other server has. So S1 has carried out a command that was never decided. The guarantee State Machine Safety is violated.</source>
@@ -2829,16 +2833,16 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>S1、S2 和 S3 组成集群，所以两台服务器就是多数派。现在第四台服务器要加入，客户端照常工作。</translation>
     </message>
     <message>
-        <source>Add a server: press {AddServer}.</source>
-        <translation>添加一台服务器：按 {AddServer}。</translation>
+        <source>Add a server: choose “Cluster &gt; Add a server”.</source>
+        <translation>添加服务器：选择“集群 &gt; 添加服务器”。</translation>
     </message>
     <message>
         <source>The next entry names only the new voters. Now S4 votes too, and three of four servers are a majority.</source>
         <translation>下一个条目只列出新的投票者。现在 S4 也投票了，四台服务器中的三台是多数派。</translation>
     </message>
     <message>
-        <source>Remove S4 again: point at it and press {RemoveServer}.</source>
-        <translation>再把 S4 移除：指向它，按 {RemoveServer}。</translation>
+        <source>Remove S4 again: right-click it and choose “Remove S4 from the cluster”.</source>
+        <translation>再把 S4 移除：右键点击它，选择“把 S4 移出集群”。</translation>
     </message>
     <message>
         <source>Disable “Joint consensus needs two majorities” in the panel “Break a rule”.</source>
@@ -2869,24 +2873,24 @@ Next, they elect a leader, and two clients begin to write.</source>
         <translation>写入“balance 100”已得到确认，还有更多写入正在途中。在你阅读时，Flotilla 暂停了全部三个进程。</translation>
     </message>
     <message>
-        <source>Kill the leader: click it, or press {CrashLeader}.</source>
-        <translation>终止领导者：点击它，或按 {CrashLeader}。</translation>
+        <source>Kill the leader: click it.</source>
+        <translation>终止领导者：点击它。</translation>
     </message>
     <message>
         <source>No write could be committed until an election timer expired. With etcd&apos;s defaults, that takes one to two seconds. The clients cannot know whether their writes in flight were committed.
 
-Point at the new leader and press {Why} to see why the old one was lost.</source>
+Right-click the new leader and choose “Why?” to see why the old one was lost.</source>
         <translation>在选举计时器到期之前，任何写入都无法提交。按 etcd 的默认设置，这需要一到两秒。客户端无法知道途中的写入是否已提交。
 
-指向新的领导者并按 {Why}，查看为什么失去了原来的领导者。</translation>
+右键点击新的领导者，选择“为什么？”，查看为什么失去了原来的领导者。</translation>
     </message>
     <message>
         <source>C1 has read the balance again: it is 100. An acknowledged write is on a majority, so every new leader has it.</source>
         <translation>C1 再次读取了余额：是 100。已确认的写入存储在多数成员上，所以每个新领导者都有它。</translation>
     </message>
     <message>
-        <source>Restart the killed member: click it, or press {BringAllBack}.</source>
-        <translation>重启被终止的成员：点击它，或按 {BringAllBack}。</translation>
+        <source>Restart the killed member: click it.</source>
+        <translation>重启被终止的成员：点击它。</translation>
     </message>
     <message>
         <source>The member has read its log from its disk and got the missing entries from the leader.
@@ -2913,8 +2917,8 @@ Next, S1 becomes the leader and stalls for 0.3 s.</source>
         <translation>跟随者错过了几次心跳。它们至少会等待 1 秒的选举超时，所以短暂的卡顿只会推迟写入。</translation>
     </message>
     <message>
-        <source>Let it stall for longer: point at S1 and press {PauseServer}.</source>
-        <translation>让它卡得更久：指向 S1 并按 {PauseServer}。</translation>
+        <source>Let it stall for longer: right-click S1 and choose “Pause”.</source>
+        <translation>让它卡得更久：右键点击 S1，选择“暂停”。</translation>
     </message>
     <message>
         <source>The followers cannot tell a slow leader from a crashed one. They have elected another leader. S1 learns that when it continues.
@@ -2949,8 +2953,8 @@ Next, S1 becomes the leader, and its messages to S3 are dropped.</source>
         <translation>S3 收不到心跳，不断发起选举，任期一次比一次高。S1 和 S2 知道领导者仍在工作，所以忽略它的 RequestVote。</translation>
     </message>
     <message>
-        <source>Heal the link: press {HealAll}.</source>
-        <translation>恢复链路：按 {HealAll}。</translation>
+        <source>Heal the link: click “Heal all links”.</source>
+        <translation>恢复链路：点击“修复所有链路”。</translation>
     </message>
     <message>
         <source>S3 answered the first heartbeat with its higher term, so S1 had to step down. The repair has caused an outage.
@@ -2993,8 +2997,8 @@ Choose a heartbeat interval of about one round trip, and an election timeout of 
         <translation>现在选票能及时到达，领导者保持不变。不过，较长的计时器也有代价。</translation>
     </message>
     <message>
-        <source>Kill the leader, and watch the clock: click it, or press {CrashLeader}.</source>
-        <translation>终止领导者并观察时钟：点击它，或按 {CrashLeader}。</translation>
+        <source>Kill the leader, and watch the clock: click it.</source>
+        <translation>终止领导者并观察时钟：点击它。</translation>
     </message>
     <message>
         <source>The cluster took no writes for about five seconds or more. The election timeout is also the shortest outage after a crash.
@@ -3015,10 +3019,10 @@ Measure the round trip, add the time of a slow disk write, and give all members 
     <message>
         <source>S1 grants the vote, although its own log is more up to date. This breaks rule 2 of RequestVote (§5.4).
 
-Flotilla names the rule and the line of the source: raft.go:239. Point at the hollow diamond and press {Why} to see what led to it.</source>
+Flotilla names the rule and the line of the source: raft.go:239. Right-click the hollow diamond and choose “Why?” to see what led to it.</source>
         <translation>S1 投出了选票，尽管它自己的日志更新。这违反了 RequestVote 的规则 2（§5.4）。
 
-Flotilla 指出了规则和源代码行：raft.go:239。指向空心菱形并按 {Why}，查看起因。</translation>
+Flotilla 指出了规则和源代码行：raft.go:239。右键点击空心菱形，选择“为什么？”，查看起因。</translation>
     </message>
     <message>
         <source>S2 now leads without “pay 5”, and its next entry would overwrite it. A test would fail only then, far from the cause.
@@ -3057,8 +3061,8 @@ The followers do not know yet that the entry is committed. The bar in each row s
         <translation>现在所有竖线都移到了条目 2 之后，每台服务器都应用了它，x 都是 3。所有服务器按相同的顺序应用相同的命令，所以结果也相同。</translation>
     </message>
     <message>
-        <source>Send a command of your own: press {SubmitSomething}, or type one in the field at the top.</source>
-        <translation>发送一条你自己的命令：按 {SubmitSomething}，或在顶部的输入框中输入。</translation>
+        <source>Send a command of your own: type y=7 and click “Send”.</source>
+        <translation>发送一条你自己的命令：输入 y=7，点击“发送”。</translation>
     </message>
     <message>
         <source>The crashed server is hollow. It has lost its memory, and with it its values. Its disk still has its term, its vote and its log.
@@ -3097,8 +3101,8 @@ The panel “Break a rule” has more rules. Disable each of them and find out w
 “打破规则”面板中还有更多规则。逐条关闭，看看它们各自保护什么。</translation>
     </message>
     <message>
-        <source>Isolate S3 again: point at it and press {IsolateServer}.</source>
-        <translation>再次隔离 S3：指向它，按 {IsolateServer}。</translation>
+        <source>Isolate S3 again: right-click it and choose “Isolate”.</source>
+        <translation>再次隔离 S3：右键点击它，选择“隔离”。</translation>
     </message>
     <message>
         <source>The links of S1 are cut. The other two servers have elected a new leader, and x is 2 there. S1 does not know that: it still takes itself for the leader, and its value of x is still 1.</source>
@@ -3981,8 +3985,8 @@ The cure is pre-vote: a server raises its term only if a majority would vote for
 解决办法是预投票：只有多数派愿意投票给它，服务器才提高自己的任期。</translation>
     </message>
     <message>
-        <source>Turn on “Pre-vote” in the panel “Timing” ({ShowTiming}).</source>
-        <translation>在“时间参数”面板（{ShowTiming}）中启用“预投票”。</translation>
+        <source>Click “Faults”, then “Timing”, and turn on “Pre-vote”.</source>
+        <translation>点击“故障”，再点击“时间参数”，启用“预投票”。</translation>
     </message>
     <message>
         <source>Stuck because of pre-vote</source>
@@ -4013,8 +4017,8 @@ The cure is check-quorum: a leader steps down if no majority answers it.</source
 解决办法是多数派检查：没有多数派回复时，领导者就退位。</translation>
     </message>
     <message>
-        <source>Turn on “Check quorum” in the panel “Timing” ({ShowTiming}).</source>
-        <translation>在“时间参数”面板（{ShowTiming}）中启用“多数派检查”。</translation>
+        <source>Click “Faults”, then “Timing”, and turn on “Check quorum”.</source>
+        <translation>点击“故障”，再点击“时间参数”，启用“多数派检查”。</translation>
     </message>
     <message>
         <source>Redis-Raft: the missing no-op</source>
@@ -4201,10 +4205,10 @@ Here a save takes 40 ms, and a small drum fills meanwhile. The followers have x=
         <translation>等待磁盘的服务器不发送心跳。跟随者最多等 300 ms。</translation>
     </message>
     <message>
-        <source>For the followers, S1 looks as if it had crashed. Point at the new leader and press {Why}: the cause is a save.
+        <source>For the followers, S1 looks as if it had crashed. Right-click the new leader and choose “Why?”: the cause is a save.
 
 Next, the disk of S1 recovers, and S1 leads again. Then the stall returns.</source>
-        <translation>在跟随者看来，S1 就像崩溃了一样。指向新的领导者，按 {Why}：起因是一次持久化。
+        <translation>在跟随者看来，S1 就像崩溃了一样。右键点击新的领导者，选择“为什么？”：起因是一次持久化。
 
 接下来 S1 的磁盘恢复正常，S1 再次成为领导者。然后停顿再次出现。</translation>
     </message>
@@ -5425,8 +5429,8 @@ Is that bad luck? The bars show how long 1,000 other runs from the same crash ar
         <translation>在提交之前，后来的领导者可以用别的条目替换它（§5.3）。日志可以修复，但客户端已经看到结果的命令，状态机无法撤回。等待提交使所有服务器按相同的顺序应用相同的命令（§5.4.3）。</translation>
     </message>
     <message>
-        <source>S1 had x=1 in its log, but did not apply it. The entry was replaced, and all servers have applied only x=2.</source>
-        <translation>S1 的日志里有过 x=1，但没有应用它。该条目被替换了，所有服务器都只应用了 x=2。</translation>
+        <source>S1 had “old” in its log, but did not apply it. The entry was replaced, and all servers have applied only “new”.</source>
+        <translation>S1 的日志里有过“old”，但没有应用它。该条目被替换了，所有服务器都只应用了“new”。</translation>
     </message>
     <message>
         <source>Yes, but a follower that answers by itself may return an old value, since it can lag behind without knowing it. For a linearizable read, it first asks the leader for a read index, and waits until it has applied that entry (dissertation, §6.4). Flotilla&apos;s followers redirect reads, so the run shows only the lag.</source>
@@ -5449,8 +5453,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>命令“pay 5”已提交。高亮的带勾胶囊是领导者给 C1 的回复。</translation>
     </message>
     <message>
-        <source>In the panel “Timing” ({ShowTiming}), set the election timeout to 1000 to 2000 ms. Then click the field at the top, type x=9 and press {key:Return}.</source>
-        <translation>在“时间参数”面板（{ShowTiming}）中把选举超时设为 1000 到 2000 ms。然后点击顶部的输入框，输入 x=9，再按 {key:Return}。</translation>
+        <source>Click “Faults”, then “Timing”, and set the election timeout to 1000 to 2000 ms. Then click the field at the top, type x=9 and press {key:Return}.</source>
+        <translation>点击“故障”，再点击“时间参数”，把选举超时设为 1000 到 2000 ms。然后点击顶部的输入框，输入 x=9，再按 {key:Return}。</translation>
     </message>
 </context>
 <context>
@@ -12680,6 +12684,14 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
 <context>
     <name>Words</name>
     <message>
+        <source>%1 is stored as text and changes no value. Write: %2</source>
+        <translation>%1 只作为文本存储，不改变任何值。请写成：%2</translation>
+    </message>
+    <message>
+        <source>%1 is stored as text and reads no value. Write: %2</source>
+        <translation>%1 只作为文本存储，不读取任何值。请写成：%2</translation>
+    </message>
+    <message>
         <source>1 entry</source>
         <translation>1 个条目</translation>
     </message>
@@ -14059,8 +14071,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>让窗口占满屏幕</translation>
     </message>
     <message>
-        <source>Large type on the full screen. {key:PgDown} goes on, {key:PgUp} goes back, B slows down</source>
-        <translation>全屏大字。{key:PgDown} 继续，{key:PgUp} 返回，B 放慢</translation>
+        <source>Large type on the full screen. {key:PgDown} goes on, {key:PgUp} goes back</source>
+        <translation>全屏大字。{key:PgDown} 继续，{key:PgUp} 返回</translation>
     </message>
     <message>
         <source>Go to the next page of the lesson</source>
@@ -14609,8 +14621,8 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <translation>不经客户端，直接给 %1 一条命令</translation>
     </message>
     <message>
-        <source>Without a majority, “%1” gets no answer, and further commands wait at %2. Click + in the log of %3 to give it commands directly.</source>
-        <translation>没有多数派，“%1”得不到回复，后面的命令在 %2 等待。点击 %3 日志中的 +，可以直接给它命令。</translation>
+        <source>Without a majority, %1 gets no answer, and further commands wait at %2. Click + in the log of %3 to give it commands directly.</source>
+        <translation>没有多数派，%1 得不到回复，后面的命令在 %2 等待。点击 %3 日志中的 +，可以直接给它命令。</translation>
     </message>
 </context>
 <context>
@@ -16645,8 +16657,8 @@ Double-click: continue this branch</source>
         <translation>恢复</translation>
     </message>
     <message>
-        <source>{key:PgDown}: next. {key:PgUp}: back. B: slower. Esc: end the presentation.</source>
-        <translation>{key:PgDown}：下一步。{key:PgUp}：返回。B：放慢。Esc：结束演示。</translation>
+        <source>{key:PgDown}: next. {key:PgUp}: back. Esc: end the presentation.</source>
+        <translation>{key:PgDown}：下一步。{key:PgUp}：返回。Esc：结束演示。</translation>
     </message>
     <message>
         <source>Practice</source>
@@ -17080,8 +17092,8 @@ Double-click: continue this branch</source>
         <translation>否</translation>
     </message>
     <message>
-        <source>asks for “%1”</source>
-        <translation>请求“%1”</translation>
+        <source>asks for %1</source>
+        <translation>请求 %1</translation>
     </message>
     <message>
         <source>crashed</source>
@@ -17144,8 +17156,8 @@ Double-click: continue this branch</source>
         <translation>链路 %1；%2</translation>
     </message>
     <message>
-        <source>Client %1 waits for “%2”: %3</source>
-        <translation>客户端 %1 在等“%2”：%3</translation>
+        <source>Client %1 waits for %2: %3</source>
+        <translation>客户端 %1 在等 %2：%3</translation>
     </message>
     <message>
         <source>Client %1: %2</source>
@@ -19082,8 +19094,8 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>故障</translation>
     </message>
     <message>
-        <source>Change the network or the timing, or break a rule</source>
-        <translation>修改网络或时间参数，或者打破规则</translation>
+        <source>Crash the leader, partition or slow the network, change the timing, or break a rule</source>
+        <translation>让领导者崩溃，让网络分区或变慢，修改时间参数，或者打破规则</translation>
     </message>
 </context>
 <context>
@@ -19326,8 +19338,8 @@ Here is a short run of three servers that always decide as you did.</source>
 <context>
     <name>flotilla::SpeedSlider</name>
     <message>
-        <source>Left is slower, right is faster. A double click returns to the notch</source>
-        <translation>向左更慢，向右更快。双击回到刻度处</translation>
+        <source>Left is slower, right is faster. The notch is the normal pace</source>
+        <translation>向左更慢，向右更快。刻度处是正常速度</translation>
     </message>
 </context>
 <context>

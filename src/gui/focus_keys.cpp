@@ -27,8 +27,17 @@ bool hasMoves(const QWidget *widget)
            || qobject_cast<const QComboBox *>(widget);
 }
 
-/// A character, with AltGr too, which is Ctrl and Alt on Windows and Alt on macOS.
-bool writes(const QKeyEvent &key)
+/// Something that Space does itself: a button, a switch in a list.
+bool takesSpace(const QWidget *widget)
+{
+    const auto *view = qobject_cast<const QAbstractItemView *>(widget);
+    return qobject_cast<const QAbstractButton *>(widget)
+           || (view && view->currentIndex().data(Qt::CheckStateRole).isValid());
+}
+
+} // namespace
+
+bool writesCharacter(const QKeyEvent &key)
 {
     const Qt::KeyboardModifiers held =
         key.modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier | Qt::GroupSwitchModifier);
@@ -40,16 +49,6 @@ bool writes(const QKeyEvent &key)
     return (held == Qt::NoModifier || held == altGr) && !key.text().isEmpty()
            && key.text().at(0).isPrint();
 }
-
-/// Something that Space does itself: a button, a switch in a list.
-bool takesSpace(const QWidget *widget)
-{
-    const auto *view = qobject_cast<const QAbstractItemView *>(widget);
-    return qobject_cast<const QAbstractButton *>(widget)
-           || (view && view->currentIndex().data(Qt::CheckStateRole).isValid());
-}
-
-} // namespace
 
 bool isTypedIn(const QWidget *widget)
 {
@@ -88,7 +87,7 @@ bool FocusKeys::eventFilter(QObject *watched, QEvent *event)
 
 bool FocusKeys::isFor(const QWidget *widget, const QKeyEvent &key) const
 {
-    if (isTypedIn(widget) && writes(key))
+    if (isTypedIn(widget) && writesCharacter(key))
         return true;
     if (key.modifiers() & ~Qt::KeypadModifier)
         return false;

@@ -8,6 +8,8 @@ class QWidget;
 
 namespace flotilla {
 
+/// True for a printable character; also with AltGr, which is Ctrl and Alt on Windows and Alt on macOS.
+[[nodiscard]] bool writesCharacter(const QKeyEvent &key);
 /// True for a field that takes characters; false for nullptr.
 [[nodiscard]] bool isTypedIn(const QWidget *widget);
 

@@ -219,8 +219,7 @@ void MainWindow::makeLook()
         if (isOn)
             m_messages->tell(
                 MessageBar::Tone::Offer,
-                withKeys(tr("{key:PgDown}: next. {key:PgUp}: back. B: slower. Esc: end the "
-                            "presentation.")));
+                withKeys(tr("{key:PgDown}: next. {key:PgUp}: back. Esc: end the presentation.")));
         else
             m_messages->withdrawOffer();
     });

@@ -77,9 +77,6 @@ std::function<void()> Presentation::effectOf(int key)
         return either(CommandId::LessonNext, CommandId::NextStep);
     case Qt::Key_PageUp:
         return either(CommandId::LessonBack, CommandId::PreviousStep);
-    case Qt::Key_B:
-    case Qt::Key_Period:
-        return [this] { (*m_commands)[CommandId::Slower]->trigger(); };
     case Qt::Key_Escape:
         return [this] { end(); };
     default:

@@ -225,7 +225,7 @@ private Q_SLOTS:
         Commands &commands = m_window->commands();
         commands.setShortcut(commands[CommandId::CrashLeader],
                              QKeySequence(QStringLiteral("Alt++")));
-        QTest::keyClick(m_window.get(), Qt::Key_Question);
+        QTest::keyClick(m_window.get(), Qt::Key_Slash, Qt::ControlModifier);
         auto *sheet = m_window->findChild<CheatSheet *>();
         QVERIFY(sheet);
         QCOMPARE(sheet->windowModality(), Qt::NonModal);

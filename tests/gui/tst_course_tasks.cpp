@@ -100,33 +100,10 @@ private Q_SLOTS:
         auto *back = canvas()->findChild<QWidget *>(QStringLiteral("wholeButton"));
         const QRectF before = canvas()->serverRect(m_leader);
         QVERIFY(!back->isVisible());
-        type(QStringLiteral("="));
+        m_window->commands()[CommandId::ZoomIn]->trigger();
         QVERIFY(awaits([&] { return back->isVisible(); }));
         click(back);
         QCOMPARE(canvas()->serverRect(m_leader), before);
-    }
-
-    void aCommandMayBeginWithTheKeyOfAnother()
-    {
-        const QRectF before = canvas()->serverRect(m_leader);
-        type(QStringLiteral("y=2\r"));
-        QVERIFY(awaits([this] { return copiesOf("put y 2") == 5; }));
-        QCOMPARE(canvas()->serverRect(m_leader), before);
-    }
-
-    /// K crashes the leader, and S goes to the field.
-    void aFirstLetterThatHasActedIsUndone()
-    {
-        type(QStringLiteral("k"));
-        QVERIFY(awaits([this] { return !view().server(m_leader)->up; }));
-        type(QStringLiteral("="));
-        QVERIFY(awaits([this] { return view().server(m_leader)->up; }));
-        type(QStringLiteral("1\r"));
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
-        type(QStringLiteral("s=2\r"));
-        if (!m_window->shown().playing)
-            playOrPause();
-        QVERIFY(awaits([this] { return copiesOf("put k 1") == 5 && copiesOf("put s 2") == 5; }));
     }
 
     void undoWorksRightAfterSend()

@@ -93,19 +93,19 @@ private Q_SLOTS:
         QVERIFY(!command.isAccepted());
     }
 
-    /// Every way to type "+" zooms, and a key that the user gave to another command is that one's.
+    /// Every way to type "+" enlarges, and a key that the user gave to another command is that one's.
     void keysOfTheUserWin()
     {
         const auto keys = [this](CommandId command) { return (*m_commands)[command]->shortcuts(); };
-        QVERIFY(keys(CommandId::ZoomIn).contains(QKeySequence(Qt::Key_Plus)));
-        QVERIFY(keys(CommandId::ZoomIn).contains(QKeySequence(Qt::Key_Equal)));
+        const QKeySequence plus(Qt::CTRL | Qt::Key_Plus);
+        QVERIFY(keys(CommandId::BiggerType).contains(plus));
         QVERIFY(keys(CommandId::BiggerType).contains(QKeySequence(Qt::CTRL | Qt::Key_Equal)));
-        m_commands->setShortcut((*m_commands)[CommandId::AddServer], QKeySequence(Qt::Key_Plus));
-        QCOMPARE(keys(CommandId::AddServer), QList{QKeySequence(Qt::Key_Plus)});
-        QVERIFY(!keys(CommandId::ZoomIn).contains(QKeySequence(Qt::Key_Plus)));
+        m_commands->setShortcut((*m_commands)[CommandId::AddServer], plus);
+        QCOMPARE(keys(CommandId::AddServer), QList{plus});
+        QVERIFY(!keys(CommandId::BiggerType).contains(plus));
         m_commands->setShortcut((*m_commands)[CommandId::AddServer],
                                 m_commands->usualShortcut((*m_commands)[CommandId::AddServer]));
-        QVERIFY(keys(CommandId::ZoomIn).contains(QKeySequence(Qt::Key_Plus)));
+        QVERIFY(keys(CommandId::BiggerType).contains(plus));
     }
 
     void spacePressesTheButtonThatWasGoneToByKeyboard()

@@ -55,18 +55,18 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(view() && view() != before && !QApplication::activeModalWidget(),
                                  20'000);
         for (int notch = 0; notch < 4; ++notch)
-            press(Qt::Key_BracketRight);
+            press(Qt::Key_Right, Qt::ControlModifier | Qt::ShiftModifier);
 
         press(Qt::Key_Space);
         QTRY_VERIFY_WITH_TIMEOUT(view()->leader(), 20'000);
         const NodeId first = view()->leader()->id;
-        press(Qt::Key_K);
+        press(Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY_WITH_TIMEOUT(!view()->server(first)->up, 20'000);
         QTRY_VERIFY_WITH_TIMEOUT(view()->leader() && view()->leader()->id != first, 20'000);
 
-        press(Qt::Key_S);
+        press(Qt::Key_X);
         QTRY_VERIFY(qobject_cast<QLineEdit *>(QApplication::focusWidget()));
-        QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("x=3"));
+        QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("=3"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(view()->clients.front().status.answered == 1, 20'000);
         canvas()->setFocus(Qt::TabFocusReason); // where Tab leads, however often it takes
@@ -92,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(link);
         press(Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(!view()->links.isUp(link->from, link->to), 20'000);
-        press(Qt::Key_H);
+        press(Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY_WITH_TIMEOUT(view()->links.isUp(link->from, link->to), 20'000);
         step();
 
@@ -128,7 +128,7 @@ private Q_SLOTS:
         const NodeId leader = view()->leader()->id;
         QVERIFY(!m_window->commands()[CommandId::LessonNext]->isEnabled()); // there is a task
 
-        press(Qt::Key_K);
+        press(Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY_WITH_TIMEOUT(shown("placeLabel") == QStringLiteral("2 of 6"), 20'000);
         QVERIFY(!view()->server(leader)->up);
 

@@ -86,9 +86,26 @@ private Q_SLOTS:
 
     void aCommandWithoutAKeyIsNamed()
     {
-        KeyBindings::change(CommandId::HealAll, QKeySequence(Qt::Key_K));
+        KeyBindings::change(CommandId::HealAll, KeyBindings::usual(CommandId::CrashLeader).front());
         QCOMPARE(withKeys(QStringLiteral("{HealAll}, {CrashLeader}")),
-                 QStringLiteral("K, “Crash the leader” (Help > Ask or find)"));
+                 QStringLiteral("⇧⌘X, “Crash the leader” (in the menu Cluster)"));
+        QCOMPARE(withKeys(QStringLiteral("{IsolateServer}, {AlignTimers}")),
+                 QStringLiteral("“Isolate” (in its context menu), “Let the timers expire "
+                                "together” (Help > Ask or find)"));
+    }
+
+    void onlyPlayAndStepHaveACharacterAsTheirKey()
+    {
+        for (const Keyboard kind : {Keyboard::Linux, Keyboard::Windows, Keyboard::Mac}) {
+            setKeyboard(kind);
+            QString bare;
+            for (const CommandSpec &spec : commandTable())
+                for (const QKeySequence &key : KeyBindings::usual(spec.command))
+                    if (!key.isEmpty() && key[0].key() < Qt::Key_Escape
+                        && !key[0].keyboardModifiers().testFlag(Qt::ControlModifier))
+                        bare += QChar(key[0].key());
+            QCOMPARE(bare, QStringLiteral(" .,><"));
+        }
     }
 
     void noKeyHasTwoCommands()

@@ -118,17 +118,15 @@ private:
     bool obey(const QString &task)
     {
         static const QRegularExpression order(QStringLiteral(
-            R"((?|(point at|click it|click the field|Right-click)()|(press) ([^ .,]+)|(type) (.+) and|(\()(\S+)\))"
-            R"(|(Disable|Enable|choose) “(.+?)”|(turn off) (.+)\.|(timeout to) (\d+ to \d+)))"));
+            R"((?|(right-click the background|click the field|click it|[Rr]ight-click)()|(press) ([^ .,]+)|(type) (.+) and)"
+            R"(|(Disable|Enable|choose|[Cc]lick|then|turn on) “(.+?)”|(turn off) (.+)\.|(timeout to) (\d+ to \d+)))"));
         const Hit subject = subjectOf(task);
         bool isObeyed = false;
-        for (const auto &match : order.globalMatch(task.section(QStringLiteral(", or "), 0, 0))) {
+        for (const auto &match : order.globalMatch(task)) {
             isObeyed = carryOut(match.captured(1), match.captured(2), subject);
             if (!isObeyed)
                 return false;
         }
-        if (task.startsWith(u"Turn on")) // its panel is open now
-            return m_user->pressButton(task.section(u'“', 1).section(u'”', 0, 0));
         return isObeyed;
     }
 
@@ -141,11 +139,12 @@ private:
         if (verb == u"timeout to")
             return fillIn("timeoutMinBox", object.section(u' ', 0, 0))
                    && fillIn("timeoutMaxBox", object.section(u' ', 2));
-        if (verb == u"point at") {
-            m_user->pointAt(subject);
-            return subject != Hit() && m_user->window().selection().pointed() == subject;
-        }
-        if (verb == u"click the field")
+        if (verb.toLower() == u"click" || verb == u"then" || verb == u"turn on")
+            return m_user->pressButton(object);
+        if (verb == u"right-click the background")
+            LiteralUser::clickOn(&m_user->canvas(), {3, m_user->canvas().height() / 2},
+                                 Qt::RightButton);
+        else if (verb == u"click the field")
             LiteralUser::clickOn(m_user->part("submitEdit"), {12, 12});
         else if (object.isEmpty())
             m_user->click(subject, verb == u"click it" ? Qt::LeftButton : Qt::RightButton);

@@ -203,7 +203,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Neither Enter before time has begun nor a run that opens takes the keys from the field.
+    /// A run that opens does not take the keys from the field.
     void typingGoesOnAfterACommand()
     {
         Snapshot unbegun = threeServers();
@@ -215,7 +215,8 @@ private Q_SLOTS:
         edit->setFocus();
         QTest::keyClicks(edit, QStringLiteral("x=1"));
         QTest::keyClick(edit, Qt::Key_Return);
-        QTest::keyClicks(m_window->focusWidget(), QStringLiteral("hel"));
+        QTest::keyClick(m_window->focusWidget(), 'h');
+        QTest::keyClicks(m_window->focusWidget(), QStringLiteral("el"));
         m_window->showOpened(unbegun);
         QTest::keyClicks(m_window->focusWidget(), QStringLiteral("lo"));
         QCOMPARE(edit->text(), QStringLiteral("hello"));
@@ -294,6 +295,18 @@ private Q_SLOTS:
         QCOMPARE(std::get<act::AddClient>(m_actions[1]).name, std::string("C4")); // C3 is taken
     }
 
+    void faultsLeadsToACrashAndAPartition()
+    {
+        find<QToolButton>("faultsTab")->click();
+        for (const char *name : {"CrashLeaderButton", "PartitionButton"})
+            QVERIFY2(find<QToolButton>(name)->isVisible(), name);
+        const QSignalSpy partitions(action("Partition"), &QAction::triggered);
+        find<QToolButton>("CrashLeaderButton")->click();
+        find<QToolButton>("PartitionButton")->click();
+        QCOMPARE(std::get<act::Crash>(m_actions.at(0)).server, NodeId{2});
+        QCOMPARE(partitions.size(), 1);
+    }
+
     void healsTheLinksOfClientsToo()
     {
         Snapshot snapshot = threeServers();
@@ -301,7 +314,7 @@ private Q_SLOTS:
         view->links.setUp(Names::clientId(0), NodeId{2}, false);
         snapshot.view = view;
         m_window->showSnapshot(snapshot);
-        QTest::keyClick(canvas(), Qt::Key_H);
+        QTest::keyClick(canvas(), Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
         QCOMPARE(m_actions.size(), std::size_t{1});
         QVERIFY(std::get<act::SetLink>(m_actions.front()).up);
     }
@@ -698,9 +711,9 @@ private Q_SLOTS:
         QVERIFY(!m_window->side().isVisible());
         QTest::keyClick(canvas(), Qt::Key_PageDown);
         QCOMPARE(runs.size(), 1);
-        QSignalSpy slower(&m_window->session(), &SessionLink::speedRequested);
-        QTest::keyClick(canvas(), Qt::Key_B);
-        QCOMPARE(slower.size(), 1);
+        QTest::keyClick(canvas(), Qt::Key_B); // the remote's button for a blank screen
+        QTest::keyClick(m_window->focusWidget(), Qt::Key_PageDown);
+        QCOMPARE(runs.size(), 2);
         QTest::keyClick(canvas(), Qt::Key_F5);
         QVERIFY(!m_window->isFullScreen());
         QCOMPARE(QApplication::font().pixelSize(), before);

@@ -110,13 +110,13 @@ private Q_SLOTS:
     void settingsOfRemovedCommandsLoad()
     {
         QSettings settings;
-        settings.setValue(QStringLiteral("shortcuts/SideBySide"), QStringLiteral("K"));
+        settings.setValue(QStringLiteral("shortcuts/SideBySide"), QStringLiteral("Ctrl+Shift+X"));
         settings.setValue(QStringLiteral("shortcuts/ShowSafety"), QStringLiteral("F7"));
         settings.setValue(QStringLiteral("shortcuts/RunToCommit"), QStringLiteral("J"));
         settings.setValue(QStringLiteral("sidePanel"), QStringLiteral("ShowSafety"));
         MainWindow window(RunBook(m_folder.path()), MainWindow::Begin{});
         const auto keyOf = [&window](CommandId id) { return window.commands()[id]->shortcut(); };
-        QCOMPARE(keyOf(CommandId::CrashLeader), QKeySequence(Qt::Key_K));
+        QCOMPARE(keyOf(CommandId::CrashLeader), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X));
         QCOMPARE(keyOf(CommandId::ShowRules), QKeySequence(Qt::CTRL | Qt::Key_9));
         QCOMPARE(keyOf(CommandId::RunToCommit), QKeySequence(Qt::Key_J));
         QCOMPARE(window.side().chosen(), std::optional(CommandId::ShowRules));

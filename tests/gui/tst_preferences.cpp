@@ -114,7 +114,8 @@ private Q_SLOTS:
         QCOMPARE(command(CommandId::CrashLeader)->shortcut(), QKeySequence(Qt::Key_F6));
         QVERIFY(command(CommandId::CrashLeader)->toolTip().contains(QStringLiteral("F6")));
         find<QPushButton>("resetButton")->click();
-        QCOMPARE(command(CommandId::CrashLeader)->shortcut(), QKeySequence(Qt::Key_K));
+        QCOMPARE(command(CommandId::CrashLeader)->shortcut(),
+                 QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X));
         find<QPushButton>("noKeyButton")->click();
         QVERIFY(command(CommandId::CrashLeader)->shortcut().isEmpty());
     }
@@ -123,13 +124,14 @@ private Q_SLOTS:
     void tellsWhoseKeyItIs()
     {
         choose(CommandId::CrashLeader);
-        QTest::keyClick(keyEdit(), Qt::Key_B);
-        QCOMPARE(command(CommandId::CrashLeader)->shortcut(), QKeySequence(Qt::Key_K));
+        QTest::keyClick(keyEdit(), Qt::Key_G, Qt::ControlModifier);
+        QCOMPARE(command(CommandId::CrashLeader)->shortcut(),
+                 QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X));
         const QString words = find<QLabel>("conflictLabel")->text();
-        QVERIFY2(words.contains(QStringLiteral("Restart all servers")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("Submit an example")), qPrintable(words));
         find<QPushButton>("takeButton")->click();
-        QCOMPARE(command(CommandId::CrashLeader)->shortcut(), QKeySequence(Qt::Key_B));
-        QVERIFY(command(CommandId::BringAllBack)->shortcut().isEmpty());
+        QCOMPARE(command(CommandId::CrashLeader)->shortcut(), QKeySequence(Qt::CTRL | Qt::Key_G));
+        QVERIFY(command(CommandId::SubmitSomething)->shortcut().isEmpty());
         QVERIFY(find<QLabel>("conflictLabel")->text().isEmpty());
         find<QPushButton>("resetAllButton")->click();
         for (const QAction *action : m_window->commands().all())

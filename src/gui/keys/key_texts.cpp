@@ -30,10 +30,17 @@ QString keyOrName(const CommandSpec &spec, const KeyBindings &bindings)
     QString key = keyText(bindings.of(spec.command).value(0));
     if (!key.isEmpty())
         return key;
+    const QString name = Commands::nameOf(saidInTable(spec.text));
+    if (isInMenuBar(spec.command)) {
+        const Menu within = menuTable()[static_cast<std::size_t>(spec.menu)].within;
+        const char *title = menuTable()[static_cast<std::size_t>(within)].title;
+        return QCoreApplication::translate("KeyCap", "“%1” (in the menu %2)")
+            .arg(name, Commands::nameOf(saidInTable(title)));
+    }
     return (spec.menu == Menu::Selection
                 ? QCoreApplication::translate("KeyCap", "“%1” (in its context menu)")
                 : QCoreApplication::translate("KeyCap", "“%1” (Help > Ask or find)"))
-        .arg(Commands::nameOf(saidInTable(spec.text)));
+        .arg(name);
 }
 
 } // namespace

@@ -63,7 +63,7 @@ TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *
     showMarks();
 }
 
-/// Text that is typed in the output goes to the input, as in any terminal. Else "k" would crash the leader.
+/// Text that is typed in the output goes to the input, as in any terminal.
 bool TerminalPanel::eventFilter(QObject *watched, QEvent *event)
 {
     const bool isPress = event->type() == QEvent::KeyPress;

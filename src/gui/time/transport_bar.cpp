@@ -3,7 +3,7 @@
 #include "explain/telling/step_clock.h"
 #include "gui/commands.h"
 #include "gui/keys/key_texts.h"
-#include "gui/keys/type_ahead.h"
+#include "gui/keys/typing.h"
 #include "gui/selection.h"
 #include "gui/widgets/glyphs.h"
 #include "gui/words.h"
@@ -66,6 +66,7 @@ bool TransportBar::eventFilter(QObject *watched, QEvent *event)
 {
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
     if (key == Qt::Key_Escape) {
+        m_ui->submitEdit->clear();
         m_server.reset();
         showPrompt();
         Q_EMIT left();
@@ -78,7 +79,7 @@ void TransportBar::follow(SessionLink *session, const Commands *commands,
                           const Selection *selection)
 {
     m_session = session;
-    new TypeAhead(m_ui->submitEdit, commands, session);
+    new Typing(m_ui->submitEdit);
     m_ui->playButton->setDefaultAction((*commands)[CommandId::PlayPause]);
     m_ui->stepButton->setDefaultAction((*commands)[CommandId::NextStep]);
     m_ui->stepBackButton->setDefaultAction((*commands)[CommandId::PreviousStep]);
@@ -212,14 +213,13 @@ void TransportBar::submit()
     const std::string command = typedCommand(text.toStdString());
     m_session->act(act::Submit{client->id, command, std::exchange(m_server, {})});
     showPrompt();
-    if (m_session->shown().isLesson())
-        Q_EMIT left();
+    Q_EMIT left();
 }
 
 void TransportBar::showPrompt()
 {
     const ClientView *client = sendingClient();
-    // A field that is disabled loses the focus, and the rest of a word would turn into commands.
+    // A field that is disabled loses the focus, and a space in the rest of the text would be Play.
     m_ui->submitEdit->setEnabled(client != nullptr || m_ui->submitEdit->hasFocus());
     m_ui->submitButton->setEnabled(client != nullptr);
     if (client == nullptr)

@@ -35,8 +35,8 @@ public:
     void focusSubmit(std::optional<flotilla::NodeId> server);
 
 Q_SIGNALS:
-    /// Emitted when the keys are for the stage again: after Esc in the field, a click on Play or Step,
-    /// or a command in a lesson, whose next task may name a key.
+    /// Emitted when the keys are for the stage again: after a command, Esc in the field, or a
+    /// click on Play or Step.
     void left();
     void speedChosen(double speed);
 

@@ -56,13 +56,13 @@ def use(window: Window) -> None:
     window.open()
     window.click("beginButton")
     leader = window.wait(text="leader")
-    window.browser.press("k")
+    window.browser.click(leader["x"], leader["y"])
     window.wait(text="crashed")
     window.browser.press(HOME)
     window.wait("toPresentButton", condition="part.enabled")
     window.browser.press(END)
     window.browser.click(leader["x"], leader["y"])
-    window.browser.press("y")
+    window.browser.press(CTRL, "j")
     window.wait("whyTitle")
 
 

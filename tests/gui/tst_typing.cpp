@@ -1,0 +1,149 @@
+#include "gui/literal_user.h"
+#include "gui/widgets/message_bar.h"
+
+#include <QInputMethodEvent>
+#include <QLineEdit>
+#include <QStandardPaths>
+
+#include <memory>
+#include <string>
+#include <vector>
+
+using namespace flotilla;
+using test::LiteralUser;
+
+/// Characters are text for the cluster, wherever the focus is on the stage.
+class TestTyping : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
+        QCoreApplication::setApplicationName(QStringLiteral("tst_typing"));
+    }
+    void init()
+    {
+        QSettings().clear();
+        m_user = std::make_unique<LiteralUser>();
+        QVERIFY(m_user->isReady());
+        m_triggered.clear();
+        for (QAction *command : m_user->window().commands().all())
+            connect(command, &QAction::triggered, this,
+                    [this, command] { m_triggered << command->objectName(); });
+    }
+    void cleanup() { m_user.reset(); }
+
+    void everyFirstCharacterIsCommittedAndDoesNothingElse()
+    {
+        Q_EMIT m_user->window().session().speedRequested(20);
+        Q_EMIT m_user->window().session().playRequested();
+        QVERIFY(LiteralUser::awaits([this] { return m_user->view().leader() != nullptr; }));
+        m_user->pointAt(m_user->view().leader()->id);
+        std::vector<std::string> typed;
+        for (char first = '!'; first <= '~'; ++first) {
+            if (QStringView(u".,<>").contains(QLatin1Char(first)))
+                continue;
+            typed.push_back(first + std::string("ello, world."));
+            QVERIFY(m_user->canvas().hasFocus());
+            LiteralUser::type(QString::fromStdString(typed.back()) + u'\r');
+        }
+        QVERIFY(LiteralUser::awaits([&] { return committed().size() >= typed.size(); }));
+        QCOMPARE(committed(), typed);
+        QCOMPARE(m_triggered, QStringList());
+    }
+
+    void aClickedFieldTakesTheKeysOfStep()
+    {
+        LiteralUser::clickOn(field(), {12, 12});
+        LiteralUser::type(QStringLiteral("<a> [b]"));
+        QCOMPARE(field()->text(), QStringLiteral("<a> [b]"));
+        LiteralUser::type(QStringLiteral("\r."));
+        QCOMPARE(m_triggered, QStringList{QStringLiteral("NextStep")});
+    }
+
+    void theKeyOfADisabledCommandBeginsNoText()
+    {
+        QVERIFY(!m_user->window().commands()[CommandId::PreviousStep]->isEnabled());
+        LiteralUser::type(QStringLiteral(",<"));
+        QCOMPARE(field()->text(), QString());
+    }
+
+    void aLetterThatTheUserHasChosenIsAKey()
+    {
+        Commands &commands = m_user->window().commands();
+        commands.setShortcut(commands[CommandId::CrashRandom], QKeySequence(Qt::Key_K));
+        LiteralUser::type(QStringLiteral("kok"));
+        QCOMPARE(m_triggered, QStringList{QStringLiteral("CrashRandom")});
+        QCOMPARE(field()->text(), QStringLiteral("ok"));
+    }
+
+    void aClickKeepsTheTextAndEscapeDropsIt()
+    {
+        LiteralUser::type(QStringLiteral("hel"));
+        m_user->click(NodeId{0});
+        QVERIFY(m_user->canvas().hasFocus());
+        LiteralUser::type(QStringLiteral("lo"));
+        QCOMPARE(field()->text(), QStringLiteral("hello"));
+        LiteralUser::pressKey(QStringLiteral("Esc"));
+        LiteralUser::type(QStringLiteral("x"));
+        QCOMPARE(field()->text(), QStringLiteral("x"));
+    }
+
+    void anInputMethodWritesIntoTheField()
+    {
+        QInputMethodQueryEvent query(Qt::ImEnabled | Qt::ImCursorRectangle);
+        QCoreApplication::sendEvent(&m_user->canvas(), &query);
+        QVERIFY(query.value(Qt::ImEnabled).toBool());
+        const QPoint cursor = query.value(Qt::ImCursorRectangle).toRectF().center().toPoint();
+        QVERIFY(
+            field()->rect().contains(field()->mapFromGlobal(m_user->canvas().mapToGlobal(cursor))));
+        compose({}, QStringLiteral("。"));
+        QCOMPARE(m_triggered, QStringList{QStringLiteral("NextStep")});
+        compose(QStringLiteral("ni"), {});
+        QVERIFY(m_user->canvas().hasFocus()); // or the input method would begin again
+        compose({}, QStringLiteral("你"));
+        compose({}, QStringLiteral("。"));
+        QCOMPARE(field()->text(), QStringLiteral("你。"));
+    }
+
+    void aTextThatLooksLikeACallGetsItsSpelling()
+    {
+        const auto *notice = m_user->window().findChild<MessageBar *>();
+        LiteralUser::type(QStringLiteral("x=4\rhello world\r"));
+        QVERIFY(!notice->isVisible());
+        LiteralUser::type(QStringLiteral("set x 5\r"));
+        QVERIFY(notice->isVisible());
+        QCOMPARE(notice->text(),
+                 u"\"set x 5\" is stored as text and changes no value. Write: put x 5");
+        LiteralUser::type(QStringLiteral("put x 5\r"));
+        QVERIFY(LiteralUser::awaits([&] { return !notice->isVisible(); }));
+    }
+
+private:
+    QLineEdit *field() { return qobject_cast<QLineEdit *>(m_user->part("submitEdit")); }
+
+    static void compose(const QString &unfinished, const QString &finished)
+    {
+        QInputMethodEvent input(unfinished, {});
+        input.setCommitString(finished);
+        QCoreApplication::sendEvent(QApplication::focusWidget(), &input);
+    }
+
+    std::vector<std::string> committed()
+    {
+        std::vector<std::string> commands;
+        const Log &log = m_user->view().history.committed;
+        for (Index at{1}; log.has(at); at = at.next())
+            if (log.at(at).command)
+                commands.emplace_back(log.at(at).value());
+        return commands;
+    }
+
+    std::unique_ptr<LiteralUser> m_user;
+    QStringList m_triggered;
+};
+
+QTEST_MAIN(TestTyping)
+#include "tst_typing.moc"
