@@ -233,6 +233,7 @@ void SidePanel::turnTo(std::optional<CommandId> name)
         m_lastFault = *name;
     m_faultTabs->setVisible(offer == Offer::Faults && faultPanels().size() > 1);
     m_faultButtons->setVisible(offer == Offer::Faults
+                               && !lessons()->isOpen() // its task needs the room
                                && (*m_commands)[CommandId::CrashLeader]->isVisible());
     m_more->setChecked(offer == Offer::More);
     m_title->setVisible(offer == Offer::More);

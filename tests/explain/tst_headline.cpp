@@ -52,11 +52,13 @@ private Q_SLOTS:
         perform(engine, act::DeliverAll{});
         perform(engine, act::Propose{S1, "y=7"});
         deliver(engine, S1, S2);
-        QCOMPARE(headlineText(engine), u"S1 leads term 1. Entry 2, y=7, is on 2 of 5 servers. One "
-                                       u"more, and S1 can commit it.");
+        QCOMPARE(headlineText(engine),
+                 u"S1 leads term 1. Entry 2, \"y=7\", is on 2 of 5 servers. One "
+                 u"more, and S1 can commit it.");
         deliver(engine, S1, S3);
-        QCOMPARE(headlineText(engine), u"S1 leads term 1. Entry 2, y=7, is on 3 of 5 servers. S1 "
-                                       u"can commit it once a majority has confirmed it.");
+        QCOMPARE(headlineText(engine),
+                 u"S1 leads term 1. Entry 2, \"y=7\", is on 3 of 5 servers. S1 "
+                 u"can commit it once a majority has confirmed it.");
         perform(engine, act::DeliverAll{});
         perform(engine, act::Crash{S2});
         QCOMPARE(headlineText(engine),
@@ -181,7 +183,7 @@ private Q_SLOTS:
         QVERIFY(words("set joinTimeout=0ms").endsWith(u"without a time limit"));
         QCOMPARE(words("partition {S1 S2} {S3}"), u"divide the network: S1, S2 | S3");
         QCOMPARE(words("link S1 S2 down"), u"cut the link between S1 and S2");
-        QCOMPARE(words("call C1 put x 1 at=S2"), u"let C1 send \"x=1\"");
+        QCOMPARE(words("call C1 put x 1 at=S2"), u"let C1 send x=1");
         QCOMPARE(words("submit C1 \"a=b c\" at=S2"), u"let C1 send \"a=b c\"");
         QCOMPARE(words("all members restart at mark 1"), u"all members restart at mark 1");
         QCOMPARE(words(""), u"");

@@ -297,7 +297,7 @@ private Q_SLOTS:
         for (const char *line :
              {"sequenceDiagram", "    participant s2 as S2", "    Note over s1: crashes",
               "    s2-xs1: RequestVote, term 2", "    s3-->>s2: RequestVoteReply: vote granted",
-              "    Note over s2: S2 elected: 3 of 5 votes", "    c1->>s2: command \"x=2\"",
+              "    Note over s2: S2 elected: 3 of 5 votes", "    c1->>s2: command x=2",
               "    Note over c1: ok, 40 ms"}) {
             place = lines.indexOf(QLatin1StringView(line), place);
             QVERIFY2(place >= 0, line);
@@ -364,7 +364,7 @@ private Q_SLOTS:
                 note.mid(done, match.capturedStart() - done) + QChar(match.captured(1).toInt());
             done = match.capturedEnd();
         }
-        QCOMPARE(shown + note.mid(done), command + QStringLiteral("\\nloop"));
+        QCOMPARE(shown + note.mid(done), u'"' + command + QStringLiteral("\\nloop\""));
     }
 };
 
