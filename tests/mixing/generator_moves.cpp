@@ -4,6 +4,18 @@
 
 namespace flotilla::mixing {
 
+namespace {
+
+/// Some of these read like a call, and still change no value.
+std::string plainCommand(const std::string &number)
+{
+    if (number.ends_with('1'))
+        return "\"x=" + number + '"';
+    return (number.ends_with('2') ? "\"set x " : "\"s") + number + '"';
+}
+
+} // namespace
+
 std::vector<Generator::Move> Generator::moves()
 {
     return {&Generator::work,           &Generator::read,          &Generator::workFromOutside,
@@ -101,7 +113,7 @@ void Generator::work()
             add({"propose", oneOf({"leader", leader()}), "\"p" + number(1, 99) + '"'});
             break;
         case 1:
-            add({"submit", client(), "\"s" + number(1, 99) + '"', at});
+            add({"submit", client(), plainCommand(number(1, 99)), at});
             break;
         case 2:
             add({"call", client(), "append", key, value(), at});
