@@ -5,6 +5,7 @@
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+source packaging/deps/tools.sh
 build=build/release
 
 # Seven servers with two clients, and a leader that crashes every three seconds.
@@ -32,7 +33,7 @@ train() {
     $cli render $build/training.flotilla --at 1s --out $build/training.svg # it keeps a timeline
 }
 
-cmake --preset release "$@"
+configure release "$@"
 if grep -qs 'CMAKE_CXX_COMPILER_ID "GNU"' $build/CMakeFiles/*/CMakeCXXCompiler.cmake; then
     cmake $build -DFLOTILLA_PROFILE=generate
     cmake --build $build --target flotilla-cli

@@ -49,7 +49,7 @@ is_there() { # second column of packages.sh, then the package's names
             is_installed "${@:2}" # the system's Qt has its plugins in further packages
         fi
         ;;
-    fonts) grep -qs dejavu "$builds/conda/tools/packages" || is_installed "${@:2}" ;;
+    fonts) grep -qs dejavu "$fetched/tools/packages" || is_installed "${@:2}" ;;
     *.h) { can_use_conda && [ -f "$(find_qt)/../../../include/$1" ]; } || is_installed "${@:2}" ;;
     *) has_command "$1" || is_installed "${@:2}" ;;
     esac
@@ -136,7 +136,7 @@ may_fetch() { # question
 name_the_way_out() {
     if [ "$manager" = msys2 ]; then
         say 'MSYS2 could not install them. Check the network, run "pacman -Syu" twice in its shell, and try again.'
-    elif [ "$manager $(uname -s) $(uname -m)" = "none Darwin arm64" ]; then
+    elif [ "$manager" = none ] && is_mac_for_homebrew; then
         say "Flotilla can install them with Homebrew, which is not in the PATH. This line installs it:"
         # shellcheck disable=SC2016 # for the user's shell
         say '    /bin/bash -c "$(curl -fsSL https://raw.githubusercontent.com/Homebrew/install/HEAD/install.sh)"'
@@ -163,12 +163,17 @@ fetch_build_tools() {
         # That Qt needs a newer standard library than most systems have.
         [ "$(uname -s)" = Darwin ] || packages+=(cxx-compiler binutils libgl-devel)
     fi
+    if [[ $fetched == *[[:space:]]* && ${packages[*]} == *cxx-compiler* ]]; then
+        say "conda-forge has them, but its compiler cannot work in $fetched, since that path has a space."
+        say "Run this command again with XDG_CACHE_HOME=FOLDER before it, for a folder without one."
+        exit 1
+    fi
     say "conda-forge has them, and needs no root: ${packages[*]} ($size)."
-    if ! may_fetch "Fetch them into build/conda/tools?"; then
+    if ! may_fetch "Fetch them into $fetched/tools?"; then
         say "Nothing was fetched. To agree, run this command again with FLOTILLA_FETCH=yes before it."
         exit 1
     fi
-    if ! fetch_from_conda "$builds/conda/tools" "${packages[@]}"; then
+    if ! fetch_from_conda "$fetched/tools" "${packages[@]}"; then
         say "They could not be fetched. Check the network and the room on the disk, and run this command again."
         exit 1
     fi
@@ -197,15 +202,15 @@ get_required() {
 }
 
 fetch_test_programs() {
-    local folder=$builds/conda/tests pair
+    local folder=$fetched/tests pair
     local -a packages=()
     [ ! -f "$folder/packages" ] && find_conda >/dev/null || return 0
     for pair in python3:python go:go-nocgo etcd:etcd openssl:openssl; do
         has_command "${pair%:*}" || packages+=("${pair#*:}")
     done
     [ ${#packages[@]} -gt 0 ] || return 0
-    if [ -f "$builds/conda/tools/packages" ] || may_fetch "Some tests need ${packages[*]}. Fetch that with conda?"; then
-        say "Fetching from conda-forge into build/conda/tests: ${packages[*]}"
+    if [ -f "$fetched/tools/packages" ] || may_fetch "Some tests need ${packages[*]}. Fetch that with conda?"; then
+        say "Fetching from conda-forge into $folder: ${packages[*]}"
         fetch_from_conda "$folder" "${packages[@]}" || say "That has failed, so some tests will be skipped."
     fi
 }

@@ -5,18 +5,14 @@
 . (Join-Path $PSScriptRoot 'windows/tools.ps1')
 
 $program = 'flotilla'
-$arguments = @($args)
+$arguments = @(Get-ScriptArguments $MyInvocation $args)
 if ($arguments.Count -gt 0 -and $arguments[0] -eq '--cli') {
     $program = 'flotilla-cli'
     $arguments = @($arguments | Select-Object -Skip 1)
 }
 
-Use-Tools build
-if (-not (Test-Path -LiteralPath (Join-Path $build 'build.ninja'))) {
-    Write-Note "Building $program for the first time. This takes a few minutes."
-    Invoke-Step cmake @('--preset', 'quick')
-}
-Invoke-Step cmake @('--build', '--preset', 'quick', '--target', $program)
+Initialize-Build build ON '-DBUILD_TESTING=OFF'
+Invoke-Build $program
 
 & (Join-Path $build "bin/$program.exe") @arguments
 exit $LASTEXITCODE

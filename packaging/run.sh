@@ -11,15 +11,19 @@ program=flotilla
 if [ "${1-}" = --cli ]; then
     program=flotilla-cli
     shift
-elif [ "$(uname -s)" = Linux ] && [ -z "${DISPLAY-}${WAYLAND_DISPLAY-}${QT_QPA_PLATFORM-}" ]; then
-    echo "There is no display to open the window on (DISPLAY and WAYLAND_DISPLAY are not set)," \
-        "so here is a scenario in the terminal." >&2
-    program=flotilla-cli
-    if [ $# -eq 0 ]; then
-        set -- "$root/resources/scenarios/walkthrough.flotilla"
-    fi
-    set -- run --story "$@"
 fi
+
+# Prints why no window can be opened, and fails if one can.
+lacks_display() {
+    local words
+    [ "$(uname -s)" = Linux ] && [ -z "${QT_QPA_PLATFORM-}" ] || return 1
+    if [ -z "${DISPLAY-}${WAYLAND_DISPLAY-}" ]; then
+        echo "DISPLAY and WAYLAND_DISPLAY are not set"
+    else
+        words=$("$build/probe/probe" display 2>&1) && return 1
+        echo "Qt says: ${words%%$'\n'*}"
+    fi
+}
 
 # Shows the share of the units that are compiled; each takes about as long, and all other steps are short.
 show_progress() { # number of units
@@ -36,15 +40,22 @@ bash "$root/packaging/deps.sh"
 # shellcheck source=packaging/deps/tools.sh
 source "$root/packaging/deps/tools.sh"
 use_tools
-if [ ! -f "$build/build.ninja" ]; then
-    echo "Building $program for the first time. This takes a few minutes." >&2
-    cmake -S "$root" --preset quick --fresh -DBUILD_TESTING=OFF >/dev/null
+configure_quick ON -DBUILD_TESTING=OFF >&2
+
+if [ $program = flotilla ] && why=$(lacks_display); then
+    echo "There is no display to open the window on ($why), so here is a scenario in the terminal." >&2
+    program=flotilla-cli
+    if [ $# -eq 0 ]; then
+        set -- "$root/resources/scenarios/walkthrough.flotilla"
+    fi
+    set -- run --story "$@"
 fi
+
 units=$(ninja -C "$build" -t commands "$program" | grep -c -- '-c .*/Unity/')
 # Each compiler warns of something else, so its words are shown only if it fails.
 if ! NINJA_STATUS=@ cmake --build "$build" --target "$program" 2>&1 | tee "$build/build.log" | show_progress "$units"; then
-    grep -v '^@' "$build/build.log" >&2
-    exit 1
+    grep -v '^@' "$build/build.log" >&2 || true
+    stop_after_build "$build/build.log"
 fi
 
 if [ "$program" = flotilla ] && [ -x "$build/bin/flotilla.app/Contents/MacOS/flotilla" ]; then

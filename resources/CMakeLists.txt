@@ -12,15 +12,15 @@ set(rcc_options --format-version 1 --no-zstd)
 set_target_properties(flotilla_texts flotilla_resources PROPERTIES AUTORCC ON
     AUTORCC_OPTIONS "${rcc_options}")
 
-file(GLOB_RECURSE pictures CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/docs/pictures/*.png")
+flotilla_glob(pictures docs/pictures RECURSE *.png)
 qt_add_resources(flotilla_resources pictures PREFIX /flotilla
     BASE "${CMAKE_CURRENT_SOURCE_DIR}" FILES ${pictures} OPTIONS ${rcc_options})
 
-file(GLOB_RECURSE answers CONFIGURE_DEPENDS answers/*.flotilla answers/*.txt)
+flotilla_glob(answers answers RECURSE *.flotilla *.txt)
 qt_add_resources(flotilla_resources answers PREFIX /flotilla
     BASE "${CMAKE_CURRENT_SOURCE_DIR}" FILES ${answers} OPTIONS ${rcc_options})
 
-file(GLOB translations CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/translations/*.ts")
+flotilla_glob(translations translations *.ts)
 qt_add_lrelease(flotilla_texts TS_FILES ${translations} QM_FILES_OUTPUT_VARIABLE compiled)
 qt_add_resources(flotilla_texts translations PREFIX /flotilla/translations
     BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${compiled} OPTIONS ${rcc_options})

@@ -2,9 +2,10 @@
 # Usage: cmake -DSOURCE_DIR=<tree> -DOUTPUT=<file.cpp> -P lesson_texts.cmake
 
 cmake_minimum_required(VERSION 3.25)
+include("${CMAKE_CURRENT_LIST_DIR}/../packaging/cmake/glob.cmake")
 
-file(GLOB_RECURSE lessons "${SOURCE_DIR}/resources/lessons/*.flotilla" "${SOURCE_DIR}/resources/scenarios/*.flotilla"
-    "${SOURCE_DIR}/resources/puzzles/*.flotilla" "${SOURCE_DIR}/resources/answers/*.flotilla")
+flotilla_glob(lessons "${SOURCE_DIR}/resources" RECURSE
+    lessons/*.flotilla scenarios/*.flotilla puzzles/*.flotilla answers/*.flotilla)
 set(quoted "\"([^\"\\\\]|\\\\.)*\"")
 set(texts "")
 foreach(file IN LISTS lessons)

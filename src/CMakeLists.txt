@@ -27,8 +27,8 @@ else()
     # Nothing here throws or catches, and the code for unwinding takes a sixth of the build's time.
     target_compile_options(flotilla_settings INTERFACE -fno-exceptions)
 endif()
-if(CMAKE_UNITY_BUILD) # g++ would spend a tenth of its time collecting garbage; in kilobytes
-    target_compile_options(flotilla_settings INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
+if(CMAKE_UNITY_BUILD) # g++ collects garbage less often; in kilobytes. More would not fit packaging/cmake/jobs.cmake
+    target_compile_options(flotilla_settings INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=400000>)
 endif()
 if(FLOTILLA_SANITIZE)
     target_compile_options(flotilla_settings INTERFACE
@@ -46,7 +46,7 @@ function(flotilla_library name)
     cmake_parse_arguments(PARSE_ARGV 1 ARG "" "" "FOLDERS;LINK")
     add_library(${name} STATIC)
     foreach(folder IN LISTS ARG_FOLDERS)
-        file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*.h)
+        flotilla_glob(sources ${folder} RECURSE *.cpp *.h)
         target_sources(${name} PRIVATE ${sources})
     endforeach()
     if(CMAKE_UNITY_BUILD AND NOT CMAKE_CONFIGURATION_TYPES) # moc's output joins the unit, which has read its headers

@@ -40,9 +40,9 @@ if(MINGW) # a unit of tests has more sections than a usual object file can hold
     target_compile_options(flotilla_test_settings INTERFACE -Wa,-mbig-obj)
 endif()
 
-file(GLOB tests CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" */tst_*.cpp)
+flotilla_glob(tests . RELATIVE */tst_*.cpp)
 list(FILTER tests INCLUDE REGEX "${FLOTILLA_TESTS}")
-file(GLOB helpers CONFIGURE_DEPENDS */*.h)
+flotilla_glob(helpers . */*.h)
 list(FILTER helpers EXCLUDE REGEX "/build/[^/]*$")
 
 # On Linux Qt's driver uses the system's SQLite, so that a test can put a disk of its own under it.
@@ -70,7 +70,7 @@ if(FLOTILLA_SANITIZE STREQUAL "thread") # it takes ten times as long
 endif()
 
 # The mixing generator has several files.
-file(GLOB mixing_sources CONFIGURE_DEPENDS mixing/*.cpp)
+flotilla_glob(mixing_sources mixing *.cpp)
 list(FILTER mixing_sources EXCLUDE REGEX "/tst_[^/]*$")
 add_library(flotilla_mixing STATIC ${mixing_sources})
 target_link_libraries(flotilla_mixing PUBLIC flotilla_test_settings flotilla_app flotilla_picture)
@@ -78,7 +78,7 @@ target_link_libraries(flotilla_mixing PUBLIC flotilla_test_settings flotilla_app
 set(window_libraries flotilla_gui flotilla_app flotilla_resources flotilla_texts)
 
 if(FLOTILLA_TESTS_TOGETHER) # build/together.h explains it
-    file(GLOB_RECURSE headers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/src/*.h")
+    flotilla_glob(headers ../src RECURSE *.h)
     list(APPEND headers ${helpers})
     list(JOIN headers "\"\n#include \"" includes)
     file(CONFIGURE OUTPUT all_headers.h CONTENT "#include \"${includes}\"\n")
@@ -210,7 +210,12 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
     add_test(NAME packaging/deps COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/deps.py")
     add_test(NAME packaging/commands
         COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/commands.py")
-    set_tests_properties(packaging/deps packaging/commands PROPERTIES LABELS packaging TIMEOUT 300)
+    add_test(NAME packaging/jobs COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/jobs.py")
+    add_test(NAME packaging/configure
+        COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/configure.py" "${CMAKE_COMMAND}"
+            "${CMAKE_MAKE_PROGRAM}" "${CMAKE_CXX_COMPILER}" "${Qt6_DIR}")
+    set_tests_properties(packaging/deps packaging/commands packaging/jobs packaging/configure PROPERTIES
+        LABELS packaging TIMEOUT 300)
 
     # Runs every command and example of the documentation, and follows every link.
     add_test(NAME build/pages COMMAND ${small_stacks} "${SYSTEM_PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/build/pages.py"

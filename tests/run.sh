@@ -10,6 +10,6 @@ bash packaging/deps.sh tests
 source packaging/deps/tools.sh
 use_tools
 # Each compiler warns of something else, so only CI takes a warning for an error.
-cmake --preset quick -DBUILD_TESTING=ON "-DFLOTILLA_WERROR=${FLOTILLA_WERROR:-OFF}"
-cmake --build --preset quick
+configure_quick OFF -DBUILD_TESTING=ON "-DFLOTILLA_WERROR=${FLOTILLA_WERROR:-OFF}"
+cmake --build --preset quick 2>&1 | tee build/quick/build.log || stop_after_build build/quick/build.log
 bash tests/build/ctest.sh --preset quick "$@"

@@ -12,13 +12,13 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 release=$root/build/release
 
 suite_under() { # preset, regular expression of its tests
-    cmake -S "$root" --preset "$1" -DBUILD_TESTING=ON "-DFLOTILLA_TESTS=$2"
+    configure "$1" -DBUILD_TESTING=ON "-DFLOTILLA_TESTS=$2"
     cmake --build "$root/build/$1"
-    (cd "$root" && ctest --preset "$1" -R '/(tst_|race_)')
+    (cd "$root" && bash tests/build/ctest.sh --preset "$1" -R '/(tst_|race_)')
 }
 
 build_release() { # target ..
-    cmake -S "$root" --preset release -DBUILD_TESTING=ON -DFLOTILLA_TESTS_TOGETHER=OFF
+    configure release -DBUILD_TESTING=ON -DFLOTILLA_TESTS_TOGETHER=OFF
     cmake --build "$release" --target "$@"
 }
 
@@ -95,7 +95,7 @@ for part in "$@"; do
         bash "$root/tests/soak/close.sh" 50 "$release/bin/flotilla" || failed+=("$part")
         ;;
     elsewhere)
-        cmake -S "$root" --preset release -DBUILD_TESTING=ON
+        configure release -DBUILD_TESTING=ON
         cmake --build "$release" # for the headers that are made
         python3 "$root/tests/build/windows.py" "$release" all || failed+=("$part")
         python3 "$root/tests/build/macos.py" "$release" frames || failed+=("$part")
@@ -135,7 +135,7 @@ for part in "$@"; do
         python3 "$root/tests/soak/snapshot.py" "$release/bin/flotilla-cli" || failed+=("$part")
         ;;
     fuzz)
-        cmake -S "$root" --preset fuzz -DBUILD_TESTING=ON
+        configure fuzz -DBUILD_TESTING=ON
         cmake --build "$root/build/fuzz" --target fuzz-frames fuzz-scenario fuzz-trace
         bash "$root/tests/soak/fuzz.sh" "$root/build/fuzz" || failed+=("$part")
         ;;

@@ -1,10 +1,14 @@
 # shellcheck shell=bash
 # The system's package manager: what it has, what it offers, and how it installs. It needs tools.sh.
 
+# For other Macs, Homebrew makes no new binary packages, so it would compile Qt for hours.
+is_mac_for_homebrew() {
+    [ "$(uname -s) $(uname -m)" = "Darwin arm64" ] && at_least "$(sw_vers -productVersion)" 15
+}
+
 find_manager() {
     if [ "$(uname -s)" = Darwin ]; then
-        # Homebrew makes no new binary packages for Intel Macs, so it would compile Qt for hours.
-        if has_command brew && [ "$(uname -m)" = arm64 ]; then echo brew; else echo none; fi
+        if has_command brew && is_mac_for_homebrew; then echo brew; else echo none; fi
     elif has_command apt-get; then
         echo apt
     elif has_command dnf; then

@@ -7,7 +7,10 @@ qt_least=6.4.2
 gcc_least=12
 clang_least=14
 
-builds=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/build
+tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+builds=$tree/build
+# What conda installs cannot be moved, and its compiler fails in a path with a space. So it is not in the tree.
+fetched=${XDG_CACHE_HOME:-${HOME-}/.cache}/flotilla
 
 has_command() { command -v "$1" >/dev/null 2>&1; }
 
@@ -63,16 +66,20 @@ qt_folders() {
     done
 }
 
-# Prints the folder of the first Qt that is new enough and has all modules.
-find_qt() {
+# Prints the folder of each Qt that is new enough and has all modules.
+find_every_qt() {
     local folder
     while IFS= read -r folder; do
         if [ -f "$folder/Qt6Config.cmake" ] && is_fit_qt "$folder"; then
             echo "$folder"
-            return
         fi
     done <<<"$(qt_folders || true)"
-    return 1
+}
+
+find_qt() {
+    local folders
+    folders=$(find_every_qt)
+    [ -n "$folders" ] && echo "${folders%%$'\n'*}"
 }
 
 # Qt from its own installer needs the system's headers of OpenGL.
@@ -82,12 +89,12 @@ lacks_opengl() {
         && [ ! -f "$qt/../../../include/GL/gl.h" ] && [ ! -f /usr/include/GL/gl.h ]
 }
 
-# Sets the environment for a build: the compiler, and what deps.sh has fetched into build/.
+# Sets the environment for a build: the compiler, and what deps.sh has fetched.
 use_tools() {
-    local fetched=$builds/conda/tools compiler
-    if [ -f "$fetched/packages" ]; then
-        export PATH=$fetched/bin:$PATH CMAKE_PREFIX_PATH=$fetched${CMAKE_PREFIX_PATH:+:$CMAKE_PREFIX_PATH}
-        [ ! -x "$fetched/bin/c++" ] || unset CXX # its Qt needs its standard library
+    local tools=$fetched/tools compiler
+    if [ -f "$tools/packages" ]; then
+        export PATH=$tools/bin:$PATH CMAKE_PREFIX_PATH=$tools${CMAKE_PREFIX_PATH:+:$CMAKE_PREFIX_PATH}
+        [ ! -x "$tools/bin/c++" ] || unset CXX # its Qt needs its standard library
     fi
     use_test_programs
     if compiler=$(find_compiler); then
@@ -96,5 +103,28 @@ use_tools() {
 }
 
 use_test_programs() {
-    export PATH=$PATH:$builds/unpacked/usr/bin:$builds/conda/tests/bin
+    export PATH=$PATH:$builds/unpacked/usr/bin:$fetched/tests/bin
+}
+
+count_jobs() { # build or test
+    cmake "-DKIND=$1" -P "$tree/packaging/cmake/jobs.cmake"
+}
+
+configure() { # preset, then options of CMake
+    cmake "-DPRESET=$1" -P "$tree/packaging/cmake/configure.cmake" -- "${@:2}"
+}
+
+# Configures build/quick with the first Qt that fits the compiler.
+configure_quick() { # IF_NEEDED of configure.cmake, then options of CMake
+    local folders
+    folders=$(find_every_qt)
+    [ -z "${MSYSTEM-}" ] || folders=$(cygpath -m -f - <<<"$folders")
+    cmake -DPRESET=quick "-DQT_FOLDERS=${folders//$'\n'/;}" "-DIF_NEEDED=$1" \
+        -P "$tree/packaging/cmake/configure.cmake" -- "${@:2}"
+}
+
+# Ends the script after a build that has failed.
+stop_after_build() { # its log
+    cmake "-DLOG=$1" -P "$tree/packaging/cmake/lack_of_memory.cmake"
+    exit 1
 }

@@ -4,6 +4,8 @@
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+# shellcheck source=packaging/deps/tools.sh
+source "$root/packaging/deps/tools.sh"
 mkdir -p "$root/build/web"
 cd "$root/build/web"
 qt=$PWD/qt
@@ -19,9 +21,9 @@ cmake -S "$(echo sources/qt6-base-*/)" -B base-build -G Ninja --toolchain "$root
     -DCMAKE_BUILD_TYPE=Release -DCMAKE_INSTALL_PREFIX="$qt" -DBUILD_SHARED_LIBS=OFF -DQT_UNITY_BUILD=ON \
     -DQT_QMAKE_TARGET_MKSPEC=wasm-emscripten -DQT_BUILD_EXAMPLES=OFF -DQT_BUILD_TESTS=OFF -DQT_GENERATE_SBOM=OFF \
     -DQT_FEATURE_thread=ON -DFEATURE_optimize_size=ON "${off[@]/%/=OFF}"
-cmake --build base-build
+cmake --build base-build --parallel "$(count_jobs build)"
 cmake --install base-build >base-install.log
 cmake -S "$(echo sources/qt6-svg-*/)" -B svg-build -G Ninja --toolchain "$qt/lib/cmake/Qt6/qt.toolchain.cmake" \
     -DCMAKE_BUILD_TYPE=Release -DCMAKE_INSTALL_PREFIX="$qt" -DQT_UNITY_BUILD=ON -DQT_GENERATE_SBOM=OFF
-cmake --build svg-build
+cmake --build svg-build --parallel "$(count_jobs build)"
 cmake --install svg-build >svg-install.log

@@ -25,6 +25,18 @@ function Invoke-Step([string]$Program, [string[]]$Arguments) {
     if ($LASTEXITCODE) { exit $LASTEXITCODE }
 }
 
+# The arguments of the calling script. With -File, PowerShell splits one such as --data=C:\runs at its colon, so
+# they are taken from the command line of the process then.
+function Get-ScriptArguments($Invocation, [object[]]$Parsed) {
+    $words = [Environment]::GetCommandLineArgs()
+    for ($i = 1; -not $Invocation.Line -and $i -lt $words.Count; $i++) {
+        if ($words[$i].EndsWith($Invocation.MyCommand.Name, [StringComparison]::OrdinalIgnoreCase)) {
+            return $words | Select-Object -Skip ($i + 1)
+        }
+    }
+    $Parsed
+}
+
 function Add-Path([string]$Folder) {
     $env:PATH = $Folder + [IO.Path]::PathSeparator + $env:PATH
 }
@@ -46,7 +58,7 @@ function Install-Msys2([string]$Folder, [string]$Bash) {
     Invoke-Step $Bash @('-lc', 'pacman --noconfirm -Syuu')
 }
 
-# Installs what is missing, and puts the compiler and Qt into the PATH. Purpose: as for deps.sh.
+# Installs what is missing, and puts the compiler into the PATH. Returns the prefixes of Qt. Purpose: as for deps.sh.
 function Use-Tools([string]$Purpose) {
     $qt = @("$env:CMAKE_PREFIX_PATH" -split ';' |
         Where-Object { $_ -and (Test-Path -LiteralPath "$_/lib/cmake/Qt6") })
@@ -57,8 +69,7 @@ function Use-Tools([string]$Purpose) {
                     'Without that variable, this script installs all tools.')
             }
         }
-        Add-Path (Join-Path $qt[0] 'bin')
-        return
+        return $qt
     }
     $msys = if ($env:MSYS2_ROOT) { $env:MSYS2_ROOT } else { 'C:\msys64' }
     $bash = Join-Path $msys 'usr/bin/bash.exe'
@@ -67,4 +78,26 @@ function Use-Tools([string]$Purpose) {
     if (-not (Test-Path -LiteralPath $bash)) { Install-Msys2 $msys $bash }
     Invoke-Step $bash @('-l', 'packaging/deps.sh', $Purpose)
     Add-Path (Join-Path $msys 'ucrt64/bin')
+    Join-Path $msys 'ucrt64'
+}
+
+# Configures build/quick with the first Qt that fits the compiler, and puts that Qt into the PATH.
+# IfNeeded: as for configure.cmake.
+function Initialize-Build([string]$Purpose, [string]$IfNeeded, [string]$Option) {
+    $folders = @(Use-Tools $Purpose | ForEach-Object { $_.Replace('\', '/').TrimEnd('/') + '/lib/cmake/Qt6' })
+    Invoke-Step cmake @('-D', 'PRESET=quick', '-D', "QT_FOLDERS=$($folders -join ';')", '-D', "IF_NEEDED=$IfNeeded",
+        '-P', 'packaging/cmake/configure.cmake', '--', $Option)
+    foreach ($line in Get-Content -LiteralPath (Join-Path $build 'CMakeCache.txt') -Encoding UTF8) {
+        if ($line -match '^Qt6_DIR:PATH=(.*)/lib/cmake/Qt6$') { Add-Path (Join-Path $Matches[1] 'bin') }
+    }
+}
+
+function Invoke-Build([string]$Target) {
+    $lines = & cmake --build $build --target $Target | ForEach-Object { Write-Note $_; $_ }
+    if ($LASTEXITCODE) {
+        $log = Join-Path $build 'build.log'
+        Set-Content -LiteralPath $log -Value "$($lines -join "`n")" -Encoding UTF8
+        Invoke-Step cmake @('-D', "LOG=$log", '-P', 'packaging/cmake/lack_of_memory.cmake')
+        exit 1
+    }
 }

@@ -1,10 +1,10 @@
 # The name of a file says which program it belongs to. All other files belong to both, and to the tests.
-file(GLOB shared_sources CONFIGURE_DEPENDS *.cpp *.h)
-file(GLOB cli_sources CONFIGURE_DEPENDS main_cli.cpp cli_*)
-file(GLOB bench_sources CONFIGURE_DEPENDS bench*)
-file(GLOB no_bench_sources no_bench.cpp)
-file(GLOB window_sources CONFIGURE_DEPENDS main_gui.cpp window_*)
-file(GLOB browser_sources CONFIGURE_DEPENDS browser_*)
+flotilla_glob(shared_sources . *.cpp *.h)
+flotilla_glob(cli_sources . main_cli.cpp cli_*)
+flotilla_glob(bench_sources . bench*)
+flotilla_glob(no_bench_sources . no_bench.cpp)
+flotilla_glob(window_sources . main_gui.cpp window_*)
+flotilla_glob(browser_sources . browser_*)
 list(REMOVE_ITEM shared_sources ${cli_sources} ${bench_sources} ${no_bench_sources} ${window_sources} ${browser_sources})
 
 add_library(flotilla_app STATIC ${shared_sources})

@@ -14,7 +14,7 @@ import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 
-from compile_flags import Source, sources_of
+from compile_flags import Source, build_jobs, sources_of
 
 BASE = "38fe43f"
 RELEASE = "e075db13"  # the last one; the analyzer needs a second for each file
@@ -119,7 +119,7 @@ def tidy_complaints(sources: list[Source], files: list[str], unanalyzed: set[str
     heaps: dict[tuple[bool, str], list[Source]] = {}
     for source in sources:
         heaps.setdefault((is_test(source.file), " ".join(source.flags)), []).append(source)
-    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(2) as pool:
+    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(build_jobs()) as pool:
         only = json.dumps([{"name": os.path.basename(name)} for name in files])
 
         def read(heap: list[Source]) -> str:

@@ -21,7 +21,7 @@ from collections import defaultdict
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
-from compile_flags import Source, sources_of
+from compile_flags import Source, build_jobs, sources_of
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 SKIPPED = 77
@@ -177,7 +177,7 @@ def read(source: Source, base: Future[str | None]) -> str:
 
 def errors_of(units: list[Unit]) -> dict[str, str]:
     """Returns the errors by file, for the files that have some."""
-    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
+    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(build_jobs()) as pool:
         # A job waits only for jobs that were submitted before it.
         pending: list[tuple[list[Unit], set[Header], Future[str | None]]] = [(units, set(), pool.submit(lambda: None))]
         files = []

@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shlex
+import subprocess
 from typing import Any, NamedTuple
 
 INCLUDED = re.compile(r'^\s*#include "(/[^"]+\.cpp)"', re.MULTILINE)
@@ -16,6 +17,12 @@ class Source(NamedTuple):
     file: str
     directory: str
     flags: list[str]
+
+
+def build_jobs() -> int:
+    """Returns how many compilers may run at once."""
+    script = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "packaging", "cmake", "jobs.cmake")
+    return int(subprocess.check_output(["cmake", "-DKIND=build", "-P", script]))
 
 
 def sources_of(build: str) -> list[Source]:

@@ -22,11 +22,13 @@ folder=$root/build/conda/$1
 mkdir -p "$(dirname "$folder")"
 exec 9>"$folder.lock" # tests run side by side
 flock 9
-if [ "$(cat "$folder/packages" 2>/dev/null)" != "${packages[*]}" ]; then
+# What conda has installed works only where it was installed.
+if [ "$(cat "$folder/packages" "$folder/place" 2>/dev/null)" != "${packages[*]}"$'\n'"$folder" ]; then
     if ! find_conda >/dev/null; then
         echo "This check needs ${packages[*]} from conda-forge. Install micromamba, and run it again." >&2
         exit 77
     fi
     fetch_from_conda "$folder" "${packages[@]}"
+    echo "$folder" >"$folder/place"
 fi
 echo "$folder"

@@ -18,7 +18,8 @@ else
 fi
 trap 'rm -rf "$home"' EXIT
 
-jobs=$(($(getconf _NPROCESSORS_ONLN) + 1)) # tests wait for their threads a good part of the time
+CTEST_PARALLEL_LEVEL=$(count_jobs test) # a -j among the arguments counts for more
+export CTEST_PARALLEL_LEVEL
 report=$home/report.xml
 previous=
 for argument in "$@"; do # ctest writes only one report
@@ -26,7 +27,7 @@ for argument in "$@"; do # ctest writes only one report
     previous=$argument
 done
 [[ $report == /* ]] || report=$PWD/$report
-ctest -j $jobs --test-output-size-passed 1000000 "$@" --output-junit "$report" 2>&1 | tee "$home/ctest.log"
+ctest --test-output-size-passed 1000000 "$@" --output-junit "$report" 2>&1 | tee "$home/ctest.log"
 result=$?
 cmake "-DREPORT=$report" -P "$here/skips.cmake" 2>&1 || result=1
 [ "$result" -ne 0 ] || exit 0

@@ -2,6 +2,7 @@
 # Usage: cmake -DSOURCE_DIR=<tree> -P layers.cmake
 
 cmake_minimum_required(VERSION 3.25)
+include("${CMAKE_CURRENT_LIST_DIR}/../../packaging/cmake/glob.cmake")
 
 # Each folder of src may include those that its line names, and all that these may.
 set(layers)
@@ -73,7 +74,7 @@ macro(fault)
 endmacro()
 
 set(seen 0)
-file(GLOB_RECURSE files RELATIVE "${SOURCE_DIR}/src" "${SOURCE_DIR}/src/*.h" "${SOURCE_DIR}/src/*.cpp")
+flotilla_glob(files "${SOURCE_DIR}/src" RECURSE RELATIVE *.h *.cpp)
 foreach(file IN LISTS files)
     math(EXPR seen "${seen} + 1")
     set(name "src/${file}")

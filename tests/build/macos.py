@@ -15,7 +15,7 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from compile_flags import flags_of
+from compile_flags import build_jobs, flags_of
 from conda_tools import conda_folder
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -74,7 +74,7 @@ def print_largest_frames(work: str) -> None:
 
 
 def main(build: str, mode: str = "syntax") -> int:
-    with tempfile.TemporaryDirectory() as work, ThreadPoolExecutor(os.cpu_count()) as pool:
+    with tempfile.TemporaryDirectory() as work, ThreadPoolExecutor(build_jobs()) as pool:
         command = compiler(work)
         units = joined(units_of(build), work)
 

@@ -2,6 +2,7 @@
 # Usage: cmake -DSOURCE_DIR=<tree> -DLUPDATE=<program> -DWORK_DIR=<scratch> -P translations.cmake
 
 cmake_minimum_required(VERSION 3.25)
+include("${CMAKE_CURRENT_LIST_DIR}/../../packaging/cmake/glob.cmake")
 
 execute_process(COMMAND "${LUPDATE}" -version RESULT_VARIABLE result OUTPUT_QUIET ERROR_QUIET)
 if(NOT result EQUAL 0)
@@ -12,7 +13,7 @@ endif()
 set(OUTPUT "${WORK_DIR}/lesson_texts.cpp")
 include("${SOURCE_DIR}/resources/lesson_texts.cmake")
 
-file(GLOB translations "${SOURCE_DIR}/resources/translations/*.ts")
+flotilla_glob(translations "${SOURCE_DIR}/resources/translations" *.ts)
 foreach(file IN LISTS translations)
     get_filename_component(name "${file}" NAME)
     set(copy "${WORK_DIR}/${name}")

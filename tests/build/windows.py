@@ -9,7 +9,7 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
-from compile_flags import Source, sources_of
+from compile_flags import Source, build_jobs, sources_of
 
 COMPILER = ["x86_64-w64-mingw32-g++-posix"]
 SKIPPED = 77
@@ -47,7 +47,7 @@ def main(build, scope="what differs"):
         sources = [source for source in sources if source.file.startswith(SOURCES)
                    and DIFFERS.search(open(source.file, encoding="utf-8").read())]
 
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
+    with ThreadPoolExecutor(build_jobs()) as pool:
         def check(source: Source) -> str:
             text = read(compiler, source.flags, source.file, source.directory)
             if "qwindowdefs_win.h: No such file" in text:

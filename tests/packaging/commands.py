@@ -16,6 +16,7 @@ class Run(Computer):
         self.make_qt(self.home)
         for program in ("flotilla", "flotilla-cli"):
             self.stand_in(self.tree / "build/quick/bin" / program, 'echo "$CXX, $(command -v cmake)"')
+        self.stand_in(self.tree / "build/quick/probe/probe", '[ "$DISPLAY" = :0 ] || { echo "no $DISPLAY" >&2; exit 1; }')
 
     def run_sh(self) -> None:
         self.assertEqual(self.call(str(self.bin / "bash"), str(self.tree / "packaging/run.sh")), 0, self.said)
@@ -27,6 +28,23 @@ class Run(Computer):
         self.run_sh()
         self.assertIn("called: flotilla|\n", self.said)
 
+    def test_with_a_stale_display_the_walkthrough_is_told(self) -> None:
+        self.environment["DISPLAY"] = "localhost:10"
+        self.run_sh()
+        self.assert_said_in_order("(Qt says: no localhost:10)", "|--target|flotilla-cli\n", "flotilla-cli|run|--story|")
+
+    def test_every_qt_is_offered_for_the_trial(self) -> None:
+        self.make_qt(self.home / "my env", "6.11.0")
+        self.environment["PATH"] = f"{self.home}/my env/bin:{self.bin}"
+        self.run_sh()
+        self.assertIn(f"|-DQT_FOLDERS={self.home}/my env/lib/cmake/Qt6;{self.home}/lib/cmake/Qt6|", self.said)
+
+    def test_a_build_that_fails_is_searched_for_a_lack_of_memory(self) -> None:
+        self.stand_in(self.bin / "cmake", '[ "$1" != --build ] || { echo Killed; exit 1; }; echo cmake version 3.25.1')
+        self.assertEqual(self.call(str(self.bin / "bash"), str(self.tree / "packaging/run.sh")), 1)
+        self.assert_said_in_order("Killed\n", f"-DLOG={self.tree}/build/quick/build.log|", "lack_of_memory.cmake\n")
+        self.assertNotIn("called: flotilla", self.said)
+
     def test_a_newer_compiler_beside_an_old_one_is_used(self) -> None:
         self.make_tools(self.home, gcc=11)
         self.stand_in(self.bin / "g++-13", "sed s/__GNUC__/13/")
@@ -34,7 +52,7 @@ class Run(Computer):
         self.assertEqual(self.out, f"g++-13, {self.bin}/cmake\n")
 
     def test_fetched_tools_come_first(self) -> None:
-        fetched = self.tree / "build/conda/tools"
+        fetched = self.home / ".cache/flotilla/tools"
         self.make_tools(fetched)
         (fetched / "packages").touch()
         self.environment["CXX"] = "g++-11"

@@ -110,7 +110,8 @@ class Debian(System):
         self.stand_in(self.home / "miniforge3/bin/conda", CONDA)
         self.environment["FLOTILLA_FETCH"] = "yes"
         self.assertEqual(self.deps(), 0, self.said)
-        self.assert_said_in_order("called: conda|create|", f"{self.tree}/build/conda/tools|", "qt6-main", "cxx-compiler")
+        self.assert_said_in_order("called: conda|create|", f"{self.home}/.cache/flotilla/tools|", "qt6-main",
+                                  "cxx-compiler")
         self.assertEqual(self.deps(), 0, self.said)
         self.assertNotIn("conda|create", self.said)
 
@@ -122,10 +123,20 @@ class Debian(System):
         self.addCleanup(os.close, keys)
         self.addCleanup(os.close, terminal)
         for typed, code in ((b"n\n", 1), (b"\n", 0)):
-            self.assertFalse((self.tree / "build").exists())
+            self.assertFalse((self.home / ".cache").exists())
             os.write(keys, typed)
             self.assertEqual(self.deps(keyboard=terminal), code, self.said)
         self.assertIn("micromamba|create", self.said)
+
+    def test_a_compiler_is_not_fetched_into_a_path_with_a_space(self) -> None:
+        self.have_conda_and_no_root()
+        self.environment |= {"FLOTILLA_FETCH": "yes", "HOME": f"{self.home}/Ada L"}
+        self.assertEqual(self.deps(), 1)
+        self.assertIn("XDG_CACHE_HOME=FOLDER", self.said)
+        self.assertNotIn("|create|", self.said)
+        self.environment["XDG_CACHE_HOME"] = f"{self.home}/scratch"
+        self.assertEqual(self.deps(), 0, self.said)
+        self.assertIn(f"|--prefix|{self.home}/scratch/flotilla/tools|", self.said)
 
     def test_an_own_qt_is_kept_if_only_cmake_is_too_old(self) -> None:
         self.have_conda_and_no_root()
@@ -200,6 +211,15 @@ class Others(System):
         self.assertEqual(self.deps("Darwin", processor="x86_64"), 1)
         self.assertIn("Miniforge3-Darwin-x86_64.sh", self.said)
         self.assertNotIn("brew", self.said)
+
+    def test_apple_silicon_with_an_older_macos_is_not_sent_to_homebrew(self) -> None:
+        self.stand_in(self.bin / "c++", "echo 15 4")
+        for version in ("13.7.8", "14.8"):
+            self.stand_in(self.bin / "sw_vers", f"echo {version}")
+            self.assertEqual(self.deps("Darwin"), 1)
+            self.assertIn("Miniforge3-Darwin-arm64.sh", self.said)
+            self.assertNotIn("brew", self.said)
+            self.stand_in(self.bin / "brew", BREW)
 
     def test_arch_still_needs_root(self) -> None:
         self.stand_in(self.bin / "pacman", PACMAN)

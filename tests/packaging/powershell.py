@@ -17,9 +17,10 @@ BASH = '''[ "$MSYSTEM" = UCRT64 ] && [ -n "$CHERE_INVOKING" ] || exit 90
 if [ "$1" = -lc ]; then [ -e "$COMPUTER/updated" ] || { : >"$COMPUTER/updated"; exit 1; }; exit 0; fi
 MINGW_PACKAGE_PREFIX=mingw-w64-ucrt-x86_64 PATH=$MSYS2_ROOT/usr/bin:$PATH exec bash "${@:2}"'''
 CMAKE = '''[ "$1" != --version ] || exit 0
+[ "$2" != KIND=test ] || { echo 7; exit; }
 echo "what CMake prints"
-mkdir -p build/quick/bin && : >build/quick/build.ninja
-[ "$1" != --build ] || { [ ! -e "$COMPUTER/broken" ] && cp "$COMPUTER"/programs/* build/quick/bin/; }'''
+[ "$2" != PRESET=quick ] || { mkdir -p build/quick/bin && echo "Qt6_DIR:PATH=${4##*[=;]}" >build/quick/CMakeCache.txt; }
+[ "$1" != --build ] || { [ ! -e "$COMPUTER/broken" ] && cp "$COMPUTER"/programs/* "$2/bin/"; }'''
 
 
 class PowerShell(Computer):
@@ -31,7 +32,7 @@ class PowerShell(Computer):
         self.stand_in(offered / "usr/bin/bash.exe", BASH)
         self.stand_in(offered / "usr/bin/pacman", PACMAN)
         self.stand_in(offered / "ucrt64/bin/cmake", CMAKE)
-        self.stand_in(offered / "ucrt64/bin/ctest", "exit 8")
+        self.stand_in(offered / "ucrt64/bin/ctest", 'echo "$CTEST_PARALLEL_LEVEL jobs"; exit 8')
         self.stand_in(self.bin / "uname", "echo MINGW64_NT-10.0")
         self.stand_in(self.bin / "winget", 'cp -r "$COMPUTER/offered" "$MSYS2_ROOT"')
         self.stand_in(self.home / "programs/flotilla.exe", 'echo "$PATH" >"$COMPUTER/path"')
@@ -44,12 +45,13 @@ class PowerShell(Computer):
         self.assertEqual(self.script("packaging/run.ps1", "my lesson.flotilla"), 0, self.said)
         self.assert_said_in_order(
             "MSYS2 is missing and will be installed", "called: winget|install|--id|MSYS2.MSYS2|", "-Syuu", "-Syuu",
-            "will be installed: mingw-w64-ucrt-x86_64-gcc", "called: pacman|-S|", "called: cmake|--preset|quick",
+            "will be installed: mingw-w64-ucrt-x86_64-gcc", "called: pacman|-S|", "called: cmake|-D|PRESET=quick|",
+            "/ucrt64/lib/cmake/Qt6|-D|IF_NEEDED=ON|-P|packaging/cmake/configure.cmake|--|-DBUILD_TESTING=OFF\n",
             "|--target|flotilla\n", "called: flotilla.exe|my lesson.flotilla\n")
         self.assertIn("msys64/ucrt64/bin", (self.home / "path").read_text(encoding="utf-8"))
 
         self.assertEqual(self.script("packaging/run.ps1"), 0, self.said)
-        self.assertNotRegex(self.said, r"winget|Syuu|pacman\|-S\||cmake\|--preset")
+        self.assertNotRegex(self.said, r"winget|Syuu|pacman\|-S\|")
         self.assertIn("called: flotilla.exe|\n", self.said)
 
     def test_the_command_line_keeps_its_arguments_folder_output_and_exit_code(self) -> None:
@@ -57,9 +59,17 @@ class PowerShell(Computer):
         self.assertIn("called: flotilla-cli.exe|run|a b|--seeds|1..9|--trace|-\n", self.said)
         self.assertEqual(self.out, f"in {self.home}\n")
 
+    def test_an_option_with_a_drive_letter_arrives_whole(self) -> None:
+        self.assertEqual(self.script("packaging/run.ps1", "--cli", "run", r"--data=C:\my runs", "run.ps1"), 3)
+        self.assertIn("called: flotilla-cli.exe|run|--data=C:\\my runs|run.ps1\n", self.said)
+        script = str(self.tree / "packaging/run.ps1").replace("'", "''")
+        self.call(PWSH, "-NoProfile", "-Command", f"& '{script}' --cli run --data=C:\\runs")
+        self.assertIn("called: flotilla-cli.exe|run|--data=C:\\runs\n", self.said)
+
     def test_the_tests_run_and_their_failure_is_the_scripts(self) -> None:
         self.assertEqual(self.script("tests/run.ps1", "-R", "tst_parser"), 8, self.said)
         self.assert_said_in_order("-DBUILD_TESTING=ON", "cmake|--build", "called: ctest|--preset|quick|", "|-R|tst_parser\n")
+        self.assertIn("7 jobs", self.said)
         self.assertIn("mingw-w64-ucrt-x86_64-ttf-dejavu", self.installed())
 
     def test_skipped_tests_are_looked_for(self) -> None:
@@ -72,6 +82,8 @@ class PowerShell(Computer):
         (self.home / "broken").touch()
         self.assertEqual(self.script("packaging/run.ps1"), 1)
         self.assertNotIn("flotilla.exe", self.said)
+        self.assertIn("lack_of_memory.cmake", self.said)
+        self.assertIn("what CMake prints", (self.tree / "build/quick/build.log").read_text(encoding="utf-8"))
 
     def test_without_winget_the_way_out_is_named(self) -> None:
         (self.bin / "winget").unlink()

@@ -41,6 +41,8 @@ class Computer(unittest.TestCase):
 
     def system(self, name: str, processor: str = "x86_64") -> None:
         self.stand_in(self.bin / "uname", f'if [ "$1" = -m ]; then echo {processor}; else echo {name}; fi')
+        if not (self.bin / "sw_vers").exists():
+            self.stand_in(self.bin / "sw_vers", "echo 26.1")
 
     def make_tools(self, prefix: Path, cmake: str = "3.25.1", gcc: int = 12) -> None:
         self.stand_in(prefix / "bin/cmake", f"echo cmake version {cmake}")

@@ -10,6 +10,8 @@
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+# shellcheck source=packaging/deps/tools.sh
+source "$root/packaging/deps/tools.sh"
 cli=$(realpath "$1")
 shift
 tools=$root/tests/soak/windows
@@ -41,7 +43,7 @@ for step in "$@"; do
     install) bash "$tools/install.sh" "$cli" || failed+=("$step") ;;
     tests)
         build_flotilla all
-        ctest --test-dir "$build" --parallel "$(nproc)" --output-on-failure || failed+=("$step")
+        ctest --test-dir "$build" --parallel "$(count_jobs test)" --output-on-failure || failed+=("$step")
         ;;
     *)
         echo "windows.sh has the steps qt, program, traces, close, install and tests, not $step." >&2

@@ -4,6 +4,8 @@
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
+# shellcheck source=packaging/deps/tools.sh
+source "$root/packaging/deps/tools.sh"
 mkdir -p "$root/build/windows"
 cd "$root/build/windows"
 qt=$PWD/qt
@@ -29,7 +31,7 @@ quick=(-DQT_UNITY_BUILD=ON -DQT_GENERATE_SBOM=OFF -DQT_USE_DEFAULT_CMAKE_OPTIMIZ
 install_module() { # name sources [option of cmake ..]
     cmake -S "$2" -B "$1-build" -G Ninja --toolchain "$root/tests/soak/windows/toolchain.cmake" \
         -DCMAKE_BUILD_TYPE=Release -DCMAKE_INSTALL_PREFIX="$qt" "${quick[@]}" "${@:3}"
-    cmake --build "$1-build"
+    cmake --build "$1-build" --parallel "$(count_jobs build)"
     cmake --install "$1-build" >"$1-install.log"
 }
 

@@ -1,0 +1,123 @@
+# Decides how many jobs run at once, for every script and preset.
+# Usage: include(jobs.cmake), or cmake -DKIND=build|large_build|test -P jobs.cmake, which prints the number.
+# For tests of this file, SYSTEM_ROOT names a folder with another proc and sys.
+
+cmake_minimum_required(VERSION 3.25)
+
+# Lowers the variable to the value.
+macro(flotilla_at_most variable value)
+    if(${value} LESS ${variable})
+        set(${variable} ${value})
+    endif()
+endmacro()
+
+# The folders of this process's cgroups for a controller, of both versions. A parent's limit holds too, and a
+# container sees its own cgroup as the root.
+function(flotilla_cgroups variable controller)
+    set(folders "")
+    set(lines "")
+    if(EXISTS "${SYSTEM_ROOT}/proc/self/cgroup")
+        file(STRINGS "${SYSTEM_ROOT}/proc/self/cgroup" lines)
+    endif()
+    foreach(line IN LISTS lines)
+        if(line MATCHES "^0::(/.*)")
+            set(mount "${SYSTEM_ROOT}/sys/fs/cgroup")
+            set(group "${CMAKE_MATCH_1}")
+        elseif(line MATCHES "^[0-9]+:([^:]*,)?${controller}(,[^:]*)?:(/.*)")
+            set(mount "${SYSTEM_ROOT}/sys/fs/cgroup/${controller}")
+            set(group "${CMAKE_MATCH_3}")
+        else()
+            continue()
+        endif()
+        while(NOT group STREQUAL "")
+            list(APPEND folders "${mount}${group}")
+            string(REGEX REPLACE "/[^/]*$" "" group "${group}")
+        endwhile()
+        list(APPEND folders "${mount}")
+    endforeach()
+    set(${variable} "${folders}" PARENT_SCOPE)
+endfunction()
+
+# The first lines of those files in the folder that exist, separated by spaces.
+function(flotilla_read_limit variable folder)
+    set(words "")
+    foreach(name IN LISTS ARGN)
+        if(EXISTS "${folder}/${name}")
+            file(STRINGS "${folder}/${name}" line LIMIT_COUNT 1)
+            list(APPEND words "${line}")
+        endif()
+    endforeach()
+    list(JOIN words " " words)
+    set(${variable} "${words}" PARENT_SCOPE)
+endfunction()
+
+function(flotilla_processors variable)
+    # nproc knows on which processors this process may run. It also obeys two variables that are meant for OpenMP.
+    execute_process(COMMAND "${CMAKE_COMMAND}" -E env --unset=OMP_NUM_THREADS --unset=OMP_THREAD_LIMIT nproc
+        OUTPUT_VARIABLE processors OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+    if(NOT processors MATCHES "^[0-9]+$")
+        cmake_host_system_information(RESULT processors QUERY NUMBER_OF_LOGICAL_CORES)
+    endif()
+    flotilla_cgroups(folders cpu)
+    foreach(folder IN LISTS folders)
+        flotilla_read_limit(limit "${folder}" cpu.max cpu.cfs_quota_us cpu.cfs_period_us)
+        if(limit MATCHES "^([0-9]+) ([1-9][0-9]*)$")
+            math(EXPR share "(${CMAKE_MATCH_1} + ${CMAKE_MATCH_2} - 1) / ${CMAKE_MATCH_2}")
+            flotilla_at_most(processors ${share})
+        endif()
+    endforeach()
+    set(${variable} ${processors} PARENT_SCOPE)
+endfunction()
+
+# All memory that this process may use. The free part would give another number at each call.
+function(flotilla_megabytes variable)
+    flotilla_read_limit(total "${SYSTEM_ROOT}/proc" meminfo)
+    if(total MATCHES "^MemTotal: *([0-9]+) kB")
+        math(EXPR megabytes "${CMAKE_MATCH_1} / 1024")
+    else()
+        cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
+    endif()
+    flotilla_cgroups(folders memory)
+    foreach(folder IN LISTS folders)
+        foreach(name memory.max memory.high memory.limit_in_bytes)
+            flotilla_read_limit(limit "${folder}" ${name})
+            if(limit MATCHES "^[0-9]+$" AND limit LESS 1e18) # "no limit" can be too large to calculate with
+                math(EXPR limit "${limit} / 1048576")
+                flotilla_at_most(megabytes ${limit})
+            endif()
+        endforeach()
+    endforeach()
+    set(${variable} ${megabytes} PARENT_SCOPE)
+endfunction()
+
+# flotilla_jobs(VARIABLE KIND). The megabytes of a job include a share for the desktop.
+function(flotilla_jobs variable kind)
+    flotilla_processors(jobs)
+    if(kind STREQUAL "build")
+        set(own "$ENV{CMAKE_BUILD_PARALLEL_LEVEL}")
+        set(megabytes_a_job 1800) # with g++ 12, a unit of the programs takes up to 1500
+    elseif(kind STREQUAL "large_build")
+        set(own "$ENV{CMAKE_BUILD_PARALLEL_LEVEL}")
+        set(megabytes_a_job 3400) # a unit of the tests takes up to 2400, most of it for headers
+    elseif(kind STREQUAL "test")
+        set(own "$ENV{CTEST_PARALLEL_LEVEL}")
+        set(megabytes_a_job 1200)
+        math(EXPR jobs "${jobs} + 1") # tests wait for their threads a good part of the time
+    else()
+        message(FATAL_ERROR "jobs.cmake knows build, large_build and test, not \"${kind}\".")
+    endif()
+    flotilla_megabytes(megabytes)
+    math(EXPR room "${megabytes} / ${megabytes_a_job}")
+    flotilla_at_most(jobs ${room})
+    if(own MATCHES "^[1-9][0-9]*$")
+        set(jobs ${own})
+    elseif(jobs LESS 1)
+        set(jobs 1)
+    endif()
+    set(${variable} ${jobs} PARENT_SCOPE)
+endfunction()
+
+if(CMAKE_SCRIPT_MODE_FILE STREQUAL CMAKE_CURRENT_LIST_FILE)
+    flotilla_jobs(jobs "${KIND}")
+    execute_process(COMMAND "${CMAKE_COMMAND}" -E echo ${jobs})
+endif()

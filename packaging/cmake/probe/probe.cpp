@@ -1,0 +1,34 @@
+// Exits with 0 if this Qt runs and has the driver for SQLite. With an argument, it opens the display.
+
+#include <QGuiApplication>
+#include <QSqlDatabase>
+
+#include <cstdio>
+#include <cstdlib>
+
+namespace {
+
+/// Prints Qt's warnings, which have the cause. Its last words would advise to install again.
+void endWithoutAbort(QtMsgType type, const QMessageLogContext & /*context*/, const QString &text)
+{
+    if (type == QtFatalMsg)
+        std::_Exit(1);
+    if (type == QtWarningMsg)
+        std::fprintf(stderr, "%s\n", qPrintable(text));
+}
+
+} // namespace
+
+int main(int argc, char **argv)
+{
+    qInstallMessageHandler(endWithoutAbort);
+    if (argc > 1) {
+        const QGuiApplication app(argc, argv);
+        return 0;
+    }
+    const QCoreApplication app(argc, argv);
+    if (QSqlDatabase::isDriverAvailable(QStringLiteral("QSQLITE")))
+        return 0;
+    std::fputs("error: it has no driver for SQLite\n", stderr);
+    return 1;
+}
