@@ -239,6 +239,10 @@ if(UNIX AND NOT APPLE AND TARGET flotilla) # a Mac always has a screen
         --unset=QT_QPA_PLATFORM "$<TARGET_FILE:flotilla>")
     set_tests_properties(app/no_display PROPERTIES LABELS app TIMEOUT 60
         PASS_REGULAR_EXPRESSION "^flotilla: there is no display [^\n]*\n$")
+    add_test(NAME app/stale_display COMMAND "${CMAKE_COMMAND}" -E env DISPLAY=gone QT_QPA_PLATFORM=xcb
+        "$<TARGET_FILE:flotilla>")
+    set_tests_properties(app/stale_display PROPERTIES LABELS app TIMEOUT 60
+        PASS_REGULAR_EXPRESSION "flotilla: Qt cannot open the display[^\n]*\n$")
 endif()
 
 if(SYSTEM_PYTHON AND TARGET flotilla-cli)

@@ -26,6 +26,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
 #include <set>
 #include <string_view>
 
@@ -212,6 +213,16 @@ void refuseOptionsInLink(int argc, char **argv)
                           .arg(QString::fromLocal8Bit(dashes[2])));
 }
 
+/// For the messages of Qt's start. If it cannot open the display, it would abort, with the advice to
+/// install the program again.
+void tellOfStart(QtMsgType type, const QMessageLogContext &context, const QString &text)
+{
+    if (type != QtFatalMsg)
+        return say(stderr, qFormatLogMessage(type, context, text).toStdString());
+    say(stderr, "flotilla: Qt cannot open the display; flotilla-cli does without one");
+    std::_Exit(4);
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -231,7 +242,9 @@ int main(int argc, char **argv)
         return 4;
     }
     QApplication::setStyle(QStringLiteral("Fusion"));
+    const QtMessageHandler usualHandler = qInstallMessageHandler(tellOfStart);
     QApplication app(argc, argv);
+    qInstallMessageHandler(usualHandler);
     // QSettings keeps nothing without both.
     QApplication::setOrganizationName(QStringLiteral("Flotilla"));
     QApplication::setApplicationName(QStringLiteral("Flotilla"));
