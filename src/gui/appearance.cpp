@@ -203,6 +203,9 @@ QString Appearance::styleSheet() const
     QString sheet = QString::fromUtf8(bytesOfFile(QStringLiteral(":/flotilla/window.qss")));
     if (m_isForFingers)
         sheet += QString::fromUtf8(bytesOfFile(QStringLiteral(":/flotilla/fingers.qss")));
+    // Where the compositor leaves the frames of windows to Qt, they have no edge and no shadow.
+    if (QGuiApplication::platformName().startsWith(u"wayland"))
+        sheet += QStringLiteral("QDialog { border: 1px solid @quiet; }\n");
     const std::pair<QLatin1StringView, QString> words[] = {
         {QLatin1StringView("@panel"), t.panel.name()},
         {QLatin1StringView("@paper"), t.paper.name()},
