@@ -191,8 +191,12 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
     if(NOT SYSTEM_PYTHON)
         set(SYSTEM_PYTHON "${CMAKE_CURRENT_SOURCE_DIR}/build/no_python.sh")
     endif()
-    add_test(NAME gui/atspi COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
-        "${CMAKE_CURRENT_SOURCE_DIR}/gui/atspi.py" "$<TARGET_FILE:flotilla>")
+    if(QT_FEATURE_accessibility_atspi_bridge)
+        add_test(NAME gui/atspi COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
+            "${CMAKE_CURRENT_SOURCE_DIR}/gui/atspi.py" "$<TARGET_FILE:flotilla>")
+    else() # conda-forge's Qt
+        add_test(NAME gui/atspi COMMAND sh -c "echo 'This Qt was built without AT-SPI.' && exit 77")
+    endif()
     set_tests_properties(gui/atspi PROPERTIES LABELS gui TIMEOUT 300)
 
     # Checks for contributors, which only `ctest --preset lint` runs. They need a finished build.
