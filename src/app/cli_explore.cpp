@@ -334,7 +334,7 @@ int runExplore(const QStringList &arguments)
         return tellFinding(report, *wanted, result);
     if (interruption() != 0) {
         report << "interrupted, without a violation so far; the next seed is " << result.nextSeed << '\n';
-        return unlessInterrupted(0);
+        return 0;
     }
     report << "no property was violated\n";
     return 0;

@@ -338,7 +338,7 @@ int runRender(const QStringList &arguments)
         return fail(source.error());
     options->film.violations = std::move(source->violations);
     if (const auto drawn = draw(*options, std::move(source->timeline)); !drawn)
-        return unlessInterrupted(fail(drawn.error()));
+        return fail(drawn.error());
     return source->code;
 }
 

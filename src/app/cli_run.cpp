@@ -252,9 +252,7 @@ int playLoadedScript(const CliOptions &options, Script script)
         say(stdout, summary(*session.backend()));
     const int code = cli.finish(
         exitCode(cli.hadDiskError() && ending != Ending::Violated ? Ending::Broken : ending));
-    if (interruption() != 0)
-        return unlessInterrupted(code);
-    if (!can.isRealTime() || code == exitCode(Ending::Broken))
+    if (interruption() != 0 || !can.isRealTime() || code == exitCode(Ending::Broken))
         return code;
     const int verdict = checkRunTrace(isKept ? options.traceFile : checked);
     return verdict == 0 ? code : verdict;
@@ -319,7 +317,7 @@ int runDrive(const CliOptions &options)
             break; // nobody listens any more
     }
     tell(drive.finish());
-    return unlessInterrupted(cli.finish(drive.exitCode()));
+    return cli.finish(drive.exitCode());
 }
 
 } // namespace flotilla

@@ -272,7 +272,7 @@ int runSeeds(const SeedsOptions &options)
     if (options.csv)
         printCsv(all);
     if (interruption() != 0)
-        return unlessInterrupted(code);
+        return code;
     const auto saved = options.plot.isEmpty() ? Done{} : savePlot(all, options.plot);
     return saved ? code : fail(saved.error());
 }

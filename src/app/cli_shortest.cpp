@@ -135,7 +135,7 @@ int runShortest(const WantedShortest &wanted)
         return isFound ? 3 : 0;
     std::fflush(stdout);
     if (interruption() != 0)
-        return unlessInterrupted(fail({"interrupted, so longer runs are not checked"}));
+        return fail({"interrupted, so longer runs are not checked"});
     return fail({"the search stopped at its limit of " + numeral(wanted.megabytes)
                      + " MB, so longer runs are not checked; raise --memory, or lower the bounds",
                  Fault::Environment});

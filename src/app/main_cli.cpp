@@ -122,9 +122,11 @@ int main(int argc, char **argv)
     QCoreApplication::setApplicationName(QStringLiteral("flotilla-cli"));
     QCoreApplication::setApplicationVersion(QStringLiteral(FLOTILLA_VERSION));
     const int code = runVerb(QCoreApplication::arguments().mid(1));
-    if ((std::fflush(stdout) == 0 && std::ferror(stdout) == 0) || code == kEnvironmentFailed)
-        return code;
-    complain("standard output cannot be written, so it is incomplete; check the free space, or "
-             "the program that reads it");
-    return code == 0 ? kEnvironmentFailed : code;
+    const bool isWritten = std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
+    if (!isWritten && code != kEnvironmentFailed)
+        complain("standard output cannot be written, so it is incomplete; check the free space, or "
+                 "the program that reads it");
+    if (interruption() != 0)
+        return endByInterruption();
+    return code == 0 && !isWritten ? kEnvironmentFailed : code;
 }

@@ -64,9 +64,13 @@ int interruption()
     return caughtSignal;
 }
 
-int unlessInterrupted(int code)
+int endByInterruption()
 {
-    return interruption() == 0 ? code : 128 + interruption();
+#ifndef Q_OS_WIN // there, the default action is the exit code 3
+    std::signal(interruption(), SIG_DFL);
+    std::raise(interruption());
+#endif
+    return 128 + interruption();
 }
 
 void say(std::FILE *to, std::string_view line)

@@ -21,8 +21,9 @@ void joinTerminal();
 void catchInterruption(bool endsReading = false);
 /// Returns the number of the signal that was caught; 0 if there was none.
 [[nodiscard]] int interruption();
-/// Returns the exit code that shells have for that signal; `code` if there was none.
-[[nodiscard]] int unlessInterrupted(int code);
+/// Lets that signal end the program, since a shell continues its script after any exit code. Where it cannot, returns
+/// the exit code that shells have for the signal.
+[[nodiscard]] int endByInterruption();
 
 /// Raises this program's limit of open files, as far as the system allows. macOS starts programs with 256, and
 /// each pair of servers has two sockets.

@@ -300,7 +300,7 @@ void TestEtcdCli::endsInOrderWhenItIsInterrupted()
     QVERIFY(out.contains(", heartbeat 100 ms, election timeout 1000 ms, without pre-vote"));
     ::kill(static_cast<pid_t>(process.processId()), SIGINT);
     QVERIFY(process.waitForFinished());
-    QCOMPARE(process.exitCode(), 130);
+    QCOMPARE(process.exitStatus(), QProcess::CrashExit); // by the signal
     QVERIFY(QDir(temporary.path()).isEmpty() && processesIn(temporary.path()).isEmpty());
     QFile file(trace);
     QVERIFY(file.open(QIODevice::ReadOnly));
