@@ -300,6 +300,20 @@ private Q_SLOTS:
         QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files, QDir::Name), before);
     }
 
+    /// As on a network share, where a file has no write-ahead log while it is written.
+    void waitsForAWriterWithoutAWriteAheadLog()
+    {
+        m_stores[1].reset();
+        sql(path("node-S2.db"),
+            {QStringLiteral("PRAGMA journal_mode=TRUNCATE"), QStringLiteral("BEGIN EXCLUSIVE")},
+            true);
+        DiskFile look(path("node-S2.db"));
+        const QVariant term = look.value(QStringLiteral("SELECT current_term FROM state"));
+        QSqlDatabase::database(kHolder, false).close();
+        QSqlDatabase::removeDatabase(kHolder);
+        QVERIFY(look.isBusy() && !term.isValid());
+    }
+
     void opensFilesOnADriveAndOnAShare()
     {
         QCOMPARE(sqliteAddress(QStringLiteral("C:/runs/leader.db")),

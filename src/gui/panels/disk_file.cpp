@@ -60,15 +60,14 @@ void DiskFile::open()
                         .arg(QFileInfo(m_file).fileName());
         return;
     }
-    // Without a write-ahead log no other program has the file open. SQLite needs to know, or it would
-    // create such a log beside the file.
+    // SQLite creates a missing write-ahead log, and only a connection that may write deletes it again.
     const bool hasLog = QFileInfo::exists(m_file + QStringLiteral("-wal"));
     database.setDatabaseName(sqliteAddress(m_file)
-                             + (hasLog ? QString() : QStringLiteral("?immutable=1")));
+                             + (hasLog ? QStringLiteral("?mode=ro") : QStringLiteral("?mode=rw")));
     database.setConnectOptions(
-        QStringLiteral("QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1")
-            .arg(kBusyMillis));
-    if (!database.open() || !database.transaction())
+        QStringLiteral("QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1").arg(kBusyMillis));
+    if (!database.open() || !QSqlQuery(database).exec(QStringLiteral("PRAGMA query_only=ON"))
+        || !database.transaction())
         explain(database.lastError());
 }
 
