@@ -5,6 +5,7 @@
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <QUuid>
 
@@ -65,6 +66,13 @@ QByteArray bytesOfWorkFile(const QString &name)
     QFile file(name);
     retryWhileHeld([&] { return file.open(QIODevice::ReadOnly) || !QFile::exists(name); });
     return file.isOpen() ? file.readAll() : QByteArray();
+}
+
+/// False for a copy that a user has made, which is only read.
+bool hasGivenName(const QString &file)
+{
+    static const QRegularExpression given(QStringLiteral("^[0-9a-f]{32}$"));
+    return QFileInfo(file).completeBaseName().contains(given);
 }
 
 QStringList workFiles()
@@ -150,7 +158,7 @@ void KeptWork::read()
         for (const QString &file : std::as_const(m_listed)) {
             if (readWorkLines(bytesOfWorkFile(file), m_stored))
                 m_merged << file;
-            else if (QFile::exists(file))
+            else if (QFile::exists(file) && hasGivenName(file))
                 noteDamaged(file);
         }
     }
@@ -171,11 +179,14 @@ Result<Done> KeptWork::write()
         return saved;
     m_offered.clear();
     syncPath(folder());
-    for (const QString &file : std::as_const(m_listed))
+    for (const QString &file : std::as_const(m_listed)) {
+        if (!hasGivenName(file))
+            continue;
         if (m_merged.contains(file))
             removeFile(file);
         else if (QFile(file).open(QIODevice::ReadOnly)) // else it may be whole, and readable later
             renamePath(file, file + QStringLiteral("-damaged"));
+    }
     return Done{};
 }
 

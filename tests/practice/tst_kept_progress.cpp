@@ -157,6 +157,20 @@ private Q_SLOTS:
 #endif
     }
 
+    void filesOfTheUsersOwnStay()
+    {
+        progress::improve(m_puzzle, 5);
+        const QDir folder(KeptWork::folder());
+        const QString copy = folder.filePath(QStringLiteral("backup.work"));
+        const QString notes = folder.filePath(QStringLiteral("home.work"));
+        QVERIFY(saveCopy(folder.entryInfoList(QDir::Files).front().filePath(), copy));
+        QVERIFY(saveFile(notes, "my notes"));
+        KeptWork work;
+        QVERIFY(work.offer(m_lesson, {1}) && work.store());
+        QVERIFY(QFile::exists(copy) && QFile::exists(notes));
+        QCOMPARE(work.takeDamaged(), QStringList());
+    }
+
     void damageIsToldAndTheRestIsKept()
     {
         progress::improve(m_puzzle, 5);
