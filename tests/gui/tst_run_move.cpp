@@ -70,7 +70,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("copiedTo");
         QTest::addColumn<bool>("wasRemoved");
-        QTest::newRow("copied in part") << QStringLiteral("local/runs-incomplete") << false;
+        QTest::newRow("copied in part")
+            << QStringLiteral("local/runs.flotilla-incomplete") << false;
         QTest::newRow("copied") << QStringLiteral("local/runs") << false;
         QTest::newRow("removed in part") << QStringLiteral("local/runs") << true;
     }
@@ -80,7 +81,7 @@ private Q_SLOTS:
         QFETCH(const bool, wasRemoved);
         makeRun(m_folder->filePath(copiedTo), "2026-01-02", 2);
         if (wasRemoved) {
-            const QString rest = m_folder->filePath(QStringLiteral("roaming/runs-moved"));
+            const QString rest = m_folder->filePath(QStringLiteral("roaming/runs.flotilla-moved"));
             QVERIFY(QDir().mkpath(rest));
             QVERIFY(QDir().rename(run("2026-01-02"), rest + QStringLiteral("/2026-01-02")));
         } else if (copiedTo.endsWith(QStringLiteral("incomplete"))) {
@@ -95,6 +96,19 @@ private Q_SLOTS:
                      .entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
                  QStringList{QStringLiteral("runs")});
         QVERIFY(QDir(m_folder->filePath(QStringLiteral("roaming"))).isEmpty());
+    }
+
+    void foldersOfTheUsersOwnStay()
+    {
+        const QStringList own{QStringLiteral("roaming/runs/photos"),
+                              QStringLiteral("roaming/runs-moved/old"),
+                              QStringLiteral("local/runs-incomplete/old")};
+        for (const QString &folder : own)
+            QVERIFY(QDir().mkpath(m_folder->filePath(folder)));
+        moveAll();
+        QCOMPARE(filesIn(m_to), m_runs);
+        for (const QString &folder : own)
+            QVERIFY2(QFileInfo::exists(m_folder->filePath(folder)), qPrintable(folder));
     }
 
     /// Someone went on with the earlier version after runs had been moved.

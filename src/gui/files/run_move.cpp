@@ -16,14 +16,15 @@ namespace {
 
 using Locks = std::vector<std::unique_ptr<QLockFile>>;
 
-/// Beside the folder of runs rather than in it, where they would be taken for runs.
+/// Beside the folder of runs rather than in it, where they would be taken for runs. They are deleted
+/// by their names, so these must be unlike a user's.
 QString incomplete(const QString &to)
 {
-    return to + QStringLiteral("-incomplete");
+    return to + QStringLiteral(".flotilla-incomplete");
 }
 QString moved(const QString &from)
 {
-    return from + QStringLiteral("-moved");
+    return from + QStringLiteral(".flotilla-moved");
 }
 
 std::unique_ptr<QLockFile> lock(const QString &file)
@@ -120,6 +121,9 @@ void moveRuns(const QString &from, const QString &to, QDeadlineTimer deadline)
         QDir(from).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name | QDir::Reversed);
     for (const QString &name : names) {
         const QString run = QDir(from).filePath(name);
+        if (const RunDirectory directory(run);
+            !directory.lastPlayed().isValid() && !directory.describe())
+            continue; // a user's own folder
         if (!moveByRename(run, to) && !deadline.hasExpired())
             moveRunByCopy(run, to);
     }
