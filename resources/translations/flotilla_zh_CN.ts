@@ -15038,6 +15038,14 @@ Double-click: continue this branch</source>
         <translation>因条目已被快照取代而缺失的行数：%1。</translation>
     </message>
     <message>
+        <source>The next leader adds the committed entries of its log.</source>
+        <translation>下一任领导者会补上其日志中已提交的条目。</translation>
+    </message>
+    <message>
+        <source>The run no longer has the file %1. It was changed outside of Flotilla, so it is kept as %2.</source>
+        <translation>本次运行不再包含文件 %1。它在 Flotilla 之外被修改过，因此保留为 %2。</translation>
+    </message>
+    <message>
         <source>%1 was deleted or moved. Flotilla has written it again.</source>
         <translation>%1 已被删除或移走。Flotilla 已重新写入该文件。</translation>
     </message>

@@ -9,8 +9,10 @@ namespace flotilla {
 
 LedgerModel::LedgerModel(const std::vector<LedgerRow> &rows, Index begin) : m_begin(begin)
 {
-    for (const LedgerRow &row : rows)
-        offer(row);
+    std::vector<LedgerRow> asWritten = rows; // a later leader may have filled a gap
+    std::ranges::stable_sort(asWritten, {}, &LedgerRow::leaderTerm);
+    for (LedgerRow &row : asWritten)
+        offer(std::move(row));
 }
 
 LedgerModel::Ranges::const_iterator LedgerModel::rangeOf(Index at) const

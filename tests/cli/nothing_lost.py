@@ -5,6 +5,7 @@ import contextlib
 import json
 import os
 import re
+import resource
 import shutil
 import signal
 import sqlite3
@@ -37,6 +38,16 @@ def run(*words: str, lines: str = "") -> "subprocess.CompletedProcess[str]":
     return subprocess.run([CLI, *words], input=lines, capture_output=True, text=True, check=False)
 
 
+def resume(lines: str = "run 1s\n") -> "subprocess.CompletedProcess[str]":
+    Path("more.flotilla").write_text("cluster 3\n" + lines)
+    return run("run", "more.flotilla", "--data", "d", "--resume", "--quiet")
+
+
+def sql(file: str, statement: str) -> None:
+    with contextlib.closing(sqlite3.connect(file)) as connection:
+        connection.executescript(statement)
+
+
 def ask(program: Program, line: str) -> str:
     assert program.stdout
     print(line, file=program.stdin, flush=True)
@@ -64,6 +75,21 @@ class NothingLost(unittest.TestCase):
         program = self.start("serve", "--nodes", "1", "--speed", "10", "--data", "d")
         return program, ask(program, "").split()[-1]
 
+    def leave_run(self, count: int, options: str = "") -> list[str]:
+        """Leaves a run in the folder d, and returns its commands."""
+        sent = [f"c{number}" for number in range(count)]
+        lines = "".join(f'submit C1 "{command}"\nrun 200ms\n' for command in sent)
+        Path("first.flotilla").write_text(f"cluster 3 {options}\nclient C1\nrun 1s\n{lines}")
+        self.assertEqual(run("run", "first.flotilla", "--data", "d").returncode, 0)
+        return sent
+
+    def follow_way_out(self, file: str) -> None:
+        refused = resume()
+        self.assertEqual(refused.returncode, 4)
+        self.assertNotIn("next leader", refused.stderr)
+        sql(file, re.findall(rf'{file}.*(DROP INDEX ".*")', refused.stderr)[0])
+        self.assertEqual(resume().returncode, 0)
+
     def interrupt(self, program: Program) -> str:
         def is_caught() -> bool:
             status = Path(f"/proc/{program.pid}/status").read_text()
@@ -71,7 +97,7 @@ class NothingLost(unittest.TestCase):
 
         wait_until(is_caught)
         program.send_signal(signal.SIGINT)
-        self.assertEqual(program.wait(60), 130)
+        self.assertEqual(program.wait(60), -signal.SIGINT)  # after an exit code, a shell continues its script
         self.assertEqual(list(Path("tmp").glob("flotilla*")), [])
         return "".join(program.communicate())
 
@@ -166,6 +192,81 @@ class NothingLost(unittest.TestCase):
         self.assertEqual(program.wait(), 4)
         told = re.findall(r"S1 (.*) entry (\d+) to leader_logs", said)
         self.assertEqual(told[-2:], [("writes", str(rows)), ("cannot write", str(rows + 1))])
+
+    def test_serve_checks_its_files_every_second(self) -> None:
+        program, _ = self.serve()
+        assert program.stderr
+        ask(program, "run 1s")  # a commit would check the ledger too
+        waits = []
+        for _ in range(3):  # the first one begins at any time, and a busy machine may delay another
+            os.remove("d/leader_logs.db")
+            begun = time.monotonic()
+            self.assertIn("leader_logs.db was deleted", program.stderr.readline())
+            waits.append(time.monotonic() - begun)
+        self.assertLess(min(waits[1:]), 5)
+
+    def test_a_copy_of_a_file_is_no_server(self) -> None:
+        self.leave_run(1)
+        for part in ("", "-mark"):
+            shutil.copy("d/node-S1.db" + part, "d/node-S1_backup.db" + part)
+        Path("d/node-notes.db").write_text("mine")
+        for _ in ("with servers.txt", "without"):
+            served = run("serve", "--data", "d", "--resume", lines="end\n")
+            self.assertEqual((re.findall(r"(\S+) takes clients", served.stdout), served.stderr), (["S1", "S2", "S3"], ""))
+            os.remove("d/servers.txt")
+        self.assertEqual(Path("d/node-notes.db").read_text(), "mine")
+
+    def test_a_ledger_edited_between_runs_is_repaired_in_place(self) -> None:
+        sent = self.leave_run(3)
+        with contextlib.closing(sqlite3.connect("d/leader_logs.db", isolation_level=None)) as tool:
+            tool.executescript("UPDATE commits SET command = 'mine' WHERE log_index = 2; CREATE TABLE notes AS SELECT 1")
+            self.assertRegex(resume().stderr, r"changed outside.*leader_logs.db.lost-1. The next leader adds")
+            self.assertEqual([row[0] for row in tool.execute("SELECT command FROM commits")], ["", *sent, ""])
+            self.assertEqual(tool.execute("SELECT * FROM notes").fetchall(), [(1,)])
+        self.assertEqual(commands_in("d/leader_logs.db.lost-1"), ["mine", *sent[1:]])
+        again = resume('expect ledger 3 "c1"\n')  # its leader is older than that of row 2
+        self.assertEqual((again.returncode, again.stderr), (0, ""))
+
+    def test_sound_rows_before_a_snapshot_stay_in_an_edited_ledger(self) -> None:
+        sent = self.leave_run(30, "compactAfter=4")
+        sql("d/leader_logs.db", "UPDATE commits SET command = 'mine' WHERE log_index IN (2, 31)")
+        self.assertIn("a snapshot has replaced their entries: 1.", resume().stderr)
+        self.assertEqual(commands_in("d/leader_logs.db"), sent[1:])
+        os.remove("d/leader_logs.db")
+        self.assertRegex(resume().stderr, r"was deleted.*a snapshot has replaced their entries: \d\d")
+
+    def test_an_index_that_prevents_a_write_is_named(self) -> None:
+        self.leave_run(1)
+        sql("d/leader_logs.db", 'CREATE UNIQUE INDEX "my ""index""" ON commits(command); DELETE FROM commits WHERE log_index = 2')
+        self.follow_way_out("d/leader_logs.db")
+        sql("d/node-S1.db", "CREATE UNIQUE INDEX one ON log(log_index > 3) WHERE log_index > 3")
+        self.follow_way_out("d/node-S1.db")
+
+    def test_a_closed_ledger_is_read_without_files_beside_it(self) -> None:
+        sent = self.leave_run(1)
+        os.mkdir("d/leader_logs.db-shm")  # as on a read-only drive, also for root
+        with contextlib.closing(sqlite3.connect("file:d/leader_logs.db?mode=ro", uri=True)) as tool:
+            self.assertEqual(tool.execute("SELECT max(command) FROM commits").fetchall(), [tuple(sent)])
+        self.assertFalse(Path("d/leader_logs.db-wal").exists())
+
+    def test_a_copy_of_an_open_folder_is_free(self) -> None:
+        self.serve()
+        shutil.copytree("d", "copy")
+        self.assertNotIn("in use", run("serve", "--data", "copy", "--resume", lines="end\n").stderr)
+        self.assertFalse(Path("copy/flotilla.lock").exists())
+        self.assertIn("in use by another Flotilla", run("serve", "--data", "d", "--resume", lines="end\n").stderr)
+
+    def test_a_full_disk_is_no_other_program(self) -> None:
+        def fill_disk() -> None:
+            signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+            resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
+
+        program, _ = self.serve()
+        program.kill()
+        program.wait()
+        refused = subprocess.run([CLI, "serve", "--data", "d", "--resume"], input="end\n", capture_output=True,
+                                 text=True, check=False, preexec_fn=fill_disk)
+        self.assertIn("the disk is full", refused.stderr)
 
     def test_both_histories_of_a_released_folder_are_kept(self) -> None:
         for name, current, other in (("undone", ["put x good"], ["put x oops"]),

@@ -124,7 +124,7 @@ private Q_SLOTS:
             {file, QStringLiteral("it is a symbolic link")});
 #endif
         row("a changed row of the ledger", changed("leader_logs.db", "kept", "left"),
-            {QStringLiteral("leader_logs.db"), QStringLiteral("was changed after it was saved"),
+            {QStringLiteral("leader_logs.db was changed outside of Flotilla"),
              QStringLiteral("leader_logs.db.lost-1")});
     }
     /// "`serve`, `drive` and `run --resume` open the run with that server down, and name it."

@@ -1,5 +1,6 @@
 #include "gui/files/run_book.h"
 
+#include "formats/files/held_files.h"
 #include "servers/data_folder/journal.h"
 #include "servers/real_run.h"
 
@@ -55,6 +56,37 @@ private Q_SLOTS:
         QVERIFY(run);
         QCOMPARE(run->setup.names().servers, setup.names().servers);
         QCOMPARE(run->setup.voters, setup.voters);
+    }
+
+    void forgetsAnUnplayedRunOnlyIfAllIsItsOwn_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("added"); // a file, or a table in a database
+        QTest::addColumn<bool>("stays");
+        const char *given = "2020-01-01 10-00-00-000";
+        QTest::newRow("nothing") << given << "" << false;
+        QTest::newRow("the Finder's file") << given << ".DS_Store" << false;
+        QTest::newRow("a name") << "my set-up"
+                                << "" << true;
+        for (const char *added : {"notes.txt", "node-S1_backup.db", "left-1.flotilla",
+                                  "earlier-1/run.flotilla", "leader_logs.db", "node-S1.db"})
+            QTest::newRow(added) << given << added << true;
+    }
+    void forgetsAnUnplayedRunOnlyIfAllIsItsOwn()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, added);
+        QFETCH(const bool, stays);
+        const QTemporaryDir root;
+        const QString folder = root.filePath(name);
+        RealRun(plainSetup(3, 7), inFolder(folder)).cluster.reset();
+        RunDirectory(folder).create(plainSetup(3, 7));
+        if (const QFileInfo file(folder + u'/' + added); file.isFile())
+            rawSql(file.filePath(), QStringLiteral("CREATE TABLE notes(text)"));
+        else if (!added.isEmpty())
+            QVERIFY(QDir().mkpath(file.path()) && saveFile(file.filePath(), "mine"));
+        RunBook(root.path()).forgetUnlived();
+        QCOMPARE(QFileInfo::exists(folder + u'/' + added), stays);
     }
 };
 

@@ -286,7 +286,6 @@ void TestNodeStore::usesTheDurabilityAskedFor()
         QCOMPARE((*database)->value(QStringLiteral("PRAGMA synchronous"))->toInt(), synchronous);
         QCOMPARE((*database)->value(QStringLiteral("PRAGMA journal_mode"))->toString(),
                  QStringLiteral("wal"));
-        QCOMPARE((*database)->value(QStringLiteral("PRAGMA foreign_keys"))->toInt(), 1);
         QVERIFY((*database)->value(QStringLiteral("PRAGMA busy_timeout"))->toInt() > 0);
     }
 }

@@ -282,6 +282,46 @@ private Q_SLOTS:
                  root.filePath(QStringLiteral("branch-10")));
     }
 
+    void aUsersFolderIsNoBranchFolder()
+    {
+        const QDir root(m_folder->path());
+        directory().create(clusterOf(3, 1));
+        const QStringList files = root.entryList(QDir::Files);
+        QVERIFY(root.mkdir(QStringLiteral("branch-1")) && root.mkdir(QStringLiteral("branch-2")));
+        write(root.filePath(QStringLiteral("branch-1/notes.txt")), "mine");
+        for (const QString &name : files) // a copy of the run
+            QVERIFY(QFile::copy(root.filePath(name),
+                                root.filePath(QStringLiteral("branch-2/") + name)));
+        QCOMPARE(directory().branchFolders(), QStringList());
+    }
+
+    void aUsersFileIsNoBranch()
+    {
+        const QDir root(m_folder->path());
+        const QByteArray journal = contents(root.filePath(kJournal));
+        const std::map<std::string, QByteArray> own{{"left-wing.flotilla", kLines},
+                                                    {"left-7.flotilla", kLines},
+                                                    {"left-08.flotilla", journal},
+                                                    {"left-1 copy.flotilla", journal}};
+        for (const auto &[name, bytes] : own)
+            write(root.filePath(QString::fromStdString(name)), bytes);
+        const PastBranches past = directory().readBranches();
+        QCOMPARE(past.left.size(), std::size_t(1));
+        QVERIFY(!directory().setBranches(past.facts));
+        (void)directory().moveRecordsAside();
+        for (const auto &[name, bytes] : own)
+            QCOMPARE(contents(root.filePath(QString::fromStdString(name))), bytes);
+    }
+
+    void anEditedBranchIsKept()
+    {
+        const QString file = directory().journalFile(1);
+        const QByteArray edited = contents(file).replace("kept", "mine");
+        write(file, edited);
+        QVERIFY(!directory().setBranches(directory().readBranches().facts));
+        QCOMPARE(contents(file + QStringLiteral(".lost-1")), edited);
+    }
+
 private:
     [[nodiscard]] RunDirectory directory() const { return RunDirectory(m_folder->path()); }
     /// Describes the run with this value in run.ini.

@@ -186,7 +186,8 @@ private Q_SLOTS:
         const QString told = isLost   ? lost.front().at(1).toString()
                              : isTold ? noted.front().front().toString()
                                       : QString();
-        const QString database = m_folder->filePath(file.section(u'-', 0, isLost ? 1 : 0));
+        const QString database =
+            isLost ? m_folder->filePath(file.section(u'-', 0, 1)) : RunDirectory::ledgerName();
         QVERIFY2(told.isEmpty() || told.contains(database), qPrintable(told));
         qInfo("%s %s | %s", qPrintable(file), qPrintable(damage), qPrintable(told));
         if (!isLost)

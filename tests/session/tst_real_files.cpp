@@ -146,6 +146,120 @@ private Q_SLOTS:
         QCOMPARE(rawSql(ledger(), QStringLiteral("SELECT * FROM notes")).size(), 1);
     }
 
+    void undoKeepsRowsThatReferToFlotillas_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("table");
+        QTest::addColumn<QString>("onDelete");
+        for (const char *onDelete : {"CASCADE", "RESTRICT"}) {
+            QTest::addRow("ledger %s", onDelete) << "leader_logs.db"
+                                                 << "commits" << onDelete;
+            QTest::addRow("server %s", onDelete) << "node-S1.db"
+                                                 << "log" << onDelete;
+        }
+    }
+    void undoKeepsRowsThatReferToFlotillas()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, table);
+        QFETCH(const QString, onDelete);
+        const QString file = path(qPrintable(name));
+        send("undone");
+        rawSql(file, QStringLiteral("CREATE TABLE notes(at REFERENCES %1 ON DELETE %2)")
+                         .arg(table, onDelete));
+        rawSql(file, QStringLiteral("INSERT INTO notes VALUES(3)"));
+        rawSql(file, QStringLiteral("CREATE INDEX mine ON %1(term)").arg(table));
+        session().undo();
+        QCOMPARE(last().filesProblem + m_window->refused.join(u' '), QString());
+        QCOMPARE(rawSql(file, QStringLiteral("SELECT * FROM notes")).size(), 1);
+        QCOMPARE(rawSql(file, QStringLiteral("PRAGMA index_info(mine)")).size(), 1);
+        resumes("a");
+    }
+
+    void undoKeepsFilesNamedLikeAServers()
+    {
+        session().act(act::Crash{S2}); // so that its file can be copied
+        QVERIFY(saveCopy(path("node-S2.db"), path("node-S2_backup.db")));
+        QVERIFY(saveCopy(path("node-S2.db-mark"), path("node-S2_backup.db-mark")));
+        QVERIFY(saveFile(path("node-notes.db"), "mine"));
+        session().undo();
+        QCOMPARE(bytesOfFile(path("node-notes.db")), "mine");
+        QCOMPARE(rawSql(path("node-S2_backup.db"), QStringLiteral("SELECT * FROM log")).size(), 2);
+        resumes("a");
+    }
+
+    void theFileOfAnUndoneServerIsKeptForItsTables()
+    {
+        session().act(act::CreateServer{"S4", {}});
+        rawSql(path("node-S4.db"), QStringLiteral("CREATE TABLE notes AS SELECT 1"));
+        session().undo();
+        QCOMPARE(m_window->refused.filter(u"node-S4.db.lost-1").size(), 1);
+        QCOMPARE(rawSql(path("node-S4.db.lost-1"), QStringLiteral("SELECT * FROM notes")).size(),
+                 1);
+        resumes("a");
+    }
+
+    /// The damage is Flotilla's own change.
+    void aDamagedFileKeepsItsTables()
+    {
+        rawSql(path("node-S2.db"), QStringLiteral("CREATE TABLE notes AS SELECT 1"));
+        session().act(act::Crash{S2});
+        session().act(act::Damage{S2, act::Damage::How::Tail, 1});
+        reopenAfter([] {});
+        session().undo();
+        session().act(act::Damage{S2, act::Damage::How::Tail, 1});
+        session().undo();
+        QCOMPARE(m_window->refused.join(u' '), QString());
+        QCOMPARE(rawSql(path("node-S2.db"), QStringLiteral("SELECT * FROM notes")).size(), 1);
+    }
+
+    void undoKeepsAnEditOfACrashedServersFile()
+    {
+        session().act(act::Crash{S2});
+        rawSql(path("node-S2.db"), QStringLiteral("UPDATE log SET term = 7"));
+        session().undo();
+        QCOMPARE(m_window->refused.filter(u"node-S2.db.lost-1").size(), 1);
+        resumes("a");
+    }
+
+    void aChangeBetweenTwoRunsIsKeptAndRepaired_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("change"); // "": it is deleted
+        for (const char *change :
+             {"UPDATE log SET term = 7", "UPDATE state SET current_term = 7",
+              "DELETE FROM log WHERE log_index = 2", "ALTER TABLE log ADD x", ""})
+            QTest::addRow("server: %s", change) << "node-S2.db" << change;
+        for (const char *change : {"UPDATE commits SET command = 'mine'", ""})
+            QTest::addRow("ledger: %s", change) << "leader_logs.db" << change;
+    }
+    void aChangeBetweenTwoRunsIsKeptAndRepaired()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, change);
+        const QString file = path(qPrintable(name));
+        reopenAfter([&] {
+            if (change.isEmpty())
+                QFile::remove(file);
+            else
+                rawSql(file, change);
+        });
+        QCOMPARE(m_window->refused.size(), 1);
+        QVERIFY2(m_window->refused[0].startsWith(name), qPrintable(m_window->refused[0]));
+        QCOMPARE(QFile::exists(file + QStringLiteral(".lost-1")), !change.isEmpty());
+        resumes("a");
+    }
+
+    void filesOfANewerVersionStayAsTheyAre()
+    {
+        reopenAfter([this] {
+            for (const QString &file : {path("node-S1.db"), ledger()})
+                rawSql(file, QStringLiteral("PRAGMA user_version=99"));
+        });
+        QVERIFY2(last().filesProblem.contains(u"a newer version"), qPrintable(last().filesProblem));
+        QCOMPARE(QDir(path()).entryList({QStringLiteral("*.lost-*")}), QStringList());
+    }
+
     void aPausedRunWritesItsDeletedFolderAgain()
     {
 #ifdef Q_OS_UNIX
@@ -254,6 +368,16 @@ private:
     {
         session().act(act::Propose{S1, command});
         awaitCommit();
+    }
+    /// Closes the window, and continues the record in a new one.
+    void reopenAfter(const std::function<void()> &change)
+    {
+        m_window.reset();
+        change();
+        RunSource again = stored(plainRun({}));
+        again.run = RecordedRun{RunDirectory(path()).readJournal()->run, {}, true};
+        m_window = std::make_unique<Watched>();
+        session().open(again);
     }
     /// All files are sound, and have these commands.
     void resumes(const char *commands)

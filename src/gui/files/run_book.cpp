@@ -5,6 +5,7 @@
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <QStringList>
 
@@ -102,12 +103,15 @@ QString RunBook::newFolder()
 
 void RunBook::forgetUnlived() const
 {
-    for (const QString &name : QDir(m_root).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+    static const QRegularExpression given(QStringLiteral(R"(^\d{4}-\d\d-\d\d[ \d-]*$)"));
+    for (const QString &name :
+         QDir(m_root).entryList(QDir::Dirs | QDir::NoDotAndDotDot).filter(given)) {
         const RunDirectory directory(QDir(m_root).filePath(name));
         const auto run = directory.lastPlayed().isValid() ? directory.describe() : std::nullopt;
         if (!run || run->end.micros > 0)
             continue;
-        if (DataFolder::isFree(run->folder)) // else another window has just begun it
+        // A folder that is not free has just been begun by another window.
+        if (DataFolder::isFree(run->folder) && !directory.hasAdditions())
             QDir(run->root).removeRecursively();
     }
 }

@@ -33,7 +33,8 @@ public:
     [[nodiscard]] std::vector<PastRun> pastRuns(std::size_t most) const;
     /// A folder for a new run, named after the time of day.
     [[nodiscard]] QString newFolder();
-    /// Removes the folders of runs in which nothing ever happened and that nobody has open.
+    /// Removes the folders of runs in which nothing ever happened and that nobody has open. A folder
+    /// that the user has named, or has added to, stays.
     void forgetUnlived() const;
 
 private:

@@ -460,7 +460,7 @@ Result<Done> Cluster::started()
         auto files = DataFolder::open(m_options.dataFolder, false);
         return files ? useFiles(*std::move(files)) : files.error();
     }
-    auto written = appendToLedger(setup().ledger);
+    auto written = beginLedger();
     noteStart();
     return written;
 }

@@ -138,7 +138,13 @@ private:
     void askToRewrite(NodeId id);
     Result<Done> rewriteLedger();
     Result<Done> rewriteServerFiles();
+    Result<Done> beginLedger();
+    [[nodiscard]] QString lackingRowsWords() const;
+    [[nodiscard]] static QString missingRowsWords(const QString &count);
     Result<Done> makeRoom(bool mayBeEdited);
+    Result<Done> makeRoomFor(NodeId id, bool isWiped, bool isComplete);
+    Result<Done> discard(const QString &file, const std::string &server);
+    Result<Done> keepIfChanged(const QString &file, FileChange change);
     Result<Done> appendToLedger(const std::vector<LedgerRow> &rows);
     Result<Done> mendServerFiles();
     Result<Done> mendFolder();

@@ -1,11 +1,15 @@
 #include "servers/cluster/cluster.h"
 
+#include "formats/files/held_files.h"
 #include "servers/cluster/node_host.h"
 #include "servers/data_folder/data_folder.h"
 #include "servers/sqlite/ledger_file.h"
+#include "servers/sqlite/node_store.h"
 
 #include <QDir>
 #include <QFileInfo>
+
+#include <algorithm>
 
 namespace flotilla {
 
@@ -57,10 +61,15 @@ Result<Done> Cluster::replaceFile(NodeId server, const PersistentState &state,
 {
     if (!folder())
         return Done{};
+    if (auto done = damage.any() ? makeRoomFor(server, damage.isWiped, false) : Done{}; !done)
+        return outlive(done);
     askForFile(server, [state, damage, names = names()](Node &node) {
         node.replaceFile(state, damage, names);
     });
-    return outlive(awaitFiles());
+    const auto done = awaitFiles();
+    if (done)
+        tellRewritten(folder()->directory().serverFile(names(), server));
+    return outlive(done);
 }
 
 Result<Done> Cluster::writeLedger(const std::vector<LedgerRow> &rows)
@@ -117,7 +126,8 @@ Result<Done> Cluster::useFiles(std::shared_ptr<DataFolder> files, bool mayBeEdit
         return reclaimed.error();
     setFolder(std::move(files));
     startLedgerHost();
-    auto done = makeRoom(mayBeEdited);
+    const bool isFirstUse = folder()->beginWriting();
+    auto done = makeRoom(mayBeEdited || isFirstUse);
     if (done)
         done = rewriteServerFiles();
     if (done)
@@ -127,41 +137,66 @@ Result<Done> Cluster::useFiles(std::shared_ptr<DataFolder> files, bool mayBeEdit
     return done;
 }
 
-/// Keeps the databases that no branch has written, and deletes those of other branches' servers.
+/// Keeps the databases that other programs have changed, and deletes those of other branches' servers.
 Result<Done> Cluster::makeRoom(bool mayBeEdited)
 {
     const RunDirectory &directory = folder()->directory();
-    const auto isUnreadable = [this](const QString &file, NodeId id) {
-        const auto store =
-            NodeStore::open(file, {folder()->cluster(), QString::fromStdString(names().of(id))},
-                            m_options.durability, IfMissing::Refuse, FileUse::Read);
-        return !store
-               || !(*store)->load([this](std::string_view name) { return names().find(name); });
-    };
-    QStringList others = directory.serverFiles();
-    Result<Done> done = Done{};
+    const auto change = LedgerFile::changeOf(ledgerFile(), folder()->cluster());
+    if (!change)
+        return change.error();
+    const std::vector<std::string> stored = directory.serversWithFiles();
+    const QStringList files = directory.serverFiles();
+    QStringList needed;
     for (const NodeId id : names().serverIds()) {
-        const QString file = directory.serverFile(names(), id);
-        others.removeAll(file);
-        if (!done || QFileInfo(file).size() == 0)
-            continue;
+        needed << directory.serverFile(names(), id);
+        const ServerView &its = server(id);
         if (state().isLost.test(id.value)) {
-            if (const auto aside = RunDirectory::moveDatabaseAside(file); !aside)
-                done = aside.error();
-        } else if (Database::isBeyondRepair(file)
-                   || (mayBeEdited && server(id).up && isUnreadable(file, id))) {
-            done = keepChanged(file, FileChange::Edited);
+            if (const auto aside = RunDirectory::moveDatabaseAside(needed.back()); !aside)
+                return aside.error();
+        } else if (auto done = makeRoomFor(id, its.isDamaged() && its.disk->damage.isWiped,
+                                           mayBeEdited && !its.isDamaged());
+                   !done) {
+            return done;
         }
     }
-    for (const QString &file : std::as_const(others))
-        RunDirectory::removeDatabase(file);
-    if (!done || QFileInfo(ledgerFile()).size() == 0)
-        return done;
-    const auto rows = LedgerFile::read(ledgerFile(), folder()->cluster());
-    if (rows)
-        return done;
-    return Database::isObstructed(ledgerFile()) ? rows.error()
-                                                : keepChanged(ledgerFile(), FileChange::Edited);
+    for (std::size_t i = 0; const QString &file : files)
+        if (const std::string &name = stored[i++]; !needed.contains(file))
+            (void)discard(file, name); // the next change of branch tries again
+    return keepIfChanged(ledgerFile(), *change);
+}
+
+/// Prepares the closed file of a server for being written again. isComplete: as in NodeStore::changeOf().
+Result<Done> Cluster::makeRoomFor(NodeId id, bool isWiped, bool isComplete)
+{
+    const QString file = folder()->directory().serverFile(names(), id);
+    if (isWiped)
+        return discard(file, names().of(id));
+    const FileOwner owner{folder()->cluster(), QString::fromStdString(names().of(id))};
+    const auto change = NodeStore::changeOf(file, owner, isComplete);
+    return change ? keepIfChanged(file, *change) : change.error();
+}
+
+/// Deletes a server's file, unless it has something of another program.
+Result<Done> Cluster::discard(const QString &file, const std::string &server)
+{
+    const FileOwner owner{folder()->cluster(), QString::fromStdString(server)};
+    const auto change = NodeStore::changeOf(file, owner, false);
+    if (!change)
+        return change.error();
+    if (*change != FileChange::Edited && !NodeStore::hasAdditions(file)) {
+        if (RunDirectory::removeDatabase(file))
+            return Done{};
+        return fileError(QStringLiteral("%1 cannot be deleted; check its permissions, and close "
+                                        "the program that has it open")
+                             .arg(QDir::toNativeSeparators(file)));
+    }
+    const auto aside = RunDirectory::moveDatabaseAside(file);
+    if (!aside)
+        return aside.error();
+    Q_EMIT folderNoted(tr("The run no longer has the file %1. It was changed outside of Flotilla, "
+                          "so it is kept as %2.")
+                           .arg(QFileInfo(file).fileName(), QDir::toNativeSeparators(*aside)));
+    return Done{};
 }
 
 void Cluster::askToRewrite(NodeId id)
@@ -193,10 +228,7 @@ Result<Done> Cluster::rewriteLedger()
     if (auto done = awaitLedger(); !done)
         return done;
     if (const std::size_t missing = m_ledgerAnswer->missing; missing > 0)
-        m_changeNotes[ledgerFile()] +=
-            u' '
-            + tr("Rows that are missing, because a snapshot has replaced their entries: %1.")
-                  .arg(missing);
+        m_changeNotes[ledgerFile()] += missingRowsWords(QString::number(missing));
     tellRewritten(ledgerFile());
     return Done{};
 }
@@ -243,6 +275,60 @@ Result<Done> Cluster::mendServerFiles()
         tellRewritten(file);
     }
     return Done{};
+}
+
+/// Writes the rows that the run begins with.
+Result<Done> Cluster::beginLedger()
+{
+    folder()->beginWriting();
+    if (folder()->ledgerChange() == FileChange::None)
+        return appendToLedger(ledger().rows());
+    if (auto done = keepChanged(ledgerFile(), folder()->ledgerChange()); !done)
+        return done;
+    m_changeNotes[ledgerFile()] += lackingRowsWords();
+    return rewriteLedger();
+}
+
+/// Says what becomes of the entries that a resumed run has, and its ledger has not.
+QString Cluster::lackingRowsWords() const
+{
+    const auto lackingBefore = [this](Index end) {
+        std::uint32_t count = 0;
+        for (Index at{1}; at < end; at = at.next())
+            count += ledger().has(at) ? 0U : 1U;
+        return count;
+    };
+    std::vector<std::uint32_t> missing; // if this server becomes the leader
+    Index last;
+    for (const ServerView &each : servers())
+        if (each.up) {
+            missing.push_back(lackingBefore(each.log.firstIndex()));
+            last = std::max(last, each.log.lastIndex());
+        }
+    if (missing.empty())
+        return {};
+    const auto [least, most] = std::ranges::minmax(missing);
+    QString words;
+    if (most > 0)
+        words = missingRowsWords(least == most ? QString::number(most)
+                                               : QStringLiteral("%1–%2").arg(least).arg(most));
+    if (lackingBefore(last.next()) > most && !LedgerFile::hasUniqueIndex(ledgerFile()))
+        words += u' ' + tr("The next leader adds the committed entries of its log.");
+    return words;
+}
+
+QString Cluster::missingRowsWords(const QString &count)
+{
+    return u' '
+           + tr("Rows that are missing, because a snapshot has replaced their entries: %1.")
+                 .arg(count);
+}
+
+/// Without the mark of a saved row, a missing file may never have been written.
+Result<Done> Cluster::keepIfChanged(const QString &file, FileChange change)
+{
+    const bool isNew = change == FileChange::Deleted && WrittenMark(file).read() == 0U;
+    return change == FileChange::None || isNew ? Done{} : keepChanged(file, change);
 }
 
 Result<Done> Cluster::keepChanged(const QString &file, FileChange change)

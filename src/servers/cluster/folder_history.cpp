@@ -14,8 +14,7 @@ namespace {
 
 std::vector<LedgerRow> ledgerRowsIn(const RunDirectory &directory, const QString &cluster = {})
 {
-    auto rows = LedgerFile::read(directory.ledgerFile(), cluster);
-    return rows ? *std::move(rows) : std::vector<LedgerRow>();
+    return LedgerFile::soundRows(directory.ledgerFile(), cluster);
 }
 
 bool hasAllOf(const LedgerModel &ledger, const std::vector<LedgerRow> &rows)
@@ -191,15 +190,13 @@ Result<Done> FolderHistory::takeFilesOf(const RunDirectory &branch)
     if (auto done = directory().takeServerFiles(branch); !done)
         return done;
     const QString file = directory().ledgerFile();
-    const auto ledger = LedgerFile::open(branch.ledgerFile(), Durability::Full, {},
-                                         IfMissing::Refuse, FileUse::Read);
-    auto held = ledger ? (*ledger)->load() : ledger.error();
-    if (!held || Database::isBeyondRepair(file))
+    const auto owner = Database::ownerOf(branch.ledgerFile());
+    if (!owner || Database::isBeyondRepair(file))
         RunDirectory::removeDatabase(file);
-    if (!held)
+    if (!owner)
         return Done{}; // the next run writes a new one
     const auto written =
-        LedgerFile::rewrite(file, Durability::Full, (*ledger)->cluster(), *std::move(held));
+        LedgerFile::rewrite(file, Durability::Full, owner->cluster, ledgerRowsIn(branch));
     return written ? Result<Done>(Done{}) : written.error();
 }
 

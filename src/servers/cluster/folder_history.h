@@ -35,7 +35,7 @@ public:
     [[nodiscard]] Result<Done> settleFiles();
     /// Keeps a copy of the stored run, which another one is about to replace.
     [[nodiscard]] Result<Done> keepOther();
-    /// Returns the rows of leader_logs.db; none if it cannot be read.
+    /// Returns the sound rows of leader_logs.db.
     [[nodiscard]] std::vector<LedgerRow> rows() const;
     /// Returns what the user has to know, in sentences.
     [[nodiscard]] const QStringList &notes() const { return m_notes; }

@@ -3,7 +3,7 @@
 #include "formats/files/held_files.h"
 #include "formats/files/system_files.h"
 #include "servers/data_folder/stored_disks.h"
-#include "servers/sqlite/ledger_file.h"
+#include "servers/sqlite/database.h"
 
 #include <QDir>
 #include <QFile>
@@ -25,19 +25,6 @@ bool makeFolder(const QString &path)
            && QDir().mkdir(path, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
 }
 
-/// A lock that names nobody was left by a power cut. Removing it fails while a program holds it.
-bool take(QLockFile &lock)
-{
-    lock.setStaleLockTime(0);
-    qint64 process = 0;
-    QString machine;
-    QString program;
-    return lock.tryLock(0)
-           || (lock.error() == QLockFile::LockFailedError
-               && !lock.getLockInfo(&process, &machine, &program) && lock.removeStaleLockFile()
-               && lock.tryLock(0));
-}
-
 /// Returns the name of this machine as QLockFile writes it into its files.
 QString machineName()
 {
@@ -48,12 +35,37 @@ QString machineName()
 #endif
 }
 
+/// A lock of this machine counts while a program holds the file, and removing it fails for that long.
+/// The process that it names says less: that may have the original of a copied folder. A lock that
+/// names nobody was left by a power cut.
+bool take(QLockFile &lock)
+{
+    lock.setStaleLockTime(0);
+    if (lock.tryLock(0) || lock.error() != QLockFile::LockFailedError)
+        return lock.isLocked();
+    qint64 process = 0;
+    QString machine;
+    QString program;
+    const bool namesSomebody = lock.getLockInfo(&process, &machine, &program);
+#ifdef Q_OS_WASM // a browser does not know who holds a file
+    const bool mayBeLeft = !namesSomebody;
+#else
+    const bool mayBeLeft = !namesSomebody || machine == machineName();
+#endif
+    return mayBeLeft && lock.removeStaleLockFile() && lock.tryLock(0);
+}
+
 } // namespace
 
 DataFolder::~DataFolder()
 {
     if (m_temporary && m_temporary->isValid())
         removeFolder(m_temporary->path()); // the window may be reading a file
+    if (!m_isWritten || !m_lock || !FileStamp::of(m_directory.lockFile()).isSameFile(m_lockStamp))
+        return;
+    if (const auto owner = Database::ownerOf(m_directory.ledgerFile());
+        owner && owner->cluster == m_cluster)
+        Database::leaveWriteAheadLog(m_directory.ledgerFile());
 }
 
 bool DataFolder::isFree(const QString &path)
@@ -121,7 +133,12 @@ Result<Done> DataFolder::lock(const QString &name)
     QString machine;
     QString program;
     m_lock->getLockInfo(&process, &machine, &program);
-    switch (m_lock->error()) {
+    QLockFile::LockError why = m_lock->error();
+#ifdef Q_OS_UNIX // there, even a lock that nobody holds cannot be removed
+    if (!QFileInfo(m_directory.path()).isWritable())
+        why = QLockFile::PermissionError;
+#endif
+    switch (why) {
     case QLockFile::LockFailedError:
         if (!machine.isEmpty() && machine != machineName())
             return fileError(
@@ -129,8 +146,9 @@ Result<Done> DataFolder::lock(const QString &name)
                                "close it there. If it no longer runs there, delete %3")
                     .arg(name, machine, QDir::toNativeSeparators(file)));
         return fileError(QStringLiteral("the folder %1 is in use by another Flotilla; close "
-                                        "that, or choose another folder")
-                             .arg(name));
+                                        "that, or choose another folder. If none is running, "
+                                        "delete %2")
+                             .arg(name, QDir::toNativeSeparators(file)));
     case QLockFile::PermissionError:
         return fileError(QStringLiteral("the folder %1 is not writable; change its permissions, "
                                         "or copy it to a writable folder")
@@ -146,11 +164,10 @@ Result<Done> DataFolder::lock(const QString &name)
 
 void DataFolder::adoptCluster()
 {
-    if (const auto list = m_directory.memberList())
+    if (const auto list = storedMembers(m_directory))
         m_cluster = list->cluster;
-    else if (const auto ledger = LedgerFile::open(m_directory.ledgerFile(), Durability::Full, {},
-                                                  IfMissing::Refuse, FileUse::Read))
-        m_cluster = (*ledger)->cluster();
+    else if (const auto owner = Database::ownerOf(m_directory.ledgerFile()))
+        m_cluster = owner->cluster;
     if (m_cluster.isEmpty())
         m_cluster = QUuid::createUuid().toString(QUuid::Id128);
 }
@@ -183,15 +200,7 @@ Result<RunSetup> DataFolder::resumed(RunSetup setup, Durability durability, bool
     m_cluster = run->cluster;
     m_lost = std::move(run->lost);
     m_notes = std::move(run->notes);
-    if (run->lostLedger) {
-        const auto aside = RunDirectory::moveDatabaseAside(m_directory.ledgerFile());
-        if (!aside)
-            return aside.error();
-        m_notes << QString::fromStdString(run->lostLedger->message)
-                       + (aside->isEmpty()
-                              ? QString()
-                              : QStringLiteral("; this one is kept as %1").arg(*aside));
-    }
+    m_ledgerChange = run->ledgerChange;
     if (auto disks = storedDisks(m_directory, run->setup.names()))
         m_disks = *std::move(disks);
     else

@@ -38,6 +38,8 @@ public:
     [[nodiscard]] QString cluster() const { return m_cluster; }
     /// Takes the cluster that the files name, for a run that writes them again.
     void adoptCluster();
+    /// Notes that servers write the databases from now on. Returns true the first time.
+    bool beginWriting() { return !std::exchange(m_isWritten, true); }
     /// Creates and locks the folder again if it was deleted; returns true if it was. Fails if another
     /// run has taken it meanwhile.
     [[nodiscard]] Result<bool> reclaim();
@@ -47,6 +49,8 @@ public:
     [[nodiscard]] Result<RunSetup> resumed(RunSetup setup, Durability durability, bool isGuess);
     /// Returns the servers that begin down, since their files can't be used.
     [[nodiscard]] const std::vector<StoredRun::Lost> &lost() const { return m_lost; }
+    /// Returns what other programs had done to the ledger when the run was resumed.
+    [[nodiscard]] FileChange ledgerChange() const { return m_ledgerChange; }
     /// Returns what else was found when the run was resumed, in sentences.
     [[nodiscard]] const QStringList &notes() const { return m_notes; }
     /// Returns the actions that give the disks of a resumed run their options.
@@ -63,6 +67,8 @@ private:
     RunDirectory m_directory;
     QString m_cluster;
     std::vector<StoredRun::Lost> m_lost;
+    FileChange m_ledgerChange = FileChange::None;
+    bool m_isWritten = false;
     QStringList m_notes;
     std::vector<act::Disk> m_disks;
     std::optional<QTemporaryDir> m_temporary;

@@ -286,6 +286,12 @@ Result<JournalledRun> readJournalFile(const QString &fileName)
     return JournalledRun{*std::move(run), sealed->endIsMissing, isOfEarlierRaft};
 }
 
+bool isWholeJournal(const QString &fileName)
+{
+    const auto sealed = readSealed(fileName);
+    return sealed && !sealed->endIsMissing;
+}
+
 std::optional<Instant> endOfJournalFile(const QString &fileName)
 {
     constexpr qint64 kTail = 65'536; // more than a piece has but in a storm of actions

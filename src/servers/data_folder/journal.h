@@ -71,6 +71,8 @@ private:
 /// Reads a journal. One that has lost an action is refused. Time that is missing at its end does no harm,
 /// since it passes again in the same way.
 [[nodiscard]] Result<JournalledRun> readJournalFile(const QString &fileName);
+/// True if all lines of a file are as a journal has written them.
+[[nodiscard]] bool isWholeJournal(const QString &fileName);
 /// Returns the time in a journal's last seal, without checking it; empty if there is none.
 [[nodiscard]] std::optional<Instant> endOfJournalFile(const QString &fileName);
 

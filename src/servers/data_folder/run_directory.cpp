@@ -2,8 +2,10 @@
 
 #include "core/hash.h"
 #include "formats/files/held_files.h"
+#include "formats/files/system_files.h"
 #include "servers/data_folder/journal.h"
-#include "servers/sqlite/database.h"
+#include "servers/sqlite/ledger_file.h"
+#include "servers/sqlite/node_store.h"
 #include "servers/sqlite/written_mark.h"
 
 #include <QFileInfo>
@@ -54,23 +56,31 @@ QString variablePart(const QString &name, QLatin1StringView pattern)
     return pattern.arg(part) == name ? part : QString();
 }
 
-/// True for what iCloud ("S1 2"), Dropbox ("S1 (…)") and OneDrive ("S1-LAPTOP") make of a server's name when
-/// they keep a second version of its file. Only the list can tell the last one from a server.
-bool isConflictCopy(const std::string &name, const std::optional<MemberList> &list)
+/// Returns the number that replaces the pattern's %1, if it is written as Flotilla does; else 0.
+int numberIn(const QString &name, QLatin1StringView pattern)
 {
-    if (name.find(' ') != std::string::npos)
+    const int number = variablePart(name, pattern).toInt();
+    return number > 0 && pattern.arg(QString::number(number)) == name ? number : 0;
+}
+
+/// Tells a server's database from a copy or another file with such a name. The list decides. It may be lost,
+/// or lack the server that was created last: then the file's owner decides, or else its companions.
+bool isDatabaseOf(const std::string &server, const QString &file,
+                  const std::optional<MemberList> &list)
+{
+    if (list && std::ranges::count(list->servers, server, &MemberList::Member::name) > 0)
         return true;
-    const auto isIt = [&](const MemberList::Member &member) { return member.name == name; };
-    const auto isOriginal = [&](const MemberList::Member &member) {
-        return name.starts_with(member.name + '-');
-    };
-    return list && std::ranges::none_of(list->servers, isIt)
-           && std::ranges::any_of(list->servers, isOriginal);
+    const bool hasMark = QFileInfo::exists(WrittenMark(file).fileName());
+    if ((list && !hasMark) || server.find(' ') != std::string::npos)
+        return false;
+    if (const auto owner = Database::ownerOf(file))
+        return owner->server.toStdString() == server && (!list || owner->cluster == list->cluster);
+    return !list && (hasMark || QFileInfo(file).size() == 0);
 }
 
 int numberOfBranchFolder(const QString &name)
 {
-    return variablePart(name, stored_name::kBranchFolder).toInt();
+    return numberIn(name, stored_name::kBranchFolder);
 }
 
 QString unusedLostName(const QString &database)
@@ -84,16 +94,16 @@ QString unusedLostName(const QString &database)
     }
 }
 
-/// Returns the files of the servers in a folder, and those of the ledger if that is wanted.
-QFileInfoList databaseFilesIn(const QString &folder, bool withLedger)
+/// Returns the files that make up these databases, with the lists of servers and disks.
+QFileInfoList filesToCopy(const RunDirectory &folder, const QStringList &databases)
 {
-    QStringList patterns{stored_name::kMemberList, stored_name::kDisks};
-    for (const char *companion : {"", "-mark", "-wal", "-journal"}) {
-        patterns << stored_name::kServer.arg(u"*") + QLatin1StringView(companion);
-        if (withLedger)
-            patterns << stored_name::kLedger + QString::fromLatin1(companion);
-    }
-    return QDir(folder).entryInfoList(patterns, QDir::Files);
+    QFileInfoList files{QFileInfo(QDir(folder.path()), stored_name::kMemberList),
+                        QFileInfo(folder.disksFile())};
+    for (const QString &database : databases)
+        for (const char *companion : {"", "-mark", "-wal", "-journal"})
+            files << QFileInfo(database + QLatin1StringView(companion));
+    files.removeIf([](const QFileInfo &file) { return !file.isFile(); });
+    return files;
 }
 
 Result<Done> copyFilesInto(const QDir &folder, const QFileInfoList &sources)
@@ -159,7 +169,7 @@ std::map<int, QString> RunDirectory::branchJournals() const
 {
     std::map<int, QString> files;
     for (const QString &name : QDir(m_path).entryList(QDir::Files))
-        if (const int id = variablePart(name, stored_name::kBranchJournal).toInt(); id > 0)
+        if (const int id = numberIn(name, stored_name::kBranchJournal); id > 0)
             files[id] = filePath(name);
     return files;
 }
@@ -194,8 +204,8 @@ std::vector<std::string> RunDirectory::serversWithFiles() const
             file.truncate(file.lastIndexOf(u'-'));
         std::string name =
             variablePart(file, stored_name::kServer).section(u'~', 0, 0).toStdString();
-        if (!name.empty() && !isConflictCopy(name, list)
-            && std::find(servers.begin(), servers.end(), name) == servers.end())
+        if (!name.empty() && std::find(servers.begin(), servers.end(), name) == servers.end()
+            && isDatabaseOf(name, filePath(file), list))
             servers.push_back(std::move(name));
     }
     return servers;
@@ -222,8 +232,17 @@ QString RunDirectory::lockedDatabase() const
 
 QStringList RunDirectory::branchFolders() const
 {
+    if (!lastPlayed().isValid() && !QFileInfo::exists(journalFile()))
+        return {}; // only the window made such folders
+    // It has databases, unless the servers were simulated. A copy of a run also has run.ini.
+    const auto isBranchFolder = [this](const QString &name) {
+        const RunDirectory branch(filePath(name));
+        return numberOfBranchFolder(name) > 0 && !branch.lastPlayed().isValid()
+               && (!branch.serversWithFiles().empty() || branch.memberList()
+                   || branch.otherEntries().isEmpty());
+    };
     QStringList names = QDir(m_path).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
-    names.removeIf([](const QString &name) { return numberOfBranchFolder(name) <= 0; });
+    names.removeIf(std::not_fn(isBranchFolder));
     std::ranges::sort(names, {}, numberOfBranchFolder);
     return names;
 }
@@ -373,10 +392,38 @@ Result<JournalledRun> RunDirectory::readJournal() const
 /// Returns the names of the files in which the run and its branches are recorded.
 QStringList RunDirectory::recordFiles() const
 {
-    return QDir(m_path).entryList(
-        {stored_name::kJournal, WrittenMark(stored_name::kJournal).fileName(),
-         stored_name::kBranchesIni, stored_name::kBranchJournal.arg(u"*")},
-        QDir::Files);
+    QStringList names = QDir(m_path).entryList({stored_name::kJournal,
+                                                WrittenMark(stored_name::kJournal).fileName(),
+                                                stored_name::kBranchesIni},
+                                               QDir::Files);
+    for (const auto &[id, file] : branchJournals())
+        if (endOfJournalFile(file)) // else it is a scenario with such a name
+            names << QFileInfo(file).fileName();
+    return names;
+}
+
+/// Returns the names of all but the files of the current branch, and what the system has added.
+QStringList RunDirectory::otherEntries() const
+{
+    QStringList own{stored_name::kLock,        stored_name::kRunIni,
+                    stored_name::kBranchesIni, stored_name::kJournal,
+                    stored_name::kMemberList,  stored_name::kPending,
+                    stored_name::kDisks,       WrittenMark(stored_name::kJournal).fileName()};
+    for (const QString &database : QStringList{ledgerFile()} + serverFiles())
+        for (const char *part : stored_name::kDatabaseParts)
+            own << QFileInfo(database).fileName() + QLatin1StringView(part);
+    QStringList names = QDir(m_path).entryList(QDir::AllEntries | QDir::Hidden | QDir::System
+                                               | QDir::NoDotAndDotDot);
+    names.removeIf(
+        [&](const QString &name) { return own.contains(name) || isSystemClutter(name); });
+    return names;
+}
+
+bool RunDirectory::hasAdditions() const
+{
+    return QFileInfo(m_path).isSymLink() || !otherEntries().isEmpty()
+           || LedgerFile::hasAdditions(ledgerFile())
+           || std::ranges::any_of(serverFiles(), NodeStore::hasAdditions);
 }
 
 QDir RunDirectory::makeEarlierFolder() const
@@ -400,7 +447,7 @@ void RunDirectory::moveRecordsAside() const
 
 Result<QString> RunDirectory::copyAside() const
 {
-    QFileInfoList sources = databaseFilesIn(m_path, true);
+    QFileInfoList sources = filesToCopy(*this, serverFiles() << ledgerFile());
     for (const QString &name : recordFiles())
         sources << QFileInfo(filePath(name));
     const QDir earlier = makeEarlierFolder();
@@ -420,7 +467,10 @@ Result<Done> RunDirectory::takeServerFiles(const RunDirectory &from) const
             return fileError(
                 QStringLiteral("%1 cannot be replaced; close the program that has it open")
                     .arg(file));
-    return copyFilesInto(QDir(m_path), databaseFilesIn(from.path(), false));
+    for (const QString &file : from.serverFiles()) // a user's file may have that name
+        if (const auto aside = moveDatabaseAside(filePath(QFileInfo(file).fileName())); !aside)
+            return aside.error();
+    return copyFilesInto(QDir(m_path), filesToCopy(from, from.serverFiles()));
 }
 
 bool RunDirectory::removeDatabase(const QString &file)

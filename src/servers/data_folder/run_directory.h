@@ -113,6 +113,9 @@ public:
     static bool removeDatabase(const QString &file);
     /// Returns the paths of the servers' databases, also of those of which only companions are left.
     [[nodiscard]] QStringList serverFiles() const;
+    /// True if deleting the directory would lose more than the current branch: other branches, earlier
+    /// runs, or files and tables that Flotilla has not written.
+    [[nodiscard]] bool hasAdditions() const;
     /// Returns the path of a database that another program has locked; empty if there is none.
     [[nodiscard]] QString lockedDatabase() const;
 
@@ -133,6 +136,7 @@ public:
     /// first get a suffix, since many file systems would keep one file for them.
     [[nodiscard]] QString serverFile(const Names &names, NodeId server) const;
     /// Returns the servers that have a database here, or the mark or write-ahead log of a lost one.
+    /// A copy, or another file with such a name, is no server.
     [[nodiscard]] std::vector<std::string> serversWithFiles() const;
 
 private:
@@ -143,6 +147,7 @@ private:
     [[nodiscard]] std::map<int, QString> branchJournals() const;
     [[nodiscard]] QStringList recordFiles() const;
     [[nodiscard]] QDir makeEarlierFolder() const;
+    [[nodiscard]] QStringList otherEntries() const;
     [[nodiscard]] std::optional<StoredSetup> findSetup(const RunDirectory &files,
                                                        const QString &setupLines) const;
 

@@ -6,6 +6,7 @@
 #include <QSettings>
 
 #include <algorithm>
+#include <set>
 
 namespace flotilla {
 
@@ -61,16 +62,40 @@ void addUnlistedBranches(const RunDirectory &directory, const std::map<int, QStr
     }
 }
 
+std::set<int> branchesListedIn(QSettings &ini)
+{
+    std::set<int> ids{ini.value(branches_ini::kCurrent, 1).toInt()};
+    const int count = ini.beginReadArray(branches_ini::kBranches);
+    for (int i = 0; i < count; ++i) {
+        ini.setArrayIndex(i);
+        ids.insert(ini.value(branches_ini::kId).toInt());
+    }
+    ini.endArray();
+    return ids;
+}
+
+/// Frees the name of a branch's journal. A file that Flotilla has not written like this is kept.
+void dropJournal(const QString &file, bool isListed)
+{
+    if (!QFile::exists(file))
+        return;
+    if (isListed && isWholeJournal(file))
+        removeFile(file);
+    else
+        (void)RunDirectory::moveDatabaseAside(file);
+}
+
 } // namespace
 
 std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
 {
     if (branches.all.size() == 1 && !QFile::exists(branchesFile())) { // most runs need no such file
-        if (const QString undone = journalFile(branches.current); QFile::exists(undone))
-            removeFile(undone);
+        dropJournal(journalFile(branches.current), true);
         return std::nullopt;
     }
+    std::set<int> listed; // until now
     auto failure = editIni(branchesFile(), [&](QSettings &ini) {
+        listed = branchesListedIn(ini);
         ini.clear();
         ini.setValue(branches_ini::kCurrent, branches.current);
         ini.beginWriteArray(branches_ini::kBranches);
@@ -86,8 +111,8 @@ std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
         ini.endArray();
     });
     for (const auto &[id, file] : branchJournals())
-        if (!failure && (id == branches.current || !branches.find(id)))
-            removeFile(file);
+        if (!failure && (id == branches.current || (listed.contains(id) && !branches.find(id))))
+            dropJournal(file, listed.contains(id));
     return failure;
 }
 

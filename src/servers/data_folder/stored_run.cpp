@@ -68,8 +68,7 @@ class FolderReader {
 public:
     FolderReader(const RunDirectory &folder, RunSetup setup, Durability durability, bool isGuess)
         : m_folder(folder), m_durability(durability), m_isGuess(isGuess), m_names(setup.names()),
-          m_members(folder.memberList()),
-          m_ledger(LedgerFile::open(m_folder.ledgerFile(), durability, {}, IfMissing::Refuse))
+          m_members(folder.memberList())
     {
         m_run.setup = std::move(setup);
         for (const NodeId id : m_names.serverIds())
@@ -116,8 +115,8 @@ private:
         QStringList clusters; // by file
         if (m_members)
             clusters << m_members->cluster;
-        if (m_ledger)
-            clusters << (*m_ledger)->cluster();
+        if (const auto owner = Database::ownerOf(m_folder.ledgerFile()))
+            clusters << owner->cluster;
         for (const auto &store : m_stores)
             if (store)
                 clusters << (*store)->owner().cluster;
@@ -290,16 +289,11 @@ private:
     /// The ledger tells what was committed; the servers' logs have it as well, so it may be lost.
     [[nodiscard]] Result<Done> readLedger()
     {
-        if (m_ledger && (*m_ledger)->cluster() != m_run.cluster)
-            m_ledger = LedgerFile::open(m_folder.ledgerFile(), m_durability, m_run.cluster,
-                                        IfMissing::Refuse);
-        auto rows = m_ledger ? (*m_ledger)->load() : m_ledger.error();
-        if (rows)
-            m_run.setup.ledger = *std::move(rows);
-        else if (Database::isObstructed(m_folder.ledgerFile()))
-            return rows.error();
-        else
-            m_run.lostLedger = rows.error();
+        const auto change = LedgerFile::changeOf(m_folder.ledgerFile(), m_run.cluster);
+        if (!change)
+            return change.error();
+        m_run.ledgerChange = *change;
+        m_run.setup.ledger = LedgerFile::soundRows(m_folder.ledgerFile(), m_run.cluster);
         return Done{};
     }
 
@@ -402,7 +396,6 @@ private:
     const bool m_isGuess;
     const Names m_names;
     std::optional<MemberList> m_members;
-    Result<std::unique_ptr<LedgerFile>> m_ledger;
     Stores m_stores; ///< by server
     StoredRun m_run;
 };

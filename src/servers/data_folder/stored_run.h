@@ -23,11 +23,11 @@ struct StoredRun {
         Error why;
     };
 
-    RunSetup setup;                       ///< with every server's state and the ledger's rows
-    QString cluster;                      ///< as in FileOwner
-    std::vector<Lost> lost;               ///< servers whose file can't be used; they begin down
-    QStringList notes;                    ///< what else is to be known, in sentences
-    std::optional<Error> lostLedger = {}; ///< why its file has to make room for a new one
+    RunSetup setup;               ///< with every server's state and the ledger's rows
+    QString cluster;              ///< as in FileOwner
+    std::vector<Lost> lost;       ///< servers whose file can't be used; they begin down
+    QStringList notes;            ///< what else is to be known, in sentences
+    FileChange ledgerChange = {}; ///< if there is one, the setup has the sound rows
 };
 
 /// Reads the files of the servers that the setup names. One that is missing, empty, damaged or foreign

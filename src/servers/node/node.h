@@ -75,7 +75,7 @@ public:
 
     // node_file.cpp. Each of these answers by report::FileAnswer.
 
-    /// While it is down: makes its file hold this state, with this damage.
+    /// While it is down: makes its file hold this state, with this damage. The caller deletes a wiped one.
     void replaceFile(const PersistentState &state, const FileDamage &damage, const Names &names);
     /// Saves to this file from now on, after replacing its content in place.
     void useFile(const QString &file, const QString &cluster, const PersistentState &state,

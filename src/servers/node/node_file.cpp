@@ -2,8 +2,6 @@
 
 #include "formats/files/held_files.h"
 
-#include <QFile>
-
 namespace flotilla {
 
 /// The first time the file is given the state that the run begins with, and after a save that failed
@@ -43,7 +41,9 @@ Result<PersistentState> Node::openStore(const PersistentState &disk, bool first,
 
 void Node::replaceFile(const PersistentState &state, const FileDamage &damage, const Names &names)
 {
-    report::FileAnswer replaced{writeFile(state, damage, names, FileUse::Write)};
+    // With a damage, the file may have one already, so that it cannot be opened as it is.
+    report::FileAnswer replaced{
+        writeFile(state, damage, names, damage.any() ? FileUse::Renew : FileUse::Write)};
     m_store.reset();
     tell(std::move(replaced));
 }
@@ -51,13 +51,6 @@ void Node::replaceFile(const PersistentState &state, const FileDamage &damage, c
 Result<Done> Node::writeFile(const PersistentState &state, const FileDamage &damage,
                              const Names &names, FileUse use)
 {
-    if (damage.any()) // the file may be damaged already, so that it cannot be opened
-        for (const char *part : {"", "-wal", "-shm", "-mark"})
-            if (QFile file(m_options.storeFile + QLatin1StringView(part));
-                file.exists() && !retryWhileHeld([&] { return file.remove(); }))
-                return Error{file.fileName().toStdString() + " cannot be deleted: "
-                                 + file.errorString().toStdString() + "; check its permissions",
-                             Fault::Environment};
     if (damage.isWiped)
         return Done{};
     if (auto written = openStore(state, true, names, use); !written)

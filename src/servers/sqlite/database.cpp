@@ -23,6 +23,7 @@ enum class SqliteCode {
     Corrupt = 11,
     Full = 13,
     CantOpen = 14,
+    Constraint = 19,
     NotADb = 26,
 };
 
@@ -167,6 +168,9 @@ Result<Done> Database::setUp(Durability durability, const FileKind &kind, IfMiss
     }
     if (auto done = connect(); !done)
         return done;
+    // Only a user's tables have such keys. They must neither lose rows nor prevent a write.
+    if (auto done = run(QStringLiteral("PRAGMA foreign_keys=OFF")); !done)
+        return done;
     const auto applicationId = value(QStringLiteral("PRAGMA application_id"));
     if (!applicationId)
         return applicationId.error();
@@ -192,7 +196,6 @@ Result<Done> Database::setUp(Durability durability, const FileKind &kind, IfMiss
     const QStringList pragmas{
         QStringLiteral("PRAGMA synchronous=%1")
             .arg(full ? QStringLiteral("FULL") : QStringLiteral("NORMAL")),
-        QStringLiteral("PRAGMA foreign_keys=ON"),
         // On macOS fsync() alone does not reach the disk; elsewhere these change nothing.
         QStringLiteral("PRAGMA fullfsync=%1").arg(full ? 1 : 0),
         QStringLiteral("PRAGMA checkpoint_fullfsync=%1").arg(full ? 1 : 0),
@@ -274,6 +277,7 @@ Result<Done> Database::createSchema(const FileKind &kind, FileUse use)
     };
     if (auto done = run(QStringLiteral("BEGIN IMMEDIATE")); !done)
         return done;
+    const QStringList indexes = addedIndexes(kind);
     QStringList statements;
     if (use == FileUse::Renew) {
         lowerMark(1);
@@ -288,12 +292,13 @@ Result<Done> Database::createSchema(const FileKind &kind, FileUse use)
             .arg(quoted(m_owner.cluster), quoted(m_owner.server))};
     statements += kind.schema;
     statements << QStringLiteral("PRAGMA application_id=%1").arg(kind.applicationId)
-               << QStringLiteral("PRAGMA user_version=%1").arg(kind.version)
-               << QStringLiteral("COMMIT");
+               << QStringLiteral("PRAGMA user_version=%1").arg(kind.version);
     for (const QString &statement : statements)
         if (auto done = run(statement); !done)
             return done;
-    return Done{};
+    for (const QString &index : indexes)
+        (void)run(index); // its table or column may be gone
+    return run(QStringLiteral("COMMIT"));
 }
 
 Result<Done> Database::checkKind(const FileKind &kind, qint64 applicationId) const
@@ -484,6 +489,10 @@ Error Database::error(const QSqlError &sqlError) const
         return error(QStringLiteral("it is not an SQLite file") + said, m_wayOut);
     case SqliteCode::Corrupt:
         return error(QStringLiteral("it is damaged") + said, m_wayOut);
+    case SqliteCode::Constraint:
+        if (auto refusal = refusalByIndex(sqlError.databaseText()))
+            return *std::move(refusal);
+        break;
     }
     return error(QStringLiteral("SQLite reports an error: ") + sqlError.text(), m_wayOut);
 }

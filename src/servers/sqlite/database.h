@@ -16,6 +16,7 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace flotilla {
@@ -47,8 +48,8 @@ inline constexpr std::chrono::milliseconds kShortLock{200};
 enum class FileUse {
     Write,
     Read, ///< another program may be writing
-    /// It is emptied in place, so that other programs can keep it open. It counts as damaged until
-    /// the first commit.
+    /// It is emptied in place, so that other programs can keep it open. Their tables and indexes
+    /// stay. It counts as damaged until the first commit.
     Renew,
 };
 
@@ -105,6 +106,19 @@ public:
     /// Sets how long another program's lock is waited for.
     void setPatience(std::chrono::milliseconds patience);
 
+    // database_others.cpp
+
+    /// Returns the first row of a statement's result, for any file; empty if that fails.
+    [[nodiscard]] static QVariantList peek(const QString &file, const QString &statement,
+                                           int columns = 1);
+    /// Returns the owner that a file names; empty if it names none, or cannot be read.
+    [[nodiscard]] static std::optional<FileOwner> ownerOf(const QString &file);
+    /// True if a file has tables, views or indexes that its kind has not, or cannot be read.
+    [[nodiscard]] static bool hasAdditions(const QString &file, const FileKind &kind);
+    /// Makes a closed file readable where nothing can be created beside it. Does nothing while
+    /// another program has it open.
+    static void leaveWriteAheadLog(const QString &file);
+
     // database_watch.cpp
 
     /// Moves all commits from the write-ahead log into the file itself, so that a copy of it has
@@ -141,6 +155,12 @@ private:
     [[nodiscard]] Result<Done> createSchema(const FileKind &kind, FileUse use);
     [[nodiscard]] Result<Done> checkKind(const FileKind &kind, qint64 applicationId) const;
     [[nodiscard]] Result<Done> checkOwner();
+    /// Returns the first field of each row; nothing if the statement fails.
+    [[nodiscard]] QStringList texts(const QString &statement,
+                                    std::initializer_list<QVariant> values = {}) const;
+    /// Returns the statements that create other programs' indexes on the tables of this kind.
+    [[nodiscard]] QStringList addedIndexes(const FileKind &kind) const;
+    [[nodiscard]] std::optional<Error> refusalByIndex(const QString &sqliteSays) const;
     [[nodiscard]] Error error(const QString &why, const QString &wayOut) const;
     [[nodiscard]] Error error(const QSqlError &sqlError) const;
 

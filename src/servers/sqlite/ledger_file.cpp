@@ -2,6 +2,8 @@
 
 #include "core/hash.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 #include <map>
 
@@ -22,7 +24,7 @@ FileKind kind()
                         "committed_at INTEGER NOT NULL, op INTEGER NOT NULL, "
                         "leader_term INTEGER NOT NULL, written INTEGER NOT NULL, "
                         "seal INTEGER NOT NULL)")},
-        QStringLiteral("The next leader writes a new one, from its log"),
+        QStringLiteral("Move it to another folder, so that Flotilla writes a new one"),
         kLedgerVersion,
         {QStringLiteral("commits")},
     };
@@ -70,6 +72,45 @@ Result<std::vector<LedgerRow>> LedgerFile::read(const QString &file, const QStri
 {
     const auto ledger = open(file, Durability::Full, cluster, IfMissing::Refuse, FileUse::Read);
     return ledger ? (*ledger)->load() : ledger.error();
+}
+
+std::vector<LedgerRow> LedgerFile::soundRows(const QString &file, const QString &cluster)
+{
+    auto database = Database::open(file, Durability::Full, kind(), {cluster, {}}, IfMissing::Refuse,
+                                   FileUse::Read);
+    if (!database)
+        return {};
+    std::vector<LedgerRow> rows = LedgerFile(*std::move(database)).salvage();
+    std::ranges::sort(rows, {}, &LedgerRow::index);
+    return rows;
+}
+
+Result<FileChange> LedgerFile::changeOf(const QString &file, const QString &cluster)
+{
+    if (const QFileInfo info(file); info.size() == 0 && !info.isSymLink())
+        return FileChange::Deleted;
+    if (Database::isObstructed(file)) // opening waits for a lock, and says what is wrong
+        if (const auto opened = open(file, Durability::Full, {}, IfMissing::Refuse);
+            !opened && Database::isObstructed(file))
+            return opened.error();
+    if (read(file, cluster))
+        return FileChange::None;
+    const QVariantList header = Database::peek(
+        file, QStringLiteral("SELECT * FROM pragma_application_id, pragma_user_version"), 2);
+    const bool isLedger = header.value(0).toUInt() == kind().applicationId
+                          && header.value(1).toInt() <= kLedgerVersion;
+    return isLedger ? FileChange::Edited : FileChange::Replaced;
+}
+
+bool LedgerFile::hasAdditions(const QString &file)
+{
+    return Database::hasAdditions(file, kind());
+}
+
+bool LedgerFile::hasUniqueIndex(const QString &file)
+{
+    const QString find = QStringLiteral("SELECT 1 FROM pragma_index_list('commits') WHERE [unique]");
+    return !Database::peek(file, find).isEmpty();
 }
 
 Result<std::unique_ptr<LedgerFile>> LedgerFile::rewrite(const QString &file, Durability durability,

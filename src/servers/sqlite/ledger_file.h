@@ -23,6 +23,16 @@ public:
     /// Returns the rows of a file by index, also while another program is writing it.
     [[nodiscard]] static Result<std::vector<LedgerRow>> read(const QString &file,
                                                              const QString &cluster = {});
+    /// Returns those rows of a file whose checksums fit, by index, whatever else was changed.
+    [[nodiscard]] static std::vector<LedgerRow> soundRows(const QString &file,
+                                                          const QString &cluster);
+    /// Returns what other programs have done to a file that is closed. Fails if it cannot be
+    /// written now (Database::isObstructed).
+    [[nodiscard]] static Result<FileChange> changeOf(const QString &file, const QString &cluster);
+    /// True if a file has tables, views or indexes of another program, or cannot be read.
+    [[nodiscard]] static bool hasAdditions(const QString &file);
+    /// True if another program has added an index that can refuse a row.
+    [[nodiscard]] static bool hasUniqueIndex(const QString &file);
     /// Opens or creates a file, and makes it hold exactly these rows. A sound file of this cluster
     /// changes in one transaction, and keeps the rows that it shares with them.
     [[nodiscard]] static Result<std::unique_ptr<LedgerFile>>

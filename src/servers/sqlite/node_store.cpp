@@ -3,6 +3,8 @@
 #include "core/hash.h"
 #include "core/invariant.h"
 
+#include <QFileInfo>
+
 namespace flotilla {
 namespace {
 
@@ -125,6 +127,44 @@ NodeStore::salvage(const QString &file, const FileOwner &owner, Durability durab
     return *std::move(state);
 }
 
+Result<FileChange> NodeStore::changeOf(const QString &file, const FileOwner &owner, bool isComplete)
+{
+    if (const QFileInfo info(file); info.size() == 0 && !info.isSymLink())
+        return FileChange::Deleted;
+    auto database = Database::open(file, Durability::Full, kindFor(owner), owner, IfMissing::Refuse,
+                                   FileUse::Read);
+    if (!database) {
+        const QString isNewer =
+            QStringLiteral("SELECT 1 FROM pragma_application_id, pragma_user_version WHERE "
+                           "application_id = %1 AND user_version > %2")
+                .arg(kApplicationId)
+                .arg(kSnapshotVersion);
+        if (Database::isObstructed(file) || !Database::peek(file, isNewer).isEmpty())
+            return database.error();
+        return FileChange::Edited;
+    }
+    NodeStore store(std::move(*database));
+    const bool lacksRows = !store.readWritten() && store.m_written > 0; // 0: it was being renewed
+    auto state = store.loadVote([](std::string_view) { return std::optional(NodeId{}); });
+    const bool isSound = state && store.loadLog(*state, true) && store.hasOwnShape();
+    return isSound && !(isComplete && lacksRows) ? FileChange::None : FileChange::Edited;
+}
+
+bool NodeStore::hasAdditions(const QString &file)
+{
+    return Database::hasAdditions(file, kindFor({}));
+}
+
+/// False if a column or a trigger was added, which renewing the file would delete.
+bool NodeStore::hasOwnShape() const
+{
+    const auto isOwn = m_database->value(QStringLiteral(
+        "SELECT (SELECT count(*) FROM pragma_table_info('log')) = 7 AND (SELECT count(*) FROM "
+        "pragma_table_info('state')) = 5 AND NOT EXISTS (SELECT * FROM sqlite_master WHERE type = "
+        "'trigger' AND tbl_name IN ('log', 'state'))"));
+    return isOwn && isOwn->toBool();
+}
+
 Result<PersistentState>
 NodeStore::loadVote(const std::function<std::optional<NodeId>(std::string_view)> &idOf) const
 {
@@ -153,7 +193,7 @@ NodeStore::loadVote(const std::function<std::optional<NodeId>(std::string_view)>
     return state;
 }
 
-Result<Done> NodeStore::loadLog(PersistentState &state) const
+Result<Done> NodeStore::loadLog(PersistentState &state, bool allowsDamage) const
 {
     QSqlQuery query = m_database->prepared(
         QStringLiteral("SELECT log_index, term, command IS NULL, command, client, op, written, "
@@ -173,7 +213,8 @@ Result<Done> NodeStore::loadLog(PersistentState &state) const
             command = makeCommand(bytesAt(query, 3), bytesAt(query, 4), numberAt(query, 5));
         Entry entry{{numberAt(query, 1)}, std::move(command)};
         last = {at, sealOfEntry(last.seal, numberAt(query, 6), at, entry)};
-        if (numberAt(query, 7) != last.seal)
+        if (const std::uint64_t seal = numberAt(query, 7);
+            seal != last.seal && !(allowsDamage && seal == ~last.seal))
             return m_database->damaged(
                 QStringLiteral("log entry %1 was changed after it was saved").arg(at.value));
         state.log.append(std::move(entry));

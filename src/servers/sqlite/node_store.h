@@ -39,6 +39,14 @@ public:
     salvage(const QString &file, const FileOwner &owner, Durability durability,
             const std::function<std::optional<NodeId>(std::string_view)> &idOf);
 
+    /// Returns what other programs have done to a file that is closed. The traces of damage() don't count, and
+    /// missing rows at the end look like these: they count only with isComplete. Fails for a locked
+    /// file, and for one of a newer version.
+    [[nodiscard]] static Result<FileChange> changeOf(const QString &file, const FileOwner &owner,
+                                                     bool isComplete);
+    /// True if a file has tables, views or indexes of another program, or cannot be read.
+    [[nodiscard]] static bool hasAdditions(const QString &file);
+
     /// Returns the file's copy of the run's servers; empty if it has none, as files of earlier versions.
     [[nodiscard]] std::optional<MemberList> members() const;
 
@@ -71,7 +79,8 @@ private:
     [[nodiscard]] Result<Done> readWritten();
     [[nodiscard]] Result<PersistentState>
     loadVote(const std::function<std::optional<NodeId>(std::string_view)> &idOf) const;
-    [[nodiscard]] Result<Done> loadLog(PersistentState &state) const;
+    [[nodiscard]] Result<Done> loadLog(PersistentState &state, bool allowsDamage = false) const;
+    [[nodiscard]] bool hasOwnShape() const;
     [[nodiscard]] Result<Sealed> loadSnapshot(Log &log) const;
     [[nodiscard]] Result<Done> beginNewerVersion();
     /// Returns from where on the log has to be written anew, if it has to.

@@ -113,7 +113,9 @@ bool BuiltInBackend::checkFiles()
 {
     if (phase() == Phase::Busy && Database::isLocked(m_problem->lockedFile))
         return false;
-    m_nextCheck.setRemainingTime(kBetweenChecksAtRest);
+    // The window also checks as soon as something changes: considerCheck().
+    m_nextCheck.setRemainingTime(m_source.isInteractive ? kBetweenChecksAtRest
+                                                        : kBetweenFileChecks);
     if (!realCluster() || !m_folder || phase() == Phase::Broken)
         return false;
     if (m_problem) {

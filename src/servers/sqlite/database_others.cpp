@@ -1,0 +1,94 @@
+// Files that may be another program's, and what other programs have added to Flotilla's.
+
+#include "servers/sqlite/database.h"
+
+#include <QFileInfo>
+
+namespace flotilla {
+
+namespace {
+
+/// Returns the tables of a kind of file as an SQL list.
+QString tableListOf(const FileKind &kind)
+{
+    return QStringLiteral("('owner', '%1')").arg(kind.tables.join(QStringLiteral("', '")));
+}
+
+} // namespace
+
+QVariantList Database::peek(const QString &file, const QString &statement, int columns)
+{
+    if (const QFileInfo info(file); info.isSymLink() || !info.isFile() || info.size() == 0)
+        return {}; // beside an empty file, SQLite deletes the write-ahead log
+    Database database(file, {}, {});
+    database.m_database.open(); // or the query fails
+    database.setPatience(kShortLock);
+    QSqlQuery query(database.m_database);
+    QVariantList row;
+    if (query.exec(statement) && query.next())
+        for (int column = 0; column < columns; ++column)
+            row << query.value(column);
+    return row;
+}
+
+std::optional<FileOwner> Database::ownerOf(const QString &file)
+{
+    const QVariantList row = peek(file, QStringLiteral("SELECT cluster, server FROM owner"), 2);
+    if (row.isEmpty())
+        return std::nullopt;
+    return FileOwner{row[0].toString(), row[1].toString()};
+}
+
+bool Database::hasAdditions(const QString &file, const FileKind &kind)
+{
+    const QString count =
+        QStringLiteral("SELECT count(*) FROM sqlite_master WHERE name NOT IN ") + tableListOf(kind);
+    return QFileInfo(file).size() > 0 && peek(file, count).value(0, 1).toInt() > 0;
+}
+
+void Database::leaveWriteAheadLog(const QString &file)
+{
+    (void)peek(file, QStringLiteral("PRAGMA journal_mode=DELETE"));
+}
+
+QStringList Database::texts(const QString &statement, std::initializer_list<QVariant> values) const
+{
+    QSqlQuery query = prepared(statement);
+    for (const QVariant &value : values)
+        query.addBindValue(value);
+    QStringList found;
+    if (query.exec())
+        while (query.next())
+            found << query.value(0).toString();
+    return found;
+}
+
+QStringList Database::addedIndexes(const FileKind &kind) const
+{
+    return texts(QStringLiteral("SELECT sql FROM sqlite_master WHERE type = 'index' AND sql IS NOT "
+                                "NULL AND tbl_name IN ")
+                 + tableListOf(kind));
+}
+
+/// SQLite names the columns of such an index, and the index itself only if it has an expression.
+std::optional<Error> Database::refusalByIndex(const QString &sqliteSays) const
+{
+    const QStringList names = texts(
+        QStringLiteral("SELECT name FROM sqlite_master AS m WHERE sql LIKE 'CREATE UNIQUE INDEX%' "
+                       "AND substr(?, length('UNIQUE constraint failed: ') + 1) IN ('index ' || "
+                       "quote(name), (SELECT group_concat(m.tbl_name || '.' || i.name, ', ') FROM "
+                       "pragma_index_info(m.name) AS i))"),
+        {sqliteSays});
+    if (names.isEmpty())
+        return std::nullopt;
+    QStringList statements;
+    for (QString name : names)
+        statements
+            << QStringLiteral("DROP INDEX \"%1\"").arg(name.replace(u'"', QStringLiteral("\"\"")));
+    return error(QStringLiteral("the index %1, which another program has added, refuses a new row "
+                                "(SQLite: %2)")
+                     .arg(names.join(QStringLiteral(" or ")), sqliteSays),
+                 QStringLiteral("Remove it there: ") + statements.join(QStringLiteral("; ")));
+}
+
+} // namespace flotilla
