@@ -10179,6 +10179,14 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>最后的事件没有完整写入，因此运行结束得稍早一些。</translation>
     </message>
     <message>
+        <source>The servers continue with the data that they had saved. The timeline starts here, because this run was not recorded.</source>
+        <translation>服务器用已持久化的数据继续运行。此运行没有记录，因此时间线从这里开始。</translation>
+    </message>
+    <message>
+        <source>%1 has only the committed entries, and the other files of its run are not beside it. Open the folder that it comes from, or read it with an SQLite tool.</source>
+        <translation>%1 只包含已提交的条目，其运行的其他文件不在同一文件夹中。请打开它原来所在的文件夹，或用 SQLite 工具读取它。</translation>
+    </message>
+    <message>
         <source>1 server, %1</source>
         <translation>1 台服务器，%1</translation>
     </message>
@@ -14923,8 +14931,12 @@ Double-click: continue this branch</source>
         <translation>无法写入此运行的文件（%1）。运行在内存中继续，文件恢复可用后会重新写入。</translation>
     </message>
     <message>
-        <source>leader_logs.db has commits that the record of this run lacks, so a new run starts with the data that the servers had saved. The record is kept in the newest folder “earlier-…”.</source>
-        <translation>leader_logs.db 中有此运行的记录所缺少的提交，因此将用服务器已持久化的数据开始新的运行。记录保留在最新的“earlier-…”文件夹中。</translation>
+        <source>leader_logs.db has commits that the record of this run lacks, so a new run starts with the data that the servers had saved.</source>
+        <translation>leader_logs.db 中有此运行的记录所缺少的提交，因此将用服务器已持久化的数据开始新的运行。</translation>
+    </message>
+    <message>
+        <source>A new record begins. The earlier one, with any branches and bookmarks, is moved to %1.</source>
+        <translation>新的记录开始了。之前的记录连同其分支和书签已移至 %1。</translation>
     </message>
 </context>
 <context>
@@ -15941,8 +15953,8 @@ Double-click: continue this branch</source>
         <translation>导出动画</translation>
     </message>
     <message>
-        <source>Scenarios, traces and assignments (*.flotilla *.ndjson *.raft *.assignment)</source>
-        <translation>场景、跟踪文件和作业 (*.flotilla *.ndjson *.raft *.assignment)</translation>
+        <source>Scenarios, runs, traces and assignments (*.flotilla *.ndjson *.raft *.assignment *leader_logs.db)</source>
+        <translation>场景、运行、跟踪文件和作业 (*.flotilla *.ndjson *.raft *.assignment *leader_logs.db)</translation>
     </message>
     <message>
         <source>Open an assignment</source>
@@ -18796,6 +18808,22 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>你上次的运行已保留：%1。</translation>
     </message>
     <message>
+        <source>%1 keeps the run that it has. This one is stored in %2.</source>
+        <translation>%1 保留其中已有的运行。此运行保存在 %2。</translation>
+    </message>
+    <message>
+        <source>%1 stays as it is. This run is stored in %2.</source>
+        <translation>%1 保持不变。此运行保存在 %2。</translation>
+    </message>
+    <message>
+        <source>Open that run</source>
+        <translation>打开那个运行</translation>
+    </message>
+    <message>
+        <source>The run in %1 is open already.</source>
+        <translation>%1 中的运行已经打开。</translation>
+    </message>
+    <message>
         <source>The trace that was open before is kept.</source>
         <translation>此前打开的跟踪文件已保留。</translation>
     </message>
@@ -20306,8 +20334,8 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>把运行保存在此文件夹，或继续其中保存的运行。</translation>
     </message>
     <message>
-        <source>With FILE: continue with the state in the data folder.</source>
-        <translation>与 FILE 一起：从数据文件夹中的状态继续。</translation>
+        <source>Start a new run with the state in the data folder.</source>
+        <translation>用数据文件夹中的状态开始新的运行。</translation>
     </message>
     <message>
         <source>unexpected argument &quot;%1&quot;: give one file only</source>
@@ -20326,8 +20354,8 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>从上次离开处继续最近的运行或课程。</translation>
     </message>
     <message>
-        <source>A scenario, a trace or a link to open.</source>
-        <translation>要打开的场景、跟踪或链接。</translation>
+        <source>A scenario, a run&apos;s folder, a trace or a link to open.</source>
+        <translation>要打开的场景、运行文件夹、跟踪文件或链接。</translation>
     </message>
 </context>
 </TS>

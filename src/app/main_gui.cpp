@@ -79,7 +79,7 @@ Arguments readArguments(const QApplication &app)
     const QCommandLineOption resume(
         QStringLiteral("resume"),
         QCoreApplication::translate("main",
-                                    "With FILE: continue with the state in the data folder."));
+                                    "Start a new run with the state in the data folder."));
     const QCommandLineOption simulated(
         QStringLiteral("simulated"),
         QCoreApplication::translate(
@@ -102,7 +102,7 @@ Arguments readArguments(const QApplication &app)
         {data, resume, simulated, continues, page, font, keys, firstFrame, measure, measureEtcd});
     parser.addPositionalArgument(
         QStringLiteral("FILE"),
-        QCoreApplication::translate("main", "A scenario, a trace or a link to open."),
+        QCoreApplication::translate("main", "A scenario, a run's folder, a trace or a link to open."),
         QStringLiteral("[FILE]"));
     if (!parser.parse(QCoreApplication::arguments()))
         endOnBadUsage(parser.errorText());
@@ -137,7 +137,8 @@ Arguments readArguments(const QApplication &app)
 /// Words for the terminal too: the window shows them as well.
 void tellBadScenario(const QString &file)
 {
-    if (file.isEmpty() || isLink(file) || isTraceFile(file))
+    if (file.isEmpty() || isLink(file) || QFileInfo(file).isDir() || isTraceFile(file)
+        || QFileInfo(file).fileName() == RunDirectory::ledgerName())
         return;
     if (const auto text = situation::loadText(file); text && situation::isTable(*text))
         return;

@@ -5,6 +5,7 @@
 #include "explain/tally.h"
 #include "gui/disk_commands.h"
 #include "gui/member_commands.h"
+#include "gui/sending.h"
 #include "gui/words.h"
 #include "model/check/broken_rules.h"
 
@@ -31,17 +32,6 @@ Match only(const ClusterView &view, std::uint32_t messageId)
         match.types = {typeName(*found->message)};
     }
     return match;
-}
-
-/// C2, C3 …: the first name that is free.
-Action furtherClient(const ClusterView &view)
-{
-    std::size_t number = view.clients.size();
-    std::string name;
-    do {
-        name = "C" + std::to_string(++number);
-    } while (namesNow(view).find(name));
-    return act::AddClient{name, std::nullopt, false, kUsualClient};
 }
 
 bool isCut(const ServerView &server, const ClusterView &view)
@@ -173,13 +163,14 @@ void Acts::activate(const Hit &what)
 void Acts::connectCluster()
 {
     m_commands->when(CommandId::SubmitSomething, this, [this] {
-        if (!view() || view()->clients.empty())
+        const Snapshot &shown = m_session->shown();
+        if (!takesCommands(shown))
             return;
-        const ClientView &client = view()->clients.front();
+        const ClientView *client = sendingClient(shown);
         // Another server may lead by the time that a waiting command is sent.
-        const ServerView *leader = client.status.done() ? view()->leader() : nullptr;
-        act(act::Submit{client.id, exampleCommand(),
-                        leader ? std::optional(leader->id) : std::nullopt});
+        const ServerView *leader = !client || client->status.done() ? view()->leader() : nullptr;
+        m_session->actAll(sendingActions(shown, exampleCommand(),
+                                         leader ? std::optional(leader->id) : std::nullopt));
     });
     m_commands->when(CommandId::CrashLeader, this, [this] {
         if (const ServerView *leader = view() ? view()->leader() : nullptr)
@@ -197,7 +188,7 @@ void Acts::connectCluster()
     });
     m_commands->when(CommandId::AddClient, this, [this] {
         if (view())
-            act(furtherClient(*view()));
+            act(furtherClient(m_session->shown()));
     });
     m_commands->when(CommandId::AlignTimers, this, [this] { act(act::Timers{true, {}}); });
     m_commands->when(CommandId::SpreadTimers, this, [this] { act(act::Timers{false, {}}); });
@@ -373,7 +364,7 @@ void Acts::update()
     const bool someUp = any([](const ServerView &s) { return s.up; });
     const bool someVoters =
         any([](const ServerView &s) { return s.up && s.voter && s.status.role != Role::Leader; });
-    on(CommandId::SubmitSomething).setEnabled(now && !now->clients.empty());
+    on(CommandId::SubmitSomething).setEnabled(takesCommands(m_session->shown()));
     on(CommandId::CrashLeader).setEnabled(leads);
     on(CommandId::RestartLeader).setEnabled(leads);
     on(CommandId::CrashRandom).setEnabled(someUp);
@@ -411,7 +402,7 @@ void Acts::update()
     on(CommandId::IsolateServer).setEnabled(chosen && now->servers.size() > 1);
     on(CommandId::HealServer).setEnabled(chosen && isCut(*chosen, *now));
     on(CommandId::GiveCommand).setEnabled(awake && chosen->status.role == Role::Leader);
-    on(CommandId::SubmitHere).setEnabled(chosen && !now->clients.empty());
+    on(CommandId::SubmitHere).setEnabled(chosen && takesCommands(m_session->shown()));
     on(CommandId::RunToChosen).setEnabled(chosen);
     on(CommandId::BackToChosen).setEnabled(chosen);
 

@@ -44,11 +44,16 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
                 if (!isOtherRun)
                     showBranch(next);
             });
+    connect(session, &SessionLink::switched, this, [this](const Snapshot &, bool isOtherRun) {
+        if (isOtherRun)
+            m_saidAtStart = m_bar->isHidden() ? QStringList() : QStringList(m_bar->text());
+    });
 }
 
 void RunNotices::countClick()
 {
     ++m_clicks;
+    m_saidAtStart.reset();
     m_sinceClick.start();
     if (m_session->live().real.files == RealParts::Files::Locked) // the action has to wait
         showFilesProblem();
@@ -72,9 +77,21 @@ void RunNotices::showFilesProblem()
     m_bar->endWhen([this] { return m_session->live().filesProblem.isEmpty(); });
 }
 
+/// The bar shows one message, and a folder can give rise to several.
+QString RunNotices::afterStartNotes(const QString &message) const
+{
+    QStringList all = m_bar->isHidden() ? QStringList() : m_saidAtStart.value_or(QStringList());
+    all.removeAll(message);
+    return (all << message).join(u'\n');
+}
+
 void RunNotices::showRefusal(const QString &message)
 {
-    m_bar->tell(MessageBar::Tone::Problem, message);
+    m_bar->tell(MessageBar::Tone::Problem, afterStartNotes(message));
+    if (m_saidAtStart) {
+        *m_saidAtStart << message;
+        return;
+    }
     // It is over when the user has done something else. Other problems stay.
     if (m_sinceClick.isValid() && !m_sinceClick.hasExpired(kAnswerMillis))
         m_bar->endWhen([this, clicks = m_clicks] { return m_clicks != clicks; });
@@ -82,7 +99,7 @@ void RunNotices::showRefusal(const QString &message)
 
 void RunNotices::showDown(NodeId server, const QString &name, const QString &why)
 {
-    m_bar->tell(MessageBar::Tone::Problem, tr("%1 stays down: %2").arg(name, why),
+    m_bar->tell(MessageBar::Tone::Problem, afterStartNotes(tr("%1 stays down: %2").arg(name, why)),
                 tr("Rebuild it from the leader"), [this, server] { m_acts->rebuild(server); });
     m_bar->endWhen([this, server] {
         const ClusterView *view = m_session->live().view.get();
@@ -93,6 +110,8 @@ void RunNotices::showDown(NodeId server, const QString &name, const QString &why
 
 void RunNotices::showLive(const Snapshot &live, const Snapshot &before)
 {
+    if (live.turns != before.turns)
+        m_saidAtStart.reset();
     // The user knows of the checks and rules that they have turned off.
     for (const Unchecked &gap : live.unchecked)
         if (gap.cause != Unchecked::Cause::ChecksOff && gap.cause != Unchecked::Cause::RuleOff

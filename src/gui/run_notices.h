@@ -4,6 +4,9 @@
 
 #include <QElapsedTimer>
 #include <QObject>
+#include <QStringList>
+
+#include <optional>
 
 namespace flotilla {
 
@@ -23,6 +26,7 @@ private:
     void countClick();
     void showAdvice(const Action &action);
     void showFilesProblem();
+    [[nodiscard]] QString afterStartNotes(const QString &message) const;
     void showRefusal(const QString &message);
     void showDown(NodeId server, const QString &name, const QString &why);
     void showLive(const Snapshot &live, const Snapshot &before);
@@ -34,6 +38,8 @@ private:
     QElapsedTimer m_sinceClick;
     QString m_advice; ///< on the last action; empty if it needs none
     int m_clicks = 0; ///< the actions and Undos that the user has requested
+    /// The messages since the run has opened; nothing after its next event or a click.
+    std::optional<QStringList> m_saidAtStart;
 };
 
 } // namespace flotilla

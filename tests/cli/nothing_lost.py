@@ -277,7 +277,8 @@ class NothingLost(unittest.TestCase):
             kept = re.findall(r"two histories.*kept in (.*)\.\n", said)[0]
             for folder, commands in ((kept, other), (name, current)):
                 again = run("serve", "--data", folder, "--resume", lines="run 1s\nend\n")
-                self.assertEqual((again.returncode, again.stderr), (0, ""))
+                self.assertEqual(again.returncode, 0)
+                self.assertRegex(again.stderr, r"\A(.*A new record begins\..*earlier-\d+\.\n)?\Z")
                 self.assertEqual(commands_in(folder + "/leader_logs.db"), commands)
 
 

@@ -130,7 +130,7 @@ private Q_SLOTS:
         open({{}, past->folder, false});
         QCOMPARE(view()->server(leader)->status.currentTerm, term);
         QVERIFY(view()->server(leader)->log.lastIndex().value >= 1);
-        QCOMPARE(view()->now, Instant{});
+        QVERIFY(view()->now >= past->end);
     }
 
     /// "The server stays down and says what to do": one click has it rebuilt.

@@ -209,11 +209,12 @@ private Q_SLOTS:
     {
         QFETCH(const QString, version);
         const ReleasedFolder folder(version, QStringLiteral("window"));
+        const QString branch = folder.path() + QStringLiteral("/branch-2");
         for (const char *told : {"branch-2", "", ".", "branch-7"}) {
             QSettings(folder.path() + QStringLiteral("/run.ini"), QSettings::IniFormat)
                 .setValue("branch", QLatin1StringView(told));
             QCOMPARE(RunDirectory(folder.path()).describe()->folder,
-                     folder.path() + QStringLiteral("/branch-2"));
+                     QFile::exists(branch) ? branch : folder.path());
         }
     }
 

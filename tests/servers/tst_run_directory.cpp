@@ -133,13 +133,15 @@ private Q_SLOTS:
             PureEngine engine(clusterOf(3));
             QVERIFY(engine.start());
             Journal journal;
+            QCOMPARE(*directory().moveRecordsAside(),
+                     m_folder->filePath(QStringLiteral("earlier-%1").arg(number)));
             journal.open(directory(), clusterOf(3));
             QVERIFY(journal.rewrite(engine));
+            QCOMPARE(*directory().moveRecordsAside(), QString()); // nothing has happened in it
             QVERIFY(engine.run(Instant{} + Duration::seconds(1)) && journal.append(engine));
             journal.setBranches({1, std::vector<BranchFacts>(1)});
             QVERIFY(directory().readJournal());
             QVERIFY(directory().readBranches().left.empty());
-            QVERIFY(QFile::exists(m_folder->filePath(QStringLiteral("earlier-%1").arg(number))));
         }
         const QString earlier = m_folder->filePath(QStringLiteral("earlier-1"));
         QCOMPARE(contents(earlier + u'/' + kJournal), before);

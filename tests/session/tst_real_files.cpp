@@ -386,6 +386,8 @@ private:
         again.options.resume = true;
         m_window->refused.clear();
         session().open(again);
+        QVERIFY(m_window->refused.value(0).contains(u"is moved to"));
+        m_window->refused.removeFirst();
         QCOMPARE((m_window->refused + m_window->failed).join(u' '), QString());
         QCOMPARE(commandsIn(ledger()), commands);
         QCOMPARE(last().view->server(S1)->log.lastIndex().value, qstrlen(commands) + 1);

@@ -167,7 +167,8 @@ void FileCommands::chooseFile()
 {
     m_chooser->chooseToRead(
         {tr("Open a scenario, a saved run or a trace"),
-         {tr("Scenarios, traces and assignments (*.flotilla *.ndjson *.raft *.assignment)"),
+         {tr("Scenarios, runs, traces and assignments (*.flotilla *.ndjson *.raft *.assignment "
+             "*leader_logs.db)"),
           tr("All files (*)")},
          0,
          folder(),
@@ -182,12 +183,13 @@ void FileCommands::open(const QString &file)
             m_opener->openAny();
         return;
     }
-    if (QFileInfo(file).isDir()) {
-        if (!m_opener->openStored(file))
-            m_tests->openFolder(file);
+    const bool isFolder = QFileInfo(file).isDir();
+    if (!isFolder)
+        noteFolder(file);
+    if (m_opener->openStored(file))
         return;
-    }
-    noteFolder(file);
+    if (isFolder)
+        return m_tests->openFolder(file);
     const QString path = QFileInfo(file).absoluteFilePath();
     if (!QFileInfo::exists(file) && RecentFiles::list().contains(path)) {
         m_recent->forget(file);

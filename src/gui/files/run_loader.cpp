@@ -9,6 +9,7 @@
 #include "gui/files/run_book.h"
 #include "gui/words.h"
 #include "model/diagnosis.h"
+#include "servers/data_folder/data_folder.h"
 #include "session/backend_list.h"
 #include "session/snapshot.h"
 #include "sim/situation/start_check.h"
@@ -150,6 +151,12 @@ LoadedRun loadSetup(const RunSetup &setup)
 Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage)
 {
     const auto script = loadScript(file);
+    if (!script && QFileInfo(file).isFile()
+        && QFileInfo(file).fileName() == RunDirectory::ledgerName())
+        return inputError(RunLoader::tr("%1 has only the committed entries, and the other files of "
+                                        "its run are not beside it. Open the folder that it comes "
+                                        "from, or read it with an SQLite tool.")
+                              .arg(QDir::toNativeSeparators(file)));
     if (!script) {
         const auto text = situation::loadText(file);
         const bool isTable = !file.endsWith(u".flotilla") && text && situation::isTable(*text);
@@ -208,6 +215,25 @@ LoadedRun loadReadTrace(const QString &file, const std::shared_ptr<const Importe
     return run;
 }
 
+std::optional<PastRun> storedRunAt(const QString &path)
+{
+    const QFileInfo named(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
+    const RunDirectory directory(named.isDir() ? named.filePath() : named.path());
+    const bool isRecord = named.filePath() == directory.journalFile();
+    if (!named.exists()
+        || (!named.isDir() && !isRecord && named.filePath() != directory.ledgerFile()))
+        return std::nullopt;
+    // A record is a scenario too, which can be read while its folder is in use or read-only.
+    const bool isAlone =
+        !directory.lastPlayed().isValid() && !QFile::exists(directory.ledgerFile());
+    if (isRecord && (isAlone || !DataFolder::isFree(directory.path())))
+        return std::nullopt;
+    // The windows of earlier versions kept their databases in a folder below the record.
+    const RunDirectory above(QFileInfo(directory.path()).path());
+    const bool isBelow = above.wasRecorded() && above.liveFolder() == directory.path();
+    return (isBelow ? above : directory).describe();
+}
+
 LoadedRun loadServerFiles(const PastRun &past)
 {
     LoadedRun run = loadSetup(past.setup);
@@ -224,7 +250,12 @@ LoadedRun loadPast(const PastRun &past)
     const RunDirectory directory(past.root);
     LoadedRun run = loadServerFiles(past);
     run.title = pastRunTitle(past);
-    run.bookmarks = past.bookmarks;
+    if (!directory.wasRecorded()) {
+        run.notice = {MessageBar::Tone::Note,
+                      RunLoader::tr("The servers continue with the data that they had saved. The "
+                                    "timeline starts here, because this run was not recorded.")};
+        return run;
+    }
     auto journal = directory.readJournal();
     if (!journal) {
         run.notice = {MessageBar::Tone::Problem,

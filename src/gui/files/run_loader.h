@@ -60,9 +60,11 @@ struct LoadedRun {
 [[nodiscard]] LoadedRun loadFound(const FoundRun &found, const QString &title);
 [[nodiscard]] LoadedRun loadReadTrace(const QString &file,
                                       const std::shared_ptr<const ImportedTrace> &trace);
+/// Returns the stored run that a path names: its folder, or the leader_logs.db or run.flotilla in it.
+[[nodiscard]] std::optional<PastRun> storedRunAt(const QString &path);
 /// Loads a stored run as it was left. If its journal cannot be used, this is loadServerFiles().
 [[nodiscard]] LoadedRun loadPast(const PastRun &past);
-/// Returns a new run whose servers start with their files of a stored run.
+/// Returns a new run whose servers start with their files of a stored run, as for --resume.
 [[nodiscard]] LoadedRun loadServerFiles(const PastRun &past);
 
 /// Returns the size and the length of a run: "5 servers, 1.284 310 s".

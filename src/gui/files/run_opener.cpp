@@ -1,7 +1,9 @@
 #include "gui/files/run_opener.h"
 
 #include "gui/files/lesson_shelf.h"
+#include "servers/data_folder/data_folder.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <QSettings>
 
@@ -13,6 +15,12 @@ namespace {
 
 /// How often the run's directory gets the run's time, in case the program is killed.
 constexpr qint64 kNoteMillis = 5'000;
+
+bool isStoredIn(const LoadedRun &run, const QString &folder)
+{
+    const QString &own = run.source.journalFolder;
+    return !own.isEmpty() && !folder.isEmpty() && (own == folder || QDir(own) == QDir(folder));
+}
 
 } // namespace
 
@@ -38,14 +46,10 @@ bool RunOpener::open(Result<LoadedRun> loaded)
         return true;
     }
     RunSource &source = loaded->source;
-    if (loaded->storage == LoadedRun::Storage::NewFolder) {
-        const QString given = std::exchange(m_begin.dataFolder, {});
-        if (!given.isEmpty())
-            loaded->storage = LoadedRun::Storage::AsGiven;
-        source.options.resume = !given.isEmpty() && m_begin.resume;
-        source.options.dataFolder = given.isEmpty() ? m_book.newFolder() : given;
-        source.journalFolder = source.options.dataFolder;
-    }
+    note();
+    if (loaded->storage == LoadedRun::Storage::NewFolder)
+        giveFolder(*loaded);
+    m_isNamedFolderUsed = m_isNamedFolderUsed || isStoredIn(*loaded, m_begin.dataFolder);
     source.options.simulated = m_begin.simulated;
     source.options.durability = QSettings().value(kDurabilityKey) == QStringLiteral("os")
                                     ? Durability::Os
@@ -53,7 +57,6 @@ bool RunOpener::open(Result<LoadedRun> loaded)
     if (!source.token)
         source.token = std::make_shared<const bool>();
 
-    note();
     const bool waits = isOpening();
     if (m_state == State::Open && (isOwn() || !m_previous || !m_previous->isOwn))
         keep();
@@ -64,10 +67,51 @@ bool RunOpener::open(Result<LoadedRun> loaded)
     if (!m_run.setup.servers.empty())
         Q_EMIT ended();
     m_run = *std::move(loaded);
-    name(m_run.title);
+    Q_EMIT titled(m_run.title);
     if (!waits)
         Q_EMIT m_session->openRequested(m_run.source);
     return true;
+}
+
+void RunOpener::giveFolder(LoadedRun &run)
+{
+    const QString &named = m_begin.dataFolder;
+    const bool isFirst = !named.isEmpty() && !m_isNamedFolderUsed;
+    RunSource &source = run.source;
+    source.options.resume = isFirst && m_begin.resume;
+    source.replacesUnplayed = !named.isEmpty() && !source.options.resume && hasUnplayedRun(named);
+    const bool hasRun = !named.isEmpty() && RunDirectory(named).describe();
+    if (source.options.resume || source.replacesUnplayed || (isFirst && !hasRun)) {
+        run.storage = LoadedRun::Storage::AsGiven;
+        source.journalFolder = source.options.dataFolder = named;
+        return;
+    }
+    source.journalFolder = source.options.dataFolder = m_book.newFolder();
+    if (named.isEmpty())
+        return;
+    m_isNamedFolderUsed = true;
+    const QString place = (hasRun ? tr("%1 keeps the run that it has. This one is stored in %2.")
+                                  : tr("%1 stays as it is. This run is stored in %2."))
+                              .arg(QDir::toNativeSeparators(named),
+                                   QDir::toNativeSeparators(source.journalFolder));
+    if (run.notice.text.isEmpty())
+        run.notice.tone = MessageBar::Tone::Note;
+    run.notice.text += run.notice.text.isEmpty() ? place : u' ' + place;
+    if (isFirst && !run.notice.action) {
+        run.notice.actionText = tr("Open that run");
+        run.notice.action = [this] { openStored(m_begin.dataFolder); };
+    }
+}
+
+bool RunOpener::hasUnplayedRun(const QString &folder) const
+{
+    if (m_state == State::None || !isStoredIn(m_run, folder))
+        return RunDirectory(folder).isUnplayed() && DataFolder::isFree(folder);
+    if (!std::holds_alternative<NewRun>(m_run.source.run) || m_run.source.options.resume)
+        return (isOpening() || !m_isPlayed) && RunDirectory(folder).isUnplayed();
+    // This window has begun it, so its presets and its script's bookmarks are no loss.
+    const bool isPlain = m_run.source.script() == nullptr;
+    return isOpening() ? isPlain : !m_isPlayed && (!isPlain || m_run.bookmarks.empty());
 }
 
 void RunOpener::openFirst()
@@ -76,9 +120,14 @@ void RunOpener::openFirst()
         return Q_EMIT fileNamed(m_begin.file);
     m_book.forgetUnlived();
     const bool named = !m_begin.dataFolder.isEmpty();
-    if (const auto past = named ? RunDirectory(m_begin.dataFolder).describe() : std::nullopt) {
-        const bool hasFiles = !RunDirectory(past->folder).serversWithFiles().empty();
-        open(hasFiles && !m_begin.simulated ? loadServerFiles(*past) : loadPast(*past));
+    if (const auto past = named ? storedRunAt(m_begin.dataFolder) : std::nullopt) {
+        const bool resumes = m_begin.resume && !m_begin.simulated
+                             && !RunDirectory(past->folder).serversWithFiles().empty();
+        m_begin.dataFolder = past->root;
+        if (resumes)
+            open(loadServerFiles(*past));
+        else
+            openPast(*past);
         return;
     }
     const auto last = named ? std::nullopt : m_book.lastRun();
@@ -100,9 +149,22 @@ void RunOpener::openFirst()
     open(std::move(plain));
 }
 
-bool RunOpener::openStored(const QString &folder)
+void RunOpener::openPast(const PastRun &run)
 {
-    const auto past = RunDirectory(QFileInfo(folder).absoluteFilePath()).describe();
+    if (isStoredIn(m_run, run.root) && (isOpening() || m_state == State::Open))
+        return tell({MessageBar::Tone::Note,
+                     tr("The run in %1 is open already.").arg(QDir::toNativeSeparators(run.root))});
+    if (m_previous && isStoredIn(m_previous->run, run.root)) {
+        if (!m_previous->isOnDisk)
+            return openPrevious();
+        m_previous.reset(); // it would write an older state over the folder
+    }
+    open(loadPast(run));
+}
+
+bool RunOpener::openStored(const QString &path)
+{
+    const auto past = storedRunAt(path);
     if (past)
         openPast(*past);
     return past.has_value();
@@ -169,7 +231,8 @@ bool RunOpener::keep()
                       : isTrace    ? tr("Back to the trace")
                       : isLesson() ? tr("Back to the lesson")
                                    : tr("Back to the example"),
-                      isOwn()};
+                      isOwn(),
+                      m_state == State::Open && isOnDisk()};
     if (const auto *plan = std::get_if<NewRun>(&m_run.source.run))
         previous.run.begun = *plan;
     previous.run.source.run = KeptRun{};
@@ -240,14 +303,21 @@ bool RunOpener::requestWaiting()
 
 bool RunOpener::showOpened()
 {
-    if (m_superseded)
-        RunDirectory(m_superseded->source.journalFolder).create(m_superseded->setup);
+    if (m_superseded) {
+        const RunDirectory skipped(m_superseded->source.journalFolder);
+        skipped.create(m_superseded->setup);
+        skipped.setTitle(m_superseded->title);
+    }
     if (requestWaiting())
         return false;
     setState(State::Open);
     m_isPlayed = false;
     m_snapshot = {};
     m_isUnnotedTold = false;
+    // A record that could not be continued has been moved, and its bookmarks with it.
+    if (const auto *recorded = std::get_if<RecordedRun>(&m_run.source.run);
+        recorded && recorded->isStored)
+        m_run.bookmarks = directory().bookmarks();
     const auto failure = directory().create(m_run.setup);
     name(m_run.title);
     RunNotice notice = std::exchange(m_run.notice, {});

@@ -33,8 +33,8 @@ public:
     };
     struct Begin {
         QString file;       ///< a scenario, a trace or a link to open; "": a plain cluster
-        QString dataFolder; ///< for the first run; "": a new one in the book
-        bool resume = false;
+        QString dataFolder; ///< for the first run that is played; "": a new one in the book
+        bool resume = false; ///< the first run starts with the servers' files in that folder
         bool simulated = !kHasRealServers; ///< all runs of this window, as in ClusterOptions
         bool continues = false; ///< without a file: open the last run or lesson where it was left
         QString page = {};      ///< address of the web page that links lead to
@@ -67,9 +67,10 @@ public:
         return open(loadScenario(file, firstPage));
     }
     bool openLink(const QString &link) { return open(loadLink(link)); }
-    void openPast(const PastRun &run) { open(loadPast(run)); }
-    /// Opens the stored run in a folder. Returns false if it has none.
-    bool openStored(const QString &folder);
+    /// Continues a stored run as it was left. Every way to open a folder leads here.
+    void openPast(const PastRun &run);
+    /// Opens the stored run that a path names, as for storedRunAt(). Returns false if there is none.
+    bool openStored(const QString &path);
     /// Starts the current lesson again, and plays it up to a page, from 1.
     void openAtPage(std::size_t page);
     /// Returns to the run that is kept.
@@ -130,8 +131,13 @@ private:
         QString words;   ///< says so to the user
         QString wayBack; ///< the text of the button that returns to it
         bool isOwn = true; ///< it is neither a lesson, an example with pages, nor a trace
+        bool isOnDisk = false;
     };
 
+    /// Chooses the folder of a new run. Its notice names the place if that is not Begin::dataFolder.
+    void giveFolder(LoadedRun &run);
+    /// True if a new run may replace the one in this folder.
+    [[nodiscard]] bool hasUnplayedRun(const QString &folder) const;
     void setState(State state);
     void tell(const RunNotice &notice);
     /// Tells the first failure to write the run's run.ini.
@@ -159,6 +165,7 @@ private:
     Snapshot m_snapshot;     ///< the last one, without its feed
     bool m_isPlayed = false; ///< time has run since the run was opened
     bool m_isUnnotedTold = false;
+    bool m_isNamedFolderUsed = false; ///< Begin::dataFolder has been given to a run, or passed over
     QElapsedTimer m_sinceNoted;
 };
 

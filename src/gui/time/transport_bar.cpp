@@ -5,6 +5,7 @@
 #include "gui/keys/key_texts.h"
 #include "gui/keys/typing.h"
 #include "gui/selection.h"
+#include "gui/sending.h"
 #include "gui/widgets/glyphs.h"
 #include "gui/words.h"
 #include "model/command_label.h"
@@ -185,17 +186,6 @@ void TransportBar::show(const Snapshot &snapshot)
     showPrompt();
 }
 
-const ClientView *TransportBar::sendingClient() const
-{
-    const Snapshot &shown = m_session->shown();
-    if (!shown.view || shown.view->clients.empty()
-        || !shown.can.takes(act::Submit{{}, "put x 1", {}}))
-        return nullptr;
-    const auto &clients = shown.view->clients;
-    const auto chosen = std::ranges::find(clients, m_client.value_or(NodeId{}), &ClientView::id);
-    return chosen == clients.end() ? &clients.front() : &*chosen;
-}
-
 void TransportBar::focusSubmit(std::optional<NodeId> server)
 {
     m_server = server;
@@ -206,29 +196,30 @@ void TransportBar::focusSubmit(std::optional<NodeId> server)
 void TransportBar::submit()
 {
     const QString text = m_ui->submitEdit->text();
-    const ClientView *client = sendingClient();
-    if (text.isEmpty() || client == nullptr)
+    if (text.isEmpty() || !takesCommands(m_session->shown()))
         return;
     m_ui->submitEdit->setText({}); // after clear(), Ctrl+Z would seem to take the command back
     const std::string command = typedCommand(text.toStdString());
-    m_session->act(act::Submit{client->id, command, std::exchange(m_server, {})});
+    m_session->actAll(
+        sendingActions(m_session->shown(), command, std::exchange(m_server, {}), m_client));
     showPrompt();
     Q_EMIT left();
 }
 
 void TransportBar::showPrompt()
 {
-    const ClientView *client = sendingClient();
+    const bool takes = takesCommands(m_session->shown());
     // A field that is disabled loses the focus, and a space in the rest of the text would be Play.
-    m_ui->submitEdit->setEnabled(client != nullptr || m_ui->submitEdit->hasFocus());
-    m_ui->submitButton->setEnabled(client != nullptr);
-    if (client == nullptr)
+    m_ui->submitEdit->setEnabled(takes || m_ui->submitEdit->hasFocus());
+    m_ui->submitButton->setEnabled(takes);
+    if (!takes)
         return m_ui->submitEdit->setPlaceholderText(tr("This run takes no commands"));
     const ClusterView &view = *m_session->shown().view;
     const QString prompt = m_server && view.server(*m_server)
                                ? tr("Send a command to %1").arg(nameOf(view, *m_server))
                                : tr("Send a command, such as x=1");
-    m_ui->submitEdit->setPlaceholderText(view.clients.size() > 1
+    const ClientView *client = sendingClient(m_session->shown(), m_client);
+    m_ui->submitEdit->setPlaceholderText(client != nullptr && view.clients.size() > 1
                                              ? tr("%1: %2").arg(nameOf(view, client->id), prompt)
                                              : prompt);
 }

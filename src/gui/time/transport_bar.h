@@ -47,8 +47,6 @@ protected:
 private:
     void showClock(const Snapshot &snapshot);
     void show(const Snapshot &snapshot);
-    /// Returns nullptr if the run takes no commands.
-    [[nodiscard]] const ClientView *sendingClient() const;
     void arrange();
     void submit();
     void showPrompt();

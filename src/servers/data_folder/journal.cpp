@@ -93,15 +93,6 @@ Result<SealedLines> readSealed(const QString &fileName)
     return SealedLines{bytes.first(whole), whole < bytes.size()};
 }
 
-/// True if the journal is damaged, or goes further than a run in which nothing has happened.
-bool isOfAnotherRun(const QString &fileName, const Engine &run)
-{
-    if (run.turns() > 0 || run.recording().size() > 0)
-        return false;
-    const auto end = endOfJournalFile(fileName);
-    return !end || *end > run.now() || !readSealed(fileName);
-}
-
 Result<Done> saveJournal(const QString &name, const std::string &text)
 {
     return saveFile(name, [&](QSaveFile &file) {
@@ -128,9 +119,6 @@ bool Journal::rewrite(const Engine &run)
     if (!isOpen())
         return true;
     const QString name = m_directory.journalFile();
-    const bool isFirstWrite = !m_mark;
-    if (isFirstWrite && isOfAnotherRun(name, run))
-        m_directory.moveRecordsAside();
     m_file.close();
     m_size = 0;
     const std::string text = wholeText(run);

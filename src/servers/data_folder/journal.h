@@ -28,7 +28,7 @@ public:
 
     /// Sets the directory and the initial setup of the next run. Nothing is written yet.
     void open(RunDirectory directory, RunSetup begun);
-    /// Replaces the file by the whole run so far. The record of another run is moved aside first.
+    /// Replaces the file by the whole run so far.
     bool rewrite(const Engine &run);
     /// Appends the new actions and the current time. Writes the whole run if the file has none of it.
     bool append(const Engine &run);

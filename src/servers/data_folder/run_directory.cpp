@@ -288,23 +288,29 @@ std::optional<PastRun> RunDirectory::describe() const
     // A run with committed entries was played, even if its times are lost. So was one with a damaged mark.
     const bool hasCommitted = WrittenMark(live.ledgerFile()).read().value_or(1) > 0;
     const QDateTime played = lastPlayed();
-    PastRun run{m_path,
-                live.path(),
-                std::move(stored->setup),
-                stored->isGuess && !played.isValid(),
-                std::max({Instant{ini.value(run_ini::kEnd).toLongLong()},
-                          endOfJournalFile(journalFile()).value_or(Instant{}),
-                          Instant{hasCommitted ? 1 : 0}}),
-                ini.value(run_ini::kTitle).toString(),
-                played,
-                {}};
+    return PastRun{m_path,
+                   live.path(),
+                   std::move(stored->setup),
+                   stored->isGuess && !played.isValid(),
+                   std::max({Instant{ini.value(run_ini::kEnd).toLongLong()},
+                             endOfJournalFile(journalFile()).value_or(Instant{}),
+                             Instant{hasCommitted ? 1 : 0}}),
+                   ini.value(run_ini::kTitle).toString(),
+                   played,
+                   bookmarks()};
+}
+
+std::vector<RunBookmark> RunDirectory::bookmarks() const
+{
+    QSettings ini(filePath(stored_name::kRunIni), QSettings::IniFormat);
+    std::vector<RunBookmark> all;
     const int count = ini.beginReadArray(run_ini::kBookmarks);
     for (int i = 0; i < count; ++i) {
         ini.setArrayIndex(i);
-        run.bookmarks.push_back({Instant{ini.value(run_ini::kAt).toLongLong()},
-                                 ini.value(run_ini::kCaption).toString()});
+        all.push_back({Instant{ini.value(run_ini::kAt).toLongLong()},
+                       ini.value(run_ini::kCaption).toString()});
     }
-    return run;
+    return all;
 }
 
 QDateTime RunDirectory::lastPlayed() const
@@ -389,12 +395,12 @@ Result<JournalledRun> RunDirectory::readJournal() const
     return readJournalFile(journalFile());
 }
 
-/// Returns the names of the files in which the run and its branches are recorded.
+/// Returns the names of the files in which the run, its branches and its bookmarks are recorded.
 QStringList RunDirectory::recordFiles() const
 {
     QStringList names = QDir(m_path).entryList({stored_name::kJournal,
                                                 WrittenMark(stored_name::kJournal).fileName(),
-                                                stored_name::kBranchesIni},
+                                                stored_name::kRunIni, stored_name::kBranchesIni},
                                                QDir::Files);
     for (const auto &[id, file] : branchJournals())
         if (endOfJournalFile(file)) // else it is a scenario with such a name
@@ -435,14 +441,56 @@ QDir RunDirectory::makeEarlierFolder() const
     return {folder};
 }
 
-void RunDirectory::moveRecordsAside() const
+std::optional<RunSetup> RunDirectory::setupOfEmptyRecord() const
 {
-    const QStringList records = recordFiles();
-    if (records.isEmpty())
-        return;
+    if (endOfJournalFile(journalFile()) != Instant{} || !branchJournals().empty()
+        || !bookmarks().empty())
+        return std::nullopt;
+    auto journal = readJournal();
+    if (!journal || journal->run.end.turnsFirst > 0)
+        return std::nullopt;
+    // A record has the setup of the network and of the disks as actions.
+    const Recording &actions = journal->run.actions;
+    for (std::size_t i = 0; i < actions.size(); ++i)
+        if (!std::holds_alternative<act::Net>(actions[i].action)
+            && !std::holds_alternative<act::Disk>(actions[i].action))
+            return std::nullopt;
+    return std::move(journal->run.begun);
+}
+
+bool RunDirectory::isUnplayed() const
+{
+    const auto isEmpty = [](const ServerSetup &server) {
+        return server.state == PersistentState{} && !server.isLost;
+    };
+    const auto setup = setupOfEmptyRecord();
+    const auto run = setup ? describe() : std::nullopt;
+    return setup && run && run->end == Instant{} && branchFolders().isEmpty()
+           && std::ranges::all_of(setup->servers, isEmpty);
+}
+
+Result<QString> RunDirectory::moveRecordsAside() const
+{
+    if (!wasRecorded() || setupOfEmptyRecord())
+        return QString();
     const QDir earlier = makeEarlierFolder();
-    for (const QString &name : records)
-        renamePath(filePath(name), earlier.filePath(name));
+    QStringList moved;
+    for (const QString &name : recordFiles()) {
+        if (renamePath(filePath(name), earlier.filePath(name))) {
+            moved << name;
+            continue;
+        }
+        for (const QString &back : std::as_const(moved))
+            renamePath(earlier.filePath(back), filePath(back));
+        QDir().rmdir(earlier.path());
+        return fileError(QStringLiteral("%1 cannot be moved to %2, and a new run would replace it; "
+                                        "free some space, or close the program that has it open")
+                             .arg(QDir::toNativeSeparators(filePath(name)),
+                                  QDir::toNativeSeparators(earlier.path())));
+    }
+    syncPath(earlier.path());
+    syncPath(m_path);
+    return earlier.path();
 }
 
 Result<QString> RunDirectory::copyAside() const

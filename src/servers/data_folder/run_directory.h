@@ -69,6 +69,11 @@ public:
     /// Returns the branches, except those whose journal cannot be read. If branches.ini is lost,
     /// they have no names.
     [[nodiscard]] PastBranches readBranches() const;
+    [[nodiscard]] std::vector<RunBookmark> bookmarks() const;
+    /// True if a run was recorded here, even if only a part of its record is left.
+    [[nodiscard]] bool wasRecorded() const { return !recordFiles().isEmpty(); }
+    /// True if the directory has a recorded run of empty servers in which nothing has happened.
+    [[nodiscard]] bool isUnplayed() const;
 
     /// Creates the directory if necessary, and writes the setup to run.ini. The next three
     /// functions do nothing until run.ini exists. All four return why it cannot be written.
@@ -99,8 +104,9 @@ public:
     /// Replaces the servers' files, but not the ledger, by copies of those in another directory.
     [[nodiscard]] Result<Done> takeServerFiles(const RunDirectory &from) const;
 
-    /// Moves the journals and branches.ini, if there are any, to a new folder earlier-N.
-    void moveRecordsAside() const;
+    /// Moves the record, with its branches and bookmarks, to a new folder earlier-N. Returns its
+    /// path; empty if the record has only a setup. After an error, all files are where they were.
+    [[nodiscard]] Result<QString> moveRecordsAside() const;
     /// Copies them, and the databases, to a new folder earlier-N. Returns its path.
     [[nodiscard]] Result<QString> copyAside() const;
     /// Renames a database and its companion files, so that a new one can be created. Returns the
@@ -146,6 +152,8 @@ private:
                                                       const std::function<void(QSettings &)> &edit);
     [[nodiscard]] std::map<int, QString> branchJournals() const;
     [[nodiscard]] QStringList recordFiles() const;
+    /// Returns the setup of a record that has no time, action, branch or bookmark; else nothing.
+    [[nodiscard]] std::optional<RunSetup> setupOfEmptyRecord() const;
     [[nodiscard]] QDir makeEarlierFolder() const;
     [[nodiscard]] QStringList otherEntries() const;
     [[nodiscard]] std::optional<StoredSetup> findSetup(const RunDirectory &files,

@@ -81,6 +81,7 @@ struct BackendReport {
     QString clientCommand;        ///< a command line that connects to the cluster
     std::uint16_t clientPort = 0; ///< of the first server, for external clients; 0 if it is closed
     std::vector<std::pair<NodeId, NodeId>> heldLinks; ///< from, to
+    std::vector<NodeId> outsideClients;               ///< they send only their own commands
     RealParts real;
     Observations observations;
     QString filesProblem; ///< why the files lack a part of the run, and what to do; else ""

@@ -61,6 +61,7 @@ struct RunSource {
     bool isInteractive = true;
     /// When another run replaces this one, the session keeps it as long as a copy of this exists.
     std::shared_ptr<const void> token = {};
+    bool replacesUnplayed = false; ///< the run takes the place of an unplayed one in its folder
 
     /// Returns a run that plays a scenario, on the back end that it names.
     [[nodiscard]] static RunSource of(Script script, std::size_t firstPage = 0, Instant playTo = {})

@@ -225,6 +225,9 @@ void BuiltInBackend::report(BackendReport &report)
     report.ledgerRows = servers.ledger().size();
     for (const ServerView &server : servers.servers())
         report.options.push_back(servers.optionsOf(server.id));
+    for (const ClientView &client : servers.clients())
+        if (servers.isOutside(client.id))
+            report.outsideClients.push_back(client.id);
     report.violations = servers.violations();
     report.unchecked = servers.unchecked();
     report.determinism = cluster.determinism();

@@ -78,7 +78,11 @@ private:
     /// Returns nullptr if the servers are simulated.
     [[nodiscard]] Cluster *realCluster() const;
     Result<Done> startPlanned(const NewRun &plan);
+    /// Starts servers with new files, or with those that are resumed. An earlier record is moved.
     Result<Done> startNew(RunSetup setup);
+    /// Starts servers that take over the files of an unplayed run.
+    Result<Done> startInPlace(RunSetup setup);
+    Result<Done> setNetwork(const std::optional<act::Net> &network);
     /// Starts servers at a checkpoint, and gives them the journal and the files of the open folder.
     Result<Done> continueFrom(const BuiltInCheckpoint &checkpoint);
     [[nodiscard]] NewServers startFrom(const BuiltInCheckpoint &checkpoint);

@@ -46,7 +46,7 @@ Result<Done> BuiltInBackend::prepareFolder(FolderHistory &history, RecordedRun &
     if (auto settled = history.settleRecord(); !settled)
         return settled;
     if (!run.isStored)
-        return directory.describe() ? history.keepOther() : Done{};
+        return directory.describe() && !m_source.replacesUnplayed ? history.keepOther() : Done{};
     if (!QFile::exists(directory.pendingFile()))
         return Done{};
     auto journal = directory.readJournal(); // it may be another branch's now
@@ -93,8 +93,7 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
         if (!later && startWithServerFiles()) {
             tellOfFolder(
                 tr("leader_logs.db has commits that the record of this run lacks, so a new "
-                   "run starts with the data that the servers had saved. The record is "
-                   "kept in the newest folder “earlier-…”."));
+                   "run starts with the data that the servers had saved."));
             return Done{};
         }
         if (auto kept = later ? Done{} : history.keepOther(); !kept)

@@ -5,6 +5,7 @@
 #include "servers/cluster/simulated_cluster.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QFileInfo>
 #include <QScopedValueRollback>
 
@@ -20,6 +21,16 @@ Result<std::unique_ptr<LiveCluster>> asLive(Result<std::unique_ptr<Made>> made)
     return std::unique_ptr<LiveCluster>(*std::move(made));
 }
 
+/// Moves the latency of the network from a setup to an action, since a record has it only as one.
+std::optional<act::Net> takeNetwork(RunSetup &setup)
+{
+    const LinkTraits network = setup.links.commonTraits();
+    if (network == LinkTraits())
+        return std::nullopt;
+    setup.links.setTraits({});
+    return act::Net{false, TraitsChange::to(network)};
+}
+
 } // namespace
 
 Cluster *BuiltInBackend::realCluster() const
@@ -29,8 +40,13 @@ Cluster *BuiltInBackend::realCluster() const
 
 Result<Done> BuiltInBackend::startPlanned(const NewRun &plan)
 {
-    if (auto opened = openFolder(m_source.options.resume); !opened)
+    const bool replaces =
+        m_source.replacesUnplayed
+        && endOfJournalFile(RunDirectory(m_source.journalFolder).journalFile()) == Instant{};
+    if (auto opened = openFolder(m_source.options.resume || replaces); !opened)
         return opened;
+    if (replaces)
+        return startInPlace(plan.setup);
     if (!m_folder || !m_source.options.resume)
         return startNew(plan.setup);
     const RunDirectory &directory = m_folder->directory();
@@ -46,11 +62,7 @@ Result<Done> BuiltInBackend::startPlanned(const NewRun &plan)
 
 Result<Done> BuiltInBackend::startNew(RunSetup setup)
 {
-    // A record has the latency of the network only as an action.
-    const LinkTraits network = setup.links.commonTraits();
-    const bool setsNetwork = network != LinkTraits() && !m_source.journalFolder.isEmpty();
-    if (setsNetwork)
-        setup.links.setTraits({});
+    const auto network = m_source.journalFolder.isEmpty() ? std::nullopt : takeNetwork(setup);
     ClusterOptions options = m_source.options;
     options.openFolder = m_folder;
     auto cluster = options.simulated ? asLive(SimulatedCluster::make(setup, options))
@@ -60,17 +72,39 @@ Result<Done> BuiltInBackend::startNew(RunSetup setup)
         return servers.error();
     m_begun = (*servers)->cluster->engine().setup(); // with what a resumed folder held
     const RunDirectory directory(m_source.journalFolder);
-    if (!directory.path().isEmpty() && !(*servers)->cluster->engine().recording().empty())
-        directory
-            .moveRecordsAside(); // with its disks' actions, the journal takes it for the same run
+    const auto moved = directory.path().isEmpty() ? QString() : directory.moveRecordsAside();
+    if (!moved)
+        return moved.error();
+    if (!moved->isEmpty())
+        tellOfFolder(tr("A new record begins. The earlier one, with any branches and bookmarks, "
+                        "is moved to %1.")
+                         .arg(QDir::toNativeSeparators(*moved)));
     m_journal.open(directory, m_begun);
     adopt(*std::move(servers));
     m_journal.rewrite(*engine());
     QCoreApplication::sendPostedEvents(m_servers->cluster.get()); // its notes on the folder
-    if (setsNetwork)
-        if (const auto set = apply(act::Net{false, TraitsChange::to(network)}); !set)
-            return set.error();
-    return Done{};
+    return setNetwork(network);
+}
+
+/// The databases are rewritten as for another branch, so a program that has one open follows.
+Result<Done> BuiltInBackend::startInPlace(RunSetup setup)
+{
+    const auto network = takeNetwork(setup);
+    const auto start = replay(setup, {}, {});
+    if (!start)
+        return start.error();
+    m_folder->adoptCluster();
+    m_begun = std::move(setup);
+    const auto started = continueFrom(start->state);
+    return started ? setNetwork(network) : started;
+}
+
+Result<Done> BuiltInBackend::setNetwork(const std::optional<act::Net> &network)
+{
+    if (!network)
+        return Done{};
+    const auto set = apply(*network);
+    return set ? Result<Done>(Done{}) : set.error();
 }
 
 Result<Done> BuiltInBackend::continueFrom(const BuiltInCheckpoint &checkpoint)
