@@ -124,7 +124,7 @@ function(flotilla_test_program target folder source)
 endfunction()
 
 # These try again what other tests try once: with many seeds, on the second engine, or at random.
-set(long_tests "_simulated$|_plain_loop$|^tst_(mixing|monkey)$")
+set(long_tests "_simulated$|_plain_loop$|^tst_(mixing|monkey|open_folder)$")
 
 # flotilla_test(NAME FOLDER "COMMAND" [VARIABLE=value ..])
 function(flotilla_test name folder command)
@@ -159,6 +159,10 @@ foreach(source IN LISTS tests)
     if(name STREQUAL "tst_mixing")
         flotilla_test(${name}_briefly ${folder}
             "${command};runsAreRight;runsWithDisksAreRight;runsWithHazardsAreJudgedRight" FLOTILLA_SEEDS=1..15)
+    endif()
+    if(name STREQUAL "tst_open_folder") # it opens each released folder in each way
+        set_tests_properties(${folder}/${name} PROPERTIES TIMEOUT 900)
+        flotilla_test(${name}_briefly ${folder} "${command}" FLOTILLA_RELEASED=ef630f61)
     endif()
     # What the window does with a run, it does with simulated servers too.
     if(name MATCHES "^tst_(session|session_branches|pace|follow|autopilot)$")

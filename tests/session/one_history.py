@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Makes random moves on one data folder. After each, leader_logs.db has the current branch's commits.
+"""Makes random moves on one data folder. After each, leader_logs.db has the current branch's commits,
+and the run's branches and bookmarks and the user's own files and tables are still there.
 
 Usage: one_history.py REMOTE_WINDOW FLOTILLA_CLI FIRST_SEED LAST_SEED
 """
@@ -8,14 +9,28 @@ import collections
 import contextlib
 import pathlib
 import random
+import re
+import shutil
 import sqlite3
 import subprocess
 import sys
 import tempfile
 import time
+import typing
 
 WINDOW, CLI = sys.argv[1:3]
 COUNTS: collections.Counter[str] = collections.Counter()
+MOVED = re.compile(r"^.*The earlier one, with any branches and bookmarks, is moved to (.*)\.\n", re.MULTILINE)
+OWN_FILES = ["node-S1_backup.db", "node-S2 copy.db", "node-notes.db", "leader_logs-old.db", "left-over.flotilla",
+             "notes.txt", "branch-notes/plan.txt"]
+
+
+class Record(typing.NamedTuple):
+    """The part of a run that only its record has."""
+
+    micros: int = 0
+    branches: int = 1
+    bookmarks: tuple[str, ...] = ()
 
 
 def rows_of(connection: sqlite3.Connection) -> list[str]:
@@ -33,10 +48,12 @@ class Sequence:
         self.log = home / "log"
         self.moves: list[str] = []
         self.rows: list[str] = []  # as the program has last said
+        self.record = Record()  # likewise
+        self.files: dict[str, bytes] = {}  # the user's own
+        self.notes: dict[str, list[int]] = {}  # the rows of the user's table, by database
         self.waits = False
-        self.program = self.start(WINDOW, str(self.folder), "new")
-        self.ask("elect")
-        self.reader = sqlite3.connect(self.file, isolation_level=None, timeout=60)
+        self.program = self.start(WINDOW, str(self.folder), self.choose(new=2, successor=1))
+        self.reader = sqlite3.connect(":memory:")
 
     def start(self, *command: str) -> "subprocess.Popen[str]":
         with self.log.open("a") as log:
@@ -55,7 +72,8 @@ class Sequence:
     def ask(self, verb: str) -> str:
         number = self.random.randrange(1_000_000)
         self.write(f"{verb} {number}")
-        state, *self.rows = self.read()
+        state, micros, branches, bookmarks, *self.rows = self.read()
+        self.record = Record(int(micros), int(branches), tuple(sorted(bookmarks.split(",")[1:])))
         self.waits = state == "waiting"
         return f"c{number}"
 
@@ -69,16 +87,47 @@ class Sequence:
         assert rows_of(self.reader) == self.rows, f"the file has {rows_of(self.reader)}, not {self.rows}"
         with contextlib.closing(sqlite3.connect(self.file, timeout=60)) as newcomer:
             assert rows_of(newcomer) == self.rows
-        assert len(list(self.folder.rglob("*.db"))) == 4, "there is a pile of databases"
+        databases = [file for file in self.folder.rglob("*.db") if file.name not in self.files]
+        assert len(databases) == 4, "there is a pile of databases"
         assert not list(self.folder.glob("*.lost-*"))
+        for name, content in self.files.items():
+            file = self.folder / name
+            assert file.exists() and file.read_bytes() == content, f"the user's {name} is lost"
+        for name, notes in self.notes.items():
+            with contextlib.closing(sqlite3.connect(self.folder / name, timeout=60)) as tool:
+                kept = [row[0] for row in tool.execute("SELECT log_index FROM notes ORDER BY rowid")]
+            assert kept == notes, f"the user's table in {name} has {kept}, not {notes}"
+
+    def add_file(self) -> None:
+        name = self.random.choice(OWN_FILES)
+        self.moves.append(name)
+        file = self.folder / name
+        file.parent.mkdir(exist_ok=True)
+        if name.startswith(("node-S", "leader_logs")):
+            shutil.copy(self.folder / (re.findall(r"node-S\d|leader_logs", name)[0] + ".db"), file)
+        else:
+            file.write_text(" ".join(self.moves))
+        self.files[name] = file.read_bytes()
+
+    def add_note(self) -> None:
+        """A note refers to the last commit, which an Undo may take back."""
+        self.ask("elect")
+        name = self.random.choice(["leader_logs.db", "leader_logs.db", "node-S2.db"])
+        action = self.random.choice(["CASCADE", "RESTRICT"])
+        refers = f"REFERENCES commits (log_index) ON DELETE {action}" if name == self.file.name else ""
+        self.moves.append(f"note in {name}")
+        with contextlib.closing(sqlite3.connect(self.folder / name, timeout=60)) as tool, tool:
+            tool.execute(f"CREATE TABLE IF NOT EXISTS notes (log_index INTEGER {refers})")
+            tool.execute("INSERT INTO notes VALUES (?)", [len(self.rows)])
+        self.notes.setdefault(name, []).append(len(self.rows))
 
     def check_added(self, before: list[str], command: str) -> None:
         assert self.rows[:len(before)] == before and self.rows[-1].endswith(":" + command), self.rows
 
-    def send(self) -> None:
+    def send(self, verb: str = "send") -> None:
         before = self.rows
         self.ask("elect")
-        self.check_added(before, self.ask("send"))
+        self.check_added(before, self.ask(verb))
 
     def lock(self) -> None:
         self.ask("elect")
@@ -96,6 +145,7 @@ class Sequence:
         self.ask("undo")
         undone, seconds = self.rows, time.monotonic() - begin
         assert undone == done[:-1]
+        earlier = self.record
         self.check()
         self.ask("redo")
         assert self.rows == done
@@ -104,6 +154,8 @@ class Sequence:
         self.end(kills=True)
         self.rows = rows_of(self.reader)
         assert self.rows in (done, undone)
+        if self.rows == undone:
+            self.record = earlier
         if (self.folder / "pending.flotilla").exists():
             COUNTS["half-written Undo, " + ("dropped" if self.rows == done else "completed")] += 1
 
@@ -120,22 +172,56 @@ class Sequence:
 
     def run(self) -> None:
         command = f"r{len(self.moves)}"
-        subprocess.run([CLI, "drive", "--data", str(self.folder), "--resume"], check=True, text=True,
-                       input=f'cluster 3\nrun 1s\npropose leader "{command}"\nrun 200ms\n', stdout=subprocess.DEVNULL)
+        self.program = self.start(CLI, "drive", "--data", str(self.folder), "--resume")
+        self.program.communicate(f'cluster 3\nrun 1s\npropose leader "{command}"\nrun 200ms\n')
+        assert self.program.returncode == 0
         before, self.rows = self.rows, rows_of(self.reader)
         self.check_added(before, command)
 
+    def check_record(self, left: Record) -> None:
+        """A kill during an Undo may keep the undone branch as a further one."""
+        assert self.record.branches in (left.branches, left.branches + 1), f"{self.record} is not {left}"
+        assert self.record._replace(branches=left.branches) == left, f"{self.record} is not {left}"
+
+    def check_moved(self, left: Record, rows: list[str], said: str) -> None:
+        """The window finds the record in the folder that was named."""
+        places = MOVED.findall(said)
+        assert places, f"nobody says where {left} is"
+        with tempfile.TemporaryDirectory() as home:
+            window = self.program, self.rows, self.record
+            self.program = self.start(WINDOW, shutil.copytree(places[0], home + "/moved"), "argument")
+            try:
+                self.ask("wait")
+                self.check_record(left)
+                assert self.rows == rows, f"the moved record has {self.rows}, not {rows}"
+            finally:
+                self.end(kills=True)
+                self.program, self.rows, self.record = window
+
     def go_on(self) -> None:
         self.check()
-        between = self.choose(serve=4, drive=1, window=5)
+        left, rows, logged = self.record, self.rows, len(self.log.read_text())
+        between = self.choose(serve=3, drive=1, window=6)
         if between == "serve":
             self.serve()
         elif between == "drive":
             self.run()
         before = self.rows
-        self.program = self.start(WINDOW, str(self.folder), self.choose(record=3, files=1))
+        way = self.choose(flag=3, argument=1, ledger=1, menu=1, record=1, drop=1, resume=1)
+        self.program = self.start(WINDOW, str(self.folder), way)
         self.ask("wait")
         assert self.rows == before, f"the window continues {self.rows}, not {before}"
+        said = self.log.read_text()[logged:]
+        if between == "window" and way != "resume":
+            self.check_record(left)
+            assert not said, "a record that is continued stays"
+            return
+        assert self.record[1:] == Record()[1:], f"a new record has {self.record}"
+        assert (self.record.micros == 0) == (way == "resume")
+        if left != Record():
+            self.check_moved(left, rows, said)
+        if self.random.random() < 0.5:
+            self.send("type")
 
     def choose(self, **weights: int) -> str:
         choice = self.random.choices(list(weights), list(weights.values()))[0]
@@ -144,10 +230,17 @@ class Sequence:
         return choice
 
     def play(self) -> None:
-        for _ in range(12):
-            move = self.choose(send=8, undo=5, redo=3, branch=3, switch=3, lock=1, kill=1, close=1, kill_in_undo=2)
-            if move == "send":
-                self.send()
+        self.ask("elect")
+        self.reader = sqlite3.connect(self.file, isolation_level=None, timeout=60)
+        for _ in range(14):
+            move = self.choose(send=6, type=2, undo=5, redo=3, branch=3, switch=3, bookmark=3, file=2, note=2, lock=1,
+                               kill=1, close=2, kill_in_undo=2)
+            if move in ("send", "type"):
+                self.send(move)
+            elif move == "file":
+                self.add_file()
+            elif move == "note":
+                self.add_note()
             elif move == "lock":
                 self.lock()
             elif move == "kill_in_undo":
@@ -161,7 +254,7 @@ class Sequence:
             self.check()
         self.send()
         self.check()
-        assert not self.log.read_text(), "a program has warned"
+        assert not MOVED.sub("", self.log.read_text()), "a program has warned"
 
 
 def main() -> int:
@@ -172,7 +265,7 @@ def main() -> int:
             sequence = Sequence(seed, pathlib.Path(home))
             try:
                 sequence.play()
-            except (AssertionError, sqlite3.Error, subprocess.CalledProcessError) as error:
+            except (AssertionError, OSError, sqlite3.Error, subprocess.CalledProcessError) as error:
                 failed += 1
                 print(f"seed {seed}: {error!r}", ", ".join(sequence.moves), sequence.log.read_text(), sep="\n", flush=True)
             finally:

@@ -1,77 +1,122 @@
-// The window's way of opening and playing a stored run, without its widgets. one_history.py sends
-// it one move per line, and gets the commands that the current branch has committed.
-// Usage: remote_window FOLDER new|record|files
+// The window, moved by lines on standard input. one_history.py sends it one move per line, and gets
+// the time, the branches, the bookmarks and the commands that the current branch has committed.
+// Usage: remote_window FOLDER new|successor|WAY, with the ways of gui/ways_to_open.h
 
-#include "gui/files/run_book.h"
-#include "gui/files/run_loader.h"
+#include "gui/time/bookmarks.h"
+#include "gui/ways_to_open.h"
 #include "session/session.h"
 
-#include <QCoreApplication>
+#include <QApplication>
 #include <QEventLoop>
+#include <QLineEdit>
+#include <QSettings>
+#include <QStandardPaths>
 
+#include <algorithm>
 #include <iostream>
 
 using namespace flotilla;
 
 namespace {
 
+MainWindow::Begin commandLine(const QString &folder, const QString &way)
+{
+    const bool isNew = way == u"new" || way == u"successor";
+    return test::beginToOpen(isNew ? QStringLiteral("flag") : way, folder);
+}
+
 class RemoteWindow {
 public:
-    RemoteWindow(const QString &folder, const QString &how)
+    RemoteWindow(const QString &folder, const QString &way)
+        : m_window(RunBook(folder + QStringLiteral("-book")), commandLine(folder, way))
     {
-        for (const auto signal : {&Session::opened, &Session::branched, &Session::snapshotTaken})
-            QObject::connect(&m_session, signal, [this](const Snapshot &snapshot) {
-                m_last = snapshot;
-                m_session.shown();
-            });
-        QObject::connect(&m_session, &Session::failed,
-                         [](const QString &why) { qFatal("%s", qPrintable(why)); });
-        QObject::connect(&m_session, &Session::refused,
-                         [](const QString &why) { qInfo("%s", qPrintable(why)); });
-        const auto past = RunDirectory(folder).describe();
-        LoadedRun run = how == u"new"      ? loadSetup(plainSetup(3, 1))
-                        : how == u"record" ? loadPast(past.value())
-                                           : loadServerFiles(past.value());
-        if (how == u"new")
-            run.source.journalFolder = run.source.options.dataFolder = folder;
-        m_session.open(run.source);
-        RunDirectory(folder).create(run.setup);
+        connectSession();
+        if (way != u"new")
+            m_window.opener().openFirst();
+        if (way == u"new" || way == u"successor")
+            m_window.opener().openPlain(3, 1);
+        test::openInWindow(m_window, way, folder);
+        if (live().dataFolder != folder)
+            qFatal("the window has the run in \"%s\"", qPrintable(live().dataFolder));
     }
 
     void move(const std::string &verb, std::size_t number)
     {
+        const std::string word = "c" + std::to_string(number);
         if (verb == "elect") {
             runUntilCommitted();
         } else if (verb == "send") {
-            m_session.act(
-                act::Propose{leaderAmong(m_last.view->servers)->id, "c" + std::to_string(number)});
+            m_session.act(act::Propose{leaderAmong(live().view->servers)->id, word});
             runUntilCommitted();
+        } else if (verb == "type") {
+            type(QString::fromStdString(word));
+            runUntilCommitted();
+        } else if (verb == "bookmark") {
+            std::vector<RunBookmark> all = bookmarks().all();
+            all.push_back({live().view->now, QString::fromStdString(word)});
+            bookmarks().begin(std::move(all));
         } else if (verb == "undo") {
             m_session.undo();
         } else if (verb == "redo") {
             m_session.redo();
         } else if (verb == "branch") {
-            const std::uint64_t moment = number % m_last.timeline.end();
-            m_session.branchAt({moment, m_last.timeline.moment(moment).at}, act::Reseed{number});
+            const std::uint64_t moment = number % live().timeline.end();
+            m_session.branchAt({moment, live().timeline.moment(moment).at}, act::Reseed{number});
         } else if (verb == "switch") {
-            m_session.goToBranch(m_last.branches->all[number % m_last.branches->all.size()].id);
+            m_session.goToBranch(live().branches->all[number % live().branches->all.size()].id);
         }
-        while (isWaiting() ? verb == "wait" : m_last.playing)
+        while (isWaiting() ? verb == "wait" : live().playing)
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
     }
 
-    void answer() const
+    void answer()
     {
-        std::cout << (isWaiting() ? "waiting" : "ready");
+        std::cout << (isWaiting() ? "waiting " : "ready ") << live().view->now.micros << ' '
+                  << live().branches->all.size() << " bookmarks";
+        for (const RunBookmark &bookmark : bookmarks().all())
+            std::cout << ',' << bookmark.caption.toStdString() << '@' << bookmark.at.micros;
         for (const LedgerRow &row : m_session.backend()->engine()->ledger().rows())
             std::cout << ' ' << row.entry.term.value << ':' << row.entry.value();
         std::cout << '\n' << std::flush;
     }
 
 private:
+    /// The session is in the window's thread, so a move is over when its call returns.
+    void connectSession()
+    {
+        SessionLink *link = &m_window.session();
+        QObject::connect(link, &SessionLink::openRequested, &m_session, &Session::open);
+        QObject::connect(link, &SessionLink::actionRequested, &m_session, &Session::act);
+        QObject::connect(link, &SessionLink::joinRequested, &m_session, &Session::joinNextAction);
+        QObject::connect(&m_session, &Session::opened, link, &SessionLink::opened);
+        QObject::connect(&m_session, &Session::branched, link, &SessionLink::branched);
+        QObject::connect(&m_session, &Session::snapshotTaken, link, &SessionLink::snapshotTaken);
+        QObject::connect(link, &SessionLink::liveChanged, &m_session, &Session::shown);
+        QObject::connect(&m_session, &Session::failed,
+                         [](const QString &why) { qFatal("%s", qPrintable(why)); });
+        QObject::connect(&m_session, &Session::refused,
+                         [](const QString &why) { qInfo("%s", qPrintable(why)); });
+        QObject::connect(&m_window.opener(), &RunOpener::told,
+                         [](MessageBar::Tone tone, const QString &text) {
+                             if (tone == MessageBar::Tone::Problem)
+                                 qInfo("%s", qPrintable(text));
+                         });
+    }
+
+    [[nodiscard]] const Snapshot &live() { return m_window.session().live(); }
+    [[nodiscard]] Bookmarks &bookmarks() { return *m_window.findChild<Bookmarks *>(); }
     [[nodiscard]] bool isWaiting() const
     {
         return m_session.backend()->phase() == Backend::Phase::Busy;
+    }
+
+    void type(const QString &command)
+    {
+        auto *field = m_window.findChild<QLineEdit *>(QStringLiteral("submitEdit"));
+        if (!field->isEnabled())
+            qFatal("the field for commands is disabled");
+        field->setText(command);
+        Q_EMIT field->returnPressed();
     }
 
     void runUntilCommitted()
@@ -79,11 +124,13 @@ private:
         m_session.runTo(
             {.kind = StopCondition::Kind::Condition, .isMet = [](const ClusterState &state) {
                  const ServerView *leader = leaderAmong(state.servers);
-                 return leader && leader->status.commitIndex == leader->log.lastIndex();
+                 return leader && leader->status.commitIndex == leader->log.lastIndex()
+                        && std::ranges::all_of(state.clients, &ClientStatus::done,
+                                               &ClientView::status);
              }});
     }
 
-    Snapshot m_last;
+    MainWindow m_window;
     Session m_session;
 };
 
@@ -91,8 +138,18 @@ private:
 
 int main(int argc, char **argv)
 {
-    const QCoreApplication application(argc, argv);
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qInstallMessageHandler([](QtMsgType type, const QMessageLogContext &, const QString &text) {
+        if (type != QtWarningMsg) // of the platform without a screen
+            std::cerr << text.toStdString() << '\n';
+    });
+    const QApplication application(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
+    QStandardPaths::setTestModeEnabled(true);
+    QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
+    QSettings::setDefaultFormat(QSettings::IniFormat);
+    QSettings::setPath(QSettings::IniFormat, QSettings::UserScope,
+                       arguments.value(1) + QStringLiteral("-settings"));
     RemoteWindow window(arguments.value(1), arguments.value(2));
     std::size_t number = 0;
     for (std::string verb; std::cin >> verb >> number; window.answer())
