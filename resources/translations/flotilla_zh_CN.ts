@@ -18808,16 +18808,16 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>你上次的运行已保留：%1。</translation>
     </message>
     <message>
-        <source>%1 keeps the run that it has. This one is stored in %2.</source>
-        <translation>%1 保留其中已有的运行。此运行保存在 %2。</translation>
+        <source>The folder %1 keeps its earlier run. This one is stored in %2.</source>
+        <translation>文件夹 %1 保留其中之前的运行。此运行保存在 %2。</translation>
     </message>
     <message>
-        <source>%1 stays as it is. This run is stored in %2.</source>
-        <translation>%1 保持不变。此运行保存在 %2。</translation>
+        <source>The folder %1 stays as it is. This run is stored in %2.</source>
+        <translation>文件夹 %1 保持不变。此运行保存在 %2。</translation>
     </message>
     <message>
-        <source>Open that run</source>
-        <translation>打开那个运行</translation>
+        <source>Open the earlier run</source>
+        <translation>打开之前的运行</translation>
     </message>
     <message>
         <source>The run in %1 is open already.</source>

@@ -90,15 +90,15 @@ void RunOpener::giveFolder(LoadedRun &run)
     if (named.isEmpty())
         return;
     m_isNamedFolderUsed = true;
-    const QString place = (hasRun ? tr("%1 keeps the run that it has. This one is stored in %2.")
-                                  : tr("%1 stays as it is. This run is stored in %2."))
-                              .arg(QDir::toNativeSeparators(named),
-                                   QDir::toNativeSeparators(source.journalFolder));
+    const QString place =
+        (hasRun ? tr("The folder %1 keeps its earlier run. This one is stored in %2.")
+                : tr("The folder %1 stays as it is. This run is stored in %2."))
+            .arg(QDir::toNativeSeparators(named), QDir::toNativeSeparators(source.journalFolder));
     if (run.notice.text.isEmpty())
         run.notice.tone = MessageBar::Tone::Note;
     run.notice.text += run.notice.text.isEmpty() ? place : u' ' + place;
     if (isFirst && !run.notice.action) {
-        run.notice.actionText = tr("Open that run");
+        run.notice.actionText = tr("Open the earlier run");
         run.notice.action = [this] { openStored(m_begin.dataFolder); };
     }
 }
