@@ -11,6 +11,7 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -294,7 +295,24 @@ private:
             return change.error();
         m_run.ledgerChange = *change;
         m_run.setup.ledger = LedgerFile::soundRows(m_folder.ledgerFile(), m_run.cluster);
+        if (*change != FileChange::None)
+            dropForeignRows();
         return Done{};
+    }
+
+    /// Behind a changed row, the checksums of another run's rows fit as well. If one row contradicts
+    /// the newest log, only those count that the log confirms.
+    void dropForeignRows()
+    {
+        const Log &log = withNewestLog().state.log;
+        const auto isConfirmed = [&](const LedgerRow &row) {
+            return log.has(row.index) && log.at(row.index) == row.entry;
+        };
+        const auto mayBeOwn = [&](const LedgerRow &row) {
+            return row.index < log.firstIndex() || isConfirmed(row);
+        };
+        if (!std::ranges::all_of(m_run.setup.ledger, mayBeOwn))
+            std::erase_if(m_run.setup.ledger, std::not_fn(isConfirmed));
     }
 
     /// Returns the voters of a server's configuration of which too few would vote for it; none if it can win.
