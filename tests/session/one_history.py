@@ -104,7 +104,9 @@ class Sequence:
         file = self.folder / name
         file.parent.mkdir(exist_ok=True)
         if name.startswith(("node-S", "leader_logs")):
-            shutil.copy(self.folder / (re.findall(r"node-S\d|leader_logs", name)[0] + ".db"), file)
+            # Closing the original in this process would take the reader's locks away.
+            original = self.folder / (re.findall(r"node-S\d|leader_logs", name)[0] + ".db")
+            subprocess.run([sys.executable, "-c", "import shutil, sys; shutil.copy(*sys.argv[1:])", original, file], check=True)
         else:
             file.write_text(" ".join(self.moves))
         self.files[name] = file.read_bytes()

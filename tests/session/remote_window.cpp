@@ -3,6 +3,7 @@
 // Usage: remote_window FOLDER new|successor|WAY, with the ways of gui/ways_to_open.h
 
 #include "gui/time/bookmarks.h"
+#include "gui/time/time_cursor.h"
 #include "gui/ways_to_open.h"
 #include "session/session.h"
 
@@ -112,6 +113,7 @@ private:
 
     void type(const QString &command)
     {
+        m_window.cursor().toPresent(); // an Undo may show the history
         auto *field = m_window.findChild<QLineEdit *>(QStringLiteral("submitEdit"));
         if (!field->isEnabled())
             qFatal("the field for commands is disabled");
@@ -121,12 +123,15 @@ private:
 
     void runUntilCommitted()
     {
+        // An external client of an earlier `serve` is gone, and does not repeat a lost request.
+        const auto isDone = [this](const ClientView &client) {
+            return client.status.done() || m_session.backend()->engine()->isOutside(client.id);
+        };
         m_session.runTo(
-            {.kind = StopCondition::Kind::Condition, .isMet = [](const ClusterState &state) {
+            {.kind = StopCondition::Kind::Condition, .isMet = [isDone](const ClusterState &state) {
                  const ServerView *leader = leaderAmong(state.servers);
                  return leader && leader->status.commitIndex == leader->log.lastIndex()
-                        && std::ranges::all_of(state.clients, &ClientStatus::done,
-                                               &ClientView::status);
+                        && std::ranges::all_of(state.clients, isDone);
              }});
     }
 
