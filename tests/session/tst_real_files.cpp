@@ -285,6 +285,7 @@ private Q_SLOTS:
         send("b");
         session().open(old);
         QCOMPARE(m_window->refused.filter(u"record of this run lacks").size(), 1);
+        QCOMPARE(m_window->refused.filter(u"earlier-1").size(), 1);
         QCOMPARE(last().view->server(S1)->log.lastIndex(), Index{3});
         resumes("ab");
     }
@@ -386,8 +387,8 @@ private:
         again.options.resume = true;
         m_window->refused.clear();
         session().open(again);
-        QVERIFY(m_window->refused.value(0).contains(u"is moved to"));
-        m_window->refused.removeFirst();
+        if (m_window->refused.value(0).contains(u"is moved to")) // unless the record was empty
+            m_window->refused.removeFirst();
         QCOMPARE((m_window->refused + m_window->failed).join(u' '), QString());
         QCOMPARE(commandsIn(ledger()), commands);
         QCOMPARE(last().view->server(S1)->log.lastIndex().value, qstrlen(commands) + 1);

@@ -10,7 +10,6 @@
 #include "gui/words.h"
 #include "model/diagnosis.h"
 #include "servers/data_folder/data_folder.h"
-#include "servers/data_folder/journal.h"
 #include "session/backend_list.h"
 #include "session/snapshot.h"
 #include "sim/situation/start_check.h"
@@ -227,7 +226,7 @@ std::optional<PastRun> storedRunAt(const QString &path)
     // A record is a scenario too, which can be read while its folder is in use or read-only.
     const bool isAlone =
         !directory.lastPlayed().isValid() && !QFile::exists(directory.ledgerFile());
-    if (isRecord && (isAlone || !endOfJournalFile(path) || !DataFolder::isFree(directory.path())))
+    if (isRecord && (isAlone || !DataFolder::isFree(directory.path()) || !directory.readJournal()))
         return std::nullopt;
     // The windows of earlier versions kept their databases in a folder below the record.
     const RunDirectory above(QFileInfo(directory.path()).path());
