@@ -5,6 +5,7 @@
 #include "servers/raw_sqlite.h"
 #include "session/session_thread.h"
 
+#include <QFileSystemModel>
 #include <QLineEdit>
 #include <QProcess>
 #include <QPushButton>
@@ -238,6 +239,27 @@ private Q_SLOTS:
         QVERIFY(!m_window->opener().canGoBack());
     }
 
+    /// A reader that finds no lock takes itself for the last one, and deletes the write-ahead log.
+    void theFileDialogLeavesTheLocks()
+    {
+#ifndef Q_OS_LINUX
+        QSKIP("the locks are read from /proc");
+#endif
+        const auto locks = [] {
+            const QByteArray own = ' ' + QByteArray::number(QCoreApplication::applicationPid());
+            return bytesOf(QStringLiteral("/proc/locks")).count("READ" + own + ' ');
+        };
+        open(QStringLiteral("flag"), folder());
+        const qsizetype before = locks();
+        QVERIFY(before > 0);
+        m_window->commands()[CommandId::OpenFile]->trigger();
+        auto *dialog = m_window->findChild<QFileDialog *>();
+        const auto *files = dialog->findChild<QFileSystemModel *>();
+        dialog->setDirectory(folder());
+        QTRY_VERIFY(files->rowCount(files->index(folder())) >= 2);
+        QTRY_VERIFY(locks() >= before);
+    }
+
     void aDamagedRecordIsMovedWithItsBookmarks()
     {
         const ReleasedFolder copy(QStringLiteral("ef630f61"), QStringLiteral("window"));
@@ -294,8 +316,14 @@ private:
         m_session.reset();
     }
 
-    [[nodiscard]] QString folder() const { return m_home->filePath(QStringLiteral("kept")); }
-    [[nodiscard]] const Snapshot &live() const { return m_window->session().live(); }
+    [[nodiscard]] QString folder() const
+    {
+        return m_home->filePath(QStringLiteral("kept"));
+    }
+    [[nodiscard]] const Snapshot &live() const
+    {
+        return m_window->session().live();
+    }
     [[nodiscard]] int servers() const
     {
         return live().view ? static_cast<int>(live().view->servers.size()) : 0;
@@ -304,8 +332,14 @@ private:
     {
         return captionsOf(m_window->findChild<Bookmarks *>()->all());
     }
-    [[nodiscard]] MessageBar &bar() const { return *m_window->findChild<MessageBar *>(); }
-    [[nodiscard]] QString said() const { return bar().isHidden() ? QString() : bar().text(); }
+    [[nodiscard]] MessageBar &bar() const
+    {
+        return *m_window->findChild<MessageBar *>();
+    }
+    [[nodiscard]] QString said() const
+    {
+        return bar().isHidden() ? QString() : bar().text();
+    }
     [[nodiscard]] bool isProblem() const
     {
         return !bar().isHidden() && bar().property("problem").toBool();

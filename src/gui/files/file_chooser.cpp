@@ -2,12 +2,15 @@
 
 #include "formats/files/held_files.h"
 
-#include <QCoreApplication>
+#include <QAbstractFileIconProvider>
+#include <QApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QInputDialog>
+#include <QMimeDatabase>
+#include <QStyle>
 
 #include <algorithm>
 
@@ -33,6 +36,32 @@ QString inMemory(const QString &name)
     return folder.filePath(QFileInfo(name).fileName());
 }
 
+/// Tells the kind of a file by its name. Qt's provider reads the file, and on Unix closing a
+/// database takes away the locks that the open run has on it.
+class KindsByName : public QAbstractFileIconProvider {
+public:
+    using QAbstractFileIconProvider::icon;
+    [[nodiscard]] QIcon icon(const QFileInfo &file) const override
+    {
+        return QApplication::style()->standardIcon(file.isDir() ? QStyle::SP_DirIcon
+                                                                : QStyle::SP_FileIcon);
+    }
+    [[nodiscard]] QString type(const QFileInfo &file) const override
+    {
+        return file.isFile()
+                   ? QMimeDatabase().mimeTypeForFile(file, QMimeDatabase::MatchExtension).comment()
+                   : QAbstractFileIconProvider::type(file);
+    }
+};
+
+QFileDialog *newFileDialog(QWidget *window, const QString &title, const QString &folder)
+{
+    static KindsByName kinds;
+    auto *dialog = new QFileDialog(window, title, folder);
+    dialog->setIconProvider(&kinds);
+    return dialog;
+}
+
 } // namespace
 
 std::unique_ptr<FileChooser> FileChooser::make(QWidget *window)
@@ -55,7 +84,7 @@ Result<Done> FileChooser::save(const QString &file, const QByteArray &content)
 
 void DiskChooser::chooseToRead(const FileQuestion &question, const Chosen &chosen)
 {
-    auto *dialog = new QFileDialog(m_window, question.title, question.folder);
+    auto *dialog = newFileDialog(m_window, question.title, question.folder);
     dialog->setNameFilters(question.filters);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
@@ -66,7 +95,7 @@ void DiskChooser::chooseToRead(const FileQuestion &question, const Chosen &chose
 void DiskChooser::chooseToSave(const FileQuestion &question, const ChosenToSave &chosen,
                                const std::function<void()> &cancelled)
 {
-    auto *dialog = new QFileDialog(m_window, question.title, question.folder);
+    auto *dialog = newFileDialog(m_window, question.title, question.folder);
     dialog->selectFile(question.name);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
@@ -89,7 +118,7 @@ void DiskChooser::chooseToSave(const FileQuestion &question, const ChosenToSave 
 
 void DiskChooser::chooseFolder(const QString &title, const QString &folder, const Chosen &chosen)
 {
-    auto *dialog = new QFileDialog(m_window, title, folder);
+    auto *dialog = newFileDialog(m_window, title, folder);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
     QObject::connect(dialog, &QFileDialog::fileSelected, m_window, chosen);

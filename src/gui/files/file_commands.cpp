@@ -183,13 +183,11 @@ void FileCommands::open(const QString &file)
             m_opener->openAny();
         return;
     }
-    const bool isFolder = QFileInfo(file).isDir();
-    if (!isFolder)
-        noteFolder(file);
     if (m_opener->openStored(file))
         return;
-    if (isFolder)
+    if (QFileInfo(file).isDir())
         return m_tests->openFolder(file);
+    noteFolder(file);
     const QString path = QFileInfo(file).absoluteFilePath();
     if (!QFileInfo::exists(file) && RecentFiles::list().contains(path)) {
         m_recent->forget(file);
