@@ -1,3 +1,4 @@
+#include "core/key_value.h"
 #include "explain/message_words.h"
 #include "gui/panels/inspection.h"
 #include "gui/words.h"
@@ -12,6 +13,13 @@
 namespace flotilla {
 
 namespace {
+
+/// Returns a call as it is, and other text in quotes.
+QString wholeCommand(std::string_view command)
+{
+    const QString text = QString::fromStdString(plainText(command));
+    return callIn(command) ? text : u'"' + text + u'"';
+}
 
 /// A message can take less than a millisecond.
 int digitsOf(Instant at)
@@ -51,8 +59,7 @@ void tellEntries(Inspection &facts, const AppendEntries &request)
          ++i, at = at.next()) {
         const Entry &entry = request.entries[i];
         facts.line(Phrases::tr("index %1, term %2").arg(at.value).arg(entry.term.value),
-                   entry.command ? QString::fromStdString(plainText(entry.command->text))
-                                 : Phrases::tr("no-op"));
+                   entry.command ? wholeCommand(entry.command->text) : Phrases::tr("no-op"));
     }
     if (request.entries.size() > kMostEntries)
         facts.line(Phrases::tr("further entries"),
@@ -212,9 +219,7 @@ Inspection inspectionOf(const ClusterView &view, const ClientView &client)
     const ClientStatus &status = client.status;
     Inspection facts{QString::fromStdString(client.name), Phrases::tr("client")};
     facts.heading(Phrases::tr("Current command"));
-    facts.line(Phrases::tr("waits for"), status.open
-                                             ? QString::fromStdString(plainText(client.command))
-                                             : Phrases::tr("none"));
+    facts.line(Phrases::tr("waits for"), status.open ? wholeCommand(client.command) : Phrases::tr("none"));
     const QString outcome = outcomeWords(view, client);
     facts.line(Phrases::tr("result"), outcome.isEmpty() ? Phrases::tr("no command yet") : outcome,
                status.unknown);
