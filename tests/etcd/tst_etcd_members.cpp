@@ -75,7 +75,7 @@ private Q_SLOTS:
         run.does(act::Submit{kAsker, "put x 1", {}});
         run.does(act::Submit{kAsker, "get x", {}});
         ETCD_EVENTUALLY(run.read.contains("x"));
-        QVERIFY(run.says("forwards \"x=1\" to"));
+        QVERIFY(run.says("forwards x=1 to"));
         QVERIFY(run.says("for its commit index, to answer a read"));
         QVERIFY(run.says("that the read needs all entries up to"));
         QVERIFY(!run.says("redirects"));
@@ -89,7 +89,7 @@ private Q_SLOTS:
             run.server(follower.value).log.at(run.server(follower.value).log.lastIndex()).value()
             == "put x 2");
         run.does(act::Crash{leader});
-        ETCD_EVENTUALLY(run.says("does not know the result of \"x=2\": the connection closed"));
+        ETCD_EVENTUALLY(run.says("does not know the result of x=2: the connection closed"));
         ETCD_EVENTUALLY(run.leader() && run.leader()->id != leader);
         run.does(act::Submit{kAsker, "get x", follower});
         ETCD_EVENTUALLY(run.read["x"] == "2");
