@@ -237,11 +237,14 @@ int playLoadedScript(const CliOptions &options, Script script)
     if (unreachable)
         complain("warning: " + situation::unreachableWarning(*unreachable));
 
+    const auto *plan = std::get_if<NewRun>(&source.run);
+    const bool isLesson = plan && plan->script
+                          && std::ranges::any_of(plan->script->statements, &Statement::is<line::Say>);
     const auto [ending, played] = session.finishScript();
     teller.flush(session.backend() ? session.backend()->realParts() : RealParts());
     if (Backend *told = session.backend(); told && options.story)
         printStory(told->timeline(), options.json,
-                   told->realParts().files == RealParts::Files::Unwritable);
+                   {told->realParts().files == RealParts::Files::Unwritable, !isLesson});
     if (!played) {
         std::fflush(stdout);
         say(stderr, played.error().message);
@@ -272,7 +275,7 @@ int runScenario(const CliOptions &options)
         const auto trace = loadTrace(options.file);
         if (!trace)
             return fail(trace.error());
-        printStory(trace->timeline, options.json, false);
+        printStory(trace->timeline, options.json, {.isScriptYours = true});
         return trace->violations.empty() ? 0 : exitCode(Ending::Violated);
     }
     auto script = loadScript(options.file);

@@ -9,12 +9,12 @@
 
 namespace flotilla {
 
-void printStory(const Timeline &timeline, bool isJson, bool isLedgerBehind)
+void printStory(const Timeline &timeline, bool isJson, Telling how)
 {
     if (const std::string start = isJson ? std::string() : startLine(timeline); !start.empty())
         say(stdout, start);
     timeline.story().forEachStep([&](const StoryStep &step) {
-        const News news = newsOf(step, timeline.names(), isLedgerBehind);
+        const News news = newsOf(step, timeline, how);
         if (isJson)
             std::puts(stepJson(step, news, timeline.names()).c_str());
         else

@@ -36,39 +36,6 @@ std::string spacedTimes(std::string times)
     return replacedIn(replacedIn(replacedIn(times, "..", " – "), "ms", " ms"), "us", " µs");
 }
 
-/// Returns the name that the window has for an option.
-std::string settingNoun(const std::string &name)
-{
-    const std::vector<std::pair<std::string_view, Phrase>> nouns{
-        {"electionTimeout", phrase("Action", "the election timeout")},
-        {"heartbeat", phrase("Action", "the heartbeat interval")},
-        {"noop", phrase("Action", "the no-op of new leaders")},
-        {"maxEntries", phrase("Action", "the most entries per message")},
-        {"splitTerms", phrase("Action", "separate messages for the entries of each term")},
-        {"preVote", phrase("Action", "pre-vote")},
-        {"checkQuorum", phrase("Action", "the leader's check for a majority")},
-        {"pipeline", phrase("Action", "pipelining")},
-        {"inflight", phrase("Action", "the most unanswered messages")},
-        {"compactAfter", phrase("Action", "the entries between two snapshots")},
-        {"keepEntries", phrase("Action", "the entries kept after a snapshot")},
-        {"chunk", phrase("Action", "the bytes per part of a snapshot")},
-        {"joinTimeout", phrase("Action", "the wait for a new voter")},
-        {"snapshotCatchUp", phrase("Action", "catching up after a snapshot")},
-        {"quietWhenRemoved", phrase("Action", "telling servers of their removal")},
-        {"invariants", phrase("Action", "the safety checks")},
-        {"delay", phrase("Action", "the delay")},
-        {"loss", phrase("Action", "the share of lost messages")},
-        {"dup", phrase("Action", "the share of duplicated messages")},
-        {"reorder", phrase("Action", "the share of reordered messages")},
-        {"longreorder", phrase("Action", "long delays of reordered messages")}};
-    for (const auto &[known, noun] : nouns)
-        if (name == known)
-            return noun;
-    if (const auto rule = name.starts_with("rule.") ? ruleNamed(name.substr(5)) : std::nullopt)
-        return phrase("Action", "the rule “%1”").arg(wordsOf(*rule).name);
-    return name;
-}
-
 std::string settingWords(const std::string &name, const std::string &value)
 {
     if (name == "read")
@@ -91,16 +58,7 @@ std::string settingWords(const std::string &name, const std::string &value)
     if (value == "on" || value == "off")
         return (value == "on" ? phrase("Action", "turn on %1") : phrase("Action", "turn off %1"))
             .arg(settingNoun(name));
-    if (name != "loss" && name != "dup" && name != "reorder")
-        return phrase("Action", "set %1 to %2").arg(settingNoun(name), spacedTimes(value));
-    // The point is moved in the text, since the C library reads numbers by the user's locale.
-    const std::size_t point = std::min(value.find('.'), value.size());
-    std::string digits = value.substr(std::min(point + 1, value.size()));
-    digits.resize(std::max<std::size_t>(digits.size(), 2), '0');
-    const std::string whole = value.substr(0, point) + digits.substr(0, 2);
-    return phrase("Action", "set %1 to %2")
-        .arg(settingNoun(name), std::to_string(std::strtol(whole.c_str(), nullptr, 10))
-                                    + (digits.size() > 2 ? "." + digits.substr(2) : "") + " %");
+    return phrase("Action", "set %1 to %2").arg(settingNoun(name), settingValue(name, value));
 }
 
 std::string settingsWords(const ActionLine &line, decltype(&settingWords) wordsOfOne = settingWords)
@@ -110,13 +68,6 @@ std::string settingsWords(const ActionLine &line, decltype(&settingWords) wordsO
     for (const auto &[name, value] : line.options)
         changes.push_back(wordsOfOne(name, value));
     return changes.empty() ? phrase("Action", "change nothing") : listWords(changes);
-}
-
-std::string linkNoun(const ActionLine &line)
-{
-    return (line.words.back() == "oneway" ? phrase("Action", "the link from %1 to %2")
-                                          : phrase("Action", "the link between %1 and %2"))
-        .arg(line.word(0), line.word(1));
 }
 
 /// Names the messages that a match selects.
@@ -297,6 +248,58 @@ std::string serverActionWords(const ActionLine &line)
 }
 
 } // namespace
+
+std::string settingNoun(const std::string &name)
+{
+    const std::vector<std::pair<std::string_view, Phrase>> nouns{
+        {"electionTimeout", phrase("Action", "the election timeout")},
+        {"heartbeat", phrase("Action", "the heartbeat interval")},
+        {"noop", phrase("Action", "the no-op of new leaders")},
+        {"maxEntries", phrase("Action", "the most entries per message")},
+        {"splitTerms", phrase("Action", "separate messages for the entries of each term")},
+        {"preVote", phrase("Action", "pre-vote")},
+        {"checkQuorum", phrase("Action", "the leader's check for a majority")},
+        {"pipeline", phrase("Action", "pipelining")},
+        {"inflight", phrase("Action", "the most unanswered messages")},
+        {"compactAfter", phrase("Action", "the entries between two snapshots")},
+        {"keepEntries", phrase("Action", "the entries kept after a snapshot")},
+        {"chunk", phrase("Action", "the bytes per part of a snapshot")},
+        {"joinTimeout", phrase("Action", "the wait for a new voter")},
+        {"snapshotCatchUp", phrase("Action", "catching up after a snapshot")},
+        {"quietWhenRemoved", phrase("Action", "telling servers of their removal")},
+        {"invariants", phrase("Action", "the safety checks")},
+        {"delay", phrase("Action", "the delay")},
+        {"loss", phrase("Action", "the share of lost messages")},
+        {"dup", phrase("Action", "the share of duplicated messages")},
+        {"reorder", phrase("Action", "the share of reordered messages")},
+        {"longreorder", phrase("Action", "long delays of reordered messages")}};
+    for (const auto &[known, noun] : nouns)
+        if (name == known)
+            return noun;
+    if (const auto rule = name.starts_with("rule.") ? ruleNamed(name.substr(5)) : std::nullopt)
+        return phrase("Action", "the rule “%1”").arg(wordsOf(*rule).name);
+    return name;
+}
+
+std::string settingValue(const std::string &name, const std::string &value)
+{
+    if (name != "loss" && name != "dup" && name != "reorder")
+        return spacedTimes(value);
+    // The point is moved in the text, since the C library reads numbers by the user's locale.
+    const std::size_t point = std::min(value.find('.'), value.size());
+    std::string digits = value.substr(std::min(point + 1, value.size()));
+    digits.resize(std::max<std::size_t>(digits.size(), 2), '0');
+    const std::string whole = value.substr(0, point) + digits.substr(0, 2);
+    return std::to_string(std::strtol(whole.c_str(), nullptr, 10))
+           + (digits.size() > 2 ? "." + digits.substr(2) : "") + " %";
+}
+
+std::string linkNoun(const ActionLine &line)
+{
+    return (line.words.back() == "oneway" ? phrase("Action", "the link from %1 to %2")
+                                          : phrase("Action", "the link between %1 and %2"))
+        .arg(line.word(0), line.word(1));
+}
 
 std::string actionWords(std::string_view line)
 {

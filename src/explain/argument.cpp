@@ -5,7 +5,6 @@
 #include "explain/message_words.h"
 #include "explain/story_focus.h"
 #include "explain/tally.h"
-#include "explain/telling/news.h"
 #include "explain/why.h"
 #include "model/check/broken_rules.h"
 #include "model/committed.h"

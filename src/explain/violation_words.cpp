@@ -59,12 +59,13 @@ ViolationSentences sentencesOf(ViolationKind kind)
     case ViolationKind::LogDiffersFromEarlier:
         return {"%1 has an entry %2 of term %3, as another server had, but their logs differ up to "
                 "there",
-                phrase("Violation", "%1 and another server have the same entry %2 of term %3, but "
-                                    "earlier entries differ")};
+                phrase("Violation", "%1 and another server both have an entry %2 of term %3, but "
+                                    "their logs differ up to there")};
     case ViolationKind::LogsDiffer:
         return {"%1 has an entry %2 of term %3, as %4 has, but their logs differ up to there",
                 phrase("Violation",
-                       "%1 and %4 have the same entry %2 of term %3, but earlier entries differ")};
+                       "%1 and %4 both have an entry %2 of term %3, but their logs differ up to "
+                       "there")};
     case ViolationKind::LeaderLacksEntries:
         return {"%1 leads term %2 without all entries up to %3, which were committed by term %4",
                 phrase("Violation",

@@ -45,9 +45,10 @@ public:
         QPainter painter(&image);
         painter.setRenderHint(QPainter::Antialiasing);
         const Film::Shot &shot = m_shots[static_cast<std::size_t>(number)];
-        const ClusterView view = m_film.timeline.at(shot.at);
+        ClusterView view = m_film.timeline.at(shot.moment);
+        view.now = std::max(view.now, shot.at);
         if (m_film.isStage)
-            paintStage(painter, view, shot.news);
+            paintStage(painter, view, shot);
         else
             paintServers(painter, view);
         return image;
@@ -56,13 +57,17 @@ public:
 private:
     [[nodiscard]] QRectF rect() const { return {QPointF(), QSizeF(m_film.size)}; }
 
-    void paintStage(QPainter &painter, const ClusterView &view, const News &news)
+    void paintStage(QPainter &painter, const ClusterView &view, const Film::Shot &shot)
     {
         const Timeline &timeline = m_film.timeline;
         StageContent content;
-        const std::uint64_t moment = timeline.lastUpTo(view.now);
-        content.headline = headlineOf(view, timeline.options(moment), m_film.violations, &timeline);
-        content.headline = withNews(std::move(content.headline), news);
+        const std::uint64_t moment = shot.moment;
+        std::vector<Violation> violations = m_film.violations;
+        std::erase_if(violations, [seq = timeline.moment(moment).seq](const Violation &one) {
+            return one.seq > seq;
+        });
+        content.headline =
+            withNews(headlineOf(view, timeline.options(moment), violations, &timeline), shot.news);
         content.corner = Text::tr("%1 s").arg(QString::fromStdString(inSeconds(view.now)));
         const StageLayout layout = stageLayoutOf(view, rect(), m_film.theme, {m_film.wishes});
         std::optional<Diagram> diagram;
@@ -174,31 +179,33 @@ int Film::frames() const
 std::vector<Film::Shot> Film::shots() const
 {
     const double seconds = 1.0 / framesPerSecond;
-    StepClock clock;
     std::vector<Shot> all;
-    const auto shoot = [&](Instant at) {
-        all.push_back(
-            {at, pace > kFastestTold ? News() : clock.news(timeline, timeline.lastUpTo(at), at)});
-    };
     if (pace > 0) {
-        for (int frame = 0; frame < frames(); ++frame)
-            shoot(std::min(to, from + Duration{std::llround(frame * seconds * pace * 1e6)}));
+        for (int frame = 0; frame < frames(); ++frame) {
+            const Instant at =
+                std::min(to, from + Duration{std::llround(frame * seconds * pace * 1e6)});
+            const std::uint64_t moment = timeline.lastUpTo(at);
+            all.push_back({moment, at, pace > kFastestTold ? News() : newsAt(timeline, moment, at)});
+        }
         return all;
     }
     const Instant end = std::min(to, timeline.frontier());
-    clock.beginReading();
-    shoot(from);
-    while (std::ssize(all) <= kMostFrames && (all.back().at < end || clock.readingLeft() > 0)) {
-        const Instant now = all.back().at;
-        if (now >= end) {
-            clock.read(seconds);
-            shoot(now);
-            continue;
-        }
+    const std::uint64_t last = timeline.lastUpTo(end);
+    const std::size_t steps = timeline.story().stepsUpTo(last);
+    // The steps of the first instant are a part of the film.
+    std::uint64_t moment = timeline.lastUpTo(from - Duration{1});
+    StepClock clock;
+    clock.jumpTo(timeline, placeAfter(timeline, moment, from));
+    const auto isOver = [&] {
+        return !all.empty() && all.back().at >= end && clock.steps() >= steps && clock.readingLeft() <= 0;
+    };
+    for (Instant now = from; std::ssize(all) <= kMostFrames && !isOver();) {
         if (!clock.isUnderWay())
-            clock.aimWithin(timeline, timeline.lastUpTo(now), now, end, false);
-        clock.pass(seconds);
-        shoot(clock.now());
+            clock.aimWithin(timeline, moment, now, end, Gait::Play);
+        clock.pass(all.empty() ? 0 : seconds);
+        now = clock.now();
+        moment = clock.momentIn(timeline, moment);
+        all.push_back({moment, now, clock.news(timeline)});
     }
     return all;
 }

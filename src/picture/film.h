@@ -38,6 +38,7 @@ struct Film {
     int framesPerSecond = 25; ///< 1 to 50
 
     struct Shot {
+        std::uint64_t moment = 0;
         Instant at;
         News news;
     };

@@ -1,8 +1,5 @@
 #include "session/forecast.h"
 
-#include "explain/telling/step_clock.h"
-
-#include <algorithm>
 #include <utility>
 
 namespace flotilla {
@@ -10,10 +7,6 @@ namespace flotilla {
 namespace {
 
 constexpr std::uint64_t kEventsAtOnce = 48;
-constexpr std::uint64_t kMostSceneMoments = 20'000;
-constexpr double kLongestSceneSeconds = 16;
-/// A page that follows without any run time is not waited for.
-constexpr double kHasteOfNoScene = 100;
 /// The length of a step in which nothing happens.
 constexpr Duration kEmptyStep = Duration::millis(50);
 
@@ -25,18 +18,6 @@ Forecast::Forecast(const BackendCheckpoint &from, Driver driver)
 {
     m_engine.keepTimeline(from.timeline);
     m_isOver = !m_engine.start();
-    const Lesson *lesson = m_driver.lesson();
-    if (lesson == nullptr || lesson->state()->pageCount == 0 || lesson->state()->strayedAt)
-        return;
-    while (!m_isOver && m_driver.script()
-           && m_timeline.end() < from.timeline.end() + kMostSceneMoments)
-        playOn();
-    if (m_isAtPage && m_timeline.frontier() == from.timeline.frontier())
-        m_haste = kHasteOfNoScene;
-    else if (m_isAtPage)
-        m_haste = std::max(
-            1.0, secondsToPlay(m_timeline, from.timeline.end() - 1, from.timeline.frontier(), 1)
-                     / kLongestSceneSeconds);
 }
 
 void Forecast::playOn()
@@ -50,18 +31,22 @@ void Forecast::playOn()
     m_timeline = m_engine.timeline();
 }
 
-StepEnd Forecast::endAfter(std::uint64_t moment, Instant now, IdleRounds rounds)
+StepEnd Forecast::endAfter(StoryPlace from, Gait gait, IdleRounds rounds)
 {
-    auto end = nextStepEnd(m_timeline, moment, rounds);
-    while (!(end && end->isCertain) && !m_isOver && m_timeline.end() <= moment + kMostIdleMoments) {
+    auto end = nextStepEnd(m_timeline, from, gait, rounds);
+    while (!(end && end->isCertain) && !m_isOver
+           && m_timeline.end() <= from.moment + kMostIdleMoments) {
         playOn();
-        end = nextStepEnd(m_timeline, moment, rounds);
+        end = nextStepEnd(m_timeline, from, gait, rounds);
     }
+    const Instant frontier = m_timeline.frontier();
+    if (m_isAtPage && !(end && (end->isCertain || end->text == StepEnd::Text::TellsStep)))
+        return {{m_timeline.end() - 1, frontier, from.steps}, StepEnd::Text::TellsState, frontier};
     if (end)
         return *end;
-    if (m_isAtPage)
-        return {m_timeline.end() - 1, m_timeline.frontier(), m_timeline.frontier()};
-    return {moment, now + kEmptyStep};
+    const Instant soon = from.at + kEmptyStep;
+    return quietEnd(m_timeline, from,
+                    rounds == IdleRounds::Together && frontier > soon ? frontier : soon);
 }
 
 bool Forecast::continues(const Timeline &run) const

@@ -9,19 +9,18 @@
 
 namespace flotilla {
 
-/// A copy of the reference simulation that runs ahead, with the script and the autopilot. It only
-/// sets the pace: nothing of it is shown or written.
+/// A copy of the reference simulation that runs ahead, with the script and the autopilot. It sets
+/// the pace, and says which servers will join a step. Nothing of it is drawn or written.
 class Forecast {
 public:
     Forecast(const BackendCheckpoint &from, Driver driver);
 
-    /// Returns where the step after a moment of the run will end.
-    [[nodiscard]] StepEnd endAfter(std::uint64_t moment, Instant now, IdleRounds rounds);
+    /// Returns the next end after a place of the run.
+    [[nodiscard]] StepEnd endAfter(StoryPlace from, Gait gait, IdleRounds rounds);
+    /// Returns the run as far as it has looked.
+    [[nodiscard]] const Timeline &timeline() const { return m_timeline; }
     /// True if it can tell more about a run that has come so far.
     [[nodiscard]] bool continues(const Timeline &run) const;
-    /// Returns how many times faster the steps have to be played, so that a lesson's next page
-    /// comes soon enough.
-    [[nodiscard]] double haste() const { return m_haste; }
 
 private:
     void playOn();
@@ -32,7 +31,6 @@ private:
     Timeline m_timeline;
     bool m_isOver = false;
     bool m_isAtPage = false;
-    double m_haste = 1;
 };
 
 } // namespace flotilla

@@ -304,7 +304,10 @@ void Session::applyActions(SessionRun &run)
         const UserAction undo{recorded(), std::make_shared<const Driver>(run.driver)};
         const ServerView *leads = leaderAmong(run.backend->state().servers);
         const ServerView leader = leads ? *leads : ServerView(); // as it is before the action
-        const auto done = run.backend->apply(action);
+        if (run.isInteractive)
+            run.checkPlan();
+        const std::size_t stepsBefore = run.backend->timeline().story().stepCount();
+        const auto done = run.backend->applyAs(Author::Hand, action);
         // A refused action is not recorded.
         if (recorded() > undo.place && !std::exchange(run.hasClickUndo, true)) {
             run.userActions.push_back(undo);
@@ -324,13 +327,7 @@ void Session::applyActions(SessionRun &run)
             setPlaying(false);
         if (!m_isPlaying)
             m_pacer.restart();
-        // A command that only joins a queue has no sentence, and must not hold the run up.
-        const auto *submit = std::get_if<act::Submit>(&action);
-        const auto hasQueued = [submit](const ClientView &client) {
-            return client.id == submit->client && client.status.waiting > 0;
-        };
-        if (submit == nullptr || std::ranges::none_of(run.backend->state().clients, hasQueued))
-            run.clock.beginReading();
+        tellAction(run, stepsBefore);
     }
 }
 
@@ -396,7 +393,6 @@ void Session::update()
     run.checkPlan();
     const bool isUndo = std::exchange(run.undoneSeen, run.undone.size()) < run.undone.size();
     if (m_next == Next::Branched) {
-        run.dropPlan();
         run.setNotice(isUndo ? newsOfUndo(run.undone.back().action.toStdString()) : News());
     }
     const Next next = std::exchange(m_next, Next::Update);

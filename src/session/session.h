@@ -177,9 +177,11 @@ private:
     [[nodiscard]] bool holdsOn(SessionRun &run, const Result<Done> &result);
 
     // session_steps.cpp
+    [[nodiscard]] bool isTelling(const SessionRun &run) const;
     void planStep(SessionRun &run);
     void advanceInSteps(SessionRun &run, double seconds);
     void reachEnd(SessionRun &run, StepEnd end);
+    void tellAction(SessionRun &run, std::size_t stepsBefore);
     void stepBlindly(SessionRun &run);
     [[nodiscard]] News newsFor(const Snapshot &now) const;
 

@@ -43,9 +43,8 @@ struct SessionRun {
     StepClock clock;
     std::unique_ptr<Forecast> forecast; ///< null until a step is planned
     RunPlace plannedFrom;               ///< where the last planned frame has left the run
-    std::uint64_t stepFrom = 0; ///< the moment at which Step was pressed, without a forecast
-    News notice;                ///< it replaces the story as long as the run is at noticeMoment
-    std::uint64_t noticeMoment = 0;
+    std::uint64_t stepFrom = 0;  ///< the moment at which Step was pressed, without a forecast
+    bool pausesWhenTold = false; ///< a violation waits for the steps that have led to it
     std::size_t undoneSeen = 0;
 
     Driver driver;
@@ -76,16 +75,39 @@ struct SessionRun {
         clock.forgetAim();
         forecast.reset();
     }
-    /// Drops the plan if anything else has moved or changed the run.
+    /// Returns how far the run has been told.
+    [[nodiscard]] StoryPlace told(const Timeline &past) const
+    {
+        return {past.end() - 1, now(), clock.steps()};
+    }
+    /// Drops the plan, and tells the last step.
+    void tellLatest()
+    {
+        const Timeline past = backend->timeline();
+        dropPlan();
+        pausesWhenTold = false;
+        if (!past.isEmpty())
+            clock.jumpTo(past, placeAfter(past, past.end() - 1, now()));
+        notePlace();
+    }
+    /// The clock knows of all that has happened so far.
+    void notePlace()
+    {
+        if (backend->engine())
+            plannedFrom = backend->engine()->place();
+    }
+    /// Tells the last step if anything but the plan has moved or changed the run.
     void checkPlan()
     {
         if (backend->engine() && backend->engine()->place() != plannedFrom)
-            dropPlan();
+            tellLatest();
     }
+    /// Shows a text in place of the last step, unless it is empty.
     void setNotice(News news)
     {
-        notice = std::move(news);
-        noticeMoment = backend->timeline().end() - 1;
+        tellLatest();
+        if (!news.title.empty())
+            clock.showNotice(std::move(news));
     }
 };
 

@@ -10,11 +10,13 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the number of the moment with which the last step has begun.
-std::uint64_t beginOfLastStep(const Timeline &timeline)
+/// True while further servers may join the last step.
+bool isOpen(const Timeline &timeline, const StoryStep &step)
 {
-    const auto step = timeline.story().stepAt(timeline.end());
-    return step ? step->facts.front().moment : 0;
+    const StoryFact &lead = step.lead();
+    const bool isOfSeveral = lead.as<fact::Voted>() || lead.as<fact::Stored>()
+                             || lead.as<fact::Learned>() || lead.as<fact::Stood>();
+    return isOfSeveral && timeline.frontier() - step.last().at < kStepLinger;
 }
 
 } // namespace
@@ -38,6 +40,12 @@ void Session::playStep()
     });
 }
 
+/// True while Play or Step goes through the steps of a run whose future is known.
+bool Session::isTelling(const SessionRun &run) const
+{
+    return m_isPlaying && !m_stop && run.can().repeats && (m_isStepping || m_pacer.playsSteps());
+}
+
 void Session::planStep(SessionRun &run)
 {
     constexpr Duration kBlindStep = Duration::millis(10);
@@ -46,12 +54,19 @@ void Session::planStep(SessionRun &run)
         const auto checkpoint = run.backend->checkpoint({});
         run.forecast = checkpoint ? std::make_unique<Forecast>(**checkpoint, run.driver) : nullptr;
     }
+    const Gait gait = m_isStepping ? Gait::Step : Gait::Play;
     const bool isDriven = run.driver.script() != nullptr || run.driver.autopilot().on;
     const IdleRounds rounds = isDriven && !m_isStepping ? IdleRounds::Together : IdleRounds::Each;
-    const StepEnd end = run.forecast ? run.forecast->endAfter(past.end() - 1, run.now(), rounds)
-                                     : StepEnd{past.end() - 1, run.now() + kBlindStep};
+    const StoryPlace from = run.told(past);
     // No step is faster than real time, which is the next speed of the slider.
-    run.clock.aim(run.now(), end, !m_isStepping, 1 / m_pacer.pace());
+    const double fastest = 1 / m_pacer.pace();
+    if (!run.forecast)
+        return run.clock.aim(past, from.at,
+                             nextStepEnd(past, from, gait, rounds)
+                                 .value_or(quietEnd(past, from, from.at + kBlindStep)),
+                             gait, fastest);
+    const StepEnd end = run.forecast->endAfter(from, gait, rounds);
+    run.clock.aim(run.forecast->timeline(), from.at, end, gait, fastest);
 }
 
 /// seconds: of the wall clock.
@@ -63,33 +78,61 @@ void Session::advanceInSteps(SessionRun &run, double seconds)
     do {
         if (!run.clock.isUnderWay())
             planStep(run);
-        const double pace =
-            m_pacer.pace() * (run.forecast && !m_isStepping ? run.forecast->haste() : 1);
-        seconds = run.clock.pass(seconds * pace) / pace;
+        seconds = run.clock.pass(seconds * m_pacer.pace()) / m_pacer.pace();
         if (run.clock.hasArrived())
             reachEnd(run, *run.clock.end());
         else if (run.clock.now() > run.now())
             check(run, run.driver.advance(*run.backend, run.clock.now()));
-        run.plannedFrom = run.backend->engine()->place();
+        run.notePlace();
     } while (m_isPlaying && m_pacer.playsSteps() && seconds > 0 && !run.waitsForFiles()
              && work.nsecsElapsed() < kFrameWorkNanos);
 }
 
-/// The events at the very time of the end are handled one by one, since a step may end among them.
+/// The events and actions at the very time of the end are handled one by one, since each may be a
+/// step of its own.
 void Session::reachEnd(SessionRun &run, StepEnd end)
 {
-    const auto isOpen = [&] {
-        return m_isPlaying && !run.waitsForFiles() && run.backend->timeline().end() <= end.moment;
-    };
-    std::uint64_t events = 0;
-    do {
-        check(run, run.driver.advance(*run.backend, end.at));
+    const StoryPlace &place = end.place;
+    const auto canGoOn = [&] { return m_isPlaying && !run.waitsForFiles(); };
+    if (place.at - Duration{1} > run.now())
+        check(run, run.driver.advance(*run.backend, place.at - Duration{1}));
+    for (std::uint64_t events = 0;
+         events == 0 && canGoOn() && run.backend->timeline().end() <= place.moment;) {
         events = 1;
-        if (isOpen())
-            check(run, run.driver.advance(*run.backend, end.at + Duration{1}, events));
-    } while (events == 0 && isOpen());
-    if (m_isStepping)
+        check(run, run.driver.advance(*run.backend, place.at + Duration{1}, events));
+    }
+    if (end.text != StepEnd::Text::TellsStep && canGoOn()) // to a quiet time, or to a page
+        check(run, run.driver.advance(*run.backend, std::max(place.at, run.now())));
+    const std::size_t steps = run.backend->timeline().story().stepCount();
+    if (steps < run.clock.steps()) // the run has not got there
+        run.tellLatest();
+    const bool hasToldViolation = run.pausesWhenTold && steps == run.clock.steps();
+    run.pausesWhenTold = run.pausesWhenTold && !hasToldViolation;
+    if (m_isStepping || hasToldViolation)
         setPlaying(false);
+}
+
+/// Play tells the action's steps from the first one on. An action without a step, such as a command
+/// that only joins a queue, does not cut a caption short.
+void Session::tellAction(SessionRun &run, std::size_t stepsBefore)
+{
+    const Timeline past = run.backend->timeline();
+    if (!run.isInteractive || past.isEmpty() || run.backend->engine() == nullptr
+        || run.backend->engine()->place() == run.plannedFrom)
+        return;
+    const std::size_t steps = past.story().stepCount();
+    if (!isTelling(run) && (steps > stepsBefore || run.clock.news(past).isStep))
+        return run.tellLatest();
+    run.dropPlan();
+    run.notePlace();
+    if (steps > stepsBefore)
+        run.clock.jumpTo(past, {past.end() - 1, run.now(), stepsBefore + 1});
+    if (run.pausesWhenTold && steps == run.clock.steps()) {
+        run.pausesWhenTold = false;
+        setPlaying(false);
+    }
+    if (isTelling(run))
+        planStep(run);
 }
 
 /// Where the future is not known, a step ends as soon as its sentence is there.
@@ -99,9 +142,10 @@ void Session::stepBlindly(SessionRun &run)
     if (run.backend->phase() == Backend::Phase::Busy)
         return;
     const Timeline past = run.backend->timeline();
-    const auto end = nextStepEnd(past, run.stepFrom);
-    if (end && !end->isIdle && beginOfLastStep(past) <= run.stepFrom)
-        run.stepFrom = end->moment; // a server has only joined the step before
+    const StoryPlace from = placeAfter(past, run.stepFrom, past.moment(run.stepFrom).at);
+    const auto end = nextStepEnd(past, from, Gait::Step, IdleRounds::Each);
+    if (end && end->text == StepEnd::Text::Stays)
+        run.stepFrom = end->place.moment; // a server has only joined the step before
     else if (end || past.end() > run.stepFrom + kMostMoments)
         return setPlaying(false);
     const auto stepped = run.backend->step(Instant::never());
@@ -114,14 +158,21 @@ void Session::stepBlindly(SessionRun &run)
 News Session::newsFor(const Snapshot &now) const
 {
     const SessionRun &run = *m_run;
-    if (now.timeline.isEmpty())
+    const Timeline &past = now.timeline;
+    if (past.isEmpty())
         return {};
-    if (run.noticeMoment == now.moment() && !run.notice.title.empty())
-        return run.notice;
+    const Telling how{now.isLedgerBehind()};
     const bool isTooFast = m_stop || (now.speed > kFastestTold && !now.playsSteps());
     if (m_isPlaying && !m_isStepping && isTooFast)
-        return {};
-    return run.clock.news(now.timeline, now.moment(), run.now(), now.isLedgerBehind());
+        return {.steps = past.story().stepCount()};
+    if (run.backend->engine() != nullptr)
+        return run.clock.news(past, how);
+    // Without a forecast, a caption comes at the end of its step.
+    StoryPlace place = placeAfter(past, now.moment(), run.now());
+    auto step = stepShownAt(past, place);
+    if (step && m_isPlaying && isOpen(past, *step))
+        step = --place.steps > 0 ? std::optional(past.story().step(place.steps - 1)) : std::nullopt;
+    return step ? newsOf(*step, past, how) : News{.steps = place.steps};
 }
 
 } // namespace flotilla

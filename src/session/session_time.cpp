@@ -318,10 +318,13 @@ void Session::check(SessionRun &run, const Result<Done> &result)
     }
     const std::size_t violations = run.backend->state().violations.size();
     if (std::exchange(run.violationsSeen, violations) < violations && run.isInteractive) {
-        setPlaying(false);
+        const Lesson *lesson = run.driver.lesson();
+        const bool hasPages = lesson && !lesson->state()->pages.empty();
+        run.pausesWhenTold = isTelling(run) && !m_isStepping && !hasPages;
+        if (!run.pausesWhenTold)
+            setPlaying(false);
         // A lesson that awaits the violation turns to its page, for which no time has to pass.
-        if (const Lesson *lesson = run.driver.lesson();
-            result && lesson && !lesson->state()->pages.empty() && !run.can().isRealTime()
+        if (result && hasPages && !run.can().isRealTime()
             && lesson->state()->waits != LessonState::Waits::Reader)
             return check(run, run.driver.advance(*run.backend, run.now()));
     }
@@ -332,7 +335,8 @@ void Session::check(SessionRun &run, const Result<Done> &result)
     if (!wish.stops)
         return;
     setPlaying(false);
-    run.dropPlan();
+    run.tellLatest();
+    run.clock.showNotice({}); // the page's text is about the state
 }
 
 /// Without a window, time stops after a disk error until the disk works again. Returns true while it is stopped.

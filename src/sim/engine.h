@@ -2,6 +2,7 @@
 
 #include "core/result.h"
 #include "model/action.h"
+#include "model/author.h"
 #include "model/check/safety_monitor.h"
 #include "model/event.h"
 #include "model/setup.h"
@@ -58,7 +59,7 @@ public:
     Result<Done> start();
 
     /// Does something now: after the events that have been handled, before all others.
-    Result<ActionResult> act(const Action &action);
+    Result<ActionResult> act(const Action &action, Author author = Author::Script);
     /// Handles every event before an instant, and moves the time there.
     Result<Done> run(Instant until);
     /// Handles one event, if one is due before that instant; false: none is.

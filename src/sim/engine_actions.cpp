@@ -1,4 +1,5 @@
 #include "core/invariant.h"
+#include "model/story/chronicler.h"
 #include "model/text/phrases.h"
 #include "model/timeline_recorder.h"
 #include "sim/engine.h"
@@ -32,12 +33,14 @@ Error notHere(NodeId id)
 
 } // namespace
 
-Result<ActionResult> Engine::act(const Action &action)
+Result<ActionResult> Engine::act(const Action &action, Author author)
 {
     if (auto ready = getReady(); !ready)
         return ready.error();
     if (auto error = whyNot(action))
         return *error;
+    if (m_chronicler)
+        m_chronicler->setAuthor(author);
     m_action = action;
     m_isTold = false;
     m_saveHasFailed = false;

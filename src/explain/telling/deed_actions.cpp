@@ -7,61 +7,136 @@ namespace flotilla {
 
 namespace {
 
-std::string effectOnMessages(const ActionLine &line, std::uint32_t messages)
+std::string readingWords(const std::string &way)
 {
-    if (line.verb == "drop" || line.verb == "dup")
-        return messages == 0 ? phrase("News", "No such message is under way, so nothing changes.")
-               : messages == 1
-                   ? phrase("News", "That hits one message that its receiver has yet to handle.")
-                   : phrase("News",
-                            "That hits %1 messages that their receivers have yet to handle.")
-                         .arg(numeral(messages));
-    if (line.verb == "delay" && line.option("id").empty())
-        return phrase("News", "That concerns only those that are under way now, if there are any.");
-    if (line.verb == "advance")
-        return phrase("News", "Timers can expire meanwhile, but no message arrives.");
-    if (line.verb == "settle")
-        return phrase("News",
-                      "That heals the links between servers, and delivers messages without delay. "
-                      "It may force an election that no voter can ignore.");
-    if (line.verb == "net" && line.word(0) == "manual")
-        return phrase(
-            "News",
-            "A message now arrives only when you deliver it. The story tells only its effects.");
-    if (line.verb == "net" && line.words.empty())
-        return phrase("News", "Messages arrive automatically.");
-    return {};
+    if (way == "lease")
+        return phrase("News", "Leaders now answer reads by lease.");
+    return way == "index" ? phrase("News", "Leaders now answer reads after a round of heartbeats.")
+                          : phrase("News", "Leaders now answer reads through the log.");
 }
 
-/// Says what an action does where no other fact shows it.
-std::string effectOfAction(const fact::Acted &acted)
+std::string settingSentence(const ActionLine &line, const ActionLine::Option &option)
 {
-    const ActionLine line(acted.text);
-    if (acted.isForgery)
-        return phrase("News", "No server has sent it, but it acts like a real one of term %1. Raft "
-                              "does not protect against that.")
-            .arg(numeral(acted.term));
-    if (line.verb == "compact")
-        return phrase("News",
-                      "It has applied nothing that is not in a snapshot, so it takes none.");
-    if (line.verb == "reconfig" || line.verb == "learner")
-        return phrase(
-            "News",
-            "That is only a request. Members change when a leader appends a configuration.");
+    const auto &[name, value] = option;
+    if (name == "read")
+        return readingWords(value);
+    if (line.verb == "disk" && name == "delay")
+        return phrase("News", "Saves now take %1.").arg(settingValue(name, value));
+    if (line.verb == "disk" || settingNoun(name) == name)
+        return phrase("News", "A setting changes: %1.")
+            .arg(actionWords(line.verb + ' ' + name + '=' + value));
+    if (value == "on" || value == "off")
+        return asSentence(
+            (value == "on" ? phrase("News", "%1 is now on") : phrase("News", "%1 is now off"))
+                .arg(settingNoun(name)));
+    return asSentence(
+        phrase("News", "%1 is now %2").arg(settingNoun(name), settingValue(name, value)));
+}
+
+/// The last option is told, and whom it concerns, or that there are more.
+News settingNews(const ActionLine &line)
+{
+    News news{settingSentence(line, line.options.back())};
+    if (line.verb == "net" && line.words.size() > 1)
+        news.detail = phrase("News", "That concerns %1.").arg(linkNoun(line));
+    else if (line.verb != "net" && !line.words.empty())
+        news.detail = phrase("News", "That concerns %1.").arg(listWords(line.words));
+    else if (line.options.size() > 1)
+        news.detail = phrase("News", "Other settings change too.");
+    return news;
+}
+
+News clockNews(const ActionLine &line)
+{
     if (line.verb == "timers")
-        return phrase("News", "That only moves their deadlines. They can be reset as before.");
-    if (line.verb == "transfer")
-        return phrase("News", "That is only a request. A successor has to win an election.");
-    if (line.option("rule.readAfterCommit") == "off")
-        return phrase("News", "Such a leader answers every read at once, without asking others.");
-    return effectOnMessages(line, acted.messages);
+        return {line.word(0) == "align"
+                    ? phrase("News", "Election timers are set to expire together.")
+                    : phrase("News", "Election timers are set apart.")};
+    if (line.verb == "settle")
+        return {phrase("News", "The cluster is brought to rest.")};
+    const std::string by = settingValue({}, line.word(0));
+    if (line.words.size() < 2)
+        return {phrase("News", "All clocks jump by %1.").arg(by)};
+    return {phrase("News", "Time jumps by %2 on %1.")
+                .arg(listWords({line.words.begin() + 1, line.words.end()}), by)};
+}
+
+/// Tells an action without an author.
+News scriptedNews(const ActionLine &line)
+{
+    if (line.verb == "timers" || line.verb == "settle" || line.verb == "advance")
+        return clockNews(line);
+    if (line.verb == "dup")
+        return {phrase("News", "The network duplicates a message.")};
+    if (line.verb == "delay")
+        return {phrase("News", "The network delays messages by %1.")
+                    .arg(settingValue({}, line.option("by")))};
+    if (line.verb == "inject")
+        return {phrase("News", "A made-up %2 reaches %1.").arg(line.word(0), line.word(1))};
+    if (line.verb == "persist")
+        return {phrase("News", "%1 saves its state.").arg(line.word(0))};
+    if (line.verb == "wipe")
+        return {phrase("News", "Saved state is damaged on %1.").arg(line.word(0))};
+    if (line.verb == "reconfig" || line.verb == "learner")
+        return {phrase("News", "The leader is asked to change the members.")};
+    if (line.verb == "net" && line.word(0) == "manual")
+        return {phrase("News", "Messages now wait until they are delivered.")};
+    if (line.options.empty())
+        return {phrase("News", "Messages now travel on their own.")};
+    return settingNews(line);
+}
+
+/// Says what is at stake where no other fact shows it.
+std::string effectOf(const fact::Acted &acted, const ActionLine &line)
+{
+    if (acted.kind == fact::Acted::Kind::Forgery)
+        return phrase("News", "Raft does not protect against that.");
+    if (line.verb == "net" && line.option("loss") == "1" && line.words.empty())
+        return phrase("News", "Every message is lost.");
+    if (line.verb == "compact")
+        return phrase("News", "It has applied nothing new.");
+    return {};
 }
 
 } // namespace
 
-News DeedTeller::say(const fact::Acted &acted)
+News DeedTeller::dropNews(const fact::Acted &last) const
 {
-    return {phrase("News", "You %1.").arg(actionWords(acted.text)), effectOfAction(acted)};
+    using Cargo = fact::Acted::Cargo;
+    fact::Acted all = last;
+    for (auto each = m_facts.rbegin() + 1; each != m_facts.rend(); ++each) {
+        const auto &earlier = std::get<fact::Acted>((*each)->body);
+        all.messages += earlier.messages;
+        all.sender = earlier.sender == all.sender ? all.sender : NodeId{};
+        all.cargo = earlier.cargo == all.cargo ? all.cargo : Cargo::Mixed;
+    }
+    if (all.cargo == Cargo::Answers)
+        return {phrase("News", "The answer is dropped."),
+                phrase("News", "The client cannot know whether its command took effect.")};
+    std::string what = all.messages == 1 ? phrase("News", "one message")
+                                         : phrase("News", "%1 messages").arg(numeral(all.messages));
+    if (all.sender.isServer())
+        what = phrase("News", "%1 from %2").arg(what, name(all.sender));
+    const bool isYours = all.isByHand || m_how.isScriptYours;
+    return {(isYours ? phrase("News", "You drop %1.") : phrase("News", "The network drops %1."))
+                .arg(what),
+            all.cargo == Cargo::Entries
+                ? phrase("News", "A leader sends unconfirmed entries again.")
+                : std::string()};
+}
+
+News DeedTeller::say(const fact::Acted &acted) const
+{
+    if (acted.kind == fact::Acted::Kind::Drop)
+        return dropNews(acted);
+    const ActionLine line(acted.text);
+    News news = acted.isByHand ? News{phrase("News", "You %1.").arg(actionWords(acted.text))}
+                               : scriptedNews(line);
+    if (std::string effect = effectOf(acted, line); !effect.empty())
+        news.detail = std::move(effect);
+    else if (std::string outlook = outlookWords(); !outlook.empty())
+        news.detail = std::move(outlook);
+    return news;
 }
 
 } // namespace flotilla

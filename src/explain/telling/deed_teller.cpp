@@ -2,7 +2,6 @@
 
 #include "explain/message_words.h"
 #include "explain/tally.h"
-#include "model/durations.h"
 
 namespace flotilla {
 
@@ -24,22 +23,18 @@ std::string nounOf(const fact::EntryName &entry)
     return diskEntriesWords(entry.index, entry.index);
 }
 
-std::string neededWords(const fact::Quorum &quorum)
+std::string countWords(const fact::Quorum &quorum, NodeSet some)
 {
-    std::vector<Tally> tallies = quorum.tallies({});
-    for (Tally &tally : tallies)
-        tally.has = tally.needs;
-    return talliesWords(tallies);
+    return talliesWords(quorum.tallies(some));
 }
 
-DeedTeller::DeedTeller(const StoryStep &step, const StoryFact &one, const Names &names,
-                       bool isLedgerBehind)
-    : m_step(step), m_names(names), m_isLedgerBehind(isLedgerBehind)
+DeedTeller::DeedTeller(const StoryStep &step, const Timeline &timeline, Telling how)
+    : m_step(step), m_names(timeline.names()), m_isOurs(timeline.traits() == ServerTraits{}),
+      m_how(how)
 {
-    const std::uint64_t deed = one.deed();
+    const StoryFact &lead = step.lead();
     for (const StoryFact &fact : step.facts) {
-        if (fact.body.index() != one.body.index() || fact.isTold() != one.isTold()
-            || fact.deed() != deed)
+        if (fact.body.index() != lead.body.index() || !fact.isTold())
             continue;
         m_facts.push_back(&fact);
         if (fact.who.isServer())
@@ -49,48 +44,41 @@ DeedTeller::DeedTeller(const StoryStep &step, const StoryFact &one, const Names 
 
 News DeedTeller::tell() const
 {
-    constexpr Duration kNoticeable = Duration::millis(20);
-    const StoryFact &first = *m_facts.front();
     const StoryFact &last = *m_facts.back();
     News news = std::visit([this](const auto &body) { return this->say(body); }, last.body);
-    if ((last.as<fact::Stood>() || last.as<fact::Compacted>()) && last.at - first.at >= kNoticeable)
-        news.detail = followedBy(phrase("News", "%1 was first, %2 before the last.")
-                                     .arg(name(first.who), durationWords(last.at - first.at)),
-                                 news.detail);
+    const auto *outlived = m_step.find<fact::Outlived>();
+    if (last.depth == StoryFact::Depth::Title && !last.as<fact::Acted>()
+        && !last.as<fact::Violated>())
+        news.detail.clear();
+    else if (const auto *breach = m_step.find<fact::Breach>())
+        news.detail = breachWords(*breach);
+    else if (outlived != nullptr && !last.as<fact::Deleted>())
+        news.detail =
+            phrase("News", "%1 sent the message while it still led.").arg(name(outlived->leader));
     return news;
 }
 
-std::string DeedTeller::noun(const fact::EntryName &entry) const
+std::string DeedTeller::rule(std::string words) const
 {
-    const auto isNamesake = [&entry](const auto &body) {
-        if constexpr (requires { body.entry; })
-            return body.entry.index != entry.index && nounOf(body.entry) == nounOf(entry);
-        else
-            return false;
-    };
-    for (const StoryFact &other : m_step.facts)
-        if (std::visit(isNamesake, other.body))
-            return diskEntriesWords(entry.index, entry.index);
-    return nounOf(entry);
+    return teaches() ? std::move(words) : std::string();
 }
 
 std::string DeedTeller::names(NodeSet some) const
 {
-    constexpr std::size_t kMostNamed = 5;
+    constexpr std::size_t kMostNamed = 4;
     return some.size() > kMostNamed ? phrase("News", "%1 servers").arg(numeral(some.size()))
                                     : listWords(some, m_names);
 }
 
-std::string DeedTeller::subject(NodeSet some, bool areFollowers) const
+std::string DeedTeller::namesOr(NodeSet some, const Phrase &allOthers) const
 {
-    if (some.size() < 3)
-        return listWords(some, m_names);
-    const std::string count = some.size() == 3   ? phrase("News", "Three")
-                              : some.size() == 4 ? phrase("News", "Four")
-                              : some.size() == 5 ? phrase("News", "Five")
-                                                 : numeral(some.size());
-    return (areFollowers ? phrase("News", "%1 followers") : phrase("News", "%1 servers"))
-        .arg(count);
+    return some.size() > 2 && some.size() + 1 == m_names.servers.size() ? std::string(allOthers)
+                                                                        : names(some);
+}
+
+std::string DeedTeller::followers() const
+{
+    return namesOr(m_doers, phrase("News", "The followers"));
 }
 
 } // namespace flotilla

@@ -11,15 +11,14 @@ namespace flotilla {
 
 /// Returns a command, "the no-op", "the joint configuration" or "entry 7".
 [[nodiscard]] std::string nounOf(const fact::EntryName &entry);
-/// Returns "3 of 5" for the smallest majority, or one such count for each set of voters.
-[[nodiscard]] std::string neededWords(const fact::Quorum &quorum);
+/// Returns "3 of 5" for these servers, or one such count for each set of voters.
+[[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
-/// Finds the two sentences for one deed of a step. It knows the step's facts, and nothing else.
+/// Finds the caption of a step: its deed, and at most one reason. It knows the step's facts, and
+/// nothing else of the run.
 class DeedTeller {
 public:
-    /// one: any fact of the deed.
-    DeedTeller(const StoryStep &step, const StoryFact &one, const Names &names,
-               bool isLedgerBehind);
+    DeedTeller(const StoryStep &step, const Timeline &timeline, Telling how);
 
     [[nodiscard]] News tell() const;
 
@@ -27,33 +26,39 @@ private:
     [[nodiscard]] const std::string &name(NodeId id) const { return m_names.of(id); }
     /// Returns "S1, S2 and S3", or "7 servers".
     [[nodiscard]] std::string names(NodeSet some) const;
-    /// Returns "S1", "S1 and S2", or "Three servers".
-    [[nodiscard]] std::string subject(NodeSet some, bool areFollowers = false) const;
-    /// Returns its index instead if the step has another entry with the same command.
-    [[nodiscard]] std::string noun(const fact::EntryName &entry) const;
-    [[nodiscard]] std::string doers() const { return subject(m_doers); }
-    [[nodiscard]] std::string followers() const { return subject(m_doers, true); }
+    /// As names(), or these words if they are all servers but one, and more than two.
+    [[nodiscard]] std::string namesOr(NodeSet some, const Phrase &allOthers) const;
+    [[nodiscard]] std::string doers() const { return names(m_doers); }
+    [[nodiscard]] std::string followers() const;
     [[nodiscard]] const std::string &doer() const { return name(m_facts.back()->who); }
     [[nodiscard]] bool isOne() const { return m_doers.size() <= 1; }
+    [[nodiscard]] const Phrase &byNumber(const Phrase &one, const Phrase &several) const
+    {
+        return isOne() ? one : several;
+    }
+    /// True if this is the first step of its kind, in a run in which the general rules hold.
+    [[nodiscard]] bool teaches() const { return m_facts.front()->depth == StoryFact::Depth::Rule; }
+    /// Returns a general rule if teaches(), and else "".
+    [[nodiscard]] std::string rule(std::string words) const;
+
+    /// A companion has no title.
+    [[nodiscard]] static News say(const auto &) { return {}; }
 
     // deed_elections.cpp
     [[nodiscard]] News say(const fact::Stood &stood) const;
     [[nodiscard]] News say(const fact::Voted &last) const;
     [[nodiscard]] News say(const fact::Elected &elected) const;
     [[nodiscard]] News say(const fact::Yielded &yielded) const;
-    [[nodiscard]] static News say(const fact::NotElected &) { return {}; } ///< Stood tells it
-    [[nodiscard]] static News say(const fact::VoteLost &) { return {}; }
-    [[nodiscard]] std::string candidacyWords(const fact::Stood &stood) const;
-    [[nodiscard]] std::string defeatWords(NodeId candidate, const fact::NotElected &defeat) const;
-    [[nodiscard]] std::string mainCauseWords(NodeId candidate,
-                                             const fact::NotElected &defeat) const;
-    [[nodiscard]] std::string refusalWords(NodeId voter, const fact::Voted &vote) const;
-    [[nodiscard]] std::string votesWords(NodeSet voters, const fact::Voted &vote) const;
-    [[nodiscard]] std::string grantWords() const;
+    [[nodiscard]] News say(const fact::Handover &handover) const;
+    [[nodiscard]] News say(const fact::GaveUp &givenUp) const;
+    [[nodiscard]] std::string reasonOf(const fact::Stood &stood) const;
+    [[nodiscard]] std::string reasonOf(const fact::Elected &elected) const;
+    [[nodiscard]] std::string reasonOf(const fact::Yielded &yielded) const;
+    [[nodiscard]] std::string defeatWords() const;
+    [[nodiscard]] std::string refusalWords(const StoryFact &refusal) const;
+    [[nodiscard]] std::string grantWords(NodeId candidate) const;
     [[nodiscard]] const StoryFact *refusalOf(NodeId candidate) const;
-    [[nodiscard]] NodeSet refusersOf(NodeId candidate) const;
-    [[nodiscard]] std::string oppositionWords(NodeId candidate, NodeSet voters) const;
-    [[nodiscard]] static std::string shortageWords(const fact::Quorum &quorum, NodeSet contacts);
+    [[nodiscard]] NodeSet votersOf(NodeId candidate, bool haveGranted) const;
 
     // deed_logs.cpp
     [[nodiscard]] News say(const fact::Appended &appended) const;
@@ -61,7 +66,6 @@ private:
     [[nodiscard]] News say(const fact::Committed &last) const;
     [[nodiscard]] News say(const fact::Recommitted &commit) const;
     [[nodiscard]] News say(const fact::Learned &learned) const;
-    [[nodiscard]] News say(const fact::Outlived &outlived) const;
     [[nodiscard]] News say(const fact::Kept &kept) const;
     [[nodiscard]] News say(const fact::Rejected &rejected) const;
     [[nodiscard]] News say(const fact::Refused &refused) const;
@@ -70,31 +74,45 @@ private:
     [[nodiscard]] News say(const fact::CaughtUp &caughtUp) const;
     [[nodiscard]] News say(const fact::Installed &installed) const;
     [[nodiscard]] News say(const fact::Compacted &compacted) const;
-    [[nodiscard]] News say(const fact::GaveUp &givenUp) const;
-    [[nodiscard]] std::string copyWords(const fact::Stored &stored) const;
-    [[nodiscard]] std::string countWords(const fact::Committed &commit) const;
+    [[nodiscard]] std::string reasonOf(const fact::Appended &appended) const;
+    [[nodiscard]] std::string reasonOf(const fact::Stored &stored) const;
+    [[nodiscard]] std::string reasonOf(const fact::Committed &commit) const;
+    [[nodiscard]] std::string reasonOf(const fact::Deleted &deleted) const;
+    [[nodiscard]] std::string storeTitle(const std::string &what) const;
 
     // deed_clients.cpp
     [[nodiscard]] News say(const fact::Sent &sent) const;
     [[nodiscard]] News say(const fact::Redirected &redirected) const;
     [[nodiscard]] News say(const fact::Repeated &repeated) const;
+    [[nodiscard]] News say(const fact::Read &read) const;
     [[nodiscard]] News say(const fact::Answered &answered) const;
+    [[nodiscard]] std::string reasonOf(const fact::Sent &sent) const;
 
     // deed_faults.cpp
     [[nodiscard]] News say(const fact::Health &health) const;
     [[nodiscard]] News say(const fact::Network &network) const;
-    [[nodiscard]] static News say(const fact::Violated &violated);
-    [[nodiscard]] std::string lossWords() const;
-    [[nodiscard]] std::string droppedWords() const;
-    [[nodiscard]] std::string alreadyDownWords() const;
+    [[nodiscard]] News say(const fact::Stalled &stall) const;
+    [[nodiscard]] std::string titleOf(const fact::Health &health) const;
+    [[nodiscard]] std::string titleOf(const fact::Network &network) const;
+    [[nodiscard]] std::string reasonOf(const fact::Health &health) const;
+    [[nodiscard]] std::string reasonOf(const fact::Network &network) const;
     [[nodiscard]] std::string failureWords(const fact::Health &health) const;
+    [[nodiscard]] std::string lossWords() const;
+    [[nodiscard]] std::string outlookWords() const;
+
+    // deed_rules.cpp
+    [[nodiscard]] News say(const fact::Breach &breach) const;
+    [[nodiscard]] static News say(const fact::Violated &violated);
+    [[nodiscard]] std::string breachWords(const fact::Breach &breach) const;
 
     // deed_actions.cpp
-    [[nodiscard]] static News say(const fact::Acted &acted);
+    [[nodiscard]] News say(const fact::Acted &acted) const;
+    [[nodiscard]] News dropNews(const fact::Acted &last) const;
 
     const StoryStep &m_step;
     const Names &m_names;
-    bool m_isLedgerBehind;
+    bool m_isOurs; ///< the servers are the built-in ones, whose reasons are known
+    Telling m_how;
     std::vector<const StoryFact *> m_facts; ///< of the deed, in order
     NodeSet m_doers;
 };

@@ -3,6 +3,7 @@
 #include "explain/headline.h"
 #include "model/timeline.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 
@@ -10,23 +11,27 @@ namespace flotilla {
 
 struct StoryStep;
 
-/// What a step of a run did, and why, in the user's language. Both texts are plain text.
+/// A caption: what a step of a run did, and why, in the user's language. Both texts are plain text.
 struct News {
     std::string title = {};  ///< "" if the headline is to tell the state
     std::string detail = {}; ///< may be empty
-    bool isGrowing = false;  ///< its step is being played, and more servers will join it
+    std::size_t steps = 0;   ///< of the story, that have been told so far
+    bool isStep = false;     ///< it is the caption of the last of them
+    bool isEarly = false;    ///< a violation of the same time has yet to be told
 
     bool operator==(const News &) const = default;
 };
 
-/// After so much run time without a step, the headline tells the state.
-inline constexpr Duration kStepLinger = Duration::millis(50);
+/// What a caption depends on besides its run.
+struct Telling {
+    bool isLedgerBehind = false; ///< leader_logs.db could not be written, so no caption says it was
+    bool isScriptYours = false;  ///< the reader has written the actions of the script
+};
 
-/// isLedgerBehind: leader_logs.db could not be written, so no sentence may say that it was.
-[[nodiscard]] News newsOf(const StoryStep &step, const Names &names, bool isLedgerBehind = false);
-/// Returns the news of the last step up to a moment, unless that is too long before a time.
+[[nodiscard]] News newsOf(const StoryStep &step, const Timeline &timeline, Telling how = {});
+/// Returns the caption of the last step up to a moment, unless that is too long before a time.
 [[nodiscard]] News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now,
-                          bool isLedgerBehind = false);
+                          Telling how = {});
 /// Returns news for a single event that is a part of no step, such as a heartbeat. They are empty
 /// for all other moments.
 [[nodiscard]] News newsOfRoutine(const Timeline &timeline, std::uint64_t moment);
@@ -35,7 +40,11 @@ inline constexpr Duration kStepLinger = Duration::millis(50);
 /// action: in the scenario language.
 [[nodiscard]] News newsOfUndo(const std::string &action);
 
-/// Returns the headline of a state with these news in place of its texts. A violation stays.
+/// Returns the seconds that it takes to read two lines while watching the stage.
+[[nodiscard]] double readingSeconds(const std::string &title, const std::string &detail);
+
+/// Returns the headline of a state with these news in place of its texts. A violation stays, once
+/// its turn has come.
 [[nodiscard]] Headline withNews(Headline headline, const News &news);
 
 } // namespace flotilla

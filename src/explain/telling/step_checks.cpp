@@ -1,6 +1,7 @@
 #include "explain/telling/step_checks.h"
 
 #include "explain/message_words.h"
+#include "explain/rule_words.h"
 #include "explain/tally.h"
 #include "explain/telling/deed_teller.h"
 
@@ -9,6 +10,15 @@
 namespace flotilla {
 
 namespace {
+
+/// Returns "3 of 5" for the smallest majority, or one such count for each set of voters.
+std::string neededWords(const fact::Quorum &quorum)
+{
+    std::vector<Tally> tallies = quorum.tallies({});
+    for (Tally &tally : tallies)
+        tally.has = tally.needs;
+    return talliesWords(tallies);
+}
 
 /// Lists the conditions of one fact. The names of the paper's variables are not translated.
 class CheckLister {
@@ -24,7 +34,8 @@ public:
 
     void operator()(const fact::Stood &it)
     {
-        if (it.isPreVote || it.cause != fact::Stood::Cause::Timer)
+        if (it.isPreVote || it.cause == fact::Stood::Cause::Transfer
+            || it.cause == fact::Stood::Cause::PreVote)
             return;
         ask(phrase("News", "Why did %1 start an election?").arg(m_who));
         check(true, phrase("News", "Its election timer expired."), {}, "§5.2");
@@ -38,7 +49,7 @@ public:
     void operator()(const fact::Voted &it)
     {
         using Answer = fact::Voted::Answer;
-        if (!it.isByTheRules)
+        if (!it.isByTheRules || it.answer == Answer::HearsLeader || it.answer == Answer::Removed)
             return;
         const bool isGranted = it.answer == Answer::Granted;
         ask((isGranted ? phrase("News", "Why did %1 say yes to %2?")
@@ -63,10 +74,12 @@ public:
                   "§5.4.1");
         if (it.isPreVote)
             return follows(phrase("News", "That promises nothing: no term and no vote changes."));
-        follows(!isGranted        ? phrase("News", "So it refuses.")
-                : it.isSavedFirst ? phrase("News", "So it saves its vote, and then replies.")
-                                  : phrase("News", "So it grants its vote."),
-                "RequestVote", "§5.2");
+        if (!isGranted)
+            follows(phrase("News", "So it refuses."), "RequestVote", "§5.2");
+        else
+            follows(it.isSavedFirst ? phrase("News", "So it saves its vote, and then replies.")
+                                    : phrase("News", "So it grants its vote."),
+                    "RequestVote", "§5.2");
         if (it.answer == Answer::AlreadyVoted && it.isSavedFirst)
             note(phrase("News", "A vote is saved before it is sent, so it outlasts a restart."));
         note(phrase("News", "A granted vote restarts the election timer. A refused one does not."));
@@ -74,14 +87,12 @@ public:
 
     void operator()(const fact::Elected &it)
     {
-        if (it.counted.empty())
+        if (!isMajorityOf(it.quorum.members(), it.counted))
             return;
         ask(phrase("News", "Why was %1 elected?").arg(m_who));
-        const bool isEnough = isMajorityOf(it.quorum.members(), it.counted);
-        check(isEnough,
-              isEnough ? phrase(
-                  "News", "The votes of a majority have arrived. It does not wait for the others.")
-                       : phrase("News", "Its voters are no majority."),
+        check(true,
+              phrase("News",
+                     "The votes of a majority have arrived. It does not wait for the others."),
               countOf(it.quorum, it.counted), "§5.2");
         follows(
             phrase(
@@ -98,7 +109,7 @@ public:
                                 .arg(listWords(it.olderLeaders, m_names)),
                             phrase("News",
                                    "That is no split brain. Voters in the new term refuse an older "
-                                   "leader, so it finds no majority for a new entry.")));
+                                   "leader, so it cannot commit what it appends from now on.")));
     }
 
     void operator()(const fact::Yielded &it)
@@ -145,22 +156,18 @@ public:
 
     void operator()(const fact::Committed &it)
     {
-        if (it.counted.empty())
+        if (!isMajorityOf(it.quorum.members(), it.counted) || it.countedTerm != it.term)
             return;
         const std::string index = numeral(it.index);
         ask(phrase("News", "Why is %1 committed?").arg(nounOf(it.entry)));
-        const bool isEnough = isMajorityOf(it.quorum.members(), it.counted);
-        check(isEnough,
-              (isEnough ? phrase("News", "%1 knows that a majority has entry %2 (matchIndex).")
-                        : phrase("News", "%1 knows of no majority that has entry %2."))
-                  .arg(m_who, index),
-              countOf(it.quorum, it.counted), "§5.3");
         check(
-            it.countedTerm == it.term,
+            true,
+            phrase("News", "%1 knows that a majority has entry %2 (matchIndex).").arg(m_who, index),
+            countOf(it.quorum, it.counted), "§5.3");
+        check(
+            true,
             followedBy(
-                (it.countedTerm == it.term ? phrase("News", "Entry %1 is of the leader's own term.")
-                                           : phrase("News", "Entry %1 is of an older term."))
-                    .arg(index),
+                phrase("News", "Entry %1 is of the leader's own term.").arg(index),
                 phrase("News", "Raft never commits an older term's entry by counting its copies.")),
             termsOf(it.countedTerm, it.term), "§5.4.2");
         follows(phrase("News", "It commits that entry, and all before it."), "commitIndex " + index,
@@ -205,12 +212,9 @@ public:
     void operator()(const fact::WentBack &it)
     {
         ask(phrase("News", "Why did %1 go back?").arg(m_who));
-        check(false,
-              (it.isOfOldTerm ? phrase("News", "%1 has refused a message of an earlier term.")
-                              : phrase("News", "%1 has refused, so the guess was too high."))
-                  .arg(m_names.of(it.follower)),
+        check(false, phrase("News", "%1 has refused a message.").arg(m_names.of(it.follower)),
               "nextIndex " + numeral(it.from), "§5.3");
-        follows(phrase("News", "So it guesses again. What it knows stays the same."),
+        follows(phrase("News", "So it guesses again. Only matchIndex was confirmed, and stays."),
                 "nextIndex " + numeral(it.to) + ", matchIndex " + numeral(it.matchIndex), "§5.3");
     }
 
@@ -251,6 +255,16 @@ public:
                 {}, "§8");
     }
 
+    void operator()(const fact::Health &it)
+    {
+        if (it.change != fact::Health::Change::Crash || !m_off.empty())
+            return;
+        ask(phrase("News", "What does the crash of %1 change?").arg(m_who));
+        follows(phrase("News", "It keeps only what it has saved: term, vote, log and snapshot."),
+                {}, "§5.1");
+        note(phrase("News", "Nobody tells the others. They notice only that messages stop."));
+    }
+
 private:
     using Kind = StepChecks::Line::Kind;
 
@@ -280,7 +294,7 @@ private:
     [[nodiscard]] std::string countOf(const fact::Quorum &quorum, NodeSet counted) const
     {
         return m_names.of(counted & quorum.members().allVoters(), ", ") + ": "
-               + talliesWords(quorum.tallies(counted));
+               + countWords(quorum, counted);
     }
     static std::string termsOf(Term term, Term current)
     {
@@ -343,28 +357,37 @@ bool hasSameOutcome(const StoryFact &one, const StoryFact &other)
 
 } // namespace
 
-std::optional<StepChecks> checksAt(const Timeline &timeline, std::uint64_t moment)
+std::optional<StepChecks> checksAfter(const Timeline &timeline, std::size_t steps)
 {
     using Kind = StepChecks::Line::Kind;
-    const auto step = timeline.story().stepAt(moment);
-    if (!step)
+    if (steps == 0 || steps > timeline.story().stepCount())
         return std::nullopt;
-    const StoryFact &example = exampleOf(*step);
+    const StoryStep step = timeline.story().step(steps - 1);
+    const StoryFact &example = exampleOf(step);
     StepChecks checks{{}, {}, example.moment, example.who};
-    if (timeline.traits().showsFields
-        && timeline.traits().showsMessages) // else the checks are not known
+    const auto *breach = step.find<fact::Breach>();
+    // The conditions are those of our servers, for a real message.
+    if (timeline.traits() == ServerTraits{} && example.depth != StoryFact::Depth::Title
+        && breach == nullptr)
         std::visit(CheckLister(example, timeline, checks), example.body);
+    if (const auto *stake = step.find<fact::AtStake>();
+        stake && stake->isCommitted && !checks.lines.empty())
+        checks.lines.push_back({Kind::Note, phrase("News", "A crash cannot undo a commit.")});
     if (checks.lines.empty()) {
-        const News news = newsOf(*step, timeline.names(), true);
-        return StepChecks{news.title,
-                          {{Kind::Note, news.detail.empty() ? phrase(
-                                            "News", "Step on to see what the servers make of it.")
-                                                            : news.detail}},
-                          example.moment,
-                          example.who};
+        const News news = newsOf(step, timeline, {.isLedgerBehind = true});
+        checks.title = news.title;
+        checks.lines.push_back(
+            {Kind::Note, news.detail.empty()
+                             ? phrase("News", "Step on to see what the servers make of it.")
+                             : news.detail});
+        if (breach != nullptr) {
+            const RuleWords rule = wordsOf(breach->rule);
+            checks.lines.push_back({Kind::Fails, rule.says, rule.name, rule.section});
+        }
+        return checks;
     }
     NodeSet others;
-    for (const StoryFact &other : step->facts)
+    for (const StoryFact &other : step.facts)
         if (hasSameOutcome(example, other))
             others.insert(other.who);
     if (!others.empty())

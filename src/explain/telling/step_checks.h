@@ -26,8 +26,8 @@ struct StepChecks {
     NodeId who = {};          ///< whose event it is; NodeId{} if it is about the cluster
 };
 
-/// Explains the last step up to a moment. Returns nothing before the first one.
-[[nodiscard]] std::optional<StepChecks> checksAt(const Timeline &timeline, std::uint64_t moment);
+/// Explains the last of so many steps. Returns nothing before the first one.
+[[nodiscard]] std::optional<StepChecks> checksAfter(const Timeline &timeline, std::size_t steps);
 /// Explains why an idle leader, whose log ends in an older term, has not committed all of it.
 [[nodiscard]] StepChecks checksOfOlderEntry(const ServerView &leader, std::uint64_t moment);
 /// Explains what the heartbeats of an idle leader are for.

@@ -2,80 +2,131 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace flotilla {
 
 namespace {
 
-// In seconds.
-constexpr double kTitleReading = 2.2;
-constexpr double kCountReading = 1.5; ///< after the last server has joined a step
-constexpr double kLongestFlight = 3.2;
-constexpr double kLongestIdle = 5; ///< for many rounds of heartbeats
-constexpr double kLongestStep = 7;
-
-/// A message of 10 ms gets 1.2 s, and a round of heartbeats 2.7 s.
-double flightSeconds(Duration length)
+double secondsOf(Duration length)
 {
-    return std::min(0.012 * std::sqrt(static_cast<double>(length.micros)), kLongestFlight);
+    return static_cast<double>(length.micros) / 1e6;
+}
+
+/// A message of 10 ms gets 1.2 s, a round of heartbeats 2.7 s, and a long wait 5 s.
+double motionSeconds(Duration way)
+{
+    constexpr double kLongestFlight = 3.2;
+    constexpr double kLongestWait = 5;
+    const double flight = std::min(12 * std::sqrt(secondsOf(way)), kLongestFlight);
+    return std::clamp(secondsOf(way) / kNormalSpeed / 2, flight, kLongestWait);
+}
+
+/// Messages of a program that runs in real time take 0.1 ms, and its heartbeats are 100 ms apart.
+double momentSeconds(Duration way)
+{
+    return way == Duration{} ? 0 : std::clamp(secondsOf(way) / kNormalSpeed, 0.25, 0.8);
 }
 
 } // namespace
 
-void StepClock::aim(Instant from, const StepEnd &end, bool waitsForReader, double fastest)
+StepClock::Text StepClock::textOf(const Timeline &timeline, StoryStep step)
 {
-    const Duration way = std::max(end.at - from, Duration{});
-    const double share = std::clamp(ratioOf(end.newsAt - from, way), 0.0, 1.0);
-    const double reading = waitsForReader && !end.newsAt.isNever() ? m_readingLeft : 0;
+    const News news = newsOf(step, timeline);
+    const std::size_t steps = step.number + 1;
+    return {steps, std::move(step), {}, readingSeconds(news.title, news.detail)};
+}
+
+void StepClock::show(Text text)
+{
+    m_text = std::move(text);
+    m_readingLeft = m_text.seconds;
+}
+
+void StepClock::jumpTo(const Timeline &timeline, StoryPlace place)
+{
+    forgetAim();
+    auto step = stepShownAt(timeline, place);
+    show(step ? textOf(timeline, *std::move(step)) : Text{place.steps});
+}
+
+void StepClock::showNotice(News notice)
+{
+    const double seconds = notice.title.empty() ? 0 : readingSeconds(notice.title, notice.detail);
+    show({m_text.steps, {}, std::move(notice), seconds});
+}
+
+void StepClock::forgetAim()
+{
+    m_end.reset();
+    m_coming.reset();
+    m_isPlanned = false;
+}
+
+/// A caption that was made without the look-ahead may lack servers that will join its step.
+void StepClock::correct(const Timeline &ahead)
+{
+    if (std::exchange(m_isPlanned, true) || !m_text.step
+        || m_text.steps > ahead.story().stepCount())
+        return;
+    StoryStep whole = ahead.story().step(m_text.steps - 1);
+    whole.rounds = m_text.step->rounds;
+    if (newsOf(whole, ahead) != newsOf(*m_text.step, ahead))
+        show(textOf(ahead, std::move(whole)));
+}
+
+std::optional<StepClock::Text> StepClock::textAt(const Timeline &ahead, const StepEnd &end) const
+{
+    if (end.text == StepEnd::Text::TellsStep)
+        return textOf(ahead, ahead.story().step(end.place.steps - 1));
+    if (end.text == StepEnd::Text::Stays || (!m_text.step && m_text.notice.title.empty()))
+        return std::nullopt;
+    const std::uint64_t moment = end.place.moment;
+    const Headline state = headlineOf(ahead.at(moment), ahead.options(moment), {}, &ahead);
+    return Text{end.place.steps, {}, {}, readingSeconds(state.title, state.detail)};
+}
+
+void StepClock::aim(const Timeline &ahead, Instant from, const StepEnd &end, Gait gait,
+                    double fastest)
+{
+    correct(ahead);
+    const Duration way = std::max(end.place.at - from, Duration{});
+    m_coming = textAt(ahead, end);
     m_end = end;
     m_from = from;
     m_passed = 0;
-    m_length = flightSeconds(way);
-    if (end.isIdle)
-        m_length = std::clamp(static_cast<double>(way.micros) / 1e6 / kNormalSpeed / 2, m_length,
-                              kLongestIdle);
+    m_length = m_showsEachMoment && gait == Gait::Play ? momentSeconds(way) : motionSeconds(way);
     if (fastest > 0)
-        m_length = std::max(m_length, static_cast<double>(way.micros) / 1e6 / fastest);
-    if (way > Duration{} && share * kLongestStep >= reading && share > 0)
-        m_length = std::max(m_length, reading / share);
-    m_wait = std::max(0.0, reading - m_length * share); // the news come too soon for any speed
-    m_newsAfter = m_wait + m_length * share;
+        m_length = std::max(m_length, secondsOf(way) / fastest);
+    if (gait == Gait::Play && m_coming)
+        m_length = std::max(m_length, m_readingLeft);
 }
 
 void StepClock::aimWithin(const Timeline &timeline, std::uint64_t moment, Instant from,
-                          Instant until, bool isSingleStep, double fastest)
+                          Instant until, Gait gait, double fastest)
 {
-    auto end =
-        nextStepEnd(timeline, moment, isSingleStep ? IdleRounds::Each : IdleRounds::Together);
-    if (!end || end->at > until)
-        end = StepEnd{timeline.lastUpTo(until), until,
-                      end && end->newsAt <= until ? end->newsAt : Instant::never()};
-    aim(from, *end, !isSingleStep, fastest);
+    const StoryPlace place{moment, from, steps()};
+    auto end = nextStepEnd(timeline, place, gait, IdleRounds::Together);
+    const bool isLast =
+        !end || end->newsAt > until || (gait == Gait::Play && end->place.at > until);
+    if (isLast)
+        end = StepEnd{{std::max(moment, timeline.lastUpTo(until)), until, steps()}};
+    if (m_showsEachMoment && gait == Gait::Play && moment + 1 < end->place.moment)
+        if (const Instant next = timeline.moment(moment + 1).at; next < end->place.at)
+            return aim(timeline, from, {{moment + 1, next, steps()}}, gait, fastest);
+    aim(timeline, from, *end, gait, fastest);
+    if (isLast && gait == Gait::Play)
+        m_length = std::max(m_length, m_readingLeft);
 }
 
 double StepClock::pass(double seconds)
 {
     const double before = m_passed;
-    m_passed = std::min(before + seconds, m_wait + m_length);
+    m_passed = std::min(before + seconds, m_length);
     read(m_passed - before);
-    if (m_end && !m_end->newsAt.isNever() && m_passed >= m_newsAfter)
-        m_readingLeft = std::max(kTitleReading - (m_passed - m_newsAfter), kCountReading);
+    if (m_end && m_coming && (hasArrived() || now() > m_end->newsAt))
+        show(*std::exchange(m_coming, std::nullopt));
     return hasArrived() ? std::max(0.0, seconds - (m_passed - before)) : 0;
-}
-
-Instant StepClock::now() const
-{
-    if (hasArrived())
-        return m_end->at;
-    if (!m_end || m_passed <= m_wait)
-        return m_from;
-    const auto way = static_cast<double>((m_end->at - m_from).micros);
-    return m_from + Duration{static_cast<std::int64_t>(way * (m_passed - m_wait) / m_length)};
-}
-
-void StepClock::beginReading()
-{
-    m_readingLeft = kTitleReading;
 }
 
 void StepClock::read(double seconds)
@@ -83,28 +134,28 @@ void StepClock::read(double seconds)
     m_readingLeft = std::max(0.0, m_readingLeft - seconds);
 }
 
-News StepClock::news(const Timeline &timeline, std::uint64_t moment, Instant now,
-                     bool isLedgerBehind) const
+Instant StepClock::now() const
 {
-    News told = newsAt(timeline, moment, isUnderWay() ? m_from : now, isLedgerBehind);
-    told.isGrowing = isUnderWay() && !m_end->isIdle && now > m_from
-                     && (m_end->newsAt.isNever() || now >= m_end->newsAt);
-    return told;
+    if (!m_end)
+        return m_from;
+    if (hasArrived())
+        return std::max(m_from, m_end->place.at);
+    const auto way = static_cast<double>(std::max(m_end->place.at - m_from, Duration{}).micros);
+    return m_from + Duration{static_cast<std::int64_t>(way * m_passed / m_length)};
 }
 
-double secondsToPlay(const Timeline &timeline, std::uint64_t moment, Instant from, double fastest)
+std::uint64_t StepClock::momentIn(const Timeline &timeline, std::uint64_t soFar) const
 {
-    constexpr double kPlenty = 1e6;
-    StepClock clock;
-    clock.beginReading();
-    double seconds = 0;
-    while (moment + 1 < timeline.end() || from < timeline.frontier()) {
-        clock.aimWithin(timeline, moment, from, timeline.frontier(), false, fastest);
-        seconds += kPlenty - clock.pass(kPlenty);
-        moment = clock.end()->moment;
-        from = clock.end()->at;
-    }
-    return seconds;
+    if (m_end && hasArrived())
+        return std::max(soFar, m_end->place.moment);
+    return std::max(soFar, timeline.lastUpTo(now() - Duration{1}));
+}
+
+News StepClock::news(const Timeline &timeline, Telling how) const
+{
+    News told = m_text.step ? newsOf(*m_text.step, timeline, how) : m_text.notice;
+    told.steps = m_text.steps;
+    return told;
 }
 
 } // namespace flotilla

@@ -13,48 +13,70 @@ inline constexpr double kNormalSpeed = 1.0 / 50;
 /// At a constant speed above this, steps are too short to read, and the headline tells the state.
 inline constexpr double kFastestTold = 1.0 / 20;
 
-/// Moves the run's time through one step after another, each at one steady speed. The live run,
-/// the history and animations share it. Its seconds are those of the normal pace.
+/// Moves the run's time through one step after another, each at one steady speed, and has the text
+/// of the headline meanwhile. In Play, a text stays until it has been read. The live run, the
+/// history and animations share it. Its seconds are those of the normal pace.
 class StepClock {
 public:
-    /// Plans the way to an end. waitsForReader: the next sentence comes when this one has been read.
-    /// fastest: run time per second that it must not exceed; 0 for no limit.
-    void aim(Instant from, const StepEnd &end, bool waitsForReader, double fastest = 0);
-    /// Plans the way to the next end in a recorded run, or to `until` if that comes first.
+    /// Shows the text of a place that was not planned.
+    void jumpTo(const Timeline &timeline, StoryPlace place);
+    /// Shows a text that is no step. If it is empty, the headline tells the state.
+    void showNotice(News notice);
+    /// The future has changed, so the next plan may correct the caption.
+    void forgetAim();
+
+    /// Plans the way to an end. ahead: the run up to that end at least. fastest: run time per second
+    /// that it must not exceed; 0 for no limit.
+    void aim(const Timeline &ahead, Instant from, const StepEnd &end, Gait gait,
+             double fastest = 0);
+    /// Plans the way to the next end in a recorded run, or to `until` if that comes first. There,
+    /// Play waits for the reader.
     void aimWithin(const Timeline &timeline, std::uint64_t moment, Instant from, Instant until,
-                   bool isSingleStep, double fastest = 0);
-    void forgetAim() { m_end.reset(); }
+                   Gait gait, double fastest = 0);
+    /// Gives each moment of a recorded run a time in which the eye can follow it.
+    void setShowsEachMoment(bool shows) { m_showsEachMoment = shows; }
     /// Returns the end that it is on its way to, or has reached.
     [[nodiscard]] const std::optional<StepEnd> &end() const { return m_end; }
 
     /// Moves on for at most so many seconds, and returns those that it has not needed.
     double pass(double seconds);
-    [[nodiscard]] Instant now() const;
-    [[nodiscard]] bool hasArrived() const { return m_end && m_passed >= m_wait + m_length; }
-    [[nodiscard]] bool isUnderWay() const { return m_end && !hasArrived(); }
-
-    /// A sentence has appeared that was not planned.
-    void beginReading();
     /// Counts time in which the run stood still.
     void read(double seconds);
+    [[nodiscard]] Instant now() const;
+    /// Returns the moment of a recorded run that is due by now, or the one so far if that is later.
+    [[nodiscard]] std::uint64_t momentIn(const Timeline &timeline, std::uint64_t soFar) const;
+    [[nodiscard]] bool hasArrived() const { return m_end && m_passed >= m_length; }
+    [[nodiscard]] bool isUnderWay() const { return m_end && !hasArrived(); }
     [[nodiscard]] double readingLeft() const { return m_readingLeft; }
 
-    /// As newsAt(), but a sentence stays until the end of the way.
-    [[nodiscard]] News news(const Timeline &timeline, std::uint64_t moment, Instant now,
-                            bool isLedgerBehind = false) const;
+    /// Returns the number of steps whose captions have appeared.
+    [[nodiscard]] std::size_t steps() const { return m_text.steps; }
+    [[nodiscard]] News news(const Timeline &timeline, Telling how = {}) const;
 
 private:
+    /// Without a step or a notice, the headline tells the state.
+    struct Text {
+        std::size_t steps = 0;
+        std::optional<StoryStep> step = {};
+        News notice = {};
+        double seconds = 0; ///< that it takes to read
+    };
+
+    [[nodiscard]] static Text textOf(const Timeline &timeline, StoryStep step);
+    [[nodiscard]] std::optional<Text> textAt(const Timeline &ahead, const StepEnd &end) const;
+    void show(Text text);
+    void correct(const Timeline &ahead);
+
+    Text m_text;
+    std::optional<Text> m_coming;
+    bool m_isPlanned = false; ///< the text is of a step that was known to its end
+    bool m_showsEachMoment = false;
+    double m_readingLeft = 0;
+
     std::optional<StepEnd> m_end;
     Instant m_from;
-    double m_wait = 0;   ///< before it moves
-    double m_length = 0; ///< of the movement
-    double m_newsAfter = 0;
+    double m_length = 0;
     double m_passed = 0;
-    double m_readingLeft = 0;
 };
-
-/// Returns how long the rest of a timeline takes to play. fastest: as for StepClock::aim().
-[[nodiscard]] double secondsToPlay(const Timeline &timeline, std::uint64_t moment, Instant from,
-                                   double fastest);
 
 } // namespace flotilla

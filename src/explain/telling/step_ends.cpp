@@ -1,7 +1,5 @@
 #include "explain/telling/step_ends.h"
 
-#include "explain/telling/news.h"
-#include "model/story/run_story.h"
 #include "model/working_leader.h"
 
 #include <algorithm>
@@ -10,6 +8,9 @@
 namespace flotilla {
 
 namespace {
+
+/// In Play, a caption stays until the next one unless that is so much later.
+constexpr Duration kQuiet = Duration::seconds(1);
 
 /// True if a leader has just sent heartbeats, and nobody waits for a commit or an election.
 bool beginsIdleRound(const Timeline &timeline, const Moment &moment)
@@ -32,12 +33,10 @@ bool beginsIdleRound(const Timeline &timeline, const Moment &moment)
         .empty();
 }
 
-/// Returns the first or the last idle round among moments without a step. from: must be above 0.
+/// Returns the first or the last idle round among moments without a step.
 std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, std::uint64_t to,
-                                  bool wantsLast)
+                                  Instant earliest, bool wantsLast)
 {
-    const auto step = timeline.story().stepAt(from - 1);
-    const Instant earliest = step ? step->last().at + kStepLinger : Instant{};
     std::vector<Moment> timers;
     timeline.forEach(from, to, [&](const Moment &moment) {
         if (moment.marks.contains(Mark::Timer) && moment.who.isServer() && moment.at >= earliest)
@@ -50,71 +49,122 @@ std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, 
     return found == timers.end() ? std::nullopt : std::optional(*found);
 }
 
-/// True if a step ends between two facts that are told one after the other. It does not wait long
-/// for a server that joins it.
-bool endsBetween(const StoryFact &one, const StoryFact &next)
+/// Rounds that change nothing keep their caption for as long as they last.
+bool lasts(const std::optional<StoryStep> &step)
 {
-    return one.moment < next.moment
-           && (next.part == StoryFact::Part::Opens || next.at - one.at >= kStepLinger);
+    return step && step->first().as<fact::Stalled>();
+}
+
+std::optional<StoryStep> stepNumbered(const Timeline &timeline, std::size_t number)
+{
+    const RunStory &story = timeline.story();
+    return number < story.stepCount() ? std::optional(story.step(number)) : std::nullopt;
+}
+
+std::optional<StoryStep> lastStepOf(const Timeline &timeline, StoryPlace place)
+{
+    return place.steps > 0 ? stepNumbered(timeline, place.steps - 1) : std::nullopt;
+}
+
+/// In Play, the way ends after the deeds of the step's first instant, so no result is told early.
+StepEnd endFor(const Timeline &timeline, const StoryStep &step, StoryPlace from, Gait gait)
+{
+    const StoryFact *last = &step.first();
+    for (const StoryFact &one : step.facts)
+        last = gait == Gait::Step || one.at == step.first().at ? &one : last;
+    const std::uint64_t moment = std::max(from.moment, last->moment);
+    const Instant at = std::max(from.at, timeline.moment(moment).at);
+    const Instant newsAt =
+        std::min(at, timeline.moment(std::max(from.moment, step.first().moment)).at);
+    return {{moment, at, step.number + 1},
+            StepEnd::Text::TellsStep,
+            newsAt,
+            step.number + 1 < timeline.story().stepCount()
+                || timeline.frontier() - step.last().at >= kStepLinger};
 }
 
 } // namespace
 
-std::optional<StepEnd> nextStepEnd(const Timeline &timeline, std::uint64_t moment,
-                                   IdleRounds rounds)
+StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at)
 {
-    std::optional<StoryFact> first;
-    std::optional<StoryFact> last;
-    bool isFollowed = false;
-    timeline.story().forEachFrom(moment + 1, [&](const StoryFact &fact) {
-        isFollowed = fact.isTold() && last && endsBetween(*last, fact);
-        if (fact.isTold() && !isFollowed)
-            last = fact;
-        if (!first)
-            first = last;
-        return !isFollowed;
-    });
-    const std::uint64_t idleEnd =
-        std::min(first ? first->moment : timeline.end(), moment + kMostIdleMoments);
-    if (const auto round =
-            idleRoundIn(timeline, moment + 1, idleEnd, rounds == IdleRounds::Together)) {
-        const bool tellsStep = !newsAt(timeline, moment, timeline.moment(moment).at).title.empty();
-        return StepEnd{round->number, round->at, tellsStep ? round->at : Instant::never(), true,
-                       rounds == IdleRounds::Each || idleEnd < timeline.end()};
-    }
-    if (!last)
-        return std::nullopt;
-    return StepEnd{last->moment, timeline.moment(last->moment).at,
-                   first->part == StoryFact::Part::Opens ? timeline.moment(first->moment).at
-                                                         : Instant::never(),
-                   false, isFollowed || timeline.frontier() - last->at >= kStepLinger};
+    return {moment, at, timeline.story().stepsUpTo(moment)};
 }
 
-std::uint64_t previousStepEnd(const Timeline &timeline, std::uint64_t moment)
+StoryPlace endOfStep(const Timeline &timeline, std::size_t number)
 {
-    if (moment <= timeline.first())
-        return timeline.first();
-    std::optional<StoryFact> next;
-    timeline.story().forEachFrom(moment, [&](const StoryFact &fact) {
-        if (fact.isTold())
-            next = fact;
-        return !next;
-    });
-    std::uint64_t end = timeline.first();
-    timeline.story().forEachBackFrom(moment - 1, [&](const StoryFact &fact) {
-        if (!fact.isTold())
-            return true;
-        if (next && !endsBetween(fact, *next)) {
-            next = fact;
-            return true;
-        }
-        end = std::max(end, fact.moment);
-        return false;
-    });
-    const std::uint64_t to = next ? std::min(moment, next->moment) : moment;
-    const auto round =
-        idleRoundIn(timeline, std::max(end + 1, to - std::min(to, kMostIdleMoments)), to, true);
-    return round ? round->number : end;
+    const std::uint64_t moment = timeline.story().step(number).last().moment;
+    if (moment < timeline.first())
+        return placeAfter(timeline, timeline.first(), timeline.moment(timeline.first()).at);
+    return {moment, timeline.moment(moment).at, number + 1};
+}
+
+std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
+{
+    auto step = lastStepOf(timeline, place);
+    if (!step || lasts(step))
+        return step;
+    // An action may move the time, so its moment is later than its facts.
+    const bool isRightAfter =
+        step->last().moment == place.moment && timeline.moment(place.moment).at >= place.at;
+    if (place.at - step->last().at >= kStepLinger && !isRightAfter)
+        return std::nullopt;
+    if (step->first().as<fact::Committed>())
+        while (step->facts.size() > 1 && step->last().moment > place.moment)
+            step->facts.pop_back();
+    return step;
+}
+
+std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from, Gait gait,
+                                   IdleRounds rounds)
+{
+    const auto shown = lastStepOf(timeline, from);
+    if (gait == Gait::Step && shown && shown->last().moment > from.moment) {
+        StepEnd rest = endFor(timeline, *shown, from, gait);
+        rest.text = StepEnd::Text::Stays;
+        return rest;
+    }
+    const auto next = stepNumbered(timeline, from.steps);
+    const Instant since = shown ? shown->last().at : Instant{};
+    const bool isSoon = gait == Gait::Play ? next && next->first().at - since < kQuiet
+                                           : rounds == IdleRounds::Together;
+    if (next && (isSoon || lasts(shown)))
+        return endFor(timeline, *next, from, gait);
+    const bool showsState = lasts(shown) || from.at - since >= kStepLinger;
+    const bool wantsLast = rounds == IdleRounds::Together && showsState;
+    const std::uint64_t idleEnd =
+        std::min(next ? next->first().moment : timeline.end(), from.moment + kMostIdleMoments);
+    if (const auto round = next && wantsLast ? std::nullopt
+                                             : idleRoundIn(timeline, from.moment + 1, idleEnd,
+                                                           since + kStepLinger, wantsLast)) {
+        const bool isQuiet = gait == Gait::Step || timeline.frontier() - since >= kQuiet;
+        const bool mayEndLater =
+            wantsLast || (rounds == IdleRounds::Together && gait == Gait::Step);
+        return StepEnd{{round->number, round->at, from.steps},
+                       lasts(shown) ? StepEnd::Text::Stays : StepEnd::Text::TellsState,
+                       round->at,
+                       next || (isQuiet && !mayEndLater)};
+    }
+    return next ? std::optional(endFor(timeline, *next, from, gait)) : std::nullopt;
+}
+
+StepEnd quietEnd(const Timeline &timeline, StoryPlace from, Instant at)
+{
+    return {{std::max(from.moment, timeline.lastUpTo(at)), at, from.steps},
+            lasts(lastStepOf(timeline, from)) ? StepEnd::Text::Stays : StepEnd::Text::TellsState,
+            at};
+}
+
+StoryPlace previousStepEnd(const Timeline &timeline, StoryPlace from)
+{
+    const std::size_t steps = std::min(from.steps, timeline.story().stepCount());
+    if (steps > 0)
+        if (const StoryPlace end = endOfStep(timeline, steps - 1);
+            end.moment < from.moment
+            || (end.moment == from.moment && end.at + Duration{1} < from.at))
+            return end;
+    if (steps > 1)
+        return endOfStep(timeline, steps - 2);
+    return placeAfter(timeline, timeline.first(), timeline.moment(timeline.first()).at);
 }
 
 } // namespace flotilla

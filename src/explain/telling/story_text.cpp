@@ -13,6 +13,16 @@
 
 namespace flotilla {
 
+namespace {
+
+/// The asides at the end of a step do not move its line.
+Instant lastTold(const StoryStep &step)
+{
+    return std::ranges::find_if(step.facts.rbegin(), step.facts.rend(), &StoryFact::isTold)->at;
+}
+
+} // namespace
+
 std::string startLine(const Timeline &timeline)
 {
     if (timeline.isEmpty() || timeline.first() > 0 || timeline.traits() != ServerTraits{})
@@ -25,21 +35,21 @@ std::string startLine(const Timeline &timeline)
         if (const NodeSet some = all.where(applies); !some.empty())
             line = followedBy(line, words.arg(listWords(some, timeline.names())));
     };
-    add(phrase("News", "With a given term or log, which need not come from a real run: %1."),
+    add(phrase("Notice", "With a given term or log, which need not come from a real run: %1."),
         [&](NodeId id) { return view.servers[id.value].status.currentTerm != Term{}; });
-    add(phrase("News", "Not among the voters at the start: %1."),
+    add(phrase("Notice", "Not among the voters at the start: %1."),
         [&](NodeId id) { return !view.servers[id.value].voter; });
-    add(phrase("News", "Leading at the start: %1."),
+    add(phrase("Notice", "Leading at the start: %1."),
         [&](NodeId id) { return view.servers[id.value].leads(); });
-    add(phrase("News", "Down at the start: %1."),
+    add(phrase("Notice", "Down at the start: %1."),
         [&](NodeId id) { return !view.servers[id.value].up; });
-    add(phrase("News", "With cut links at the start: %1."), [&](NodeId id) {
+    add(phrase("Notice", "With cut links at the start: %1."), [&](NodeId id) {
         return !all.where([&](NodeId to) { return to != id && !view.links.isUp(id, to); }).empty();
     });
-    add(phrase("News", "At the start, saving only on your request: %1."), [&](NodeId id) {
+    add(phrase("Notice", "At the start, saving only on your request: %1."), [&](NodeId id) {
         return id.value < options.size() && options[id.value].persist == Persist::Explicit;
     });
-    add(phrase("News", "At the start, an elected leader appends no no-op on %1."),
+    add(phrase("Notice", "At the start, an elected leader appends no no-op on %1."),
         [&](NodeId id) { return id.value < options.size() && !options[id.value].noop; });
     const auto readsBy = [&](ReadBy how) {
         return [&options, how](NodeId id) {
@@ -48,17 +58,17 @@ std::string startLine(const Timeline &timeline)
                    && !options[id.value].broken.contains(Rule::ReadAfterCommit);
         };
     };
-    add(phrase("News",
+    add(phrase("Notice",
                "At the start, a leader with a lease answers reads without asking others, on %1."),
         readsBy(ReadBy::Lease));
-    add(phrase("News", "At the start, a leader answers reads after a round of heartbeats and "
-                       "without an entry, on %1."),
+    add(phrase("Notice", "At the start, a leader answers reads after a round of heartbeats and "
+                         "without an entry, on %1."),
         readsBy(ReadBy::Index));
     brokenIn(options).forEach([&](Rule rule) {
         const NodeSet some = all.where([&](NodeId id) {
             return id.value < options.size() && options[id.value].broken.contains(rule);
         });
-        line = followedBy(line, phrase("News", "At the start, the rule “%1” is off on %2.")
+        line = followedBy(line, phrase("Notice", "At the start, the rule “%1” is off on %2.")
                                     .arg(wordsOf(rule).name, listWords(some, timeline.names())));
     });
     return line;
@@ -67,7 +77,7 @@ std::string startLine(const Timeline &timeline)
 std::string stepLine(const StoryStep &step, const News &news)
 {
     constexpr std::size_t kWidth = 10;
-    const std::string time = inMillis(step.last().at, 3);
+    const std::string time = inMillis(lastTold(step), 3);
     return std::string(kWidth - std::min(kWidth, time.size()), ' ') + time + " ms  "
            + followedBy(news.title, news.detail);
 }

@@ -14,6 +14,30 @@ bool holds(const Log &log, Index at, Term term)
     return at <= log.lastIndex() && log.termAt(at) == term;
 }
 
+/// Follows what only the engine's links know otherwise: their traits, and those of a new server.
+void followTraits(const Action &action, const Names &names, LinkTable &links)
+{
+    const auto changed = [](const TraitsChange &change, LinkTraits traits) {
+        change.applyTo(traits);
+        return traits;
+    };
+    if (const auto *net = std::get_if<act::Net>(&action); net && net->change.loss) {
+        links.setTraits(changed(net->change, links.commonTraits()));
+    } else if (const auto *link = std::get_if<act::NetLink>(&action); link && link->change.loss) {
+        links.setTraits(link->from, link->to, changed(link->change, links.traits(link->from, link->to)));
+        if (!link->oneWay)
+            links.setTraits(link->to, link->from, changed(link->change, links.traits(link->to, link->from)));
+    } else if (const auto *create = std::get_if<act::CreateServer>(&action);
+               create && create->connect && names.servers.size() < kMaxServers) {
+        const NodeId id = Names::serverId(names.servers.size());
+        for (const NodeId other : names.serverIds()) {
+            const bool isUp = std::ranges::count(*create->connect, other) > 0;
+            links.setUp(id, other, isUp);
+            links.setUp(other, id, isUp);
+        }
+    }
+}
+
 bool needsCrash(const EventBody &body)
 {
     return std::holds_alternative<what::PowerFailure>(body)
@@ -462,6 +486,7 @@ void TraceFold::commit(const Event &event)
 void TraceFold::follow(const Action &action)
 {
     applyToLinks(action, m_names, m_links);
+    followTraits(action, m_names, m_links);
     if (const auto *set = std::get_if<act::Set>(&action)) {
         m_rules.take(*set);
         if (set->change.persist || !set->change.rulesOff.empty() || !set->change.rulesOn.empty())

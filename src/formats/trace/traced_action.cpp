@@ -2,6 +2,8 @@
 
 #include "explain/action_line.h"
 
+#include <utility>
+
 namespace flotilla {
 
 namespace {
@@ -37,6 +39,51 @@ act::Partition partitionIn(const ActionLine &line, const Names &names)
     return partition;
 }
 
+/// The digits are read here, since the C library reads numbers by the user's locale.
+TraitsChange lossIn(const ActionLine &line)
+{
+    TraitsChange change;
+    if (const std::string loss = line.option("loss"); !loss.empty()) {
+        double scale = 1;
+        change.loss = 0;
+        for (const char digit : loss)
+            if (digit >= '0' && digit <= '9')
+                *change.loss += (digit - '0') * std::exchange(scale, scale / 10);
+    }
+    return change;
+}
+
+act::CreateServer createIn(const ActionLine &line, const Names &names)
+{
+    act::CreateServer create{line.word(0), std::nullopt};
+    const std::string connect = line.option("connect");
+    if (!connect.empty())
+        create.connect.emplace();
+    for (const NodeId id : names.serverIds())
+        if ((',' + connect + ',').find(',' + names.of(id) + ',') != std::string::npos)
+            create.connect->push_back(id);
+    return create;
+}
+
+/// Returns an action of which only the kind matters to a reader.
+std::optional<Action> kindNamed(std::string_view verb)
+{
+    const std::initializer_list<std::pair<std::string_view, Action>> kinds{
+        {"settle", act::Settle{}},       {"advance", act::Advance{}},
+        {"timers", act::Timers{}},       {"reseed", act::Reseed{}},
+        {"timeout", act::Timeout{}},     {"heartbeat", act::Heartbeat{}},
+        {"drop", act::Drop{}},           {"dup", act::Duplicate{}},
+        {"delay", act::Delay{}},         {"inject", act::Inject{}},
+        {"disk", act::Disk{}},           {"persist", act::Persist{}},
+        {"powerfail", act::PowerFail{}}, {"restart", act::Restart{}},
+        {"compact", act::Compact{}},     {"reconfig", act::Reconfig{}},
+        {"learner", act::Learner{}}};
+    for (const auto &[known, action] : kinds)
+        if (verb == known)
+            return action;
+    return std::nullopt;
+}
+
 } // namespace
 
 std::optional<Action> actionInTrace(std::string_view text, const Names &names)
@@ -49,11 +96,15 @@ std::optional<Action> actionInTrace(std::string_view text, const Names &names)
     if (line.verb == "partition")
         return partitionIn(line, names);
     if (line.verb == "create")
-        return act::CreateServer{line.word(0), std::nullopt};
-    if (line.verb == "settle")
-        return act::Settle{};
+        return createIn(line, names);
     if (line.verb == "net" && !first)
-        return act::Net{line.word(0) == "manual", {}};
+        return act::Net{line.word(0) == "manual", lossIn(line)};
+    if (line.verb == "net" && second)
+        return act::NetLink{*first, *second, lossIn(line), line.words.back() == "oneway"};
+    if (line.verb == "transfer" && first && second && first->isServer() && second->isServer())
+        return act::Transfer{*first, *second};
+    if (auto kind = kindNamed(line.verb))
+        return kind;
     if (line.verb == "heal" && (first || line.words.empty()))
         return act::Heal{first};
     if (line.verb == "link" && first && second && line.words.size() > 2)

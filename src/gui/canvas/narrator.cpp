@@ -43,7 +43,7 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
         m_headline = withNews(std::move(m_headline), snapshot.news);
     if (!snapshot.lesson && !snapshot.past)
         pointToAppend(m_headline, *m_canvas);
-    if (!snapshot.news.isGrowing && !restsAtPage && m_question.isEmpty())
+    if (!restsAtPage && m_question.isEmpty())
         m_canvas->announcer()->tellHeadline(m_headline,
                                             !snapshot.news.title.empty() || !snapshot.playing);
     tell();

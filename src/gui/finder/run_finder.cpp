@@ -223,8 +223,9 @@ void RunFinder::watch()
     m_bar->tell(State::Found, m_found->words);
     m_showsMoves = !m_found->moves.isEmpty();
     if (m_showsMoves)
-        m_cursor->keepEvenPace(m_found->speed);
-    m_cursor->lookAt(m_found->begin);
+        m_cursor->toBeginning();
+    else
+        m_cursor->lookAt(m_found->begin);
     showMove();
     m_isToPlay = true; // once the speed is there: at the old one it may be over in a blink
     Q_EMIT m_session->speedSuggested(m_found->speed);

@@ -55,7 +55,7 @@ WhyAnswer answerOfStep(const Snapshot &snapshot)
         && newsAt(timeline, snapshot.moment(), view.now).title.empty()
         && std::ranges::none_of(view.clients, &ClientStatus::open, &ClientView::status);
     const auto ofIdleLeader = isQuiet ? checksOfIdleLeader(snapshot, *leader) : std::nullopt;
-    const auto checks = ofIdleLeader ? ofIdleLeader : checksAt(timeline, snapshot.moment());
+    const auto checks = ofIdleLeader ? ofIdleLeader : checksAfter(timeline, snapshot.news.steps);
     if (!checks)
         return {};
     WhyAnswer answer;

@@ -16,9 +16,6 @@ using namespace std::chrono_literals;
 constexpr auto kFrame = 16ms;
 /// After a pause of the wall clock (a laptop's lid) time does not jump.
 constexpr double kMostWallMicros = 100'000;
-/// Of a recording, how long a moment is shown at the usual speed.
-constexpr double kLeastWallMicros = 250'000;
-constexpr double kMostWallOfMoment = 800'000;
 /// "As fast as it can", of what needs only be read: virtual time a wall-clock time.
 constexpr double kFastest = 20;
 constexpr int kLeastGlideMillis = 700;
@@ -48,7 +45,6 @@ void TimeCursor::beginRun()
     m_glideEnd.reset();
     m_past.reset();
     m_timeline = {};
-    m_evenSpeed = 0;
     m_firstNews = {};
     m_clock = {};
 }
@@ -64,6 +60,8 @@ void TimeCursor::setPresent(const Snapshot &present)
         m_firstNews = present.news;
     if (std::exchange(m_traceFile, present.traceFile) != present.traceFile)
         m_isRecording = !m_traceFile.isEmpty() && isRecordingFile(m_traceFile);
+    m_clock.setShowsEachMoment(m_isRecording);
+    m_stepsOfPresent = present.news.steps;
     // What is looked at may have been let go: the tape is not endless.
     if (m_past && m_past->moment.number < m_timeline.first())
         show(m_timeline.first(), m_timeline.moment(m_timeline.first()).at);
@@ -106,23 +104,31 @@ Snapshot TimeCursor::asSeen(const Snapshot &present) const
 
 void TimeCursor::show(std::uint64_t number, Instant at, News news)
 {
+    jumpTo(placeAfter(m_timeline, number, std::max(at, m_timeline.moment(number).at)), std::move(news));
+}
+
+void TimeCursor::jumpTo(StoryPlace place, News news)
+{
+    m_clock.jumpTo(m_timeline, place);
+    const bool isTooFast = m_glideEnd || (isPlaying() && !playsSteps() && m_speed > kFastestTold);
+    if (place.moment == 0 && place.steps == 0 && news.title.empty())
+        m_clock.showNotice(m_firstNews);
+    else if (!news.title.empty() || isTooFast)
+        m_clock.showNotice(std::move(news));
+    showAsTold(place.moment, place.at);
+}
+
+void TimeCursor::showAsTold(std::uint64_t number, Instant at)
+{
     Past past;
     past.moment = m_timeline.moment(number);
     past.at = std::max(at, past.moment.at);
     ClusterView view = m_timeline.at(number);
     view.now = past.at;
     past.view = std::make_shared<const ClusterView>(std::move(view));
-    if (at != m_clock.now()) // the user has moved the cursor
-        m_clock.forgetAim();
-    const bool isTooFast =
-        m_glideEnd || (isPlaying() && !playsSteps() && !m_follows && m_speed > kFastestTold);
-    if (number == 0 && news.title.empty())
-        past.news = m_firstNews;
-    else if (!news.title.empty() || isTooFast)
-        past.news = std::move(news);
-    else
-        past.news = m_clock.news(m_timeline, number, past.at, m_isLedgerBehind);
+    past.news = m_clock.news(m_timeline, {m_isLedgerBehind});
     m_past = std::move(past);
+    m_sinceShown.start();
     Q_EMIT moved();
 }
 
@@ -144,6 +150,13 @@ void TimeCursor::lookAtMoment(quint64 number)
     const std::uint64_t last = m_timeline.end() - 1;
     number = std::clamp<std::uint64_t>(number, m_timeline.first(), last);
     show(number, m_timeline.moment(number).at);
+}
+
+void TimeCursor::lookAtStep(quint64 number)
+{
+    m_glideEnd.reset();
+    if (!m_timeline.isEmpty() && number < m_timeline.story().stepCount())
+        jumpTo(endOfStep(m_timeline, static_cast<std::size_t>(number)));
 }
 
 void TimeCursor::lookAtPoint(const BranchPoint &point, const News &news)
@@ -240,9 +253,8 @@ void TimeCursor::toPreviousStep()
     pause();
     if (m_timeline.isEmpty())
         return;
-    const bool isBetween = instant() > m_timeline.moment(moment()).at + Duration{1};
-    m_clock.forgetAim();
-    lookAtMoment(previousStepEnd(m_timeline, moment() + (isBetween ? 1 : 0)));
+    m_glideEnd.reset();
+    jumpTo(previousStepEnd(m_timeline, {moment(), instant(), m_past ? m_clock.steps() : m_stepsOfPresent}));
 }
 
 void TimeCursor::playStep()
@@ -322,7 +334,7 @@ void TimeCursor::play()
         return;
     m_glideEnd.reset();
     m_wall.start();
-    m_clock.read(m_clock.readingLeft());
+    m_clock.read(static_cast<double>(m_sinceShown.elapsed()) / 1000);
     m_timer.start();
     Q_EMIT moved();
 }
@@ -342,11 +354,7 @@ void TimeCursor::advance()
     m_wall.start();
     if (playsSteps())
         return advanceInSteps(wall / 1e6);
-    double speed = std::isinf(m_speed) ? kFastest : m_speed;
-    if (m_isRecording && !std::isinf(m_speed))
-        speed = evenSpeed();
-    else if (m_follows)
-        speed *= m_evenSpeed / kNormalSpeed;
+    const double speed = std::isinf(m_speed) ? kFastest : m_speed;
     const Instant played =
         m_past->at + Duration{std::max<std::int64_t>(1, std::llround(wall * speed))};
     if (played < m_now)
@@ -357,42 +365,30 @@ void TimeCursor::advance()
 
 bool TimeCursor::playsSteps() const
 {
-    return m_isStepping || (m_follows && m_evenSpeed == 0 && !m_isRecording);
+    return m_isStepping || m_follows || (m_isRecording && !std::isinf(m_speed));
 }
 
 void TimeCursor::advanceInSteps(double seconds)
 {
     const double pace = std::min(m_speed, 1.0) / kNormalSpeed;
     if (!m_clock.isUnderWay())
-        m_clock.aimWithin(m_timeline, moment(), instant(), m_now, m_isStepping, 1 / pace);
+        m_clock.aimWithin(m_timeline, moment(), instant(), m_now,
+                          m_isStepping ? Gait::Step : Gait::Play, 1 / pace);
     m_clock.pass(seconds * pace);
+    const std::uint64_t number = m_clock.momentIn(m_timeline, moment());
     const Instant now = m_clock.now();
-    if (!m_clock.hasArrived())
-        return show(std::max(moment(), m_timeline.lastUpTo(now - Duration{1})), now);
-    const StepEnd end = *m_clock.end();
-    if (end.moment + 1 < m_timeline.end() || end.at < m_now) {
-        if (m_isStepping)
+    const bool isAllTold = m_clock.steps() >= m_stepsOfPresent && (m_isStepping || m_clock.readingLeft() <= 0);
+    if (!m_clock.hasArrived() || number + 1 < m_timeline.end() || now < m_now || !isAllTold) {
+        if (m_isStepping && m_clock.hasArrived())
             m_timer.stop();
-        return show(end.moment, end.at);
+        return showAsTold(number, now);
     }
+    const bool hasNewStep = m_clock.end()->text == StepEnd::Text::TellsStep;
     toPresent();
     if (!m_isStepping)
         Q_EMIT arrived();
-    else if (m_traceFile.isEmpty() && m_timeline.moment(end.moment).at < end.at)
+    else if (m_traceFile.isEmpty() && !hasNewStep && m_timeline.moment(number).at < now)
         Q_EMIT stepReachedPresent();
-}
-
-/// Messages of a program that runs in real time take 0.1 ms, and its heartbeats are 100 ms apart. So each
-/// moment is given a time in which the eye can follow it.
-double TimeCursor::evenSpeed() const
-{
-    const std::uint64_t next = m_past->moment.number + 1;
-    if (next >= m_timeline.end())
-        return m_speed;
-    const auto micros =
-        static_cast<double>((m_timeline.moment(next).at - m_past->moment.at).micros);
-    const double wall = std::clamp(micros / kNormalSpeed, kLeastWallMicros, kMostWallOfMoment);
-    return std::max(micros, 1.0) / wall * (m_speed / kNormalSpeed);
 }
 
 } // namespace flotilla

@@ -29,9 +29,6 @@ public:
     /// The last that is known of the run.
     void setPresent(const Snapshot &present);
 
-    /// Plays the past of this run at a constant speed, which is this one at the normal pace.
-    void keepEvenPace(double speed) { m_evenSpeed = speed; }
-
     [[nodiscard]] bool isPast() const { return m_past.has_value(); }
     /// What is shown: right after a moment, or on the way to the next.
     [[nodiscard]] Instant instant() const;
@@ -45,6 +42,8 @@ public Q_SLOTS:
     /// At or after the present's: the present.
     void lookAt(flotilla::Instant instant);
     void lookAtMoment(quint64 number);
+    /// Shows the end of a step of the story, with its caption. number: from 0.
+    void lookAtStep(quint64 number);
     /// The moment that an event of the trace belongs to.
     void lookAtEvent(flotilla::Instant at, quint64 seq);
     /// Moves quickly to a moment, or later than that to a time, so that the way there is seen.
@@ -88,26 +87,29 @@ private:
 
     /// news: in place of those of the story.
     void show(std::uint64_t number, Instant at, News news = {});
+    void jumpTo(StoryPlace place, News news = {});
+    /// Shows a moment with the text that the clock has.
+    void showAsTold(std::uint64_t number, Instant at);
     void land();
     void advance();
     void advanceInSteps(double seconds);
     void showEvent(std::uint64_t number);
     [[nodiscard]] bool playsSteps() const;
-    [[nodiscard]] double evenSpeed() const;
 
     Timeline m_timeline;
     Instant m_now; ///< of the present
     double m_speed = 0.02;
     bool m_follows = false;
-    double m_evenSpeed = 0; ///< 0 unless keepEvenPace() was called
     bool m_isStepping = false;
     bool m_isLedgerBehind = false;
     News m_firstNews; ///< that the run began with
+    std::size_t m_stepsOfPresent = 0; ///< that it has told
     QString m_traceFile;
     bool m_isRecording = false; ///< of a program in real time: messages take no time to speak of
     std::optional<Past> m_past; ///< none: the present is shown
     QTimer m_timer;             ///< of the frames while it plays
     QElapsedTimer m_wall;
+    QElapsedTimer m_sinceShown;
     StepClock m_clock;
     QVariantAnimation m_glide;
     std::optional<std::pair<std::uint64_t, Instant>> m_glideEnd; ///< empty while it does not glide

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "model/action.h"
+#include "model/author.h"
 #include "model/event.h"
 #include "model/story/story_book.h"
 #include "model/view.h"
@@ -42,6 +44,8 @@ public:
 
     /// Takes the log of the next event's server as it was, if that event may delete entries.
     void keepOldLog(const Log &log) { m_oldLog = log; }
+    /// Sets the author of the next action.
+    void setAuthor(Author author) { m_author = author; }
     void take(const Event &event);
     /// moment: of the timeline, that the events since the last call belong to.
     void endTurn(std::uint64_t moment);
@@ -72,14 +76,27 @@ private:
         bool isPausing = false; ///< that server has named no leader
         Instant opened = Instant::never();
     };
+    /// The leader whose message has last restarted a follower's timer.
+    struct Heard {
+        NodeId leader;
+        Instant at;
+    };
     /// What the events since the last endTurn() have shown.
     struct TurnState {
-        NodeId namedLeader; ///< by a redirect that a client has received
-        NodeId handsOver;   ///< the sender of a TimeoutNow
+        NodeId namedLeader;       ///< by a redirect that a client has received
+        NodeId handsOver;         ///< the sender of a TimeoutNow
+        MessagePtr request;       ///< of a client, that a leader has received and not appended
+        bool hasAnswered = false; ///< that leader
         bool hasPreVotes = false;
         bool isAction = false;
+        bool followsAction = false; ///< in the same instant
         bool isForged = false;
         bool mayChangeLeader = false;
+    };
+    /// What a crash has cost, until it is known to be a power failure.
+    struct Failure {
+        bool wasLeader = false;
+        std::optional<fact::Forgot> forgot;
     };
 
     // chronicler.cpp
@@ -101,31 +118,67 @@ private:
     }
     [[nodiscard]] const StoryMemory &memory() const { return m_book.memory(); }
     [[nodiscard]] const ServerView &server(NodeId id) const { return m_scene.servers[id.value]; }
+    [[nodiscard]] NodeSet allServers() const { return NodeSet::first(m_scene.servers.size()); }
     [[nodiscard]] const RaftOptions &optionsOf(NodeId id) const;
     [[nodiscard]] const ServerTraits &traits() const { return m_scene.servers.front().traits; }
     /// True if the run shows all causes: it is not etcd's, and not a recording.
     [[nodiscard]] bool showsAll() const { return traits() == ServerTraits{}; }
     [[nodiscard]] bool isSafe() const;
+    [[nodiscard]] bool isOff(NodeId id, Rule rule) const;
+    /// Adds a breach if its rule is off on that server, unless it repeats the last one.
+    void addBreach(NodeId id, const fact::Breach &breach);
+    /// Adds a round that changes nothing. isKnown: a step has said that it repeats.
+    void addRound(NodeId who, fact::Stalled stall, bool isKnown);
     [[nodiscard]] NodeId workingLeader() const { return m_book.reigns().back().leader; }
     [[nodiscard]] NodeSet contacts(NodeId id) const;
     /// Returns the voters by which a server counts while it has this status.
     [[nodiscard]] fact::Quorum quorumOf(const ServerView &server, const Status &status) const;
     void takeOfServer(const Event &event);
-    void takeAction(const what::Act &action);
-    [[nodiscard]] bool takeHealth(const Change &change);
-    void countDropOfAction(NodeId sender);
-    void compareLinks();
+    void leaveOutSideEffects();
+    [[nodiscard]] StoryFact::Depth deepest() const;
     void followLeader(std::uint64_t moment);
+
+    // chronicler_actions.cpp
+    /// True if the action of this instant is of one of these kinds.
+    template <typename... Acts>
+    [[nodiscard]] bool isActing() const
+    {
+        return m_action && m_actedAt == m_now && (std::holds_alternative<Acts>(*m_action) || ...);
+    }
+    [[nodiscard]] bool isOfAutopilot() const;
+    void takeAction(const what::Act &event);
+    void countForAction(const Message &message);
+    void takeForgery(const Message &message);
+    void endTurnOfAction();
+    [[nodiscard]] bool isWorthAStep(const fact::Acted &acted) const;
+
+    // chronicler_faults.cpp
+    [[nodiscard]] std::optional<fact::Health::Change> healthChangeOf(const Change &change) const;
+    [[nodiscard]] bool isMember(const Change &change) const;
+    [[nodiscard]] bool takeHealth(const Change &change);
+    [[nodiscard]] std::optional<fact::Forgot> lossOf(const Change &change) const;
+    void takeStake(const ServerView &leader);
+    void compareLinks();
+    /// Returns the running servers that have a majority of their voters within reach.
+    [[nodiscard]] NodeSet ableServers() const;
+    /// Returns the voters by the most up-to-date log.
+    [[nodiscard]] fact::Quorum latestQuorum() const;
+    void takeOutlook();
 
     // chronicler_elections.cpp
     void takeRole(const Change &change);
+    [[nodiscard]] fact::Stood::Cause causeOfCandidacy() const;
     void takeCandidacy(const Change &change);
+    [[nodiscard]] fact::Stood candidacyOf(const Change &change) const;
     void takeVictory(const Change &change);
+    void takeWait(NodeId winner, fact::Elected &elected) const;
     void takeYield(const Change &change);
     void takeVote(const Change &change, const RequestVote &request);
-    void takeDrop(const Message &message);
+    void takeVoteLost(const Message &message);
+    void followTimer(const Change &change);
+    void followTransfer(const Change &change);
     [[nodiscard]] fact::NotElected defeatOf(const Change &change) const;
-    [[nodiscard]] bool isSplit(NodeId candidate, const Ballot &ballot, NodeSet rivals) const;
+    [[nodiscard]] NodeSet splittersOf(NodeId candidate, const Ballot &ballot) const;
     [[nodiscard]] bool reachesMajority(NodeId id) const;
     [[nodiscard]] bool isMajorityAtWork() const;
 
@@ -137,15 +190,28 @@ private:
     /// Returns the first index that is new in the log.
     [[nodiscard]] Index takeDeletion(const Change &change);
     void takeEntries(const Change &change, const AppendEntries &request, Index firstNew);
+    void takeEntriesLost(const what::Drop &drop);
     void takeFormerLeader(const Change &change, std::size_t factsBefore);
     void takeRefusal(const Change &change, const AppendEntries &request);
     void takeStore(const Change &change, const AppendEntries &request, Index firstNew);
+    /// Returns where a log has a client's command, at or before an index; 0 if it is not found.
+    [[nodiscard]] static Index earlierCopyIn(const Log &log, Index last, const Command &command);
+
+    // chronicler_rules.cpp
+    void checkCandidacy(NodeId id, const fact::Stood &stood, NodeId heard);
+    void checkVote(NodeId id, const fact::Voted &vote);
+    void checkCount(const Change &change, NodeSet counted, const fact::Quorum &quorum);
+    void checkReply(const Change &change);
+    void checkEntries(const Change &change, const AppendEntries &request);
+    void checkAppend(const Change &change, Index at);
 
     // chronicler_clients.cpp
     void takeOfClient(const Event &event);
     void takeRequest(const Message &message);
+    void takeRetry(NodeId client, fact::Sent sent, bool isPlain);
     void takeAnswer(NodeId client, const what::Return &answer);
     void takeClientTraffic(const Change &change);
+    void takeUnappended(const Message &message);
     void endTurnOfClient();
     [[nodiscard]] fact::Sent::Obstacle obstacleOn(NodeId client, NodeId to) const;
     [[nodiscard]] bool hasOpenCommand() const;
@@ -154,15 +220,17 @@ private:
     StoryBook m_book;
     Instant m_now;
     std::array<Status, kMaxServers> m_statuses; ///< before the next event
+    std::array<Heard, kMaxServers> m_heard;
     std::array<KnownClient, kMaxClients> m_clients;
     LinkTable m_links;
     std::optional<Log> m_oldLog;
-    std::string m_verb; ///< of the last action
+    std::shared_ptr<const Action> m_action; ///< the last one; may be null
+    Author m_author = Author::Script;
     Instant m_actedAt = Instant::never();
     TurnState m_turn;
     std::vector<StoryFact> m_facts; ///< of the current turn
     /// A power failure crashes all its servers first, and may take several turns.
-    std::vector<StoryFact> m_crashesOfOutage;
+    std::array<Failure, kMaxServers> m_failures;
 };
 
 } // namespace flotilla

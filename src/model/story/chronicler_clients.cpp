@@ -7,10 +7,14 @@
 
 namespace flotilla {
 
+/// A client that waits in vain does not count.
 bool Chronicler::hasOpenCommand() const
 {
-    return std::ranges::any_of(m_scene.clients,
-                               [](const ClientView &client) { return client.status.open; });
+    return std::ranges::any_of(m_scene.clients, [this](const ClientView &client) {
+        const NodeId asked = client.status.server;
+        return client.status.open && (asked == workingLeader() || traits().forwardsRequests)
+               && obstacleOn(client.id, asked) == fact::Sent::Obstacle::None;
+    });
 }
 
 fact::Sent::Obstacle Chronicler::obstacleOn(NodeId client, NodeId to) const
@@ -18,10 +22,11 @@ fact::Sent::Obstacle Chronicler::obstacleOn(NodeId client, NodeId to) const
     using Obstacle = fact::Sent::Obstacle;
     if (to.value >= m_scene.servers.size())
         return Obstacle::None;
-    return !server(to).up                                ? Obstacle::Down
-           : !carriesMessages(m_scene.links, client, to) ? Obstacle::Cut
-           : server(to).paused                           ? Obstacle::Paused
-                                                         : Obstacle::None;
+    if (!server(to).up)
+        return Obstacle::Down;
+    if (!carriesMessages(m_scene.links, client, to))
+        return Obstacle::Cut;
+    return server(to).paused ? Obstacle::Paused : Obstacle::None;
 }
 
 void Chronicler::takeOfClient(const Event &event)
@@ -31,9 +36,10 @@ void Chronicler::takeOfClient(const Event &event)
     KnownClient &known = m_clients.at(id.clientPlace());
     if (const auto *invoke = std::get_if<what::Invoke>(&event.body)) {
         known.opened = m_now;
-        add(id, fact::Sent{fact::shortLabel(invoke->command->text),
-                           m_scene.clients[id.clientPlace()].status.server,
-                           pending<fact::Answered>() ? Cause::Queued : Cause::New});
+        add(id, fact::Sent{.command = fact::shortLabel(invoke->command->text),
+                           .to = m_scene.clients[id.clientPlace()].status.server,
+                           .cause = pending<fact::Answered>() ? Cause::Queued : Cause::New,
+                           .isRoutine = isOfAutopilot()});
     } else if (const auto *send = std::get_if<what::Send>(&event.body)) {
         takeRequest(*send->message);
     } else if (const auto *answer = std::get_if<what::Return>(&event.body)) {
@@ -61,18 +67,41 @@ void Chronicler::takeRequest(const Message &message)
         sent->to = message.to;
         return;
     }
-    const Cause cause = named.isServer() ? Cause::AskedBefore
-                        : hasPaused      ? Cause::NoLeader
-                                         : Cause::Silence;
-    const bool isPlain = named == message.to
-                         || (cause == Cause::NoLeader
-                             && obstacleOn(message.from, message.to) == fact::Sent::Obstacle::None);
-    if (request && request->command && !isPlain)
-        add(message.from, fact::Sent{fact::shortLabel(request->command->text),
-                                     message.to,
-                                     cause,
-                                     {},
-                                     named.isServer() ? named : before});
+    if (request == nullptr || !request->command || named == message.to)
+        return;
+    fact::Sent sent{fact::shortLabel(request->command->text), message.to,
+                    hasPaused ? Cause::NoLeader : Cause::Silence,
+                    obstacleOn(message.from, message.to), before};
+    if (named.isServer()) {
+        sent.cause = Cause::AskedBefore;
+        sent.other = named;
+    }
+    const bool isPlain =
+        sent.cause == Cause::NoLeader && sent.obstacle == fact::Sent::Obstacle::None;
+    takeRetry(message.from, std::move(sent), isPlain);
+}
+
+/// With a working leader, the next server may well answer. Without one, all tries are alike.
+void Chronicler::takeRetry(NodeId client, fact::Sent sent, bool isPlain)
+{
+    using Cause = fact::Stalled::Cause;
+    constexpr std::uint32_t kMostTold = 3;
+    const ClientRounds &rounds = memory().clients.at(client.clientPlace());
+    const bool isLed = workingLeader().isServer();
+    const bool hasMajority = !ableServers().empty();
+    if (isPlain && hasMajority)
+        return;
+    if (!isPlain && rounds.retries < (isLed ? kMostTold : 1))
+        return add(client, std::move(sent));
+    fact::Stalled stall{isLed ? Cause::NoAnswer : Cause::NoLeader, sent.command,
+                        runningAmong(m_scene.servers), latestQuorum()};
+    if (!isLed && !hasMajority) {
+        const bool isAnyPaused = std::ranges::any_of(m_scene.servers, &ServerView::paused);
+        stall.cause =
+            isAnyPaused || stall.quorum.isMetBy(stall.contacts) ? Cause::NoMajority : Cause::TooFew;
+    }
+    add(client, std::move(sent), false);
+    addRound(client, std::move(stall), rounds.isStalled);
 }
 
 void Chronicler::takeAnswer(NodeId client, const what::Return &answer)
@@ -96,41 +125,83 @@ void Chronicler::takeAnswer(NodeId client, const what::Return &answer)
 
 void Chronicler::takeClientTraffic(const Change &change)
 {
-    const NodeId id = change.server.id;
-    if (change.sender().isClient() && change.received->verdict == Verdict::Repeated)
-        if (const auto *request = std::get_if<ClientRequest>(&change.received->message->body))
-            add(id, fact::Repeated{change.sender(), fact::shortLabel(request->command->text)});
+    if (change.sender().isClient() && change.is.role == Role::Leader && showsAll()
+        && std::holds_alternative<ClientRequest>(change.received->message->body))
+        m_turn.request = change.received->message;
     const auto *send = std::get_if<what::Send>(&change.body);
     const auto *reply = send ? std::get_if<ClientReply>(&send->message->body) : nullptr;
-    if (reply == nullptr || reply->outcome != Outcome::Redirect || !send->message->to.isClient())
+    if (reply == nullptr || !send->message->to.isClient())
         return;
     const NodeId client = send->message->to;
+    if (reply->outcome != Outcome::Redirect) {
+        m_turn.hasAnswered =
+            m_turn.hasAnswered || (m_turn.request && m_turn.request->from == client);
+        return;
+    }
+    m_turn.request = nullptr;
     const NodeId leader = reply->leader.value_or(NodeId{});
-    const auto asker = std::ranges::find(m_scene.clients, client, &ClientView::id);
-    const bool isAwaited =
-        asker != m_scene.clients.end() && asker->status.open && asker->status.op == reply->op;
-    if (leader.isServer() || !memory().turnedAway.test(client.clientPlace()))
-        add(id, fact::Redirected{client, leader, leader.isServer() && !server(leader).leads(),
-                                 change.is.role == Role::Leader,
-                                 isAwaited ? fact::shortLabel(asker->command) : std::string()});
+    const ClientRounds &rounds = memory().clients.at(client.clientPlace());
+    const fact::Redirected redirected{client, leader, leader.isServer() && !server(leader).leads(),
+                                      change.is.role == Role::Leader};
+    if (leader.isServer())
+        add(change.server.id, redirected,
+            !rounds.namedLeaders.contains(leader) && !rounds.isStalled
+                && !(memory().isRoutine && leader == workingLeader()));
+    else if (!rounds.wasTurnedAway)
+        add(change.server.id, redirected);
 }
 
-/// Completes the facts of clients. Of a command in a row of others, only the commit is told.
+/// A leader has neither appended nor refused a request: it is a read, or one that it knows.
+void Chronicler::takeUnappended(const Message &message)
+{
+    using Way = fact::Read::Way;
+    const ServerView &leader = server(message.to);
+    const CommandPtr &command = std::get<ClientRequest>(message.body).command;
+    const auto asker = std::ranges::find(m_scene.clients, message.from, &ClientView::id);
+    if (!command || asker == m_scene.clients.end()
+        || memory().clients.at(asker->id.clientPlace()).wasRepeated)
+        return;
+    const std::string label = fact::shortLabel(command->text);
+    const auto call = callIn(command->text);
+    if (!call || call->kind != Call::Kind::Get
+        || earlierCopyIn(leader.log, leader.log.lastIndex(), *command) != Index{})
+        return add(leader.id, fact::Repeated{asker->id, label});
+    if (!asker->status.open || asker->status.op != command->op || leader.status.peers.empty())
+        return;
+    if (!m_turn.hasAnswered) {
+        const bool hasCommitted =
+            leader.log.termAt(leader.status.commitIndex) == leader.status.currentTerm;
+        return add(leader.id,
+                   fact::Read{asker->id, label, hasCommitted ? Way::Round : Way::AfterCommit});
+    }
+    add(leader.id, fact::Read{asker->id, label, Way::AtOnce});
+    addBreach(leader.id, {isOff(leader.id, Rule::ReadAfterCommit) ? Rule::ReadAfterCommit
+                                                                  : Rule::ConfirmRead});
+}
+
+/// Completes the facts of clients. Of the autopilot's commands, and of one in a row of others, only
+/// the commit is told.
 void Chronicler::endTurnOfClient()
 {
-    bool isRoutine = true;
+    bool isSmooth = true;
     for (StoryFact &fact : m_facts)
         if (auto *sent = std::get_if<fact::Sent>(&fact.body)) {
             sent->obstacle = obstacleOn(fact.who, sent->to);
-            isRoutine = isRoutine && sent->obstacle == fact::Sent::Obstacle::None;
+            isSmooth = isSmooth && sent->obstacle == fact::Sent::Obstacle::None;
+            if (sent->isRoutine && isSmooth)
+                fact.part = StoryFact::Part::Aside;
         }
     auto *answered = pending<fact::Answered>();
     if (answered == nullptr)
         return;
     answered->hasMore = hasOpenCommand();
-    if (isRoutine && memory().isBusy && answered->hasMore
-        && answered->result == fact::Answered::Kind::Done)
+    if (!isSmooth || answered->result != fact::Answered::Kind::Done)
+        return;
+    if (memory().isBusy && answered->hasMore)
         std::erase_if(m_facts, [](const StoryFact &fact) { return fact.who.isClient(); });
+    else if (memory().isRoutine)
+        for (StoryFact &fact : m_facts)
+            fact.part = fact.who.isClient() ? StoryFact::Part::Aside : fact.part;
 }
 
 } // namespace flotilla

@@ -59,7 +59,7 @@ void Chronicler::takeRole(const Change &change)
     const NodeId id = change.server.id;
     // Other programs may change role and term in two steps.
     const bool isNewCandidacy =
-        isNewTerm || (is.votedFor == id && memory().lastCandidacy.at(id.value) != is.currentTerm);
+        isNewTerm || (is.votedFor == id && memory().of(id).lastCandidacy != is.currentTerm);
     if (is.role == Role::Leader)
         takeVictory(change);
     else if (is.role == Role::PreCandidate || (is.role == Role::Candidate && isNewCandidacy))
@@ -70,56 +70,119 @@ void Chronicler::takeRole(const Change &change)
         takeYield(change);
 }
 
-void Chronicler::takeCandidacy(const Change &change)
+void Chronicler::followTimer(const Change &change)
+{
+    Heard &heard = m_heard.at(change.server.id.value);
+    const bool isCurrent =
+        change.received && change.received->message->term == change.is.currentTerm;
+    if (change.is.currentTerm != change.was.currentTerm || change.is.role != Role::Follower)
+        heard = {};
+    if (!isCurrent || change.is.role != Role::Follower)
+        return;
+    if (isOfLeader(*change.received->message))
+        heard = {change.sender(), m_now};
+    else if (change.received->verdict == Verdict::Granted && !isPreVote(*change.received->message))
+        heard.at = m_now;
+}
+
+/// A leader gives up without an event of its own.
+void Chronicler::followTransfer(const Change &change)
+{
+    const StoryMemory::Transfer &transfer = memory().transfer;
+    if (transfer.leader == change.server.id && m_now >= transfer.until && showsAll()
+        && change.was.role == Role::Leader && change.is.role == Role::Leader
+        && !pending<fact::GaveUp>() && !pending<fact::Handover>())
+        add(transfer.leader, fact::GaveUp{transfer.to, true});
+}
+
+fact::Stood::Cause Chronicler::causeOfCandidacy() const
 {
     using Cause = fact::Stood::Cause;
+    if (m_turn.handsOver.isServer())
+        return Cause::Transfer;
+    if (m_turn.hasPreVotes)
+        return Cause::PreVote;
+    if ((m_turn.isAction && isActing<act::Timeout>()) || isActing<act::Settle>())
+        return Cause::Action;
+    return showsAll() ? Cause::Timer : Cause::Unknown;
+}
+
+fact::Stood Chronicler::candidacyOf(const Change &change) const
+{
     const NodeId id = change.server.id;
     const bool isPreVote = change.is.role == Role::PreCandidate;
-    const bool isForced =
-        (m_turn.isAction && m_verb == "timeout") || (m_actedAt == m_now && m_verb == "settle");
     fact::Stood stood{.term = isPreVote ? change.is.currentTerm.next() : change.is.currentTerm,
                       .isPreVote = isPreVote,
-                      .cause = m_turn.handsOver.isServer() ? Cause::Transfer
-                               : m_turn.hasPreVotes        ? Cause::PreVote
-                               : isForced                  ? Cause::Action
-                               : showsAll()                ? Cause::Timer
-                                                           : Cause::Unknown,
+                      .cause = causeOfCandidacy(),
                       .leader = m_turn.handsOver,
                       .contacts = contacts(id),
                       .quorum = quorumOf(change.server, change.is)};
-    const bool isHopeless = !stood.quorum.isMetBy(stood.contacts);
-    stood.isRepeat = isHopeless && memory().hopeless.contains(id);
-    stood.followsAside = memory().stoodAside.contains(id);
-    // Even a hopeless election deposes a leader that it reaches.
-    const bool reachesLeader =
-        !isPreVote
-        && !stood.contacts.where([this](NodeId one) { return server(one).leads(); }).empty();
-    const bool isTold = !isHopeless || isForced || reachesLeader || !isMajorityAtWork();
-    if (change.was.role == Role::Candidate && stood.cause != Cause::Transfer
-        && (showsAll() || memory().lastCandidacy.at(id.value) == change.was.currentTerm))
-        add(id, defeatOf(change), isTold);
-    add(id, stood, isTold);
+    const Ballot &before = memory().ballotOf(change.was.currentTerm);
+    const auto wasSplit = [&](NodeId one) { return !splittersOf(one, before).empty(); };
+    stood.followsSplit = before.winners.empty() && !allServers().where(wasSplit).empty();
+    const Heard &heard = m_heard.at(id.value);
+    if (stood.cause != fact::Stood::Cause::Timer || !heard.leader.isServer()
+        || heard.at <= memory().of(id).timerMovedAt || isOff(id, Rule::HeartbeatReset))
+        return stood;
+    stood.silence = m_now - heard.at;
+    if (server(heard.leader).leads() && !server(heard.leader).paused)
+        stood.leader = heard.leader;
+    return stood;
 }
 
-/// Rivals have competed for the same voters, and no candidate can still get a majority. The votes
-/// that nobody got would not have elected this one.
-bool Chronicler::isSplit(NodeId candidate, const Ballot &ballot, NodeSet rivals) const
+/// A cut-off candidate is left out while the majority has something to decide.
+void Chronicler::takeCandidacy(const Change &change)
 {
+    using Cause = fact::Stalled::Cause;
+    const NodeId id = change.server.id;
+    const fact::Stood stood = candidacyOf(change);
+    const bool isHopeless = !stood.quorum.isMetBy(stood.contacts);
+    const bool isForced = stood.cause == fact::Stood::Cause::Action;
+    // Even a hopeless election deposes a leader that it reaches.
+    const bool reachesLeader =
+        !stood.isPreVote
+        && !stood.contacts.where([this](NodeId one) { return server(one).leads(); }).empty();
+    const bool isBeside = isHopeless && !reachesLeader && isMajorityAtWork();
+    const ElectionRounds rounds = memory().elections.with(id, stood);
+    const bool isRepeat = isHopeless ? memory().hopeless.contains(id) : rounds.areFolded();
+    const bool isTold = isForced || (!isBeside && !isRepeat);
+    add(id, stood, isTold);
+    if (change.was.role == Role::Candidate && stood.cause != fact::Stood::Cause::Transfer
+        && (showsAll() || memory().of(id).lastCandidacy == change.was.currentTerm))
+        add(id, defeatOf(change), isTold);
+    if (isTold)
+        return checkCandidacy(id, stood, m_heard.at(id.value).leader);
+    if (isHopeless && !isBeside)
+        addRound(id, {Cause::Alone, {}, stood.contacts, stood.quorum},
+                 memory().stalledHopeless.contains(id));
+    else if (!isHopeless && rounds.count > memory().elections.count)
+        addRound(id, {stood.followsSplit ? Cause::Split : Cause::FewVotes}, rounds.isStalled);
+}
+
+/// Returns the rivals that have competed for the same voters, if no candidate can still get a
+/// majority, and the votes that nobody got would not have elected this one.
+NodeSet Chronicler::splittersOf(NodeId candidate, const Ballot &ballot) const
+{
+    const Ballot::Candidacy &own = ballot.of(candidate);
+    if (own.contested.empty())
+        return {};
     const auto isEnough = [this](NodeId id, NodeSet votes) {
         return quorumOf(server(id), server(id).status).isMetBy(votes);
     };
     const auto canWin = [&](NodeId id) {
-        const NodeSet undecided =
-            NodeSet::first(m_scene.servers.size()) - ballot.voters() - ballot.of(id).refused;
-        return isEnough(id, ballot.of(id).given | undecided.where([&](NodeId voter) {
-            return server(voter).up && carriesMessages(m_scene.links, id, voter);
-        }));
+        const NodeSet undecided = allServers() - ballot.voters() - ballot.of(id).refused;
+        return !ballot.of(id).given.empty()
+               && isEnough(id, ballot.of(id).given | undecided.where([&](NodeId voter) {
+                      return server(voter).up && carriesMessages(m_scene.links, id, voter);
+                  }));
     };
-    const Ballot::Candidacy &own = ballot.of(candidate);
     const NodeSet unused = own.refused - ballot.voters();
-    return !rivals.empty() && isEnough(candidate, own.given | own.contested)
-           && !isEnough(candidate, own.given | unused)
-           && (rivals | only(candidate)).where(canWin).empty();
+    if (!isEnough(candidate, own.given | own.contested) || isEnough(candidate, own.given | unused)
+        || !allServers().where(canWin).empty())
+        return {};
+    return (allServers() - only(candidate)).where([&](NodeId other) {
+        return !(ballot.of(other).given & own.contested).empty();
+    });
 }
 
 fact::NotElected Chronicler::defeatOf(const Change &change) const
@@ -130,35 +193,19 @@ fact::NotElected Chronicler::defeatOf(const Change &change) const
     const Ballot::Candidacy &own = ballot.of(id);
     const fact::Quorum quorum = quorumOf(change.server, change.was);
     const NodeSet counted = change.was.votesGranted | only(id);
-    const auto stillLeads = [&](NodeId winner) {
+    const NodeSet leaders = ballot.winners.where([&](NodeId winner) {
         return server(winner).leads() && server(winner).status.currentTerm == ballot.term;
-    };
-    const NodeSet leaders = ballot.winners.where(stillLeads);
+    });
     const auto leavesOut = [&](NodeId leader) {
         return showsAll() && !server(leader).status.peers.contains(id);
     };
     const auto because = [&](Reason reason, NodeSet others = {}) {
-        return fact::NotElected{
-            .term = change.was.currentTerm,
-            .reason = reason,
-            .counted = counted,
-            .others = others,
-            .quorum = quorum,
-            .refused = own.refused - own.given,
-            .isWon = !ballot.winners.empty(),
-            .crashed = own.crashed - counted - own.given,
-            .isLed = !leaders.empty(),
-            .unarrived = own.given - counted,
-            .taken = (ballot.voters() - own.given - counted) & quorum.members().allVoters(),
-            .isOutside = !leaders.empty() && leaders.where(leavesOut) == leaders,
-            .isUnheard = showsAll() && own.asked.empty()};
+        return fact::NotElected{change.was.currentTerm, reason, counted, others,
+                                !leaders.empty() && leaders.where(leavesOut) == leaders};
     };
-    const NodeSet rivals =
-        (NodeSet::first(m_scene.servers.size()) - only(id)).where([&](NodeId other) {
-            return !ballot.of(other).given.empty();
-        });
-    const NodeSet winners = (ballot.winners - only(id)) | rivals.where([&](NodeId other) {
-        return quorum.isMetBy(ballot.of(other).given) && !quorum.isMetBy(own.given);
+    const NodeSet winners = (allServers() - only(id)).where([&](NodeId other) {
+        return ballot.winners.contains(other)
+               || (quorum.isMetBy(ballot.of(other).given) && !quorum.isMetBy(own.given));
     });
     const NodeSet possible = contacts(id) | counted;
     if (!traits().showsMessages)
@@ -171,24 +218,30 @@ fact::NotElected Chronicler::defeatOf(const Change &change) const
         return because(Reason::Outvoted, winners);
     if (const NodeSet ahead = own.ahead - own.given; !quorum.isMetBy(possible - ahead))
         return because(Reason::LogBehind, ahead);
-    const NodeSet competitors = rivals.where(
-        [&](NodeId other) { return !(ballot.of(other).given & own.contested).empty(); });
-    if (!competitors.empty() && isSplit(id, ballot, rivals))
-        return because(Reason::Split, competitors);
+    if (const NodeSet splitters = splittersOf(id, ballot); !splitters.empty())
+        return because(Reason::Split, splitters);
     if (const NodeSet refused = own.refused - own.given; !quorum.isMetBy(possible - refused))
         return because(Reason::Refused, refused);
     if (const NodeSet lost = own.lost - counted - own.refused;
         !(lost & (possible | own.given)).empty() && !quorum.isMetBy(counted | (own.given - lost)))
         return because(Reason::Lost, lost);
-    const auto savesLate = [this](NodeId one) {
-        const RaftOptions &options = optionsOf(one);
-        const DiskRef &disk = server(one).disk;
-        return !options.broken.contains(Rule::SaveFirst)
-               && (options.persist == Persist::Explicit
-                   || (disk && !disk->waiting.empty() && disk->save && disk->save->begin < m_now));
-    };
-    return because(showsAll() ? Reason::Late : Reason::Unknown,
-                   (own.asked.empty() ? only(id) : own.given - counted).where(savesLate));
+    return because(showsAll() ? Reason::Late : Reason::Unknown);
+}
+
+/// A recording does not show when a leader was cut off, so it has no evidence of the wait.
+void Chronicler::takeWait(NodeId winner, fact::Elected &elected) const
+{
+    const Series<Reign> &reigns = m_book.reigns();
+    if (reigns.back().isLed() || reigns.size() < 2 || !traits().showsCrashes
+        || !traits().showsFields || elected.isStranded)
+        return;
+    const std::size_t begin = vacancyBegin(reigns, reigns.size() - 1);
+    if (memory().lastCommit > reigns[begin].moment)
+        return;
+    elected.former = reigns[begin - 1].leader;
+    elected.waited = m_now - reigns[begin].from;
+    if (elected.former != winner && memory().of(elected.former).lastChange <= reigns[begin].moment)
+        elected.loss = reigns[begin].loss;
 }
 
 void Chronicler::takeVictory(const Change &change)
@@ -202,36 +255,29 @@ void Chronicler::takeVictory(const Change &change)
         elected.counted.insert(change.sender());
     if (!elected.quorum.isMetBy(elected.counted) && optionsOf(id).broken.empty() && memory().isSafe)
         elected.counted = {}; // the run does not show all votes
-    const Series<Reign> &reigns = m_book.reigns();
-    if (!reigns.back().isLed() && reigns.size() > 1 && traits().showsCrashes) {
-        const std::size_t begin = vacancyBegin(reigns, reigns.size() - 1);
-        elected.former = reigns[begin - 1].leader;
-        elected.loss = reigns[begin].loss;
-        elected.hasLateCommit = memory().lastCommit > reigns[begin].moment;
-        elected.isLossOutdated =
-            memory().lastChange.at(elected.former.value) > reigns[begin].moment;
-        elected.waited = m_now - reigns[begin].from;
-    }
-    if (showsAll()) // a recording may lack the end of a leadership
-        elected.olderLeaders = NodeSet::first(m_scene.servers.size()).where([&](NodeId other) {
+    if (showsAll())           // a recording may lack the end of a leadership
+        elected.olderLeaders = allServers().where([&](NodeId other) {
             return server(other).leads() && server(other).status.currentTerm < elected.term;
         });
     elected.isSafe = isSafe();
     elected.isStranded =
         showsAll()
         && !elected.quorum.isMetBy(loyalContactsOf(change.server, m_scene.servers, m_scene.links));
+    takeWait(id, elected);
+    const bool hasBreach = pending<fact::Breach>() != nullptr;
     add(id, elected);
+    if (hasBreach) // the vote that it should not have counted has decided
+        std::iter_swap(m_facts.end() - 1, m_facts.end() - 2);
+    else if (change.is.lastLogIndex > change.is.commitIndex)
+        addBreach(id, {Rule::Noop});
+    checkCount(change, elected.counted, elected.quorum);
 }
 
 void Chronicler::takeYield(const Change &change)
 {
     using Cause = fact::Yielded::Cause;
-    fact::Yielded yielded{change.was.role == Role::Leader,
-                          change.was.currentTerm,
-                          change.is.currentTerm,
-                          Cause::Unknown,
-                          change.sender(),
-                          change.was.role == Role::PreCandidate};
+    fact::Yielded yielded{change.was.role == Role::Leader, change.was.currentTerm,
+                          change.is.currentTerm, Cause::Unknown, change.sender()};
     const auto *stepDown = std::get_if<what::StepDown>(&change.body);
     if (yielded.newTerm > yielded.term)
         yielded.cause = Cause::HigherTerm;
@@ -245,8 +291,9 @@ void Chronicler::takeYield(const Change &change)
     const NodeSet given = memory().ballotOf(yielded.term).of(change.server.id).given;
     const bool wasWinning =
         change.was.role == Role::Candidate && quorumOf(change.server, change.was).isMetBy(given);
+    const bool isRound = memory().elections.areFolded() || !reachesMajority(change.server.id);
     add(change.server.id, yielded,
-        yielded.wasLeader || wasWinning || !change.message<RequestVote>());
+        yielded.wasLeader || (!isRound && (wasWinning || !change.message<RequestVote>())));
 }
 
 void Chronicler::takeVote(const Change &change, const RequestVote &request)
@@ -288,10 +335,16 @@ void Chronicler::takeVote(const Change &change, const RequestVote &request)
         && votedFor != candidate.id
         && candidate.status.role == (request.preVote ? Role::PreCandidate : Role::Candidate)
         && message.term == (request.preVote ? term.next() : term);
-    add(id, vote, m_turn.isForged || (isAwaited && reachesMajority(candidate.id)));
+    const bool isTold =
+        isAwaited && reachesMajority(candidate.id) && !memory().elections.areFolded();
+    add(id, vote, isTold || m_turn.isForged);
+    const std::size_t place = m_facts.size() - 1;
+    checkVote(id, vote);
+    if (m_facts.size() > place + 1)
+        m_facts[place].part = StoryFact::Part::Joins;
 }
 
-void Chronicler::takeDrop(const Message &message)
+void Chronicler::takeVoteLost(const Message &message)
 {
     if (!message.from.isServer() || !message.to.isServer() || isPreVote(message))
         return;

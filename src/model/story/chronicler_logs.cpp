@@ -21,31 +21,28 @@ Index lastCommandIn(const Log &log, Index from, Index to)
     return {};
 }
 
-/// Returns where a log has a client's command again, or 0. A client sends it again soon, if at all.
+/// A client sends a command again soon, if at all.
+constexpr std::size_t kFurthestCopy = 1024;
+
+/// Returns where a log has a client's command again, or 0.
 Index copyAmong(const Log &log, Index from, Index to, const Entry &entry)
 {
-    constexpr std::size_t kFurthest = 1024;
-    for (Index at = from; entry.fromClient() && at <= std::min(to, from.plus(kFurthest));
+    for (Index at = from; entry.fromClient() && at <= std::min(to, from.plus(kFurthestCopy));
          at = at.next())
         if (holdsCommandAt(log, at) && log.at(at).command->hash == entry.command->hash)
             return at;
     return {};
 }
 
-/// Returns the servers whose logs have an entry; none if a snapshot may hide a further copy.
-NodeSet holdersOf(const std::vector<ServerView> &servers, Index at, Term term)
-{
-    NodeSet holders;
-    for (const ServerView &one : servers) {
-        if (!one.log.has(at) && one.status.snapshotIndex >= at)
-            return {};
-        if (one.log.has(at) && one.log.termAt(at) == term)
-            holders.insert(one.id);
-    }
-    return holders;
-}
-
 } // namespace
+
+Index Chronicler::earlierCopyIn(const Log &log, Index last, const Command &command)
+{
+    for (Index at = last; log.has(at) && at.plus(kFurthestCopy) > last; at = at.previous())
+        if (const CommandPtr &other = log.at(at).command; other && other->hash == command.hash)
+            return at;
+    return {};
+}
 
 void Chronicler::takeOfLeader(const Change &change)
 {
@@ -58,16 +55,9 @@ void Chronicler::takeOfLeader(const Change &change)
         takeCommit(change);
     if (const auto *reply = change.message<AppendEntriesReply>(); reply && !reply->success) {
         const std::size_t peer = change.sender().value;
-        // A built-in server names a conflict whenever it has checked its log.
-        const bool isOfOldTerm =
-            !reply->conflict && showsAll()
-            && std::ranges::any_of(memory().ballots, [&](const Ballot &ballot) {
-                   return ballot.term < is.currentTerm && ballot.winners.contains(change.server.id);
-               });
         if (is.nextIndex.at(peer) < was.nextIndex.at(peer))
-            add(change.server.id,
-                fact::WentBack{change.sender(), was.nextIndex.at(peer), is.nextIndex.at(peer),
-                               is.matchIndex.at(peer), isOfOldTerm});
+            add(change.server.id, fact::WentBack{change.sender(), was.nextIndex.at(peer),
+                                                 is.nextIndex.at(peer), is.matchIndex.at(peer)});
     }
 }
 
@@ -75,23 +65,27 @@ void Chronicler::takeAppend(const Change &change, Index at)
 {
     const ServerView &leader = change.server;
     const Entry &entry = leader.log.at(at);
-    const bool isOfSettle =
-        !entry.command && m_actedAt == m_now && m_verb == "settle" && !optionsOf(leader.id).noop;
+    const bool isOfSettle = isActing<act::Settle>() && !optionsOf(leader.id).noop;
     if (auto *elected = pending<fact::Elected>(); elected && !entry.command && !isOfSettle) {
         elected->appendsNoop = true;
         return;
     }
-    if (entry.configuration())
-        m_turn.mayChangeLeader = true;
-    else if (memory().isBusy && !m_turn.isAction && workingLeader() == leader.id)
+    m_turn.request = nullptr;
+    m_turn.mayChangeLeader = m_turn.mayChangeLeader || entry.configuration();
+    const bool isShortened = !entry.configuration() && workingLeader() == leader.id
+                             && (m_turn.isAction ? isOfAutopilot() : memory().isBrief());
+    const std::size_t place = m_facts.size();
+    add(leader.id, fact::Appended{fact::EntryName::of(leader.log, at),
+                                  loyalContactsOf(leader, m_scene.servers, m_scene.links),
+                                  quorumOf(leader, change.is),
+                                  m_turn.isAction ? isOfAutopilot() : memory().isRoutine});
+    checkAppend(change, at);
+    if (!isShortened || m_facts.size() > place + 1)
         return;
-    const fact::Quorum quorum = quorumOf(leader, change.is);
-    const NodeSet loyal = loyalContactsOf(leader, m_scene.servers, m_scene.links);
-    add(leader.id,
-        fact::Appended{fact::EntryName::of(leader.log, at), loyal, quorum,
-                       optionsOf(leader.id).replicate == Replicate::Heartbeat
-                           && !((loyal & quorum.members().allVoters()) - only(leader.id)).empty(),
-                       entry.configuration().value_or(Configuration()).learners, isOfSettle});
+    if (m_turn.isAction)
+        m_facts.back().part = StoryFact::Part::Aside;
+    else
+        m_facts.pop_back();
 }
 
 /// A leader counts its own copy once it is saved (dissertation, 10.2.1).
@@ -130,12 +124,12 @@ void Chronicler::takeCommit(const Change &change)
     if (at < from)
         return add(change.server.id, fact::Recommitted{term, at, counted, quorum});
     std::uint32_t commands = 0;
-    Index configuration;
-    for (Index each = at; each >= from && log.has(each); each = each.previous()) {
+    std::optional<Configuration> members;
+    for (Index each = from; each <= at; each = each.next()) {
         if (holdsCommandAt(log, each))
             ++commands;
-        else if (log.at(each).configuration())
-            configuration = std::max(configuration, each);
+        else if (log.has(each) && log.at(each).configuration())
+            members = log.at(each).configuration();
     }
     const bool isFollowed = commands > 0 && holdsCommandAt(log, at.next());
     add(change.server.id,
@@ -150,12 +144,15 @@ void Chronicler::takeCommit(const Change &change)
             .commands = commands,
             .entry = fact::EntryName::of(log, commands > 0 ? lastCommandIn(log, from, at) : at),
             .hasOlder = log.has(from) && log.termAt(from) < term,
-            .configuration = configuration,
-            .isJoint = fact::EntryName::of(log, configuration).type == fact::EntryName::Type::Joint,
+            .members = members && !members->isJoint() ? members->voters : NodeSet(),
+            .down = quorum.members().allVoters().where([this](NodeId id) {
+                return traits().showsCrashes && allServers().contains(id) && !server(id).up;
+            }),
             .isSafe = isSafe(),
-            .hasMore = isFollowed || (memory().isBusy && hasOpenCommand()),
-            .down = counted.where(
-                [this](NodeId id) { return traits().showsCrashes && !server(id).up; })});
+            .hasMore = isFollowed || (memory().isBusy && hasOpenCommand())});
+    checkCount(change, counted, quorum);
+    if (log.has(at) && log.termAt(at) < term)
+        addBreach(change.server.id, {Rule::CurrentTermCommit, {}, log.termAt(at), at});
 }
 
 Index Chronicler::takeDeletion(const Change &change)
@@ -196,7 +193,8 @@ void Chronicler::takeEntries(const Change &change, const AppendEntries &request,
         return;
     if (firstNew <= is.lastLogIndex)
         takeStore(change, request, firstNew);
-    if (memory().isBusy)
+    checkEntries(change, request);
+    if (memory().isBrief() || pending<fact::Breach>())
         return;
     const Index end = request.prevLogIndex.plus(request.entries.size());
     const bool isOvertaken =
@@ -211,10 +209,23 @@ void Chronicler::takeEntries(const Change &change, const AppendEntries &request,
                                             fact::EntryName::of(log, at)});
 }
 
-/// A Stored says itself what has become of the sender.
+/// Only the first loss of an entry is kept.
+void Chronicler::takeEntriesLost(const what::Drop &drop)
+{
+    const Message &message = *drop.message;
+    const auto *request = std::get_if<AppendEntries>(&message.body);
+    if (request == nullptr || request->entries.empty() || !showsAll() || !message.to.isServer()
+        || message.from != workingLeader() || memory().isBrief()
+        || (drop.reason != DropReason::Loss && drop.reason != DropReason::User))
+        return;
+    const Index last = request->prevLogIndex.plus(request->entries.size());
+    if (last > memory().of(message.to).lost.index)
+        add(message.to, fact::EntriesLost{last, drop.id}, false);
+}
+
 void Chronicler::takeFormerLeader(const Change &change, std::size_t factsBefore)
 {
-    if (m_facts.size() <= factsBefore || !showsAll() || m_turn.isForged || pending<fact::Stored>()
+    if (m_facts.size() <= factsBefore || !showsAll() || m_turn.isForged
         || !(change.message<AppendEntries>() || change.message<InstallSnapshot>()))
         return;
     const ServerView &sender = server(change.sender());
@@ -238,13 +249,12 @@ void Chronicler::takeRefusal(const Change &change, const AppendEntries &request)
         add(id, fact::Rejected{sender.id, term, change.is.currentTerm});
     else
         return;
-    if (m_facts.back().deed() == memory().lastRefusal.at(id.value))
+    if (m_facts.back().deed() == memory().of(id).lastRefusal)
         m_facts.pop_back();
 }
 
 void Chronicler::takeStore(const Change &change, const AppendEntries &request, Index firstNew)
 {
-    using Sender = fact::Stored::Sender;
     const NodeId id = change.server.id;
     const Log &log = change.server.log;
     const Index last = change.is.lastLogIndex;
@@ -254,25 +264,25 @@ void Chronicler::takeStore(const Change &change, const AppendEntries &request, I
     const bool works = leads && workingLeader() == sender.id;
     const bool isUncounted = last > memory().committed && log.termAt(last) < term
                              && !optionsOf(sender.id).broken.contains(Rule::CurrentTermCommit);
-    if (firstNew <= memory().lacking.at(id.value) || request.leaderCommit >= firstNew
-        || pending<fact::Deleted>())
-        return add(id, fact::CaughtUp{sender.id, firstNew, last, works && log == sender.log,
-                                      works ? sender.log.lastIndex() : Index{}, isUncounted});
+    const bool hasDeleted = pending<fact::Deleted>() != nullptr;
+    if (firstNew <= memory().of(id).lacking || request.leaderCommit >= firstNew || hasDeleted) {
+        const bool isLevel = works && log == sender.log;
+        return add(id, fact::CaughtUp{sender.id, firstNew, last, isLevel, isUncounted},
+                   isLevel || !hasDeleted);
+    }
     // A copy after the commit is a latecomer, and the no-op is told by its commit.
     if (works
-        && (memory().isBusy || last <= memory().committed
+        && (memory().isBrief() || last <= memory().committed
             || (last == firstNew && log.has(last) && !log.at(last).command)))
         return;
-    const fact::Quorum quorum = quorumOf(sender, sender.status);
-    if (!quorum.members().allVoters().contains(id) || (!leads && last <= memory().committed))
+    if (!quorumOf(sender, sender.status).members().allVoters().contains(id)
+        || (!leads && last <= memory().committed))
         return;
+    const fact::EntriesLost &lost = memory().of(id).lost;
     add(id, fact::Stored{sender.id, term, request.prevLogIndex, request.prevLogTerm, firstNew,
                          fact::EntryName::of(log, last),
-                         leads       ? Sender::Leads
-                         : sender.up ? Sender::Deposed
-                                     : Sender::Crashed,
-                         isUncounted, quorum, holdersOf(m_scene.servers, last, log.termAt(last)),
-                         change.was.currentTerm});
+                         works && last <= lost.index && change.received->id > lost.message,
+                         isUncounted, change.was.currentTerm});
 }
 
 } // namespace flotilla

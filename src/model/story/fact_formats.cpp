@@ -123,6 +123,8 @@ void writeFactValue(JsonWriter &json, const Value &value, const Names &names)
         writeItem(names.of(value));
     else if constexpr (std::is_same_v<Value, Duration>)
         writeItem(value.micros);
+    else if constexpr (std::is_same_v<Value, Rule>)
+        json.value(ruleName(value));
     else if constexpr (std::is_enum_v<Value>)
         json.value(namesOf(value).at(static_cast<std::size_t>(value)));
     else if constexpr (requires { value.value; })
@@ -154,6 +156,7 @@ std::vector<std::uint8_t> packFacts(const std::vector<StoryFact> &facts)
         numbers.clear();
         packValue(numbers, fact.who);
         packValue(numbers, fact.part);
+        packValue(numbers, fact.depth);
         std::visit([&]<typename Body>(const Body &body) { Body::fields(body, pack); }, fact.body);
         writeFactRow(out, numbers, last[fact.body.index()]);
     }
@@ -177,6 +180,7 @@ std::vector<StoryFact> unpackFacts(const std::vector<std::uint8_t> &bytes)
         const auto unpack = [&row](const char *, auto &value) { unpackValue(row, value); };
         unpackValue(row, fact.who);
         unpackValue(row, fact.part);
+        unpackValue(row, fact.depth);
         std::visit([&]<typename Body>(Body &body) { Body::fields(body, unpack); }, fact.body);
     }
     return facts;

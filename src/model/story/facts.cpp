@@ -40,6 +40,12 @@ fact::EntryName fact::EntryName::of(const Log &log, Index at)
     return {entry.command ? Type::Command : Type::Noop, at, entry.term, shortLabel(entry.value())};
 }
 
+bool StoryFact::isCompanion() const
+{
+    static const std::size_t kLast = FactBody(fact::Breach{}).index();
+    return body.index() <= kLast;
+}
+
 std::uint64_t StoryFact::deed() const
 {
     const auto of = [this](auto... parts) {
@@ -50,28 +56,36 @@ std::uint64_t StoryFact::deed() const
     using namespace fact;
     return std::visit(
         Overload{[&](const Compacted &it) { return of(it.index.value); },
-                 [&](const Outlived &it) { return of(it.leader.value, it.term.value); },
+                 [&](const Breach &it) {
+                     return of(who.value, it.rule, it.other.value, it.term.value, it.index.value);
+                 },
+                 [&](const Acted &it) {
+                     return it.kind == Acted::Kind::Drop ? of(at.micros, it.isByHand)
+                                                         : of(moment, 0, 0);
+                 },
+                 [&](const Stalled &it) {
+                     if (who.isClient())
+                         return of(who.value, it.cause);
+                     return it.cause == Stalled::Cause::Alone ? of(it.contacts.bits()) : of();
+                 },
                  [&](const Learned &it) { return of(it.leader.value, it.entry.index.value); },
                  [&](const Rejected &it) {
                      return of(it.leader.value, it.term.value, it.currentTerm.value);
                  },
-                 [&](const Stored &it) { return of(it.term.value, it.leader.value, it.sender); },
+                 [&](const Stored &it) { return of(it.term.value, it.leader.value); },
                  [&](const CaughtUp &it) {
                      return of(it.leader.value, it.from.value, it.to.value, it.isLevel);
                  },
-                 [&](const WentBack &it) {
-                     return of(who.value, it.from.value, it.to.value, it.isOfOldTerm);
-                 },
+                 [&](const WentBack &it) { return of(who.value, it.from.value, it.to.value); },
                  [&](const Appended &it) { return of(who.value, at.micros, it.entry.type); },
                  [&](const Voted &it) { return of(it.term.value, it.isPreVote); },
                  [&](const Stood &it) {
-                     return of(it.term.value, it.isPreVote, it.cause, it.isRepeat,
+                     return of(it.term.value, it.isPreVote, it.cause,
                                it.quorum.isMetBy(it.contacts));
                  },
                  [&](const Yielded &it) {
-                     return it.wasLeader
-                                ? of(who.value, moment)
-                                : of(it.term.value, it.newTerm.value, it.cause, it.wasPreCandidate);
+                     return it.wasLeader ? of(who.value, moment)
+                                         : of(it.term.value, it.newTerm.value, it.cause);
                  },
                  [&](const Refused &it) {
                      return of(it.leader.value, it.term.value, it.prevLogIndex.value,

@@ -52,40 +52,91 @@ void RunStory::forEachBackFrom(std::uint64_t moment, const Visit &visit) const
     }
 }
 
-std::optional<StoryStep> RunStory::stepAt(std::uint64_t moment) const
+std::size_t RunStory::stepsBeforePage(std::size_t number) const
 {
-    StoryStep step;
-    forEachBackFrom(moment, [&step](const StoryFact &fact) {
-        if (fact.isTold())
-            step.facts.push_back(fact);
-        return fact.part != StoryFact::Part::Opens;
-    });
-    std::ranges::reverse(step.facts);
-    return step.facts.empty() ? std::nullopt : std::optional(std::move(step));
+    return number == 0 ? 0 : m_pages[number - 1]->steps;
+}
+
+std::size_t RunStory::pageOfStep(std::size_t number) const
+{
+    return lastWhere(std::size_t{0}, m_pages.size(),
+                     [&](std::size_t page) { return stepsBeforePage(page) <= number; });
+}
+
+std::size_t RunStory::stepsUpTo(std::uint64_t moment) const
+{
+    const std::size_t last = pageBefore(moment + 1);
+    std::vector<StoryFact> room;
+    const auto hasBegun = [moment](const StoryFact &fact) {
+        return fact.part == StoryFact::Part::Opens && fact.moment <= moment;
+    };
+    return stepsBeforePage(last)
+           + static_cast<std::size_t>(std::ranges::count_if(page(last, room), hasBegun));
+}
+
+std::uint32_t RunStory::roundsBefore(std::size_t step) const
+{
+    constexpr std::size_t kMostPages = 16; // if they ended long before, there is no count
+    const std::size_t last = pageOfStep(step);
+    std::uint32_t rounds = 0;
+    std::vector<StoryFact> room;
+    for (std::size_t back = 0; rounds == 0 && back <= std::min(last, kMostPages); ++back) {
+        std::size_t begun = stepsBeforePage(last - back);
+        for (const StoryFact &fact : page(last - back, room)) {
+            begun += fact.part == StoryFact::Part::Opens ? 1 : 0;
+            if (const auto *stall = fact.as<fact::Stalled>(); stall && begun == step)
+                rounds = stall->rounds;
+        }
+    }
+    return rounds;
+}
+
+StoryStep RunStory::step(std::size_t number) const
+{
+    StoryStep step{{}, number};
+    std::vector<StoryFact> room;
+    std::size_t place = pageOfStep(number);
+    std::size_t begun = stepsBeforePage(place);
+    for (bool isOpen = true; isOpen && place <= m_pages.size(); ++place)
+        for (const StoryFact &fact : page(place, room)) {
+            begun += fact.part == StoryFact::Part::Opens ? 1 : 0;
+            if (begun == number + 1 && fact.isTold())
+                step.facts.push_back(fact);
+            isOpen =
+                begun <= number || (begun == number + 1 && fact.at - step.last().at < kStepLinger);
+        }
+    if (step.first().as<fact::Stalled>() && number + 1 < m_stepCount)
+        step.rounds = roundsBefore(number + 1);
+    return step;
 }
 
 void RunStory::forEachStep(const std::function<void(const StoryStep &)> &visit) const
 {
     StoryStep step;
-    StoryStep asides;
+    std::vector<StoryFact> asides;
+    const auto takeAsides = [&] {
+        std::ranges::move(asides, std::back_inserter(step.facts));
+        asides.clear();
+    };
     forEachFrom(0, [&](const StoryFact &fact) {
         if (fact.part == StoryFact::Part::Opens && !step.facts.empty()) {
             visit(step);
-            step.facts.clear();
+            step = {{}, step.number + 1};
         }
-        asides.facts.push_back(fact);
-        if (fact.isTold()) {
-            std::ranges::move(asides.facts, std::back_inserter(step.facts));
-            asides.facts.clear();
-        }
+        asides.push_back(fact);
+        if (const auto *stall = fact.as<fact::Stalled>())
+            step.rounds = stall->rounds;
+        if (fact.isTold() || fact.as<fact::Stalled>())
+            takeAsides();
         return true;
     });
-    if (!step.facts.empty())
-        visit(step);
-    while (!asides.facts.empty() && !asides.last().as<fact::Stood>())
-        asides.facts.pop_back(); // latecomers get no step
-    if (!asides.facts.empty())
-        visit(asides);
+    while (!asides.empty() && !asides.back().as<fact::Stood>()
+           && !asides.back().as<fact::NotElected>())
+        asides.pop_back(); // latecomers are left out
+    if (step.facts.empty())
+        return;
+    takeAsides();
+    visit(step);
 }
 
 std::optional<StoryFact> RunStory::commitOf(Index at) const

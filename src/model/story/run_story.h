@@ -13,13 +13,29 @@ namespace flotilla {
 
 struct StoryMemory;
 
+/// A server that does the same deed so much later does not join a step. After so much run time
+/// without a step, the headline of a still picture tells the state.
+inline constexpr Duration kStepLinger = Duration::millis(50);
+
 /// Facts that a teacher would tell in one sentence, in order. There is at least one.
 struct StoryStep {
     std::vector<StoryFact> facts;
+    std::size_t number = 0;   ///< from 0
+    std::uint32_t rounds = 0; ///< of a fact::Stalled, once they are over; else 0
 
     /// Returns the fact that gives the title.
     [[nodiscard]] const StoryFact &lead() const;
+    [[nodiscard]] const StoryFact &first() const { return facts.front(); }
     [[nodiscard]] const StoryFact &last() const { return facts.back(); }
+    /// Returns its last fact of a kind, or nullptr. Asides do not count.
+    template <typename Body>
+    [[nodiscard]] const Body *find() const
+    {
+        for (auto fact = facts.rbegin(); fact != facts.rend(); ++fact)
+            if (const Body *body = fact->as<Body>(); body && fact->isTold())
+                return body;
+        return nullptr;
+    }
 };
 
 /// The facts, steps and working leaders of a run, as Chronicler has found them. It never changes,
@@ -33,9 +49,13 @@ public:
     /// Visits the facts up to a moment, the latest first.
     void forEachBackFrom(std::uint64_t moment, const Visit &visit) const;
 
-    /// Returns the last step that has begun by a moment, as far as it has come, without asides.
-    [[nodiscard]] std::optional<StoryStep> stepAt(std::uint64_t moment) const;
-    /// Visits all steps. Asides go with the next step; those at the end are a step of their own.
+    [[nodiscard]] std::size_t stepCount() const { return m_stepCount; }
+    /// Returns the number of steps that have begun by a moment.
+    [[nodiscard]] std::size_t stepsUpTo(std::uint64_t moment) const;
+    /// Returns a step without its asides. number: below stepCount().
+    [[nodiscard]] StoryStep step(std::size_t number) const;
+    /// Visits all steps of a run that has ended. Asides go with the next step, unless they are the
+    /// rounds of a fact::Stalled or the last elections.
     void forEachStep(const std::function<void(const StoryStep &)> &visit) const;
 
     /// Returns the fact with which an index was first committed, if that was in this run.
@@ -52,7 +72,8 @@ private:
 
     struct Page {
         std::uint64_t firstMoment = 0;
-        Index committed; ///< after its facts
+        Index committed;       ///< after its facts
+        std::size_t steps = 0; ///< likewise
         std::vector<std::uint8_t> bytes;
         std::shared_ptr<const StoryMemory> memory; ///< after its facts; most pages have none
     };
@@ -60,6 +81,11 @@ private:
 
     /// Returns the last page that begins before a moment, or 0. The open page has the last number.
     [[nodiscard]] std::size_t pageBefore(std::uint64_t moment) const;
+    /// Returns the page on which a step begins.
+    [[nodiscard]] std::size_t pageOfStep(std::size_t number) const;
+    [[nodiscard]] std::size_t stepsBeforePage(std::size_t number) const;
+    /// Returns the rounds that end where a step begins.
+    [[nodiscard]] std::uint32_t roundsBefore(std::size_t step) const;
     /// room: takes the facts if they have to be unpacked.
     [[nodiscard]] const std::vector<StoryFact> &page(std::size_t number,
                                                      std::vector<StoryFact> &room) const;
@@ -68,6 +94,7 @@ private:
     std::vector<StoryFact> m_open;
     std::shared_ptr<const StoryMemory> m_firstMemory;
     Series<Reign>::Published m_reigns;
+    std::size_t m_stepCount = 0;
     std::size_t m_bytes = 0;
 };
 

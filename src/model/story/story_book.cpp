@@ -41,39 +41,40 @@ StoryBook::StoryBook(const RunStory &before, std::uint64_t moment)
                 write(fact);
 }
 
-/// The same deed of several servers is one step, and so are deeds at the same time.
-bool StoryBook::continuesStep(const StoryFact &lead, bool isApart) const
+/// The same deed of several servers is one step.
+bool StoryBook::continuesStep(const StoryFact &next) const
 {
-    if (lead.as<fact::Committed>()
-        && lead.body.index() == m_memory.weight) // one step has one set of voters
-        return lead.deed() == m_memory.deed;
-    if (lead.at == m_memory.toldAt && !isApart)
-        return true;
-    constexpr Duration kLongestGap =
-        Duration::millis(100); // later, such deeds are not simultaneous
-    if (lead.at - m_memory.toldAt > kLongestGap)
+    const StoryMemory::LastStep &step = m_memory.step;
+    if (step.at.isNever() || next.at - step.at >= kStepLinger || next.as<fact::Violated>())
         return false;
-    if (const auto *rival = lead.as<fact::Stood>();
-        rival && !isApart) { // it joins the votes of its term
+    const bool isNewDoer = next.who.isServer() && !step.doers.contains(next.who);
+    if (const auto *rival = next.as<fact::Stood>();
+        rival && isNewDoer && !rival->isPreVote && rival->cause != fact::Stood::Cause::Action) {
         const StoryFact vote{{}, {}, {}, {}, fact::Voted{.term = rival->term}};
-        if (vote.deed() == m_memory.deed && !m_memory.doers.contains(lead.who) && !rival->isPreVote)
+        if (vote.deed() == step.deed) // it joins the votes of its term
             return true;
     }
-    const bool mayRepeat = lead.as<fact::Voted>() || lead.as<fact::Stored>()
-                           || lead.as<fact::Appended>() || lead.as<fact::WentBack>()
-                           || lead.as<fact::Committed>();
-    return lead.deed() == m_memory.deed && lead.who.isServer()
-           && (mayRepeat || !m_memory.doers.contains(lead.who));
+    const bool mayRepeat = next.as<fact::Voted>() || next.as<fact::Stored>()
+                           || next.as<fact::Appended>() || next.as<fact::WentBack>()
+                           || next.as<fact::Committed>() || next.as<fact::Acted>();
+    return next.deed() == step.deed && (mayRepeat || isNewDoer);
 }
 
-void StoryBook::add(std::vector<StoryFact> &facts, bool isApart)
+void StoryBook::add(std::vector<StoryFact> &facts, StoryFact::Depth most)
 {
-    StoryStep turn{std::move(facts)};
-    if (const StoryFact &lead = turn.lead(); lead.isTold() && !continuesStep(lead, isApart))
-        std::ranges::find_if(turn.facts, &StoryFact::isTold)->part = StoryFact::Part::Opens;
-    for (StoryFact &fact : turn.facts)
+    using Part = StoryFact::Part;
+    bool followsDeed = false;
+    for (StoryFact &fact : facts) {
+        const bool isDeed = !fact.isCompanion() || (fact.as<fact::Breach>() && !followsDeed);
+        if (!isDeed && !followsDeed)
+            fact.part = Part::Aside;
+        if (isDeed && fact.isTold() && !continuesStep(fact))
+            fact.part = Part::Opens;
+        followsDeed = followsDeed || fact.isTold();
+        const bool isKnown = !fact.isTold() || m_memory.hasTaught(fact);
+        fact.depth = isKnown ? std::min(most, StoryFact::Depth::Reason) : most;
         write(std::move(fact));
-    facts = std::move(turn.facts); // with its capacity
+    }
     facts.clear();
 }
 
@@ -90,7 +91,8 @@ void StoryBook::write(StoryFact fact)
     m_open.push_back(std::move(fact));
     if (m_open.size() < kFactsPerPage)
         return;
-    RunStory::Page page{m_open.front().moment, m_memory.committed, packFacts(m_open), {}};
+    RunStory::Page page{
+        m_open.front().moment, m_memory.committed, m_memory.steps, packFacts(m_open), {}};
     if ((m_pages.size() + 1) % kPagesPerMemory == 0)
         page.memory = std::make_shared<const StoryMemory>(m_memory);
     m_pageBytes += bytesOfPage(page);
@@ -105,6 +107,7 @@ std::shared_ptr<const RunStory> StoryBook::publish()
     auto story = std::make_shared<RunStory>();
     story->m_pages = m_pages.publish();
     story->m_open = m_open;
+    story->m_stepCount = m_memory.steps;
     story->m_firstMemory = m_firstMemory;
     story->m_reigns = m_reigns.publish();
     story->m_bytes =

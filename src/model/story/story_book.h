@@ -15,9 +15,8 @@ public:
     /// Continues another story right after a moment.
     StoryBook(const RunStory &before, std::uint64_t moment);
 
-    /// Adds the facts of one event or action, and empties the list. isApart: they need not share a
-    /// step with other deeds of the same time, since an action may put a whole election into one instant.
-    void add(std::vector<StoryFact> &facts, bool isApart);
+    /// Adds the facts of one event or action, and empties the list. most: that their captions may say.
+    void add(std::vector<StoryFact> &facts, StoryFact::Depth most);
     void add(const Reign &reign);
 
     [[nodiscard]] const StoryMemory &memory() const { return m_memory; }
@@ -25,7 +24,7 @@ public:
     [[nodiscard]] std::shared_ptr<const RunStory> publish();
 
 private:
-    [[nodiscard]] bool continuesStep(const StoryFact &lead, bool isApart) const;
+    [[nodiscard]] bool continuesStep(const StoryFact &next) const;
     void write(StoryFact fact);
 
     std::shared_ptr<const StoryMemory> m_firstMemory;

@@ -2,23 +2,48 @@
 
 #include <algorithm>
 #include <tuple>
+#include <variant>
 
 namespace flotilla {
 
 namespace {
 
-/// A server that has lost its votes can give them again.
-void forgetVotes(std::vector<Ballot> &ballots, NodeId voter, const fact::Health &health)
+/// Each kind of fact is a topic, and some have a second one.
+enum Topic : std::size_t {
+    NoopCommit = std::variant_size_v<FactBody>,
+    CommitWithout,
+    PreVoting,
+    CheckingHeartbeat,
+    FirstHealth
+};
+
+std::size_t topicOf(const StoryFact &one)
 {
-    for (Ballot &ballot : ballots)
-        if (ballot.term > health.term
-            || (ballot.term == health.term && !health.votedFor.isServer()))
-            for (Ballot::Candidacy &candidate : ballot.candidates) {
-                if (health.isSafe && health.change != fact::Health::Change::Damage
-                    && candidate.given.contains(voter))
-                    candidate.crashed.insert(voter);
-                candidate.given.erase(voter);
-            }
+    if (const auto *commit = one.as<fact::Committed>(); commit && commit->commands == 0)
+        return NoopCommit;
+    if (const auto *commit = one.as<fact::Committed>(); commit && !commit->down.empty())
+        return CommitWithout;
+    if (const auto *vote = one.as<fact::Voted>(); vote && vote->isPreVote)
+        return PreVoting;
+    if (const auto *refused = one.as<fact::Refused>(); refused && refused->isHeartbeat)
+        return CheckingHeartbeat;
+    if (const auto *health = one.as<fact::Health>())
+        return FirstHealth + static_cast<std::size_t>(health->change);
+    return one.body.index();
+}
+
+/// A server that has lost its votes can give them again.
+void forgetVotes(std::vector<Ballot> &ballots, NodeId voter, const fact::Forgot &forgot)
+{
+    for (Ballot &ballot : ballots) {
+        if (ballot.term < forgot.term || (ballot.term == forgot.term && forgot.votedFor.isServer()))
+            continue;
+        for (Ballot::Candidacy &candidate : ballot.candidates) {
+            if (candidate.given.contains(voter))
+                candidate.forgotten.insert(voter);
+            candidate.given.erase(voter);
+        }
+    }
 }
 
 } // namespace
@@ -29,6 +54,18 @@ NodeSet Ballot::voters() const
     for (const Candidacy &candidate : candidates)
         all = all | candidate.given;
     return all;
+}
+
+ElectionRounds ElectionRounds::with(NodeId candidate, const fact::Stood &stood) const
+{
+    using Cause = fact::Stood::Cause;
+    if (stood.cause == Cause::Action || stood.cause == Cause::Transfer)
+        return {1, stood.term, only(candidate)};
+    if (stood.cause == Cause::PreVote) // its round has begun with the pre-vote
+        return *this;
+    if (stood.term > term || candidates.contains(candidate))
+        return {count + 1, std::max(term, stood.term), only(candidate), isStalled};
+    return {count, term, candidates | only(candidate), isStalled};
 }
 
 const Ballot &StoryMemory::ballotOf(Term term) const
@@ -47,10 +84,48 @@ Ballot &StoryMemory::openBallot(Term term)
         return ballots.emplace_back(Ballot{term});
     // A cut-off candidate runs through many terms that nobody asks about again.
     const auto worth = [this](const Ballot &ballot) {
-        return std::tuple(std::ranges::count(lastCandidacy, ballot.term) > 0,
+        return std::tuple(std::ranges::count(servers, ballot.term, &Server::lastCandidacy) > 0,
                           ballot.voters().size() > 1, ballot.term);
     };
     return *std::ranges::min_element(ballots, {}, worth) = Ballot{term};
+}
+
+bool StoryMemory::hasTaught(const StoryFact &fact) const
+{
+    return m_taught.test(topicOf(fact));
+}
+
+void StoryMemory::remember(const StoryFact &fact)
+{
+    if (fact.isTold())
+        rememberStep(fact);
+    rememberOfElections(fact);
+    rememberOfLogs(fact);
+    rememberOfClients(fact);
+    rememberOfFaults(fact);
+}
+
+void StoryMemory::rememberStep(const StoryFact &fact)
+{
+    if (fact.part == StoryFact::Part::Opens) {
+        step = {.isOfClient = fact.who.isClient()};
+        ++steps;
+    }
+    if (fact.body.index() >= step.weight) {
+        step.weight = fact.body.index();
+        step.deed = fact.deed();
+    }
+    if (fact.who.isServer())
+        step.doers.insert(fact.who);
+    step.at = fact.at;
+    if (fact.depth == StoryFact::Depth::Rule)
+        m_taught.set(topicOf(fact));
+}
+
+void StoryMemory::beginRounds()
+{
+    elections = {};
+    clients = {};
 }
 
 void StoryMemory::rememberVote(NodeId voter, const fact::Voted &vote)
@@ -67,100 +142,162 @@ void StoryMemory::rememberVote(NodeId voter, const fact::Voted &vote)
         candidate.ahead.insert(voter);
 }
 
-void StoryMemory::rememberStep(const StoryFact &fact)
+void StoryMemory::rememberCandidacy(const StoryFact &fact, const fact::Stood &stood)
 {
-    if (fact.part == StoryFact::Part::Opens) {
-        weight = 0;
-        doers = {};
-        isForged = false;
-    }
-    if (fact.body.index() >= weight) {
-        weight = fact.body.index();
-        deed = fact.deed();
-    }
-    if (fact.who.isServer())
-        doers.insert(fact.who);
-    toldAt = fact.at;
+    if (stood.quorum.isMetBy(stood.contacts))
+        elections = elections.with(fact.who, stood);
+    else if (fact.isTold())
+        hopeless = hopeless | stood.contacts;
+    if (!fact.isTold())
+        ++step.untoldRounds;
+    if (stood.isPreVote)
+        return;
+    servers.at(fact.who.value).lastCandidacy = stood.term;
+    openBallot(stood.term).candidates.at(fact.who.value).given.insert(fact.who);
 }
 
-void StoryMemory::remember(const StoryFact &fact)
+void StoryMemory::rememberOfElections(const StoryFact &fact)
 {
-    using namespace fact;
-    if (fact.isTold())
-        rememberStep(fact);
     const NodeId who = fact.who;
-    const auto fits = [&] {
-        lacking.at(who.value) = {};
-        lastRefusal.at(who.value) = 0;
-    };
-    std::visit(Overload{[&](const Acted &it) {
-                            isForged = it.isForgery;
-                            isSafe = isSafe && !it.isForgery
-                                     && it.text.find("rule.") == std::string::npos;
-                        },
-                        [&](const fact::Sent &it) {
-                            if (it.cause == fact::Sent::Cause::New
-                                || it.cause == fact::Sent::Cause::Queued)
-                                turnedAway.reset(who.clientPlace());
-                        },
-                        [&](const Redirected &it) {
-                            turnedAway.set(it.client.clientPlace(), !it.leader.isServer());
-                        },
-                        [&](const Rejected &) { lastRefusal.at(who.value) = fact.deed(); },
-                        [&](const Refused &it) {
-                            lastRefusal.at(who.value) = fact.deed();
-                            if (!isForged)
-                                lacking.at(who.value) = it.prevLogIndex;
-                        },
-                        [&](const CaughtUp &) { fits(); }, [&](const Installed &) { fits(); },
-                        [&](const Answered &it) { isBusy = it.hasMore; },
-                        [&](const VoteLost &it) {
-                            openBallot(it.term).candidates.at(who.value).lost.insert(it.voter);
-                        },
-                        [&](const Voted &it) { rememberVote(who, it); },
-                        [&](const Stood &it) {
-                            if (it.quorum.isMetBy(it.contacts))
-                                hopeless.erase(who);
-                            else if (fact.isTold())
-                                hopeless.insert(who);
-                            if (fact.isTold())
-                                stoodAside.erase(who);
-                            else if (!it.isPreVote)
-                                stoodAside.insert(who);
-                            if (it.isPreVote)
-                                return;
-                            lastCandidacy.at(who.value) = it.term;
-                            openBallot(it.term).candidates.at(who.value).given.insert(who);
-                        },
-                        [&](const Committed &it) {
-                            committed = it.index;
-                            lastCommit = fact.moment;
-                            isBusy = it.hasMore;
-                        },
-                        [&](const Elected &it) {
-                            openBallot(it.term).winners.insert(who);
-                            lacking = {};
-                            lastChange.at(who.value) = fact.moment;
-                            turnedAway.reset();
-                            isBusy = false;
-                        },
-                        [&](const Network &) {
-                            hopeless = {};
-                            isBusy = false;
-                        },
-                        [&](const Health &it) {
-                            if (!it.running.contains(who) || it.change == Health::Change::Resume)
-                                lastChange.at(who.value) = fact.moment;
-                            if (it.lostTerm != Term{})
-                                forgetVotes(ballots, who, it);
-                            hopeless = {};
-                            isBusy = false;
-                            isSafe = isSafe && it.change != Health::Change::Damage
-                                     && (it.change != Health::Change::PowerFailure
-                                         || it.lostTo == Index{});
-                        },
-                        [&](const Violated &) { isSafe = false; }, [](const auto &) {}},
-               fact.body);
+    if (const auto *stood = fact.as<fact::Stood>()) {
+        rememberCandidacy(fact, *stood);
+    } else if (const auto *vote = fact.as<fact::Voted>()) {
+        rememberVote(who, *vote);
+    } else if (const auto *lost = fact.as<fact::VoteLost>()) {
+        openBallot(lost->term).candidates.at(who.value).lost.insert(lost->voter);
+    } else if (const auto *elected = fact.as<fact::Elected>()) {
+        openBallot(elected->term).winners.insert(who);
+        for (Server &server : servers) {
+            server.lacking = {};
+            server.lost = {};
+        }
+        servers.at(who.value).lastChange = fact.moment;
+        isBusy = lacksMajority = false;
+        transfer = {};
+        beginRounds();
+    } else if (const auto *yielded = fact.as<fact::Yielded>(); yielded && yielded->wasLeader) {
+        beginRounds();
+    } else if (const auto *handover = fact.as<fact::Handover>()) {
+        transfer = {who, handover->to, fact.at + handover->limit};
+    } else if (const auto *givenUp = fact.as<fact::GaveUp>(); givenUp && givenUp->isTransfer) {
+        transfer = {};
+    }
+}
+
+void StoryMemory::rememberOfLogs(const StoryFact &fact)
+{
+    if (!fact.who.isServer())
+        return;
+    Server &server = servers.at(fact.who.value);
+    if (const auto *commit = fact.as<fact::Committed>()) {
+        committed = commit->index;
+        lastCommit = fact.moment;
+        isBusy = commit->hasMore;
+        lacksMajority = false;
+    } else if (const auto *appended = fact.as<fact::Appended>()) {
+        isRoutine = appended->isRoutine;
+    } else if (const auto *lost = fact.as<fact::EntriesLost>()) {
+        server.lost = *lost;
+    } else if (const auto *refused = fact.as<fact::Refused>()) {
+        server.lastRefusal = fact.deed();
+        if (fact.depth != StoryFact::Depth::Title) // else the message was made up
+            server.lacking = refused->prevLogIndex;
+    } else if (fact.as<fact::Rejected>()) {
+        server.lastRefusal = fact.deed();
+    } else if (fact.as<fact::CaughtUp>() || fact.as<fact::Installed>()) {
+        server.lacking = {};
+        server.lastRefusal = 0;
+    }
+}
+
+void StoryMemory::rememberOfClients(const StoryFact &fact)
+{
+    if (const auto *sent = fact.as<fact::Sent>()) {
+        ClientRounds &client = clients.at(fact.who.clientPlace());
+        if (sent->cause == fact::Sent::Cause::New)
+            isRoutine = sent->isRoutine;
+        if (sent->cause == fact::Sent::Cause::New || sent->cause == fact::Sent::Cause::Queued)
+            client = {};
+        else
+            ++(fact.isTold() ? client.retries : step.untoldRounds);
+    } else if (const auto *redirected = fact.as<fact::Redirected>()) {
+        ClientRounds &client = clients.at(redirected->client.clientPlace());
+        if (redirected->leader.isServer())
+            client.namedLeaders.insert(redirected->leader);
+        else
+            client.wasTurnedAway = true;
+    } else if (const auto *repeated = fact.as<fact::Repeated>()) {
+        clients.at(repeated->client.clientPlace()).wasRepeated = true;
+    } else if (const auto *read = fact.as<fact::Read>()) {
+        clients.at(read->client.clientPlace()).wasRepeated = true;
+    } else if (const auto *answered = fact.as<fact::Answered>()) {
+        isBusy = answered->hasMore;
+    }
+}
+
+void StoryMemory::rememberHealth(const StoryFact &fact, const fact::Health &health)
+{
+    using Change = fact::Health::Change;
+    Server &server = servers.at(fact.who.value);
+    if (!health.isReturn() || health.change == Change::Resume)
+        server.lastChange = fact.moment;
+    server.timerMovedAt = fact.at;
+    if (health.change == Change::Damage)
+        server.isDamaged = true;
+    else if (health.isReturn())
+        server.isDamaged = false;
+    isSafe = isSafe && !server.isDamaged;
+    m_taught.reset(CommitWithout);
+}
+
+void StoryMemory::rememberAction(const StoryFact &fact, const fact::Acted &acted)
+{
+    using Kind = fact::Acted::Kind;
+    isSafe = isSafe && acted.kind != Kind::Forgery && acted.kind != Kind::Rule;
+    if (acted.kind == Kind::Timers || acted.kind == Kind::Rule)
+        for (Server &server : servers)
+            server.timerMovedAt = fact.at;
+    if (acted.kind == Kind::Timers)
+        transfer = {};
+    if (fact.isTold())
+        beginRounds();
+}
+
+void StoryMemory::rememberStall(const StoryFact &fact, const fact::Stalled &stall)
+{
+    step.rounds = stall.rounds;
+    if (fact.who.isClient())
+        clients.at(fact.who.clientPlace()).isStalled = true;
+    else if (stall.cause == fact::Stalled::Cause::Alone)
+        stalledHopeless = stalledHopeless | stall.contacts;
+    else
+        elections.isStalled = true;
+}
+
+void StoryMemory::rememberOfFaults(const StoryFact &fact)
+{
+    if (fact.as<fact::Health>() || fact.as<fact::Network>()) {
+        hopeless = stalledHopeless = {};
+        isBusy = false;
+        beginRounds();
+    }
+    if (const auto *health = fact.as<fact::Health>()) {
+        rememberHealth(fact, *health);
+    } else if (const auto *forgot = fact.as<fact::Forgot>()) {
+        if (forgot->lostTerm != Term{})
+            forgetVotes(ballots, fact.who, *forgot);
+        isSafe = isSafe && forgot->cause == fact::Forgot::Cause::Unsaved;
+    } else if (const auto *acted = fact.as<fact::Acted>()) {
+        rememberAction(fact, *acted);
+    } else if (const auto *outlook = fact.as<fact::Outlook>()) {
+        lacksMajority = outlook->state != fact::Outlook::State::Restored;
+    } else if (const auto *stall = fact.as<fact::Stalled>()) {
+        rememberStall(fact, *stall);
+    } else if (fact.as<fact::Breach>()) {
+        servers.at(fact.who.value).lastBreach = fact.deed();
+    } else if (fact.as<fact::Violated>()) {
+        isSafe = false;
+    }
 }
 
 } // namespace flotilla

@@ -18,7 +18,7 @@ struct Ballot {
         NodeSet contested; ///< of those: they had voted for a rival
         NodeSet ahead;     ///< of those: their logs were more up to date
         NodeSet lost;      ///< the request or the vote was dropped
-        NodeSet crashed;   ///< before their vote was saved
+        NodeSet forgotten; ///< they have lost their vote for it
     };
 
     Term term;
@@ -33,39 +33,99 @@ struct Ballot {
     [[nodiscard]] NodeSet voters() const;
 };
 
+/// The elections that have a majority within reach, since a result or a fault.
+struct ElectionRounds {
+    std::uint32_t count = 0;
+    Term term;
+    NodeSet candidates;     ///< of the last round
+    bool isStalled = false; ///< a step has said that they repeat
+
+    /// Returns the rounds as they are with one more candidate.
+    [[nodiscard]] ElectionRounds with(NodeId candidate, const fact::Stood &stood) const;
+    /// True once the first round, and the reason for a second one, have been told.
+    [[nodiscard]] bool areFolded() const { return count > 2; }
+};
+
+/// What has been told of a client's open command, since a result or a fault.
+struct ClientRounds {
+    std::uint32_t retries = 0;
+    NodeSet namedLeaders;
+    bool wasTurnedAway = false;
+    bool wasRepeated = false;
+    bool isStalled = false; ///< a step has said that its requests repeat
+};
+
 /// The part of a run's past that later facts and steps depend on. It follows from the facts alone,
 /// so a branch can continue the story at any moment.
 struct StoryMemory {
-    Index committed;     ///< the highest commitIndex of any leader
-    bool isSafe = true;  ///< no violation, forgery or lost state so far
-    bool isBusy = false; ///< commands follow each other, so that each gets only its commit told
-    NodeSet hopeless;    ///< they last stood without a majority within reach
-    NodeSet stoodAside;  ///< their last election got no sentence
-    /// The entry for whose lack each server has refused the latest leader; 0 once it has got entries.
-    std::array<Index, kMaxServers> lacking = {};
-    bool isForged = false;               ///< the facts of this step follow from a made-up message
-    std::bitset<kMaxClients> turnedAway; ///< a server has told them that it knows no leader
-    std::array<std::uint64_t, kMaxServers> lastRefusal = {}; ///< as of StoryFact::deed()
-    std::array<Term, kMaxServers> lastCandidacy = {};
-    std::array<std::uint64_t, kMaxServers> lastChange =
-        {};                       ///< the moment at which each last failed, resumed or won
-    std::uint64_t lastCommit = 0; ///< its moment
-    std::vector<Ballot> ballots;  ///< of the latest terms
+    struct Server {
+        /// The entry for whose lack it has refused the latest leader; 0 once it has got entries.
+        Index lacking;
+        fact::EntriesLost lost;
+        std::uint64_t lastRefusal = 0; ///< as of StoryFact::deed()
+        std::uint64_t lastBreach = 0;  ///< likewise
+        Term lastCandidacy;
+        std::uint64_t lastChange = 0; ///< the moment at which it last failed, resumed or won
+        Instant timerMovedAt;         ///< by anything but a message
+        bool isDamaged = false;
+    };
+    struct Transfer {
+        NodeId leader;
+        NodeId to;
+        Instant until = Instant::never();
+    };
+    struct LastStep {
+        std::uint64_t deed = 0;
+        std::size_t weight = 0;
+        NodeSet doers = {};
+        Instant at = Instant::never(); ///< of its last fact
+        std::uint32_t rounds = 0;      ///< 0 unless it is a fact::Stalled
+        bool isOfClient = false;
+        std::uint32_t untoldRounds = 0; ///< since it began
+    };
 
-    // The last step.
-    std::uint64_t deed = 0;
-    std::size_t weight = 0;
-    NodeSet doers;
-    Instant toldAt = Instant::never();
+    Index committed;              ///< the highest commitIndex of any leader
+    std::uint64_t lastCommit = 0; ///< its moment
+    bool isSafe = true;           ///< no violation, forgery or lost state so far
+    bool isBusy = false;          ///< commands follow each other
+    bool isRoutine = false;       ///< the last command is the autopilot's
+    bool lacksMajority = false;
+    std::vector<Ballot> ballots; ///< of the latest terms
+    std::array<Server, kMaxServers> servers = {};
+    Transfer transfer;
+
+    ElectionRounds elections;
+    NodeSet hopeless;        ///< a step has said that they lack a majority within reach
+    NodeSet stalledHopeless; ///< a step has said that their elections repeat
+    std::array<ClientRounds, kMaxClients> clients = {};
+
+    LastStep step;
+    std::size_t steps = 0;
 
     void remember(const StoryFact &fact);
+    /// True if a command gets only its commit told.
+    [[nodiscard]] bool isBrief() const { return isBusy || isRoutine; }
+    /// True if a step has had the general rule of such a fact.
+    [[nodiscard]] bool hasTaught(const StoryFact &fact) const;
+    [[nodiscard]] const Server &of(NodeId server) const { return servers.at(server.value); }
     /// Returns an empty one for a term that is not known.
     [[nodiscard]] const Ballot &ballotOf(Term term) const;
     [[nodiscard]] Ballot &openBallot(Term term);
 
 private:
     void rememberStep(const StoryFact &fact);
+    void rememberOfElections(const StoryFact &fact);
+    void rememberOfLogs(const StoryFact &fact);
+    void rememberOfClients(const StoryFact &fact);
+    void rememberOfFaults(const StoryFact &fact);
     void rememberVote(NodeId voter, const fact::Voted &vote);
+    void rememberCandidacy(const StoryFact &fact, const fact::Stood &stood);
+    void rememberHealth(const StoryFact &fact, const fact::Health &health);
+    void rememberAction(const StoryFact &fact, const fact::Acted &acted);
+    void rememberStall(const StoryFact &fact, const fact::Stalled &stall);
+    void beginRounds();
+
+    std::bitset<64> m_taught;
 };
 
 } // namespace flotilla

@@ -21,7 +21,9 @@ QString healthNote(const fact::Health &health)
     using Change = fact::Health::Change;
     switch (health.change) {
     case Change::Crash:
-        return health.isMember ? Text::tr("crashes") : Text::tr("stops");
+        return Text::tr("crashes");
+    case Change::Stop:
+        return Text::tr("stops");
     case Change::PowerFailure:
         return Text::tr("loses power");
     case Change::Damage:
@@ -124,8 +126,7 @@ void addNote(std::vector<DiagramNote> &notes, const StoryFact &one, const Names 
         notes.push_back({kind, one.who, text});
     };
     std::visit(Overload{[&](const Health &it) {
-                            add(it.running.contains(one.who) ? NoteKind::Plain : NoteKind::Fault,
-                                healthNote(it));
+                            add(it.isReturn() ? NoteKind::Plain : NoteKind::Fault, healthNote(it));
                         },
                         [&](const Stood &it) {
                             if (it.cause != Stood::Cause::Transfer

@@ -10,6 +10,7 @@
 #include "sim/engine.h"
 
 #include <QObject>
+#include <QScopedValueRollback>
 
 #include <map>
 #include <memory>
@@ -58,6 +59,12 @@ public:
     /// Starts the run, or continues it after suspend(). The next report has all lines of the event list.
     virtual Result<Done> start() = 0;
     virtual Result<ActionResult> apply(const Action &action) = 0;
+    /// As apply(), for an action that is not a script's.
+    Result<ActionResult> applyAs(Author author, const Action &action)
+    {
+        const QScopedValueRollback scope(m_author, author);
+        return apply(action);
+    }
     /// Handles all events before a time, and moves the clock there. In real time, it only lets the clock run.
     virtual Result<Done> run(Instant until) = 0;
     /// Handles the next event. Returns false if none is due before that time.
@@ -110,10 +117,13 @@ Q_SIGNALS:
 
 protected:
     [[nodiscard]] const std::vector<TraceSink *> &sinks() const { return m_sinks; }
+    /// Returns the author of the action that is being applied.
+    [[nodiscard]] Author author() const { return m_author; }
 
 private:
     Capabilities m_capabilities;
     std::vector<TraceSink *> m_sinks;
+    Author m_author = Author::Script;
 };
 
 /// True for an action that starts a server. If it fails, that server stays down and the run continues.

@@ -15,7 +15,10 @@ public:
             m_engine->addSink(sink);
         return m_engine->start();
     }
-    Result<ActionResult> apply(const Action &action) override { return m_engine->act(action); }
+    Result<ActionResult> apply(const Action &action) override
+    {
+        return m_engine->act(action, author());
+    }
     Result<Done> run(Instant until) override { return m_engine->run(until); }
     Result<bool> step(Instant before) override { return m_engine->step(before); }
     [[nodiscard]] ClusterState state() const override { return stateOf(*m_engine); }

@@ -11,6 +11,8 @@ namespace {
 
 /// Commands per second of virtual time, on average.
 constexpr double kCommandsPerSecond = 3;
+/// Each command takes seconds to tell, so the first fault does not wait for many.
+constexpr Duration kLongestFirstPause = Duration::millis(350);
 constexpr double kLeastPerSecond = 0.001;
 constexpr double kMostPerSecond = 1000;
 
@@ -57,7 +59,7 @@ Result<Done> Driver::advance(Backend &backend, Instant until, std::uint64_t &eve
         return running->advance(backend, until, events);
     if (m_autopilot.on && !std::exchange(m_isFlying, true)) {
         m_faults = m_work = {};
-        m_faults.next = backend.state().now + faultPause();
+        m_faults.next = backend.state().now + std::min(faultPause(), kLongestFirstPause);
         m_work.next = backend.state().now + workPause();
     }
     for (Instant next = nextAction(); next < until; next = nextAction()) {
@@ -67,8 +69,8 @@ Result<Done> Driver::advance(Backend &backend, Instant until, std::uint64_t &eve
         if (events != kAllEvents)
             done = backend.run(next);
         if (done)
-            done = applyDueAction(backend);
-        if (!done)
+            done = applyDueAction(backend, events);
+        if (!done || events == 0)
             return done;
     }
     return pass(backend, until, events);
@@ -123,7 +125,7 @@ Result<Done> Driver::stopRemoved(Backend &backend)
 }
 
 /// A refused action, and a server that cannot start, do not stop the autopilot.
-Result<Done> Driver::applyDueAction(Backend &backend)
+Result<Done> Driver::applyDueAction(Backend &backend, std::uint64_t &events)
 {
     const Engine &engine = *backend.engine();
     const bool isFault = m_faults.next <= m_work.next;
@@ -132,7 +134,8 @@ Result<Done> Driver::applyDueAction(Backend &backend)
     stream.next = std::max(stream.next, engine.now()) + (isFault ? faultPause() : workPause());
     if (!action)
         return Done{};
-    const auto done = backend.apply(*action);
+    const auto done = backend.applyAs(Author::Autopilot, *action);
+    events -= events == kAllEvents ? 0 : 1;
     if (!done && done.error().fault == Fault::Environment
         && !std::holds_alternative<act::Restart>(*action))
         return done.error();

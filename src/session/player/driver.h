@@ -65,7 +65,7 @@ private:
     };
     [[nodiscard]] Duration faultPause() const;
     [[nodiscard]] Duration workPause() const;
-    Result<Done> applyDueAction(Backend &backend);
+    Result<Done> applyDueAction(Backend &backend, std::uint64_t &events);
     /// As passEvents(), with a look after each event while a server is leaving.
     Result<Done> pass(Backend &backend, Instant until, std::uint64_t &events);
     Result<Done> stopRemoved(Backend &backend);

@@ -159,6 +159,8 @@ Result<Done> Runner::advance(Backend &backend, Instant until, std::uint64_t &eve
         if (!*played)
             return Done{};
         m_begun = false;
+        if (statement.is<line::Do>() && events != kAllEvents && events > 0)
+            --events;
         if (m_lesson)
             m_lesson->finish(statement);
         const bool last = m_next + 1 == m_script->statements.size() || statement.is<line::End>();

@@ -41,7 +41,7 @@ public:
     Runner(Script script, const Backend &backend, std::size_t firstPage = 0,
            Listener listener = {});
 
-    /// Plays on, up to a time and for at most so many events, which are counted down. An error names the line that
+    /// Plays on, up to a time and for at most so many events and actions, which are counted down. An error names the line that
     /// failed, as FILE:LINE, and ends the script.
     Result<Done> advance(Backend &backend, Instant until, std::uint64_t &events);
     /// As Player::observe().

@@ -1,0 +1,102 @@
+#include "explain/message_words.h"
+#include "explain/telling/deed_teller.h"
+#include "explain/violation_words.h"
+
+namespace flotilla {
+
+namespace {
+
+/// Says what the server does. Its places are the other server, the term and the index.
+Phrase forbiddenDeed(const fact::Breach &breach)
+{
+    const Phrase forgotten = phrase("News", "A rule is off: it has forgotten its vote for %1.");
+    switch (breach.rule) {
+    case Rule::PersistVote:
+    case Rule::PersistTerm:
+        return forgotten;
+    case Rule::SaveFirst:
+        return breach.other.isServer()
+                   ? forgotten
+                   : phrase("News", "A rule is off: confirming comes before saving.");
+    case Rule::RefuseDamaged:
+        return breach.other.isServer() ? forgotten
+                                       : phrase("News", "A rule is off: its file was damaged.");
+    case Rule::UpToDate:
+        return phrase("News", "A rule is off: the log of %1 is behind.");
+    case Rule::OneVote:
+        return phrase("News", "A rule is off: it has voted for %1 already.");
+    case Rule::Majority:
+        return phrase("News", "A rule is off: it has counted no majority.");
+    case Rule::CurrentTermCommit:
+        return phrase("News", "A rule is off: it has counted copies of the older term %2.");
+    case Rule::LastNewEntry:
+        return phrase("News", "A rule is off: it commits entry %3 without comparing it.");
+    case Rule::PrevLogTerm:
+        return phrase("News", "A rule is off: its entry %3 differs from that of %1.");
+    case Rule::KeepMatching:
+        return phrase("News", "A rule is off: there was no conflict.");
+    case Rule::AckChecked:
+        return phrase("News", "A rule is off: it confirms entry %3 without comparing it.");
+    case Rule::IgnoreStale:
+        return phrase("News", "A rule is off: it counts a reply of %1 from the older term %2.");
+    case Rule::RandomTimeouts:
+        return phrase("News", "A rule is off: the timeouts are not random.");
+    case Rule::HeartbeatReset:
+        return phrase("News", "A rule is off: heartbeats do not restart the timer.");
+    case Rule::Noop:
+        return phrase("News", "A rule is off: it appends no no-op.");
+    case Rule::Sessions:
+        return phrase("News", "A rule is off: it has this command as entry %3 already.");
+    case Rule::ReadAfterCommit:
+    case Rule::ConfirmRead:
+        return phrase("News", "A rule is off: it does not check that its value is current.");
+    case Rule::CountOnce:
+        return phrase("News", "A rule is off: it counts the vote of %1 twice.");
+    case Rule::SnapshotApplied:
+        return phrase("News", "A rule is off: entry %3 is not applied yet.");
+    case Rule::JointMajorities:
+        return phrase("News", "A rule is off: it has no majority of the old voters.");
+    case Rule::CommitFirst:
+        break;
+    }
+    return phrase("News", "A rule is off: it has committed nothing in its term.");
+}
+
+} // namespace
+
+/// If several servers share the step, it names the one that is meant.
+std::string DeedTeller::breachWords(const fact::Breach &breach) const
+{
+    NodeId last;
+    for (const StoryFact &one : m_step.facts)
+        if (one.as<fact::Breach>() && one.isTold())
+            last = one.who;
+    std::string words =
+        forbiddenDeed(breach).arg(name(breach.other), numeral(breach.term), numeral(breach.index));
+    const bool isOfAll = breach.rule == Rule::RandomTimeouts || breach.rule == Rule::HeartbeatReset
+                         || (breach.rule == Rule::SaveFirst && !breach.other.isServer());
+    if (isOne() || isOfAll)
+        return words;
+    return phrase("News", "On %1: %2").arg(name(last), words);
+}
+
+News DeedTeller::say(const fact::Breach &breach) const
+{
+    return {phrase("News", "%1 accepts a message from %2.").arg(doer(), name(breach.other))};
+}
+
+News DeedTeller::say(const fact::Violated &violated)
+{
+    const Violation violation{violated.property, static_cast<ViolationKind>(violated.code),
+                              violated.arguments};
+    const std::string title = asSentence(violatedWords(violation));
+    if (violation.property == "Linearizability")
+        return {title, phrase("News", "No order of the calls explains the answers.")};
+    // The same action may destroy further copies after the check has counted them.
+    if (violation.kind == ViolationKind::CommittedOnMinority && violation.arguments.size() > 1)
+        return {title, phrase("News", "Entry %1 counts as committed, but no majority has it.")
+                           .arg(violation.arguments[1])};
+    return {title, asSentence(violationWords(violation))};
+}
+
+} // namespace flotilla

@@ -1,0 +1,121 @@
+#include "model/story/chronicler.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+template <typename... Acts>
+bool isOneOf(const Action &action)
+{
+    return (std::holds_alternative<Acts>(action) || ...);
+}
+
+/// Returns nothing for an action whose effects are facts.
+std::optional<fact::Acted::Kind> kindOfAction(const Action &action)
+{
+    using Kind = fact::Acted::Kind;
+    using namespace act;
+    if (const auto *set = std::get_if<Set>(&action); set && !set->change.rulesOff.empty())
+        return Kind::Rule;
+    if (isOneOf<Set, Advance, Timers, Reseed, Settle>(action))
+        return Kind::Timers;
+    if (isOneOf<Drop>(action))
+        return Kind::Drop;
+    if (isOneOf<Net, NetLink, Duplicate, Delay, Inject, Heartbeat, act::Persist, Compact, Reconfig,
+                Learner, Disk, Wipe>(action))
+        return Kind::Other;
+    return std::nullopt;
+}
+
+fact::Acted::Cargo cargoOf(const Message &message)
+{
+    using Cargo = fact::Acted::Cargo;
+    if (isHeartbeat(message))
+        return Cargo::Heartbeats;
+    if (std::holds_alternative<AppendEntries>(message.body))
+        return Cargo::Entries;
+    return std::holds_alternative<ClientReply>(message.body) ? Cargo::Answers : Cargo::Mixed;
+}
+
+} // namespace
+
+bool Chronicler::isOfAutopilot() const
+{
+    return m_turn.isAction && m_author == Author::Autopilot;
+}
+
+void Chronicler::takeAction(const what::Act &event)
+{
+    m_turn.followsAction = std::exchange(m_actedAt, m_now) == m_now;
+    m_action = event.action;
+    m_turn.isAction = true;
+    if (!m_action || isActing<act::Submit, act::Propose, act::AddClient>())
+        return;
+    m_turn.mayChangeLeader = true;
+    if (const auto *transfer = std::get_if<act::Transfer>(m_action.get())) {
+        const Duration limit =
+            showsAll() ? optionsOf(transfer->from).electionTimeoutMax : Duration{};
+        add(transfer->from, fact::Handover{transfer->to, limit});
+    } else if (const auto kind = kindOfAction(*m_action)) {
+        add({}, fact::Acted{*kind, event.text, m_author == Author::Hand});
+    }
+}
+
+void Chronicler::countForAction(const Message &message)
+{
+    auto *acted = pending<fact::Acted>();
+    if (acted == nullptr)
+        return;
+    const bool isFirst = acted->messages++ == 0;
+    acted->sender = isFirst || acted->sender == message.from ? message.from : NodeId{};
+    acted->cargo =
+        isFirst || acted->cargo == cargoOf(message) ? cargoOf(message) : fact::Acted::Cargo::Mixed;
+}
+
+void Chronicler::takeForgery(const Message &message)
+{
+    m_turn.isForged = message.from.isServer();
+    if (auto *acted = pending<fact::Acted>(); acted && m_turn.isForged)
+        acted->kind = fact::Acted::Kind::Forgery;
+    if (auto *sent = pending<fact::Sent>()) // of an external client
+        sent->to = message.to;
+}
+
+/// The user sees each of their own actions. Of a script, those are left out that only arrange the
+/// messages of another step.
+bool Chronicler::isWorthAStep(const fact::Acted &acted) const
+{
+    const StoryMemory::LastStep &step = memory().step;
+    const StoryFact crash{{}, m_now, {}, {}, fact::Health{fact::Health::Change::Crash}};
+    if (step.deed == crash.deed() && acted.sender.isServer() && step.doers == only(acted.sender))
+        return false; // a part of that crash
+    if (isActing<act::Compact, act::Reconfig, act::Learner>() && m_facts.size() > 1)
+        return false; // its effect is told
+    if (isActing<act::Inject>())
+        return acted.kind == fact::Acted::Kind::Forgery;
+    if (acted.isByHand)
+        return true;
+    if (isActing<act::Drop, act::Duplicate>()
+        && (acted.messages == 0 || acted.cargo == fact::Acted::Cargo::Heartbeats))
+        return false;
+    if (isActing<act::Drop, act::Duplicate, act::Delay>())
+        return !m_turn.followsAction || StoryFact{0, m_now, {}, {}, acted}.deed() == step.deed;
+    if (const auto *net = std::get_if<act::Net>(m_action.get()); net && !net->change.loss)
+        return net->manual != m_links.isManual() || m_now > Instant{};
+    return !isActing<act::Heartbeat, act::Compact, act::Reseed>();
+}
+
+void Chronicler::endTurnOfAction()
+{
+    for (StoryFact &one : m_facts)
+        if (const auto *acted = one.as<fact::Acted>(); acted && !isWorthAStep(*acted))
+            one.part = StoryFact::Part::Aside;
+    if (isActing<act::SetLink, act::Isolate, act::Heal, act::Partition>())
+        compareLinks();
+    if (m_turn.mayChangeLeader)
+        m_links = m_scene.links;
+}
+
+} // namespace flotilla

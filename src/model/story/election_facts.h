@@ -1,0 +1,214 @@
+#pragma once
+
+#include "model/story/fact_parts.h"
+#include "model/story/reign.h"
+
+#include <array>
+
+namespace flotilla::fact {
+
+/// A server becomes a candidate or a pre-candidate.
+struct Stood {
+    static constexpr const char *kName = "candidate";
+    enum class Cause { Unknown, Timer, Action, Transfer, PreVote };
+    friend constexpr auto namesOf(Cause)
+    {
+        return std::array{"unknown", "timer", "action", "transfer", "preVote"};
+    }
+
+    Term term = {}; ///< of the election
+    bool isPreVote = false;
+    Cause cause = {};
+    NodeId leader = {};        ///< that hands over, or that still leads although it is not heard
+    Duration silence = {};     ///< since the last message of its leader; 0 if that is not known
+    bool followsSplit = false; ///< the votes of the term before were split
+    NodeSet contacts = {};
+    Quorum quorum = {};
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("term", it.term);
+        visit("preVote", it.isPreVote);
+        visit("cause", it.cause);
+        visit("leader", it.leader);
+        visit("silence", it.silence);
+        visit("afterSplit", it.followsSplit);
+        visit("contacts", it.contacts);
+        Quorum::fields(it.quorum, visit);
+    }
+};
+
+/// A candidate's timer expires.
+struct NotElected {
+    static constexpr const char *kName = "notElected";
+    enum class Reason {
+        Unknown,
+        Unsaved,
+        Unreachable,
+        Outvoted,
+        Split,
+        LogBehind,
+        Refused,
+        Lost,
+        Late
+    };
+    friend constexpr auto namesOf(Reason)
+    {
+        return std::array{"unknown",   "unsaved", "unreachable", "outvoted", "split",
+                          "logBehind", "refused", "lost",        "late"};
+    }
+
+    Term term = {};
+    Reason reason = {};
+    NodeSet counted = {};
+    NodeSet others =
+        {}; ///< by the reason: the rivals, those that refused, or whose votes were lost
+    bool isOutside = false; ///< it is no member by the configuration of the term's leader
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("term", it.term);
+        visit("reason", it.reason);
+        visit("counted", it.counted);
+        visit("others", it.others);
+        visit("outside", it.isOutside);
+    }
+};
+
+/// A candidate's RequestVote, or a vote for it, is dropped.
+struct VoteLost {
+    static constexpr const char *kName = "voteLost";
+
+    Term term = {};
+    NodeId voter = {};
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("term", it.term);
+        visit("voter", it.voter);
+    }
+};
+
+/// A server handles a RequestVote.
+struct Voted {
+    static constexpr const char *kName = "vote";
+    enum class Answer { Granted, StaleTerm, AlreadyVoted, LogBehind, HearsLeader, Removed };
+    friend constexpr auto namesOf(Answer)
+    {
+        return std::array{"granted",   "staleTerm",   "alreadyVoted",
+                          "logBehind", "hearsLeader", "removed"};
+    }
+
+    NodeId candidate = {};
+    Term term = {};
+    bool isPreVote = false;
+    Answer answer = {};
+    bool isByTheRules = false; ///< Figure 2 gives the same answer
+    bool isSavedFirst = false; ///< a vote is on the disk before it is sent
+    Term currentTerm = {};     ///< before the request
+    NodeId votedFor = {};      ///< in the request's term, before it
+    Index lastLogIndex = {};
+    Term lastLogTerm = {};
+    Index candidateLogIndex = {};
+    Term candidateLogTerm = {};
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("candidate", it.candidate);
+        visit("term", it.term);
+        visit("preVote", it.isPreVote);
+        visit("answer", it.answer);
+        visit("byTheRules", it.isByTheRules);
+        visit("savedFirst", it.isSavedFirst);
+        visit("currentTerm", it.currentTerm);
+        visit("votedFor", it.votedFor);
+        visit("lastLogIndex", it.lastLogIndex);
+        visit("lastLogTerm", it.lastLogTerm);
+        visit("candidateLogIndex", it.candidateLogIndex);
+        visit("candidateLogTerm", it.candidateLogTerm);
+    }
+};
+
+struct Elected {
+    static constexpr const char *kName = "elected";
+
+    Term term = {};
+    NodeSet counted = {}; ///< empty if the run does not show them
+    Quorum quorum = {};
+    bool appendsNoop = false;
+    NodeId former = {};   ///< the last working leader, if the run shows the wait since
+    LeaderLoss loss = {}; ///< None if more has happened to `former` since
+    Duration waited = {};
+    NodeSet olderLeaders = {}; ///< they still act as leaders of earlier terms
+    bool isSafe = false;       ///< Raft's assumptions have held so far
+    bool isStranded = false;   ///< no majority within its reach accepts its term
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("term", it.term);
+        visit("counted", it.counted);
+        Quorum::fields(it.quorum, visit);
+        visit("noop", it.appendsNoop);
+        visit("former", it.former);
+        visit("loss", it.loss);
+        visit("waited", it.waited);
+        visit("olderLeaders", it.olderLeaders);
+        visit("safe", it.isSafe);
+        visit("stranded", it.isStranded);
+    }
+};
+
+/// A leader, a candidate or a pre-candidate becomes a follower.
+struct Yielded {
+    static constexpr const char *kName = "stepDown";
+    enum class Cause { Unknown, HigherTerm, Leader, NoQuorum, Removed };
+    friend constexpr auto namesOf(Cause)
+    {
+        return std::array{"unknown", "higherTerm", "leader", "noQuorum", "removed"};
+    }
+
+    bool wasLeader = false;
+    Term term = {}; ///< its own, before
+    Term newTerm = {};
+    Cause cause = {};
+    NodeId sender = {}; ///< of the message that showed it
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("wasLeader", it.wasLeader);
+        visit("term", it.term);
+        visit("newTerm", it.newTerm);
+        visit("cause", it.cause);
+        visit("sender", it.sender);
+    }
+};
+
+/// A leader begins to transfer its leadership.
+struct Handover {
+    static constexpr const char *kName = "handOver";
+
+    NodeId to = {};
+    Duration limit = {}; ///< after which it gives up
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("to", it.to);
+        visit("limit", it.limit);
+    }
+};
+
+/// A leader ends a change of members, or a transfer of its leadership.
+struct GaveUp {
+    static constexpr const char *kName = "giveUp";
+
+    NodeId silent = {};
+    bool isTransfer = false;
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("silent", it.silent);
+        visit("transfer", it.isTransfer);
+    }
+};
+
+} // namespace flotilla::fact

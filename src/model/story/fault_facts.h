@@ -1,0 +1,229 @@
+#pragma once
+
+#include "core/rules.h"
+#include "model/story/fact_parts.h"
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace flotilla::fact {
+
+/// An action that has no fact of its own.
+struct Acted {
+    static constexpr const char *kName = "action";
+    enum class Kind { Other, Rule, Timers, Drop, Forgery };
+    friend constexpr auto namesOf(Kind)
+    {
+        return std::array{"other", "rule", "timers", "drop", "forgery"};
+    }
+    enum class Cargo { Mixed, Heartbeats, Entries, Answers };
+    friend constexpr auto namesOf(Cargo)
+    {
+        return std::array{"mixed", "heartbeats", "entries", "answers"};
+    }
+
+    Kind kind = {};
+    std::string text = {};      ///< in the scenario language
+    bool isByHand = false;      ///< the user has done it, and not a script
+    std::uint32_t messages = 0; ///< that it drops or duplicates
+    NodeId sender = {};         ///< of all of them, if they have one
+    Cargo cargo = {};           ///< of all of them
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("what", it.kind);
+        visit("text", it.text);
+        visit("byHand", it.isByHand);
+        visit("messages", it.messages);
+        visit("sender", it.sender);
+        visit("cargo", it.cargo);
+    }
+};
+
+/// A server fails or returns.
+struct Health {
+    static constexpr const char *kName = "health";
+    enum class Change {
+        Crash,
+        Stop,
+        Silence,
+        PowerFailure,
+        Damage,
+        Pause,
+        StaysDown,
+        Restart,
+        Reply,
+        Rebuild,
+        Start,
+        Resume
+    };
+    friend constexpr auto namesOf(Change)
+    {
+        return std::array{"crash",     "stop",    "silence", "powerFailure", "damage", "pause",
+                          "staysDown", "restart", "reply",   "rebuild",      "start",  "resume"};
+    }
+
+    Change change = {};
+    bool wasLeader = false; ///< the working one
+
+    /// True if the server runs afterwards.
+    [[nodiscard]] bool isReturn() const { return change >= Change::Restart; }
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("change", it.change);
+        visit("wasLeader", it.wasLeader);
+    }
+};
+
+/// A server loses a part of its state by a failure.
+struct Forgot {
+    static constexpr const char *kName = "forget";
+    enum class Cause { Unsaved, Cache, Damage, Rule };
+    friend constexpr auto namesOf(Cause)
+    {
+        return std::array{"unsaved", "cache", "damage", "rule"};
+    }
+
+    Cause cause = {};
+    Index lastIndex = {}; ///< afterwards, as are term and votedFor
+    Term term = {};
+    NodeId votedFor = {};
+    Index lostTo = {};       ///< the end of its log before, if it has lost a part of it
+    Term lostTerm = {};      ///< its term before, if it has lost that term or the vote in it
+    Index lostSnapshot = {}; ///< where it ended
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("cause", it.cause);
+        visit("lastIndex", it.lastIndex);
+        visit("term", it.term);
+        visit("votedFor", it.votedFor);
+        visit("lostTo", it.lostTo);
+        visit("lostTerm", it.lostTerm);
+        visit("lostSnapshot", it.lostSnapshot);
+    }
+};
+
+/// The last command in the log of a leader that fails.
+struct AtStake {
+    static constexpr const char *kName = "atStake";
+
+    EntryName entry = {};
+    bool isCommitted = false;
+
+    static void fields(auto &it, auto &&visit)
+    {
+        EntryName::fields(it.entry, visit);
+        visit("committed", it.isCommitted);
+    }
+};
+
+/// Links are cut or healed.
+struct Network {
+    static constexpr const char *kName = "network";
+
+    std::vector<NodeSet> sides = {}; ///< of a partition that is new
+    NodeSet majority = {}; ///< the only side that has one, if the servers agree on the voters
+    std::uint32_t cut = 0; ///< links; both directions are one
+    std::uint32_t healed = 0;
+    NodeId from = {}; ///< of the first one that is cut, or else healed
+    NodeId to = {};
+    bool isOneWay = false;
+    bool isWhole = false; ///< no link is cut any more
+    NodeId stranded = {}; ///< the leader that has lost its majority by it
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("sides", it.sides);
+        visit("majority", it.majority);
+        visit("cut", it.cut);
+        visit("healed", it.healed);
+        visit("from", it.from);
+        visit("to", it.to);
+        visit("oneWay", it.isOneWay);
+        visit("whole", it.isWhole);
+        visit("stranded", it.stranded);
+    }
+};
+
+/// After a fault or a repair: no server has a majority within reach, or one has again.
+struct Outlook {
+    static constexpr const char *kName = "outlook";
+    enum class State { Restored, TooFew, Divided };
+    friend constexpr auto namesOf(State) { return std::array{"restored", "tooFew", "divided"}; }
+
+    State state = {};
+    NodeSet running = {};
+    Quorum quorum = {};
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("state", it.state);
+        visit("running", it.running);
+        Quorum::fields(it.quorum, visit);
+    }
+};
+
+/// Elections, or the requests of a client, repeat without a result.
+struct Stalled {
+    static constexpr const char *kName = "stall";
+    enum class Cause { Alone, Split, FewVotes, TooFew, NoMajority, NoLeader, NoAnswer };
+    friend constexpr auto namesOf(Cause)
+    {
+        return std::array{"alone",      "split",    "fewVotes", "tooFew",
+                          "noMajority", "noLeader", "noAnswer"};
+    }
+
+    Cause cause = {};
+    std::string command = {}; ///< of a client
+    NodeSet contacts = {};    ///< of the candidate; for a client, the running servers
+    Quorum quorum = {};
+    std::uint32_t rounds = 0; ///< since its step began
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("cause", it.cause);
+        visit("command", it.command);
+        visit("contacts", it.contacts);
+        Quorum::fields(it.quorum, visit);
+        visit("rounds", it.rounds);
+    }
+};
+
+/// A server does what a rule would have prevented if it were on.
+struct Breach {
+    static constexpr const char *kName = "breach";
+
+    Rule rule = {};
+    NodeId other = {}; ///< whom the deed is about, if anyone
+    Term term = {};
+    Index index = {};
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("rule", it.rule);
+        visit("other", it.other);
+        visit("term", it.term);
+        visit("index", it.index);
+    }
+};
+
+struct Violated {
+    static constexpr const char *kName = "violation";
+
+    std::string property = {};
+    std::uint32_t code = 0; ///< its ViolationKind
+    std::vector<std::string> arguments = {};
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("property", it.property);
+        visit("code", it.code);
+        visit("arguments", it.arguments);
+    }
+};
+
+} // namespace flotilla::fact
