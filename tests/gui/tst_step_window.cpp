@@ -56,7 +56,7 @@ private Q_SLOTS:
         const auto now = [this] {
             return std::pair(*shown().view, m_window->findChild<ClusterCanvas *>()->headline());
         };
-        for (int step = 0; step < 7; ++step) {
+        for (int step = 0; step < 4; ++step) {
             seen.push_back(now());
             click("stepButton");
         }
@@ -127,7 +127,7 @@ private Q_SLOTS:
             const double pace = shown().speed / kNormalSpeed;
             const double seconds =
                 shown().playsSteps()
-                    ? secondsToPlay(timeline, 0, {}, 1 / pace) / pace
+                    ? secondsToPlay(timeline, 1 / pace) / pace
                     : static_cast<double>(timeline.frontier().micros) / 1e6 / shown().speed;
             qInfo("%s: %.3f s", qUtf8Printable(find<QLabel>("speedLabel")->text()), seconds);
             QVERIFY(seconds < before);
@@ -138,6 +138,20 @@ private Q_SLOTS:
     }
 
 private:
+    /// Returns the seconds of the normal pace until the last step appears.
+    [[nodiscard]] static double secondsToPlay(const Timeline &timeline, double fastest)
+    {
+        constexpr double kPlenty = 1e6;
+        StepClock clock;
+        double seconds = 0;
+        for (std::uint64_t moment = 0; clock.steps() < timeline.story().stepCount();
+             moment = clock.momentIn(timeline, moment)) {
+            clock.aimWithin(timeline, moment, clock.now(), timeline.frontier(), Gait::Play,
+                            fastest);
+            seconds += kPlenty - clock.pass(kPlenty);
+        }
+        return seconds;
+    }
     [[nodiscard]] const Snapshot &shown() const { return m_window->shown(); }
     template <typename Widget>
     Widget *find(const char *name)
@@ -159,9 +173,10 @@ private:
     /// Waits until time stands still again.
     void click(const char *button)
     {
-        const std::uint64_t before = shown().moment();
+        const auto place = [this] { return std::pair(shown().moment(), shown().news.steps); };
+        const auto before = place();
         QTest::mouseClick(find<QWidget>(button), Qt::LeftButton);
-        QTRY_VERIFY(shown().moment() != before && !shown().playing);
+        QTRY_VERIFY(place() != before && !shown().playing);
     }
 
     std::optional<QTemporaryDir> m_folder;

@@ -20,7 +20,7 @@ std::string jsonOf(const Timeline &timeline)
 {
     std::string lines;
     timeline.story().forEachStep([&](const StoryStep &step) {
-        lines += stepJson(step, newsOf(step, timeline.names()), timeline.names()) + '\n';
+        lines += stepJson(step, newsOf(step, timeline), timeline.names()) + '\n';
     });
     return lines;
 }
@@ -46,19 +46,20 @@ bool writeRun(std::uint64_t seed, const QDir &folder)
 QString firstUnevenStep(const Timeline &timeline)
 {
     constexpr int kMostSteps = 40;
-    std::uint64_t moment = 0;
+    StoryPlace place = placeAfter(timeline, 0, {});
     for (int steps = 0; steps < kMostSteps; ++steps) {
-        const auto end = nextStepEnd(timeline, moment);
-        if (!end)
+        const auto end = nextStepEnd(timeline, place, Gait::Step, IdleRounds::Together);
+        if (!end || end->text != StepEnd::Text::TellsStep)
             break;
-        if (previousStepEnd(timeline, end->moment) != moment)
-            return QStringLiteral("Step back does not return to %1").arg(moment);
-        moment = end->moment;
-        if (newsAt(timeline, moment, end->at).title.empty() != end->isIdle)
-            return QStringLiteral("the step that ends with %1 has the wrong kind of headline")
-                .arg(moment);
-        if (!end->isIdle && checksAt(timeline, moment).value_or(StepChecks()).lines.empty())
-            return QStringLiteral("Why? is empty at %1").arg(moment);
+        if (previousStepEnd(timeline, end->place) != place)
+            return QStringLiteral("Step back does not return to %1").arg(place.moment);
+        if (std::exchange(place, end->place).steps + 1 != place.steps)
+            return QStringLiteral("a step before %1 is left out").arg(place.moment);
+        const auto step = stepShownAt(timeline, place);
+        if (!step || newsOf(*step, timeline).title.empty())
+            return QStringLiteral("the step that ends with %1 has no caption").arg(place.moment);
+        if (checksOf(*step, timeline).lines.empty())
+            return QStringLiteral("Why? is empty at %1").arg(place.moment);
     }
     return {};
 }
@@ -111,6 +112,22 @@ private Q_SLOTS:
     {
         forEveryRun(16,
                     [](const PlayedRun &run) { return firstUnevenStep(run.engine.timeline()); });
+    }
+
+    /// A result must not appear with an earlier deed of its step.
+    void aResultIsAllOfOneInstant()
+    {
+        forEveryRun(16, [](const PlayedRun &run) {
+            const Timeline timeline = run.engine.timeline();
+            for (std::size_t number = 0; number < timeline.story().stepCount(); ++number) {
+                const StoryStep step = timeline.story().step(number);
+                const bool isResult = step.find<fact::Elected>() || step.find<fact::Committed>()
+                                      || step.find<fact::Answered>();
+                if (isResult && step.first().at != step.last().at)
+                    return QStringLiteral("step %1 takes time").arg(number);
+            }
+            return QString();
+        });
     }
 
     /// The second half of each run is played again from a checkpoint, as after an Undo.

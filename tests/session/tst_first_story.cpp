@@ -1,12 +1,15 @@
 #include "explain/telling/step_clock.h"
 #include "formats/scenario/parser.h"
 #include "model/story/run_story.h"
-#include "session/player/runner.h"
+#include "session/backend/engine_backend.h"
+#include "session/player/driver.h"
 #include "session/watched.h"
 
 #include <QTest>
 
 #include <algorithm>
+#include <functional>
+#include <numeric>
 #include <set>
 
 using namespace flotilla;
@@ -43,41 +46,80 @@ Timeline firstStory(int servers, int seed)
         seed));
 }
 
-/// What a reader sees of a run that is played in steps, frame by frame.
-struct Viewing {
+/// A text of the headline, and how long it has stood.
+struct Shown {
+    News news;
     double seconds = 0;
-    double shortestSentence = 1e9;
-    double mostSpeedChange = 1; ///< within the movement of one step
+    double mostSpeedChange = 1; ///< within the movement under it
 };
 
-Viewing watch(const Timeline &timeline, double pace = 1, Instant from = {})
+/// Returns what a reader sees of a run that is played in steps, frame by frame.
+std::vector<Shown> watch(const Timeline &timeline, Instant from = {})
 {
-    const double frame = 0.016 / pace;
-    Viewing seen;
+    constexpr double kFrame = 0.016;
+    std::uint64_t moment = timeline.lastUpTo(from - Duration{1});
     StepClock clock;
-    clock.beginReading();
-    double sentenceSince = 0;
-    for (std::uint64_t moment = timeline.lastUpTo(from); moment + 1 < timeline.end();) {
-        clock.aimWithin(timeline, moment, from, timeline.frontier(), false, 1 / pace);
+    clock.jumpTo(timeline, placeAfter(timeline, moment, from));
+    std::vector<Shown> texts{{clock.news(timeline)}};
+    while (from < timeline.frontier() || clock.steps() < timeline.story().stepCount()
+           || clock.readingLeft() > 0) {
+        clock.aimWithin(timeline, moment, from, timeline.frontier(), Gait::Play, 1);
         std::vector<double> ways;
-        for (bool hasNews = false; !clock.hasArrived(); from = clock.now()) {
-            seen.seconds += frame - clock.pass(frame * pace) / pace;
-            const Instant newsAt = clock.end()->newsAt;
-            if ((clock.now() > newsAt || (clock.hasArrived() && !newsAt.isNever()))
-                && !std::exchange(hasNews, true))
-                seen.shortestSentence =
-                    std::min(seen.shortestSentence,
-                             seen.seconds - std::exchange(sentenceSince, seen.seconds));
+        for (; ways.empty() || !clock.hasArrived(); from = clock.now()) {
+            texts.back().seconds += kFrame - clock.pass(kFrame);
             ways.push_back(static_cast<double>((clock.now() - from).micros));
         }
         if (ways.size() > 1) { // the last frame is a part of one, and a microsecond is rounding
             const auto [least, most] = std::minmax_element(ways.begin(), ways.end() - 1);
-            seen.mostSpeedChange = std::max(seen.mostSpeedChange, *most / (*least + 1));
+            texts.back().mostSpeedChange = *most / (*least + 1);
         }
-        moment = clock.end()->moment;
+        moment = clock.momentIn(timeline, moment);
+        if (const News news = clock.news(timeline); news != texts.back().news)
+            texts.push_back({news});
     }
-    return seen;
+    return texts;
 }
+
+double secondsOf(const std::vector<Shown> &texts)
+{
+    return std::transform_reduce(texts.begin(), texts.end(), 0.0, std::plus(),
+                                 std::mem_fn(&Shown::seconds));
+}
+
+/// Returns the captions of all steps, as `--story` has them.
+QStringList captionsOf(const Timeline &timeline)
+{
+    QStringList all;
+    for (std::size_t number = 0; number < timeline.story().stepCount(); ++number) {
+        const News news = newsOf(timeline.story().step(number), timeline);
+        all << QString::fromStdString(news.title + ' ' + news.detail);
+    }
+    return all;
+}
+
+/// Plays a live run at the fastest pace of steps, and collects each text that its snapshots have.
+class LiveReader {
+public:
+    explicit LiveReader(const Script &script)
+    {
+        watched.session.setFollowing(true);
+        watched.session.setSpeed(0.9);
+        QObject::connect(&watched.session, &Session::snapshotTaken, [this](const Snapshot &now) {
+            const QString text = QString::fromStdString(now.news.title + ' ' + now.news.detail);
+            if (now.news.isStep && std::exchange(m_last, now.news) != now.news)
+                captions << text;
+        });
+        RunSource source = plainRun(script.setup);
+        std::get<NewRun>(source.run).script = script;
+        watched.session.open(source);
+    }
+
+    Watched watched;
+    QStringList captions;
+
+private:
+    News m_last;
+};
 
 /// Presses Step twice, which finishes the step at once. Returns its title.
 std::string press(Watched &watched)
@@ -122,8 +164,7 @@ private Q_SLOTS:
                 QVERIFY2(titles.insert(title).second && !title.empty() && !watched.last.playing,
                          title.c_str());
                 const Snapshot &now = watched.last;
-                QCOMPARE(now.news,
-                         newsAt(now.timeline, now.timeline.lastUpTo(now.view->now), now.view->now));
+                QCOMPARE(now.news, newsAt(now.timeline, now.moment(), now.view->now));
                 if (title == "The no-op is committed.")
                     watched.session.act(act::Submit{C1, "put x 1", {}});
             }
@@ -145,12 +186,68 @@ private Q_SLOTS:
 
     void playsEvenlyAndCanBeRead()
     {
-        const Viewing seen = watch(firstStory(5, 12));
-        qInfo("%.1f s; shortest sentence %.2f s; speeds within %.2f", seen.seconds,
-              seen.shortestSentence, seen.mostSpeedChange);
-        QVERIFY(seen.seconds >= 55 && seen.seconds <= 85);
-        QVERIFY(seen.shortestSentence >= 2);
-        QVERIFY(seen.mostSpeedChange <= 2);
+        const Timeline timeline = firstStory(5, 12);
+        const std::vector<Shown> texts = watch(timeline);
+        qInfo("%.1f s", secondsOf(texts));
+        QCOMPARE(texts.size(), timeline.story().stepCount() + 1);
+        for (const Shown &text : texts) {
+            const std::string words = text.news.title + text.news.detail;
+            QVERIFY2(text.seconds >= static_cast<double>(words.size()) / 17, words.c_str());
+            QVERIFY2(text.mostSpeedChange <= 1.1, words.c_str());
+        }
+    }
+
+    void chineseHasItsOwnRate()
+    {
+        const std::string twenty = QString(20, u'票').toStdString();
+        QVERIFY(readingSeconds(twenty, {}) > 20.0 / 9);
+        QVERIFY(readingSeconds(twenty, {}) < readingSeconds(std::string(60, 'a'), {}));
+    }
+
+    /// Several steps share one instant, and three of them one action.
+    void playShowsEveryStepOnceWithItsWholeText()
+    {
+        const Script script = firstScript(
+            5,
+            "run until committed 1\ncrash leader\nnet manual\ntimeout S1\ndeliver all\nnet auto\n"
+            "propose S1 \"a\"\nrun until committed 3\npause S1\n");
+        const QStringList expected = captionsOf(played(script));
+        LiveReader reader(script);
+        reader.watched.session.play();
+        QTRY_VERIFY_WITH_TIMEOUT(reader.captions.size() >= expected.size(), 60'000);
+        QCOMPARE(reader.captions.first(expected.size()), expected);
+
+        QStringList replayed;
+        for (const Shown &text : watch(played(script)))
+            if (text.news.isStep)
+                replayed << QString::fromStdString(text.news.title + ' ' + text.news.detail);
+        QCOMPARE(replayed, expected);
+
+        LiveReader stepper(script);
+        for (qsizetype step = 0; step < expected.size(); ++step)
+            press(stepper.watched);
+        QCOMPARE(stepper.captions, expected);
+    }
+
+    void playTellsTheForbiddenDeedBeforeItPausesAtTheViolation()
+    {
+        LiveReader reader(firstScript(
+            3, "set rule.majority=off\nisolate S1\ntimeout S1\ntimeout S2\nrun until violation\n"));
+        reader.watched.session.play();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            !reader.watched.last.violations.empty() && !reader.watched.last.playing, 60'000);
+        QVERIFY(reader.captions.last().startsWith(u"Election Safety is violated."));
+        QVERIFY(reader.captions.at(reader.captions.size() - 2).contains(u"A rule is off"));
+    }
+
+    void stepBackPassesIdleRoundsAtOnce()
+    {
+        const Timeline timeline = played(firstScript(5, "run 30s\n"));
+        const StoryPlace end = placeAfter(timeline, timeline.end() - 1, timeline.frontier());
+        const StoryPlace back = previousStepEnd(timeline, end);
+        QCOMPARE(newsAt(timeline, back.moment, back.at).title,
+                 std::string("The no-op is committed."));
+        QCOMPARE(previousStepEnd(timeline, back).steps, back.steps - 1);
     }
 
     void tenCommandsAreShortened()
@@ -158,9 +255,47 @@ private Q_SLOTS:
         const Timeline timeline = played(firstScript(
             5, "client C1 retry=all\nat 400ms\n" + QByteArray("call C1 append x a\n").repeated(10)
                    + "run until committed 11\n"));
-        const double seconds = watch(timeline, 1, Instant{} + Duration::millis(400)).seconds;
+        const double seconds = secondsOf(watch(timeline, Instant{} + Duration::millis(400)));
         qInfo("%.1f s", seconds);
-        QVERIFY(seconds < 40);
+        QVERIFY(seconds < 50);
+    }
+
+    void theAutopilotBeginsSoonAndItsCommandsGetOnlyTheirCommit()
+    {
+        for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+            PureEngine engine(firstScript(5).setup);
+            engine.keepTimeline();
+            mustWork(engine.start());
+            mustWork(engine.act(act::AddClient{"C1", S1, false, kUsualClient}));
+            mustWork(engine.run(Instant{} + Duration::millis(400)));
+            const Instant begin = engine.now();
+            EngineBackend backend(engine);
+            Driver driver;
+            driver.setAutopilot({true, Autopilot().faultsPerSecond, seed}, begin);
+            mustWork(driver.advance(backend, begin + Duration::seconds(10)));
+            const Timeline timeline = engine.timeline();
+            double waited = 0;
+            for (const Shown &text : watch(timeline, begin)) {
+                if (text.news.isStep && !text.news.title.ends_with("is committed."))
+                    break;
+                waited += text.seconds;
+            }
+            QVERIFY2(waited < 20, qPrintable(QString::number(seed)));
+            const QStringList captions = captionsOf(timeline);
+            QVERIFY(captions.filter(QStringLiteral("is committed")).size() > 5);
+            QCOMPARE(captions.filter(QStringLiteral("You ")), QStringList());
+            QCOMPARE(captions.filter(QStringLiteral("gets the answer")), QStringList());
+        }
+    }
+
+    void onlyTheUserIsYou()
+    {
+        const Script script = firstScript(3, "set preVote=on\n");
+        QCOMPARE(captionsOf(played(script)), QStringList{QStringLiteral("Pre-vote is now on. ")});
+        Watched watched;
+        watched.session.open(plainRun(script.setup));
+        watched.session.act(script.statements.back().as<line::Do>()->action);
+        QTRY_COMPARE(watched.last.news.title, std::string("You turn on pre-vote."));
     }
 
     void aScriptKeepsTheReadersPace()

@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
 """Compares the stories of tests/golden/story with their texts, and has the referee judge them.
 
-Usage: golden.py FLOTILLA_CLI. FLOTILLA_RENEW_TEXTS=1 writes the texts again; read them against the paper then.
+Usage: golden.py FLOTILLA_CLI. session/tst_captions writes the texts.
 """
 
 from __future__ import annotations
 
 import copy
 import functools
-import os
 import re
 import subprocess
 import sys
@@ -55,13 +54,11 @@ class Stories(unittest.TestCase):
         for name in NAMES:
             with self.subTest(name):
                 text = FOLDER / f"{name}.txt"
-                if "FLOTILLA_RENEW_TEXTS" in os.environ:
-                    text.write_text(output(name, "--story"), "utf-8")
                 self.assertEqual(output(name, "--story"), text.read_text("utf-8"))
                 self.assertEqual(faults(name, story(name)), [])
 
     def test_every_kind_of_fact_and_every_reason_has_a_story(self) -> None:
-        header = (ROOT / "src/model/story/facts.h").read_text("utf-8")
+        header = "".join(path.read_text("utf-8") for path in (ROOT / "src/model/story").glob("*_facts.h"))
         of_other_programs = {"unknown", "unconfirmed", "reply"}
         for struct in header.split("kName = ")[1:]:
             kind, *words = re.findall(r'"(\w+)"', struct.split("static void fields")[0])
@@ -70,13 +67,37 @@ class Stories(unittest.TestCase):
                 unseen = {kind, *words} - seen - of_other_programs
                 self.assertEqual(unseen, {"silence"} if kind == "health" else set())
 
-    def test_real_servers_and_the_trace_tell_the_same(self) -> None:
+    def test_every_phrase_is_in_a_text(self) -> None:
+        source = "".join(path.read_text("utf-8") for path in (ROOT / "src/explain/telling").glob("*.cpp"))
+        literals = re.findall(r'phrase\(\s*"News",((?:\s*"(?:[^"\\]|\\.)*")+)', source)
+        phrases = {"".join(re.findall(r'"((?:[^"\\]|\\.)*)"', literal)) for literal in literals}
+        texts = "".join(path.read_text("utf-8") for path in FOLDER.glob("*.txt"))
+
+        def is_told(phrase: str) -> bool:
+            pattern = re.sub(r"%\d", lambda _: r"(?:[^.\n]|\.\S)+", re.escape(phrase))
+            return re.search(pattern.removeprefix(r"(?:[^.\n]|\.\S)+"), texts, re.IGNORECASE) is not None
+
+        self.assertGreater(len(phrases), 200)
+        self.assertEqual(sorted(phrase for phrase in phrases if not is_told(phrase)), [])
+
+    def test_real_servers_tell_the_same(self) -> None:
+        for name in "first-story", "repair", "joint-commit":
+            real = run(FOLDER / f"{name}.flotilla", "--story", "--durability", "os")
+            self.assertEqual(real.stdout, output(name, "--story"))
+
+    def test_the_trace_of_each_shipped_run_tells_its_story(self) -> None:
+        files = [*(ROOT / "resources").rglob("*.flotilla"), *FOLDER.glob("*.flotilla")]
         with tempfile.TemporaryDirectory() as folder:
             trace = Path(folder, "run.ndjson")
-            for name in "first-story", "repair", "joint-commit":
-                real = run(FOLDER / f"{name}.flotilla", "--story", "--trace", trace, "--durability", "os")
-                self.assertEqual(real.stdout, output(name, "--story"))
-                self.assertEqual(run(trace, "--story").stdout, real.stdout)
+            for file in files:
+                if file.parent.name == "puzzles" or "engine etcd" in file.read_text("utf-8"):
+                    continue
+                with self.subTest(file.name):
+                    played = run(file, "--engine", "pure", "--story", "--trace", trace)
+                    self.assertNotEqual(played.stdout, "", played.stderr)
+                    self.assertEqual(run(trace, "--story").stdout, played.stdout)
+                    if file.parent.name == "lessons":
+                        self.assertNotIn(" You ", played.stdout)
 
     def test_the_referee_finds_planted_faults(self) -> None:
         def plant(name: str, kind: str, /, **keys: Any) -> str:

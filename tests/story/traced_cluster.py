@@ -80,6 +80,12 @@ class Cluster:
         more = 0 if "majority" in self.rules_off[server] else 1
         return all(len(some & voters) >= max(1, len(voters) // 2 + more) for voters in self.config(server))
 
+    def has_true_majority(self, server: str) -> bool:
+        """True if it may take part, and reaches a majority by all rules."""
+        config, contacts = self.last_entry(self.states[server]).config, self.contacts(server)
+        is_voter = any(server in voters for voters in config) or self.leads(server)
+        return is_voter and all(len(contacts & voters) * 2 > len(voters) for voters in config)
+
     def running(self) -> set[str]:
         return set(self.states) - self.down - self.paused
 

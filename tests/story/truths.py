@@ -10,6 +10,7 @@ from typing import Any
 
 from traced_cluster import Ambiguous, Cluster, Entry, Json
 
+VOTERS = "voters", "newVoters"
 BEGINS_TURN = "recv", "cmd", "timeout", "stepDown", "becomeLeader"
 
 
@@ -59,9 +60,10 @@ class Witness:
         self.given: dict[int, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
         self.refused: dict[tuple[str, int], dict[str, str]] = defaultdict(dict)
         self.lost: dict[tuple[str, int], set[str]] = defaultdict(set)
-        self.crashed: dict[tuple[str, int], set[str]] = defaultdict(set)  # and lost their vote
-        self.crashed_by_action: set[str] = set()  # since the last one began
-        self.forgotten: set[tuple[str, int]] = set()  # votes, by voter and term
+        self.before_action: dict[str, Json] = {}  # the states when the last one began
+        self.heard: dict[str, tuple[str, int]] = {}  # which leader, and when
+        self.entries_lost: dict[str, list[tuple[int, int]]] = defaultdict(list)  # last index, and id
+        self.transfers: dict[str, str] = {}
         self.received: dict[str, set[str]] = defaultdict(set)
         self.confirmed: dict[str, dict[str, int]] = defaultdict(dict)
         self.winners: dict[int, set[str]] = defaultdict(set)
@@ -96,6 +98,10 @@ class Witness:
         node = line.get("node", "")
         if handle := getattr(self, "on_" + line["ev"].lower(), None):
             handle(node)
+        if node in self.transfers and self.cluster.leads(node):
+            self.note("giveUp", node, silent=self.transfers[node], transfer=True)
+        if self.cluster.rules_off.get(node) and line["ev"] not in ("send", "apply"):
+            self.note("breach", node, rule=self.is_off(node))
         if "disk" in line:
             self.saved[node] = line["disk"]["saved"]["lastIndex"]
         elif line["ev"] in ("disk", "saveEnd", "flush"):
@@ -133,11 +139,16 @@ class Witness:
     def on_cmd(self, _: str) -> None:
         text, cluster = self.line["text"], self.cluster
         before = set(cluster.cut)
-        self.crashed_by_action = set()
+        self.before_action = dict(cluster.states)
         cluster.follow_action(text)
         self.settled_at = self.line["t"] if text.startswith("settle") else -1
         self.may_have_changed = True
         self.note("action", None, text=text)
+        self.note_outlook()
+        if text.startswith("transfer"):
+            _, leader, successor = text.split()
+            self.transfers[leader] = successor
+            self.note("handOver", leader, True, to=successor)
         if before != cluster.cut and not text.startswith(("settle", "create")):
             cut = set(cluster.cut)
             is_stranded = self.leader and not cluster.is_majority(self.leader, cluster.contacts(self.leader))
@@ -157,33 +168,51 @@ class Witness:
                 healed=len(set(map(frozenset, before - cut))),
             )
 
+    def note_outlook(self) -> None:
+        cluster = self.cluster
+        able = [one for one in cluster.running() if cluster.has_true_majority(one)]
+        running = cluster.running()
+
+        def is_state(fact: Json) -> bool:
+            lacks = [len(running & set(fact.get(key, []))) * 2 <= len(fact.get(key, [])) for key in VOTERS if key in fact]
+            return bool(fact["state"] == ("restored" if able else "tooFew" if any(lacks) else "divided"))
+
+        self.note("outlook", None, state=is_state, running=running)
+
     def note_health(self, node: str, *changes: str) -> None:
-        state = self.line["st"]
+        state, was = self.line["st"], self.before_action.get(node, self.cluster.states.get(node, {}))
         self.may_have_changed = True
-        if not state["votedFor"] and any(node in voters for voters in self.given[state["currentTerm"]].values()):
-            self.forgotten.add((node, state["currentTerm"]))
-        has_forgotten = (node, state["currentTerm"]) in self.forgotten
+        self.heard.pop(node, None)
         for term, candidates in self.given.items():
             if term > state["currentTerm"] or (term == state["currentTerm"] and not state["votedFor"]):
-                for candidate, voters in candidates.items():
-                    self.crashed[candidate, term] |= voters & {node}
+                for voters in candidates.values():
                     voters.discard(node)
+        self.cluster.states[node] = state
+        self.note_outlook()
         self.note(
-            "health",
+            "forget",
             node,
-            self.line["t"] > 0,
-            change=lambda fact: fact["change"] in changes,
-            losesVote=lambda fact: has_forgotten or not fact.get("losesVote"),
             term=state["currentTerm"],
             lastIndex=state["lastLogIndex"],
+            lostTo=lambda fact: fact["lostTo"] in (0, was["lastLogIndex"]),
+            lostTerm=lambda fact: fact["lostTerm"] in (0, was["currentTerm"]),
         )
+        entry = self.cluster.entry(state)
+        while entry and not entry.is_command:
+            entry = entry.before
+        if entry:
+            self.note("atStake", node, committed=entry.index <= self.committed, **entry_keys(entry))
+        self.note("health", node, self.line["t"] > 0, change=lambda fact: fact["change"] in changes)
+
+    def is_off(self, node: str) -> Callable[[Json], bool]:
+        off = set(self.cluster.rules_off[node])
+        return lambda fact: fact["rule"] in off
 
     def on_crash(self, node: str) -> None:
         self.cluster.down.add(node)
-        self.crashed_by_action.add(node)
         self.cluster.paused.discard(node)
-        self.note_health(node, "crash")
-        self.truths[-1].keys.update(wasLeader=node == self.leader, running=self.cluster.running())
+        self.note_health(node, "crash", "stop")
+        self.truths[-1].keys.update(wasLeader=node == self.leader)
 
     def include_earlier_health(self, node: str) -> None:
         """A power failure includes a crash, and a restart the cut at the damage of its file."""
@@ -196,7 +225,6 @@ class Witness:
     def on_powerfail(self, node: str) -> None:
         self.include_earlier_health(node)
         self.note_health(node, "powerFailure")
-        self.truths[-1].keys.update(wasDown=node not in self.crashed_by_action)
 
     def on_restart(self, node: str) -> None:
         self.cluster.down.discard(node)
@@ -213,8 +241,6 @@ class Witness:
 
     def on_create(self, node: str) -> None:
         self.note_health(node, "start")
-        cut = {other for other in self.cluster.states if other != node and (node, other) in self.cluster.cut}
-        self.truths[-1].keys.update(cutFrom=cut)
 
     def on_damage(self, node: str) -> None:
         self.note_health(node, "damage")
@@ -249,6 +275,10 @@ class Witness:
 
     def on_drop(self, _: str) -> None:
         message = self.messages[self.line["msg"]["id"]]
+        if entries := message.get("entries"):
+            last = message["prevLogIndex"] + len(entries)
+            self.entries_lost[message["to"]].append((last, self.line["msg"]["id"]))
+            self.note("entriesLost", message["to"], index=last)
         if message.get("preVote") is False and message.get("voteGranted", True):
             ends = message["from"], message["to"]
             candidate, voter = ends if message["type"] == "RequestVote" else reversed(ends)
@@ -265,11 +295,15 @@ class Witness:
             self.cluster.leads(sender) and self.cluster.term(sender) == message["term"]
         ):
             self.note("formerLeader", node, leader=sender, term=message["term"])
+        if kind in ("AppendEntries", "InstallSnapshot") and message["term"] == state["currentTerm"]:
+            self.heard[node] = sender, self.line["t"]
         if kind == "RequestVote":
             self.note_vote(node, message, was)
         elif kind == "AppendEntries":
             self.note_entries(node, message, was, state)
         elif kind == "ClientRequest" and state["state"] == "Leader":
+            if message["command"].startswith("get "):
+                self.note_read(node, sender, state)
             self.note("repeat", node, client=sender, command=names_command(message["command"]))
         elif kind == "InstallSnapshot" and state["commitIndex"] > was["commitIndex"]:
             self.note("install", node, True, leader=sender, index=message["lastIncludedIndex"])
@@ -281,6 +315,11 @@ class Witness:
             old, new = was["nextIndex"][sender], state["nextIndex"][sender]
             if new < old:
                 self.note("goBack", node, True, follower=sender, from_=old, to=new)
+
+    def note_read(self, node: str, client: str, state: Json) -> None:
+        committed = self.cluster.entry(state, state["commitIndex"])
+        waits = "round" if committed and committed.term == state["currentTerm"] else "afterCommit"
+        self.note("read", node, client=client, way=lambda fact: not committed or fact["way"] in ("atOnce", waits))
 
     # Elections
 
@@ -320,6 +359,12 @@ class Witness:
         if was["state"] == "Candidate" and not is_transfer:
             self.note_defeat(node, was["currentTerm"])
         term = was["currentTerm"] + 1
+        leader, heard_at = self.heard.get(node, ("", self.line["t"]))
+        is_running = leader in self.cluster.running() and self.cluster.leads(leader)
+        rivals = sum(map(bool, self.given[term - 1].values()))
+        was_open = rivals > 1 and not self.winners[term - 1]
+        is_hopeless = not self.cluster.is_majority(node, self.cluster.contacts(node))
+        self.note("stall", node, cause=lambda fact: is_hopeless == (fact["cause"] == "alone") and (was_open or fact["cause"] != "split"))
         self.note(
             "candidate",
             node,
@@ -328,6 +373,9 @@ class Witness:
             preVote=is_pre_vote,
             contacts=self.cluster.contacts(node),
             cause=lambda fact: fact["cause"] != "transfer" or is_transfer,
+            silence=lambda fact, most=self.line["t"] - heard_at: fact["silence"] <= most,
+            leader=lambda fact: is_transfer or "leader" not in fact or (fact["leader"] == leader and is_running),
+            afterSplit=lambda fact: was_open or not fact.get("afterSplit"),
             **self.quorum(node),
         )
         if not is_pre_vote:
@@ -364,15 +412,12 @@ class Witness:
             "split": (is_reachable and is_contested and not winners and not any(map(can_win, given)), rivals),
             "refused": (is_reachable and not cluster.is_majority(node, possible - set(refused)), set(refused)),
             "lost": (is_open and bool(lost), lost),
-            "late": (is_open and not cluster.is_majority(node, counted), given[node]),
+            "late": (is_open and not cluster.is_majority(node, counted), set()),
         }
 
         def is_reason(fact: Json) -> bool:
             holds, others = reasons.get(fact["reason"], (False, set()))
             return holds and set(fact.get("others", [])) <= others
-
-        def among(key: str, servers: set[str]) -> Callable[[Json], bool]:
-            return lambda fact: set(fact.get(key, [])) <= servers
 
         self.note(
             "notElected",
@@ -381,16 +426,13 @@ class Witness:
             term=term,
             counted=counted,
             reason=is_reason,
-            crashed=among("crashed", self.crashed[node, term] - counted),
-            unarrived=among("unarrived", given[node] - counted),
-            taken=among("taken", {voter for rival in rivals for voter in given[rival]}),
-            unheard=not (set(refused) | given[node] | self.crashed[node, term]) - {node},
             outside=bool(leaders) and all(node not in cluster.states[one]["nextIndex"] for one in leaders),
         )
 
     def on_becomeleader(self, node: str) -> None:
         term = self.cluster.term(node)
         former, loss, since = self.vacancy or (None, "none", self.line["t"])
+        waited = self.line["t"] - since
         self.winners[term].add(node)
         self.confirmed[node] = {}
         self.note(
@@ -400,9 +442,9 @@ class Witness:
             term=term,
             counted=set(self.received[node]),
             noop=False,
-            former=former,
-            loss=loss,
-            waited=self.line["t"] - since,
+            former=lambda fact: fact.get("former", former) == former,
+            loss=lambda fact: fact["loss"] in ("none", loss),
+            waited=lambda fact: fact["waited"] == (waited if "former" in fact else 0),
             stranded=not self.cluster.is_majority(node, self.cluster.loyal(node)),
             olderLeaders={s for s in self.cluster.states if self.cluster.leads(s) and self.cluster.term(s) < term},
             **self.quorum(node),
@@ -419,7 +461,6 @@ class Witness:
                 "stepDown",
                 node,
                 not is_pre_vote,
-                preVote=is_pre_vote,
                 term=was["currentTerm"],
                 newTerm=state["currentTerm"],
                 cause="higherTerm" if state["currentTerm"] > was["currentTerm"] else cause,
@@ -459,7 +500,7 @@ class Witness:
         while entry and entry.index > self.committed:
             entries.append(entry)
             entry = entry.before
-        commands, down = [one for one in entries if one.is_command], set(cluster.down)
+        commands = [one for one in entries if one.is_command]
         self.committed_entries.update(map(id, entries))
         self.note(
             "commit",
@@ -470,7 +511,8 @@ class Witness:
             commands=len(commands),
             older=entries[-1].term < state["currentTerm"],
             ledger=False,
-            down=lambda fact: set(fact.get("down", [])) == set(fact.get("counted", [])) & down,
+            down=voters & cluster.down,
+            members=lambda fact: "members" not in fact or [set(fact["members"])] == entries[0].config,
             **keys,
             **entry_keys((commands or entries)[0]),
         )
@@ -550,22 +592,15 @@ class Witness:
         is_level = leads and leader == self.leader and cluster.entry(state) is cluster.entry(cluster.states[leader])
         has_missed = begin <= min(last, request["leaderCommit"])
         self.note("catchUp", node, has_missed, leader=leader, from_=begin, to=last, level=is_level)
-        holders = {node} | {
-            one
-            for one, its in cluster.states.items()
-            if last <= its["lastLogIndex"] and cluster.entry(its, last) is cluster.entry(state)
-        }
-        uncompacted = {one for one in holders if cluster.states[one]["commitIndex"] < last}
-        may_be_hidden = max(self.folded, self.first_snapshot) >= last
+        was_lost = any(last <= index and number < request["id"] for index, number in self.entries_lost[node])
         self.note(
             "store",
             node,
-            holders=lambda fact: uncompacted <= set(fact["holders"]) <= holders if "holders" in fact else may_be_hidden,
+            resent=lambda fact: was_lost or not fact.get("resent"),
             leader=leader,
             from_=begin,
             **entry_keys(cluster.entry(state)),
             currentTerm=was["currentTerm"],
-            sender="leads" if leads else "crashed" if leader in cluster.down else "deposed",
         )
 
     # Clients
@@ -583,6 +618,9 @@ class Witness:
             self.truths[-1].keys.update(keys)
         else:
             named, before = self.last.get("msg", {}).get("leader"), self.asked[client]
+            is_able = any(map(cluster.has_true_majority, cluster.running()))
+            causes = ["noAnswer"] if self.leader else ["noLeader"] if is_able else ["tooFew", "noMajority"]
+            self.note("stall", client, cause=lambda fact: fact["cause"] in causes, contacts=cluster.running())
             self.note(
                 "send",
                 client,

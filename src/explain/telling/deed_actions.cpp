@@ -7,6 +7,13 @@ namespace flotilla {
 
 namespace {
 
+std::string capitalised(std::string words)
+{
+    if (!words.empty() && words.front() >= 'a' && words.front() <= 'z')
+        words.front() = static_cast<char>(words.front() - 'a' + 'A');
+    return words;
+}
+
 std::string readingWords(const std::string &way)
 {
     if (way == "lease")
@@ -26,11 +33,11 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
         return phrase("News", "A setting changes: %1.")
             .arg(actionWords(line.verb + ' ' + name + '=' + value));
     if (value == "on" || value == "off")
-        return asSentence(
-            (value == "on" ? phrase("News", "%1 is now on") : phrase("News", "%1 is now off"))
+        return capitalised(
+            (value == "on" ? phrase("News", "%1 is now on.") : phrase("News", "%1 is now off."))
                 .arg(settingNoun(name)));
-    return asSentence(
-        phrase("News", "%1 is now %2").arg(settingNoun(name), settingValue(name, value)));
+    return capitalised(
+        phrase("News", "%1 is now %2.").arg(settingNoun(name), settingValue(name, value)));
 }
 
 /// The last option is told, and whom it concerns, or that there are more.
@@ -113,6 +120,9 @@ News DeedTeller::dropNews(const fact::Acted &last) const
     if (all.cargo == Cargo::Answers)
         return {phrase("News", "The answer is dropped."),
                 phrase("News", "The client cannot know whether its command took effect.")};
+    if (all.cargo == Cargo::Votes && all.sender.isServer())
+        return {phrase("News", "The vote of %1 is dropped.").arg(name(all.sender)),
+                phrase("News", "A vote counts only if it arrives.")};
     std::string what = all.messages == 1 ? phrase("News", "one message")
                                          : phrase("News", "%1 messages").arg(numeral(all.messages));
     if (all.sender.isServer())

@@ -136,16 +136,25 @@ NodeSet DeedTeller::votersOf(NodeId candidate, bool haveGranted) const
 std::string DeedTeller::grantWords(NodeId candidate) const
 {
     const StoryFact *refusal = refusalOf(candidate);
-    if (refusal != nullptr && !votersOf(candidate, true).contains(refusal->who))
+    if (refusal != nullptr && votersOf(candidate, true).contains(refusal->who))
+        refusal = nullptr;
+    if (refusal != nullptr && refusal->as<fact::Voted>()->answer == fact::Voted::Answer::LogBehind)
         return refusalWords(*refusal);
     for (const StoryFact &other : m_step.facts)
-        if (other.as<fact::Stood>() && other.isTold())
+        if (other.as<fact::Stood>() && other.isTold() && other.who != candidate)
             return phrase("News", "%1 starts an election too.").arg(name(other.who));
-    for (const StoryFact *each : m_facts)
-        if (const auto &vote = std::get<fact::Voted>(each->body);
-            vote.candidate == candidate && vote.isByTheRules
-            && vote.lastLogIndex > vote.candidateLogIndex)
+    if (refusal != nullptr)
+        return refusalWords(*refusal);
+    for (const StoryFact *each : m_facts) {
+        const auto &vote = std::get<fact::Voted>(each->body);
+        if (vote.candidate != candidate || !vote.isByTheRules
+            || vote.lastLogTerm >= vote.candidateLogTerm)
+            continue;
+        if (vote.lastLogIndex > vote.candidateLogIndex)
             return phrase("News", "A later last term beats a longer log.");
+        if (vote.lastLogIndex == vote.candidateLogIndex)
+            return phrase("News", "The log of %1 ends in a later term.").arg(name(candidate));
+    }
     return rule(std::get<fact::Voted>(m_facts.front()->body).isPreVote
                     ? phrase("News", "That changes no term and no vote.")
                     : phrase("News", "A server has one vote per term."));
@@ -156,9 +165,14 @@ News DeedTeller::say(const fact::Voted &last) const
     const NodeSet chosen = NodeSet::first(m_names.servers.size()).where([this](NodeId candidate) {
         return !votersOf(candidate, true).empty();
     });
-    if (chosen.size() > 1)
+    NodeSet rivals = chosen;
+    for (const StoryFact *each : m_facts)
+        if (const auto &vote = std::get<fact::Voted>(each->body);
+            chosen.empty() && vote.answer == fact::Voted::Answer::AlreadyVoted)
+            rivals.insert(vote.candidate);
+    if (rivals.size() > 1)
         return {phrase("News", "%1 compete for the votes of term %2.")
-                    .arg(names(chosen), numeral(last.term))};
+                    .arg(names(rivals), numeral(last.term))};
     if (chosen.empty()) {
         const Phrase title = last.isPreVote ? phrase("News", "%2 would get no vote from %1.")
                                             : phrase("News", "%2 gets no vote from %1.");
@@ -169,12 +183,18 @@ News DeedTeller::say(const fact::Voted &last) const
     NodeId candidate;
     chosen.forEach([&](NodeId one) { candidate = one; });
     const NodeSet voters = votersOf(candidate, true);
-    Phrase title =
-        voters.size() == 1 ? phrase("News", "%1 votes for %2.") : phrase("News", "%1 vote for %2.");
+    const std::string subject = namesOr(voters, phrase("News", "The others"));
+    std::string reason = grantWords(candidate);
     if (last.isPreVote)
-        title = phrase("News", "%1 would vote for %2.");
-    return {title.arg(namesOr(voters, phrase("News", "The others")), name(candidate)),
-            grantWords(candidate)};
+        return {phrase("News", "%1 would vote for %2.").arg(subject, name(candidate)),
+                std::move(reason)};
+    const std::string whom =
+        reason.empty() && m_step.find<fact::Breach>() == nullptr
+            ? phrase("News", "%1 in term %2").arg(name(candidate), numeral(last.term))
+            : name(candidate);
+    const Phrase title =
+        voters.size() == 1 ? phrase("News", "%1 votes for %2.") : phrase("News", "%1 vote for %2.");
+    return {title.arg(subject, whom), std::move(reason)};
 }
 
 std::string DeedTeller::reasonOf(const fact::Elected &elected) const

@@ -10,13 +10,20 @@ namespace {
 /// Returns the loss that matters most.
 std::string lostNoun(const fact::Forgot &forgot)
 {
-    if (forgot.lostTo > forgot.lastIndex)
-        return diskEntriesWords(forgot.lastIndex.next(), forgot.lostTo);
-    if (forgot.lostTerm == Term{})
-        return phrase("News", "its latest changes");
+    if (forgot.lostTo != Index{}) // the saved log may have older entries in their place
+        return diskEntriesWords(std::min(forgot.lastIndex.next(), forgot.lostTo), forgot.lostTo);
     return (forgot.lostTerm == forgot.term ? phrase("News", "its vote of term %1")
                                            : phrase("News", "term %1"))
         .arg(numeral(forgot.lostTerm));
+}
+
+/// Returns the server that a new partition separates from all others, if that is all it does.
+NodeSet loneSideOf(const fact::Network &network)
+{
+    if (network.sides.size() != 2 || network.cut == 0)
+        return {};
+    const auto [small, large] = std::ranges::minmax(network.sides, {}, &NodeSet::size);
+    return small.size() == 1 && large.size() > 1 && network.majority != small ? small : NodeSet();
 }
 
 } // namespace
@@ -127,7 +134,8 @@ std::string DeedTeller::reasonOf(const fact::Health &health) const
         return loss;
     if (health.change == Change::StaysDown)
         return phrase("News", "With a damaged file, it could break a promise.");
-    if (std::string outlook = outlookWords(); !outlook.empty() && health.change != Change::Damage)
+    if (std::string outlook = outlookWords();
+        !outlook.empty() && health.change != Change::Damage && health.change != Change::Stop)
         return outlook;
     switch (health.change) {
     case Change::Crash:
@@ -159,6 +167,8 @@ News DeedTeller::say(const fact::Health &health) const
 
 std::string DeedTeller::titleOf(const fact::Network &network) const
 {
+    if (const NodeSet alone = loneSideOf(network); !alone.empty())
+        return phrase("News", "%1 is cut off.").arg(names(alone));
     if (!network.sides.empty()) {
         std::vector<std::string> sides;
         sides.reserve(network.sides.size());
@@ -187,6 +197,8 @@ std::string DeedTeller::reasonOf(const fact::Network &network) const
         return outlookWords();
     if (network.stranded.isServer())
         return phrase("News", "The leader %1 has no majority now.").arg(name(network.stranded));
+    if (!network.majority.empty() && !loneSideOf(network).empty())
+        return phrase("News", "The others are still a majority.");
     if (!network.majority.empty())
         return phrase("News", "Only %1 can form a majority.").arg(names(network.majority));
     return outlookWords();
@@ -203,7 +215,8 @@ News DeedTeller::say(const fact::Stalled &stall) const
     const auto counted = [this](std::string detail) {
         if (m_step.rounds < 2)
             return detail;
-        return followedBy(detail, phrase("News", "%1 tries fail.").arg(numeral(m_step.rounds)));
+        return followedBy(detail,
+                          phrase("News", "This repeats %1 times.").arg(numeral(m_step.rounds)));
     };
     const std::string failing = phrase("News", "Elections keep failing.");
     const std::string command = commandNoun(stall.command);

@@ -20,11 +20,11 @@ std::string DeedTeller::reasonOf(const fact::Appended &appended) const
     if (!m_isOurs)
         return {};
     if (!appended.quorum.isMetBy(appended.contacts))
-        return phrase("News", "It has no majority: only %1 can store it.")
+        return phrase("News", "Only %1 can store that, which is no majority.")
             .arg(countWords(appended.quorum, appended.contacts));
     if (appended.entry.type == Type::Joint && !appended.quorum.newVoters.empty())
         return phrase("News", "Old and new voters each need a majority.");
-    return rule(phrase("News", "It can still be lost."));
+    return m_facts.size() == 1 ? rule(phrase("News", "It can still be lost.")) : std::string();
 }
 
 News DeedTeller::say(const fact::Appended &appended) const
@@ -70,16 +70,17 @@ News DeedTeller::say(const fact::Stored &stored) const
 std::string DeedTeller::reasonOf(const fact::Committed &commit) const
 {
     if (!commit.members.empty() && m_isOurs)
-        return phrase("News", "The voters are now %1.").arg(names(commit.members));
+        return phrase("News", "The voters are %1.").arg(names(commit.members));
     if (commit.hasOlder && commit.countedTerm == commit.term)
-        return phrase("News", "Older entries commit only with one of term %1.")
+        return phrase("News", "An entry of term %1 commits the older ones too.")
             .arg(numeral(commit.term));
     if (commit.countsNoop && commit.commands == 0)
         return rule(phrase("News", "A leader begins with this empty entry."));
     if (commit.counted.empty() || !(teaches() || commit.quorum.members().isJoint()))
         return {};
     const std::string count = countWords(commit.quorum, commit.counted);
-    if (!commit.down.empty() && (commit.down & commit.counted).empty())
+    if (!commit.down.empty() && (commit.down & commit.counted).empty()
+        && commit.quorum.newVoters.empty())
         return phrase("News", "%1 are enough, even with %2 down.").arg(count, names(commit.down));
     const bool isWritten = commit.isInLedger && !m_how.isLedgerBehind && teaches();
     return followedBy(phrase("News", "%1 confirmed it.").arg(count),

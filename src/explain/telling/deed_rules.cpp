@@ -6,60 +6,58 @@ namespace flotilla {
 
 namespace {
 
-/// Says what the server does. Its places are the other server, the term and the index.
+/// Returns a clause on what the server does. Its places are the other server, the term and the index.
 Phrase forbiddenDeed(const fact::Breach &breach)
 {
-    const Phrase forgotten = phrase("News", "A rule is off: it has forgotten its vote for %1.");
+    const Phrase forgotten = phrase("News", "it has forgotten its vote for %1");
     switch (breach.rule) {
     case Rule::PersistVote:
     case Rule::PersistTerm:
         return forgotten;
     case Rule::SaveFirst:
-        return breach.other.isServer()
-                   ? forgotten
-                   : phrase("News", "A rule is off: confirming comes before saving.");
-    case Rule::RefuseDamaged:
         return breach.other.isServer() ? forgotten
-                                       : phrase("News", "A rule is off: its file was damaged.");
+                                       : phrase("News", "confirming comes before saving");
+    case Rule::RefuseDamaged:
+        return breach.other.isServer() ? forgotten : phrase("News", "its file was damaged");
     case Rule::UpToDate:
-        return phrase("News", "A rule is off: the log of %1 is behind.");
+        return phrase("News", "the log of %1 is behind");
     case Rule::OneVote:
-        return phrase("News", "A rule is off: it has voted for %1 already.");
+        return phrase("News", "it has voted for %1 already");
     case Rule::Majority:
-        return phrase("News", "A rule is off: it has counted no majority.");
+        return phrase("News", "it has counted no majority");
     case Rule::CurrentTermCommit:
-        return phrase("News", "A rule is off: it has counted copies of the older term %2.");
+        return phrase("News", "it has counted copies of the older term %2");
     case Rule::LastNewEntry:
-        return phrase("News", "A rule is off: it commits entry %3 without comparing it.");
+        return phrase("News", "it commits entry %3 without comparing it");
     case Rule::PrevLogTerm:
-        return phrase("News", "A rule is off: its entry %3 differs from that of %1.");
+        return phrase("News", "its entry %3 differs from that of %1");
     case Rule::KeepMatching:
-        return phrase("News", "A rule is off: there was no conflict.");
+        return phrase("News", "there was no conflict");
     case Rule::AckChecked:
-        return phrase("News", "A rule is off: it confirms entry %3 without comparing it.");
+        return phrase("News", "it confirms entry %3 without comparing it");
     case Rule::IgnoreStale:
-        return phrase("News", "A rule is off: it counts a reply of %1 from the older term %2.");
+        return phrase("News", "it counts a reply of %1 from the older term %2");
     case Rule::RandomTimeouts:
-        return phrase("News", "A rule is off: the timeouts are not random.");
+        return phrase("News", "the timeouts are not random");
     case Rule::HeartbeatReset:
-        return phrase("News", "A rule is off: heartbeats do not restart the timer.");
+        return phrase("News", "heartbeats do not restart the timer");
     case Rule::Noop:
-        return phrase("News", "A rule is off: it appends no no-op.");
+        return phrase("News", "it appends no no-op");
     case Rule::Sessions:
-        return phrase("News", "A rule is off: it has this command as entry %3 already.");
+        return phrase("News", "it has this command as entry %3 already");
     case Rule::ReadAfterCommit:
     case Rule::ConfirmRead:
-        return phrase("News", "A rule is off: it does not check that its value is current.");
+        return phrase("News", "it does not check that its value is current");
     case Rule::CountOnce:
-        return phrase("News", "A rule is off: it counts the vote of %1 twice.");
+        return phrase("News", "it counts the vote of %1 twice");
     case Rule::SnapshotApplied:
-        return phrase("News", "A rule is off: entry %3 is not applied yet.");
+        return phrase("News", "entry %3 is not applied yet");
     case Rule::JointMajorities:
-        return phrase("News", "A rule is off: it has no majority of the old voters.");
+        return phrase("News", "it has no majority of the old voters");
     case Rule::CommitFirst:
         break;
     }
-    return phrase("News", "A rule is off: it has committed nothing in its term.");
+    return phrase("News", "it has committed nothing in its term");
 }
 
 } // namespace
@@ -71,13 +69,13 @@ std::string DeedTeller::breachWords(const fact::Breach &breach) const
     for (const StoryFact &one : m_step.facts)
         if (one.as<fact::Breach>() && one.isTold())
             last = one.who;
-    std::string words =
+    const std::string words =
         forbiddenDeed(breach).arg(name(breach.other), numeral(breach.term), numeral(breach.index));
     const bool isOfAll = breach.rule == Rule::RandomTimeouts || breach.rule == Rule::HeartbeatReset
                          || (breach.rule == Rule::SaveFirst && !breach.other.isServer());
-    if (isOne() || isOfAll)
-        return words;
-    return phrase("News", "On %1: %2").arg(name(last), words);
+    return (isOne() || isOfAll ? phrase("News", "A rule is off: %1.")
+                               : phrase("News", "A rule is off on %2: %1."))
+        .arg(words, name(last));
 }
 
 News DeedTeller::say(const fact::Breach &breach) const
@@ -92,6 +90,9 @@ News DeedTeller::say(const fact::Violated &violated)
     const std::string title = asSentence(violatedWords(violation));
     if (violation.property == "Linearizability")
         return {title, phrase("News", "No order of the calls explains the answers.")};
+    if (violation.kind == ViolationKind::LeaderLacksEntries && !violation.arguments.empty())
+        return {title, phrase("News", "%1 was elected without all committed entries.")
+                           .arg(violation.arguments[0])};
     // The same action may destroy further copies after the check has counted them.
     if (violation.kind == ViolationKind::CommittedOnMinority && violation.arguments.size() > 1)
         return {title, phrase("News", "Entry %1 counts as committed, but no majority has it.")

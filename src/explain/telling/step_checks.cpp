@@ -5,6 +5,7 @@
 #include "explain/tally.h"
 #include "explain/telling/deed_teller.h"
 
+#include <optional>
 #include <utility>
 
 namespace flotilla {
@@ -357,12 +358,9 @@ bool hasSameOutcome(const StoryFact &one, const StoryFact &other)
 
 } // namespace
 
-std::optional<StepChecks> checksAfter(const Timeline &timeline, std::size_t steps)
+StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
 {
     using Kind = StepChecks::Line::Kind;
-    if (steps == 0 || steps > timeline.story().stepCount())
-        return std::nullopt;
-    const StoryStep step = timeline.story().step(steps - 1);
     const StoryFact &example = exampleOf(step);
     StepChecks checks{{}, {}, example.moment, example.who};
     const auto *breach = step.find<fact::Breach>();

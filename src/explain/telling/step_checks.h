@@ -3,11 +3,12 @@
 #include "model/timeline.h"
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
 namespace flotilla {
+
+struct StoryStep;
 
 /// The conditions that a server has checked in a step, in the user's language.
 struct StepChecks {
@@ -26,8 +27,7 @@ struct StepChecks {
     NodeId who = {};          ///< whose event it is; NodeId{} if it is about the cluster
 };
 
-/// Explains the last of so many steps. Returns nothing before the first one.
-[[nodiscard]] std::optional<StepChecks> checksAfter(const Timeline &timeline, std::size_t steps);
+[[nodiscard]] StepChecks checksOf(const StoryStep &step, const Timeline &timeline);
 /// Explains why an idle leader, whose log ends in an older term, has not committed all of it.
 [[nodiscard]] StepChecks checksOfOlderEntry(const ServerView &leader, std::uint64_t moment);
 /// Explains what the heartbeats of an idle leader are for.

@@ -57,7 +57,7 @@ act::CreateServer createIn(const ActionLine &line, const Names &names)
 {
     act::CreateServer create{line.word(0), std::nullopt};
     const std::string connect = line.option("connect");
-    if (!connect.empty())
+    if (!connect.empty() && connect != "all")
         create.connect.emplace();
     for (const NodeId id : names.serverIds())
         if ((',' + connect + ',').find(',' + names.of(id) + ',') != std::string::npos)

@@ -3,6 +3,7 @@
 #include "gui/panels/safety_words.h"
 #include "gui/panels/why_answer.h"
 #include "gui/panels/why_computer.h"
+#include "model/story/run_story.h"
 #include "model/working_leader.h"
 
 #include <QStringList>
@@ -55,7 +56,10 @@ WhyAnswer answerOfStep(const Snapshot &snapshot)
         && newsAt(timeline, snapshot.moment(), view.now).title.empty()
         && std::ranges::none_of(view.clients, &ClientStatus::open, &ClientView::status);
     const auto ofIdleLeader = isQuiet ? checksOfIdleLeader(snapshot, *leader) : std::nullopt;
-    const auto checks = ofIdleLeader ? ofIdleLeader : checksAfter(timeline, snapshot.news.steps);
+    const std::size_t steps = std::min(snapshot.news.steps, timeline.story().stepCount());
+    auto checks = ofIdleLeader;
+    if (!checks && steps > 0)
+        checks = checksOf(timeline.story().step(steps - 1), timeline);
     if (!checks)
         return {};
     WhyAnswer answer;

@@ -109,13 +109,14 @@ void Chronicler::addBreach(NodeId id, const fact::Breach &breach)
 }
 
 /// Once a step has said that they repeat, rounds need a new one only if many go by without any.
+/// A waiting client matters more than elections.
 void Chronicler::addRound(NodeId who, fact::Stalled stall, bool isKnown)
 {
     constexpr std::uint32_t kMostUntold = 8;
     const StoryMemory::LastStep &step = memory().step;
     const bool continues = StoryFact{0, m_now, who, {}, stall}.deed() == step.deed;
-    const bool isDue = isKnown ? step.rounds == 0 && step.untoldRounds >= kMostUntold
-                               : who.isClient() || step.rounds == 0 || !step.isOfClient;
+    const bool mayFollow = step.rounds == 0 || (who.isClient() && !(isKnown && step.isOfClient));
+    const bool isDue = mayFollow && (!isKnown || step.untoldRounds >= kMostUntold);
     stall.rounds = continues ? step.rounds + 1 : 1;
     if (continues || isDue)
         add(who, std::move(stall), !continues);

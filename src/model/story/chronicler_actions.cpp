@@ -36,6 +36,9 @@ fact::Acted::Cargo cargoOf(const Message &message)
         return Cargo::Heartbeats;
     if (std::holds_alternative<AppendEntries>(message.body))
         return Cargo::Entries;
+    if (const auto *vote = std::get_if<RequestVoteReply>(&message.body);
+        vote && vote->voteGranted && !vote->preVote)
+        return Cargo::Votes;
     return std::holds_alternative<ClientReply>(message.body) ? Cargo::Answers : Cargo::Mixed;
 }
 

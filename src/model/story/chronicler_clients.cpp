@@ -147,7 +147,7 @@ void Chronicler::takeClientTraffic(const Change &change)
         add(change.server.id, redirected,
             !rounds.namedLeaders.contains(leader) && !rounds.isStalled
                 && !(memory().isRoutine && leader == workingLeader()));
-    else if (!rounds.wasTurnedAway)
+    else if (!rounds.wasTurnedAway && !rounds.isStalled)
         add(change.server.id, redirected);
 }
 
@@ -158,8 +158,10 @@ void Chronicler::takeUnappended(const Message &message)
     const ServerView &leader = server(message.to);
     const CommandPtr &command = std::get<ClientRequest>(message.body).command;
     const auto asker = std::ranges::find(m_scene.clients, message.from, &ClientView::id);
-    if (!command || asker == m_scene.clients.end()
-        || memory().clients.at(asker->id.clientPlace()).wasRepeated)
+    if (!command || asker == m_scene.clients.end())
+        return;
+    const ClientRounds &rounds = memory().clients.at(asker->id.clientPlace());
+    if (rounds.wasRepeated || rounds.isStalled)
         return;
     const std::string label = fact::shortLabel(command->text);
     const auto call = callIn(command->text);

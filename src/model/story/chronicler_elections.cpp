@@ -85,12 +85,12 @@ void Chronicler::followTimer(const Change &change)
         heard.at = m_now;
 }
 
-/// A leader gives up without an event of its own.
+/// A leader gives up without an event of its own, so it is told with the next message.
 void Chronicler::followTransfer(const Change &change)
 {
     const StoryMemory::Transfer &transfer = memory().transfer;
     if (transfer.leader == change.server.id && m_now >= transfer.until && showsAll()
-        && change.was.role == Role::Leader && change.is.role == Role::Leader
+        && change.received && change.was.role == Role::Leader && change.is.role == Role::Leader
         && !pending<fact::GaveUp>() && !pending<fact::Handover>())
         add(transfer.leader, fact::GaveUp{transfer.to, true});
 }

@@ -54,7 +54,6 @@ std::optional<fact::Forgot> sumOf(std::optional<fact::Forgot> earlier, const Sta
     fact::Forgot sum = *later;
     sum.lostTo = std::max(sum.lostTo, earlier->lostTo);
     sum.lostTerm = std::max(sum.lostTerm, earlier->lostTerm);
-    sum.lostSnapshot = std::max(sum.lostSnapshot, earlier->lostSnapshot);
     return sum;
 }
 
@@ -114,9 +113,7 @@ std::optional<fact::Forgot> Chronicler::lossOf(const Change &change) const
     if (is.currentTerm < was.currentTerm
         || (is.currentTerm == was.currentTerm && was.votedFor && !is.votedFor))
         forgot.lostTerm = was.currentTerm;
-    if (was.snapshotIndex > is.snapshotIndex)
-        forgot.lostSnapshot = was.snapshotIndex;
-    if (forgot.lostTo == Index{} && forgot.lostTerm == Term{} && forgot.lostSnapshot == Index{})
+    if (forgot.lostTo == Index{} && forgot.lostTerm == Term{})
         return std::nullopt;
     const NodeId id = change.server.id;
     const auto *outage = std::get_if<what::PowerFailure>(&change.body);
@@ -201,7 +198,12 @@ void Chronicler::takeOutlook()
         outlook.state = outlook.quorum.isMetBy(outlook.running) ? State::Divided : State::TooFew;
     else if (!memory().lacksMajority || (health != nullptr && !health->isReturn()))
         return;
-    add({}, outlook);
+    // In a trace, later deeds of the same instant may be in this turn.
+    const auto last =
+        std::ranges::find_if(m_facts.rbegin(), m_facts.rend(), [](const StoryFact &one) {
+            return one.as<fact::Health>() || one.as<fact::Network>() || one.as<fact::Acted>();
+        });
+    m_facts.insert(last.base(), {0, m_now, {}, StoryFact::Part::Joins, outlook});
 }
 
 void Chronicler::compareLinks()

@@ -18,10 +18,10 @@ struct Acted {
     {
         return std::array{"other", "rule", "timers", "drop", "forgery"};
     }
-    enum class Cargo { Mixed, Heartbeats, Entries, Answers };
+    enum class Cargo { Mixed, Heartbeats, Entries, Votes, Answers };
     friend constexpr auto namesOf(Cargo)
     {
-        return std::array{"mixed", "heartbeats", "entries", "answers"};
+        return std::array{"mixed", "heartbeats", "entries", "votes", "answers"};
     }
 
     Kind kind = {};
@@ -91,9 +91,8 @@ struct Forgot {
     Index lastIndex = {}; ///< afterwards, as are term and votedFor
     Term term = {};
     NodeId votedFor = {};
-    Index lostTo = {};       ///< the end of its log before, if it has lost a part of it
-    Term lostTerm = {};      ///< its term before, if it has lost that term or the vote in it
-    Index lostSnapshot = {}; ///< where it ended
+    Index lostTo = {};  ///< the end of its log before, if it has lost a part of it
+    Term lostTerm = {}; ///< its term before, if it has lost that term or the vote in it
 
     static void fields(auto &it, auto &&visit)
     {
@@ -103,7 +102,6 @@ struct Forgot {
         visit("votedFor", it.votedFor);
         visit("lostTo", it.lostTo);
         visit("lostTerm", it.lostTerm);
-        visit("lostSnapshot", it.lostSnapshot);
     }
 };
 

@@ -64,13 +64,16 @@ void StoryBook::add(std::vector<StoryFact> &facts, StoryFact::Depth most)
 {
     using Part = StoryFact::Part;
     bool followsDeed = false;
+    bool followsYield = false; // which is never what a rule forbids
     for (StoryFact &fact : facts) {
-        const bool isDeed = !fact.isCompanion() || (fact.as<fact::Breach>() && !followsDeed);
+        const bool isDeed =
+            !fact.isCompanion() || (fact.as<fact::Breach>() && (!followsDeed || followsYield));
         if (!isDeed && !followsDeed)
             fact.part = Part::Aside;
         if (isDeed && fact.isTold() && !continuesStep(fact))
             fact.part = Part::Opens;
         followsDeed = followsDeed || fact.isTold();
+        followsYield = fact.isTold() ? fact.as<fact::Yielded>() != nullptr : followsYield;
         const bool isKnown = !fact.isTold() || m_memory.hasTaught(fact);
         fact.depth = isKnown ? std::min(most, StoryFact::Depth::Reason) : most;
         write(std::move(fact));
