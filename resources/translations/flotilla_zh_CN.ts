@@ -5732,10 +5732,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 把 %2 追加到日志。</translation>
     </message>
     <message>
-        <source>%1 installs a snapshot.</source>
-        <translation>%1 安装快照。</translation>
-    </message>
-    <message>
         <source>%1 deletes %2.</source>
         <translation>%1 删除 %2。</translation>
     </message>
@@ -5764,72 +5760,12 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 向 %3 发送 %2。</translation>
     </message>
     <message>
-        <source>%1 → %2: %3 is lost.</source>
-        <translation>%1 → %2：%3 丢失。</translation>
-    </message>
-    <message>
-        <source>%1 → %2: %3 arrives.</source>
-        <translation>%1 → %2：%3 到达。</translation>
-    </message>
-    <message>
         <source>%1 redirects %2 to %3.</source>
         <translation>%1 把 %2 重定向到 %3。</translation>
     </message>
     <message>
-        <source>With Raft, servers agree on one log of commands, even if some fail.</source>
-        <translation>有了 Raft，即使部分服务器故障，各服务器也能就同一份命令日志达成一致。</translation>
-    </message>
-    <message>
-        <source>First they elect a leader. The ring around each server is its election timer.</source>
-        <translation>它们先选出领导者。每台服务器周围的圆环是它的选举计时器。</translation>
-    </message>
-    <message>
-        <source>%1 is elected in term %2, %3 after %4 crashed.</source>
-        <translation>%4 崩溃 %3 后，%1 在任期 %2 当选。</translation>
-    </message>
-    <message>
-        <source>%1 is elected in term %2, %3 after %4 stepped down.</source>
-        <translation>%4 退位 %3 后，%1 在任期 %2 当选。</translation>
-    </message>
-    <message>
-        <source>%1 is elected in term %2, %3 after %4 was paused.</source>
-        <translation>%4 暂停 %3 后，%1 在任期 %2 当选。</translation>
-    </message>
-    <message>
-        <source>%1 gets the answer to %2, after %3.</source>
-        <translation>%1 在 %3 后收到 %2 的回复。</translation>
-    </message>
-    <message>
         <source>None of them has a majority of the voters within reach.</source>
         <translation>它们都联系不到多数投票者。</translation>
-    </message>
-    <message>
-        <source>No answer from %1 has arrived in time.</source>
-        <translation>%1 的回复没有及时到达。</translation>
-    </message>
-    <message>
-        <source>%1 named no leader.</source>
-        <translation>%1 没有指出领导者。</translation>
-    </message>
-    <message>
-        <source>It was redirected to %1, but has asked that server in vain before.</source>
-        <translation>它被重定向到 %1，但此前已询问过该服务器，没有结果。</translation>
-    </message>
-    <message>
-        <source>The client cannot know that %1 is down.</source>
-        <translation>客户端无从得知 %1 已宕机。</translation>
-    </message>
-    <message>
-        <source>The client cannot know that %1 is paused.</source>
-        <translation>客户端无从得知 %1 已暂停。</translation>
-    </message>
-    <message>
-        <source>The client cannot know that nothing gets through to %1.</source>
-        <translation>客户端无从得知消息到不了 %1。</translation>
-    </message>
-    <message>
-        <source>A client may ask any server, but only a leader decides.</source>
-        <translation>客户端可以询问任何服务器，但只有领导者能做决定。</translation>
     </message>
     <message>
         <source>%1 sends %2 again, to %3.</source>
@@ -5844,24 +5780,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 不再重复追加 %2。</translation>
     </message>
     <message>
-        <source>It already has a command of %1 with this serial number, or a later one.</source>
-        <translation>它已有 %1 的序号相同或更新的命令。</translation>
-    </message>
-    <message>
-        <source>A command is confirmed only after it is committed and applied.</source>
-        <translation>命令只有在提交并应用之后才会得到确认。</translation>
-    </message>
-    <message>
-        <source>The answer has no value.</source>
-        <translation>回复中没有值。</translation>
-    </message>
-    <message>
         <source>The value is %1.</source>
         <translation>值是 %1。</translation>
-    </message>
-    <message>
-        <source>The key did not have the expected value, so nothing has changed.</source>
-        <translation>该键的值与预期不符，因此没有任何改变。</translation>
     </message>
     <message>
         <source>%1 gets no confirmation of %2.</source>
@@ -5872,40 +5792,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>它的请求失败或超时了。</translation>
     </message>
     <message>
-        <source>It needs %1 voters, and has only %2 within reach.</source>
-        <translation>它需要 %1 的投票者，但只能联系到 %2。</translation>
-    </message>
-    <message>
-        <source>In term %1, %2 did not save its own vote in time.</source>
-        <translation>在任期 %1，%2 没有及时持久化自己的一票。</translation>
-    </message>
-    <message>
-        <source>%2 was not elected in term %1.</source>
-        <translation>%2 在任期 %1 没有当选。</translation>
-    </message>
-    <message>
-        <source>It still has no majority of the voters within reach.</source>
-        <translation>它仍然联系不到多数投票者。</translation>
-    </message>
-    <message>
-        <source>It votes for itself, and needs %1 votes.</source>
-        <translation>它投票给自己，需要 %1 的选票。</translation>
-    </message>
-    <message>
-        <source>Each votes for itself, and needs a majority.</source>
-        <translation>它们各自投票给自己，都需要多数派。</translation>
-    </message>
-    <message>
         <source>The pre-vote has found a majority.</source>
         <translation>预投票得到了多数派的同意。</translation>
-    </message>
-    <message>
-        <source>Its election timer has expired.</source>
-        <translation>它的选举计时器到期了。</translation>
-    </message>
-    <message>
-        <source>Their election timers have expired.</source>
-        <translation>它们的选举计时器到期了。</translation>
     </message>
     <message>
         <source>%1 asks whether it could win term %2.</source>
@@ -5916,144 +5804,20 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 询问自己能否赢得任期 %2。</translation>
     </message>
     <message>
-        <source>%1 tries again, in term %2.</source>
-        <translation>%1 在任期 %2 再次尝试。</translation>
-    </message>
-    <message>
-        <source>%1 try again, in term %2.</source>
-        <translation>%1 在任期 %2 再次尝试。</translation>
-    </message>
-    <message>
         <source>%1 start elections for term %2.</source>
         <translation>%1 发起任期 %2 的选举。</translation>
-    </message>
-    <message>
-        <source>%1 is in term %2 already, so it refuses %3.</source>
-        <translation>%1 已处于任期 %2，因此拒绝 %3。</translation>
-    </message>
-    <message>
-        <source>%1 has voted for itself in term %2, so it refuses %3.</source>
-        <translation>%1 在任期 %2 已投给自己，因此拒绝 %3。</translation>
-    </message>
-    <message>
-        <source>%1 has voted for %4 in term %2, so it refuses %3.</source>
-        <translation>%1 在任期 %2 已投给 %4，因此拒绝 %3。</translation>
-    </message>
-    <message>
-        <source>%1 has entries, so it refuses %2, whose log is empty.</source>
-        <translation>%1 已有条目，因此拒绝日志为空的 %2。</translation>
-    </message>
-    <message>
-        <source>The log of %1 ends in the same term and is longer, so it refuses %2.</source>
-        <translation>%1 的日志以同一任期结尾且更长，因此拒绝 %2。</translation>
-    </message>
-    <message>
-        <source>The log of %1 ends in term %3, so it refuses %2, whose log ends in term %4.</source>
-        <translation>%1 的日志以任期 %3 结尾，因此拒绝日志以任期 %4 结尾的 %2。</translation>
-    </message>
-    <message>
-        <source>The later term beats the longer log.</source>
-        <translation>更新的任期优先于更长的日志。</translation>
-    </message>
-    <message>
-        <source>By the configuration of %1, %2 is no voter.</source>
-        <translation>按 %1 的配置，%2 不是投票者。</translation>
     </message>
     <message>
         <source>%1 would vote for %2.</source>
         <translation>%1 愿意投票给 %2。</translation>
     </message>
     <message>
-        <source>%1 would not vote for %2.</source>
-        <translation>%1 不愿投票给 %2。</translation>
-    </message>
-    <message>
-        <source>%1 does not vote for %2.</source>
-        <translation>%1 不投票给 %2。</translation>
-    </message>
-    <message>
-        <source>%1 do not vote for %2.</source>
-        <translation>%1 不投票给 %2。</translation>
-    </message>
-    <message>
-        <source>%1 has voted for %2 in this term too.</source>
-        <translation>%1 在本任期还投给过 %2。</translation>
-    </message>
-    <message>
         <source>That promises nothing: no term and no vote changes.</source>
         <translation>这不是承诺：任期和投票都不变。</translation>
     </message>
     <message>
-        <source>The log of %1 is longer, but that of %2 ends in a later term, which counts first.</source>
-        <translation>%1 的日志更长，但 %2 的日志以更新的任期结尾，而任期优先。</translation>
-    </message>
-    <message>
-        <source>The candidate counts a vote when the reply arrives.</source>
-        <translation>回复到达时，候选者才计入这一票。</translation>
-    </message>
-    <message>
-        <source>%1 compete for term %2.</source>
-        <translation>%1 竞争任期 %2。</translation>
-    </message>
-    <message>
-        <source>It has the votes of %1: %2, which is no majority.</source>
-        <translation>它得到 %1 的选票：%2，不构成多数派。</translation>
-    </message>
-    <message>
-        <source>It has the votes of %1: %2, both majorities.</source>
-        <translation>它得到 %1 的选票：%2，两个多数派都满足。</translation>
-    </message>
-    <message>
-        <source>It has the votes of %1: %2, a majority.</source>
-        <translation>它得到 %1 的选票：%2，构成多数派。</translation>
-    </message>
-    <message>
-        <source>It appends a no-op, whose commit also commits any older entries.</source>
-        <translation>它追加一个 no-op；提交它时，更早的条目也随之提交。</translation>
-    </message>
-    <message>
-        <source>%1 steps down as leader of term %2.</source>
-        <translation>任期 %2 的领导者 %1 退位。</translation>
-    </message>
-    <message>
-        <source>%1 gives up its election for term %2.</source>
-        <translation>%1 放弃任期 %2 的选举。</translation>
-    </message>
-    <message>
-        <source>%1 give up their elections for term %2.</source>
-        <translation>%1 放弃任期 %2 的选举。</translation>
-    </message>
-    <message>
-        <source>A message from %1 has term %2.</source>
-        <translation>来自 %1 的消息带有任期 %2。</translation>
-    </message>
-    <message>
         <source>Term %1 has begun.</source>
         <translation>任期 %1 已经开始。</translation>
-    </message>
-    <message>
-        <source>A server that sees a higher term becomes a follower.</source>
-        <translation>服务器见到更高的任期就成为跟随者。</translation>
-    </message>
-    <message>
-        <source>It is no voter in the new configuration, which is committed.</source>
-        <translation>新配置已提交，它在其中不是投票者。</translation>
-    </message>
-    <message>
-        <source>No server is running.</source>
-        <translation>没有服务器在运行。</translation>
-    </message>
-    <message>
-        <source>Running voters: %1. An election or a commit needs %2.</source>
-        <translation>运行中的投票者：%1。选举或提交需要 %2。</translation>
-    </message>
-    <message>
-        <source>A paused server keeps its state, but handles no message and no timer.</source>
-        <translation>暂停的服务器保留状态，但不处理消息和计时器。</translation>
-    </message>
-    <message>
-        <source>Nobody tells the others: the heartbeats just stop.</source>
-        <translation>没有人通知其他服务器：只是心跳停了。</translation>
     </message>
     <message>
         <source>A crash cannot undo a commit.</source>
@@ -6084,68 +5848,12 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 暂停。</translation>
     </message>
     <message>
-        <source>%1 does not reply.</source>
-        <translation>%1 没有回复。</translation>
-    </message>
-    <message>
-        <source>%1 do not reply.</source>
-        <translation>%1 没有回复。</translation>
-    </message>
-    <message>
-        <source>%1 replies again.</source>
-        <translation>%1 恢复回复。</translation>
-    </message>
-    <message>
-        <source>%1 reply again.</source>
-        <translation>%1 恢复回复。</translation>
-    </message>
-    <message>
-        <source>The file of %1 is damaged.</source>
-        <translation>%1 的文件损坏了。</translation>
-    </message>
-    <message>
-        <source>The files of %1 are damaged.</source>
-        <translation>%1 的文件损坏了。</translation>
-    </message>
-    <message>
-        <source>Raft assumes that saved state is never lost.</source>
-        <translation>Raft 假定已持久化的状态永不丢失。</translation>
-    </message>
-    <message>
-        <source>%1 stays down.</source>
-        <translation>%1 保持宕机。</translation>
-    </message>
-    <message>
-        <source>%1 stay down.</source>
-        <translation>%1 保持宕机。</translation>
-    </message>
-    <message>
-        <source>With a damaged file, a server could break what it has confirmed.</source>
-        <translation>文件损坏的服务器可能违背它确认过的内容。</translation>
-    </message>
-    <message>
-        <source>%1 is rebuilt.</source>
-        <translation>%1 已重建。</translation>
-    </message>
-    <message>
-        <source>%1 are rebuilt.</source>
-        <translation>%1 已重建。</translation>
-    </message>
-    <message>
-        <source>A rebuilt server starts with a copy of the leader&apos;s term and log.</source>
-        <translation>重建的服务器以领导者的任期和日志副本启动。</translation>
-    </message>
-    <message>
         <source>%1 starts.</source>
         <translation>%1 启动。</translation>
     </message>
     <message>
         <source>%1 start.</source>
         <translation>%1 启动。</translation>
-    </message>
-    <message>
-        <source>A new server takes part once a configuration names it.</source>
-        <translation>新服务器被写入配置后才参与。</translation>
     </message>
     <message>
         <source>%1 resumes.</source>
@@ -6156,10 +5864,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 继续运行。</translation>
     </message>
     <message>
-        <source>A resumed server continues in its old role, with the messages and timers that have waited.</source>
-        <translation>恢复的服务器保持原来的角色，并处理等待中的消息和计时器。</translation>
-    </message>
-    <message>
         <source>%1 restart.</source>
         <translation>%1 重启。</translation>
     </message>
@@ -6168,56 +5872,20 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>网络出现分区：%1。</translation>
     </message>
     <message>
-        <source>The network is partly healed: %1.</source>
-        <translation>网络部分修复：%1。</translation>
-    </message>
-    <message>
-        <source>Only the side with %1 has a majority of the voters.</source>
-        <translation>只有 %1 所在的一侧拥有多数投票者。</translation>
-    </message>
-    <message>
         <source>The network is healed.</source>
         <translation>网络已修复。</translation>
-    </message>
-    <message>
-        <source>No link is cut any more. The servers notice that only by the next messages.</source>
-        <translation>不再有断开的链路。服务器要通过后续消息才会察觉。</translation>
     </message>
     <message>
         <source>%1 is cut</source>
         <translation>%1已断开</translation>
     </message>
     <message>
-        <source>%1 links are cut.</source>
-        <translation>%1 条链路已断开。</translation>
-    </message>
-    <message>
         <source>%1 is healed</source>
         <translation>%1已修复</translation>
     </message>
     <message>
-        <source>%1 links are healed.</source>
-        <translation>%1 条链路已修复。</translation>
-    </message>
-    <message>
-        <source>Other links are still cut.</source>
-        <translation>其他链路仍然断开。</translation>
-    </message>
-    <message>
-        <source>%1 still acts as leader, but has no majority within reach.</source>
-        <translation>%1 仍以领导者自居，但联系不到多数派。</translation>
-    </message>
-    <message>
         <source>You %1.</source>
         <translation>你%1。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is not committed yet, and can still be lost.</source>
-        <translation>条目 %1 尚未提交，仍可能丢失。</translation>
-    </message>
-    <message>
-        <source>It goes out with a heartbeat.</source>
-        <translation>它将随心跳发出。</translation>
     </message>
     <message>
         <source>It needs copies on %1 voters.</source>
@@ -6230,58 +5898,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
     <message>
         <source>%1 store %2.</source>
         <translation>%1 存储 %2。</translation>
-    </message>
-    <message>
-        <source>%1 sent that as leader of term %2, which it is no longer.</source>
-        <translation>%1 发送时是任期 %2 的领导者，现在已不是。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is of the older term %2. However many copies it has, %3 cannot commit it by counting them.</source>
-        <translation>条目 %1 属于较早的任期 %2。无论有多少副本，%3 都不能靠计数来提交它。</translation>
-    </message>
-    <message>
-        <source>%1 counts a copy only when the confirmation arrives. It needs %2 voters.</source>
-        <translation>确认到达后，%1 才计入副本。它需要 %2 的投票者。</translation>
-    </message>
-    <message>
-        <source>The commitIndex of the leader %1 is %2 now.</source>
-        <translation>领导者 %1 的 commitIndex 现在是 %2。</translation>
-    </message>
-    <message>
-        <source>%1, which is no majority</source>
-        <translation>%1，不构成多数派</translation>
-    </message>
-    <message>
-        <source>%1, both majorities</source>
-        <translation>%1，两个多数派都满足</translation>
-    </message>
-    <message>
-        <source>%1, a majority</source>
-        <translation>%1，构成多数派</translation>
-    </message>
-    <message>
-        <source>%1 has counted the copies on %2: %3.</source>
-        <translation>%1 统计了 %2 上的副本：%3。</translation>
-    </message>
-    <message>
-        <source>%1 has counted the copies of its no-op on %2: %3.</source>
-        <translation>%1 统计了它的 no-op 在 %2 上的副本：%3。</translation>
-    </message>
-    <message>
-        <source>%1 has counted the copies of entry %4 on %2: %3.</source>
-        <translation>%1 统计了条目 %4 在 %2 上的副本：%3。</translation>
-    </message>
-    <message>
-        <source>Entries %1 to %2 are committed.</source>
-        <translation>条目 %1 至 %2 已提交。</translation>
-    </message>
-    <message>
-        <source>That entry is of an older term, so this is not safe.</source>
-        <translation>该条目属于较早的任期，因此这不安全。</translation>
-    </message>
-    <message>
-        <source>Entries of older terms are committed with it, never by their own count.</source>
-        <translation>较早任期的条目随之提交，从不靠它们自己的副本数。</translation>
     </message>
     <message>
         <source>%1 raises its commitIndex to %2.</source>
@@ -6308,24 +5924,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 不承认 %2 是领导者。</translation>
     </message>
     <message>
-        <source>The AppendEntries of %1 has term %2. The reply names the higher term %3.</source>
-        <translation>%1 的 AppendEntries 带有任期 %2。回复给出更高的任期 %3。</translation>
-    </message>
-    <message>
         <source>a heartbeat from %1</source>
         <translation>来自 %1 的心跳</translation>
-    </message>
-    <message>
-        <source>entries from %1</source>
-        <translation>来自 %1 的条目</translation>
-    </message>
-    <message>
-        <source>The message builds on entry %1 of term %2, but on %3 that entry has term %4.</source>
-        <translation>消息接在任期 %2 的条目 %1 之后，但在 %3 上该条目的任期是 %4。</translation>
-    </message>
-    <message>
-        <source>The message builds on entry %1 of term %2, which is missing on %3.</source>
-        <translation>消息接在任期 %2 的条目 %1 之后，而 %3 没有该条目。</translation>
     </message>
     <message>
         <source>%1 refuses %2.</source>
@@ -6344,64 +5944,16 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 为 %3 回退到条目 %2。</translation>
     </message>
     <message>
-        <source>an older copy of %1</source>
-        <translation>%1 的一个旧副本</translation>
-    </message>
-    <message>
         <source>%1 delete %2.</source>
         <translation>%1 删除 %2。</translation>
-    </message>
-    <message>
-        <source>Entry %1 had term %2, and %3 replaces it with one of term %4.</source>
-        <translation>条目 %1 原属任期 %2，%3 用任期 %4 的条目替换它。</translation>
-    </message>
-    <message>
-        <source>The client sent %1 again, and it is committed as entry %2.</source>
-        <translation>客户端重发了 %1，它已作为条目 %2 提交。</translation>
-    </message>
-    <message>
-        <source>The deleted entry was never committed.</source>
-        <translation>被删除的条目从未提交。</translation>
-    </message>
-    <message>
-        <source>The deleted entries were never committed.</source>
-        <translation>被删除的条目从未提交。</translation>
     </message>
     <message>
         <source>%1 have caught up.</source>
         <translation>%1 已追上。</translation>
     </message>
     <message>
-        <source>%1 has sent the missing %2. An entry of an older term is not committed by its copies, however many.</source>
-        <translation>%1 发来了缺少的%2。较早任期的条目不会因副本多而提交。</translation>
-    </message>
-    <message>
-        <source>More is missing: the log of %1 goes up to entry %2.</source>
-        <translation>还有缺失：%1 的日志到条目 %2 为止。</translation>
-    </message>
-    <message>
-        <source>The message from %1 fits the log.</source>
-        <translation>来自 %1 的消息与日志吻合。</translation>
-    </message>
-    <message>
-        <source>%1 takes a snapshot.</source>
-        <translation>%1 生成快照。</translation>
-    </message>
-    <message>
-        <source>%1 take snapshots.</source>
-        <translation>%1 生成快照。</translation>
-    </message>
-    <message>
-        <source>A snapshot stands for the entries up to %1, so the log can drop them.</source>
-        <translation>快照代表截至 %1 的条目，因此日志可以丢掉它们。</translation>
-    </message>
-    <message>
         <source>%1 gives up the change of members.</source>
         <translation>%1 放弃成员变更。</translation>
-    </message>
-    <message>
-        <source>%1 was to become a voter, but has not answered in time.</source>
-        <translation>%1 本应成为投票者，但没有及时回复。</translation>
     </message>
     <message>
         <source>the no-op</source>
@@ -6418,38 +5970,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
     <message>
         <source>%1 servers</source>
         <translation>%1 台服务器</translation>
-    </message>
-    <message>
-        <source>Three</source>
-        <translation>3</translation>
-    </message>
-    <message>
-        <source>Four</source>
-        <translation>4</translation>
-    </message>
-    <message>
-        <source>Five</source>
-        <translation>5</translation>
-    </message>
-    <message>
-        <source>%1 followers</source>
-        <translation>%1 个跟随者</translation>
-    </message>
-    <message>
-        <source>More happens at the same time.</source>
-        <translation>同一时刻还发生了其他事。</translation>
-    </message>
-    <message>
-        <source>%1 sends %2.</source>
-        <translation>%1 发送 %2。</translation>
-    </message>
-    <message>
-        <source>Undone: %1.</source>
-        <translation>已撤销：%1。</translation>
-    </message>
-    <message>
-        <source>The run is as it was before that action.</source>
-        <translation>运行回到了该操作之前的状态。</translation>
     </message>
     <message>
         <source>Why did %1 start an election?</source>
@@ -6520,10 +6040,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>多数派的选票已经到达。它不等其余的。</translation>
     </message>
     <message>
-        <source>Its voters are no majority.</source>
-        <translation>投给它的服务器不构成多数派。</translation>
-    </message>
-    <message>
         <source>It leads term %1. For each follower, it guesses nextIndex, and knows nothing yet.</source>
         <translation>它领导任期 %1。对每个跟随者，它猜测 nextIndex，还没有任何确认。</translation>
     </message>
@@ -6576,10 +6092,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 知道多数派拥有条目 %2（matchIndex）。</translation>
     </message>
     <message>
-        <source>%1 knows of no majority that has entry %2.</source>
-        <translation>%1 并不知道有多数派拥有条目 %2。</translation>
-    </message>
-    <message>
         <source>Entry %1 is of the leader&apos;s own term.</source>
         <translation>条目 %1 属于领导者自己的任期。</translation>
     </message>
@@ -6618,14 +6130,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
     <message>
         <source>Why did %1 go back?</source>
         <translation>%1 为什么回退？</translation>
-    </message>
-    <message>
-        <source>%1 has refused, so the guess was too high.</source>
-        <translation>%1 拒绝了，说明猜得太高。</translation>
-    </message>
-    <message>
-        <source>So it guesses again. What it knows stays the same.</source>
-        <translation>于是它再猜一次。已知的部分不变。</translation>
     </message>
     <message>
         <source>Why did %1 delete %2?</source>
@@ -6696,80 +6200,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>它还告知哪些条目已提交。</translation>
     </message>
     <message>
-        <source>The majority does not shrink when voters fail.</source>
-        <translation>投票者出故障时，多数派所需的数量不会减少。</translation>
-    </message>
-    <message>
         <source>its vote of term %1</source>
         <translation>它在任期 %1 的投票</translation>
-    </message>
-    <message>
-        <source>%1 has lost %2.</source>
-        <translation>%1 丢失了%2。</translation>
-    </message>
-    <message>
-        <source>It begins as a follower in term %1, with the vote and the log that are in its file.</source>
-        <translation>它以任期 %1 的跟随者身份开始，带着文件中的投票和日志。</translation>
-    </message>
-    <message>
-        <source>Each begins as a follower, with the term, the vote and the log that are in its file.</source>
-        <translation>每台都以跟随者身份开始，带着文件中的任期、投票和日志。</translation>
-    </message>
-    <message>
-        <source>No running server has a majority of the voters within reach.</source>
-        <translation>没有一台运行中的服务器能联系到多数投票者。</translation>
-    </message>
-    <message>
-        <source>Links within a side are cut too.</source>
-        <translation>同一侧内部也有链路被切断。</translation>
-    </message>
-    <message>
-        <source>No order of the calls explains the answers that the clients got.</source>
-        <translation>这些调用的任何顺序都无法解释客户端得到的回答。</translation>
-    </message>
-    <message>
-        <source>An entry at that index was committed before.</source>
-        <translation>该索引上此前已有条目被提交。</translation>
-    </message>
-    <message>
-        <source>After a refusal, it lowers nextIndex from %1 to %2. nextIndex is a guess; only matchIndex was confirmed.</source>
-        <translation>收到拒绝后，它把 nextIndex 从 %1 降到 %2。nextIndex 只是猜测；只有 matchIndex 得到过确认。</translation>
-    </message>
-    <message>
-        <source>Leading at the start: %1.</source>
-        <translation>开始时的领导者：%1。</translation>
-    </message>
-    <message>
-        <source>Down at the start: %1.</source>
-        <translation>开始时已停机：%1。</translation>
-    </message>
-    <message>
-        <source>With cut links at the start: %1.</source>
-        <translation>开始时有链路被切断：%1。</translation>
-    </message>
-    <message>
-        <source>%1 is elected in term %2, after %3 without a working leader.</source>
-        <translation>%1 在任期 %2 当选，此前有 %3 没有能工作的领导者。</translation>
-    </message>
-    <message>
-        <source>its terms after %1, with any votes in them</source>
-        <translation>任期 %1 之后的任期及其中的投票</translation>
-    </message>
-    <message>
-        <source>This includes entry %1, the joint configuration.</source>
-        <translation>其中包括条目 %1，即联合配置。</translation>
-    </message>
-    <message>
-        <source>This includes entry %1, the new configuration.</source>
-        <translation>其中包括条目 %1，即新配置。</translation>
-    </message>
-    <message>
-        <source>%1 has sent the missing %2. Their logs are the same now.</source>
-        <translation>%1 已发送缺少的%2。它们的日志现在相同。</translation>
-    </message>
-    <message>
-        <source>Just before: %1</source>
-        <translation>就在此前：%1</translation>
     </message>
     <message>
         <source>It has given its one vote of that term already.</source>
@@ -6784,10 +6216,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>跟随者只能通过之后的 AppendEntries 得知提交。</translation>
     </message>
     <message>
-        <source>%1 has refused a message of an earlier term.</source>
-        <translation>%1 拒绝了一条较早任期的消息。</translation>
-    </message>
-    <message>
         <source>Step on to see what the servers make of it.</source>
         <translation>继续单步，看看服务器如何应对。</translation>
     </message>
@@ -6796,344 +6224,16 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>结果相同的还有：%1。</translation>
     </message>
     <message>
-        <source>With a given term or log, which need not come from a real run: %1.</source>
-        <translation>任期或日志是给定的，未必来自真实的运行：%1。</translation>
-    </message>
-    <message>
-        <source>The votes of term %1 were split, and no candidate had a majority.</source>
-        <translation>任期 %1 的选票被瓜分，没有候选人获得多数。</translation>
-    </message>
-    <message>
-        <source>its snapshot up to entry %1</source>
-        <translation>到条目 %1 为止的快照</translation>
-    </message>
-    <message>
-        <source>%1 have lost entries, snapshots, terms or votes.</source>
-        <translation>%1丢失了条目、快照、任期或投票。</translation>
-    </message>
-    <message>
-        <source>It lowers nextIndex from %1 to %2, since an old message from an earlier term has been refused.</source>
-        <translation>由于一条较早任期的旧消息被拒绝，它把 nextIndex 从 %1 降到 %2。</translation>
-    </message>
-    <message>
-        <source>At the start, the rule “%1” is off on %2.</source>
-        <translation>开始时，规则“%1”在 %2 上已关闭。</translation>
-    </message>
-    <message>
-        <source>The server read it before the reply left.</source>
-        <translation>服务器在回复发出之前读取了它。</translation>
-    </message>
-    <message>
-        <source>the latest changes of its log</source>
-        <translation>日志最近的改动</translation>
-    </message>
-    <message>
-        <source>The message left %1 before its crash. Now %1 counts no copies any more.</source>
-        <translation>这条消息在 %1 崩溃前就已发出。现在 %1 不再清点副本。</translation>
-    </message>
-    <message>
-        <source>No such message is under way, so nothing changes.</source>
-        <translation>没有这样的消息在传输中，所以没有任何变化。</translation>
-    </message>
-    <message>
-        <source>That hits one message that its receiver has yet to handle.</source>
-        <translation>这影响到一条接收方尚未处理的消息。</translation>
-    </message>
-    <message>
-        <source>That hits %1 messages that their receivers have yet to handle.</source>
-        <translation>这影响到 %1 条接收方尚未处理的消息。</translation>
-    </message>
-    <message>
-        <source>That concerns only those that are under way now, if there are any.</source>
-        <translation>这只涉及此刻正在传输的消息（如果有的话）。</translation>
-    </message>
-    <message>
-        <source>Timers can expire meanwhile, but no message arrives.</source>
-        <translation>在此期间计时器可能到期，但不会有消息到达。</translation>
-    </message>
-    <message>
-        <source>A message now arrives only when you deliver it. The story tells only its effects.</source>
-        <translation>现在消息只有在你投递时才会到达。叙述只讲它的效果。</translation>
-    </message>
-    <message>
-        <source>Messages arrive automatically.</source>
-        <translation>消息会自动到达。</translation>
-    </message>
-    <message>
-        <source>No server has sent it, but it acts like a real one of term %1. Raft does not protect against that.</source>
-        <translation>没有服务器发送过它，但它的作用与任期 %1 的真实消息相同。Raft 对此不作防护。</translation>
-    </message>
-    <message>
-        <source>It has applied nothing that is not in a snapshot, so it takes none.</source>
-        <translation>它应用过的内容都已在快照中，所以不生成快照。</translation>
-    </message>
-    <message>
-        <source>That is only a request. Members change when a leader appends a configuration.</source>
-        <translation>这只是一个请求。领导者追加配置时，成员才会改变。</translation>
-    </message>
-    <message>
-        <source>That is only a request. A successor has to win an election.</source>
-        <translation>这只是一个请求。继任者必须赢得选举。</translation>
-    </message>
-    <message>
-        <source>this request</source>
-        <translation>这个请求</translation>
-    </message>
-    <message>
-        <source>%1 is handing its leadership over, and does not take %2.</source>
-        <translation>%1 正在移交领导权，不接受 %2。</translation>
-    </message>
-    <message>
-        <source>Only a leader can answer %2, and %1 knows none.</source>
-        <translation>只有领导者能回答 %2，而 %1 不知道谁是领导者。</translation>
-    </message>
-    <message>
-        <source>Only a leader can answer %3. %1 takes %2 for the leader, which it is not now.</source>
-        <translation>只有领导者能回答 %3。%1 以为 %2 是领导者，但它现在不是。</translation>
-    </message>
-    <message>
-        <source>%3 was elected in term %1, but no heartbeat has reached the candidate %2.</source>
-        <translation>%3 已在任期 %1 当选，但候选人 %2 没有收到心跳。</translation>
-    </message>
-    <message>
-        <source>In term %1, %3 refused to vote for %2, whose log is less up to date.</source>
-        <translation>在任期 %1，%3 拒绝投票给 %2，因为它的日志不够新。</translation>
-    </message>
-    <message>
-        <source>In term %1, %2 had only %4 votes. %3 did not vote for it.</source>
-        <translation>在任期 %1，%2 只有 %4 票。%3 没有投票给它。</translation>
-    </message>
-    <message>
-        <source>In term %1, %2 had only %4 votes. Messages to or from %3 were lost.</source>
-        <translation>在任期 %1，%2 只有 %4 票。发往或来自 %3 的消息丢失了。</translation>
-    </message>
-    <message>
-        <source>In term %1, %2 had only %4 votes. No others arrived in time.</source>
-        <translation>在任期 %1，%2 只有 %4 票。其他选票没有及时到达。</translation>
-    </message>
-    <message>
-        <source>In term %1, %2 had only %4 votes. No others arrived in time; on %3, votes and requests for votes wait for a save.</source>
-        <translation>在任期 %1，%2 只有 %4 票。其他选票没有及时到达；在 %3 上，选票和投票请求在等待保存。</translation>
-    </message>
-    <message>
-        <source>%1 voted differently in that term.</source>
-        <translation>%1 在该任期把票投给了别人。</translation>
-    </message>
-    <message>
-        <source>%1 did not vote for %2.</source>
-        <translation>%1 没有投票给 %2。</translation>
-    </message>
-    <message>
-        <source>%1 voted for %2, but no such reply has arrived.</source>
-        <translation>%1 投票给了 %2，但这样的回复没有到达。</translation>
-    </message>
-    <message>
-        <source>%1 crashed before the vote was saved and sent.</source>
-        <translation>%1 在选票保存并发出之前崩溃了。</translation>
-    </message>
-    <message>
-        <source>Asking does not raise the term of a voter. An election follows only if a majority agrees.</source>
-        <translation>询问不会提高投票者的任期。只有多数派同意，才会进行选举。</translation>
-    </message>
-    <message>
-        <source>By its latest configuration, its own vote does not count. It needs %1 votes of others.</source>
-        <translation>按它最新的配置，它自己的票不算数。它需要其他服务器的 %1 票。</translation>
-    </message>
-    <message>
-        <source>Your action has made its election timer expire.</source>
-        <translation>你的操作使它的选举计时器到期了。</translation>
-    </message>
-    <message>
-        <source>Your action has made their election timers expire.</source>
-        <translation>你的操作使它们的选举计时器到期了。</translation>
-    </message>
-    <message>
-        <source>Earlier elections of %1 without a majority within reach are left out.</source>
-        <translation>%1 此前联系不到多数派的选举已略去。</translation>
-    </message>
-    <message>
-        <source>%1 votes for %2 in term %3.</source>
-        <translation>%1 在任期 %3 投票给 %2。</translation>
-    </message>
-    <message>
-        <source>%1 vote for %2 in term %3.</source>
-        <translation>%1 在任期 %3 投票给 %2。</translation>
-    </message>
-    <message>
-        <source>A yes promises nothing, and changes no term and no vote.</source>
-        <translation>同意不是承诺，也不改变任期和选票。</translation>
-    </message>
-    <message>
-        <source>%1 hold pre-votes for term %2.</source>
-        <translation>%1 为任期 %2 进行预投票。</translation>
-    </message>
-    <message>
-        <source>%1 gives up its pre-vote.</source>
-        <translation>%1 放弃预投票。</translation>
-    </message>
-    <message>
-        <source>%1 give up their pre-votes.</source>
-        <translation>%1 放弃预投票。</translation>
-    </message>
-    <message>
-        <source>A message from %1 shows that %1 was elected in term %2.</source>
-        <translation>来自 %1 的消息表明 %1 已在任期 %2 当选。</translation>
-    </message>
-    <message>
-        <source>Too few voters of its latest configuration have answered it within an election timeout.</source>
-        <translation>在一个选举超时之内，它最新配置中回复它的投票者太少。</translation>
-    </message>
-    <message>
-        <source>That was not saved yet, and Raft relies only on saved state.</source>
-        <translation>这些尚未保存，而 Raft 只依赖已保存的状态。</translation>
-    </message>
-    <message>
-        <source>A power failure also loses saves that are only in the disk&apos;s cache.</source>
-        <translation>断电还会丢失仅在磁盘缓存中的保存内容。</translation>
-    </message>
-    <message>
-        <source>Nobody tells the others.</source>
-        <translation>没有人通知其他服务器。</translation>
-    </message>
-    <message>
-        <source>Only saved state survives: at most term, vote, log and snapshot.</source>
-        <translation>只有已保存的状态会留下：至多是任期、选票、日志和快照。</translation>
-    </message>
-    <message>
         <source>%1 is stopped.</source>
         <translation>%1 被停止。</translation>
-    </message>
-    <message>
-        <source>Raft itself stops no server. This one is no member in the latest configuration.</source>
-        <translation>Raft 本身不会停止任何服务器。这台服务器不是最新配置的成员。</translation>
-    </message>
-    <message>
-        <source>%1 has no link to %2.</source>
-        <translation>%1 与 %2 之间没有链路。</translation>
-    </message>
-    <message>
-        <source>A cut link drops messages, without any error for the sender.</source>
-        <translation>断开的链路会丢弃消息，发送方不会收到任何错误。</translation>
-    </message>
-    <message>
-        <source>One link that was cut before is healed.</source>
-        <translation>此前断开的一条链路已恢复。</translation>
-    </message>
-    <message>
-        <source>%1 links that were cut before are healed.</source>
-        <translation>此前断开的 %1 条链路已恢复。</translation>
     </message>
     <message>
         <source>Entry %1 counts as committed, but no majority has it.</source>
         <translation>条目 %1 被视为已提交，但没有多数派拥有它。</translation>
     </message>
     <message>
-        <source>Voters: %1.</source>
-        <translation>投票者：%1。</translation>
-    </message>
-    <message>
-        <source>Old voters: %1. New voters: %2.</source>
-        <translation>旧投票者：%1。新投票者：%2。</translation>
-    </message>
-    <message>
-        <source>Entry %1 needs copies on %2 voters. Within reach and not in a later term: only %3.</source>
-        <translation>条目 %1 需要 %2 个投票者上的副本。可联系且不在更晚任期的：只有 %3。</translation>
-    </message>
-    <message>
-        <source>Its commit needs %1.</source>
-        <translation>提交它需要 %1。</translation>
-    </message>
-    <message>
-        <source>That is the last of %1 commits in this instant.</source>
-        <translation>这是同一时刻 %1 次提交中的最后一次。</translation>
-    </message>
-    <message>
-        <source>%1 adds %2 to leader_logs.db.</source>
-        <translation>%1 把%2 写入 leader_logs.db。</translation>
-    </message>
-    <message>
-        <source>A later AppendEntries from %1 says so in leaderCommit. Only then does a follower apply entry %2.</source>
-        <translation>%1 之后的 AppendEntries 在 leaderCommit 中告知此事。跟随者这时才应用条目 %2。</translation>
-    </message>
-    <message>
-        <source>An AppendEntries from %1 ends earlier, at index %2. Only a conflict deletes entries, and there is none.</source>
-        <translation>来自 %1 的 AppendEntries 更早结束，止于索引 %2。只有冲突才会删除条目，而这里没有冲突。</translation>
-    </message>
-    <message>
-        <source>Not among the voters at the start: %1.</source>
-        <translation>开始时不是投票者：%1。</translation>
-    </message>
-    <message>
-        <source>At the start, saving only on your request: %1.</source>
-        <translation>开始时仅按你的请求保存：%1。</translation>
-    </message>
-    <message>
-        <source>Such a leader answers every read at once, without asking others.</source>
-        <translation>这样的领导者会立即回答每个读请求，不询问其他服务器。</translation>
-    </message>
-    <message>
-        <source>%1 has told %2 to take over, without waiting for a timer. No voter ignores such a request.</source>
-        <translation>%1 已让 %2 接任，无需等待计时器。投票者不会忽略这样的请求。</translation>
-    </message>
-    <message>
-        <source>That was not saved.</source>
-        <translation>这些没有保存。</translation>
-    </message>
-    <message>
-        <source>A restart finds the earlier damage on %1.</source>
-        <translation>重启时发现了 %1 上此前的损坏。</translation>
-    </message>
-    <message>
-        <source>The servers differ about who the voters are.</source>
-        <translation>各服务器对谁是投票者看法不一。</translation>
-    </message>
-    <message>
-        <source>With a rule off, only its new voters count: %1.</source>
-        <translation>有一条规则已关闭，所以只计它的新投票者：%1。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is now on %2.</source>
-        <translation>条目 %1 现在在 %2 上。</translation>
-    </message>
-    <message>
-        <source>After another message: %1</source>
-        <translation>收到另一条消息之后：%1</translation>
-    </message>
-    <message>
-        <source>That heals the links between servers, and delivers messages without delay. It may force an election that no voter can ignore.</source>
-        <translation>这会修复服务器之间的链路，并立即送达消息。它可能强制发起一次任何投票者都不能忽略的选举。</translation>
-    </message>
-    <message>
-        <source>%3 was elected in term %1. Its configuration leaves out %2, which gets no heartbeats and does not know that.</source>
-        <translation>%3 在任期 %1 当选。它的配置不含 %2，因此 %2 收不到心跳，也不知道这一点。</translation>
-    </message>
-    <message>
-        <source>%1 ignores this request of %2 and keeps its term. A server may do so as leader, or for one election timeout after a leader&apos;s message or a restart.</source>
-        <translation>%1 忽略 %2 的这个请求，并保持自己的任期。服务器身为领导者时，或在收到领导者的消息或重启后的一个选举超时内，可能这样做。</translation>
-    </message>
-    <message>
-        <source>No vote from %1 either.</source>
-        <translation>%1 也没有投票给它。</translation>
-    </message>
-    <message>
         <source>Still acting as leader of an older term: %1.</source>
         <translation>仍以较早任期的领导者身份行事：%1。</translation>
-    </message>
-    <message>
-        <source>%1 still acts as leader of an older term, in which it can commit no new entry.</source>
-        <translation>%1 仍以较早任期的领导者身份行事，但在该任期内无法提交新条目。</translation>
-    </message>
-    <message>
-        <source>%1 still act as leaders of older terms, in which they can commit no new entry.</source>
-        <translation>%1 仍以较早任期的领导者身份行事，但在这些任期内无法提交新条目。</translation>
-    </message>
-    <message>
-        <source>Your action makes %1 append a no-op.</source>
-        <translation>你的操作让 %1 追加一个空操作。</translation>
-    </message>
-    <message>
-        <source>Older entries are committed only with one of the leader&apos;s term.</source>
-        <translation>较早的条目只能随领导者本任期的条目一起提交。</translation>
     </message>
     <message>
         <source>A vote is saved before it is sent, so it outlasts a restart.</source>
@@ -7148,6 +6248,897 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>所以它等待一个本任期的条目，提交该条目时会一并提交它。</translation>
     </message>
     <message>
+        <source>Copies alone cannot commit an older term&apos;s entry.</source>
+        <translation>仅凭副本数不能提交旧任期的条目。</translation>
+    </message>
+    <message>
+        <source>Only %1 can store that, which is no majority.</source>
+        <translation>只有 %1 能存储，不构成多数派。</translation>
+    </message>
+    <message>
+        <source>Old and new voters each need a majority.</source>
+        <translation>新旧投票者各自都需要多数派。</translation>
+    </message>
+    <message>
+        <source>It can still be lost.</source>
+        <translation>它仍可能丢失。</translation>
+    </message>
+    <message>
+        <source>%1 has sent it again after a loss.</source>
+        <translation>消息丢失后，%1 重发了它。</translation>
+    </message>
+    <message>
+        <source>%1 waits for confirmations.</source>
+        <translation>%1 等待确认。</translation>
+    </message>
+    <message>
+        <source>The voters are %1.</source>
+        <translation>投票者是 %1。</translation>
+    </message>
+    <message>
+        <source>An entry of term %1 commits the older ones too.</source>
+        <translation>任期 %1 的条目连带提交了更早的条目。</translation>
+    </message>
+    <message>
+        <source>A leader begins with this empty entry.</source>
+        <translation>领导者以这个空条目开始。</translation>
+    </message>
+    <message>
+        <source>%1 are enough, even with %2 down.</source>
+        <translation>即使 %2 宕机，%1 也足够。</translation>
+    </message>
+    <message>
+        <source>%1 confirmed it.</source>
+        <translation>%1 已确认。</translation>
+    </message>
+    <message>
+        <source>It is in leader_logs.db.</source>
+        <translation>它已写入 leader_logs.db。</translation>
+    </message>
+    <message>
+        <source>That index was committed before.</source>
+        <translation>该索引此前已提交。</translation>
+    </message>
+    <message>
+        <source>A later message from %1 says so.</source>
+        <translation>%1 随后的消息告知了这一点。</translation>
+    </message>
+    <message>
+        <source>A late message deletes nothing without a conflict.</source>
+        <translation>没有冲突时，迟到的消息不会删除条目。</translation>
+    </message>
+    <message>
+        <source>a message from %1</source>
+        <translation>%1 的消息</translation>
+    </message>
+    <message>
+        <source>Entry %1 is missing there.</source>
+        <translation>那里缺少条目 %1。</translation>
+    </message>
+    <message>
+        <source>Entry %1 has term %2 there, not %3.</source>
+        <translation>那里条目 %1 的任期是 %2，而不是 %3。</translation>
+    </message>
+    <message>
+        <source>Its nextIndex was only a guess.</source>
+        <translation>它的 nextIndex 只是猜测。</translation>
+    </message>
+    <message>
+        <source>A second copy is committed as entry %1.</source>
+        <translation>另一份副本已作为条目 %1 提交。</translation>
+    </message>
+    <message>
+        <source>That was never committed, and %1 has term %2 there.</source>
+        <translation>它从未提交，而 %1 在该处的任期是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has an entry of term %2 there.</source>
+        <translation>%1 在该处有任期 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>%1 has sent the missing %2.</source>
+        <translation>%1 发来了缺少的%2。</translation>
+    </message>
+    <message>
+        <source>%1 installs a snapshot from %2.</source>
+        <translation>%1 安装来自 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>It stands for the entries up to %1.</source>
+        <translation>它代表直到 %1 的条目。</translation>
+    </message>
+    <message>
+        <source>%1 takes a snapshot up to entry %2.</source>
+        <translation>%1 生成直到条目 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>%1 take snapshots up to entry %2.</source>
+        <translation>%1 生成直到条目 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>The log can drop those entries.</source>
+        <translation>日志可以丢弃这些条目。</translation>
+    </message>
+    <message>
+        <source>Leaders now answer reads by lease.</source>
+        <translation>领导者现在凭租约回答读请求。</translation>
+    </message>
+    <message>
+        <source>Leaders now answer reads after a round of heartbeats.</source>
+        <translation>领导者现在在一轮心跳之后回答读请求。</translation>
+    </message>
+    <message>
+        <source>Leaders now answer reads through the log.</source>
+        <translation>领导者现在通过日志回答读请求。</translation>
+    </message>
+    <message>
+        <source>Saves now take %1.</source>
+        <translation>持久化现在需要 %1。</translation>
+    </message>
+    <message>
+        <source>A setting changes: %1.</source>
+        <translation>设置有变：%1。</translation>
+    </message>
+    <message>
+        <source>%1 is now on.</source>
+        <translation>%1现已启用。</translation>
+    </message>
+    <message>
+        <source>%1 is now off.</source>
+        <translation>%1现已关闭。</translation>
+    </message>
+    <message>
+        <source>%1 is now %2.</source>
+        <translation>%1现在是 %2。</translation>
+    </message>
+    <message>
+        <source>That concerns %1.</source>
+        <translation>这涉及 %1。</translation>
+    </message>
+    <message>
+        <source>Other settings change too.</source>
+        <translation>其他设置也有变化。</translation>
+    </message>
+    <message>
+        <source>Election timers are set to expire together.</source>
+        <translation>选举计时器被设为同时到期。</translation>
+    </message>
+    <message>
+        <source>Election timers are set apart.</source>
+        <translation>选举计时器被错开。</translation>
+    </message>
+    <message>
+        <source>The cluster is brought to rest.</source>
+        <translation>集群被带入稳定状态。</translation>
+    </message>
+    <message>
+        <source>All clocks jump by %1.</source>
+        <translation>所有时钟向前跳 %1。</translation>
+    </message>
+    <message>
+        <source>Time jumps by %2 on %1.</source>
+        <translation>%1 上的时间向前跳 %2。</translation>
+    </message>
+    <message>
+        <source>The network duplicates a message.</source>
+        <translation>网络复制了一条消息。</translation>
+    </message>
+    <message>
+        <source>The network delays messages by %1.</source>
+        <translation>网络把消息延迟 %1。</translation>
+    </message>
+    <message>
+        <source>A made-up %2 reaches %1.</source>
+        <translation>一条伪造的 %2 到达 %1。</translation>
+    </message>
+    <message>
+        <source>%1 saves its state.</source>
+        <translation>%1 持久化它的状态。</translation>
+    </message>
+    <message>
+        <source>Saved state is damaged on %1.</source>
+        <translation>%1 上已持久化的状态损坏。</translation>
+    </message>
+    <message>
+        <source>The leader is asked to change the members.</source>
+        <translation>领导者被要求变更成员。</translation>
+    </message>
+    <message>
+        <source>Messages now wait until they are delivered.</source>
+        <translation>消息现在会一直等到被送达。</translation>
+    </message>
+    <message>
+        <source>Messages now travel on their own.</source>
+        <translation>消息现在自动传送。</translation>
+    </message>
+    <message>
+        <source>Raft does not protect against that.</source>
+        <translation>Raft 对此没有防护。</translation>
+    </message>
+    <message>
+        <source>Every message is lost.</source>
+        <translation>每条消息都会丢失。</translation>
+    </message>
+    <message>
+        <source>It has applied nothing new.</source>
+        <translation>它没有应用新的条目。</translation>
+    </message>
+    <message>
+        <source>The answer is dropped.</source>
+        <translation>回复被丢弃。</translation>
+    </message>
+    <message>
+        <source>The client cannot know whether its command took effect.</source>
+        <translation>客户端无法知道命令是否生效。</translation>
+    </message>
+    <message>
+        <source>The vote of %1 is dropped.</source>
+        <translation>%1 的选票被丢弃。</translation>
+    </message>
+    <message>
+        <source>A vote counts only if it arrives.</source>
+        <translation>选票送达才算数。</translation>
+    </message>
+    <message>
+        <source>one message</source>
+        <translation>一条消息</translation>
+    </message>
+    <message>
+        <source>%1 messages</source>
+        <translation>%1 条消息</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>来自 %2 的%1</translation>
+    </message>
+    <message>
+        <source>You drop %1.</source>
+        <translation>你丢弃%1。</translation>
+    </message>
+    <message>
+        <source>The network drops %1.</source>
+        <translation>网络丢弃%1。</translation>
+    </message>
+    <message>
+        <source>A leader sends unconfirmed entries again.</source>
+        <translation>领导者会重发未确认的条目。</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>%1 lose a part of their state.</source>
+        <translation>%1 丢失了部分状态。</translation>
+    </message>
+    <message>
+        <source>%1 loses %2, not yet saved.</source>
+        <translation>%1 丢失尚未持久化的%2。</translation>
+    </message>
+    <message>
+        <source>%1 loses %2 with the disk&apos;s cache.</source>
+        <translation>%1 随磁盘缓存丢失%2。</translation>
+    </message>
+    <message>
+        <source>A rule is off: %1 loses %2.</source>
+        <translation>一条规则已关闭：%1 丢失%2。</translation>
+    </message>
+    <message>
+        <source>%1 loses %2.</source>
+        <translation>%1 丢失%2。</translation>
+    </message>
+    <message>
+        <source>A majority can work again.</source>
+        <translation>多数派又可以工作了。</translation>
+    </message>
+    <message>
+        <source>No server reaches a majority now.</source>
+        <translation>现在没有服务器能联系到多数派。</translation>
+    </message>
+    <message>
+        <source>With %1 running, there is no majority.</source>
+        <translation>只有 %1 在运行，不构成多数派。</translation>
+    </message>
+    <message>
+        <source>%1 are stopped.</source>
+        <translation>%1 被停止。</translation>
+    </message>
+    <message>
+        <source>No reply comes from %1.</source>
+        <translation>%1 没有回复。</translation>
+    </message>
+    <message>
+        <source>Replies come from %1 again.</source>
+        <translation>%1 又有回复了。</translation>
+    </message>
+    <message>
+        <source>%1 cannot restart.</source>
+        <translation>%1 无法重启。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s log is copied to %1.</source>
+        <translation>领导者的日志被复制到 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is not committed. The next leader&apos;s log decides.</source>
+        <translation>%1 尚未提交，由下一任领导者的日志决定。</translation>
+    </message>
+    <message>
+        <source>A majority can go on.</source>
+        <translation>多数派可以继续工作。</translation>
+    </message>
+    <message>
+        <source>The heartbeats stop.</source>
+        <translation>心跳停止。</translation>
+    </message>
+    <message>
+        <source>%1 is safe.</source>
+        <translation>%1 是安全的。</translation>
+    </message>
+    <message>
+        <source>With a damaged file, it could break a promise.</source>
+        <translation>文件损坏后，它可能违背已作的确认。</translation>
+    </message>
+    <message>
+        <source>The committed members do not include %1.</source>
+        <translation>已提交的成员中没有 %1。</translation>
+    </message>
+    <message>
+        <source>A paused server keeps its state, but handles nothing.</source>
+        <translation>暂停的服务器保留状态，但不处理任何事件。</translation>
+    </message>
+    <message>
+        <source>A new server waits until it is made a member.</source>
+        <translation>新服务器要等到成为成员才参与。</translation>
+    </message>
+    <message>
+        <source>Term, vote and log come from the disk.</source>
+        <translation>任期、选票和日志从磁盘读回。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off.</source>
+        <translation>%1 被隔离。</translation>
+    </message>
+    <message>
+        <source>%1 links are cut</source>
+        <translation>%1 条链路被断开</translation>
+    </message>
+    <message>
+        <source>%1 links are healed</source>
+        <translation>%1 条链路已修复</translation>
+    </message>
+    <message>
+        <source>The leader %1 has no majority now.</source>
+        <translation>领导者 %1 现在没有多数派。</translation>
+    </message>
+    <message>
+        <source>The others are still a majority.</source>
+        <translation>其余服务器仍是多数派。</translation>
+    </message>
+    <message>
+        <source>Only %1 can form a majority.</source>
+        <translation>只有 %1 能构成多数派。</translation>
+    </message>
+    <message>
+        <source>This repeats %1 times.</source>
+        <translation>这重复了 %1 次。</translation>
+    </message>
+    <message>
+        <source>Elections keep failing.</source>
+        <translation>选举不断失败。</translation>
+    </message>
+    <message>
+        <source>%1 waits for a majority.</source>
+        <translation>%1 在等待多数派。</translation>
+    </message>
+    <message>
+        <source>%1 keeps sending %2.</source>
+        <translation>%1 不断重发 %2。</translation>
+    </message>
+    <message>
+        <source>%1 keeps trying.</source>
+        <translation>%1 不断尝试。</translation>
+    </message>
+    <message>
+        <source>%1 keep trying.</source>
+        <translation>%1 不断尝试。</translation>
+    </message>
+    <message>
+        <source>%1 voters are too few for an election.</source>
+        <translation>%1 投票者不足以完成选举。</translation>
+    </message>
+    <message>
+        <source>The votes are split.</source>
+        <translation>选票被瓜分。</translation>
+    </message>
+    <message>
+        <source>No candidate gets enough votes in time.</source>
+        <translation>没有候选者及时得到足够的选票。</translation>
+    </message>
+    <message>
+        <source>Too few servers run. Restarts would end that.</source>
+        <translation>运行的服务器太少，重启即可解决。</translation>
+    </message>
+    <message>
+        <source>No leader works yet.</source>
+        <translation>还没有正常工作的领导者。</translation>
+    </message>
+    <message>
+        <source>No answer of the leader arrives in time.</source>
+        <translation>领导者的回复没有及时到达。</translation>
+    </message>
+    <message>
+        <source>No answer came from %1 in time.</source>
+        <translation>%1 的回复没有及时到达。</translation>
+    </message>
+    <message>
+        <source>It has asked %1 in vain before.</source>
+        <translation>它之前询问 %1 没有结果。</translation>
+    </message>
+    <message>
+        <source>It cannot know that %1 is down.</source>
+        <translation>它无法知道 %1 已宕机。</translation>
+    </message>
+    <message>
+        <source>It cannot know that %1 is paused.</source>
+        <translation>它无法知道 %1 已暂停。</translation>
+    </message>
+    <message>
+        <source>It cannot know that nothing gets through.</source>
+        <translation>它无法知道消息送不过去。</translation>
+    </message>
+    <message>
+        <source>A client may ask any server.</source>
+        <translation>客户端可以询问任何服务器。</translation>
+    </message>
+    <message>
+        <source>It is handing its leadership over.</source>
+        <translation>它正在转移领导权。</translation>
+    </message>
+    <message>
+        <source>It knows no leader.</source>
+        <translation>它不知道谁是领导者。</translation>
+    </message>
+    <message>
+        <source>But %1 no longer leads.</source>
+        <translation>但 %1 已不是领导者。</translation>
+    </message>
+    <message>
+        <source>Only the leader takes commands.</source>
+        <translation>只有领导者接受命令。</translation>
+    </message>
+    <message>
+        <source>It knows the serial number.</source>
+        <translation>它认得这个序列号。</translation>
+    </message>
+    <message>
+        <source>%1 answers %2 at once.</source>
+        <translation>%1 立即回答 %2。</translation>
+    </message>
+    <message>
+        <source>Its lease says that it still leads.</source>
+        <translation>租约表明它仍是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 lets %2 wait.</source>
+        <translation>%1 让 %2 等待。</translation>
+    </message>
+    <message>
+        <source>A majority must first answer its heartbeats.</source>
+        <translation>多数派必须先回复它的心跳。</translation>
+    </message>
+    <message>
+        <source>It must first commit an entry of its term.</source>
+        <translation>它必须先提交本任期的条目。</translation>
+    </message>
+    <message>
+        <source>That took %1.</source>
+        <translation>用时 %1。</translation>
+    </message>
+    <message>
+        <source>There is no value.</source>
+        <translation>没有值。</translation>
+    </message>
+    <message>
+        <source>The key had another value, and keeps it.</source>
+        <translation>该键的值不同，保持不变。</translation>
+    </message>
+    <message>
+        <source>it has forgotten its vote for %1</source>
+        <translation>它忘记了投给 %1 的票</translation>
+    </message>
+    <message>
+        <source>confirming comes before saving</source>
+        <translation>先确认，后持久化</translation>
+    </message>
+    <message>
+        <source>its file was damaged</source>
+        <translation>它的文件已损坏</translation>
+    </message>
+    <message>
+        <source>the log of %1 is behind</source>
+        <translation>%1 的日志落后</translation>
+    </message>
+    <message>
+        <source>it has voted for %1 already</source>
+        <translation>它已经投票给 %1</translation>
+    </message>
+    <message>
+        <source>it has counted no majority</source>
+        <translation>它统计到的不是多数派</translation>
+    </message>
+    <message>
+        <source>it has counted copies of the older term %2</source>
+        <translation>它统计了旧任期 %2 的副本</translation>
+    </message>
+    <message>
+        <source>it commits entry %3 without comparing it</source>
+        <translation>它未经比较就提交条目 %3</translation>
+    </message>
+    <message>
+        <source>its entry %3 differs from that of %1</source>
+        <translation>它的条目 %3 与 %1 的不同</translation>
+    </message>
+    <message>
+        <source>there was no conflict</source>
+        <translation>并没有冲突</translation>
+    </message>
+    <message>
+        <source>it confirms entry %3 without comparing it</source>
+        <translation>它未经比较就确认条目 %3</translation>
+    </message>
+    <message>
+        <source>it counts a reply of %1 from the older term %2</source>
+        <translation>它计入了 %1 在旧任期 %2 的回复</translation>
+    </message>
+    <message>
+        <source>the timeouts are not random</source>
+        <translation>超时不是随机的</translation>
+    </message>
+    <message>
+        <source>heartbeats do not restart the timer</source>
+        <translation>心跳不会重置计时器</translation>
+    </message>
+    <message>
+        <source>it appends no no-op</source>
+        <translation>它不追加 no-op</translation>
+    </message>
+    <message>
+        <source>it has this command as entry %3 already</source>
+        <translation>这条命令已是它的条目 %3</translation>
+    </message>
+    <message>
+        <source>it does not check that its value is current</source>
+        <translation>它不检查自己的值是否最新</translation>
+    </message>
+    <message>
+        <source>it counts the vote of %1 twice</source>
+        <translation>它把 %1 的选票计了两次</translation>
+    </message>
+    <message>
+        <source>entry %3 is not applied yet</source>
+        <translation>条目 %3 尚未应用</translation>
+    </message>
+    <message>
+        <source>it has no majority of the old voters</source>
+        <translation>它没有旧投票者的多数派</translation>
+    </message>
+    <message>
+        <source>it has committed nothing in its term</source>
+        <translation>它在本任期还没有提交任何条目</translation>
+    </message>
+    <message>
+        <source>A rule is off: %1.</source>
+        <translation>一条规则已关闭：%1。</translation>
+    </message>
+    <message>
+        <source>A rule is off on %2: %1.</source>
+        <translation>%2 上一条规则已关闭：%1。</translation>
+    </message>
+    <message>
+        <source>%1 accepts a message from %2.</source>
+        <translation>%1 接受 %2 的消息。</translation>
+    </message>
+    <message>
+        <source>No order of the calls explains the answers.</source>
+        <translation>没有任何调用顺序能解释这些回复。</translation>
+    </message>
+    <message>
+        <source>%1 was elected without all committed entries.</source>
+        <translation>%1 当选时缺少已提交的条目。</translation>
+    </message>
+    <message>
+        <source>%1 sent the message while it still led.</source>
+        <translation>%1 发出这条消息时还是领导者。</translation>
+    </message>
+    <message>
+        <source>The followers</source>
+        <translation>各跟随者</translation>
+    </message>
+    <message>
+        <source>That is no split brain. Voters in the new term refuse an older leader, so it cannot commit what it appends from now on.</source>
+        <translation>这不是脑裂。新任期的投票者会拒绝旧领导者，所以它今后追加的条目无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 has refused a message.</source>
+        <translation>%1 拒绝了一条消息。</translation>
+    </message>
+    <message>
+        <source>So it guesses again. Only matchIndex was confirmed, and stays.</source>
+        <translation>于是它重新猜测。只有 matchIndex 经过确认，保持不变。</translation>
+    </message>
+    <message>
+        <source>What does the crash of %1 change?</source>
+        <translation>%1 的崩溃改变了什么？</translation>
+    </message>
+    <message>
+        <source>It keeps only what it has saved: term, vote, log and snapshot.</source>
+        <translation>它只保留已持久化的内容：任期、选票、日志和快照。</translation>
+    </message>
+    <message>
+        <source>Nobody tells the others. They notice only that messages stop.</source>
+        <translation>没有人通知其他服务器。它们只会发现消息停止了。</translation>
+    </message>
+    <message>
+        <source>Its own vote of term %1 was not saved in time.</source>
+        <translation>它在任期 %1 投给自己的票没有及时持久化。</translation>
+    </message>
+    <message>
+        <source>It does not know that it was removed.</source>
+        <translation>它不知道自己已被移除。</translation>
+    </message>
+    <message>
+        <source>In term %1, too many voted for %2.</source>
+        <translation>任期 %1 中，投给 %2 的票太多。</translation>
+    </message>
+    <message>
+        <source>In term %1, its log was too far behind.</source>
+        <translation>任期 %1 中，它的日志太落后。</translation>
+    </message>
+    <message>
+        <source>In term %1, too many refused their votes.</source>
+        <translation>任期 %1 中，拒绝投票的太多。</translation>
+    </message>
+    <message>
+        <source>In term %1, requests or votes were lost.</source>
+        <translation>任期 %1 中，请求或选票丢失了。</translation>
+    </message>
+    <message>
+        <source>In term %1, too few votes came in time.</source>
+        <translation>任期 %1 中，及时到达的选票太少。</translation>
+    </message>
+    <message>
+        <source>It reaches only %1 voters.</source>
+        <translation>它只能联系到 %1 投票者。</translation>
+    </message>
+    <message>
+        <source>None of them reaches a majority.</source>
+        <translation>它们都联系不到多数派。</translation>
+    </message>
+    <message>
+        <source>%1 has told it to take over.</source>
+        <translation>%1 让它接任。</translation>
+    </message>
+    <message>
+        <source>The votes of term %1 were split.</source>
+        <translation>任期 %1 的选票被瓜分。</translation>
+    </message>
+    <message>
+        <source>No heartbeat came for %1, although %2 runs.</source>
+        <translation>%2 仍在运行，但已有 %1 没有心跳到达。</translation>
+    </message>
+    <message>
+        <source>No heartbeat came for %1.</source>
+        <translation>已有 %1 没有心跳到达。</translation>
+    </message>
+    <message>
+        <source>Its timer has expired.</source>
+        <translation>它的计时器已到期。</translation>
+    </message>
+    <message>
+        <source>Their timers have expired.</source>
+        <translation>它们的计时器已到期。</translation>
+    </message>
+    <message>
+        <source>%1 refuses: it is in term %2 already.</source>
+        <translation>%1 拒绝：它已在任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 refuses: it has voted for itself.</source>
+        <translation>%1 拒绝：它已投票给自己。</translation>
+    </message>
+    <message>
+        <source>%1 refuses: it has voted for %2.</source>
+        <translation>%1 拒绝：它已投票给 %2。</translation>
+    </message>
+    <message>
+        <source>%1 refuses: its log is longer.</source>
+        <translation>%1 拒绝：它的日志更长。</translation>
+    </message>
+    <message>
+        <source>%1 refuses: its log ends in a later term.</source>
+        <translation>%1 拒绝：它的日志以更新的任期结尾。</translation>
+    </message>
+    <message>
+        <source>%1 ignores it while a leader may be at work.</source>
+        <translation>可能仍有领导者在工作，所以 %1 不予理会。</translation>
+    </message>
+    <message>
+        <source>For %1, %2 is no voter any more.</source>
+        <translation>在 %1 看来，%2 已不是投票者。</translation>
+    </message>
+    <message>
+        <source>%1 starts an election too.</source>
+        <translation>%1 也发起了选举。</translation>
+    </message>
+    <message>
+        <source>A later last term beats a longer log.</source>
+        <translation>最后任期更新胜过日志更长。</translation>
+    </message>
+    <message>
+        <source>The log of %1 ends in a later term.</source>
+        <translation>%1 的日志以更新的任期结尾。</translation>
+    </message>
+    <message>
+        <source>That changes no term and no vote.</source>
+        <translation>这不改变任期和选票。</translation>
+    </message>
+    <message>
+        <source>A server has one vote per term.</source>
+        <translation>每台服务器每个任期只有一票。</translation>
+    </message>
+    <message>
+        <source>%1 compete for the votes of term %2.</source>
+        <translation>%1 争夺任期 %2 的选票。</translation>
+    </message>
+    <message>
+        <source>%2 would get no vote from %1.</source>
+        <translation>%2 将得不到 %1 的选票。</translation>
+    </message>
+    <message>
+        <source>%2 gets no vote from %1.</source>
+        <translation>%2 没有得到 %1 的选票。</translation>
+    </message>
+    <message>
+        <source>The others</source>
+        <translation>其他服务器</translation>
+    </message>
+    <message>
+        <source>%1 in term %2</source>
+        <translation>%1（任期 %2）</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2.</source>
+        <translation>%1 投票给 %2。</translation>
+    </message>
+    <message>
+        <source>%1 vote for %2.</source>
+        <translation>%1 投票给 %2。</translation>
+    </message>
+    <message>
+        <source>But by now no majority follows it.</source>
+        <translation>但现在已没有多数派跟随它。</translation>
+    </message>
+    <message>
+        <source>%1 still acts as leader of an older term.</source>
+        <translation>%1 仍以旧任期的领导者自居。</translation>
+    </message>
+    <message>
+        <source>That is %1 after the crash of %2.</source>
+        <translation>这是 %2 崩溃 %1 之后。</translation>
+    </message>
+    <message>
+        <source>No leader has worked for %1.</source>
+        <translation>已有 %1 没有正常工作的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 votes are a majority.</source>
+        <translation>%1 的选票构成多数派。</translation>
+    </message>
+    <message>
+        <source>A message from %1 has the higher term %2.</source>
+        <translation>%1 的消息带有更高的任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has won term %2.</source>
+        <translation>%1 赢得了任期 %2。</translation>
+    </message>
+    <message>
+        <source>No majority has answered it in time.</source>
+        <translation>多数派没有及时回复它。</translation>
+    </message>
+    <message>
+        <source>Its removal is committed.</source>
+        <translation>它的移除已提交。</translation>
+    </message>
+    <message>
+        <source>%1 steps down.</source>
+        <translation>%1 退位。</translation>
+    </message>
+    <message>
+        <source>%1 gives up.</source>
+        <translation>%1 放弃。</translation>
+    </message>
+    <message>
+        <source>%1 give up.</source>
+        <translation>%1 放弃。</translation>
+    </message>
+    <message>
+        <source>%1 begins to hand over to %2.</source>
+        <translation>%1 开始向 %2 转移领导权。</translation>
+    </message>
+    <message>
+        <source>%1 still has to win an election.</source>
+        <translation>%1 仍需赢得选举。</translation>
+    </message>
+    <message>
+        <source>%1 has given up the transfer.</source>
+        <translation>%1 已放弃领导权转移。</translation>
+    </message>
+    <message>
+        <source>%1 did not take over in time.</source>
+        <translation>%1 没有及时接任。</translation>
+    </message>
+    <message>
+        <source>%1 did not answer in time.</source>
+        <translation>%1 没有及时回复。</translation>
+    </message>
+</context>
+<context>
+    <name>Notice</name>
+    <message>
+        <source>%1 → %2: %3 is lost.</source>
+        <translation>%1 → %2：%3 丢失。</translation>
+    </message>
+    <message>
+        <source>%1 → %2: %3 arrives.</source>
+        <translation>%1 → %2：%3 到达。</translation>
+    </message>
+    <message>
+        <source>%1 sends %2.</source>
+        <translation>%1 发送 %2。</translation>
+    </message>
+    <message>
+        <source>With Raft, servers agree on one log, even if some fail.</source>
+        <translation>借助 Raft，即使部分服务器故障，各服务器也能就同一份日志达成一致。</translation>
+    </message>
+    <message>
+        <source>First they elect a leader. Each ring is an election timer.</source>
+        <translation>它们先选出领导者。每个圆环是一个选举计时器。</translation>
+    </message>
+    <message>
+        <source>Undone: %1.</source>
+        <translation>已撤销：%1。</translation>
+    </message>
+    <message>
+        <source>The run is as it was before that action.</source>
+        <translation>运行回到了该操作之前的状态。</translation>
+    </message>
+    <message>
+        <source>With a given term or log, which need not come from a real run: %1.</source>
+        <translation>任期或日志是给定的，未必来自真实的运行：%1。</translation>
+    </message>
+    <message>
+        <source>Not among the voters at the start: %1.</source>
+        <translation>开始时不是投票者：%1。</translation>
+    </message>
+    <message>
+        <source>Leading at the start: %1.</source>
+        <translation>开始时的领导者：%1。</translation>
+    </message>
+    <message>
+        <source>Down at the start: %1.</source>
+        <translation>开始时已停机：%1。</translation>
+    </message>
+    <message>
+        <source>With cut links at the start: %1.</source>
+        <translation>开始时有链路被切断：%1。</translation>
+    </message>
+    <message>
+        <source>At the start, saving only on your request: %1.</source>
+        <translation>开始时仅按你的请求保存：%1。</translation>
+    </message>
+    <message>
         <source>At the start, an elected leader appends no no-op on %1.</source>
         <translation>开始时，%1 当选领导者后不追加空操作。</translation>
     </message>
@@ -7160,72 +7151,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>开始时，%1 作为领导者在一轮心跳之后回答读请求，不写条目。</translation>
     </message>
     <message>
-        <source>One of its messages is dropped with it.</source>
-        <translation>它的一条消息随之被丢弃。</translation>
-    </message>
-    <message>
-        <source>%1 of its messages are dropped with it.</source>
-        <translation>它的 %1 条消息随之被丢弃。</translation>
-    </message>
-    <message>
-        <source>%1 had confirmed before crashing.</source>
-        <translation>%1 在崩溃前已经确认。</translation>
-    </message>
-    <message>
-        <source>That only moves their deadlines. They can be reset as before.</source>
-        <translation>这只是移动了到期时间。它们仍可像以前一样被重置。</translation>
-    </message>
-    <message>
-        <source>In term %1, no other server handled a request of %2 in time.</source>
-        <translation>在任期 %1，没有其他服务器及时处理 %2 的请求。</translation>
-    </message>
-    <message>
-        <source>In term %1, no other server handled a request of %2 in time. A request leaves only after the candidate&apos;s save.</source>
-        <translation>在任期 %1，没有其他服务器及时处理 %2 的请求。候选者持久化之后请求才会发出。</translation>
-    </message>
-    <message>
-        <source>A server has one vote per term, and saves it before it replies.</source>
-        <translation>每台服务器每个任期只有一票，并且先持久化再回复。</translation>
-    </message>
-    <message>
-        <source>By now, too few voters are within its reach and not in a later term.</source>
-        <translation>此时，它能联系到且未进入更高任期的投票者太少。</translation>
-    </message>
-    <message>
-        <source>Down already: %1.</source>
-        <translation>此前已宕机：%1。</translation>
-    </message>
-    <message>
-        <source>It comes from %1, and replaces the log up to entry %2. A leader sends one for compacted entries that a follower lacks or has yet to confirm.</source>
-        <translation>它来自 %1，取代直到条目 %2 的日志。跟随者缺少或尚未确认的条目已被压缩时，领导者会发送快照。</translation>
-    </message>
-    <message>
-        <source>%1 was first, %2 before the last.</source>
-        <translation>%1 最先，比最后一个早 %2。</translation>
-    </message>
-    <message>
-        <source>In term %1, too many voters chose %3 instead of %2. %3 has not been elected.</source>
-        <translation>在任期 %1，太多投票者选择了 %3 而不是 %2。%3 没有当选。</translation>
-    </message>
-    <message>
-        <source>Also: %1</source>
-        <translation>另外：%1</translation>
-    </message>
-    <message>
-        <source>It was down already.</source>
-        <translation>它此前已经宕机。</translation>
-    </message>
-    <message>
-        <source>That is no split brain. Voters in the new term refuse an older leader, so it finds no majority for a new entry.</source>
-        <translation>这不是脑裂。处于新任期的投票者会拒绝旧领导者，所以它的新条目得不到多数派。</translation>
-    </message>
-    <message>
-        <source>Only a leader can answer %3. As far as %1 knows, that is %2.</source>
-        <translation>只有领导者能回答 %3。据 %1 所知，领导者是 %2。</translation>
-    </message>
-    <message>
-        <source>In term %1, %2 had only %4 votes.</source>
-        <translation>在任期 %1，%2 只有 %4 票。</translation>
+        <source>At the start, the rule “%1” is off on %2.</source>
+        <translation>开始时，规则“%1”在 %2 上已关闭。</translation>
     </message>
 </context>
 <context>
@@ -11682,8 +11609,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 是任期 %2 的领导者，但它自己日志中到 %3 为止的条目被更改了</translation>
     </message>
     <message>
-        <source>%1 and %4 have the same entry %2 of term %3, but earlier entries differ</source>
-        <translation>%1 和 %4 有任期 %3 的相同条目 %2，但之前的条目不同</translation>
+        <source>%1 and %4 both have an entry %2 of term %3, but their logs differ up to there</source>
+        <translation>%1 和 %4 都有任期 %3 的条目 %2，但到该处为止的日志不同</translation>
     </message>
     <message>
         <source>%1 has committed entries up to %2 that differ from the entries committed before</source>
@@ -11714,8 +11641,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 直到条目 %2 的快照与已提交条目得出的状态不同</translation>
     </message>
     <message>
-        <source>%1 and another server have the same entry %2 of term %3, but earlier entries differ</source>
-        <translation>%1 和另一台服务器有任期 %3 的相同条目 %2，但之前的条目不同</translation>
+        <source>%1 and another server both have an entry %2 of term %3, but their logs differ up to there</source>
+        <translation>%1 和另一台服务器都有任期 %3 的条目 %2，但到该处为止的日志不同</translation>
     </message>
     <message>
         <source>the committed entry %2 is not on a majority, but on 0 of %3 servers: no voter</source>

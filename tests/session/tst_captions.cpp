@@ -124,8 +124,9 @@ void forEachSwitch(StoryStep &step, const std::function<void(const std::string &
 {
     const auto visitBody = [&]<typename Body>(Body &body) {
         Body::fields(body, [&]<typename Value>(const char *key, Value &value) {
+            const bool isOfQuorum = std::string_view(key) == "halfSuffices";
             if constexpr (std::is_same_v<Value, bool>)
-                visit(std::string(Body::kName) + '.' + key, value);
+                visit(std::string(isOfQuorum ? "quorum" : Body::kName) + '.' + key, value);
         });
     };
     for (StoryFact &one : step.facts)
@@ -178,7 +179,7 @@ private Q_SLOTS:
                     value = value != (each == key);
                 });
             });
-            if (wrong == right && !key.ends_with(".halfSuffices"))
+            if (wrong == right)
                 unnoticed << QString::fromStdString(key);
         }
         QCOMPARE(unnoticed, silent);

@@ -16,6 +16,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+from ordinary import scenario
 from referee import judge, lines_of
 from traced_cluster import Json
 
@@ -79,6 +80,21 @@ class Stories(unittest.TestCase):
 
         self.assertGreater(len(phrases), 200)
         self.assertEqual(sorted(phrase for phrase in phrases if not is_told(phrase)), [])
+
+    def test_captions_of_ordinary_runs_are_short(self) -> None:
+        lengths = []
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "ordinary.flotilla")
+            for seed in range(1, 301):
+                file.write_text(scenario(seed))
+                done = run(file, "--engine", "pure", "--story", "--json")
+                self.assertEqual(done.returncode, 0, done.stderr)
+                lengths += [len(f"{step['title']} {step['detail']}".strip()) for step in lines_of(done.stdout)]
+        lengths.sort()
+        median, most = lengths[len(lengths) // 2], lengths[len(lengths) * 95 // 100]
+        print(f"{len(lengths)} captions: median {median}, 95 of 100 up to {most}, longest {lengths[-1]}")
+        self.assertLessEqual(median, 65)
+        self.assertLessEqual(most, 100)
 
     def test_real_servers_tell_the_same(self) -> None:
         for name in "first-story", "repair", "joint-commit":

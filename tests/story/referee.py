@@ -44,10 +44,11 @@ def false_keys(fact: Json, truth: Truth) -> list[str]:
 def judge(trace: list[Json], story: list[Json], starts_cut: bool = False) -> Verdict:
     """A trace does not say whether its cluster starts with all links cut."""
     truths: list[Truth] = []
+    allowed: list[Truth] = []
     end = 0.0
     try:
         witness = Witness(trace[0], starts_cut)
-        truths = witness.truths
+        truths, allowed = witness.truths, witness.allowed
         for line in trace[1:]:
             end = line["t"]
             witness.take(line)
@@ -55,11 +56,11 @@ def judge(trace: list[Json], story: list[Json], starts_cut: bool = False) -> Ver
     except Ambiguous:
         pass
     open_truths = defaultdict(list)
-    for truth in truths:
+    for truth in truths + allowed:
         open_truths[truth.kind, truth.time, truth.who].append(truth)
     verdict = Verdict()
     for step in story:
-        if not step["title"] or step["t"] != max(fact["t"] for fact in step["facts"]):
+        if not step["title"] or step["t"] not in (fact["t"] for fact in step["facts"]):
             verdict.faults.append(f"the step at {step['t']} has no title, or another end")
         for fact in step["facts"]:
             if fact["t"] >= end:
@@ -72,10 +73,8 @@ def judge(trace: list[Json], story: list[Json], starts_cut: bool = False) -> Ver
                 verdict.faults.append(f"false {', '.join(wrong)}: {json.dumps(fact)}")
             if best:
                 rivals.remove(best)
-    last = story[-1]["t"] if story else 0
     for truth in (one for rest in open_truths.values() for one in rest if one.is_required and one.time < end):
-        is_latecomer = truth.kind in ("vote", "voteLost", "snapshot", "stepDown") and truth.time >= last
-        if not is_latecomer or truth.keys.get("wasLeader"):
+        if story:  # else no step could have it
             verdict.faults.append(f"missing: {truth.kind} of {truth.who} at {truth.time}")
     return verdict
 

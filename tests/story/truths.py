@@ -54,6 +54,7 @@ class Witness:
         self.cluster = Cluster(header)
         self.cluster.set_links(self.cluster.states, self.cluster.states, not starts_cut)
         self.truths: list[Truth] = []
+        self.allowed: list[Truth] = []
         self.line = header
         self.last = header
         self.messages: dict[int, Json] = {}
@@ -91,6 +92,10 @@ class Witness:
         keys = {key.rstrip("_"): value for key, value in keys.items()}
         self.truths.append(Truth(kind, self.line["t"], who, keys, is_required))
 
+    def allow(self, kind: str, who: str | None, **keys: Any) -> None:
+        """Notes a truth that no later line completes."""
+        self.allowed.append(Truth(kind, self.line["t"], who, keys, False))
+
     def take(self, line: Json) -> None:
         if self.may_have_changed and (line["t"] != self.line["t"] or line["ev"] in BEGINS_TURN):
             self.follow_leader()
@@ -99,9 +104,9 @@ class Witness:
         if handle := getattr(self, "on_" + line["ev"].lower(), None):
             handle(node)
         if node in self.transfers and self.cluster.leads(node):
-            self.note("giveUp", node, silent=self.transfers[node], transfer=True)
+            self.allow("giveUp", node, silent=self.transfers[node], transfer=True)
         if self.cluster.rules_off.get(node) and line["ev"] not in ("send", "apply"):
-            self.note("breach", node, rule=self.is_off(node))
+            self.allow("breach", node, rule=self.is_off(node))
         if "disk" in line:
             self.saved[node] = line["disk"]["saved"]["lastIndex"]
         elif line["ev"] in ("disk", "saveEnd", "flush"):
@@ -177,7 +182,7 @@ class Witness:
             lacks = [len(running & set(fact.get(key, []))) * 2 <= len(fact.get(key, [])) for key in VOTERS if key in fact]
             return bool(fact["state"] == ("restored" if able else "tooFew" if any(lacks) else "divided"))
 
-        self.note("outlook", None, state=is_state, running=running)
+        self.allow("outlook", None, state=is_state, running=running)
 
     def note_health(self, node: str, *changes: str) -> None:
         state, was = self.line["st"], self.before_action.get(node, self.cluster.states.get(node, {}))
@@ -319,7 +324,7 @@ class Witness:
     def note_read(self, node: str, client: str, state: Json) -> None:
         committed = self.cluster.entry(state, state["commitIndex"])
         waits = "round" if committed and committed.term == state["currentTerm"] else "afterCommit"
-        self.note("read", node, client=client, way=lambda fact: not committed or fact["way"] in ("atOnce", waits))
+        self.allow("read", node, client=client, way=lambda fact: not committed or fact["way"] in ("atOnce", waits))
 
     # Elections
 
@@ -364,7 +369,7 @@ class Witness:
         rivals = sum(map(bool, self.given[term - 1].values()))
         was_open = rivals > 1 and not self.winners[term - 1]
         is_hopeless = not self.cluster.is_majority(node, self.cluster.contacts(node))
-        self.note("stall", node, cause=lambda fact: is_hopeless == (fact["cause"] == "alone") and (was_open or fact["cause"] != "split"))
+        self.allow("stall", node, cause=lambda fact: is_hopeless == (fact["cause"] == "alone") and (was_open or fact["cause"] != "split"))
         self.note(
             "candidate",
             node,
@@ -620,7 +625,7 @@ class Witness:
             named, before = self.last.get("msg", {}).get("leader"), self.asked[client]
             is_able = any(map(cluster.has_true_majority, cluster.running()))
             causes = ["noAnswer"] if self.leader else ["noLeader"] if is_able else ["tooFew", "noMajority"]
-            self.note("stall", client, cause=lambda fact: fact["cause"] in causes, contacts=cluster.running())
+            self.allow("stall", client, cause=lambda fact: fact["cause"] in causes, contacts=cluster.running())
             self.note(
                 "send",
                 client,

@@ -74,7 +74,9 @@ public:
                            numeral(it.candidateLogIndex), numeral(it.lastLogIndex)),
                   "§5.4.1");
         if (it.isPreVote)
-            return follows(phrase("News", "That promises nothing: no term and no vote changes."));
+            return follows(
+                isGranted ? phrase("News", "That promises nothing: no term and no vote changes.")
+                          : phrase("News", "So it refuses."));
         if (!isGranted)
             follows(phrase("News", "So it refuses."), "RequestVote", "§5.2");
         else

@@ -15,7 +15,7 @@ namespace flotilla {
 
 namespace {
 
-/// The asides at the end of a step do not move its line.
+/// The asides at the end of a step do not move its time.
 Instant lastTold(const StoryStep &step)
 {
     return std::ranges::find_if(step.facts.rbegin(), step.facts.rend(), &StoryFact::isTold)->at;
@@ -87,7 +87,7 @@ std::string stepJson(const StoryStep &step, const News &news, const Names &names
     std::string line;
     JsonWriter json(line);
     json.object([&] {
-        json.field("t", step.last().at.micros)
+        json.field("t", lastTold(step).micros)
             .field("title", news.title)
             .field("detail", news.detail);
         json.key("facts").array([&] {

@@ -130,9 +130,6 @@ void RunStory::forEachStep(const std::function<void(const StoryStep &)> &visit) 
             takeAsides();
         return true;
     });
-    while (!asides.empty() && !asides.back().as<fact::Stood>()
-           && !asides.back().as<fact::NotElected>())
-        asides.pop_back(); // latecomers are left out
     if (step.facts.empty())
         return;
     takeAsides();
