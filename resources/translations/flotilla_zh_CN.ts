@@ -5872,10 +5872,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>网络出现分区：%1。</translation>
     </message>
     <message>
-        <source>The network is healed.</source>
-        <translation>网络已修复。</translation>
-    </message>
-    <message>
         <source>%1 is cut</source>
         <translation>%1已断开</translation>
     </message>
@@ -6616,14 +6612,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>其余服务器仍是多数派。</translation>
     </message>
     <message>
-        <source>Only %1 can form a majority.</source>
-        <translation>只有 %1 能构成多数派。</translation>
-    </message>
-    <message>
-        <source>This repeats %1 times.</source>
-        <translation>这重复了 %1 次。</translation>
-    </message>
-    <message>
         <source>Elections keep failing.</source>
         <translation>选举不断失败。</translation>
     </message>
@@ -6638,14 +6626,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
     <message>
         <source>%1 keeps trying.</source>
         <translation>%1 不断尝试。</translation>
-    </message>
-    <message>
-        <source>%1 keep trying.</source>
-        <translation>%1 不断尝试。</translation>
-    </message>
-    <message>
-        <source>%1 voters are too few for an election.</source>
-        <translation>%1 投票者不足以完成选举。</translation>
     </message>
     <message>
         <source>The votes are split.</source>
@@ -6892,10 +6872,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>任期 %1 中，投给 %2 的票太多。</translation>
     </message>
     <message>
-        <source>In term %1, its log was too far behind.</source>
-        <translation>任期 %1 中，它的日志太落后。</translation>
-    </message>
-    <message>
         <source>In term %1, too many refused their votes.</source>
         <translation>任期 %1 中，拒绝投票的太多。</translation>
     </message>
@@ -7082,6 +7058,38 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
     <message>
         <source>%1 did not answer in time.</source>
         <translation>%1 没有及时回复。</translation>
+    </message>
+    <message>
+        <source>All links are healed.</source>
+        <translation>所有链路已修复。</translation>
+    </message>
+    <message>
+        <source>Only the side of %1 has a majority.</source>
+        <translation>只有 %1 这一侧有多数派。</translation>
+    </message>
+    <message>
+        <source>%1 more tries so far.</source>
+        <translation>至今又尝试了 %1 次。</translation>
+    </message>
+    <message>
+        <source>Elections on the side of %1 keep failing.</source>
+        <translation>%1 这一侧的选举不断失败。</translation>
+    </message>
+    <message>
+        <source>%1 voters are too few.</source>
+        <translation>%1 投票者太少。</translation>
+    </message>
+    <message>
+        <source>But that reply is lost.</source>
+        <translation>但这条回复丢失了。</translation>
+    </message>
+    <message>
+        <source>In term %1, its log was behind.</source>
+        <translation>任期 %1 中，它的日志落后。</translation>
+    </message>
+    <message>
+        <source>But the vote of %1 is lost.</source>
+        <translation>但 %1 的选票丢失了。</translation>
     </message>
 </context>
 <context>

@@ -22,8 +22,8 @@ private Q_SLOTS:
         QTest::newRow("another server")
             << "S3 has an entry 2 of term 1, as another server had, but "
                "their logs differ up to there"
-            << "S3 and another server have the same entry 2 of term 1, "
-               "but earlier entries differ";
+            << "S3 and another server both have an entry 2 of term 1, "
+               "but their logs differ up to there";
         QTest::newRow("unknown") << "something that another program wrote"
                                  << "something that another program wrote";
         QTest::newRow("cut off") << "S1 and S2 both lead term"

@@ -271,7 +271,7 @@ def lesson(desk):
     desk.until("the election is announced",
                lambda: any("S2 is elected leader of term 1." in words for words in desk.said))
     titles = [words.split(".")[0] for words in desk.said[:2]]
-    check(titles == ["S4 and S5 vote for S2 in term 1", "S2 is elected leader of term 1"],
+    check(titles == ["S4 and S5 vote for S2", "S2 is elected leader of term 1"],
           "each step is announced once", desk.said)
     check(len(desk.unchanged) < 10, "frames do not repeat unchanged texts", desk.unchanged)
     desk.until("messages in flight are in the tree", desk.message)

@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(awaits([this] { return copiesOf("v1") == 1; }));
         toggle(m_leader);
         QVERIFY(awaits([this] {
-            return canvas()->headline().detail.find("dropped with it") != std::string::npos;
+            return canvas()->headline().detail.find("is not committed") != std::string::npos;
         }));
         QVERIFY(canvas()->headline().title.ends_with("the leader, crashes."));
         playOrPause();

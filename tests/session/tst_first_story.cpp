@@ -231,8 +231,8 @@ private Q_SLOTS:
 
     void playTellsTheForbiddenDeedBeforeItPausesAtTheViolation()
     {
-        LiveReader reader(firstScript(
-            3, "set rule.majority=off\nisolate S1\ntimeout S1\ntimeout S2\nrun until violation\n"));
+        LiveReader reader(firstScript(3, "set noop=off rule.majority=off\nisolate S1\ntimeout "
+                                         "S1\ntimeout S2\nrun until violation\n"));
         reader.watched.session.play();
         QTRY_VERIFY_WITH_TIMEOUT(
             !reader.watched.last.violations.empty() && !reader.watched.last.playing, 60'000);
@@ -290,7 +290,7 @@ private Q_SLOTS:
 
     void onlyTheUserIsYou()
     {
-        const Script script = firstScript(3, "set preVote=on\n");
+        const Script script = firstScript(3, "run 1ms\nset preVote=on\n");
         QCOMPARE(captionsOf(played(script)), QStringList{QStringLiteral("Pre-vote is now on. ")});
         Watched watched;
         watched.session.open(plainRun(script.setup));

@@ -274,12 +274,15 @@ class Witness:
             leader = message["leader"] or None
             is_outdated = leader is not None and not self.cluster.leads(leader)
             self.note("redirect", node, bool(leader), client=message["to"], leader=leader, outdated=is_outdated)
+            self.truths[-1].keys["lost"] = False
 
     def on_dup(self, _: str) -> None:
         self.messages[self.line["newId"]] = self.messages[self.line["msg"]["id"]]
 
     def on_drop(self, _: str) -> None:
         message = self.messages[self.line["msg"]["id"]]
+        if message.get("outcome") == "redirect" and self.last["ev"] == "send" and self.last["msg"] is message:
+            self.truths[-1].keys["lost"] = True
         if entries := message.get("entries"):
             last = message["prevLogIndex"] + len(entries)
             self.entries_lost[message["to"]].append((last, self.line["msg"]["id"]))
@@ -451,7 +454,7 @@ class Witness:
             loss=lambda fact: fact["loss"] in ("none", loss),
             waited=lambda fact: fact["waited"] == (waited if "former" in fact else 0),
             stranded=not self.cluster.is_majority(node, self.cluster.loyal(node)),
-            olderLeaders={s for s in self.cluster.states if self.cluster.leads(s) and self.cluster.term(s) < term},
+            olderLeaders={s for s in self.cluster.running() if self.cluster.leads(s) and self.cluster.term(s) < term},
             **self.quorum(node),
         )
 

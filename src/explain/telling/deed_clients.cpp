@@ -54,9 +54,11 @@ News DeedTeller::say(const fact::Redirected &redirected) const
         return {phrase("News", "%1 turns %2 away.").arg(doer(), client),
                 redirected.isHandingOver ? phrase("News", "It is handing its leadership over.")
                                          : phrase("News", "It knows no leader.")};
-    return {phrase("News", "%1 redirects %2 to %3.").arg(doer(), client, leader),
-            redirected.isOutdated ? phrase("News", "But %1 no longer leads.").arg(leader)
-                                  : rule(phrase("News", "Only the leader takes commands."))};
+    const std::string title = phrase("News", "%1 redirects %2 to %3.").arg(doer(), client, leader);
+    if (redirected.isLost)
+        return {title, phrase("News", "But that reply is lost.")};
+    return {title, redirected.isOutdated ? phrase("News", "But %1 no longer leads.").arg(leader)
+                                         : rule(phrase("News", "Only the leader takes commands."))};
 }
 
 News DeedTeller::say(const fact::Repeated &repeated) const

@@ -21,7 +21,7 @@ std::string DeedTeller::defeatWords() const
         return words(defeat->isOutside ? phrase("News", "It does not know that it was removed.")
                                        : phrase("News", "In term %1, too many voted for %2."));
     case Reason::LogBehind:
-        return words(phrase("News", "In term %1, its log was too far behind."));
+        return words(phrase("News", "In term %1, its log was behind."));
     case Reason::Refused:
         return words(phrase("News", "In term %1, too many refused their votes."));
     case Reason::Lost:
@@ -135,13 +135,15 @@ NodeSet DeedTeller::votersOf(NodeId candidate, bool haveGranted) const
 /// Only this candidate gets votes in the step.
 std::string DeedTeller::grantWords(NodeId candidate) const
 {
+    if (const auto *lost = m_step.find<fact::VoteLost>())
+        return phrase("News", "But the vote of %1 is lost.").arg(name(lost->voter));
     const StoryFact *refusal = refusalOf(candidate);
     if (refusal != nullptr && votersOf(candidate, true).contains(refusal->who))
         refusal = nullptr;
     if (refusal != nullptr && refusal->as<fact::Voted>()->answer == fact::Voted::Answer::LogBehind)
         return refusalWords(*refusal);
     for (const StoryFact &other : m_step.facts)
-        if (other.as<fact::Stood>() && other.isTold() && other.who != candidate)
+        if (other.as<fact::Stood>() && other.isTold())
             return phrase("News", "%1 starts an election too.").arg(name(other.who));
     if (refusal != nullptr)
         return refusalWords(*refusal);
@@ -180,8 +182,7 @@ News DeedTeller::say(const fact::Voted &last) const
         return {title.arg(names(votersOf(last.candidate, false)), name(last.candidate)),
                 refusal ? refusalWords(*refusal) : std::string()};
     }
-    NodeId candidate;
-    chosen.forEach([&](NodeId one) { candidate = one; });
+    const NodeId candidate = firstServerOf(chosen);
     const NodeSet voters = votersOf(candidate, true);
     const std::string subject = namesOr(voters, phrase("News", "The others"));
     std::string reason = grantWords(candidate);

@@ -177,7 +177,7 @@ std::string DeedTeller::titleOf(const fact::Network &network) const
         return phrase("News", "The network is divided: %1.").arg(joinedWords(sides, " | "));
     }
     if (network.isWhole)
-        return phrase("News", "The network is healed.");
+        return phrase("News", "All links are healed.");
     const std::string link = (network.isOneWay ? phrase("Action", "the link from %1 to %2")
                                                : phrase("Action", "the link between %1 and %2"))
                                  .arg(name(network.from), name(network.to));
@@ -200,7 +200,8 @@ std::string DeedTeller::reasonOf(const fact::Network &network) const
     if (!network.majority.empty() && !loneSideOf(network).empty())
         return phrase("News", "The others are still a majority.");
     if (!network.majority.empty())
-        return phrase("News", "Only %1 can form a majority.").arg(names(network.majority));
+        return phrase("News", "Only the side of %1 has a majority.")
+            .arg(name(firstServerOf(network.majority)));
     return outlookWords();
 }
 
@@ -216,7 +217,7 @@ News DeedTeller::say(const fact::Stalled &stall) const
         if (m_step.rounds < 2)
             return detail;
         return followedBy(detail,
-                          phrase("News", "This repeats %1 times.").arg(numeral(m_step.rounds)));
+                          phrase("News", "%1 more tries so far.").arg(numeral(m_step.rounds)));
     };
     const std::string failing = phrase("News", "Elections keep failing.");
     const std::string command = commandNoun(stall.command);
@@ -226,8 +227,8 @@ News DeedTeller::say(const fact::Stalled &stall) const
     case Cause::Alone:
         return {stall.contacts.size() == 1
                     ? phrase("News", "%1 keeps trying.").arg(doer())
-                    : phrase("News", "%1 keep trying.").arg(names(stall.contacts)),
-                counted(phrase("News", "%1 voters are too few for an election.")
+                    : phrase("News", "Elections on the side of %1 keep failing.").arg(doer()),
+                counted(phrase("News", "%1 voters are too few.")
                             .arg(countWords(stall.quorum, stall.contacts)))};
     case Cause::Split:
         return {failing, counted(phrase("News", "The votes are split."))};

@@ -48,7 +48,7 @@ std::string DeedTeller::reasonOf(const fact::Stored &stored) const
     };
     if (stored.isUncounted)
         return uncountedWords();
-    if (std::ranges::any_of(m_facts, isResent))
+    if (std::ranges::all_of(m_facts, isResent))
         return phrase("News", "%1 has sent it again after a loss.").arg(name(stored.leader));
     return rule(phrase("News", "%1 waits for confirmations.").arg(name(stored.leader)));
 }

@@ -3,6 +3,8 @@
 #include "explain/message_words.h"
 #include "explain/tally.h"
 
+#include <bit>
+
 namespace flotilla {
 
 std::string nounOf(const fact::EntryName &entry)
@@ -26,6 +28,11 @@ std::string nounOf(const fact::EntryName &entry)
 std::string countWords(const fact::Quorum &quorum, NodeSet some)
 {
     return talliesWords(quorum.tallies(some));
+}
+
+NodeId firstServerOf(NodeSet some)
+{
+    return Names::serverId(static_cast<std::size_t>(std::countr_zero(some.bits())));
 }
 
 DeedTeller::DeedTeller(const StoryStep &step, const Timeline &timeline, Telling how)

@@ -14,6 +14,9 @@ namespace flotilla {
 /// Returns "3 of 5" for these servers, or one such count for each set of voters.
 [[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
+/// some: must not be empty.
+[[nodiscard]] NodeId firstServerOf(NodeSet some);
+
 /// Finds the caption of a step: its deed, and at most one reason. It knows the step's facts, and
 /// nothing else of the run.
 class DeedTeller {

@@ -145,6 +145,9 @@ void Chronicler::take(const Event &event)
     } else if (const auto *drop = std::get_if<what::Drop>(&event.body)) {
         takeVoteLost(*drop->message);
         takeEntriesLost(*drop);
+        if (auto *redirected = pending<fact::Redirected>();
+            redirected && redirected->client == drop->message->to)
+            redirected->isLost = true;
         if (isActing<act::Drop>())
             countForAction(*drop->message);
     } else if (const auto *dup = std::get_if<what::Dup>(&event.body)) {
@@ -209,9 +212,6 @@ void Chronicler::leaveOutSideEffects()
     const auto isSmall = [](const StoryFact &one) {
         if (const auto *yielded = one.as<fact::Yielded>())
             return !yielded->wasLeader;
-        if (const auto *sent = one.as<fact::Sent>())
-            return sent->cause == fact::Sent::Cause::Queued
-                   && sent->obstacle == fact::Sent::Obstacle::None;
         return one.as<fact::Learned>() || one.as<fact::Kept>();
     };
     const bool hasOther = std::ranges::any_of(m_facts, [&](const StoryFact &one) {

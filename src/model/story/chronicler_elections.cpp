@@ -119,7 +119,8 @@ fact::Stood Chronicler::candidacyOf(const Change &change) const
                       .quorum = quorumOf(change.server, change.is)};
     const Ballot &before = memory().ballotOf(change.was.currentTerm);
     const auto wasSplit = [&](NodeId one) { return !splittersOf(one, before).empty(); };
-    stood.followsSplit = before.winners.empty() && !allServers().where(wasSplit).empty();
+    stood.followsSplit = before.winners.empty() && memory().ballotOf(stood.term).winners.empty()
+                         && !allServers().where(wasSplit).empty();
     const Heard &heard = m_heard.at(id.value);
     if (stood.cause != fact::Stood::Cause::Timer || !heard.leader.isServer()
         || heard.at <= memory().of(id).timerMovedAt || isOff(id, Rule::HeartbeatReset))
@@ -257,7 +258,8 @@ void Chronicler::takeVictory(const Change &change)
         elected.counted = {}; // the run does not show all votes
     if (showsAll())           // a recording may lack the end of a leadership
         elected.olderLeaders = allServers().where([&](NodeId other) {
-            return server(other).leads() && server(other).status.currentTerm < elected.term;
+            return server(other).leads() && !server(other).paused
+                   && server(other).status.currentTerm < elected.term;
         });
     elected.isSafe = isSafe();
     elected.isStranded =
@@ -352,7 +354,8 @@ void Chronicler::takeVoteLost(const Message &message)
         add(message.from, fact::VoteLost{message.term, message.to}, false);
     else if (const auto *reply = std::get_if<RequestVoteReply>(&message.body);
              reply && reply->voteGranted)
-        add(message.to, fact::VoteLost{message.term, message.from}, false);
+        add(message.to, fact::VoteLost{message.term, message.from},
+            pending<fact::Voted>() != nullptr);
 }
 
 } // namespace flotilla

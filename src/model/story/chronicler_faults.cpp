@@ -194,9 +194,15 @@ void Chronicler::takeOutlook()
     if ((health == nullptr && !changesLinks) || !traits().showsCrashes)
         return;
     fact::Outlook outlook{State::Restored, runningAmong(m_scene.servers), latestQuorum()};
-    if (ableServers().empty())
+    const bool lacks = ableServers().empty();
+    if (lacks)
         outlook.state = outlook.quorum.isMetBy(outlook.running) ? State::Divided : State::TooFew;
-    else if (!memory().lacksMajority || (health != nullptr && !health->isReturn()))
+    // Of links, it is said only when it changes, and when a repair is not enough.
+    const auto *network = pending<fact::Network>();
+    const bool isAboutIt = health != nullptr || (network != nullptr && network->healed > 0);
+    if (lacks == memory().lacksMajority && !(lacks && isAboutIt))
+        return;
+    if (!lacks && health != nullptr && !health->isReturn())
         return;
     // In a trace, later deeds of the same instant may be in this turn.
     const auto last =

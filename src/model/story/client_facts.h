@@ -43,6 +43,7 @@ struct Redirected {
     NodeId leader = {};      ///< NodeId{} if it names none
     bool isOutdated = false; ///< that server does not lead any more
     bool isHandingOver = false;
+    bool isLost = false; ///< the reply is dropped as it leaves
 
     static void fields(auto &it, auto &&visit)
     {
@@ -50,6 +51,7 @@ struct Redirected {
         visit("leader", it.leader);
         visit("outdated", it.isOutdated);
         visit("handingOver", it.isHandingOver);
+        visit("lost", it.isLost);
     }
 };
 

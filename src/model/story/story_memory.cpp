@@ -277,7 +277,9 @@ void StoryMemory::rememberStall(const StoryFact &fact, const fact::Stalled &stal
 void StoryMemory::rememberOfFaults(const StoryFact &fact)
 {
     if (fact.as<fact::Health>() || fact.as<fact::Network>()) {
-        hopeless = stalledHopeless = {};
+        const auto *network = fact.as<fact::Network>();
+        if (network != nullptr ? network->healed > 0 : fact.as<fact::Health>()->isReturn())
+            hopeless = stalledHopeless = {};
         isBusy = false;
         beginRounds();
     }

@@ -12,7 +12,7 @@ namespace {
 /// Commands per second of virtual time, on average.
 constexpr double kCommandsPerSecond = 3;
 /// Each command takes seconds to tell, so the first fault does not wait for many.
-constexpr Duration kLongestFirstPause = Duration::millis(350);
+constexpr std::int64_t kFirstFaultSooner = 10;
 constexpr double kLeastPerSecond = 0.001;
 constexpr double kMostPerSecond = 1000;
 
@@ -59,7 +59,7 @@ Result<Done> Driver::advance(Backend &backend, Instant until, std::uint64_t &eve
         return running->advance(backend, until, events);
     if (m_autopilot.on && !std::exchange(m_isFlying, true)) {
         m_faults = m_work = {};
-        m_faults.next = backend.state().now + std::min(faultPause(), kLongestFirstPause);
+        m_faults.next = backend.state().now + Duration{faultPause().micros / kFirstFaultSooner};
         m_work.next = backend.state().now + workPause();
     }
     for (Instant next = nextAction(); next < until; next = nextAction()) {
