@@ -1,5 +1,7 @@
 #include "model/view.h"
 
+#include "model/working_leader.h"
+
 #include <algorithm>
 
 namespace flotilla {
@@ -93,15 +95,18 @@ Reach ClusterView::reach(NodeId server) const
     if (server.value < servers.size() && !servers[server.value].members.voters.empty())
         own = servers[server.value].members;
     const NodeSet others = own.allVoters() - only(server);
-    const NodeSet there = others.where([&](NodeId voter) { return links.isUp(server, voter); });
-    const NodeSet back = others.where([&](NodeId voter) { return links.isUp(voter, server); });
+    const NodeSet linked = others.where(
+        [&](NodeId voter) { return links.isUp(server, voter) || links.isUp(voter, server); });
+    const NodeSet reached = others.where([&](NodeId voter) {
+        return carriesMessages(links, server, voter) && carriesMessages(links, voter, server);
+    });
     if (others.empty())
         return Reach::Majority;
-    if ((there | back).empty())
+    if (linked.empty())
         return Reach::CutOff;
     const bool needsNone = !own.allVoters().contains(server);
-    return needsNone || isMajorityOf(own, only(server) | (there & back)) ? Reach::Majority
-                                                                         : Reach::NoMajority;
+    return needsNone || isMajorityOf(own, only(server) | reached) ? Reach::Majority
+                                                                  : Reach::NoMajority;
 }
 
 Changes changesBetween(const ClusterView &before, const ClusterView &after)

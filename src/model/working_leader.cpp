@@ -2,16 +2,59 @@
 
 namespace flotilla {
 
+namespace {
+
+/// takesPart: has to hold for the leader, and for each server of its majority.
+const ServerView *leaderOfMajority(const std::vector<ServerView> &servers, const LinkTable &links,
+                                   std::span<const RaftOptions> options,
+                                   bool (*takesPart)(const ServerView &))
+{
+    const ServerView *found = nullptr;
+    for (const ServerView &server : servers) {
+        const Term term = server.status.currentTerm;
+        if (!server.leads() || !takesPart(server) || (found && found->status.currentTerm >= term))
+            continue;
+        const NodeSet loyal = loyalContactsOf(server, servers, links).where([&](NodeId id) {
+            return takesPart(servers[id.value]);
+        });
+        const RuleSet off =
+            server.id.value < options.size() ? options[server.id.value].broken : RuleSet();
+        if (weakestOf(talliesOf(configurationOf(server, servers), loyal, off)).missing() == 0)
+            found = &server;
+    }
+    return found;
+}
+
+} // namespace
+
+bool isRunning(const ServerView &server)
+{
+    return server.up && !server.paused;
+}
+
+bool canAct(const ServerView &server)
+{
+    if (!isRunning(server) || !server.isBlocked())
+        return isRunning(server);
+    const SaveInProgress save = server.disk->save.value_or(SaveInProgress{});
+    return save.end - save.begin <= kLongestOrdinarySave;
+}
+
 NodeSet runningAmong(const std::vector<ServerView> &servers)
 {
     return NodeSet::first(servers.size()).where([&](NodeId id) {
-        return servers[id.value].up && !servers[id.value].paused;
+        return isRunning(servers[id.value]);
     });
+}
+
+bool losesAll(const LinkTable &links, NodeId from, NodeId to)
+{
+    return links.traits(from, to).loss >= 1;
 }
 
 bool carriesMessages(const LinkTable &links, NodeId from, NodeId to)
 {
-    return links.isUp(from, to) && (links.isManual() || links.traits(from, to).loss < 1);
+    return links.isUp(from, to) && (links.isManual() || !losesAll(links, from, to));
 }
 
 NodeSet contactsOf(NodeId server, const std::vector<ServerView> &servers, const LinkTable &links)
@@ -37,21 +80,16 @@ Configuration configurationOf(const ServerView &server, const std::vector<Server
     return {NodeSet::first(servers.size()).where(isVoter)};
 }
 
+const ServerView *connectedLeaderAmong(const std::vector<ServerView> &servers,
+                                       const LinkTable &links, std::span<const RaftOptions> options)
+{
+    return leaderOfMajority(servers, links, options, isRunning);
+}
+
 const ServerView *workingLeaderAmong(const std::vector<ServerView> &servers, const LinkTable &links,
                                      std::span<const RaftOptions> options)
 {
-    const ServerView *found = nullptr;
-    for (const ServerView &server : servers) {
-        const Term term = server.status.currentTerm;
-        if (!server.leads() || server.paused || (found && found->status.currentTerm >= term))
-            continue;
-        const NodeSet loyal = loyalContactsOf(server, servers, links);
-        const RuleSet off =
-            server.id.value < options.size() ? options[server.id.value].broken : RuleSet();
-        if (weakestOf(talliesOf(configurationOf(server, servers), loyal, off)).missing() == 0)
-            found = &server;
-    }
-    return found;
+    return leaderOfMajority(servers, links, options, canAct);
 }
 
 } // namespace flotilla

@@ -8,8 +8,18 @@
 
 namespace flotilla {
 
-/// Returns the servers that are up and not paused.
+/// A server that is blocked by a longer save is stalled. It is the default heartbeat interval, and
+/// does not follow the options, since a trace does not show all their changes.
+inline constexpr Duration kLongestOrdinarySave = Duration::millis(50);
+
+/// True if a server is up and not paused, so it will handle its messages without any action.
+[[nodiscard]] bool isRunning(const ServerView &server);
+/// True if it runs, and is not stalled by its disk.
+[[nodiscard]] bool canAct(const ServerView &server);
+/// Returns the servers that run.
 [[nodiscard]] NodeSet runningAmong(const std::vector<ServerView> &servers);
+/// True if a link loses every message that is delivered automatically.
+[[nodiscard]] bool losesAll(const LinkTable &links, NodeId from, NodeId to);
 /// True unless a link is cut, or loses every message.
 [[nodiscard]] bool carriesMessages(const LinkTable &links, NodeId from, NodeId to);
 /// Returns a server itself, and the running servers with which it can exchange messages.
@@ -26,6 +36,10 @@ namespace flotilla {
 /// Returns the leader that runs, and can exchange messages with a majority of running voters that
 /// have no higher term. Returns nullptr if there is none. options: by server, for the rules by
 /// which it counts; may be empty.
+[[nodiscard]] const ServerView *connectedLeaderAmong(const std::vector<ServerView> &servers,
+                                                     const LinkTable &links,
+                                                     std::span<const RaftOptions> options = {});
+/// As connectedLeaderAmong(), but the leader and that majority also have to be able to act.
 [[nodiscard]] const ServerView *workingLeaderAmong(const std::vector<ServerView> &servers,
                                                    const LinkTable &links,
                                                    std::span<const RaftOptions> options = {});

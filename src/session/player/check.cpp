@@ -82,7 +82,7 @@ public:
     {
         static const LinkTable kAllUp;
         const ServerView *leader =
-            workingLeaderAmong(m_run.servers, m_run.links ? *m_run.links : kAllUp);
+            connectedLeaderAmong(m_run.servers, m_run.links ? *m_run.links : kAllUp);
         return {leader && leader->status.currentTerm > wanted.after,
                 leader ? QStringLiteral("the same leader") : QStringLiteral("no working leader"),
                 QStringLiteral("a new leader")};
