@@ -32,6 +32,7 @@ class Cluster:
         self.states: dict[str, Json] = {}
         self.down: set[str] = set()
         self.paused: set[str] = set()
+        self.stalled: set[str] = set()  # blocked by a save of more than 50 ms
         self.cut: set[tuple[str, str]] = set()
         self.loses_all = False
         self.first_rules = set(header.get("rulesOff", []))
@@ -105,10 +106,15 @@ class Cluster:
         return {s for s in self.contacts(leader) if self.term(s) <= self.term(leader)}
 
     def working_leader(self) -> str | None:
-        working = [
-            s for s in self.states if self.leads(s) and s not in self.paused and self.is_majority(s, self.loyal(s))
-        ]
+        acting = self.running() - self.stalled
+        leaders = [s for s in self.states if s in acting and self.leads(s)]
+        working = [s for s in leaders if self.is_majority(s, self.loyal(s) & acting)]
         return max(working, key=self.term, default=None)
+
+    def follow_disk(self, server: str, disk: Json) -> None:
+        save = disk.get("save")
+        stalls = save and disk["blocking"] and save["end"] - save["begin"] > 50_000
+        (self.stalled.add if stalls else self.stalled.discard)(server)
 
     def set_links(self, some: Iterable[str], others: Iterable[str], is_up: bool) -> None:
         links = {link for a in some for b in others if a != b for link in ((a, b), (b, a))}

@@ -111,6 +111,9 @@ class Witness:
             self.saved[node] = line["disk"]["saved"]["lastIndex"]
         elif line["ev"] in ("disk", "saveEnd", "flush"):
             self.saved.pop(node, None)
+        if "disk" in line or line["ev"] in ("disk", "saveEnd", "flush", "powerfail"):
+            self.cluster.follow_disk(node, line.get("disk", {}))
+            self.may_have_changed = True
         if "st" in line:
             state: Json = line["st"]
             was = self.cluster.states.get(node, state)
@@ -131,7 +134,7 @@ class Witness:
                 self.interrupted = {}
             self.vacancy, self.led_term = None, term
         elif former:
-            why = "pause" if former in cluster.paused else "majority"
+            why = "pause" if former in cluster.paused else "none" if former in cluster.stalled else "majority"
             why = "crash" if former in cluster.down else why if cluster.leads(former) else "stepDown"
             self.vacancy = self.interrupted.get(self.line["t"], (former, why, self.line["t"]))
 

@@ -35,7 +35,9 @@ LeaderLoss lossOfLeader(const ServerView &former)
         return LeaderLoss::Crash;
     if (!former.leads())
         return LeaderLoss::StepDown;
-    return former.paused ? LeaderLoss::Pause : LeaderLoss::Majority;
+    if (former.paused)
+        return LeaderLoss::Pause;
+    return canAct(former) ? LeaderLoss::Majority : LeaderLoss::None;
 }
 
 /// One turn can have two commits: that of a joint configuration, and that of the new one.
@@ -173,8 +175,10 @@ void Chronicler::takeOfServer(const Event &event)
         known = change.is;
         return;
     }
-    if (change.received == nullptr && diskEventIn(event.body) != nullptr)
+    if (change.received == nullptr && diskEventIn(event.body) != nullptr) {
+        m_turn.mayChangeLeader = true; // a stall may begin or end
         return;
+    }
     followTransfer(change);
     const std::size_t factsBefore = m_facts.size();
     takeRole(change);

@@ -126,7 +126,7 @@ fact::Stood Chronicler::candidacyOf(const Change &change) const
         || heard.at <= memory().of(id).timerMovedAt || isOff(id, Rule::HeartbeatReset))
         return stood;
     stood.silence = m_now - heard.at;
-    if (server(heard.leader).leads() && !server(heard.leader).paused)
+    if (server(heard.leader).leads() && canAct(server(heard.leader)))
         stood.leader = heard.leader;
     return stood;
 }
