@@ -1,6 +1,7 @@
 #include "explain/client_wait.h"
 
 #include "model/text/phrases.h"
+#include "model/working_leader.h"
 
 namespace flotilla {
 
@@ -42,8 +43,8 @@ std::optional<ClientWait> waitOf(const ClusterView &view, const ClientView &clie
         return ClientWait{waits, phrase("Headline", "%1 could not name a leader. When the timer "
                                                     "expires, the client tries another server.")
                                      .arg(asked->name)};
-    if (asked->status.role != Role::Leader || asked->paused
-        || !view.links.isUp(client.id, asked->id))
+    if (asked->status.role != Role::Leader || !canAct(*asked)
+        || !carriesMessages(view.links, client.id, asked->id))
         return ClientWait{waits,
                           phrase("Headline", "%1 has not answered. When the timer expires, the "
                                              "client tries another server.")

@@ -1,6 +1,7 @@
 #include "explain/comparisons.h"
 
 #include "model/raft_facts.h"
+#include "model/working_leader.h"
 
 #include <algorithm>
 
@@ -40,7 +41,8 @@ bool comparesLogs(const ClusterView &view, const ServerView &candidate, const Se
         return false;
     if (voter.status.votedFor)
         return voter.status.votedFor == candidate.id;
-    return view.links.isUp(candidate.id, voter.id) && endOf(voter.log) > endOf(candidate.log);
+    return carriesMessages(view.links, candidate.id, voter.id)
+           && endOf(voter.log) > endOf(candidate.log);
 }
 
 } // namespace
@@ -51,7 +53,8 @@ std::vector<LogProbe> probesOf(const ClusterView &view, const ServerView &leader
     const Status &status = leader.status;
     for (const ServerView &peer : view.servers) {
         const Index next = status.nextIndex.at(peer.id.value);
-        if (!status.peers.contains(peer.id) || !peer.up || !view.links.isUp(leader.id, peer.id)
+        if (!status.peers.contains(peer.id) || !peer.up
+            || !carriesMessages(view.links, leader.id, peer.id)
             || peer.status.currentTerm > status.currentTerm || next < leader.log.firstIndex()
             || next > firstGuessOf(leader) || status.matchIndex.at(peer.id.value) != Index{})
             continue;

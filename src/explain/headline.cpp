@@ -276,6 +276,12 @@ private:
             return {
                 phrase("Headline", "%1 leads term %2 without a majority.").arg(leader.name, term),
                 shortageOf(leader)};
+        if (m_working == nullptr
+            && isEnough(leader, loyalContactsOf(leader, m_view.servers, m_view.links)))
+            return {
+                phrase("Headline", "%1 leads term %2, but waits for other disks.")
+                    .arg(leader.name, term),
+                phrase("Headline", "Too many voters handle no messages until their saves end.")};
         if (m_working == nullptr)
             return {
                 phrase("Headline", "%1 still acts as leader of term %2.").arg(leader.name, term),
@@ -410,7 +416,7 @@ private:
                 .arg(numeral(behind.size()));
         // The timers and links of other programs are not known.
         const NodeSet following = where([&](const ServerView &other) {
-            return other.status.currentTerm <= leader.status.currentTerm
+            return other.status.currentTerm <= leader.status.currentTerm && canAct(other)
                    && m_view.links.traits(leader.id, other.id).loss == 0 && !m_view.links.isManual()
                    && (!other.voter || !other.timer.due.isNever())
                    && !optionsOf(other).broken.contains(Rule::HeartbeatReset);

@@ -1,5 +1,7 @@
 #include "explain/way_there.h"
 
+#include "model/working_leader.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -12,10 +14,15 @@ bool isCut(const LinkTable &links, NodeId a, NodeId b)
     return a != b && (!links.isUp(a, b) || !links.isUp(b, a));
 }
 
-/// It leads, can act, and no one of the majority knows of a later term.
+bool isLossy(const LinkTable &links, NodeId a, NodeId b)
+{
+    return a != b && (losesAll(links, a, b) || losesAll(links, b, a));
+}
+
+/// It leads, runs, and no one of the majority knows of a later term.
 bool leadsAlready(const ServerView &server, const std::vector<const ServerView *> &quorum)
 {
-    return server.up && !server.paused && server.status.role == Role::Leader
+    return isRunning(server) && server.status.role == Role::Leader
            && std::all_of(quorum.begin(), quorum.end(), [&](const ServerView *peer) {
                   return peer->status.currentTerm <= server.status.currentTerm;
               });
@@ -35,7 +42,7 @@ Term highestAround(const ClusterView &view, const ServerView &candidate,
 {
     Term highest = candidate.status.currentTerm;
     for (const ServerView &server : view.servers)
-        if (server.up && !server.paused)
+        if (isRunning(server))
             highest = std::max(highest, server.status.currentTerm);
     for (const ServerView *peer : quorum)
         highest = std::max(highest, peer->status.currentTerm);
@@ -75,7 +82,8 @@ std::optional<Peers> cheapest(const ClusterView &view, const ServerView &leader,
 {
     const auto cost = [&](const ServerView *peer) {
         const Obstacles there = obstaclesTo(view, leader.id, peer->id);
-        return std::pair(std::size_t{there.down} + std::size_t{there.paused}, there.cut);
+        return std::pair(std::size_t{there.down} + std::size_t{there.paused},
+                         there.cut || isLossy(view.links, leader.id, peer->id));
     };
     if (!overCuts)
         std::erase_if(peers, [&](const ServerView *peer) { return cost(peer).second; });
@@ -113,8 +121,13 @@ WayThere wayOf(const ClusterView &view, const ServerView &leader, const Peers &p
                const Wanted &wanted)
 {
     WayThere way{leader.id, {leader.id}, {}};
-    if (view.links.isManual())
-        way.acts.emplace_back(act::Net{false, {}});
+    const auto isLost = [&](NodeId other) { return isLossy(view.links, leader.id, other); };
+    act::Net net{false, {}};
+    if (std::ranges::any_of(peers, isLost, &ServerView::id)
+        || (wanted.client && isLost(*wanted.client)))
+        net.change.loss = 0;
+    if (view.links.isManual() || net.change.loss)
+        way.acts.emplace_back(net);
     raise(leader, way.acts);
     for (const ServerView *peer : peers) {
         way.quorum.push_back(peer->id);
@@ -136,7 +149,7 @@ bool willVoteFor(const ClusterView &view, const ServerView &voter, const ServerV
     if (!wouldVoteFor(voter, candidate))
         return false;
     const ServerView *leader = view.leader();
-    if (leader && leader->id != candidate.id && !leader->paused && voter.id != leader->id
+    if (leader && leader->id != candidate.id && isRunning(*leader) && voter.id != leader->id
         && view.links.isUp(leader->id, voter.id) && endOf(leader->log) > endOf(candidate.log))
         return false;
     return std::none_of(view.inFlight.begin(), view.inFlight.end(), [&](const MessageView &one) {

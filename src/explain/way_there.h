@@ -14,11 +14,6 @@ struct Obstacles {
     bool down = false;
     bool paused = false;
     bool cut = false; ///< its link to the leader, either way
-
-    [[nodiscard]] std::size_t count() const
-    {
-        return std::size_t{down} + std::size_t{paused} + std::size_t{cut};
-    }
 };
 [[nodiscard]] Obstacles obstaclesTo(const ClusterView &view, NodeId leader, NodeId peer);
 

@@ -7,6 +7,7 @@
 #include "explain/way_there.h"
 #include "model/committed.h"
 #include "model/text/phrases.h"
+#include "model/working_leader.h"
 
 namespace flotilla {
 
@@ -34,8 +35,9 @@ std::string words(const Action &action, const Names &names)
                 return phrase("WhyNot", "Let the election timer of %1 expire")
                     .arg(names.of(timeout.server));
             },
-            [](const act::Net &) -> std::string {
-                return phrase("WhyNot", "Deliver messages automatically");
+            [](const act::Net &net) -> std::string {
+                return net.change.loss ? phrase("WhyNot", "Deliver all messages, without loss")
+                                       : phrase("WhyNot", "Deliver messages automatically");
             },
             [&](const auto &other) { return actionText(other, names); },
         },
@@ -58,6 +60,7 @@ private:
     }
     /// What stands between a server and each other voter.
     void sayObstacles(NodeId around);
+    void sayLink(NodeId one, NodeId other);
     void sayRefusals(const ServerView &candidate);
     void sayManual()
     {
@@ -97,10 +100,25 @@ void Asking::sayObstacles(NodeId around)
                 "Figure 2");
         if (there.paused)
             say(phrase("WhyNot", "%1 is paused").arg(name(peer)), "");
-        if (there.cut)
-            say(phrase("WhyNot", "The link between %1 and %2 is cut").arg(name(around), name(peer)),
-                "");
+        if (peer != around)
+            sayLink(around, peer);
     });
+}
+
+void Asking::sayLink(NodeId one, NodeId other)
+{
+    const LinkTable &links = m_view.links;
+    const bool there = carriesMessages(links, one, other);
+    const bool back = carriesMessages(links, other, one);
+    if (!links.isUp(one, other) || !links.isUp(other, one))
+        say(phrase("WhyNot", "The link between %1 and %2 is cut").arg(name(one), name(other)), "");
+    else if (!there && !back)
+        say(phrase("WhyNot", "All messages between %1 and %2 are lost").arg(name(one), name(other)),
+            "");
+    else if (!there || !back)
+        say(phrase("WhyNot", "All messages from %1 to %2 are lost")
+                .arg(name(there ? other : one), name(there ? one : other)),
+            "");
 }
 
 void Asking::sayRefusals(const ServerView &candidate)
@@ -243,9 +261,9 @@ WhyNot Asking::ask(const why::Unelected &asked)
                 .arg(name(asked.server), numeral(server->status.currentTerm), name(leader->id),
                      numeral(leader->status.currentTerm)),
             "§5.1");
-    else if (leader && !leader->paused && !leader->isBlocked()
+    else if (leader && canAct(*leader) && canAct(*server) && !m_view.links.isManual()
              && server->status.currentTerm <= leader->status.currentTerm
-             && obstaclesTo(m_view, leader->id, asked.server).count() == 0)
+             && carriesMessages(m_view.links, leader->id, asked.server))
         say(phrase("WhyNot", "%1 receives heartbeats from %2, the leader of term %3. Each one "
                              "restarts its election timer")
                 .arg(name(asked.server), name(leader->id), numeral(leader->status.currentTerm)),
@@ -309,9 +327,7 @@ WhyNot Asking::ask(const why::Waiting &asked)
             "§5.3");
     sayManual();
     sayObstacles(leader ? leader->id : server);
-    const NodeId asks = leader ? leader->id : server;
-    if (!m_view.links.isUp(asked.client, asks) || !m_view.links.isUp(asks, asked.client))
-        say(phrase("WhyNot", "The link between %1 and %2 is cut").arg(who, name(asks)), "");
+    sayLink(asked.client, leader ? leader->id : server);
     offer(wayTo(m_view, {[](const ServerView &) { return true; }, asked.client, true}));
     return m_told;
 }

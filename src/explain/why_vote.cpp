@@ -3,6 +3,7 @@
 #include "explain/why_teller.h"
 #include "model/text/phrases.h"
 #include "model/time_text.h"
+#include "model/working_leader.h"
 
 namespace flotilla {
 
@@ -265,6 +266,9 @@ void WhyTeller::silenceOf(At at, const ServerView &waiting, std::size_t leadsTo)
         return;
     }
     const auto isCut = [&](const ClusterView &view) { return !view.links.isUp(leader, follower); };
+    const auto isLossy = [&](const ClusterView &view) {
+        return !isCut(view) && !carriesMessages(view.links, leader, follower);
+    };
     const RaftOptions &options = m_past.timeline().options(at)[follower.value];
     const auto isSlow = [&](const ClusterView &view) {
         return view.links.traits(leader, follower).delayMin >= options.electionTimeoutMin;
@@ -273,6 +277,11 @@ void WhyTeller::silenceOf(At at, const ServerView &waiting, std::size_t leadsTo)
         add(m_past.since(at, isCut), leader,
             phrase("Why", "The link from %1 to %2 was cut").arg(name(leader), name(follower)), "",
             leadsTo);
+    else if (isLossy(m_past.view(at)))
+        add(m_past.since(at, isLossy), leader,
+            phrase("Why", "The link from %1 to %2 began to lose all messages")
+                .arg(name(leader), name(follower)),
+            "", leadsTo);
     else if (isSlow(m_past.view(at)))
         add(m_past.since(at, isSlow), leader,
             phrase("Why", "The link from %1 to %2 became slower than the election timeout")

@@ -96,6 +96,7 @@ private Q_SLOTS:
     void hasTheClientAnswered();
     void namesNoActTooMany();
     void saysWhoIsMissing();
+    void saysThatAllMessagesAreLost();
     void saysThatCountingIsNotEnough();
     void saysWhatCanNeverBe();
 };
@@ -222,6 +223,26 @@ void TestWhyNot::saysWhoIsMissing()
     const WhyNot elected = whyNot(engine.view(), engine.names(), why::Unelected{S5});
     QVERIFY(says(elected, "S5 receives heartbeats from S1, the leader of term 1"));
     QCOMPARE(elected.remedies.back().text, std::string("Let the election timer of S5 expire"));
+}
+
+void TestWhyNot::saysThatAllMessagesAreLost()
+{
+    Recorded engine(clusterOf(3));
+    perform(engine, act::Timeout{S1});
+    runFor(engine, Duration::millis(300));
+    TraitsChange all;
+    all.loss = 1;
+    perform(engine, act::NetLink{S1, S2, all, true});
+    QVERIFY(says(whyNot(engine.view(), engine.names(), why::Unelected{S2}),
+                 "All messages from S1 to S2 are lost"));
+    perform(engine, act::Net{false, all});
+    runFor(engine, Duration::millis(20));
+    const WhyNot told = whyNot(engine.view(), engine.names(), why::Unelected{S2});
+    QVERIFY(!says(told, "receives heartbeats"));
+    QVERIFY(says(told, "All messages between S2 and S1 are lost"));
+    QCOMPARE(told.remedies.front().text, std::string("Deliver all messages, without loss"));
+    QVERIFY(comesAbout(engine, told.remedies,
+                       [](const ClusterView &view) { return view.server(S2)->leads(); }));
 }
 
 /// Figure 8: an entry of an earlier term on a majority.

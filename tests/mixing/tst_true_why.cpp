@@ -124,6 +124,11 @@ const Claims<About> &claims()
          [](const Found &m, About t) { return t.server(m.captured(1)).paused; }},
         {"The link from (\\S+) to (\\S+) was cut",
          [](const Found &m, About t) { return !t.isUp(m.captured(1), m.captured(2)); }},
+        {"The link from (\\S+) to (\\S+) began to lose all messages",
+         [](const Found &m, About t) {
+             return t.view.links.traits(t.server(m.captured(1)).id, t.server(m.captured(2)).id).loss
+                    == 1;
+         }},
         // Disks
         {"(\\S+) began to save .*?, which takes .*? ms\\. (?:(Its disk blocks it)|A message "
          "that).*",

@@ -1,5 +1,9 @@
+#include "explain/headline.h"
 #include "explain/luck.h"
 #include "formats/scenario/parser.h"
+#include "formats/trace/trace_import.h"
+#include "formats/trace/trace_writer.h"
+#include "model/story/run_story.h"
 #include "session/player/many_runs.h"
 #include "sim/random/reruns.h"
 #include "sim/recorded.h"
@@ -87,6 +91,7 @@ private Q_SLOTS:
         QTest::newRow("crash") << QByteArray("crash S1\nrun 20ms\nlink S2 S3 down");
         QTest::newRow("pause") << QByteArray("pause S1\nrun 20ms\nlink S2 S3 down");
         QTest::newRow("cut") << QByteArray("isolate S1\nrun 20ms\nlink S2 S3 down");
+        QTest::newRow("stall") << QByteArray("disk S1 delay=4s blocking=on\npropose S1 \"a\"");
         QTest::newRow("pause, then crash") << QByteArray("pause S1\nrun 20ms\ncrash S1");
         QTest::newRow("cut, then crash") << QByteArray("isolate S1\nrun 20ms\ncrash S1");
     }
@@ -116,6 +121,64 @@ private Q_SLOTS:
         const auto run = played("cluster 5\ntimeout S1\nat 400ms\nisolate S1\ntimeout S2\nat 1s\n"
                                 + fault + "\nrun until leader currentTerm>=3\n");
         QCOMPARE(lastWaitForLeader(*run).value_or(Wait{}).from.micros, 1'000'000);
+    }
+
+    void anOrdinarySaveEndsNoReign()
+    {
+        const auto run =
+            played("cluster 3\ndisk delay=2ms..20ms blocking=on\ntimeout S1\nat 400ms\n"
+                   "propose S1 \"a\"\nrun 100ms\npropose S1 \"b\"\nrun 100ms\n");
+        QCOMPARE(run->timeline().story().reigns().size(), std::size_t{2});
+    }
+
+    /// The timeouts are long enough, so S1 stays the leader.
+    void aStallIsAWaitInRunBranchAndTrace_data()
+    {
+        QTest::addColumn<QByteArray>("slow");
+        QTest::addColumn<QString>("title");
+        QTest::newRow("leader") << QByteArray("S1")
+                                << QStringLiteral("S1 leads term 1, but waits for its disk.");
+        QTest::newRow("majority") << QByteArray("S2 S3")
+                                  << QStringLiteral("S1 leads term 1, but waits for other disks.");
+    }
+    void aStallIsAWaitInRunBranchAndTrace()
+    {
+        QFETCH(const QByteArray, slow);
+        QFETCH(const QString, title);
+        const Script script = scriptOf(
+            "cluster 3\nset electionTimeout=1000..2000\nnet delay=10ms\ntimeout S1\nat 1s\n"
+            "disk "
+            + slow + " delay=600ms blocking=on\npropose S1 \"a\"\nat 1300ms\n");
+        std::string trace;
+        TraceWriter writer([&trace](std::string_view lines) { trace += lines; });
+        PureEngine run(script.setup);
+        run.keepTimeline();
+        run.addSink(&writer);
+        mustWork(run.start());
+        mustWork(playScript(script, run).done);
+        PureEngine branch(run.checkpoint());
+        branch.keepTimeline(run.timeline());
+        mustWork(branch.start());
+        runFor(branch, Duration::seconds(1));
+        runFor(run, Duration::seconds(1));
+        writer.flush();
+        const auto imported = importTrace(trace);
+        mustWork(imported);
+        for (const Timeline &timeline : {run.timeline(), branch.timeline(), imported->timeline}) {
+            QCOMPARE(waitForLeader(timeline, timeline.end() - 1).value_or(Wait{}).length.micros,
+                     600'000);
+            QCOMPARE(QString::fromStdString(headlineOf(timeline.at(Instant{1'300'000})).title),
+                     title);
+        }
+    }
+
+    /// The new leader stalls at once, on its no-op.
+    void aScenarioWaitsForNoSaveOfANewLeader()
+    {
+        const auto run = played("cluster 3 electionTimeout=1000..2000\ntimeout S1\nat 400ms\n"
+                                "disk S2 delay=100ms blocking=on\ncrash S1\ntimeout S2\n"
+                                "run until new leader\n");
+        QVERIFY(run->server(S2).leads() && run->server(S2).isBlocked());
     }
 
     void anOlderLeaderEndsNoContinuation()
