@@ -474,6 +474,10 @@
         <translation>选出了 %1</translation>
     </message>
     <message>
+        <source>counted by %1</source>
+        <translation>被 %1 计入</translation>
+    </message>
+    <message>
         <source>stored entry %1</source>
         <translation>存储了条目 %1</translation>
     </message>
@@ -1906,6 +1910,14 @@
     <message>
         <source>%1 leads term %2, but waits for its disk.</source>
         <translation>%1 是任期 %2 的领导者，但在等待磁盘。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, but waits for other disks.</source>
+        <translation>%1 是任期 %2 的领导者，但在等待其他服务器的磁盘。</translation>
+    </message>
+    <message>
+        <source>Too many voters handle no messages until their saves end.</source>
+        <translation>太多投票者在持久化结束之前不处理任何消息。</translation>
     </message>
     <message>
         <source>It sends no heartbeats and handles no messages until its save has ended.</source>
@@ -11062,138 +11074,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
 <context>
     <name>Story</name>
     <message>
-        <source>entry %1 (%2, term %3)</source>
-        <translation>条目 %1（%2，任期 %3）</translation>
-    </message>
-    <message>
-        <source>%1 starts an election in term %2 and votes for itself.</source>
-        <translation>%1 在任期 %2 发起选举，并投票给自己。</translation>
-    </message>
-    <message>
-        <source>%1 votes for %2 in term %3, although its own log is newer.</source>
-        <translation>%1 在任期 %3 投票给 %2，尽管它自己的日志更新。</translation>
-    </message>
-    <message>
-        <source>%1 votes for %2 in term %3.</source>
-        <translation>%1 在任期 %3 投票给 %2。</translation>
-    </message>
-    <message>
-        <source>%1 becomes leader of term %2. Its voters are %3: %4.</source>
-        <translation>%1 成为任期 %2 的领导者。投票给它的是 %3：%4。</translation>
-    </message>
-    <message>
-        <source>%1 crashes. Its term %2 is not on its disk.</source>
-        <translation>%1 崩溃。它的任期 %2 不在磁盘上。</translation>
-    </message>
-    <message>
-        <source>%1 crashes. Its vote in term %2 is not on its disk.</source>
-        <translation>%1 崩溃。它在任期 %2 的选票不在磁盘上。</translation>
-    </message>
-    <message>
-        <source>%1 crashes. Its %2 is not on its disk.</source>
-        <translation>%1 崩溃。它的%2不在磁盘上。</translation>
-    </message>
-    <message>
-        <source>%1 restarts in term %2 with what is on its disk.</source>
-        <translation>%1 以磁盘上的内容重启，处于任期 %2。</translation>
-    </message>
-    <message>
-        <source>%1, a leader, appends %2.</source>
-        <translation>领导者 %1 追加%2。</translation>
-    </message>
-    <message>
-        <source>%1 stores %2.</source>
-        <translation>%1 存储%2。</translation>
-    </message>
-    <message>
-        <source>%1 deletes %2.</source>
-        <translation>%1 删除%2。</translation>
-    </message>
-    <message>
-        <source>%1, leader of term %2, commits %3. It is on %4: %5.</source>
-        <translation>任期 %2 的领导者 %1 提交%3。它在 %4 上：%5。</translation>
-    </message>
-    <message>
-        <source>%1 takes %2 for committed.</source>
-        <translation>%1 认为%2已提交。</translation>
-    </message>
-    <message>
-        <source>%1 takes a snapshot that includes %2.</source>
-        <translation>%1 生成了包含%2的快照。</translation>
-    </message>
-    <message>
-        <source>votes for itself</source>
-        <translation>投票给自己</translation>
-    </message>
-    <message>
-        <source>votes for %1</source>
-        <translation>投票给 %1</translation>
-    </message>
-    <message>
-        <source>becomes leader of term %1</source>
-        <translation>成为任期 %1 的领导者</translation>
-    </message>
-    <message>
-        <source>restarts without its term</source>
-        <translation>重启后丢失了任期</translation>
-    </message>
-    <message>
-        <source>crashes before its term is saved</source>
-        <translation>在任期持久化之前崩溃</translation>
-    </message>
-    <message>
-        <source>restarts without its vote</source>
-        <translation>重启后丢失了选票</translation>
-    </message>
-    <message>
-        <source>crashes before its vote is saved</source>
-        <translation>在选票持久化之前崩溃</translation>
-    </message>
-    <message>
-        <source>restarts without entry %1</source>
-        <translation>重启后丢失了条目 %1</translation>
-    </message>
-    <message>
-        <source>crashes before entry %1 is saved</source>
-        <translation>在条目 %1 持久化之前崩溃</translation>
-    </message>
-    <message>
-        <source>appends entry %1</source>
-        <translation>追加条目 %1</translation>
-    </message>
-    <message>
-        <source>stores entry %1</source>
-        <translation>存储条目 %1</translation>
-    </message>
-    <message>
-        <source>deletes entry %1</source>
-        <translation>删除条目 %1</translation>
-    </message>
-    <message>
-        <source>commits entry %1</source>
-        <translation>提交条目 %1</translation>
-    </message>
-    <message>
-        <source>takes entry %1 for committed</source>
-        <translation>认为条目 %1 已提交</translation>
-    </message>
-    <message>
-        <source>takes a snapshot that includes entry %1</source>
-        <translation>生成包含条目 %1 的快照</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1、%2</translation>
-    </message>
-    <message>
-        <source>%1, and then %2</source>
-        <translation>%1，然后%2</translation>
-    </message>
-    <message>
-        <source>%1 %2.</source>
-        <translation>%1 %2。</translation>
-    </message>
-    <message>
         <source>%1 sends %2.</source>
         <translation>%1 发送 %2。</translation>
     </message>
@@ -11206,20 +11086,20 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>规则“%1”已关闭。</translation>
     </message>
     <message>
-        <source>The file of %1 is damaged. Its %2 is gone.</source>
-        <translation>%1 的文件损坏。它的%2 没了。</translation>
+        <source>%1 has counted %2: %3.</source>
+        <translation>%1 计入了 %2：%3。</translation>
     </message>
     <message>
-        <source>%1 loses power. Its %2 was only in the cache.</source>
-        <translation>%1 断电。它的%2 只在缓存中。</translation>
+        <source>That is entry %1, of term %2.</source>
+        <translation>这是条目 %1，任期为 %2。</translation>
     </message>
     <message>
-        <source>term %1</source>
-        <translation>任期 %1</translation>
+        <source>It votes for itself.</source>
+        <translation>它投票给自己。</translation>
     </message>
     <message>
-        <source>vote in term %1</source>
-        <translation>任期 %1 的选票</translation>
+        <source>Its own log is newer.</source>
+        <translation>它自己的日志更新。</translation>
     </message>
 </context>
 <context>
@@ -11994,6 +11874,10 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>从 %1 到 %2 的链路被断开</translation>
     </message>
     <message>
+        <source>The link from %1 to %2 began to lose all messages</source>
+        <translation>从 %1 到 %2 的链路开始丢失所有消息</translation>
+    </message>
+    <message>
         <source>%1 → %3: %2 dropped by you</source>
         <translation>%1 → %3：%2被你丢弃</translation>
     </message>
@@ -12435,6 +12319,18 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
     <message>
         <source>Deliver messages automatically</source>
         <translation>自动送达消息</translation>
+    </message>
+    <message>
+        <source>Deliver all messages, without loss</source>
+        <translation>送达所有消息，不再丢失</translation>
+    </message>
+    <message>
+        <source>All messages between %1 and %2 are lost</source>
+        <translation>%1 与 %2 之间的消息全部丢失</translation>
+    </message>
+    <message>
+        <source>All messages from %1 to %2 are lost</source>
+        <translation>从 %1 到 %2 的消息全部丢失</translation>
     </message>
     <message>
         <source>Messages are held until you deliver them</source>

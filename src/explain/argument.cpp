@@ -10,6 +10,7 @@
 #include "model/committed.h"
 #include "model/story/run_story.h"
 #include "model/text/phrases.h"
+#include "model/working_leader.h"
 
 #include <algorithm>
 
@@ -17,10 +18,12 @@ namespace flotilla {
 
 namespace {
 
-Argument::Group electedGroup(const ClusterView &view, const Majority &votes)
+Argument::Group electedGroup(const Timeline &timeline, const Majority &votes)
 {
-    return {votes.servers, votes.term,
-            phrase("Argument", "elected %1").arg(view.server(votes.leader)->name)};
+    const Phrase label = trueVotersOf(timeline, votes) == votes.servers
+                             ? phrase("Argument", "elected %1")
+                             : phrase("Argument", "counted by %1");
+    return {votes.servers, votes.term, label.arg(timeline.names().of(votes.leader))};
 }
 
 Argument::Group storedGroup(NodeSet servers, Term term, Index at)
@@ -78,9 +81,10 @@ std::string votedWords(const ClusterView &view, NodeId candidate)
     return phrase("Argument", "voted %1").arg(view.server(candidate)->name);
 }
 
-void noteVoters(Argument &argument, const ClusterView &view, const Majority &votes)
+void noteVoters(Argument &argument, const Timeline &timeline, const ClusterView &view,
+                const Majority &votes)
 {
-    votes.servers.forEach([&](NodeId voter) {
+    trueVotersOf(timeline, votes).forEach([&](NodeId voter) {
         if (voter != votes.leader && !argument.stressed.contains(voter))
             argument.notes.push_back({voter, votedWords(view, votes.leader)});
     });
@@ -91,8 +95,8 @@ template <typename Fits>
 bool reachesOneThat(const ClusterView &view, const ServerView &leader, const Fits &fits)
 {
     return std::ranges::any_of(view.servers, [&](const ServerView &other) {
-        return leader.status.peers.contains(other.id) && other.up && !other.paused
-               && view.links.isUp(leader.id, other.id) && fits(other);
+        return leader.status.peers.contains(other.id) && canAct(other)
+               && carriesMessages(view.links, leader.id, other.id) && fits(other);
     });
 }
 
@@ -173,8 +177,9 @@ void addTwoElections(Argument &argument, const Timeline &timeline, std::uint64_t
     std::ranges::sort(won, {}, &Majority::moment);
     const Majority &first = won.front();
     const Majority &second = won.back();
-    argument.groups = {electedGroup(view, first), electedGroup(view, second)};
-    argument.stressed = first.servers & second.servers;
+    argument.groups = {electedGroup(timeline, first), electedGroup(timeline, second)};
+    const NodeSet common = first.servers & second.servers;
+    argument.stressed = trueVotersOf(timeline, first) & trueVotersOf(timeline, second);
     argument.stressed.forEach([&](NodeId voter) {
         argument.notes.push_back(
             {voter,
@@ -182,11 +187,11 @@ void addTwoElections(Argument &argument, const Timeline &timeline, std::uint64_t
                  .arg(view.server(first.leader)->name, view.server(second.leader)->name),
              true});
     });
-    noteVoters(argument, view, first);
-    noteVoters(argument, view, second);
-    if (argument.stressed.empty())
+    noteVoters(argument, timeline, view, first);
+    noteVoters(argument, timeline, view, second);
+    if (common.empty())
         argument.sentence = phrase("Argument", "Their voters have no server in common.");
-    else
+    else if (!argument.stressed.empty())
         argument.sentence = phrase("Argument", "%1 voted for both.")
                                 .arg(listWords(argument.stressed, timeline.names()));
 }
@@ -200,10 +205,10 @@ void addLackingLeader(Argument &argument, const Timeline &timeline, std::uint64_
     if (copies)
         argument.groups.push_back(storedGroup(copies->servers, copies->term, at));
     if (votes)
-        argument.groups.push_back(electedGroup(view, *votes));
+        argument.groups.push_back(electedGroup(timeline, *votes));
     if (!copies || !votes)
         return;
-    argument.stressed = copies->servers & votes->servers;
+    argument.stressed = copies->servers & trueVotersOf(timeline, *votes);
     const auto row = view.history.ledger.row(at);
     argument.stressed.forEach([&](NodeId id) {
         const Log &log = view.server(id)->log;
@@ -214,7 +219,7 @@ void addLackingLeader(Argument &argument, const Timeline &timeline, std::uint64_
                                           : votedWords(view, votes->leader),
                                   true});
     });
-    if (argument.stressed.empty())
+    if ((copies->servers & votes->servers).empty())
         argument.sentence = phrase("Argument", "None of its voters had stored that entry.");
 }
 
@@ -241,7 +246,7 @@ Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment, NodeId
         return argument;
     if (const auto votes = electorsOf(timeline, moment, leader, server->status.currentTerm)) {
         argument.groups = {wonGroup(*votes)};
-        noteVoters(argument, view, *votes);
+        noteVoters(argument, timeline, view, *votes);
     }
     return argument;
 }
@@ -287,7 +292,7 @@ Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index 
     Argument argument;
     argument.groups = {
         storedGroup(copies->servers, copies->term, at),
-        isPast ? electedGroup(view, *votes)
+        isPast ? electedGroup(timeline, *votes)
                : Argument::Group{leastSharing(view.members.voters, copies->servers, copies->leader),
                                  {},
                                  phrase("Argument", "any later voters"),

@@ -36,6 +36,34 @@ std::optional<Majority> electorsOf(const Timeline &timeline, std::uint64_t momen
     return votes;
 }
 
+NodeSet trueVotersOf(const Timeline &timeline, const Majority &votes)
+{
+    constexpr int kMostFacts = 4096; // that are looked through
+    NodeSet unseen = votes.servers - only(votes.leader);
+    int facts = 0;
+    timeline.story().forEachBackFrom(votes.moment, [&](const StoryFact &one) {
+        if (const auto *vote = one.as<fact::Voted>();
+            vote && vote->answer == fact::Voted::Answer::Granted && !vote->isPreVote
+            && vote->candidate == votes.leader && vote->term == votes.term)
+            unseen.erase(one.who);
+        return !unseen.empty() && ++facts < kMostFacts;
+    });
+    return votes.servers - unseen;
+}
+
+NodeSet doubleVotersOf(const Timeline &timeline, std::uint64_t moment, Term term)
+{
+    NodeSet once;
+    NodeSet twice;
+    for (const NodeId leader : timeline.names().serverIds()) {
+        const auto votes = electorsOf(timeline, moment, leader, term);
+        const NodeSet voters = votes ? trueVotersOf(timeline, *votes) : NodeSet();
+        twice = twice | (once & voters);
+        once = once | voters;
+    }
+    return twice;
+}
+
 NodeSet confirmersOf(const ServerView &leader, Index at)
 {
     const auto hasIt = [&](NodeId peer) { return leader.status.matchIndex.at(peer.value) >= at; };

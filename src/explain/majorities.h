@@ -24,6 +24,11 @@ struct Majority {
 /// lacks them, as for a leader that a scenario has preset.
 [[nodiscard]] std::optional<Majority> electorsOf(const Timeline &timeline, std::uint64_t moment,
                                                  NodeId leader, Term term);
+/// Returns those of an election's majority that the story shows to have given their vote. A leader
+/// may have counted others, such as for a reply of an older term.
+[[nodiscard]] NodeSet trueVotersOf(const Timeline &timeline, const Majority &votes);
+/// Returns the servers that have voted for more than one of a term's leaders, and were counted.
+[[nodiscard]] NodeSet doubleVotersOf(const Timeline &timeline, std::uint64_t moment, Term term);
 /// Returns the copies with which a leader has first committed an index, up to a moment.
 [[nodiscard]] std::optional<Majority> storersOf(const Timeline &timeline, std::uint64_t moment,
                                                 Index at);

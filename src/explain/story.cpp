@@ -1,300 +1,193 @@
 #include "explain/story.h"
 
-#include "explain/happenings.h"
+#include "explain/majorities.h"
 #include "explain/message_words.h"
 #include "explain/rule_words.h"
+#include "explain/story_deeds.h"
 #include "explain/story_focus.h"
-#include "explain/tally.h"
+#include "explain/telling/news.h"
 #include "explain/violation_words.h"
 #include "model/check/broken_rules.h"
-#include "model/past.h"
 #include "model/text/phrases.h"
 
 #include <algorithm>
-#include <array>
-#include <set>
 #include <utility>
 
 namespace flotilla {
 
 namespace {
 
+WhyStep stepAt(const Timeline &timeline, std::uint64_t number, NodeId who, std::string text)
+{
+    const Moment moment = timeline.moment(number);
+    return {number, moment.seq, moment.at, who, {}, std::move(text), {}};
+}
+
+WhyStep stepOfDeed(const Timeline &timeline, const StoryStep &deed)
+{
+    return stepAt(timeline, deed.first().moment, deed.first().who, wordsOfDeed(deed, timeline));
+}
+
 class StoryWriter {
 public:
     StoryWriter(const Timeline &timeline, const Violation &violation, std::uint64_t last)
-        : m_past(timeline), m_violation(violation), m_last(last),
-          m_focus(focusOf(violation, timeline.names(), m_past.view(last)))
+        : m_timeline(timeline), m_violation(violation), m_last(last),
+          m_focus(focusOf(violation, timeline.names(), timeline.at(last))),
+          m_deeds(deedsUpTo(timeline, last))
     {
-        m_all = happeningsUpTo(timeline, last, m_focus.indexes);
+        if (violation.kind == ViolationKind::TwoLeaders)
+            m_culprits = doubleVotersOf(timeline, last, m_focus.term);
+        else if (m_focus.server.isServer())
+            m_culprits = only(m_focus.server);
     }
 
-    [[nodiscard]] ViolationStory write()
+    [[nodiscard]] ViolationStory write() const
     {
-        const NodeId culprit = findCulprit();
-        std::vector<Happening> told;
-        std::set<std::pair<Kind, std::uint64_t>> once;
-        for (const Happening &one : m_all) {
-            const bool isRepeat = one.kind == Kind::Commits && one.who != m_focus.server
-                                  && !once.emplace(one.kind, one.hash).second;
-            if (!isRepeat && matters(one, culprit, told))
-                told.push_back(one);
+        Deeds told = deedsThatMatter();
+        addLastBreaches(told);
+        const StoryStep *fault = lastWith<fact::Breach>(told);
+        fault = fault ? fault : lastWith<fact::Forgot>(told);
+        std::vector<WhyStep> steps;
+        for (const StoryStep *deed : told)
+            steps.push_back(stepOfDeed(m_timeline, *deed));
+        tellCalls(steps);
+        std::ranges::stable_sort(steps, {}, &WhyStep::moment);
+        const News caption = fault ? newsOf(*fault, m_timeline) : News();
+        const WhyStep kept = fault ? stepOfDeed(m_timeline, *fault) : WhyStep();
+        ViolationStory story{followedBy(caption.title, caption.detail), disabledRules()};
+        // The oldest steps make room, but not the one at fault.
+        std::size_t count = story.steps.size() + steps.size() + 1;
+        for (WhyStep &step : steps) {
+            const bool isFault = step.moment == kept.moment && step.text == kept.text;
+            if (count > ViolationStory::kMostSteps && !isFault)
+                --count;
+            else
+                story.steps.push_back(std::move(step));
         }
-        ViolationStory story{summaryOf(told, culprit), {}};
-        for (const Happening &one : told)
-            story.steps.push_back(stepAt(one.moment.number, one.who, sentenceOf(one)));
-        tellCalls(story.steps);
-        const std::vector<WhyStep> rules = disabledRules();
-        const std::size_t room = ViolationStory::kMostSteps - 1 - rules.size();
-        if (story.steps.size() > room)
-            story.steps.erase(story.steps.begin(),
-                              story.steps.end() - static_cast<std::ptrdiff_t>(room));
-        story.steps.insert(story.steps.begin(), rules.begin(), rules.end());
         std::ranges::stable_sort(story.steps, {}, &WhyStep::moment);
         for (WhyStep &step : story.steps) {
             step.leadsTo = story.steps.size();
             step.depth = 1;
         }
         story.steps.push_back(
-            stepAt(m_last, m_focus.server,
+            stepAt(m_timeline, m_last, m_focus.server,
                    asSentence(phrase("Words", "%1: %2")
                                   .arg(violatedWords(m_violation), violationWords(m_violation)))));
         return story;
     }
 
-    /// Returns who committed this entry, who lost it, and the next leader; nothing if it was never lost.
-    [[nodiscard]] std::vector<WhyStep> writeLoss(const Entry &entry) const
-    {
-        std::vector<WhyStep> steps;
-        bool isCommitted = false;
-        bool isLost = false;
-        bool hasNextLeader = false;
-        for (const Happening &one : m_all) {
-            const bool isLoss = isCommitted && one.entry == entry
-                                && (one.kind == Kind::Loses || one.kind == Kind::Deletes);
-            const bool isTold =
-                isLoss
-                || (one.kind == Kind::Commits && one.entry == entry
-                    && !std::exchange(isCommitted, true))
-                || (one.kind == Kind::Leads && isLost && !std::exchange(hasNextLeader, true));
-            isLost = isLost || isLoss;
-            if (isTold && steps.size() < ViolationStory::kMostSteps)
-                steps.push_back(stepAt(one.moment.number, one.who, sentenceOf(one)));
-        }
-        return isLost ? steps : std::vector<WhyStep>();
-    }
-
 private:
-    using Kind = Happening::Kind;
+    using Deeds = std::vector<const StoryStep *>; ///< into m_deeds, in order
 
-    [[nodiscard]] const std::string &name(NodeId id) const { return m_past.names().of(id); }
-    [[nodiscard]] WhyStep stepAt(std::uint64_t number, NodeId who, std::string text) const
+    template <typename Body>
+    [[nodiscard]] static const StoryStep *lastWith(const Deeds &deeds)
     {
-        const Moment moment = m_past.moment(number);
-        return {number, moment.seq, moment.at, who, {}, std::move(text), {}};
-    }
-    [[nodiscard]] bool isVote(const Happening &one) const
-    {
-        return (one.kind == Kind::Votes || one.kind == Kind::Stands) && one.term == m_focus.term;
-    }
-
-    /// Of two leaders, that is a server that has voted twice in their term, if there is one.
-    [[nodiscard]] NodeId findCulprit() const
-    {
-        if (m_violation.kind != ViolationKind::TwoLeaders)
-            return m_focus.server;
-        std::array<NodeSet, kMaxServers> votes{};
-        NodeSet leaders;
-        for (const Happening &one : m_all) {
-            if (isVote(one))
-                votes.at(one.who.value).insert(one.kind == Kind::Votes ? one.other : one.who);
-            if (one.kind == Kind::Leads && one.term == m_focus.term)
-                leaders.insert(one.who);
-        }
-        for (std::size_t i = 0; i < votes.size(); ++i)
-            if ((votes.at(i) & leaders).size() > 1)
-                return Names::serverId(i);
-        return {};
-    }
-
-    [[nodiscard]] bool matters(const Happening &one, NodeId culprit,
-                               const std::vector<Happening> &told) const
-    {
-        const bool isOfTerm = m_focus.term != Term{} && one.term == m_focus.term;
-        const auto wasCommitted = [&](const Happening &other) {
-            return other.kind == Kind::Commits && other.hash == one.hash;
-        };
-        switch (one.kind) {
-        case Kind::Stands:
-            return isOfTerm && one.who == culprit && m_focus.indexes.empty();
-        case Kind::Votes:
-            return isOfTerm
-                   && (m_focus.indexes.empty() ? one.who == culprit
-                                               : one.isOdd && one.other == culprit);
-        case Kind::Leads:
-            return isOfTerm || isDuringCalls(one.moment.at);
-        case Kind::Forgets:
-            return isOfTerm && (one.who == culprit || !m_focus.indexes.empty());
-        case Kind::Restarts: {
-            const auto last = std::find_if(told.rbegin(), told.rend(),
-                                           [&](const Happening &h) { return h.who == one.who; });
-            return last != told.rend()
-                   && (last->kind == Kind::Forgets || last->kind == Kind::Loses);
-        }
-        case Kind::Deletes:
-            return one.who == culprit || std::ranges::any_of(told, wasCommitted)
-                   || (m_violation.kind == ViolationKind::LeaderLacksEntries
-                       && std::ranges::any_of(m_all, wasCommitted));
-        case Kind::Stores:
-        case Kind::Believes:
-        case Kind::Compacts:
-            return one.who == culprit;
-        case Kind::Loses:
-        case Kind::Appends:
-        case Kind::Commits:
-            return true;
-        }
-        return false;
-    }
-
-    /// True for the last election before the last of the contradicting calls.
-    [[nodiscard]] bool isDuringCalls(Instant at) const
-    {
-        if (m_violation.calls.empty())
-            return false;
-        return std::none_of(m_all.begin(), m_all.end(), [at](const Happening &later) {
-            return later.kind == Kind::Leads && later.moment.at > at;
+        const auto found = std::find_if(deeds.rbegin(), deeds.rend(), [](const StoryStep *deed) {
+            return deed->find<Body>() != nullptr;
         });
+        return found == deeds.rend() ? nullptr : *found;
     }
 
-    [[nodiscard]] std::string lossSentenceOf(const Happening &one, const std::string &lost) const
+    [[nodiscard]] Deeds deedsThatMatter() const
     {
-        return (one.cause == Happening::Cause::Damage
-                    ? phrase("Story", "The file of %1 is damaged. Its %2 is gone.")
-                : one.cause == Happening::Cause::PowerFailure
-                    ? phrase("Story", "%1 loses power. Its %2 was only in the cache.")
-                    : phrase("Story", "%1 crashes. Its %2 is not on its disk."))
-            .arg(name(one.who), lost);
-    }
-
-    [[nodiscard]] std::string sentenceOf(const Happening &one) const
-    {
-        const std::string &who = name(one.who);
-        const std::string term = numeral(one.term);
-        const std::string entry =
-            phrase("Story", "entry %1 (%2, term %3)")
-                .arg(numeral(one.index), entryNoun(one.entry), numeral(one.entry.term));
-        const std::string count = talliesWords(talliesOf(one.members, one.servers));
-        switch (one.kind) {
-        case Kind::Stands:
-            return phrase("Story", "%1 starts an election in term %2 and votes for itself.")
-                .arg(who, term);
-        case Kind::Votes:
-            return (one.isOdd ? phrase("Story", "%1 votes for %2 in term %3, although its own log "
-                                                "is newer.")
-                              : phrase("Story", "%1 votes for %2 in term %3."))
-                .arg(who, name(one.other), term);
-        case Kind::Leads:
-            if (one.servers.empty()) // the run does not show them
-                return phrase("News", "%1 is elected leader of term %2.").arg(who, term);
-            return phrase("Story", "%1 becomes leader of term %2. Its voters are %3: %4.")
-                .arg(who, term, listWords(one.servers, m_past.names()), count);
-        case Kind::Forgets:
-            if (one.cause != Happening::Cause::Crash)
-                return lossSentenceOf(one, one.isOdd
-                                               ? phrase("Story", "term %1").arg(term)
-                                               : phrase("Story", "vote in term %1").arg(term));
-            return (one.isOdd
-                        ? phrase("Story", "%1 crashes. Its term %2 is not on its disk.")
-                        : phrase("Story", "%1 crashes. Its vote in term %2 is not on its disk."))
-                .arg(who, term);
-        case Kind::Loses:
-            return lossSentenceOf(one, entry);
-        case Kind::Restarts:
-            return phrase("Story", "%1 restarts in term %2 with what is on its disk.")
-                .arg(who, term);
-        case Kind::Appends:
-            return phrase("Story", "%1, a leader, appends %2.").arg(who, entry);
-        case Kind::Stores:
-            return phrase("Story", "%1 stores %2.").arg(who, entry);
-        case Kind::Deletes:
-            return phrase("Story", "%1 deletes %2.").arg(who, entry);
-        case Kind::Commits:
-            return phrase("Story", "%1, leader of term %2, commits %3. It is on %4: %5.")
-                .arg(who, term, entry, listWords(one.servers, m_past.names()), count);
-        case Kind::Believes:
-            return phrase("Story", "%1 takes %2 for committed.").arg(who, entry);
-        case Kind::Compacts:
-            return phrase("Story", "%1 takes a snapshot that includes %2.").arg(who, entry);
+        Deeds told;
+        NodeSet losers; // whose restart is still to be told
+        const StoryStep *election = nullptr;
+        for (const StoryStep &deed : m_deeds) {
+            const NodeId who = deed.first().who;
+            const auto *health = deed.find<fact::Health>();
+            const bool returns = health && health->isReturn() && losers.contains(who);
+            if (deed.find<fact::Elected>())
+                election = &deed;
+            if (!returns && !isOfElection(deed) && !isOfEntry(deed, told) && !isLastDeed(deed))
+                continue;
+            told.push_back(&deed);
+            if (health != nullptr)
+                losers = health->isReturn() ? losers - only(who) : losers | only(who);
         }
-        return {};
+        if (election != nullptr && !m_violation.calls.empty())
+            include(told, election);
+        return told;
     }
 
-    /// Returns "" for what the next clause says better.
-    [[nodiscard]] std::string clauseOf(const Happening &one, const Happening *next) const
+    static void include(Deeds &told, const StoryStep *deed)
     {
-        const bool restarts = (next != nullptr && next->kind == Kind::Restarts)
-                              || one.cause != Happening::Cause::Crash;
-        const std::string index = numeral(one.index);
-        switch (one.kind) {
-        case Kind::Stands:
-            return phrase("Story", "votes for itself");
-        case Kind::Votes:
-            return phrase("Story", "votes for %1").arg(name(one.other));
-        case Kind::Leads:
-            return phrase("Story", "becomes leader of term %1").arg(numeral(one.term));
-        case Kind::Forgets:
-            return one.isOdd ? (restarts ? phrase("Story", "restarts without its term")
-                                         : phrase("Story", "crashes before its term is saved"))
-                             : (restarts ? phrase("Story", "restarts without its vote")
-                                         : phrase("Story", "crashes before its vote is saved"));
-        case Kind::Loses:
-            return (restarts ? phrase("Story", "restarts without entry %1")
-                             : phrase("Story", "crashes before entry %1 is saved"))
-                .arg(index);
-        case Kind::Restarts:
-            return {};
-        case Kind::Appends:
-            return phrase("Story", "appends entry %1").arg(index);
-        case Kind::Stores:
-            return phrase("Story", "stores entry %1").arg(index);
-        case Kind::Deletes:
-            return phrase("Story", "deletes entry %1").arg(index);
-        case Kind::Commits:
-            return phrase("Story", "commits entry %1").arg(index);
-        case Kind::Believes:
-            return phrase("Story", "takes entry %1 for committed").arg(index);
-        case Kind::Compacts:
-            return phrase("Story", "takes a snapshot that includes entry %1").arg(index);
-        }
-        return {};
+        if (const auto place = std::ranges::lower_bound(told, deed);
+            place == told.end() || *place != deed)
+            told.insert(place, deed);
     }
 
-    [[nodiscard]] std::string summaryOf(std::vector<Happening> told, NodeId culprit) const
+    [[nodiscard]] bool isCulprit(NodeId who) const
     {
-        constexpr std::size_t kMostClauses = 4;
-        std::erase_if(told, [culprit](const Happening &one) { return one.who != culprit; });
-        std::vector<std::string> clauses;
-        for (std::size_t i = 0; i < told.size(); ++i)
-            if (std::string clause =
-                    clauseOf(told[i], i + 1 < told.size() ? &told[i + 1] : nullptr);
-                !clause.empty())
-                clauses.push_back(std::move(clause));
-        if (clauses.size() < 2 || clauses.size() > kMostClauses)
-            return {};
-        std::string text = clauses.front();
-        for (std::size_t i = 1; i < clauses.size(); ++i)
-            text = (i + 1 < clauses.size() ? phrase("Story", "%1, %2")
-                                           : phrase("Story", "%1, and then %2"))
-                       .arg(text, clauses[i]);
-        return phrase("Story", "%1 %2.").arg(name(culprit), text);
+        return who.isServer() && m_culprits.contains(who);
+    }
+
+    [[nodiscard]] bool isOfElection(const StoryStep &deed) const
+    {
+        const Term term = m_focus.term;
+        const bool isOfVotes = m_focus.indexes.empty();
+        const bool isOfCulprit = isCulprit(deed.first().who);
+        if (term == Term{})
+            return false;
+        if (const auto *elected = deed.find<fact::Elected>())
+            return elected->term == term;
+        if (const auto *stood = deed.find<fact::Stood>())
+            return stood->term == term && !stood->isPreVote && isOfVotes && isOfCulprit;
+        if (const auto *forgot = deed.find<fact::Forgot>())
+            return forgot->term <= term && term <= forgot->lostTerm && (isOfCulprit || !isOfVotes);
+        const auto *vote = deed.find<fact::Voted>();
+        if (!vote || vote->term != term || vote->isPreVote
+            || vote->answer != fact::Voted::Answer::Granted)
+            return false;
+        return isOfVotes ? isOfCulprit : isCulprit(vote->candidate) && isVoteForOlderLog(deed);
+    }
+
+    [[nodiscard]] bool isOfEntry(const StoryStep &deed, const Deeds &told) const
+    {
+        if (std::ranges::none_of(m_focus.indexes,
+                                 [&](Index at) { return concernsEntry(deed, at); }))
+            return false;
+        if (isCulprit(deed.first().who))
+            return true;
+        if (deed.find<fact::Deleted>())
+            return lastWith<fact::Committed>(told) != nullptr
+                   || m_violation.kind == ViolationKind::LeaderLacksEntries;
+        return !deed.find<fact::Stored>() && !deed.find<fact::CaughtUp>();
+    }
+
+    /// True for what the server at fault does to its log, in the event that shows the violation.
+    [[nodiscard]] bool isLastDeed(const StoryStep &deed) const
+    {
+        return deed.first().moment == m_last && isCulprit(deed.first().who)
+               && !m_focus.indexes.empty()
+               && (deed.find<fact::Recommitted>() || deed.find<fact::Learned>()
+                   || deed.find<fact::Compacted>() || deed.find<fact::Installed>()
+                   || deed.find<fact::Stored>() || deed.find<fact::CaughtUp>());
+    }
+
+    /// Adds the last deed that each rule forbids, unless such a deed is told already.
+    void addLastBreaches(Deeds &told) const
+    {
+        RuleSet shown;
+        if (m_focus.server.isServer() || !m_focus.indexes.empty() || !m_violation.calls.empty())
+            for (const Rule ofProgress : {Rule::RandomTimeouts, Rule::HeartbeatReset, Rule::Noop})
+                shown.insert(ofProgress);
+        for (const StoryStep *deed : told)
+            if (const auto *breach = deed->find<fact::Breach>())
+                shown.insert(breach->rule);
+        for (auto deed = m_deeds.rbegin(); deed != m_deeds.rend(); ++deed)
+            if (const auto *breach = deed->find<fact::Breach>();
+                breach && !shown.contains(breach->rule)) {
+                shown.insert(breach->rule);
+                include(told, &*deed);
+            }
     }
 
     void tellCalls(std::vector<WhyStep> &steps) const
     {
-        const Timeline &timeline = m_past.timeline();
         const auto add = [&](Instant at, NodeId client, std::string text) {
-            steps.push_back(
-                stepAt(std::min(timeline.lastUpTo(at), m_last), client, std::move(text)));
+            steps.push_back(stepAt(m_timeline, std::min(m_timeline.lastUpTo(at), m_last), client,
+                                   std::move(text)));
         };
         for (const CalledSpan &call : m_violation.calls) {
             const std::string command = commandPhrase(call.command);
@@ -305,24 +198,22 @@ private:
                     phrase("Story", "%1 gets the reply to %2: %3.")
                         .arg(call.clientName, command, commandWords(*call.answer)));
         }
-        std::ranges::stable_sort(steps, {}, &WhyStep::moment);
     }
 
     /// Returns a step for each of the first few rules that are off, at the time since which it is.
     [[nodiscard]] std::vector<WhyStep> disabledRules() const
     {
         constexpr std::size_t kMostRules = 3;
-        const Timeline &timeline = m_past.timeline();
         std::vector<WhyStep> steps;
         for (std::size_t i = 0; i < kRules && steps.size() < kMostRules; ++i) {
             const auto rule = static_cast<Rule>(i);
             const auto isOff = [&](std::uint64_t number) {
-                return brokenIn(timeline.options(number)).contains(rule);
+                return brokenIn(m_timeline.options(number)).contains(rule);
             };
             if (!isOff(m_last))
                 continue;
             std::uint64_t since = m_last;
-            for (std::uint64_t low = timeline.first(); low < since;) {
+            for (std::uint64_t low = m_timeline.first(); low < since;) {
                 const std::uint64_t middle = low + (since - low) / 2;
                 if (isOff(middle))
                     since = middle;
@@ -330,18 +221,19 @@ private:
                     low = middle + 1;
             }
             const RuleWords words = wordsOf(rule);
-            steps.push_back(
-                stepAt(since, {}, phrase("Story", "The rule “%1” is off.").arg(words.name)));
+            steps.push_back(stepAt(m_timeline, since, {},
+                                   phrase("Story", "The rule “%1” is off.").arg(words.name)));
             steps.back().section = words.section;
         }
         return steps;
     }
 
-    Past m_past;
+    const Timeline &m_timeline;
     const Violation &m_violation;
     std::uint64_t m_last; ///< the violation's moment
     StoryFocus m_focus;
-    std::vector<Happening> m_all;
+    std::vector<StoryStep> m_deeds;
+    NodeSet m_culprits; ///< of two leaders, the servers that have voted for both
 };
 
 } // namespace
@@ -352,16 +244,35 @@ std::vector<WhyStep> lossStoryOf(const Timeline &timeline, std::uint64_t moment,
     const auto row = view.history.ledger.row(at);
     if (!row)
         return {};
+    const auto hasIt = [&](const Log &log) { return log.has(at) && log.at(at) == row->entry; };
     NodeSet holders;
     for (const ServerView &server : view.servers)
-        if (server.log.isForgotten(at) || (server.log.has(at) && server.log.at(at) == row->entry))
+        if (server.log.isForgotten(at) || hasIt(server.log))
             holders.insert(server.id);
     if (view.isMajority(holders) && (!view.leader() || holders.contains(view.leader()->id)))
         return {};
-    Violation asked; // one that is about this index
-    asked.kind = ViolationKind::LedgerRowDiffers;
-    asked.arguments = {numeral(at)};
-    return StoryWriter(timeline, asked, moment).writeLoss(row->entry);
+    // Another entry may be deleted at the same index.
+    const auto losesIt = [&](const StoryStep &deed) {
+        if (!concernsEntry(deed, at) || deed.first().moment == timeline.first()
+            || !(deed.find<fact::Forgot>() || deed.find<fact::Deleted>()))
+            return false;
+        const ClusterView before = timeline.at(deed.first().moment - 1);
+        const ServerView *loser = before.server(deed.first().who);
+        return loser != nullptr && (hasIt(loser->log) || loser->log.isForgotten(at));
+    };
+    std::vector<WhyStep> steps;
+    bool isLost = false;
+    bool hasNextLeader = false;
+    for (const StoryStep &deed : deedsUpTo(timeline, moment)) {
+        const bool isLoss = !steps.empty() && losesIt(deed);
+        const bool isTold =
+            isLoss || (deed.find<fact::Committed>() && concernsEntry(deed, at))
+            || (deed.find<fact::Elected>() && isLost && !std::exchange(hasNextLeader, true));
+        isLost = isLost || isLoss;
+        if (isTold && steps.size() < ViolationStory::kMostSteps)
+            steps.push_back(stepOfDeed(timeline, deed));
+    }
+    return isLost ? steps : std::vector<WhyStep>();
 }
 
 ViolationStory storyOf(const Timeline &timeline, const Violation &violation)

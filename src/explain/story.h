@@ -9,12 +9,12 @@
 
 namespace flotilla {
 
-/// The few events that led to a violation, in the user's language.
+/// The few facts of a run's story that led to a violation, in the user's language.
 struct ViolationStory {
     static constexpr std::size_t kMostSteps = 12;
 
-    /// What the server at fault did: "S1 votes for S3, restarts without its vote, and votes for
-    /// S2." It is "" if the steps are not those of one server.
+    /// The caption of the step at fault: the last deed that a rule forbids, or else the last loss of
+    /// state. It is "" if there is neither.
     std::string summary;
     /// The oldest first. The last one is the violation; there are none if the timeline lacks it.
     std::vector<WhyStep> steps;

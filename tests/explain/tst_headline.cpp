@@ -138,18 +138,18 @@ private Q_SLOTS:
         QCOMPARE(violation.kind, ViolationKind::TwoLeaders);
         const auto story = storyOf(engine.timeline(), violation);
         QCOMPARE(QString::fromStdString(story.summary),
-                 u"S1 votes for S3, restarts without its vote, and then votes for S2.");
+                 u"S1 votes for S2. A rule is off: it has forgotten its vote for S3.");
         QStringList steps;
         for (const WhyStep &step : story.steps)
             steps << QString::fromStdString(step.text);
         QCOMPARE(steps.join(u'\n'),
                  u"The rule “The vote is saved” is off.\n"
                  u"S1 votes for S3 in term 1.\n"
-                 u"S3 becomes leader of term 1. Its voters are S1 and S3: 2 of 3.\n"
-                 u"S1 crashes. Its vote in term 1 is not on its disk.\n"
-                 u"S1 restarts in term 1 with what is on its disk.\n"
-                 u"S1 votes for S2 in term 1.\n"
-                 u"S2 becomes leader of term 1. Its voters are S1 and S2: 2 of 3.\n"
+                 u"S3 is elected leader of term 1. S3 has counted S1 and S3: 2 of 3.\n"
+                 u"S1 crashes. A rule is off: S1 loses its vote of term 1.\n"
+                 u"S1 restarts.\n"
+                 u"S1 votes for S2. A rule is off: it has forgotten its vote for S3.\n"
+                 u"S2 is elected leader of term 1. S2 has counted S1 and S2: 2 of 3.\n"
                  u"Election Safety is violated: S3 and S2 were both elected in term 1.");
     }
 

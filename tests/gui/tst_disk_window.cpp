@@ -183,12 +183,11 @@ private Q_SLOTS:
     {
         const Snapshot run =
             played(QByteArray(kCached) + "powerfail S1\ncrash S2\ndamage S2 wipe\n");
-        QCOMPARE(
-            whyOf(run, EntryHit{NodeId{}, Index{2}}),
-            u"Where did the committed entry 2 go?\n"
-            u"S1, leader of term 1, commits entry 2 (x=1, term 1). It is on S1 and S2: 2 of 3.\n"
-            u"S1 loses power. Its entry 2 (x=1, term 1) was only in the cache.\n"
-            u"The file of S2 is damaged. Its entry 2 (x=1, term 1) is gone.");
+        QCOMPARE(whyOf(run, EntryHit{NodeId{}, Index{2}}),
+                 u"Where did the committed entry 2 go?\n"
+                 u"x=1 is committed. S1 has counted S1 and S2: 2 of 3.\n"
+                 u"S1, the leader, loses power. S1 loses entry 2 with the disk's cache.\n"
+                 u"Saved state is damaged on S2. S2 loses entries 1 to 2.");
         QVERIFY(whyOf(run, EntryHit{NodeId{}, Index{1}})
                     .startsWith(u"Why is entry 1 of S1 committed?"));
         QVERIFY(whyOf(run, kS1).contains(

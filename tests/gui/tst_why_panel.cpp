@@ -104,7 +104,7 @@ private Q_SLOTS:
         snapshot.violations = run.violations();
         m_link.show(snapshot);
         QCOMPARE(title(), QStringLiteral("Election Safety is violated. Why?"));
-        QVERIFY2(row(0).startsWith(QStringLiteral("S1 votes for itself, votes for S2")), qPrintable(row(0)));
+        QCOMPARE(row(0), u"S2 votes for S1. A rule is off: it has voted for S2 already.");
         QVERIFY2(row(1).startsWith(QStringLiteral("The rule “One vote per term” is off.")),
                  qPrintable(row(1)));
         QSignalSpy looks(&m_link, &SessionLink::lookRequested);

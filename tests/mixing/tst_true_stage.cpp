@@ -27,12 +27,19 @@ NodeSet linkedWith(const ClusterView &view, const ServerView &server)
     });
 }
 
+bool stalls(const ServerView &server)
+{
+    return server.disk && server.disk->options.blocking && server.disk->save
+           && server.disk->save->end - server.disk->save->begin > Duration::millis(50);
+}
+
 bool works(const ClusterView &view, const ServerView &server)
 {
     const auto accepts = [&](NodeId id) {
-        return view.server(id)->status.currentTerm <= server.status.currentTerm;
+        return view.server(id)->status.currentTerm <= server.status.currentTerm
+               && !stalls(*view.server(id));
     };
-    return server.leads() && !server.paused
+    return server.leads() && !server.paused && !stalls(server)
            && areMostOf(linkedWith(view, server).where(accepts), server.members);
 }
 
@@ -113,6 +120,11 @@ const Claims<On> &headlineClaims()
          [](const Found &m, On s) {
              return s.is(m.captured(1), Role::Leader, m.captured(2)) && s.it.disk && s.it.disk->save
                     && s.it.disk->options.blocking;
+         }},
+        {"(\\S+) leads term (\\d+), but waits for other disks\\. Too many voters[^.]+\\.",
+         [](const Found &m, On s) {
+             return s.is(m.captured(1), Role::Leader, m.captured(2)) && !works(s.view, s.it)
+                    && !(s.reached() & s.where(stalls)).empty();
          }},
         {"A copy counts only when it is saved\\.",
          [](const Found &, On s) {
@@ -318,21 +330,19 @@ const Claims<On> &headlineClaims()
 /// A step of a story: the state after it, and the state before.
 struct Step : Facts {
     const ClusterView &before;
+    const ServerView *doer; ///< null for a rule or a client
 
     [[nodiscard]] const ServerView &was(const QString &name) const
     {
         return Facts{before, options}.server(name);
     }
-    [[nodiscard]] static bool has(const ServerView &one, const QString &index, const QString &term)
+    [[nodiscard]] bool hasVoted(const QString &voter, const QString &vote) const
     {
-        const Index at{index.toUInt()};
-        return one.log.has(at) && one.log.at(at).term.value == term.toUInt();
+        return server(voter).status.votedFor == server(vote).id;
     }
-    [[nodiscard]] bool hasVoted(const QString &voter, const QString &vote,
-                                const QString &term) const
+    [[nodiscard]] bool hasRuleOff() const
     {
-        return inTerm(term).contains(server(voter).id)
-               && server(voter).status.votedFor == server(vote).id;
+        return std::ranges::any_of(options, [](const RaftOptions &o) { return !o.broken.empty(); });
     }
 };
 
@@ -340,63 +350,72 @@ const Claims<const Step &> &storyClaims()
 {
     using At = const Step &;
     static const Claims<At> all{
-        {"The rule “.*” is off\\.",
-         [](const Found &, At s) {
-             return std::ranges::any_of(s.options,
-                                        [](const RaftOptions &o) { return !o.broken.empty(); });
-         }},
-        {"(\\S+) starts an election in term (\\d+) and votes for itself\\.",
+        {"The rule “.*” is off\\.|A rule is off: (?!\\S+ loses).*",
+         [](const Found &, At s) { return s.hasRuleOff(); }},
+        {"(\\S+) starts an election for term (\\d+)\\. It votes for itself\\.",
          [](const Found &m, At s) {
-             return s.hasVoted(m.captured(1), m.captured(1), m.captured(2));
+             return s.hasVoted(m.captured(1), m.captured(1))
+                    && s.inTerm(m.captured(2)).contains(s.doer->id);
          }},
-        {"(\\S+) votes for (\\S+) in term (\\d+)(?:, although its own log is newer)?\\.",
+        {"(\\S+) votes for (\\S+)(?: in term (\\d+))?\\.",
          [](const Found &m, At s) {
-             return s.hasVoted(m.captured(1), m.captured(2), m.captured(3));
+             return s.hasVoted(m.captured(1), m.captured(2))
+                    && (!m.hasCaptured(3) || s.inTerm(m.captured(3)).contains(s.doer->id));
          }},
-        {"(\\S+) becomes leader of term (\\d+)\\. Its voters are ([^:]+): (.+)\\.",
+        {"(\\S+) is elected leader of term (\\d+)\\.",
+         [](const Found &m, At s) { return s.is(m.captured(1), Role::Leader, m.captured(2)); }},
+        {"(\\S+) has counted ([^:]+): ([^.]+)\\.",
          [](const Found &m, At s) {
-             return s.is(m.captured(1), Role::Leader, m.captured(2))
-                    && m.captured(4)
-                           == countOf(s.named(m.captured(3)), s.server(m.captured(1)).members);
+             const NodeSet counted = s.named(m.captured(2));
+             return m.captured(3) == countOf(counted, s.server(m.captured(1)).members)
+                    || m.captured(3) == countOf(counted, s.was(m.captured(1)).members)
+                    || s.breaks(*s.doer, Rule::JointMajorities);
          }},
-        {"(\\S+) crashes\\. Its (?:vote in )?term (\\d+) is not on its disk\\.",
+        {"(\\S+?)(?:, the leader,)? (?:crashes|loses power|is stopped)\\.",
+         [](const Found &m, At s) { return !s.server(m.captured(1)).up; }},
+        {"Saved state is damaged on (\\S+)\\.",
+         [](const Found &m, At s) { return s.server(m.captured(1)).isDamaged(); }},
+        {"(?:A rule is off: )?(\\S+) loses entr(?:y|ies) (\\d+)[^.]*\\.",
          [](const Found &m, At s) {
-             return !s.server(m.captured(1)).up
-                    && s.was(m.captured(1)).status.currentTerm.value == m.captured(2).toUInt();
+             const Index first{m.captured(2).toUInt()};
+             return s.was(m.captured(1)).log.lastIndex() >= first
+                    && s.server(m.captured(1)).log.lastIndex() < first;
          }},
-        {"(?:The file of )?(\\S+) (?:(is damaged)|loses power)\\. Its (?:entry (\\d+) \\(.*, term "
-         "(\\d+)\\)|(?:vote in )?term (\\d+)) (?:is gone|was only in the cache)\\.",
+        {"(?:A rule is off: )?(\\S+) loses (?:its vote of )?term (\\d+)[^.]*\\.",
          [](const Found &m, At s) {
-             const ServerView &was = s.was(m.captured(1));
-             const ServerView &is = s.server(m.captured(1));
-             return (m.hasCaptured(2) ? is.isDamaged() || was.isDamaged()
-                                      : !is.up && was.disk && was.disk->options.hasCache())
-                    && (m.hasCaptured(5) ? was.status.currentTerm.value == m.captured(5).toUInt()
-                                         : Step::has(was, m.captured(3), m.captured(4))
-                                               && !Step::has(is, m.captured(3), m.captured(4)));
+             const Status &is = s.server(m.captured(1)).status;
+             const Term term{m.captured(2).toUInt()};
+             return s.was(m.captured(1)).status.currentTerm == term
+                    && (is.currentTerm < term || !is.votedFor);
          }},
-        {"(\\S+) (?:crashes\\. Its|deletes) entry (\\d+) \\(.*, term (\\d+)\\)(?: is not on its "
-         "disk)?\\.",
+        {"(\\S+) restarts\\.",
          [](const Found &m, At s) {
-             return Step::has(s.was(m.captured(1)), m.captured(2), m.captured(3))
-                    && s.was(m.captured(1)).log != s.server(m.captured(1)).log;
+             return s.server(m.captured(1)).up && !s.was(m.captured(1)).up;
          }},
-        {"(\\S+) restarts in term (\\d+) with what is on its disk\\.",
+        {"(\\S+) appends .* to its log\\. That is entry (\\d+), of term (\\d+)\\.",
          [](const Found &m, At s) {
-             return s.is(m.captured(1), Role::Follower, m.captured(2)) && !s.was(m.captured(1)).up;
+             return s.server(m.captured(1)).log.termAt(Index{m.captured(2).toUInt()}).value
+                    == m.captured(3).toUInt();
          }},
-        {"(\\S+?)(?:, a leader, appends| stores) entry (\\d+) \\(.*, term (\\d+)\\)\\.",
+        {"(\\S+) (?:stores|deletes|has caught up|installs a snapshot).*",
          [](const Found &m, At s) {
-             return Step::has(s.server(m.captured(1)), m.captured(2), m.captured(3));
+             return s.was(m.captured(1)).log != s.server(m.captured(1)).log;
          }},
-        {"(\\S+?)(?:, leader of term \\d+, commits| takes) entry (\\d+) \\(.*, term (\\d+)\\).*",
-         [](const Found &m, At s) {
-             return Step::has(s.server(m.captured(1)), m.captured(2), m.captured(3))
-                    && s.server(m.captured(1)).status.commitIndex.value >= m.captured(2).toUInt();
-         }},
-        {"(\\S+) takes a snapshot that includes entry (\\d+) .*",
+        {"(\\S+) takes a snapshot up to entry (\\d+)\\.",
          [](const Found &m, At s) {
              return s.server(m.captured(1)).status.snapshotIndex.value >= m.captured(2).toUInt();
+         }},
+        {"Its own log is newer\\.",
+         [](const Found &, At s) {
+             const ServerView *chosen = s.view.server(s.doer->status.votedFor.value_or(NodeId{}));
+             return chosen != nullptr && endOf(s.doer->log) > endOf(chosen->log);
+         }},
+        {"\\S+ (?:accepts a message from \\S+|answers .* at once)\\.",
+         [](const Found &, At s) { return s.hasRuleOff(); }},
+        {"\\S+ raises its commitIndex to \\d+\\.|.* (?:is|are) committed.*?\\.(?= \\S+ has "
+         "counted|$)",
+         [](const Found &, At s) {
+             return s.doer->status.commitIndex > s.before.server(s.doer->id)->status.commitIndex;
          }},
         {"\\S+ (?:sends|gets the reply to) (?:\"|\\w+\\+?=).*",
          [](const Found &, At) { return true; }},
@@ -547,9 +566,11 @@ private Q_SLOTS:
                 for (const WhyStep &step : story.steps) {
                     const ClusterView after = timeline.at(step.moment);
                     const ClusterView before = timeline.at(step.moment - (step.moment > 0 ? 1 : 0));
-                    if (QString lie = storyClaims().firstLie(
-                            QString::fromStdString(step.text),
-                            Step{{after, timeline.options(step.moment)}, before});
+                    if (QString lie =
+                            storyClaims().firstLie(QString::fromStdString(step.text),
+                                                   Step{{after, timeline.options(step.moment)},
+                                                        before,
+                                                        after.server(step.who)});
                         !lie.isEmpty())
                         return lie;
                 }

@@ -1,0 +1,89 @@
+#include "explain/story_deeds.h"
+
+#include "explain/majorities.h"
+#include "explain/message_words.h"
+#include "explain/tally.h"
+#include "explain/telling/news.h"
+#include "model/text/phrases.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+/// Returns what the title of a caption leaves to the picture; "" if there is nothing.
+std::string particularsOf(const StoryFact &deed, const Names &names)
+{
+    if (const auto majority = majorityIn(deed))
+        return phrase("Story", "%1 has counted %2: %3.")
+            .arg(names.of(deed.who), listWords(majority->servers, names),
+                 talliesWords(talliesOf(majority->members, majority->servers)));
+    if (const auto *appended = deed.as<fact::Appended>())
+        return phrase("Story", "That is entry %1, of term %2.")
+            .arg(numeral(appended->entry.index), numeral(appended->entry.term));
+    if (const auto *stood = deed.as<fact::Stood>(); stood && !stood->isPreVote)
+        return phrase("Story", "It votes for itself.");
+    return {};
+}
+
+} // namespace
+
+std::vector<StoryStep> deedsUpTo(const Timeline &timeline, std::uint64_t last)
+{
+    constexpr std::uint64_t kMostMoments = 20'000;
+    std::vector<StoryStep> deeds;
+    const std::uint64_t first = std::max(timeline.first(), last - std::min(last, kMostMoments));
+    timeline.story().forEachFrom(first, [&](const StoryFact &one) {
+        const bool isBreach = one.as<fact::Breach>() != nullptr;
+        if (one.moment > last)
+            return false;
+        if (one.as<fact::Violated>() || (one.isCompanion() && !isBreach && !one.as<fact::Forgot>()))
+            return true;
+        const bool belongs = one.isCompanion() && one.part != StoryFact::Part::Opens
+                             && !deeds.empty() && deeds.back().first().moment == one.moment
+                             && deeds.back().first().who == one.who;
+        if (!belongs)
+            deeds.emplace_back();
+        deeds.back().facts.push_back(one);
+        deeds.back().facts.back().part = belongs ? StoryFact::Part::Joins : StoryFact::Part::Opens;
+        return true;
+    });
+    return deeds;
+}
+
+bool concernsEntry(const StoryStep &deed, Index at)
+{
+    const auto includes = [at](Index from, Index to) { return from <= at && at <= to; };
+    if (const auto *forgot = deed.find<fact::Forgot>())
+        return includes(forgot->lastIndex.next(), forgot->lostTo);
+    return std::visit(
+        Overload{[&](const fact::Appended &it) { return it.entry.index == at; },
+                 [&](const fact::Stored &it) { return includes(it.from, it.entry.index); },
+                 [&](const fact::CaughtUp &it) { return includes(it.from, it.to); },
+                 [&](const fact::Committed &it) { return includes(it.from, it.index); },
+                 [&](const fact::Deleted &it) { return includes(it.from, it.to); },
+                 [](const auto &) { return false; }},
+        deed.first().body);
+}
+
+bool isVoteForOlderLog(const StoryStep &deed)
+{
+    const auto *vote = deed.find<fact::Voted>();
+    return vote != nullptr && vote->answer == fact::Voted::Answer::Granted
+           && endOf(vote->lastLogTerm, vote->lastLogIndex)
+                  > endOf(vote->candidateLogTerm, vote->candidateLogIndex);
+}
+
+std::string wordsOfDeed(const StoryStep &deed, const Timeline &timeline)
+{
+    const News caption = newsOf(deed, timeline);
+    std::string words = followedBy(caption.title, particularsOf(deed.first(), timeline.names()));
+    if (deed.find<fact::Breach>() || deed.find<fact::Forgot>())
+        return followedBy(words, caption.detail);
+    if (isVoteForOlderLog(deed))
+        return followedBy(words, phrase("Story", "Its own log is newer."));
+    return words;
+}
+
+} // namespace flotilla
