@@ -8540,6 +8540,14 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 持有锁超过 %2</translation>
     </message>
     <message>
+        <source>A busy computer can cause this too. If it was busy, run this test again, alone</source>
+        <translation>计算机负载过高也会造成这种情况。如果当时负载高，请单独重新运行这个测试</translation>
+    </message>
+    <message>
+        <source>stops as the test ends</source>
+        <translation>随测试结束而停止</translation>
+    </message>
+    <message>
         <source>%1 takes its lock and still holds it %2 later</source>
         <translation>%1 获取了锁，%2 后仍未释放</translation>
     </message>
@@ -19568,6 +19576,14 @@ Here is a short run of three servers that always decide as you did.</source>
 </context>
 <context>
     <name>flotilla::TimeCommands</name>
+    <message>
+        <source>The members run until they are quiet.</source>
+        <translation>成员会一直运行，直到集群平静下来。</translation>
+    </message>
+    <message>
+        <source>Step then shows what they did.</source>
+        <translation>之后逐步显示它们做了什么。</translation>
+    </message>
     <message>
         <source>Play</source>
         <translation>播放</translation>

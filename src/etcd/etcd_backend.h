@@ -27,6 +27,7 @@ public:
     [[nodiscard]] Timeline timeline() override;
     void report(BackendReport &report) override;
     [[nodiscard]] Phase phase() const override;
+    [[nodiscard]] bool hasOpenAction() const override { return m_cluster->changesMembers(); }
     void setSpeed(double speed) override;
     void suspend() override { setSpeed(0); }
     Result<Done> handle(const BackendRequest &request) override;

@@ -13,6 +13,8 @@ namespace flotilla {
 struct BranchPoint {
     std::uint64_t moment = 0;
     Instant at;
+
+    bool operator==(const BranchPoint &) const = default;
 };
 
 /// That point by what had been done and had happened by then. A message that was lost right before it

@@ -206,6 +206,7 @@ void Session::beginRun(SessionRun &run)
             run.branches = BranchTree(std::move(stored.facts), std::move(ends));
     }
     storeBranches(run);
+    run.aheadFrom.reset();
     run.violationsSeen = backend.state().violations.size();
     setPlaying(run.can().clock == Capabilities::Clock::Wall);
     auto plan = std::exchange(run.plan, std::nullopt);
@@ -294,6 +295,7 @@ void Session::applyActions(SessionRun &run)
         const Action action = std::move(run.actions.front().first);
         run.hasClickUndo = run.hasClickUndo && run.actions.front().second;
         run.actions.pop_front();
+        run.aheadFrom.reset();
         if (const Engine *engine = run.backend->engine(); engine && engine->whyIgnored(action)) {
             refuseAction(run, action, *engine->whyIgnored(action));
             continue;
@@ -438,6 +440,7 @@ Snapshot Session::snapshot()
         now.lesson = lesson->state();
     now.speed = isRealTime ? run.realTimeSpeed : m_pacer.speed();
     now.isStepping = m_isStepping;
+    now.aheadFrom = run.aheadFrom;
     now.following = !isRealTime && m_pacer.follows();
     now.news = newsFor(now);
     if (m_stop) {

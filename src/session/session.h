@@ -61,6 +61,7 @@ public:
     /// Handles one event.
     void step();
     /// Plays one step of the story, and pauses. A call meanwhile finishes it at once.
+    /// Without Capabilities::repeats, it runs until the cluster is quiet: see Snapshot::aheadFrom.
     void playStep();
     /// Sets the run's time per wall-clock time, from 1/1000 to infinity. Real time is at most 1.
     void setSpeed(double speed);
@@ -182,8 +183,11 @@ private:
     void advanceInSteps(SessionRun &run, double seconds);
     void reachEnd(SessionRun &run, StepEnd end);
     void tellAction(SessionRun &run, std::size_t stepsBefore);
-    void stepBlindly(SessionRun &run);
     [[nodiscard]] News newsFor(const Snapshot &now) const;
+
+    // session_ahead.cpp
+    void beginRunAhead(SessionRun &run);
+    void runAhead(SessionRun &run);
 
     // session_branches.cpp
     [[nodiscard]] static Result<SessionCheckpoint> checkpointOf(SessionRun &run,

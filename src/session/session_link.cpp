@@ -6,7 +6,9 @@ void SessionLink::act(const Action &action)
 {
     if (m_isOpening)
         return;
-    if (m_shown.past)
+    const bool followsStep =
+        m_shown.past && m_live.aheadFrom && m_shown.past->number >= m_live.aheadFrom->moment;
+    if (m_shown.past && !followsStep)
         Q_EMIT branchRequested({m_shown.past->number, m_shown.view->now}, action,
                                m_shown.playing && !m_shown.isStepping);
     else

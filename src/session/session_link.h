@@ -27,6 +27,7 @@ public:
     using QObject::QObject;
 
     /// Requests a user's action at the time that the window shows. In the history, it starts a branch.
+    /// From Snapshot::aheadFrom on, it goes to the live run.
     void act(const Action &action);
     /// Requests a further action of the last click. One Undo takes back both.
     void actAlso(const Action &action);

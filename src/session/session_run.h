@@ -41,10 +41,10 @@ struct SessionRun {
     bool isRecorded = false;    ///< its stored actions and branches have yet to be taken over
 
     StepClock clock;
-    std::unique_ptr<Forecast> forecast; ///< null until a step is planned
-    RunPlace plannedFrom;               ///< where the last planned frame has left the run
-    std::uint64_t stepFrom = 0;  ///< the moment at which Step was pressed, without a forecast
-    bool pausesWhenTold = false; ///< a violation waits for the steps that have led to it
+    std::unique_ptr<Forecast> forecast;   ///< null until a step is planned
+    RunPlace plannedFrom;                 ///< where the last planned frame has left the run
+    std::optional<BranchPoint> aheadFrom; ///< as of Snapshot
+    bool pausesWhenTold = false;          ///< a violation waits for the steps that have led to it
     std::size_t undoneSeen = 0;
 
     Driver driver;

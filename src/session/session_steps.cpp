@@ -26,16 +26,13 @@ void Session::playStep()
     withRun([this](SessionRun &run) {
         if (!canPlay(run) || run.can().clock == Capabilities::Clock::Wall || run.waitsForFiles())
             return;
-        if (!run.can().repeats) {
-            setPlaying(false);
-            run.stepFrom = run.backend->timeline().end() - 1;
-        } else if (m_isStepping) {
+        if (!run.can().repeats)
+            return beginRunAhead(run);
+        if (m_isStepping)
             return advanceInSteps(run, std::numeric_limits<double>::infinity());
-        } else {
-            m_stop.reset();
-            run.clock.forgetAim();
-            setPlaying(true);
-        }
+        m_stop.reset();
+        run.clock.forgetAim();
+        setPlaying(true);
         m_isStepping = true;
     });
 }
@@ -133,26 +130,6 @@ void Session::tellAction(SessionRun &run, std::size_t stepsBefore)
     }
     if (isTelling(run))
         planStep(run);
-}
-
-/// Where the future is not known, a step ends as soon as its sentence is there.
-void Session::stepBlindly(SessionRun &run)
-{
-    constexpr std::uint64_t kMostMoments = 500;
-    if (run.backend->phase() == Backend::Phase::Busy)
-        return;
-    const Timeline past = run.backend->timeline();
-    const StoryPlace from = placeAfter(past, run.stepFrom, past.moment(run.stepFrom).at);
-    const auto end = nextStepEnd(past, from, Gait::Step, IdleRounds::Each);
-    if (end && end->text == StepEnd::Text::Stays)
-        run.stepFrom = end->place.moment; // a server has only joined the step before
-    else if (end || past.end() > run.stepFrom + kMostMoments)
-        return setPlaying(false);
-    const auto stepped = run.backend->step(Instant::never());
-    if (!stepped)
-        check(run, stepped.error());
-    else if (!*stepped)
-        setPlaying(false);
 }
 
 News Session::newsFor(const Snapshot &now) const

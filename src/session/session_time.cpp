@@ -27,6 +27,8 @@ void Session::setPlaying(bool playing)
 {
     if (!playing)
         m_stop.reset();
+    else if (m_run)
+        m_run->aheadFrom.reset();
     m_isStepping = false;
     if (std::exchange(m_isPlaying, playing) == playing)
         return;
@@ -62,6 +64,7 @@ void Session::step()
         if (!canPlay(run) || run.can().clock == Capabilities::Clock::Wall || run.waitsForFiles())
             return;
         setPlaying(false);
+        run.aheadFrom.reset();
         std::uint64_t events = 1;
         if (!run.can().isRealTime())
             check(run, run.driver.advance(*run.backend, Instant::never(), events));
@@ -109,6 +112,8 @@ void Session::changeSpeed(SessionRun &run, double speed, bool isSuggested)
 
 double Session::currentSpeed(SessionRun &run) const
 {
+    if (m_isStepping && run.can().isRealTime())
+        return 1;
     if (!m_isPlaying || (m_stop && m_stop->isMet))
         return 0;
     if (!run.can().isRealTime())
@@ -200,7 +205,7 @@ void Session::frame(SessionRun &run)
 {
     applyActions(run);
     if (m_isStepping && !run.can().repeats)
-        stepBlindly(run);
+        runAhead(run);
     if (run.can().isRealTime())
         return advanceInRealTime(run);
     if (!m_isPlaying || run.waitsForFiles()

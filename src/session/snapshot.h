@@ -25,10 +25,13 @@ struct Snapshot : BackendReport {
     std::optional<std::uint64_t> glidesTo;
     bool playing = false;
     bool isStepping = false; ///< it plays only to the end of one step
-    LessonStatePtr lesson;   ///< null if no script has a reader
-    double speed = 0.02;     ///< the run's time per wall-clock time; infinity: as fast as possible
-    bool following = false;  ///< below real time, the speed is the pace of the steps
-    News news;               ///< what the headline tells
+    /// Where Step has let a run without a forecast go ahead. The window steps through the history
+    /// from there. Empty after an action, and when time passes in another way.
+    std::optional<BranchPoint> aheadFrom;
+    LessonStatePtr lesson;  ///< null if no script has a reader
+    double speed = 0.02;    ///< the run's time per wall-clock time; infinity: as fast as possible
+    bool following = false; ///< below real time, the speed is the pace of the steps
+    News news;              ///< what the headline tells
     std::optional<StopCondition> stop; ///< empty unless the run plays up to one
     Instant stopSince;                 ///< when it was set
     Autopilot autopilot;

@@ -147,6 +147,39 @@ private Q_SLOTS:
         EVENTUALLY((run("Step"), isCommitted("put z 3")));
     }
 
+    /// A pause in the middle of a request would fail it, so the members rest only when all is done.
+    void stepsThroughWhatTheMembersDidInRealTime()
+    {
+        if (!start())
+            return;
+        const Snapshot &live = m_window->session().live();
+        const auto rests = [&] { return !live.isStepping && !m_window->shown().playing; };
+        run("PlayPause");
+        EVENTUALLY(rests());
+        run("SubmitSomething");
+        EVENTUALLY(live.view->clients.front().status.open);
+        run("NextStep");
+        EVENTUALLY(live.aheadFrom && rests());
+        QVERIFY(!live.view->clients.front().status.open);
+        QVERIFY(m_window->shown().past && view()->clients.front().status.open);
+        const Instant quiet = live.view->now;
+        const auto stepOn = [&] {
+            if (rests() && !isCommitted("put x 1"))
+                run("NextStep");
+            return rests() && isCommitted("put x 1");
+        };
+        EVENTUALLY(stepOn());
+        QVERIFY(m_window->shown().past && live.view->now == quiet);
+
+        const NodeId first = view()->leader()->id;
+        run("CrashLeader");
+        EVENTUALLY(!m_window->shown().past && !view()->server(first)->up);
+        run("NextStep");
+        EVENTUALLY(live.aheadFrom && rests());
+        QVERIFY(live.view->now - quiet >= Duration::seconds(1));
+        QVERIFY(view()->leader() == nullptr);
+    }
+
     void hasATerminal()
     {
         if (!start())

@@ -26,6 +26,11 @@ constexpr Goal kGoals[] = {
     {StopCondition::Kind::Endpoint, CommandId::RunToChosen, CommandId::BackToChosen, {}},
 };
 
+bool runsAhead(const Snapshot &live)
+{
+    return live.aheadFrom && live.isStepping;
+}
+
 } // namespace
 
 TimeCommands::TimeCommands(SessionLink *session, const Commands *commands,
@@ -42,7 +47,7 @@ TimeCommands::TimeCommands(SessionLink *session, const Commands *commands,
         return isHeld;
     };
     commands->when(CommandId::NextStep, this, [this, withShift] {
-        if (withShift(CommandId::Step))
+        if (withShift(CommandId::Step) || runsAhead(m_session->live()))
             return;
         if (m_cursor->isPast())
             m_cursor->playStep();
@@ -53,7 +58,11 @@ TimeCommands::TimeCommands(SessionLink *session, const Commands *commands,
         if (!withShift(CommandId::StepBack))
             m_cursor->toPreviousStep();
     });
-    connect(cursor, &TimeCursor::stepReachedPresent, session, &SessionLink::storyStepRequested);
+    connect(cursor, &TimeCursor::stepReachedPresent, this, [this] {
+        if (m_session->live().can.repeats) // otherwise an idle cluster would run ahead without end
+            Q_EMIT m_session->storyStepRequested();
+    });
+    connect(session, &SessionLink::liveChanged, this, &TimeCommands::followRunAhead);
     commands->when(CommandId::Step, this, [this] {
         if (m_cursor->isPast())
             m_cursor->stepForth();
@@ -70,6 +79,24 @@ TimeCommands::TimeCommands(SessionLink *session, const Commands *commands,
     commands->when(CommandId::Follow, this,
                    [this](bool follows) { Q_EMIT m_session->followRequested(follows); });
     connect(session, &SessionLink::textsChanged, this, &TimeCommands::update);
+}
+
+/// The window stays where Step was pressed until the servers rest, and then plays the first step.
+void TimeCommands::followRunAhead(const Snapshot &live, const Snapshot &before)
+{
+    if (!live.aheadFrom) {
+        if (before.aheadFrom)
+            m_cursor->toPresent();
+        return;
+    }
+    if (live.aheadFrom == before.aheadFrom && !before.isStepping)
+        return;
+    if (!m_cursor->isPast())
+        m_cursor->lookAtPoint(*live.aheadFrom,
+                              {tr("The members run until they are quiet.").toStdString(),
+                               tr("Step then shows what they did.").toStdString()});
+    if (!live.isStepping && !m_cursor->isPlaying())
+        m_cursor->playStep();
 }
 
 void TimeCommands::playPause()

@@ -28,6 +28,7 @@ public:
 
 private:
     void update();
+    void followRunAhead(const Snapshot &live, const Snapshot &before);
     void playPause();
     /// marks: of what is meant; none: whatever happens at the chosen server.
     void runTo(StopCondition::Kind kind, Marks marks);

@@ -75,6 +75,8 @@ public:
     virtual void report(BackendReport &report);
 
     [[nodiscard]] virtual Phase phase() const { return Phase::Ready; }
+    /// True while an action needs the run's time to pass, although the cluster may look idle.
+    [[nodiscard]] virtual bool hasOpenAction() const { return false; }
     /// Returns nullptr without Capabilities::repeats.
     [[nodiscard]] virtual const Engine *engine() const { return nullptr; }
     /// Called after each request and frame with the run's time per wall-clock time; 0 while the run is paused.

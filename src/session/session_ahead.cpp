@@ -1,0 +1,70 @@
+// Step on a back end whose future is unknown: the run goes ahead until it is quiet, and the window
+// steps through that history.
+
+#include "model/story/run_story.h"
+#include "model/working_leader.h"
+#include "session/session.h"
+#include "session/session_run.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+/// A cluster is quiet after so many heartbeat intervals without a step of the story.
+constexpr int kQuietHeartbeats = 3;
+/// A cluster that does not become quiet is stopped after so many of its longest election timeouts.
+constexpr int kMostTimeouts = 2;
+/// Of virtual time, in one frame.
+constexpr Duration kAheadSlice = Duration::millis(50);
+
+/// True if a leader works, all servers within its reach have committed its log, and no client waits.
+bool isSettled(const ClusterView &view)
+{
+    const ServerView *leader = workingLeaderAmong(view.servers, view.links);
+    if (leader == nullptr
+        || std::ranges::any_of(view.clients, &ClientStatus::open, &ClientView::status))
+        return false;
+    const NodeSet members = leader->status.peers | only(leader->id);
+    const auto lags = [&](NodeId id) {
+        return view.servers[id.value].status.commitIndex < leader->status.lastLogIndex;
+    };
+    return (loyalContactsOf(*leader, view.servers, view.links) & members).where(lags).empty();
+}
+
+bool hasRunEnough(const Timeline &past, Instant since, Instant now)
+{
+    const std::uint64_t last = past.end() - 1;
+    const RaftOptions options = past.options(last).front();
+    if (now - since >= options.electionTimeoutMax * kMostTimeouts)
+        return true;
+    const std::size_t steps = past.story().stepCount();
+    const Instant quietSince =
+        steps > 0 ? std::max(since, past.story().step(steps - 1).last().at) : since;
+    return now - quietSince >= options.heartbeat * kQuietHeartbeats && isSettled(past.at(last));
+}
+
+} // namespace
+
+void Session::beginRunAhead(SessionRun &run)
+{
+    if (m_isStepping)
+        return;
+    setPlaying(false);
+    run.aheadFrom = BranchPoint{run.backend->timeline().end() - 1, run.now()};
+    m_isStepping = true;
+}
+
+/// Real servers time their requests by the wall clock, so a pause in the middle of one would fail it.
+void Session::runAhead(SessionRun &run)
+{
+    if (!run.can().isRealTime())
+        check(run, run.driver.advance(*run.backend, run.now() + kAheadSlice));
+    if (run.backend->phase() == Backend::Phase::Busy || run.backend->hasOpenAction())
+        return;
+    if (!run.aheadFrom || hasRunEnough(run.backend->timeline(), run.aheadFrom->at, run.now()))
+        setPlaying(false);
+}
+
+} // namespace flotilla
