@@ -152,7 +152,9 @@ void Recorder::handledSilently(NodeId member, const Pending &message)
     const bool isOfTerm = wire.term == status.currentTerm.value;
     const bool isVote = wire.type == WireType::VoteResp && !wire.reject && isOfTerm
                         && status.role == Role::Candidate;
-    if (isVote || (isPromise && status.role == Role::PreCandidate))
+    // The vote that completes a majority ends the election, although that shows only later.
+    if ((isVote || (isPromise && status.role == Role::PreCandidate))
+        && !isMajorityOf(server(member).members, status.votesGranted))
         status.votesGranted.insert(message.from);
     if (wire.type == WireType::AppResp && status.role == Role::Leader && isOfTerm) {
         Index &match = status.matchIndex[message.from.value];

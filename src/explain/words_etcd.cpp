@@ -43,6 +43,9 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
             return tell(FeedKind::Client,
                         phrase("Words", "learns from %1 that the read needs all entries up to %2")
                             .arg(name(message.from), reply->value));
+        const auto *vote = std::get_if<RequestVoteReply>(&message.body);
+        if (vote != nullptr && vote->voteGranted && !m_now->votesGranted.contains(message.from))
+            return true; // it came after the majority, and has no line
         const auto *append = std::get_if<AppendEntries>(&message.body);
         const bool fits =
             receive.verdict == Verdict::Appended || receive.verdict == Verdict::Replaced;

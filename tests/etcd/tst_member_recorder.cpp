@@ -96,6 +96,17 @@ class TestMemberRecorder : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    /// etcd leads with the vote that completes its majority, and its own log counts no further one.
+    static void countsNoVoteBeyondTheMajority()
+    {
+        MadeUpMembers members;
+        members.send(WireType::Vote, 1, 2, 3, {2, 2});
+        members.send(WireType::Vote, 1, 3, 3, {2, 2});
+        members.send(WireType::VoteResp, 3, 1, 3, {});
+        members.send(WireType::VoteResp, 2, 1, 3, {});
+        QVERIFY(members.recorder.state().servers()[0].status.votesGranted == NodeSet::ofBits(5));
+        members.expect({1, 2});
+    }
     static void crashShowsReplacedEntries()
     {
         MadeUpMembers members;
