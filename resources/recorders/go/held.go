@@ -62,7 +62,8 @@ func (w *Watched) held(s *flotillaServer, section *flotillaSection) *flotillaLin
 	isInside, folder := false, filepath.Dir(flotillaOwnFile)
 	for i := len(frames) - 1; i >= 0; i-- {
 		isInside = isInside || flotillaShort(frames[i].Function) == lock.function
-		if frames[i].File == flotillaOwnFile && flotillaShort(frames[i].Function) == "Ask" {
+		// An Ask further out belongs to the sender, if the network calls handlers directly.
+		if isInside && frames[i].File == flotillaOwnFile && flotillaShort(frames[i].Function) == "Ask" {
 			blocked, frames = "call", frames[i:]
 			break
 		}

@@ -187,6 +187,26 @@ func TestMutexItself(t *testing.T) {
 	expect(t, `"term":2,"fn":"locked"`, `"term":3,"fn":"TestMutexItself"`)
 }
 
+// A network may call the handler in the goroutine of the sender.
+func TestSlowHandlerInsideACall(t *testing.T) {
+	var sender, receiver Watched
+	sender.Watch(0, 2, func() Seen { return Seen{Term: 1} })
+	receiver.Watch(1, 2, func() Seen { return Seen{Term: 1} })
+	isReported := func() bool {
+		content, _ := ioutil.ReadFile(filepath.Join(os.Getenv("FLOTILLA"), t.Name()+".raft"))
+		return strings.Contains(string(content), `"ev":"held"`)
+	}
+	sender.Ask(1, "Ping", nil, nil, func() bool {
+		locked(&receiver, func() {
+			for !isReported() {
+				time.Sleep(10 * time.Millisecond)
+			}
+		})
+		return false
+	})
+	expect(t, `"held"`, `"fn":"locked"`, `!"blocked":"returned"`, `!"blocked":"call"`)
+}
+
 func TestFieldsBesideTheIndex(t *testing.T) {
 	var mu Watched
 	mu.Watch(0, 3, func() Seen { return Seen{Term: 1} })
