@@ -22,7 +22,8 @@ namespace {
 /// A test stops its servers within this time.
 constexpr std::int64_t kCleanUpMicros = 300'000;
 
-/// Returns the step at which the test begins to stop all servers; the last step if it does not.
+} // namespace
+
 std::size_t lastStepOfTest(const RaftRecording &recording)
 {
     const std::vector<RecordedStep> &steps = recording.steps;
@@ -42,8 +43,6 @@ std::size_t lastStepOfTest(const RaftRecording &recording)
             first = std::min(first, kill);
     return first;
 }
-
-} // namespace
 
 Diagnosis diagnose(const RaftRecording &recording)
 {

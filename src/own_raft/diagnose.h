@@ -11,6 +11,10 @@ namespace flotilla {
 /// no finding, whatever its network, its tester and the load of the computer do.
 [[nodiscard]] Diagnosis diagnose(const RaftRecording &recording);
 
+/// Returns the step at which the test begins to stop all servers; the last step if it does not.
+/// The recording must have steps.
+[[nodiscard]] std::size_t lastStepOfTest(const RaftRecording &recording);
+
 /// True if a user should look at the first test before the second.
 [[nodiscard]] bool isWorse(const Diagnosis &a, const Diagnosis &b);
 

@@ -3,6 +3,8 @@
 #include "model/story/chronicler.h"
 #include "model/text/phrases.h"
 #include "model/timeline_recorder.h"
+#include "own_raft/diagnose.h"
+#include "own_raft/early_state.h"
 #include "own_raft/finding_words.h"
 #include "own_raft/recorded_view.h"
 #include "own_raft/recorded_words.h"
@@ -25,6 +27,16 @@ constexpr std::size_t kStepsBetweenQuestions = 4096;
 constexpr Duration kLostAfter{1000};
 constexpr std::size_t kLeadingEvents = 5;
 
+Violation violationOf(const RecordedFinding &finding)
+{
+    return {finding.rule,
+            ViolationKind::RuleBroken,
+            {joinedWords({linesWords(finding.place), finding.text}, ": "),
+             findingKindWords(finding.kind)},
+            finding.at,
+            finding.seq};
+}
+
 /// Parts a recording into moments, and has them recorded like those of a run.
 class RecordingImport {
 public:
@@ -42,7 +54,7 @@ private:
     void tellAside(const RecordedStep &step, FeedKind kind, std::string text);
     void chronicle(const RecordedStep &step, EventBody body);
     void upOrDown(std::size_t at);
-    void section(std::size_t at);
+    void section(const RecordedStep &step);
     void send(std::size_t at);
     void answer(const RecordedStep &got);
     void comeBack(const RecordedStep &back);
@@ -83,6 +95,8 @@ private:
     std::map<std::size_t, std::uint32_t> m_requests; ///< ids, by step of the call
     std::map<std::size_t, std::uint32_t> m_replies;
     std::optional<std::uint8_t> m_turn; ///< whose turn is open
+    std::size_t m_lastStep = 0;         ///< as of lastStepOfTest()
+    bool m_isOver = false;              ///< the test has begun to stop its servers
     Instant m_now;
     std::uint64_t m_seq = 0;
     std::uint32_t m_lastId = 0;
@@ -99,6 +113,8 @@ RecordingImport::RecordingImport(const RaftRecording &recording, Diagnosis diagn
         m_header.servers.push_back({server.id, server.status, server.log});
     }
     m_words.emplace(m_header);
+    if (!recording.steps.empty())
+        m_lastStep = lastStepOfTest(recording);
     for (RecordedFinding &finding : m_diagnosis.findings)
         if (finding.kind != RecordedFinding::Kind::Setup)
             m_untold.emplace(finding.step, &finding);
@@ -110,6 +126,8 @@ RecordingImport::RecordingImport(const RaftRecording &recording, Diagnosis diagn
 
 void RecordingImport::chronicle(const RecordedStep &step, EventBody body)
 {
+    if (m_isOver)
+        return;
     m_chronicler->take(event(step, std::move(body)));
     m_chronicler->endTurn(m_recorder.moment());
 }
@@ -179,6 +197,11 @@ void RecordingImport::send(std::size_t at)
     const RecordedStep &call = m_recording.steps[at];
     if (call.request.kind == RequestKind::Other || call.server == call.to)
         return;
+    if (const auto cause = earlyStateOf(m_recording, at, m_cluster.at(call.server))) {
+        closeTurn();
+        m_now = std::max(m_now, Instant{call.micros});
+        section(*cause);
+    }
     if (m_turn != call.server)
         openTurn(call, 0, false);
     const bool isLost = call.gotStep == kNone;
@@ -246,10 +269,12 @@ void RecordingImport::upOrDown(std::size_t at)
     m_view.take(step, m_cluster.at(step.server));
     m_voteTerms[step.server] = m_cluster.at(step.server).term;
     ++m_seq;
-    if (!isFirst)
-        m_words->tell(step.kind == Kind::Kill ? event(step, what::Crash{})
-                                              : event(step, what::Restart{}),
-                      step.place.at);
+    m_isOver = m_isOver || (step.kind == Kind::Kill && at == m_lastStep);
+    if (step.kind == Kind::Kill)
+        m_words->tell(event(step, what::Crash{}), step.place.at,
+                      m_isOver ? phrase("Recording", "stops as the test ends") : std::string());
+    else if (!isFirst)
+        m_words->tell(event(step, what::Restart{}), step.place.at);
     if (step.kind == Kind::Kill)
         chronicle(step, what::Crash{});
     else
@@ -258,9 +283,8 @@ void RecordingImport::upOrDown(std::size_t at)
     m_recorder.acted(facts());
 }
 
-void RecordingImport::section(std::size_t at)
+void RecordingImport::section(const RecordedStep &step)
 {
-    const RecordedStep &step = m_recording.steps[at];
     const ServerView before = m_view.at(step.server);
     const RecordedServer was = m_cluster.at(step.server);
     m_cluster.take(step);
@@ -370,8 +394,11 @@ void RecordingImport::tellFindings(std::size_t at)
         std::erase_if(finding.events, [this](const FeedLine &line) {
             return std::ranges::count(m_diagnosis.findings, line.seq, &RecordedFinding::seq) > 0;
         });
-        if (finding.isFault())
+        if (finding.isFault()) {
             m_recorder.violated();
+            m_chronicler->take({m_seq, m_now, {}, nullptr, what::Violated{violationOf(finding)}});
+            m_chronicler->endTurn(m_recorder.moment());
+        }
         tell(who.value, finding.isFault() ? FeedKind::Fault : FeedKind::Act,
              findingKindWords(finding.kind) + ": " + findingWords(finding),
              linesWords(finding.place));
@@ -418,7 +445,7 @@ void RecordingImport::show(std::size_t at)
             step, FeedKind::Act,
             phrase("Recording", "has held its lock for %1").arg(spanWords(step.held->micros)));
     else if (step.isSection())
-        section(at);
+        section(step);
 }
 
 void RecordingImport::take(std::size_t at)
@@ -449,12 +476,7 @@ ImportedTrace RecordingImport::finish()
         for (FindingDetail &detail : finding.details)
             detail.seq = m_seqs[detail.step];
         if (finding.isFault())
-            violations.push_back({finding.rule,
-                                  ViolationKind::RuleBroken,
-                                  {joinedWords({linesWords(finding.place), finding.text}, ": "),
-                                   findingKindWords(finding.kind)},
-                                  finding.at,
-                                  finding.seq});
+            violations.push_back(violationOf(finding));
     }
     std::vector<FeedLine> feed = m_words->finish();
     std::ranges::copy_if(feed, std::back_inserter(m_diagnosis.news), &FeedLine::isNews);

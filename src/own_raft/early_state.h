@@ -1,0 +1,17 @@
+#pragma once
+
+#include "own_raft/recorded_cluster.h"
+
+#include <cstddef>
+#include <optional>
+
+namespace flotilla {
+
+/// A section is recorded at its Unlock, so a request that it sends comes before its cause.
+///
+/// Returns that cause as a section of its own: the changes of the sender's next section that the
+/// request of a call shows. Returns nothing if the request fits the sender's current state.
+[[nodiscard]] std::optional<RecordedStep>
+earlyStateOf(const RaftRecording &recording, std::size_t call, const RecordedServer &sender);
+
+} // namespace flotilla
