@@ -18,9 +18,10 @@ constexpr std::size_t kToldElections = 8;
 
 /// A program may give up waiting for a vote that takes longer.
 constexpr std::int64_t kPromptVoteMicros = 30'000;
-/// No load keeps a candidate from counting its votes for this long.
+/// A single election whose votes are not counted for this long can fail a test.
 constexpr std::int64_t kLongCountMicros = 300'000;
 constexpr std::size_t kManyUncounted = 4;
+constexpr std::size_t kManyUncountedIfFailed = 3;
 constexpr std::size_t kManySplits = 5;
 /// Candidates that start further apart have got each other's request in time.
 constexpr std::int64_t kSameTimeMicros = 50'000;
@@ -106,12 +107,19 @@ void Account::endCandidacy(std::uint8_t server, std::int64_t term, bool hasWon)
 /// "If votes received from majority of servers: become leader" (Figure 2).
 void Account::tellUncounted()
 {
+    // Load delays the count of any votes. A fault needs more votes every time.
+    const auto hasFewerThanWinners = [this](const auto &uncounted) {
+        const auto granted =
+            std::ranges::count_if(uncounted.first.answers, &Election::Answer::isGranted);
+        return static_cast<std::size_t>(granted) + 1 < m_fewestVotes;
+    };
+    const std::size_t many = m_evidence.hasFailed() ? kManyUncountedIfFailed : kManyUncounted;
+    const bool isCertain = m_uncounted.size() >= many && m_evidence.longestHoldUp() == 0
+                           && std::ranges::all_of(m_uncounted, hasFewerThanWinners);
     for (const auto &[election, micros] : m_uncounted) {
-        const bool isCertain =
-            m_evidence.hasFailed()
-                ? micros >= kLongCountMicros || m_uncounted.size() > 1
-                : m_uncounted.size() >= kManyUncounted && m_fewestVotes > m_cluster.majority();
-        if (!isCertain)
+        const bool mayFailTest =
+            m_evidence.hasFailed() && (micros >= kLongCountMicros || m_uncounted.size() > 1);
+        if (!isCertain && !mayFailTest)
             continue;
         const RecordedStep &call = step(step(election.majority).callStep);
         m_evidence.report(
@@ -119,9 +127,10 @@ void Account::tellUncounted()
             phrase("Recording", "%1 has %2 of %3 votes in term %4, and does not become leader")
                 .arg(name(call.server), ruleText(election.promptVotes), ruleText(m_cluster.size()),
                      ruleText(election.term)),
-            {.place = m_elected.empty() ? call.place : m_evidence.placeOf(m_elected.back()),
-             .isUsual =
-                 m_fewestVotes > election.promptVotes && election.promptVotes < m_cluster.size()});
+            {.isCertain = isCertain,
+             .place = m_elected.empty() ? call.place : m_evidence.placeOf(m_elected.back()),
+             .isUsual = election.promptVotes < m_cluster.size(),
+             .restsOnTime = !isCertain});
     }
 }
 

@@ -97,7 +97,9 @@ void Account::tellTimeouts()
                                    "the election timeout is about %3, and heartbeats are %4 apart"))
             .arg(ruleText(m_uprisings.size()), ruleText(m_elected.size()), spanWords(timeout),
                  spanWords(heartbeat)),
-        {.details = details, .isCertain = isShort && !m_evidence.hasPassed(), .isUsual = isShort});
+        {.details = details,
+         .isCertain = isShort && !m_evidence.hasPassed(),
+         .restsOnTime = !isShort});
 }
 
 void Account::tellFlood()

@@ -217,6 +217,7 @@ void Evidence::report(RuleId rule, std::size_t at, std::string text, FindingExtr
     if (where.kind == RecordedStep::Kind::Call)
         found.term = where.request.term.value_or(found.term);
     found.entries = extras.entries;
+    found.restsOnTime = extras.restsOnTime;
     found.until = std::max(at, now);
     RecordedFinding &finding = found.finding;
     const bool isHint = !extras.isCertain || !extras.harmless.empty();
@@ -229,7 +230,7 @@ void Evidence::report(RuleId rule, std::size_t at, std::string text, FindingExtr
     finding.id = row.id;
     finding.rule = row.name;
     finding.section = row.section;
-    if (extras.isUsual)
+    if (extras.isUsual && !extras.restsOnTime)
         finding.advice = adviceOf(row, recording);
     finding.text = std::move(text);
     finding.step = at;
@@ -248,6 +249,14 @@ void Evidence::report(RuleId rule, std::size_t at, std::string text, FindingExtr
     for (FindingDetail &each : finding.details)
         each.at = {step(each.step).micros};
     std::ranges::stable_sort(finding.details, {}, &FindingDetail::step);
+    if (extras.restsOnTime) {
+        const std::size_t last = finding.details.empty() ? at : finding.details.back().step;
+        finding.details.push_back(
+            {last,
+             phrase("Recording", "A busy computer can cause this too. If it was busy, run this "
+                                 "test again, alone"),
+             {step(last).micros}});
+    }
     findings.add(std::move(found));
 }
 

@@ -38,6 +38,7 @@ struct FindingExtras {
     std::optional<std::uint8_t> peer = {};   ///< unless it is that of the step's message
     IndexRange entries = {};                 ///< that it puts at risk
     bool isUsual = true;                     ///< the recording fits the rule's usual cause
+    bool restsOnTime = false;                ///< load can cause it, so it has no usual cause
     bool isFromStates = false;               ///< so a wrong request does not excuse it
     bool hasOwnIndexes = false;              ///< its indexes are those of the program
 };

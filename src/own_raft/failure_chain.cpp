@@ -154,7 +154,7 @@ void addStall(const Evidence &evidence, FailureChain &chain, const Stall &stall,
 void addFindings(const Evidence &evidence, ExplainedFailure &result, const Suspect &suspect)
 {
     const Occurrence *found = suspect.found;
-    const bool isCertain = suspect.isCertain && !isPattern(found->rule);
+    const bool isCertain = suspect.isCertain && !isPattern(found->rule) && !found->restsOnTime;
     for (std::size_t count = 0; found && count < kMostChainFindings; ++count) {
         const RecordedFinding &finding = found->finding;
         addLink(evidence, result.chain,

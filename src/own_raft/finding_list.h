@@ -40,6 +40,7 @@ struct Occurrence : Circumstances {
     RuleId rule = RuleId::Persistent;
     RequestKind request = RequestKind::Other; ///< that its step sends or handles
     RecordedFinding finding;
+    bool restsOnTime = false; ///< so it is at most a possible cause
 };
 
 /// The findings of a recording. Each stands for all times that a rule was broken at one place.

@@ -33,17 +33,19 @@ bool ProgressWatch::checkHeld(std::size_t held, bool isReleased)
 {
     const RecordedStep &line = step(held);
     const HeldLock &lock = *line.held;
-    const std::string why = blockedWords(lock);
-    const bool runs = lock.blocked == "running" || lock.blocked == "runnable";
-    const bool isCertain =
-        isReleased
-            ? lock.blocked == "call"
-            : !why.empty() || (lock.micros >= patience() && (!runs || m_evidence.hasFailed()));
-    if (!isCertain && (!m_evidence.hasFailed() || (isReleased && runs)))
-        return false;
     std::size_t begin = held;
     while (begin > 0 && step(begin).micros > line.micros - lock.micros)
         --begin;
+    const bool hasLasted =
+        !isReleased && m_evidence.runningTime(begin, m_evidence.now) >= patience() / 2;
+    // Another function may unlock, so only time shows that an Unlock is missing.
+    const std::string why = lock.blocked == "returned" && !hasLasted ? "" : blockedWords(lock);
+    const bool runs = lock.blocked == "running" || lock.blocked == "runnable";
+    const bool isStuck =
+        hasLasted && lock.micros >= patience() && (!runs || m_evidence.hasFailed());
+    const bool isCertain = isReleased ? lock.blocked == "call" : !why.empty() || isStuck;
+    if (!isCertain && (!m_evidence.hasFailed() || (isReleased && runs)))
+        return false;
     const std::string who = name(line.server);
     std::vector<FindingDetail> details;
     if (lock.blocked != "returned" && !line.place.at.empty())
@@ -64,7 +66,8 @@ bool ProgressWatch::checkHeld(std::size_t held, bool isReleased)
                        .isCertain = isCertain,
                        .place = SourcePlace{line.place.lock, {}, line.place.function},
                        .server = line.server,
-                       .isUsual = !why.empty() && lock.blocked != "lock"});
+                       .isUsual = lock.blocked != "lock",
+                       .restsOnTime = why.empty()});
     return true;
 }
 
@@ -133,7 +136,7 @@ bool ProgressWatch::checkSilent(std::uint8_t server, std::size_t at)
                                     .arg(name(call.server), call.request.type, name(server)))},
          .isCertain = isCertain,
          .place = SourcePlace{},
-         .isUsual = isCertain && !tellsLocks});
+         .restsOnTime = !isCertain || tellsLocks});
     return true;
 }
 

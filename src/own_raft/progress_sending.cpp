@@ -117,6 +117,7 @@ void ProgressWatch::checkPause(std::uint8_t leader, std::uint8_t peer, bool star
         waits || m_unwaited == kManyUnwaited ? kNone : awaitedCall(leader, begin);
     const bool waitsForOther = awaited != kNone && step(awaited).to != peer;
     FindingExtras extras{.peer = peer, .isUsual = waitsForOther && watched.lastHeld < begin};
+    extras.restsOnTime = !waits && !waitsForOther;
     // One call at a time is allowed.
     extras.isCertain = !waits && (m_hasKills || doesHarm || waitsForOther)
                        && pause >= kLeastPauseMicros + m_evidence.longestHoldUp();

@@ -274,7 +274,7 @@ void ProgressWatch::checkCandidate(std::uint8_t server, const RecordedServer &st
         RuleId::CandidateRestarts, watched.election,
         phrase("Recording", "%1 stays candidate in term %2 for %3, and starts no new election")
             .arg(name(server), ruleText(state.term), spanWords(end - since)),
-        {.isUsual = !m_hasRestarted || waits});
+        {.restsOnTime = m_hasRestarted && !waits});
 }
 
 /// "If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote
@@ -292,7 +292,7 @@ void ProgressWatch::checkFollower(std::uint8_t server, const RecordedServer &sta
         RuleId::ElectionStarts, watched.timerStep,
         phrase("Recording", "%1 gets no request of a leader for %2, and starts no election")
             .arg(name(server), spanWords(waited)),
-        {.place = m_electionPlace});
+        {.place = m_electionPlace, .restsOnTime = true});
 }
 
 void ProgressWatch::finish(std::size_t at, bool isStopped)

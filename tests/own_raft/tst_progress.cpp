@@ -159,6 +159,52 @@ private Q_SLOTS:
         QCOMPARE(run.found(), "");
     }
 
+    /// The whole program stands still, and the test ends before the section does.
+    void blamesNoMissingUnlockOnABusyComputer()
+    {
+        Script run;
+        run.elect(0, 1);
+        const std::string held = "'since':" + std::to_string(run.micros)
+                                 + ",'fn':'Start','lock':'r.go:40','blocked':'returned'";
+        run.wait(2500);
+        run.line("held", 1, held);
+        Script passed = run;
+        passed.end(false);
+        QCOMPARE(passed.found(), "");
+        Script failed = run;
+        failed.end(true);
+        QVERIFY2(failed.found().contains("hint lock-held"), failed.found());
+        for (const RecordedFinding &finding : diagnosisOf(failed.text).findings)
+            if (finding.id == "lock-held") {
+                QCOMPARE(finding.text.c_str(), "S1 takes its lock and still holds it 2.5 s later");
+                QVERIFY(finding.advice.empty());
+                QVERIFY(finding.details.back().text.starts_with("A busy computer can cause this"));
+            }
+        run.heartbeats(15, 2, Script::append(0, 0, 0));
+        QVERIFY2(run.words().contains("has returned without Unlock"), run.words());
+    }
+
+    /// The same candidate wins with as many votes, so it can count.
+    void blamesNoCountOnABusyComputer()
+    {
+        Script run;
+        for (int term = 1; term <= 5; ++term) {
+            const std::string request = run.stand(0, term);
+            for (const int voter : {1, 2})
+                run.exchange(0, voter, "RequestVote", request, term, true,
+                             "'vote':0,'term':" + std::to_string(term));
+            run.wait(term < 5 ? 400 : 1);
+        }
+        run.line("st", 0, "'role':'Leader'");
+        Script failed = run;
+        run.end(false);
+        QCOMPARE(run.found(), "");
+        failed.end(true);
+        QCOMPARE(failed.found(), "hint votes-counted");
+        QVERIFY2(failed.words().contains("A busy computer can cause this"), failed.words());
+        QVERIFY(diagnosisOf(failed.text).findings.front().advice.empty());
+    }
+
     void needsNoRoleForACandidate()
     {
         for (const bool isTold : {false, true}) {
