@@ -16,10 +16,15 @@ std::string durationWords(Duration duration, bool isExact)
     return phrase("Time", "%1 ms").arg(withoutZeros(inMillis(duration, isExact ? 3 : digits)));
 }
 
+bool showsOutages(const ServerTraits &traits)
+{
+    return traits.showsFields;
+}
+
 std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment)
 {
     const auto &reigns = timeline.story().reigns();
-    if (reigns.size() == 0)
+    if (reigns.size() == 0 || !showsOutages(timeline.traits()))
         return std::nullopt;
     std::size_t place = timeline.story().reignAt(moment);
     if (reigns[place].isLed() && place > 0)

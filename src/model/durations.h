@@ -11,6 +11,10 @@ namespace flotilla {
 /// Returns "4.2 ms", "187 ms" or "1.25 s", in the user's language. isExact: it is not rounded.
 [[nodiscard]] std::string durationWords(Duration duration, bool isExact = false);
 
+/// False for a recording. It does not show cut links, so a leader seems to work until its successor
+/// has votes, and no time with or without a working leader is known.
+[[nodiscard]] bool showsOutages(const ServerTraits &traits);
+
 /// A time in which a cluster waits for a leader, or a client for an answer.
 struct Wait {
     NodeId client;           ///< NodeId{} if it is for a leader

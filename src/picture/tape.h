@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/durations.h"
 #include "model/timeline.h"
 #include "picture/theme.h"
 
@@ -49,6 +50,8 @@ public:
     [[nodiscard]] const std::vector<Sign> &signs() const { return m_signs; }
     [[nodiscard]] const Names &names() const { return m_names; }
     [[nodiscard]] bool showsCrashes() const { return m_traits.showsCrashes; }
+    /// True if the lengths of terms() are known.
+    [[nodiscard]] bool hasLengths() const { return showsOutages(m_traits); }
     [[nodiscard]] bool marksFindings() const { return m_traits.marksFindings; }
     /// Returns the range that contains a time; nullptr before the run.
     [[nodiscard]] const Stretch *termAt(Instant at) const;

@@ -163,6 +163,8 @@ private:
         const QRectF seen = box.intersected(m_place.rect).adjusted(m_em * 0.5, 0, -m_em * 0.3, 0);
         if (seen.width() < m_em * 0.4 && (isLed || box.width() < 2))
             return;
+        if (!isLed && !m_tape.hasLengths())
+            return;
         m_painter.setPen(isLed ? m_theme.termInk(stretch.term) : m_theme.ink);
         const QString number = QLocale::c().toString(qulonglong(stretch.term.value));
         const QString length = lengthWords(m_tape.endOf(stretch) - stretch.from);

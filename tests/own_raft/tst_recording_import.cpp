@@ -1,9 +1,13 @@
+#include "explain/telling/news.h"
 #include "explain/violation_words.h"
 #include "explain/why.h"
+#include "model/durations.h"
+#include "model/story/run_story.h"
 #include "model/text/trace_lines.h"
 #include "own_raft/diagnose.h"
 #include "own_raft/recording_import.h"
 #include "own_raft/recording_reader.h"
+#include "own_raft/recording_script.h"
 
 #include <QDir>
 #include <QFile>
@@ -23,6 +27,24 @@ ImportedTrace imported(const QString &name)
     TextLines lines(text);
     const RaftRecording recording = readRecordings(lines, name.toStdString())->front();
     return *importRecording(recording, diagnose(recording));
+}
+
+ImportedTrace importedScript(const RecordingScript &run)
+{
+    TextLines lines(run.text);
+    const RaftRecording recording = readRecordings(lines, "run.raft")->front();
+    return *importRecording(recording, diagnose(recording));
+}
+
+/// Returns the titles of the story's steps.
+QByteArray titlesOf(const RecordingScript &run)
+{
+    const Timeline timeline = importedScript(run).timeline;
+    QByteArrayList titles;
+    timeline.story().forEachStep([&](const StoryStep &step) {
+        titles << QByteArray::fromStdString(newsOf(step, timeline).title);
+    });
+    return titles.join(' ');
 }
 
 bool tells(const ImportedTrace &trace, const std::string &text)
@@ -61,6 +83,57 @@ private Q_SLOTS:
         QCOMPARE(view.servers[0].status.votedFor, std::optional(NodeId{2}));
         const ClusterView before = trace.timeline.at(number - 1);
         QVERIFY(before.servers[0].status.votedFor != std::optional(NodeId{2}));
+    }
+
+    static void tellsABrokenRuleAtItsStep()
+    {
+        RecordingScript run;
+        run.elect(0, 1);
+        run.wait(100);
+        run.line("st", 1, "'term':0");
+        run.elect(2, 2);
+        QVERIFY2(titlesOf(run).contains("of term 1. This endangers safety (Terms only increase). "),
+                 titlesOf(run));
+    }
+
+    static void leavesOutTheCleanUpOfATest()
+    {
+        RecordingScript run;
+        run.elect(0, 1);
+        run.line("kill", 2);
+        run.wait(1000);
+        run.line("kill", 0);
+        run.line("kill", 1);
+        run.end(false);
+        QVERIFY2(titlesOf(run).endsWith("of term 1. S2 crashes."), titlesOf(run));
+        QVERIFY(tells(importedScript(run), "S0 stops as the test ends"));
+    }
+
+    /// Each section is recorded at its Unlock, after the requests that it has sent.
+    static void tellsTheCauseOfARequestFirst()
+    {
+        RecordingScript run;
+        run.exchange(0, 1, "RequestVote", "'term':1,'lastIndex':0,'lastTerm':0", 1, true,
+                     "'term':1,'vote':0");
+        run.line("st", 0, "'term':1,'vote':0,'role':'Leader'");
+        run.wait(100);
+        run.exchange(0, 1, "AppendEntries", RecordingScript::append(0, 1, 0), 1, true,
+                     RecordingScript::entries(1));
+        run.line("st", 0, RecordingScript::entries(1) + ",'commit':1");
+        QCOMPARE(
+            titlesOf(run),
+            "S0 starts an election for term 1. S1 votes for S0. S0 is elected leader of term 1. "
+            "S0 appends \"x\" to its log. S1 stores \"x\". \"x\" is committed.");
+    }
+
+    /// S0 may have been cut off at any time.
+    static void givesNoFigureForAnOutage()
+    {
+        RecordingScript run;
+        run.elect(0, 1);
+        run.elect(1, 2, 600);
+        const Timeline timeline = importedScript(run).timeline;
+        QVERIFY(!waitForLeader(timeline, timeline.end() - 1));
     }
 
     void showsCrashesAndRestarts()

@@ -87,7 +87,9 @@ News DeedTeller::say(const fact::Violated &violated)
 {
     const Violation violation{violated.property, static_cast<ViolationKind>(violated.code),
                               violated.arguments};
-    const std::string title = asSentence(violatedWords(violation));
+    const std::string ruleName =
+        violation.kind == ViolationKind::RuleBroken ? " (" + violation.property + ')' : "";
+    const std::string title = asSentence(violatedWords(violation) + ruleName);
     if (violation.property == "Linearizability")
         return {title, phrase("News", "No order of the calls explains the answers.")};
     if (violation.kind == ViolationKind::LeaderLacksEntries && !violation.arguments.empty())

@@ -257,7 +257,7 @@ QString TapeView::wordsAt(QPointF point) const
     if (const Parting *parting = partingAt(point))
         words << tr("Another branch starts at %1: %2. Click to switch to it.")
                      .arg(clockText(parting->at), parting->title);
-    if (const Tape::Stretch *term = m_tape.termAt(at); term) {
+    if (const Tape::Stretch *term = m_tape.termAt(at); term && m_tape.hasLengths()) {
         const QString length = lengthWords(m_tape.endOf(*term) - term->from);
         words << (term->leader
                       ? tr("term %1, leader %2, for %3")
