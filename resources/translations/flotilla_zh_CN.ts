@@ -5724,6 +5724,14 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
 <context>
     <name>News</name>
     <message>
+        <source>the housekeeping of etcd</source>
+        <translation>etcd 的内部记录</translation>
+    </message>
+    <message>
+        <source>It logs its version and its members&apos; addresses.</source>
+        <translation>etcd 把自己的版本和成员地址写入日志。</translation>
+    </message>
+    <message>
         <source>%1 restarts.</source>
         <translation>%1 重启。</translation>
     </message>

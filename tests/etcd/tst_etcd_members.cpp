@@ -1,5 +1,6 @@
 #include "etcd/has_etcd.h"
 #include "etcd/real_run.h"
+#include "etcd/told_story.h"
 
 #include <QDir>
 #include <QFile>
@@ -122,6 +123,8 @@ private Q_SLOTS:
         ETCD_EVENTUALLY(run.areAlike());
         QCOMPARE(run.differenceAtRest(), QString());
         run.ends();
+        const QByteArray story = toldStory(run.traces.back());
+        QVERIFY2(story.contains("is committed. The voters are S1 and S2."), story);
     }
 
     /// As with etcdctl.

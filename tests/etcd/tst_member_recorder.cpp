@@ -1,4 +1,5 @@
 #include "etcd/recorder.h"
+#include "etcd/told_story.h"
 #include "explain/violation_words.h"
 #include "formats/trace/trace_check.h"
 #include "formats/trace/trace_writer.h"
@@ -46,8 +47,9 @@ struct MadeUpMembers {
         wire.term = term;
         wire.index = after.index;
         wire.logTerm = after.term;
+        wire.commit = commit;
         for (const std::uint64_t each : entries)
-            wire.entries.push_back({0, each, after.index + wire.entries.size() + 1, {}});
+            wire.entries.push_back({0, each, after.index + wire.entries.size() + 1, data});
         recorder.passed(recorder.sent(wire));
     }
     /// S2 wins term 3 and sends its first entry to S1, which stores it. No answer shows.
@@ -78,6 +80,8 @@ struct MadeUpMembers {
 
     std::vector<DiskState> disks{diskWith(2, {1, 2}), diskWith(2, {1}), diskWith(2, {1})};
     bool isReadable = true;
+    std::uint64_t commit = 0; ///< of the next messages
+    std::string data;         ///< of their entries
     Instant now;
     std::string trace;
     TraceWriter writer{[this](std::string_view piece) { trace += piece; }};
@@ -106,6 +110,31 @@ private Q_SLOTS:
         members.send(WireType::VoteResp, 2, 1, 3, {});
         QVERIFY(members.recorder.state().servers()[0].status.votesGranted == NodeSet::ofBits(5));
         members.expect({1, 2});
+    }
+    static void tellsHousekeepingAsOneStepAndWhyALeaderStepsDown()
+    {
+        MadeUpMembers members;
+        members.send(WireType::Vote, 2, 3, 3, {1, 1});
+        members.send(WireType::VoteResp, 3, 2, 3, {});
+        members.send(WireType::App, 2, 3, 3, {1, 1}, {3});
+        members.data = std::string("\xaa\x51\x00", 3); // member attributes
+        for (std::uint64_t last = 2; last <= 4; ++last) {
+            members.send(WireType::AppResp, 3, 2, 3, {last, 0});
+            members.commit = last;
+            members.send(WireType::App, 2, 3, 3, {last, 3}, {3});
+        }
+        members.now = members.now + Duration::seconds(2);
+        MemberStatus status;
+        status.term = 3;
+        status.vote = 2;
+        members.recorder.observed(Names::serverId(1), status, members.now);
+        members.writer.flush();
+        const QByteArray story = test::toldStory(members.trace);
+        QVERIFY2(story.endsWith("The no-op is committed. \n"
+                                "The housekeeping of etcd is committed. "
+                                "It logs its version and its members' addresses.\n"
+                                "S2 steps down. No majority has answered it in time.\n"),
+                 story);
     }
     static void crashShowsReplacedEntries()
     {

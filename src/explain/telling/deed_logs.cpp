@@ -69,7 +69,9 @@ News DeedTeller::say(const fact::Stored &stored) const
 
 std::string DeedTeller::reasonOf(const fact::Committed &commit) const
 {
-    if (!commit.members.empty() && m_isOurs)
+    if (commit.entry.type == fact::EntryName::Type::Housekeeping)
+        return phrase("News", "It logs its version and its members' addresses.");
+    if (!commit.members.empty())
         return phrase("News", "The voters are %1.").arg(names(commit.members));
     if (commit.hasOlder && commit.countedTerm == commit.term)
         return phrase("News", "An entry of term %1 commits the older ones too.")

@@ -19,6 +19,8 @@ std::string nounOf(const fact::EntryName &entry)
         return phrase("News", "the joint configuration");
     case Type::Members:
         return phrase("News", "the new configuration");
+    case Type::Housekeeping:
+        return phrase("News", "the housekeeping of etcd");
     case Type::Unknown:
         break;
     }

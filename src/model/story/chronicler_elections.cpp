@@ -1,3 +1,4 @@
+#include "model/durations.h"
 #include "model/story/chronicler.h"
 #include "model/story/vacancy.h"
 #include "model/working_leader.h"
@@ -234,7 +235,7 @@ void Chronicler::takeWait(NodeId winner, fact::Elected &elected) const
 {
     const Series<Reign> &reigns = m_book.reigns();
     if (reigns.back().isLed() || reigns.size() < 2 || !traits().showsCrashes
-        || !traits().showsFields || elected.isStranded)
+        || !showsOutages(traits()) || elected.isStranded)
         return;
     const std::size_t begin = vacancyBegin(reigns, reigns.size() - 1);
     if (memory().lastCommit > reigns[begin].moment)
@@ -283,7 +284,7 @@ void Chronicler::takeYield(const Change &change)
     const auto *stepDown = std::get_if<what::StepDown>(&change.body);
     if (yielded.newTerm > yielded.term)
         yielded.cause = Cause::HigherTerm;
-    else if (stepDown != nullptr && (showsAll() || stepDown->isRemoved))
+    else if (stepDown != nullptr && (traits().showsMessages || stepDown->isRemoved))
         yielded.cause = stepDown->isRemoved ? Cause::Removed : Cause::NoQuorum;
     else if (!yielded.wasLeader && change.received && isOfLeader(*change.received->message))
         yielded.cause = Cause::Leader;

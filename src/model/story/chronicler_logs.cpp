@@ -7,29 +7,61 @@ namespace flotilla {
 
 namespace {
 
-bool holdsCommandAt(const Log &log, Index at)
+/// etcd keeps the addresses of its members and its version in the log.
+bool holdsHousekeepingAt(const ServerView &server, Index at)
 {
-    return log.has(at) && log.at(at).command && !log.at(at).configuration();
+    if (server.traits != kEtcdTraits || !server.log.has(at) || !server.log.at(at).command)
+        return false;
+    const std::string &text = server.log.at(at).command->text;
+    return text.starts_with("PUT /0/") || text == "member attributes" || text == "cluster version";
+}
+
+bool holdsCommandAt(const ServerView &server, Index at)
+{
+    const Log &log = server.log;
+    return log.has(at) && log.at(at).command && !log.at(at).configuration()
+           && !holdsHousekeepingAt(server, at);
+}
+
+/// True if these entries are housekeeping, perhaps after a no-op.
+bool areHousekeeping(const ServerView &server, Index from, Index to)
+{
+    for (Index at = to; at >= from && server.log.has(at); at = at.previous())
+        if (server.log.at(at).command && !holdsHousekeepingAt(server, at))
+            return false;
+    return holdsHousekeepingAt(server, to);
 }
 
 /// Returns 0 if these entries have no command.
-Index lastCommandIn(const Log &log, Index from, Index to)
+Index lastCommandIn(const ServerView &server, Index from, Index to)
 {
-    for (Index at = to; at >= from && log.has(at); at = at.previous())
-        if (holdsCommandAt(log, at))
+    for (Index at = to; at >= from && server.log.has(at); at = at.previous())
+        if (holdsCommandAt(server, at))
             return at;
     return {};
+}
+
+/// Returns the entry that names a commit.
+fact::EntryName nameOfCommit(const ServerView &leader, Index from, Index to)
+{
+    if (const Index command = lastCommandIn(leader, from, to); command != Index{})
+        return fact::EntryName::of(leader.log, command);
+    if (areHousekeeping(leader, from, to))
+        return {fact::EntryName::Type::Housekeeping, to, leader.log.termAt(to), {}};
+    while (holdsHousekeepingAt(leader, to))
+        to = to.previous();
+    return fact::EntryName::of(leader.log, to);
 }
 
 /// A client sends a command again soon, if at all.
 constexpr std::size_t kFurthestCopy = 1024;
 
 /// Returns where a log has a client's command again, or 0.
-Index copyAmong(const Log &log, Index from, Index to, const Entry &entry)
+Index copyAmong(const ServerView &server, Index from, Index to, const Entry &entry)
 {
     for (Index at = from; entry.fromClient() && at <= std::min(to, from.plus(kFurthestCopy));
          at = at.next())
-        if (holdsCommandAt(log, at) && log.at(at).command->hash == entry.command->hash)
+        if (holdsCommandAt(server, at) && server.log.at(at).command->hash == entry.command->hash)
             return at;
     return {};
 }
@@ -64,6 +96,8 @@ void Chronicler::takeOfLeader(const Change &change)
 void Chronicler::takeAppend(const Change &change, Index at)
 {
     const ServerView &leader = change.server;
+    if (holdsHousekeepingAt(leader, at)) // its commit tells it
+        return;
     const Entry &entry = leader.log.at(at);
     const bool isOfSettle = isActing<act::Settle>() && !optionsOf(leader.id).noop;
     if (auto *elected = pending<fact::Elected>(); elected && !entry.command && !isOfSettle) {
@@ -126,30 +160,30 @@ void Chronicler::takeCommit(const Change &change)
     std::uint32_t commands = 0;
     std::optional<Configuration> members;
     for (Index each = from; each <= at; each = each.next()) {
-        if (holdsCommandAt(log, each))
+        if (holdsCommandAt(change.server, each))
             ++commands;
         else if (log.has(each) && log.at(each).configuration())
             members = log.at(each).configuration();
     }
-    const bool isFollowed = commands > 0 && holdsCommandAt(log, at.next());
+    const bool isFollowed = commands > 0 && holdsCommandAt(change.server, at.next());
     add(change.server.id,
-        fact::Committed{
-            .from = from,
-            .index = at,
-            .counted = counted,
-            .quorum = quorum,
-            .term = term,
-            .countedTerm = log.termAt(at),
-            .countsNoop = log.has(at) && !log.at(at).command,
-            .commands = commands,
-            .entry = fact::EntryName::of(log, commands > 0 ? lastCommandIn(log, from, at) : at),
-            .hasOlder = log.has(from) && log.termAt(from) < term,
-            .members = members && !members->isJoint() ? members->voters : NodeSet(),
-            .down = quorum.members().allVoters().where([this](NodeId id) {
-                return traits().showsCrashes && allServers().contains(id) && !server(id).up;
-            }),
-            .isSafe = isSafe(),
-            .hasMore = isFollowed || (memory().isBusy && hasOpenCommand())});
+        fact::Committed{.from = from,
+                        .index = at,
+                        .counted = counted,
+                        .quorum = quorum,
+                        .term = term,
+                        .countedTerm = log.termAt(at),
+                        .countsNoop = log.has(at) && !log.at(at).command,
+                        .commands = commands,
+                        .entry = nameOfCommit(change.server, from, at),
+                        .hasOlder = log.has(from) && log.termAt(from) < term,
+                        .members = members && !members->isJoint() ? members->voters : NodeSet(),
+                        .down = quorum.members().allVoters().where([this](NodeId id) {
+                            return traits().showsCrashes && allServers().contains(id)
+                                   && !server(id).up;
+                        }),
+                        .isSafe = isSafe(),
+                        .hasMore = isFollowed || (memory().isBusy && hasOpenCommand())});
     checkCount(change, counted, quorum);
     if (log.has(at) && log.termAt(at) < term)
         addBreach(change.server.id, {Rule::CurrentTermCommit, {}, log.termAt(at), at});
@@ -175,7 +209,7 @@ Index Chronicler::takeDeletion(const Change &change)
                               from > memory().committed || (isSafe() && !m_turn.isForged)};
     if (deleted.leader.isServer()) {
         const ServerView &leader = server(deleted.leader);
-        deleted.safeCopy = copyAmong(leader.log, from, leader.status.commitIndex, old.at(from));
+        deleted.safeCopy = copyAmong(leader, from, leader.status.commitIndex, old.at(from));
     }
     add(change.server.id, std::move(deleted));
     return from;
@@ -203,7 +237,8 @@ void Chronicler::takeEntries(const Change &change, const AppendEntries &request,
         && !optionsOf(change.sender()).splitTerms && !optionsOf(change.sender()).pipeline;
     if (isOvertaken && verdict == Verdict::Plain && showsAll())
         add(change.server.id, fact::Kept{change.sender(), end, is.lastLogIndex});
-    if (const Index at = lastCommandIn(log, change.was.commitIndex.next(), is.commitIndex);
+    if (const Index at =
+            lastCommandIn(change.server, change.was.commitIndex.next(), is.commitIndex);
         at != Index{} && at <= memory().committed)
         add(change.server.id, fact::Learned{change.sender(), request.leaderCommit, is.commitIndex,
                                             fact::EntryName::of(log, at)});
@@ -265,7 +300,10 @@ void Chronicler::takeStore(const Change &change, const AppendEntries &request, I
     const bool isUncounted = last > memory().committed && log.termAt(last) < term
                              && !optionsOf(sender.id).broken.contains(Rule::CurrentTermCommit);
     const bool hasDeleted = pending<fact::Deleted>() != nullptr;
-    if (firstNew <= memory().of(id).lacking || request.leaderCommit >= firstNew || hasDeleted) {
+    const bool isRepair = firstNew <= memory().of(id).lacking || hasDeleted;
+    if (!isRepair && areHousekeeping(change.server, firstNew, last))
+        return;
+    if (isRepair || request.leaderCommit >= firstNew) {
         const bool isLevel = works && log == sender.log;
         return add(id, fact::CaughtUp{sender.id, firstNew, last, isLevel, isUncounted},
                    isLevel || !hasDeleted);

@@ -34,10 +34,10 @@ struct Quorum {
 
 /// An entry, as far as a sentence needs it.
 struct EntryName {
-    enum class Type { Unknown, Noop, Command, Joint, Members };
+    enum class Type { Unknown, Noop, Command, Joint, Members, Housekeeping };
     friend constexpr auto namesOf(Type)
     {
-        return std::array{"unknown", "noop", "command", "joint", "members"};
+        return std::array{"unknown", "noop", "command", "joint", "members", "housekeeping"};
     }
 
     Type type = {};

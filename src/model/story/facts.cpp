@@ -96,6 +96,8 @@ std::uint64_t StoryFact::deed() const
                                it.newTerm.value);
                  },
                  [&](const Committed &it) {
+                     if (it.entry.type == EntryName::Type::Housekeeping)
+                         return of(who.value, it.term.value);
                      return of(who.value, it.term.value, at.micros, it.quorum.voters.bits(),
                                it.quorum.newVoters.bits());
                  },

@@ -57,7 +57,8 @@ QString electionNote(const QString &name, const fact::Elected &elected)
 QString commitNote(const fact::Committed &commit)
 {
     using Type = fact::EntryName::Type;
-    if (commit.from != commit.index || commit.entry.type == Type::Unknown)
+    if (commit.from != commit.index || commit.entry.type == Type::Unknown
+        || commit.entry.type == Type::Housekeeping)
         return Text::tr("committed up to entry %1").arg(commit.index.value);
     if (commit.entry.type == Type::Command)
         return Text::tr("%1 committed").arg(QString::fromStdString(nounOf(commit.entry)));
