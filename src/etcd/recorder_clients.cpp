@@ -47,7 +47,10 @@ void Recorder::showWritten(const Asked &request)
         at = at.next();
     if (!member.log.has(at))
         return;
-    if (leads && member.members.voters.size() == 1)
+    // The answer may come before the message that shows the commit.
+    const NodeSet holders = member.members.voters.where(
+        [&](NodeId id) { return id == member.id || member.status.matchIndex.at(id.value) >= at; });
+    if (leads && isMajorityOf(member.members, holders))
         commit(member.id, at);
     if (at <= member.status.commitIndex)
         applied(member.id, at);

@@ -136,6 +136,23 @@ private Q_SLOTS:
                                 "S2 steps down. No majority has answered it in time.\n"),
                  story);
     }
+    static void answerShowsTheCommit()
+    {
+        MadeUpMembers members;
+        members.send(WireType::Vote, 2, 3, 3, {1, 1});
+        members.send(WireType::VoteResp, 3, 2, 3, {});
+        members.send(WireType::App, 2, 3, 3, {1, 1}, {3});
+        const NodeId client = members.recorder.addClient("C1");
+        members.recorder.asked(client, makeCommand("put x y"), Names::serverId(1));
+        members.data = "\x22\x06\x0a\x01x\x12\x01y"; // that request
+        members.send(WireType::App, 2, 3, 3, {2, 3}, {3});
+        members.send(WireType::AppResp, 3, 2, 3, {3, 0});
+        CallResult written;
+        written.outcome = Outcome::Ok;
+        written.isAnswered = true;
+        members.recorder.answered(client, written);
+        QCOMPARE(members.recorder.state().servers()[1].status.commitIndex.value, 3U);
+    }
     static void crashShowsReplacedEntries()
     {
         MadeUpMembers members;
