@@ -120,10 +120,10 @@ private Q_SLOTS:
         run.exchange(0, 1, "AppendEntries", RecordingScript::append(0, 1, 0), 1, true,
                      RecordingScript::entries(1));
         run.line("st", 0, RecordingScript::entries(1) + ",'commit':1");
-        QCOMPARE(
-            titlesOf(run),
-            "S0 starts an election for term 1. S1 votes for S0. S0 is elected leader of term 1. "
-            "S0 appends \"x\" to its log. S1 stores \"x\". \"x\" is committed.");
+        QCOMPARE(titlesOf(run),
+                 "S0 starts an election for term 1. S1 votes for S0 in term 1. "
+                 "S0 is elected leader of term 1. "
+                 "S0 appends \"x\" to its log. S1 stores \"x\". \"x\" is committed.");
     }
 
     /// S0 may have been cut off at any time.

@@ -58,6 +58,9 @@ class Stories(unittest.TestCase):
                 self.assertEqual(output(name, "--story"), text.read_text("utf-8"))
                 self.assertEqual(faults(name, story(name)), [])
 
+    def test_a_trace_of_etcd_has_its_text(self) -> None:
+        self.assertEqual(run(FOLDER / "etcd.ndjson", "--story").stdout, (FOLDER / "etcd.txt").read_text("utf-8"))
+
     def test_every_kind_of_fact_and_every_reason_has_a_story(self) -> None:
         header = "".join(path.read_text("utf-8") for path in (ROOT / "src/model/story").glob("*_facts.h"))
         of_other_programs = {"unknown", "unconfirmed", "reply"}

@@ -1,3 +1,4 @@
+#include "model/durations.h"
 #include "model/sides.h"
 #include "model/story/chronicler.h"
 #include "model/working_leader.h"
@@ -202,7 +203,7 @@ void Chronicler::takeOutlook()
     const bool isAboutIt = health != nullptr || (network != nullptr && network->healed > 0);
     if (lacks == memory().lacksMajority && !(lacks && isAboutIt))
         return;
-    if (!lacks && health != nullptr && !health->isReturn())
+    if (!lacks && (!showsOutages(traits()) || (health != nullptr && !health->isReturn())))
         return;
     // In a trace, later deeds of the same instant may be in this turn.
     const auto last =
