@@ -63,7 +63,8 @@ Hit hit(const ClusterLayout &layout, const ClusterView &view, Instant at, QPoint
     };
     if (const NodeId server = serverWithin(layout.discRadius); server.isServer())
         return server;
-    const std::vector<MessagePlace> places = placeMessages(layout, view, at);
+    std::vector<MessagePlace> places = placeMessages(layout, view, at);
+    sortFromBelow(places);
     for (auto place = places.rbegin(); place != places.rend(); ++place) { // the uppermost first
         if (!place->isBuried
             && (place->figure.distanceTo(point) <= kSlop || place->count.contains(point)))

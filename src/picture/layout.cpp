@@ -230,6 +230,7 @@ std::vector<MessagePlace> placeMessages(const ClusterLayout &layout, const Clust
         place.index = i;
         place.heading = headingOf(layout.centreOf(to) - layout.centreOf(from));
         place.tag = EntryTag::of(layout, view, *flight.message);
+        place.hasText = from.isClient() || !place.tag.text.isEmpty();
         const Lane lane = laneForTag(layout.laneOf(from, to), place, layout.message);
         if (flight.arrives) {
             const Instant start = flight.sent + flight.delay; // it stands still for its delay
@@ -246,6 +247,13 @@ std::vector<MessagePlace> placeMessages(const ClusterLayout &layout, const Clust
         places.push_back(place);
     }
     return places;
+}
+
+void sortFromBelow(std::vector<MessagePlace> &places)
+{
+    std::ranges::sort(places, {}, [](const MessagePlace &place) {
+        return std::pair(place.hasText, place.index);
+    });
 }
 
 } // namespace flotilla

@@ -115,6 +115,7 @@ struct MessagePlace {
     qreal travelled = 0;     ///< from where it left its sender, in pixels
     bool waits = false;      ///< held beside its receiver until told to be delivered
     bool isBuried = false;   ///< under an older message of its stack
+    bool hasText = false;    ///< a tag or a command
     std::size_t stacked = 1; ///< the number of messages in its stack
     TurnedBox figure;
     EntryTag tag;
@@ -127,5 +128,7 @@ struct MessagePlace {
 /// are left out.
 [[nodiscard]] std::vector<MessagePlace> placeMessages(const ClusterLayout &layout,
                                                       const ClusterView &view, Instant at);
+/// Sorts messages as they are drawn, the lowest first. Those with a text lie on the others.
+void sortFromBelow(std::vector<MessagePlace> &places);
 
 } // namespace flotilla

@@ -63,7 +63,70 @@ struct Shape {
     const Room *room = nullptr; ///< with everything that is drawn; null if nothing can cover it
     std::size_t below = 0;      ///< the number of its boxes that are not above this figure
     EntryTag tag = {};
+    bool isBare = false;  ///< a command without room for its text
+    bool isQuiet = false; ///< a reply that is drawn as small as a heartbeat
 };
+
+/// True for a reply that tells its leader nothing new, as that to a heartbeat.
+bool isRoutineReply(const ClusterView &view, const Message &message)
+{
+    const auto *reply = std::get_if<AppendEntriesReply>(&message.body);
+    const ServerView *from = view.server(message.from);
+    const ServerView *to = view.server(message.to);
+    if (reply == nullptr || !reply->success || from == nullptr || to == nullptr
+        || !from->traits.showsFields)
+        return false;
+    const bool stillLeads = to->leads() && to->status.currentTerm == message.term;
+    return reply->matchIndex
+           <= (stillLeads ? to->status.matchIndex[from->id.value] : from->status.commitIndex);
+}
+
+/// The text on a tag, or on a client's command.
+struct FigureText {
+    QString text;
+    Lettering::Type type;
+
+    [[nodiscard]] static FigureText of(const Drawing &drawing, const Message &message,
+                                       const EntryTag &tag)
+    {
+        const auto *request = std::get_if<ClientRequest>(&message.body);
+        if (request == nullptr)
+            return {drawing.lettering.fitted(tag.text, {tag.type}, tag.size.width() - 2),
+                    {tag.type}};
+        const QSizeF size = drawing.layout.message.capsule;
+        const Lettering::Type type{drawing.layout.readingSize * 0.92};
+        const QString text = commandText(request->command ? std::string_view(request->command->text)
+                                                          : std::string_view());
+        return {drawing.lettering.fitted(text, type, size.width() - size.height() * 0.6), type};
+    }
+
+    [[nodiscard]] TurnedBox boxAt(QPointF centre, Lettering &lettering) const
+    {
+        return {centre,
+                {1, 0},
+                lettering.width(text, type) / 2,
+                type.pixels * (type.bold ? 0.4 : 0.65)};
+    }
+};
+
+/// A wide figure whose text would be covered shrinks to the plain sign of its kind. room: has all
+/// that lies above the messages.
+void shrinkCovered(const Drawing &drawing, std::vector<MessagePlace> &places, Room room)
+{
+    const MessageSizes &sizes = drawing.layout.message;
+    for (auto place = places.rbegin(); place != places.rend() && place->hasText; ++place) {
+        const bool isTag = !place->tag.text.isEmpty();
+        const FigureText text =
+            FigureText::of(drawing, *drawing.view.inFlight[place->index].message, place->tag);
+        if (!room.isFree(text.boxAt(place->centre, drawing.lettering), 1)) {
+            place->hasText = false;
+            place->tag = {};
+            place->figure = {place->centre, isTag ? place->heading : QPointF(1, 0),
+                             sizes.along + 1.3, sizes.across + 1};
+        }
+        room.take(place->figure);
+    }
+}
 
 /// One message in flight.
 class MessagePainter {
@@ -75,9 +138,8 @@ public:
     {
     }
 
-    void draw(qreal travelled)
+    void draw()
     {
-        drawTail(travelled);
         if (!m_figure.tag.text.isEmpty())
             return drawTag();
         if (std::holds_alternative<ClientRequest>(m_message.body)
@@ -97,14 +159,30 @@ public:
                   filled().ink);
     }
 
+    /// Tells where it came from; no longer than it has come.
+    void drawTail(qreal travelled)
+    {
+        const qreal size = this->size();
+        const qreal length = std::min(travelled, m_half * 3.4 * std::max(size, 0.75));
+        if (length < 1)
+            return;
+        const bool client = m_message.from.isClient();
+        const QColor colour = client ? m_theme.quiet : m_theme.termColour(m_message.term);
+        const QSizeF capsule = capsuleSize();
+        const qreal from = client ? std::min(std::abs(m_heading.x()) * capsule.width() / 2
+                                                 + std::abs(m_heading.y()) * capsule.height() / 2,
+                                             travelled)
+                                  : m_half * 0.6;
+        m_painter.setPen(QPen(mixed(colour, m_theme.paper, m_doomed ? 0.25 : 0.45),
+                              m_half * 0.24 * size + 0.6, Qt::SolidLine, Qt::FlatCap));
+        m_painter.drawLine(m_centre, m_centre - m_heading * (from + length));
+    }
+
 private:
     /// Writes a text, unless a part of it would be covered.
     void write(QPointF at, const QString &text, Lettering::Type type, const QColor &ink)
     {
-        const TurnedBox box{at,
-                            {1, 0},
-                            m_drawing.lettering.width(text, type) / 2,
-                            type.pixels * (type.bold ? 0.4 : 0.65)};
+        const TurnedBox box = FigureText{text, type}.boxAt(at, m_drawing.lettering);
         if (m_figure.room == nullptr || m_figure.room->isFree(box, 1, m_figure.below))
             m_drawing.lettering.draw(at, text, type, ink);
     }
@@ -115,7 +193,9 @@ private:
         const std::size_t told = std::visit(
             Overload{
                 [](const AppendEntries &request) { return std::size_t{request.entries.empty()}; },
-                [](const AppendEntriesReply &reply) { return std::size_t{reply.success}; },
+                [this](const AppendEntriesReply &reply) {
+                    return std::size_t{reply.success} | std::size_t{m_figure.isQuiet} << 1;
+                },
                 [](const RequestVoteReply &reply) {
                     return std::size_t{reply.voteGranted} | std::size_t{reply.preVote} << 1;
                 },
@@ -140,6 +220,8 @@ private:
     /// Of an AppendEntries with entries.
     [[nodiscard]] qreal size() const
     {
+        if (m_figure.isQuiet)
+            return kHeartbeat;
         return std::visit(
             Overload{[](const RequestVote &request) { return request.preVote ? kPreVote : 1.0; },
                      [](const AppendEntries &request) {
@@ -188,8 +270,13 @@ private:
                                  qRound(m_heading.y() * 1024), m_doomed,
                                  m_figure.mark ? m_figure.mark->rgba() : 0),
                     tag.bounds(m_centre, m_heading).adjusted(-6, -6, 6, 6), paint);
-        write(m_centre, m_drawing.lettering.fitted(tag.text, {tag.type}, tag.size.width() - 2),
-              {tag.type}, ink.ink);
+        writeText(ink.ink);
+    }
+
+    void writeText(const QColor &ink)
+    {
+        const FigureText words = FigureText::of(m_drawing, m_message, m_figure.tag);
+        write(m_centre, words.text, words.type, ink);
     }
 
     /// Writes "3" or "3–5"; if that is too long, "…" and the last digits of the last index.
@@ -207,7 +294,11 @@ private:
 
     void drawBody(const AppendEntriesReply &reply)
     {
-        const Ink look = hollow();
+        Ink look = hollow();
+        if (m_figure.isQuiet) {
+            look.rimWidth = 1.6;
+            return figure(kEntries, m_half * kHeartbeat, look);
+        }
         figure(kEntries, m_half * kAnswer, look);
         yesOrNo(reply.success, m_centre - m_heading * (m_half * 0.12), look.ink, 0.46);
     }
@@ -264,18 +355,19 @@ private:
         drawCrown(m_painter, m_centre - m_heading * (m_half * 0.12), m_half * 0.62, look.ink);
     }
 
-    void drawBody(const ClientRequest &request)
+    [[nodiscard]] QSizeF capsuleSize() const
     {
-        const QSizeF size = m_drawing.layout.message.capsule;
+        return m_figure.isBare ? QSizeF(2.2, 1.4) * m_half : m_drawing.layout.message.capsule;
+    }
+
+    void drawBody(const ClientRequest &)
+    {
+        const QSizeF size = capsuleSize();
         const Ink look{m_doomed ? m_theme.alarm : m_theme.ink, faded(m_theme.ink), m_theme.paper,
                        m_doomed ? 1.6 : 0, 0};
         capsule(size, look);
-        const std::string_view all =
-            request.command ? std::string_view(request.command->text) : std::string_view();
-        const QString text = commandText(all);
-        const Lettering::Type type{m_drawing.layout.readingSize * 0.92};
-        write(m_centre, m_drawing.lettering.fitted(text, type, size.width() - size.height() * 0.6),
-              type, look.ink);
+        if (!m_figure.isBare)
+            writeText(look.ink);
     }
 
     void drawBody(const ClientReply &reply)
@@ -328,25 +420,6 @@ private:
             drawCross(m_painter, at, m_half * size, ink);
     }
 
-    /// Tells where it came from; no longer than it has come.
-    void drawTail(qreal travelled)
-    {
-        const qreal size = this->size();
-        const qreal length = std::min(travelled, m_half * 3.4 * std::max(size, 0.75));
-        if (length < 1)
-            return;
-        const bool client = m_message.from.isClient();
-        const QColor colour = client ? m_theme.quiet : m_theme.termColour(m_message.term);
-        const QSizeF capsule = m_drawing.layout.message.capsule;
-        const qreal from = client ? std::min(std::abs(m_heading.x()) * capsule.width() / 2
-                                                 + std::abs(m_heading.y()) * capsule.height() / 2,
-                                             travelled)
-                                  : m_half * 0.6;
-        m_painter.setPen(QPen(mixed(colour, m_theme.paper, m_doomed ? 0.25 : 0.45),
-                              m_half * 0.24 * size + 0.6, Qt::SolidLine, Qt::FlatCap));
-        m_painter.drawLine(m_centre, m_centre - m_heading * (from + length));
-    }
-
     [[nodiscard]] QColor faded(const QColor &colour) const
     {
         return m_doomed && !m_theme.spellsOut ? mixed(colour, m_theme.paper, 0.35) : colour;
@@ -380,7 +453,10 @@ private:
 void drawFigure(const Drawing &drawing, const Message &message, QPointF centre, QPointF heading,
                 qreal half, qreal tail, bool doomed)
 {
-    MessagePainter(drawing, message, {centre, heading, half, doomed}).draw(tail);
+    const Shape figure{centre, heading, half, doomed};
+    MessagePainter painter(drawing, message, figure);
+    painter.drawTail(tail);
+    painter.draw();
 }
 
 void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
@@ -395,28 +471,50 @@ void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
     };
     // A message that is marked comes to the top of its stack.
     std::erase_if(places, [&](const MessagePlace &one) { return one.isBuried && !markOf(one); });
-    Room room(drawing.layout);
-    for (const MessagePlace &place : places)
-        room.take(place.figure);
+    std::vector<TurnedBox> covers;
     for (const QRectF &box : above)
-        room.take(box);
+        if (!box.isNull())
+            covers.push_back(TurnedBox::of(box));
     const qreal radius = drawing.layout.discRadius;
     const qreal half = radius * 0.8 + std::max(5.0, radius * 0.24); // badges stick out so far
     for (const ServerView &server : drawing.view.servers)
         if (drawing.layout.has(server.id)
             && (server.paused || server.status.role == Role::PreCandidate
                 || drawing.view.reach(server.id) != Reach::Majority))
-            room.take(TurnedBox{drawing.layout.centreOf(server.id), {1, 0}, half, half});
-    std::size_t below = 0;
-    for (const MessagePlace &place : places) {
-        const MessageView &message = drawing.view.inFlight[place.index];
-        const bool isUndeliverable =
-            message.doomed || !drawing.view.links.isUp(message.message->from, message.message->to);
-        const Shape figure{place.centre,    place.heading, drawing.layout.message.across,
-                           isUndeliverable, markOf(place), &room,
-                           ++below,         place.tag};
-        MessagePainter(drawing, *message.message, figure).draw(place.waits ? 0 : place.travelled);
-    }
+            covers.push_back({drawing.layout.centreOf(server.id), {1, 0}, half, half});
+    const auto withCovers = [&covers](Room room) {
+        for (const TurnedBox &box : covers)
+            room.take(box);
+        return room;
+    };
+    sortFromBelow(places);
+    shrinkCovered(drawing, places, withCovers(Room(drawing.layout)));
+    Room figures(drawing.layout);
+    for (const MessagePlace &place : places)
+        figures.take(place.figure);
+    const Room room = withCovers(figures);
+    const auto paintEach = [&](const auto &paint) {
+        std::size_t below = 0;
+        for (const MessagePlace &place : places) {
+            const MessageView &flight = drawing.view.inFlight[place.index];
+            const Message &message = *flight.message;
+            const bool isUndeliverable =
+                flight.doomed || !drawing.view.links.isUp(message.from, message.to);
+            const Shape figure{place.centre,
+                               place.heading,
+                               drawing.layout.message.across,
+                               isUndeliverable,
+                               markOf(place),
+                               &room,
+                               ++below,
+                               place.tag,
+                               !place.hasText,
+                               isRoutineReply(drawing.view, message)};
+            paint(MessagePainter(drawing, message, figure), place.waits ? 0 : place.travelled);
+        }
+    };
+    paintEach([](MessagePainter one, qreal travelled) { one.drawTail(travelled); }); // below all
+    paintEach([](MessagePainter one, qreal) { one.draw(); });
 }
 
 } // namespace flotilla

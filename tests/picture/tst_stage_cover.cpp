@@ -84,6 +84,38 @@ void actAtRandom(StageRun &run, std::mt19937 &random, int step)
     run.run(static_cast<std::int64_t>(random() % 30));
 }
 
+struct DrawnStage {
+    ClusterLayout circle;
+    std::vector<Ink> inks;
+};
+
+DrawnStage drawnStageOf(const ClusterView &view, const StageContent &content = {})
+{
+    const Theme theme = Theme::light(pinnedFont());
+    const StageLayout layout = stageLayoutOf(view, QRectF(0, 0, 980, 640), theme);
+    InkSheet sheet;
+    QPainter painter(&sheet);
+    StagePainter(StagePainter::Medium::Vectors).paint(painter, view, theme, layout, content);
+    painter.end();
+    return {layout.circle, sheet.recorder.inks};
+}
+
+/// True if a message is drawn as wide as its text needs, and without it.
+bool isBlankSlab(const MessagePlace &message, const DrawnStage &stage)
+{
+    const QRectF wide = message.tag.text.isEmpty()
+                            ? boxAround(message.centre, stage.circle.message.capsule)
+                            : message.tag.outline(message.centre, message.heading).boundingRect();
+    const auto isSlab = [&](const Ink &ink) {
+        return distance(ink.box.topLeft(), wide.topLeft()) < 0.1
+               && distance(ink.box.bottomRight(), wide.bottomRight()) < 0.1;
+    };
+    const auto isItsText = [&](const Ink &ink) {
+        return !ink.text.isEmpty() && distance(ink.box.center(), message.centre) < 4;
+    };
+    return std::ranges::any_of(stage.inks, isSlab) && std::ranges::none_of(stage.inks, isItsText);
+}
+
 } // namespace
 
 /// Each thing on the stage has its place, in random runs with partitions and held messages.
@@ -91,6 +123,85 @@ class TestStageCover : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void overlappingMessagesAreNoBlankSlabs()
+    {
+        StageRun run(5, 3);
+        int withText = 0;
+        for (int millis = 0; millis < 120; ++millis) {
+            if (millis < 3)
+                run.act(act::Submit{Names::clientId(static_cast<std::size_t>(millis)),
+                                    "hello world", run.leader()});
+            run.run(1);
+            const ClusterView view = run.view();
+            const DrawnStage stage = drawnStageOf(view);
+            QCOMPARE(coveredText(stage.inks), QString());
+            for (const MessagePlace &message : placeMessages(stage.circle, view, view.now)) {
+                withText += message.hasText ? 1 : 0;
+                QVERIFY2(!message.hasText || !isBlankSlab(message, stage),
+                         qPrintable(QString::number(millis)));
+            }
+        }
+        QVERIFY(withText > 100);
+    }
+
+    void noPortCoversAMessage()
+    {
+        StageRun run(5, 3);
+        StageContent content;
+        content.marks.real.ports = {41001, 41002, 41003, 41004, 41005};
+        int ports = 0;
+        for (std::size_t millis = 0; millis < 400; ++millis) {
+            if (millis % 25 == 0)
+                run.act(act::Submit{Names::clientId(millis / 25 % 3), "hello world",
+                                    Names::serverId(millis / 25 % 5)});
+            run.run(1);
+            const ClusterView view = run.view();
+            const DrawnStage stage = drawnStageOf(view, content);
+            const std::vector<MessagePlace> messages = placeMessages(stage.circle, view, view.now);
+            for (const Ink &ink : stage.inks) {
+                if (!ink.text.startsWith(u":41"))
+                    continue;
+                ++ports;
+                for (const MessagePlace &message : messages)
+                    QVERIFY(!message.figure.touches(TurnedBox::of(ink.box.adjusted(2, 2, -2, -2))));
+            }
+        }
+        QVERIFY(ports > 400 * 4);
+    }
+
+    void onlyRepliesWithNewsAreLargerThanAHeartbeat()
+    {
+        StageRun run(3);
+        const auto outlineOfNext = [&run](bool isReply) {
+            const auto isWanted = [isReply](const MessageView &one) {
+                return isReply ? std::holds_alternative<AppendEntriesReply>(one.message->body)
+                               : std::holds_alternative<AppendEntries>(one.message->body);
+            };
+            while (std::ranges::none_of(run.view().inFlight, isWanted))
+                run.run(1);
+            run.run(2);
+            ClusterView view = run.view();
+            view.inFlight = {*std::ranges::find_if(view.inFlight, isWanted)};
+            const DrawnStage stage = drawnStageOf(view);
+            const QPointF centre = placeMessages(stage.circle, view, view.now).front().centre;
+            qreal length = 0;
+            for (const Ink &ink : stage.inks)
+                if (distance(ink.box.center(), centre) < 6)
+                    length = std::max(length, ink.shape.length());
+            return length;
+        };
+        const auto settle = [&run] {
+            while (!run.view().inFlight.empty())
+                run.run(1);
+        };
+        settle();
+        const qreal heartbeat = outlineOfNext(false);
+        QVERIFY(heartbeat > 0 && outlineOfNext(true) < heartbeat * 1.1);
+        settle();
+        run.act(act::Propose{run.leader(), "x"});
+        QVERIFY(outlineOfNext(true) > heartbeat * 1.3);
+    }
+
     void noTextOrServerIsCovered_data()
     {
         QTest::addColumn<std::size_t>("servers");
