@@ -470,6 +470,14 @@
 <context>
     <name>Argument</name>
     <message>
+        <source>%1 in term %2</source>
+        <translation>%1（任期 %2）</translation>
+    </message>
+    <message>
+        <source>had entry %1</source>
+        <translation>存有条目 %1</translation>
+    </message>
+    <message>
         <source>elected %1</source>
         <translation>选出了 %1</translation>
     </message>
@@ -518,8 +526,8 @@
         <translation>它的投票者都没有存储过该条目。</translation>
     </message>
     <message>
-        <source>entry %1: on %2</source>
-        <translation>条目 %1：副本 %2</translation>
+        <source>entry %1 of term %3: on %2</source>
+        <translation>条目 %1（任期 %3）：副本 %2</translation>
     </message>
     <message>
         <source>any later voters</source>
@@ -13898,8 +13906,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>列出本次运行的分支并在其间切换</translation>
     </message>
     <message>
-        <source>List &amp;every event</source>
-        <translation>列出所有事件(&amp;E)</translation>
+        <source>Include h&amp;eartbeats</source>
+        <translation>包括心跳(&amp;E)</translation>
     </message>
     <message>
         <source>Make all letters larger, up to three times, for a projector</source>
@@ -14278,8 +14286,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>修复链路(&amp;H)</translation>
     </message>
     <message>
-        <source>List the next events, and those that have happened</source>
-        <translation>列出接下来的事件和已发生的事件</translation>
+        <source>List the steps of the run so far, or every event</source>
+        <translation>列出运行至今的步骤，或所有事件</translation>
     </message>
     <message>
         <source>Show how something came about, and the state of the selection</source>
@@ -14476,8 +14484,8 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <translation>不经客户端，直接给 %1 一条命令</translation>
     </message>
     <message>
-        <source>Without a majority, %1 gets no answer, and further commands wait at %2. Click + in the log of %3 to give it commands directly.</source>
-        <translation>没有多数派，%1 得不到回复，后面的命令在 %2 等待。点击 %3 日志中的 +，可以直接给它命令。</translation>
+        <source>Further commands wait at %1. Click + in the log of %2 to give it commands directly.</source>
+        <translation>后面的命令在 %1 等待。点击 %2 日志中的 +，可以直接给它命令。</translation>
     </message>
 </context>
 <context>
@@ -15616,7 +15624,73 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
+    <name>flotilla::StoryModel</name>
+    <message>
+        <source>current step</source>
+        <translation>当前步骤</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>unfolded</source>
+        <translation>已展开</translation>
+    </message>
+    <message>
+        <source>folded</source>
+        <translation>已折叠</translation>
+    </message>
+    <message>
+        <source>“Every event” lists the further ones.</source>
+        <translation>其余事件见“所有事件”。</translation>
+    </message>
+    <message>
+        <source>Its events are no longer in memory.</source>
+        <translation>它的事件已不在内存中。</translation>
+    </message>
+    <message>
+        <source>Some of its events are no longer in memory.</source>
+        <translation>它的部分事件已不在内存中。</translation>
+    </message>
+    <message>
+        <source>It has no event of its own.</source>
+        <translation>它没有自己的事件。</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::StoryView</name>
+    <message>
+        <source>Steps of the run, oldest first</source>
+        <translation>运行的各个步骤，从最早的开始</translation>
+    </message>
+    <message>
+        <source>{key:Return} goes to a step. {key:Right} unfolds its events, and {key:Left} folds them.</source>
+        <translation>{key:Return} 转到某一步。{key:Right} 展开它的事件，{key:Left} 将其折叠。</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::FeedPanel</name>
+    <message>
+        <source>No step has this text.</source>
+        <translation>没有步骤包含此文本。</translation>
+    </message>
+    <message>
+        <source>Searching: %1 so far</source>
+        <translation>正在搜索：已找到 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 of %2 steps</source>
+        <translation>%2 步中的 %1 步</translation>
+    </message>
+    <message>
+        <source>Every event</source>
+        <translation>所有事件</translation>
+    </message>
+    <message>
+        <source>List the single events and the next ones, in place of the steps</source>
+        <translation>不列出步骤，而是列出单个事件和即将发生的事件</translation>
+    </message>
     <message>
         <source>Events, newest first</source>
         <translation>事件，最新的在前</translation>
@@ -15626,8 +15700,8 @@ Double-click: continue this branch</source>
         <translation>还没有事件。</translation>
     </message>
     <message>
-        <source>Show only events with this text</source>
-        <translation>只显示含有此文字的事件</translation>
+        <source>Show only the rows with this text</source>
+        <translation>只显示含有此文字的行</translation>
     </message>
     <message>
         <source>Find…</source>

@@ -48,6 +48,13 @@ Argument::Group wonGroup(const Majority &votes)
     return countedGroup(votes, phrase("Argument", "%1 votes"));
 }
 
+/// A group that was asked for may be of another term than the headline, so it names its own.
+Argument::Group withItsTerm(Argument::Group group)
+{
+    group.label = phrase("Argument", "%1 in term %2").arg(group.label, numeral(group.term));
+    return group;
+}
+
 /// Returns the majority of the last decision, until the next one is under way or a fault has happened.
 std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Timeline &timeline)
 {
@@ -245,8 +252,11 @@ Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment, NodeId
     if (server == nullptr || !server->up || server->status.role != Role::Leader)
         return argument;
     if (const auto votes = electorsOf(timeline, moment, leader, server->status.currentTerm)) {
-        argument.groups = {wonGroup(*votes)};
+        argument.groups = {withItsTerm(wonGroup(*votes))};
         noteVoters(argument, timeline, view, *votes);
+        std::erase_if(argument.notes, [&](const Argument::Note &note) { // it may have voted again
+            return view.server(note.server)->status.currentTerm != votes->term;
+        });
     }
     return argument;
 }
@@ -260,7 +270,7 @@ Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment, NodeId 
         return argument;
     if (owner == nullptr || isCommitted(view, *owner, at)) {
         if (const auto copies = storersOf(timeline, moment, at))
-            argument.groups = {committedGroup(*copies)};
+            argument.groups = {withItsTerm(committedGroup(*copies))};
         return argument;
     }
     NodeSet holders;
@@ -269,8 +279,9 @@ Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment, NodeId 
             holders.insert(other.id);
     argument.groups = {
         {holders, owner->log.termAt(at),
-         phrase("Argument", "entry %1: on %2")
-             .arg(numeral(at), talliesWords(talliesOf(membersFor(view, *owner), holders))),
+         phrase("Argument", "entry %1 of term %3: on %2")
+             .arg(numeral(at), talliesWords(talliesOf(membersFor(view, *owner), holders)),
+                  numeral(owner->log.termAt(at))),
          true}};
     return argument;
 }
@@ -291,8 +302,9 @@ Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index 
     const bool isPast = votes && votes->members == copies->members;
     Argument argument;
     argument.groups = {
-        storedGroup(copies->servers, copies->term, at),
-        isPast ? electedGroup(timeline, *votes)
+        withItsTerm(
+            {copies->servers, copies->term, phrase("Argument", "had entry %1").arg(numeral(at))}),
+        isPast ? withItsTerm(electedGroup(timeline, *votes))
                : Argument::Group{leastSharing(view.members.voters, copies->servers, copies->leader),
                                  {},
                                  phrase("Argument", "any later voters"),

@@ -220,7 +220,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Stop a run to an event or to a condition")},
 
     {COMMAND(ShowFeed), Menu::Panels, 1, "Ctrl+1", true, SAYS("&Events"),
-     SAYS("List the next events, and those that have happened")},
+     SAYS("List the steps of the run so far, or every event")},
     {COMMAND(ShowLessons), Menu::Panels, 1, "Ctrl+2", true, SAYS("&Learn"),
      SAYS("Show the lesson that is open, or the list of lessons")},
     {COMMAND(ShowWhy), Menu::Panels, 1, "Ctrl+3", true, SAYS("Wh&y?"),
@@ -243,7 +243,7 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Show the log output of the etcd members, up to the time that the window shows")},
     {COMMAND(HidePanel), Menu::View, 1, "F9", true, SAYS("&Hide the side panel"),
      SAYS("Give the stage the whole window")},
-    {COMMAND(Everything), Menu::View, 1, "", true, SAYS("List &every event"),
+    {COMMAND(Everything), Menu::View, 1, "", true, SAYS("Include h&eartbeats"),
      SAYS("List heartbeats and other routine events too, and draw them in the diagram")},
     {COMMAND(ThemeSystem), Menu::Theme, 1, "", true, SAYS("Like the &system"),
      SAYS("Light or dark, as the system is")},

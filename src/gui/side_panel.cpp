@@ -80,6 +80,9 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     add(m_lessons, ShowLessons, Offer::Tab);
     m_events = new FeedPanel(link, selection, commands, this);
     add(m_events, ShowFeed, Offer::Tab);
+    connect(link, &SessionLink::frameChanged, this, [this](const Snapshot &shown) {
+        m_events->setHidesOutcome(shown.isLesson() && !m_lessons->openQuestion().isEmpty());
+    });
     add(new OutputPanel(link, selection, commands, this), ShowOutput, Offer::Tab);
     m_why = new WhyPanel(link, selection, commands, this);
     add(m_why, ShowWhy, Offer::Tab);

@@ -141,14 +141,15 @@ QString stretchWords(Duration least, Duration most)
                          : Phrases::tr("%1 to %2").arg(stretchWords(least), stretchWords(most));
 }
 
+/// The clock shows the time since the start, and rounds it like the lengths on the timeline.
 QString clockText(Instant at, int digits)
 {
-    return QString::fromStdString(inSeconds(at, digits)) + QStringLiteral(" s");
+    return QString::fromStdString(inSeconds(at - Instant{}, digits)) + QStringLiteral(" s");
 }
 
 QString clockWords(Instant at)
 {
-    return QString::fromStdString(inSeconds(at));
+    return QString::fromStdString(inSeconds(at - Instant{}, 3));
 }
 
 Names namesNow(const ClusterView &view)

@@ -82,11 +82,9 @@ private Q_SLOTS:
             QCOMPARE(view().leader()->log.at(Index{i + 1}).value(), "put x " + std::to_string(i));
     }
 
-    void theHeadlinePointsToPlusWhileCommandsAreStuck()
+    void theHintPointsToPlusWhileCommandsAreStuck()
     {
-        const auto points = [this] {
-            return canvas()->headline().detail.find("Click +") != std::string::npos;
-        };
+        const auto points = [this] { return canvas()->hint().contains(u"Click +"); };
         crashThreeFollowers();
         QVERIFY(!points());
         type(QStringLiteral("x=1\rx=2\r"));

@@ -3,6 +3,7 @@
 #include "gui/panels/feed_panel.h"
 #include "picture/views.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -28,6 +29,7 @@ private Q_SLOTS:
                                               new Commands(m_window.get()), nullptr);
         m_panel->setTheme(Theme::light());
         m_panel->resize(400, 300);
+        m_panel->findChild<QCheckBox *>(QStringLiteral("everyBox"))->setChecked(true);
         m_panel->show();
         m_link.show(snapshotWith({line(1, FeedKind::Election, 0, "starts an election"),
                                   line(2, FeedKind::Vote, 1, "votes for S1"),
@@ -107,7 +109,7 @@ private Q_SLOTS:
         // What stands there now is told, and that there is nothing.
         edit()->setText(QStringLiteral("nowhere"));
         QCOMPARE(shown(), QStringList());
-        QVERIFY(m_panel->findChild<QLabel *>(QStringLiteral("emptyNote"))->isVisible());
+        QVERIFY(list()->findChild<QLabel *>(QStringLiteral("emptyNote"))->isVisible());
     }
 
     /// A list that hides something says so, and how to have it all again.

@@ -340,6 +340,7 @@ private Q_SLOTS:
         snapshot.feed = {line};
         snapshot.upNext.emplace_back().endpoint = NodeId{0};
         m_window->showSnapshot(snapshot);
+        find<QAbstractButton>("everyBox")->setChecked(true);
         QVERIFY(find<QAbstractItemView>("upNextView")->isVisible());
         QCOMPARE(find<QAbstractItemView>("upNextView")->model()->rowCount(), 1);
         const auto *model = find<QAbstractItemView>("feedView")->model();

@@ -2,6 +2,7 @@
 #include "gui/canvas/repair_buttons.h"
 #include "gui/canvas/why_button.h"
 #include "gui/canvas_desk.h"
+#include "picture/geometry.h"
 #include "sim/recorded.h"
 
 #include <QSignalSpy>
@@ -112,6 +113,29 @@ private Q_SLOTS:
         QVERIFY(!std::get<act::Net>(actions.back()).manual);
         m_desk->show(fiveServers());
         QTRY_VERIFY(!button("releaseButton")->isVisible());
+    }
+
+    void noMessagePassesBehindARestartButton()
+    {
+        const RepairButtons buttons(m_desk->canvas);
+        ClusterView view = fiveServers();
+        for (ServerView &crashed : view.servers) {
+            for (ServerView &server : view.servers)
+                server.up = &server != &crashed;
+            m_desk->show(view);
+            m_desk->canvas->repaint();
+            QRectF box;
+            for (const auto *one :
+                 m_desk->canvas->findChildren<QWidget *>(QStringLiteral("restartButton")))
+                box = one->isVisible() ? one->geometry() : box;
+            QVERIFY(!box.isNull());
+            const ClusterLayout &circle = m_desk->canvas->stage().circle;
+            for (const ServerView &other : view.servers)
+                QVERIFY2(
+                    !other.up
+                        || !passes(circle.laneOf(other.id, crashed.id), box, circle.message.across),
+                    crashed.name.c_str());
+        }
     }
 
     void aButtonRestartsWhatHasCrashed()

@@ -68,6 +68,10 @@ private Q_SLOTS:
         auto *feed = m_window->findChild<QAbstractItemView *>(QStringLiteral("feedView"));
         QVERIFY2(feed->model()->rowCount() >= 5,
                  qPrintable(QString::number(feed->model()->rowCount())));
+        m_window->cursor().toBeginning();
+        const auto *story = m_window->findChild<QAbstractItemView *>(QStringLiteral("storyView"));
+        QVERIFY(story->model()->rowCount() >= 3);
+        QVERIFY(story->model()->index(0, 0).data().toString().contains(u"starts an election"));
     }
 
     void playsToItsEnd()

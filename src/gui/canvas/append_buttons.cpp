@@ -1,7 +1,6 @@
 #include "gui/canvas/append_buttons.h"
 
 #include "explain/headline.h"
-#include "explain/message_words.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
 #include "gui/words.h"
@@ -131,22 +130,19 @@ QToolButton *AppendButtons::add(NodeId leader)
     return button;
 }
 
-void pointToAppend(Headline &headline, const ClusterCanvas &canvas)
+QString appendHint(const ClusterCanvas &canvas)
 {
     const ClusterView *view = canvas.view().get();
-    if (view == nullptr || headline.isBroken)
-        return;
+    if (view == nullptr)
+        return {};
     const auto stuck = std::ranges::find_if(
         view->clients, [](const ClientView &client) { return client.status.waiting > 0; });
     if (stuck == view->clients.end() || hasRunningMajority(*view)
         || plusRectOf(canvas, view->leader()).isEmpty())
-        return;
-    headline.detail =
-        AppendButtons::tr("Without a majority, %1 gets no answer, and further commands wait "
-                          "at %2. Click + in the log of %3 to give it commands directly.")
-            .arg(QString::fromStdString(commandPhrase(stuck->command)), nameOf(*view, stuck->id),
-                 nameOf(*view, view->leader()->id))
-            .toStdString();
+        return {};
+    return AppendButtons::
+        tr("Further commands wait at %1. Click + in the log of %2 to give it commands directly.")
+            .arg(nameOf(*view, stuck->id), nameOf(*view, view->leader()->id));
 }
 
 } // namespace flotilla

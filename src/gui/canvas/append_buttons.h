@@ -11,7 +11,6 @@ class QToolButton;
 namespace flotilla {
 
 class ClusterCanvas;
-struct Headline;
 
 /// A "+" at the end of each leader's log, which gives that leader a command without a client.
 class AppendButtons : public QObject {
@@ -35,8 +34,8 @@ private:
     std::map<NodeId, QToolButton *> m_buttons;
 };
 
-/// Lets a headline point to the "+" while a client's commands wait behind one that no leader can
-/// commit.
-void pointToAppend(Headline &headline, const ClusterCanvas &canvas);
+/// Returns a hint at the "+" while a client's commands wait behind one that no leader can commit;
+/// else "".
+[[nodiscard]] QString appendHint(const ClusterCanvas &canvas);
 
 } // namespace flotilla

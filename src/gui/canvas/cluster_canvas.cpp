@@ -134,6 +134,15 @@ void ClusterCanvas::setNext(const QString &words)
         update();
 }
 
+void ClusterCanvas::setHint(const QString &words)
+{
+    if (std::exchange(m_hint, words) == words)
+        return;
+    if (!words.isEmpty())
+        announcer()->announce(words);
+    update();
+}
+
 void ClusterCanvas::setRealParts(const RealParts &real)
 {
     if (std::exchange(m_real, real) != real)
@@ -371,8 +380,7 @@ PaintOptions ClusterCanvas::paintOptions() const
     }
     for (const auto *button : findChildren<QToolButton *>(Qt::FindDirectChildrenOnly))
         if (!button->isHidden())
-            options.buttons.push_back(
-                m_camera.transform().inverted().mapRect(QRectF(button->geometry())));
+            options.buttons.push_back(onStage(button->geometry()));
     markHit(options, m_selection->current(), false);
     if (m_pointedArrow)
         options.hoveredMessage = m_pointedArrow;
@@ -424,6 +432,8 @@ void ClusterCanvas::paintFoot(QPainter &painter)
     const bool hasBegun = m_view->now > Instant{};
     const QString told = inspection();
     QString text = m_pointedWords.isEmpty() ? told : m_pointedWords;
+    if (text.isEmpty())
+        text = m_hint;
     const bool matters = !text.isEmpty();
     if (!matters && hasBegun && !m_nextWords.isEmpty())
         text = tr("Next event: %1").arg(m_nextWords);

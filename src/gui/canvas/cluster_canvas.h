@@ -49,6 +49,9 @@ public:
     [[nodiscard]] bool isReadOnly() const { return m_isReadOnly; }
     /// Names the next event below the picture; "" while time runs.
     void setNext(const QString &words);
+    /// Sets a hint that takes the place of the next event; "" for none.
+    void setHint(const QString &words);
+    [[nodiscard]] const QString &hint() const { return m_hint; }
     /// Sets the words for the view; they need more of the run than the view has.
     void setHeadline(const Headline &headline);
     [[nodiscard]] const Headline &headline() const { return m_headline; }
@@ -90,6 +93,11 @@ public:
     /// Returns where the name of leader_logs.db is drawn; empty if it is not, or is no file.
     [[nodiscard]] QRectF ledgerTitleRect() const;
     /// True if the picture is zoomed or moved.
+    /// Returns a rectangle of the widget in the coordinates of stage().
+    [[nodiscard]] QRectF onStage(const QRectF &rect) const
+    {
+        return m_camera.transform().inverted().mapRect(rect);
+    }
     [[nodiscard]] bool isZoomed() const { return !m_camera.isAtRest(); }
     /// Returns the widget without the lines of text above and below the picture.
     [[nodiscard]] QRectF pictureRect() const;
@@ -211,6 +219,7 @@ private:
     Headline m_headline;
     RealParts m_real;
     QString m_nextWords;
+    QString m_hint;
     int m_aside = 0;
     std::optional<QPointF> m_mouse;
     QPointF m_mouseAside;     ///< where the mouse was pointed anew, or put aside

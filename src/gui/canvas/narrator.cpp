@@ -4,7 +4,6 @@
 #include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/files/run_loader.h"
-#include "model/committed.h"
 #include "sim/situation/start_check.h"
 
 #include <algorithm>
@@ -20,11 +19,10 @@ Narrator::Narrator(Selection *selection, ClusterCanvas *canvas)
 
 void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &whyUnreachable)
 {
-    m_timeline = snapshot.timeline;
     m_view = snapshot.view;
-    m_moment = snapshot.past ? snapshot.past->number : m_timeline.end() - 1;
-    m_headline = m_view ? headlineOf(*m_view, snapshot.options, snapshot.violations, &m_timeline)
-                        : Headline{};
+    m_headline =
+        m_view ? headlineOf(*m_view, snapshot.options, snapshot.violations, &snapshot.timeline)
+               : Headline{};
     if (!snapshot.violations.empty() && whyUnreachable)
         m_headline.detail = situation::unreachableBlame() + ' ' + *whyUnreachable;
     const bool isScripted = isDemonstration(snapshot);
@@ -38,11 +36,11 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
                                 .toStdString();
     const bool restsAtPage = // its text is about the state
         snapshot.lesson && !snapshot.playing
-        && std::ranges::count(snapshot.lesson->pages, m_moment, &LessonState::Page::moment) > 0;
+        && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)
+               > 0;
     if (!restsAtPage)
         m_headline = withNews(std::move(m_headline), snapshot.news);
-    if (!snapshot.lesson && !snapshot.past)
-        pointToAppend(m_headline, *m_canvas);
+    m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendHint(*m_canvas));
     if (!restsAtPage && m_question.isEmpty())
         m_canvas->announcer()->tellHeadline(m_headline,
                                             !snapshot.news.title.empty() || !snapshot.playing);
@@ -56,39 +54,8 @@ void Narrator::setQuestion(const QString &question)
         tell();
 }
 
-/// The history is read again only when another thing is pointed at, or when that has changed.
-void Narrator::updatePointed()
-{
-    const Hit &pointed = m_selection->pointed();
-    const auto *id = std::get_if<NodeId>(&pointed);
-    const auto *entry = std::get_if<EntryHit>(&pointed);
-    Term term;
-    if (m_view && !m_timeline.isEmpty()) {
-        const ServerView *server = m_view->server(id != nullptr      ? *id
-                                                  : entry != nullptr ? entry->server
-                                                                     : NodeId{});
-        if (id != nullptr && server != nullptr && server->leads())
-            term = server->status.currentTerm;
-        else if (entry != nullptr && server == nullptr)
-            term = committedEntry(*m_view, entry->index).value_or(Entry{}).term;
-        else if (entry != nullptr && entry->index != Index{}
-                 && isCommitted(*m_view, *server, entry->index))
-            term = server->log.termAt(entry->index);
-    }
-    const bool isSame = std::exchange(m_pointed, pointed) == pointed;
-    if (std::exchange(m_pointedTerm, term) == term && isSame)
-        return;
-    if (term != Term{} && id != nullptr)
-        m_ofPointed = argumentOfLeader(m_timeline, m_moment, *id);
-    else if (term != Term{} && entry != nullptr)
-        m_ofPointed = argumentOfEntry(m_timeline, m_moment, entry->server, entry->index);
-    else
-        m_ofPointed = {};
-}
-
 void Narrator::tell()
 {
-    updatePointed();
     Headline headline = m_headline;
     if (!m_question.isEmpty()) {
         headline.title = tr("What do you predict?").toStdString();
@@ -101,13 +68,8 @@ void Narrator::tell()
         return m_view && group.servers.bits() >> m_view->servers.size() == 0;
     };
     if (!explained.isEmpty() && std::ranges::all_of(explained.groups, isThere)
-        && !m_headline.isBroken) {
+        && !m_headline.isBroken)
         headline.argument = explained;
-        if (!explained.sentence.empty() && m_question.isEmpty())
-            headline.detail = explained.sentence;
-    } else if (!m_ofPointed.isEmpty() && !m_headline.isBroken) {
-        headline.argument = m_ofPointed;
-    }
     m_canvas->setHeadline(headline);
 }
 

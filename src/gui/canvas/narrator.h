@@ -14,7 +14,7 @@ namespace flotilla {
 class ClusterCanvas;
 
 /// Gives the stage its headline and its argument: the news or the state of the run, the question of a lesson,
-/// and the majority of what is pointed at or explained.
+/// and the majority that was asked about. Neither a selection nor a hint changes its texts.
 class Narrator : public QObject {
     Q_OBJECT
 
@@ -29,18 +29,12 @@ public:
 
 private:
     void tell();
-    void updatePointed();
 
     Selection *m_selection;
     ClusterCanvas *m_canvas;
-    Timeline m_timeline;
     std::shared_ptr<const ClusterView> m_view;
-    std::uint64_t m_moment = 0;
     Headline m_headline; ///< of the run
     QString m_question;
-    Hit m_pointed;
-    Term m_pointedTerm; ///< of that leader or committed entry; 0 if it is none
-    Argument m_ofPointed;
 };
 
 } // namespace flotilla

@@ -23,6 +23,21 @@ bool hasCutLinks(const ClusterView &view)
     return false;
 }
 
+/// True if messages can pass a box of the stage. Those of clients count only if asked for.
+bool isOnLane(const ClusterLayout &circle, const QRectF &box, bool countsClients)
+{
+    const std::size_t servers = circle.servers.size();
+    const std::size_t all = servers + (countsClients ? circle.clients.size() : 0);
+    for (std::size_t one = 0; one < servers; ++one)
+        for (std::size_t other = one + 1; other < all; ++other) {
+            const NodeId to =
+                other < servers ? Names::serverId(other) : Names::clientId(other - servers);
+            if (passes(circle.linkLine(Names::serverId(one), to), box, circle.message.across * 2.2))
+                return true;
+        }
+    return false;
+}
+
 } // namespace
 
 RepairButtons::RepairButtons(ClusterCanvas *canvas)
@@ -97,9 +112,12 @@ void RepairButtons::update()
             button->setObjectName(QStringLiteral("restartButton"));
         }
         const QRectF disc = m_canvas->serverRect(server.id);
-        const qreal half = button->sizeHint().height() / 2.0;
-        place(button, {{disc.center().x(), disc.bottom() + half - 2},
-                       {disc.center().x(), disc.top() - half + 2}});
+        const QPointF centre = disc.center();
+        const QPointF down(0, (disc.height() + button->sizeHint().height()) / 2 - 2);
+        const QPointF right((disc.width() + button->sizeHint().width()) / 2 + 1, 0);
+        place(button, {centre + down, centre - down, centre + right, centre - right,
+                       centre + down + right / 2, centre + down - right / 2,
+                       centre - down + right / 2, centre - down - right / 2});
     }
 }
 
@@ -114,8 +132,9 @@ void RepairButtons::placeInCorner(QToolButton *button, bool isNeeded)
           {corners.topRight(), corners.topLeft(), corners.bottomRight(), corners.bottomLeft()});
 }
 
-/// Shows a button at the first of these centres where it covers nothing. Without such a place it
-/// is hidden: a click on the server and the context menu do the same.
+/// Shows a button at the first of these centres where it covers nothing, and if possible where no
+/// message will pass. Without such a place it is hidden: a click on the server and the context menu
+/// do the same.
 void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> centres)
 {
     const ClusterView &view = *m_canvas->view();
@@ -131,23 +150,28 @@ void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> ce
     const auto coversButton = [&](const QToolButton *other) {
         return other != button && !other->isHidden() && other->geometry().intersects(rect);
     };
-    const auto stacks = view.links.isManual()
-                            ? placeMessages(m_canvas->stage().circle, view, view.now)
-                            : std::vector<MessagePlace>();
-    const auto coversStack = [&](const MessagePlace &stack) {
-        return stack.figure.touches(TurnedBox::of(rect)) || stack.count.intersects(rect);
+    const ClusterLayout &circle = m_canvas->stage().circle;
+    const std::vector<MessagePlace> messages = placeMessages(circle, view, view.now);
+    const auto coversMessage = [&](const MessagePlace &message) {
+        const QRectF box = m_canvas->onStage(rect);
+        return message.figure.touches(TurnedBox::of(box)) || message.count.intersects(box);
     };
-    for (const QPointF &centre : centres) {
-        rect.moveCenter(centre.toPoint());
-        if (!m_canvas->pictureRect().contains(rect) || m_canvas->stage().table.rect.intersects(rect)
-            || std::ranges::any_of(view.servers, covers)
-            || std::ranges::any_of(view.clients, covers)
-            || std::ranges::any_of(m_canvas->findChildren<QToolButton *>(), coversButton)
-            || std::ranges::any_of(stacks, coversStack))
-            continue;
-        button->setGeometry(rect);
-        return button->show();
-    }
+    enum class Avoids { AllLanes, LanesOfServers, Messages };
+    for (const Avoids avoids : {Avoids::AllLanes, Avoids::LanesOfServers, Avoids::Messages})
+        for (const QPointF &centre : centres) {
+            rect.moveCenter(centre.toPoint());
+            if (!m_canvas->pictureRect().contains(rect)
+                || m_canvas->stage().table.rect.intersects(rect)
+                || std::ranges::any_of(view.servers, covers)
+                || std::ranges::any_of(view.clients, covers)
+                || std::ranges::any_of(m_canvas->findChildren<QToolButton *>(), coversButton)
+                || std::ranges::any_of(messages, coversMessage)
+                || (avoids != Avoids::Messages
+                    && isOnLane(circle, m_canvas->onStage(rect), avoids == Avoids::AllLanes)))
+                continue;
+            button->setGeometry(rect);
+            return button->show();
+        }
     button->hide();
 }
 

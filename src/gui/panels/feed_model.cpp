@@ -58,6 +58,22 @@ int FeedModel::rowUpTo(std::uint64_t seq) const
     return found == shown().end() ? -1 : static_cast<int>(found - shown().begin());
 }
 
+std::vector<const FeedLine *> FeedModel::between(std::uint64_t first, std::uint64_t last) const
+{
+    const Lines &lines = hasAllFrom(first) ? m_all : m_news;
+    std::vector<const FeedLine *> found;
+    for (auto line =
+             std::ranges::lower_bound(lines.rbegin(), lines.rend(), first, {}, &FeedLine::seq);
+         line != lines.rend() && line->seq <= last; ++line)
+        found.push_back(&*line);
+    return found;
+}
+
+bool FeedModel::hasAllFrom(std::uint64_t seq) const
+{
+    return m_all.size() < kMaxLines || m_all.back().seq < seq;
+}
+
 void FeedModel::append(const std::vector<FeedLine> &lines)
 {
     appendTo(m_all, lines, true);

@@ -34,6 +34,12 @@ public:
     [[nodiscard]] int rowUpTo(std::uint64_t seq) const;
     /// The line that a row shows.
     [[nodiscard]] const FeedLine &line(int row) const;
+    /// Returns the lines that are kept of the events [first, last], oldest first, whichever are shown.
+    /// They are valid until the next change.
+    [[nodiscard]] std::vector<const FeedLine *> between(std::uint64_t first,
+                                                        std::uint64_t last) const;
+    /// True if no line from this event on has been let go.
+    [[nodiscard]] bool hasAllFrom(std::uint64_t seq) const;
 
 private:
     using Lines = std::deque<FeedLine>;

@@ -2,6 +2,8 @@
 
 #include "gui/panels/feed_filter.h"
 #include "gui/panels/feed_model.h"
+#include "gui/panels/story_model.h"
+#include "gui/panels/story_view.h"
 #include "gui/panels/up_next_panel.h"
 #include "gui/widgets/empty_note.h"
 #include "gui/widgets/row_copier.h"
@@ -46,7 +48,8 @@ FeedPanel::FeedPanel(SessionLink *link, Selection *selection, Commands *commands
     : Panel(link, selection, commands, parent), m_ui(std::make_unique<Ui::FeedPanel>()),
       m_model(new FeedModel(this)), m_filter(new FeedFilter(this)),
       m_delegate(new RowDelegate(RowDelegate::Lines::Wrapped, describeEvent, this)),
-      m_upNext(new UpNextPanel(link, selection, commands, this))
+      m_upNext(new UpNextPanel(link, selection, commands, this)),
+      m_story(new StoryModel(m_model, this)), m_storyView(new StoryView(m_story, this))
 {
     m_ui->setupUi(this);
     m_ui->column->insertWidget(0, m_upNext);
@@ -81,8 +84,77 @@ FeedPanel::FeedPanel(SessionLink *link, Selection *selection, Commands *commands
     list->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(list, &QWidget::customContextMenuRequested, this, &FeedPanel::showMenu);
     connect(this, &Panel::resized, this, &FeedPanel::fitUpNext);
+    setUpStory();
     connectFilters();
+    showList();
+}
+
+void FeedPanel::setUpStory()
+{
+    m_ui->column->insertWidget(1, m_storyView, 1);
+    setTabOrder(m_ui->feedView, m_storyView);
+    auto *empty = new EmptyNote(m_storyView, {});
+    const auto explainEmpty = [this, empty] {
+        empty->setText(m_story->told() == 0     ? tr("No events yet.")
+                       : m_story->isSearching() ? QString()
+                                                : tr("No step has this text."));
+    };
+    explainEmpty();
+    connect(m_story, &StoryModel::changed, empty, explainEmpty);
+    connect(m_story, &StoryModel::changed, this, &FeedPanel::showCount);
+    connect(&session(), &SessionLink::textsChanged, this, &FeedPanel::showStory);
+    connect(m_storyView, &StoryView::chosen, this, [this](const StoryRow &row) {
+        if (!row.isStep())
+            return goToEvent({row.who, row.at, row.seq});
+        selection().choose({}); // "Why?" follows the step again
+        Q_EMIT stepRequested(row.step);
+    });
+    connect(m_ui->everyBox, &QCheckBox::toggled, this, &FeedPanel::showList);
+    connect(commands()[CommandId::Everything], &QAction::toggled, this, [this](bool isOn) {
+        if (isOn && isVisible())
+            m_ui->everyBox->setChecked(true);
+    });
+}
+
+bool FeedPanel::listsEvents() const
+{
+    return m_ui->everyBox->isChecked();
+}
+
+void FeedPanel::showList()
+{
+    m_storyView->setVisible(!listsEvents());
+    for (QWidget *part : std::initializer_list<QWidget *>{m_ui->feedView, m_ui->eventFilters})
+        part->setVisible(listsEvents());
+    m_story->setText(listsEvents() ? QString() : m_ui->textEdit->text());
+    fitUpNext();
+    showStory();
     showCount();
+}
+
+/// In the history, the steps up to the present stay in the list, unless they answer a question.
+void FeedPanel::showStory()
+{
+    if (!isVisible() || listsEvents() || !shown().view)
+        return;
+    const bool listsLater = shown().past && !m_hidesOutcome;
+    m_story->show(shown(),
+                  std::max(shown().news.steps, listsLater ? session().live().news.steps : 0));
+}
+
+void FeedPanel::showEvent(QShowEvent *event)
+{
+    Panel::showEvent(event);
+    showStory();
+}
+
+void FeedPanel::setHidesOutcome(bool hides)
+{
+    if (std::exchange(m_hidesOutcome, hides) == hides)
+        return;
+    m_story->setHidesReasons(hides);
+    fitUpNext();
+    showStory();
 }
 
 /// Only the rows in sight are measured, just before they are painted: there may be thousands.
@@ -102,7 +174,8 @@ bool FeedPanel::eventFilter(QObject *watched, QEvent *event)
 void FeedPanel::fitUpNext()
 {
     const bool isScheduled = shown().can.clock != Capabilities::Clock::Wall;
-    m_upNext->fit(isScheduled && m_model->rowCount() > 0 ? height() / 3 : 0);
+    const bool isWanted = listsEvents() && !m_hidesOutcome && m_model->rowCount() > 0;
+    m_upNext->fit(isScheduled && isWanted ? height() / 3 : 0);
 }
 
 /// Looks nowhere else: only takes up the line.
@@ -127,6 +200,8 @@ FeedPanel::~FeedPanel() = default;
 void FeedPanel::connectFilters()
 {
     connect(m_ui->textEdit, &QLineEdit::textChanged, m_filter, &FeedFilter::setText);
+    connect(m_ui->textEdit, &QLineEdit::textChanged, m_story,
+            [this](const QString &text) { m_story->setText(listsEvents() ? QString() : text); });
     connect(m_ui->groupBox, &QComboBox::currentIndexChanged, m_filter, [this](int place) {
         m_filter->setGroup(static_cast<FeedFilter::Group>(std::max(place, 0)));
     });
@@ -137,7 +212,7 @@ void FeedPanel::connectFilters()
     });
     connect(m_ui->clearButton, &QPushButton::clicked, this, [this] {
         showAll();
-        m_ui->feedView->setFocus();
+        (listsEvents() ? m_ui->feedView : m_storyView)->setFocus();
     });
     connect(m_filter, &QAbstractItemModel::rowsInserted, this, &FeedPanel::showCount);
     connect(m_filter, &QAbstractItemModel::rowsRemoved, this, &FeedPanel::showCount);
@@ -157,6 +232,7 @@ void FeedPanel::showAll()
 void FeedPanel::beginRun()
 {
     m_model->clear();
+    m_story->clear();
 }
 
 void FeedPanel::showSnapshot(const Snapshot &snapshot)
@@ -164,7 +240,7 @@ void FeedPanel::showSnapshot(const Snapshot &snapshot)
     if (snapshot.view)
         showEndpoints(*snapshot.view);
     m_model->append(snapshot.feed);
-    if (m_upNext->isHidden() == (m_model->rowCount() > 0))
+    if (listsEvents() && m_upNext->isHidden() == (m_model->rowCount() > 0))
         fitUpNext();
     const auto seen = snapshot.past ? std::optional(snapshot.past->seq) : std::nullopt;
     if (std::exchange(m_seen, seen) == seen)
@@ -200,14 +276,20 @@ void FeedPanel::showEndpoints(const ClusterView &view)
 
 void FeedPanel::showCount()
 {
-    const bool filters = m_filter->isOn();
-    m_ui->filterBar->setVisible(filters || m_model->rowCount() > 0);
+    const bool filters = listsEvents() ? m_filter->isOn() : m_story->hasText();
+    m_ui->filterBar->setVisible(filters || m_model->rowCount() > 0 || m_story->told() > 0);
     m_ui->countLabel->setVisible(filters);
     m_ui->clearButton->setVisible(filters);
     const QLocale locale;
-    m_ui->countLabel->setText(
-        tr("%1 of %2 lines")
-            .arg(locale.toString(m_filter->rowCount()), locale.toString(m_model->rowCount())));
+    if (listsEvents())
+        m_ui->countLabel->setText(
+            tr("%1 of %2 lines")
+                .arg(locale.toString(m_filter->rowCount()), locale.toString(m_model->rowCount())));
+    else if (const QString found = locale.toString(qulonglong{m_story->listed()}); filters)
+        m_ui->countLabel->setText(
+            m_story->isSearching()
+                ? tr("Searching: %1 so far").arg(found)
+                : tr("%1 of %2 steps").arg(found, locale.toString(qulonglong{m_story->told()})));
 }
 
 void FeedPanel::goTo(const QModelIndex &line)
@@ -215,16 +297,22 @@ void FeedPanel::goTo(const QModelIndex &line)
     if (m_ui->feedView->selectionModel()->selectedRows().size() > 1)
         return; // they are selected to be copied
     const FeedLine chosen = m_model->line(m_filter->mapToSource(line).row());
-    if (chosen.who.isServer() || chosen.who.isClient())
-        selection().choose(chosen.who);
-    selection().takeUp(EventHit{chosen.who, chosen.at, chosen.seq});
-    Q_EMIT session().lookRequested(chosen.at, chosen.seq);
+    goToEvent({chosen.who, chosen.at, chosen.seq});
+}
+
+void FeedPanel::goToEvent(const EventHit &event)
+{
+    if (event.server.isServer() || event.server.isClient())
+        selection().choose(event.server);
+    selection().takeUp(event);
+    Q_EMIT session().lookRequested(event.at, event.seq);
 }
 
 void FeedPanel::setTheme(const Theme &theme)
 {
     m_delegate->setTheme(theme);
     m_upNext->setTheme(theme);
+    m_storyView->setTheme(theme);
     fitUpNext();
     QHeaderView *rows = m_ui->feedView->verticalHeader();
     rows->setMinimumSectionSize(1);

@@ -14,10 +14,13 @@ class FeedPanel;
 class RowDelegate;
 class FeedFilter;
 class FeedModel;
+class StoryModel;
+class StoryView;
 class UpNextPanel;
 
-/// What happened, in plain words, newest on top; all of it or what the user asks for. A click on a
-/// line goes there, and chooses whom it is about. The next events are above them.
+/// The story so far: the captions of its steps, oldest first. "Every event" lists the single events
+/// in their place, newest on top, with filters and the next events above them. A click goes to a
+/// step or an event.
 class FeedPanel : public Panel {
     Q_OBJECT
 
@@ -31,17 +34,29 @@ public:
     [[nodiscard]] bool gathers() const override { return true; }
     /// Filters nothing out any more.
     void showAll();
+    /// Hides what could answer the open question of a lesson.
+    void setHidesOutcome(bool hides);
+
+Q_SIGNALS:
+    /// Emitted when the user wants to see a step of the story. number: from 0.
+    void stepRequested(quint64 number);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
+    void showEvent(QShowEvent *event) override;
 
 private:
+    void setUpStory();
+    void showStory();
+    void showList();
+    [[nodiscard]] bool listsEvents() const;
     void connectFilters();
     /// Whom lines can be of.
     void showEndpoints(const ClusterView &view);
     void showCount();
     void fitUpNext();
     void goTo(const QModelIndex &line);
+    void goToEvent(const EventHit &event);
     void showMenu(QPoint at);
 
     std::unique_ptr<Ui::FeedPanel> m_ui;
@@ -49,6 +64,9 @@ private:
     FeedFilter *m_filter;
     RowDelegate *m_delegate;
     UpNextPanel *m_upNext;
+    StoryModel *m_story;
+    StoryView *m_storyView;
+    bool m_hidesOutcome = false;
     std::optional<std::uint64_t> m_seen; ///< none: the present is shown
     Names m_names;                       ///< that can be chosen among
 };

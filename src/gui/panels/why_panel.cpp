@@ -206,6 +206,30 @@ void WhyPanel::showSnapshot(const Snapshot &snapshot)
         offerRemedies();
     showTitle();
     offerLuck();
+    if (litNow() != m_lit)
+        light();
+}
+
+WhyPanel::Place WhyPanel::placeNow() const
+{
+    return {shown().moment(), shown().view ? shown().view->now : Instant{}, shown().news.steps};
+}
+
+/// The shapes of an answer are drawn only while time rests where it was asked for. Its servers and
+/// messages stay lit while the user walks back along its causes.
+Lit WhyPanel::litNow() const
+{
+    if (!shown().playing && placeNow() == m_askedPlace)
+        return m_answer.lit;
+    Lit chain = m_answer.lit;
+    chain.argument = {};
+    return m_answer.story || (shown().past && !shown().playing) ? chain : Lit{};
+}
+
+void WhyPanel::light()
+{
+    m_lit = litNow();
+    selection().light(m_lit);
 }
 
 /// The question is about the moment at which it was asked.
@@ -234,7 +258,8 @@ void WhyPanel::answer()
     const Term before = std::exchange(m_entryTerm, term);
     if (!m_isAsked && before != Term{} && term != before && !shown().past)
         m_question = {};
-    m_isAsked = false;
+    if (std::exchange(m_isAsked, false))
+        m_askedPlace = placeNow();
     m_answeredAt = shown().moment();
     m_askedAt = shown().view->now;
     WhyAnswer found = followsStep() ? answerOfStep(shown()) : answerWhy(shown(), m_question);
@@ -253,7 +278,7 @@ void WhyPanel::show(WhyAnswer answer)
     m_model->show(m_answer.lines);
     shareRoom();
     m_export->setVisible(m_answer.story.has_value());
-    selection().light(m_answer.lit);
+    light();
     if (!same || m_answer.remedies.empty())
         offerRemedies();
 }
@@ -311,7 +336,7 @@ void WhyPanel::setTheme(const Theme &theme)
 void WhyPanel::showEvent(QShowEvent *event)
 {
     Panel::showEvent(event);
-    selection().light(m_answer.lit);
+    light();
 }
 
 void WhyPanel::hideEvent(QHideEvent *event)

@@ -3,6 +3,8 @@
 #include "gui/panel.h"
 #include "gui/panels/why_answer.h"
 
+#include <tuple>
+
 class QLabel;
 class QListView;
 class QModelIndex;
@@ -39,6 +41,9 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
+    /// The moment, the time, and the number of steps that have been told.
+    using Place = std::tuple<std::uint64_t, Instant, std::size_t>;
+
     void setUpList();
     void setUpLuck();
     void askLuck(const Wait &wait);
@@ -48,6 +53,9 @@ private:
     [[nodiscard]] bool followsStep() const { return m_question == WhyHit(); }
     void followSelection();
     void showTitle();
+    [[nodiscard]] Place placeNow() const;
+    [[nodiscard]] Lit litNow() const;
+    void light();
     void shareRoom();
     void show(WhyAnswer answer);
     void offerRemedies();
@@ -75,6 +83,8 @@ private:
     Term m_entryTerm;               ///< then, of the entry that the question is about
     std::size_t m_violationsTold = 0; ///< a new one is explained without a question
     WhyAnswer m_answer;
+    Place m_askedPlace; ///< of the question, also if it has been answered again since
+    Lit m_lit;          ///< by this panel
     bool m_wasPast = false;
     bool m_hadSelection = false;
     bool m_isInspecting = false;

@@ -1,0 +1,166 @@
+#include "gui/panels/story_delegate.h"
+
+#include "gui/panels/story_model.h"
+#include "gui/words.h"
+
+#include <QPainter>
+#include <QTextLayout>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace flotilla {
+
+namespace {
+
+// In sizes of the reading type.
+constexpr qreal kStoryMargin = 0.5;  ///< beside the ground of the current step
+constexpr qreal kStoryPadding = 0.5; ///< inside it
+constexpr qreal kStoryBar = 0.25;
+constexpr qreal kStoryArrow = 2.1;
+
+constexpr qreal kAheadOpacity = 0.45;
+
+/// Returns the height of a text that is broken into lines. painter: null to measure only.
+qreal writeWrapped(QPainter *painter, const QString &text, const QFont &font, const QColor &ink,
+                   const QRectF &room)
+{
+    if (text.isEmpty())
+        return 0;
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    QTextLayout layout(text, font);
+    layout.setTextOption(option);
+    layout.setCacheEnabled(true);
+    qreal height = 0;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(room.width());
+        line.setPosition({0, height});
+        height += std::ceil(line.height() * 1.08);
+    }
+    layout.endLayout();
+    if (painter != nullptr) {
+        painter->setPen(ink);
+        layout.draw(painter, room.topLeft());
+    }
+    return height;
+}
+
+} // namespace
+
+StoryDelegate::StoryDelegate(const StoryModel *model, QObject *parent)
+    : QStyledItemDelegate(parent), m_model(model)
+{
+}
+
+QFont StoryDelegate::smallFont() const
+{
+    return m_theme.font(m_theme.readingSize() * 0.92);
+}
+
+int StoryDelegate::arrowWidth() const
+{
+    return qRound(m_theme.readingSize() * kStoryArrow);
+}
+
+qreal StoryDelegate::barLeft(const StoryRow &row) const
+{
+    return m_theme.readingSize() * (kStoryMargin + kStoryPadding + 0.45)
+           + std::ceil(QFontMetricsF(smallFont()).horizontalAdvance(u'0')
+                       * (static_cast<qreal>(clockWords(row.at).size()) - 0.5));
+}
+
+int StoryDelegate::heightOf(int row, int width) const
+{
+    return qRound(write(nullptr, m_model->at(row), QRectF(0, 0, width, 0)));
+}
+
+qreal StoryDelegate::write(QPainter *painter, const StoryRow &row, const QRectF &rect) const
+{
+    const qreal em = m_theme.readingSize();
+    const qreal above = row.isStep() ? std::round(em * kStoryPadding) : 0;
+    QRectF room = rect.adjusted(barLeft(row) + em * (kStoryBar + 0.6), above, -arrowWidth(), 0);
+    if (!row.isStep())
+        return writeWrapped(painter, row.title, smallFont(), m_theme.quiet,
+                            room.adjusted(em * 0.6, 0, em, 0))
+               + em * 0.35;
+    const bool isStrong = row.kind != StoryRow::Kind::Step
+                          || (!m_model->isAhead(row.step) && m_model->isAhead(row.step + 1));
+    qreal height =
+        writeWrapped(painter, row.title, m_theme.font(em * 1.08, isStrong),
+                     row.kind == StoryRow::Kind::Violation ? m_theme.alarm : m_theme.ink, room);
+    room.adjust(0, height + 1, em * 1.2, 0); // below the arrow
+    height += writeWrapped(painter, row.reason, smallFont(), m_theme.quiet, room);
+    return height + 2 * above + 1;
+}
+
+/// The current step and its events share one ground.
+void StoryDelegate::paintGround(QPainter &painter, const QRectF &rect,
+                                const QModelIndex &index) const
+{
+    const int first = m_model->currentRow();
+    if (first < 0)
+        return;
+    const int last = first + m_model->rowsBelow(m_model->at(first).step);
+    if (index.row() < first || index.row() > last)
+        return;
+    const qreal margin = m_theme.readingSize() * kStoryMargin;
+    painter.setPen(m_theme.spellsOut ? QPen(m_theme.ink, 1) : QPen(Qt::NoPen));
+    painter.setBrush(translucent(m_theme.accent, m_theme.isDark ? 0.16F : 0.12F));
+    painter.drawRoundedRect(rect.adjusted(margin, index.row() == first ? 0.5 : -2 * margin, -margin,
+                                          index.row() == last ? -0.5 : 2 * margin),
+                            margin, margin);
+}
+
+void StoryDelegate::paintArrow(QPainter &painter, QPointF centre, bool isUnfolded) const
+{
+    const qreal size = m_theme.readingSize() * 0.27;
+    const QPointF along = isUnfolded ? QPointF(0, size) : QPointF(size, 0);
+    const QPointF across(along.y(), along.x());
+    const std::array corners{centre + along * 0.8, centre - along * 0.6 + across,
+                             centre - along * 0.6 - across};
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(m_theme.quiet);
+    painter.drawConvexPolygon(corners.data(), static_cast<int>(corners.size()));
+}
+
+void StoryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const
+{
+    const qreal em = m_theme.readingSize();
+    const StoryRow row = m_model->at(index.row());
+    const QRectF rect = option.rect;
+    painter->save();
+    painter->setClipRect(rect, Qt::IntersectClip);
+    painter->setRenderHint(QPainter::Antialiasing);
+    paintGround(*painter, rect, index);
+    if (m_showsFocus && option.state.testFlag(QStyle::State_HasFocus)) {
+        const qreal margin = em * kStoryMargin;
+        painter->setPen(QPen(m_theme.accent, 1.5));
+        painter->setBrush(Qt::NoBrush);
+        painter->drawRoundedRect(rect.adjusted(margin, 1, -margin, -1), margin, margin);
+    }
+    if (m_model->isAhead(row.step))
+        painter->setOpacity(kAheadOpacity);
+    write(painter, row, rect);
+    if (row.isStep()) {
+        const qreal padding = std::round(em * kStoryPadding);
+        const QFontMetricsF title(m_theme.font(em * 1.08));
+        painter->setFont(smallFont());
+        painter->setPen(m_theme.quiet);
+        painter->drawText(QPointF(rect.left() + em * (kStoryMargin + kStoryPadding),
+                                  rect.top() + padding + title.ascent()),
+                          clockWords(row.at));
+        painter->fillRect(QRectF(std::round(rect.left() + barLeft(row)), rect.top() + padding,
+                                 std::round(em * kStoryBar), rect.height() - 2 * padding - 1),
+                          row.term == Term{} ? m_theme.thin : m_theme.termColour(row.term));
+        paintArrow(*painter,
+                   {rect.right() - arrowWidth() * 0.62, rect.top() + padding + title.height() / 2},
+                   m_model->rowsBelow(row.step) > 0);
+    }
+    painter->restore();
+}
+
+} // namespace flotilla

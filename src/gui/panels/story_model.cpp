@@ -1,0 +1,354 @@
+#include "gui/panels/story_model.h"
+
+#include "gui/panels/feed_model.h"
+#include "gui/words.h"
+#include "model/story/run_story.h"
+
+#include <QElapsedTimer>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+constexpr std::size_t kMostEventsOfStep = 60;
+constexpr qint64 kSearchSliceMillis = 8;
+
+/// Returns the term of the server that did it, or else that of the working leader.
+Term termOfStep(const StoryStep &step, const Timeline &timeline)
+{
+    const StoryFact &lead = step.lead();
+    if (const auto *stood = lead.as<fact::Stood>())
+        return stood->term;
+    if (const auto *elected = lead.as<fact::Elected>())
+        return elected->term;
+    if (lead.who.isServer() && lead.moment >= timeline.first() && lead.moment < timeline.end())
+        if (const Moment moment = timeline.moment(lead.moment); moment.who == lead.who)
+            return moment.term;
+    const RunStory &story = timeline.story();
+    return story.reigns().size() > 0 ? story.reigns()[story.reignAt(lead.moment)].term : Term{};
+}
+
+/// Returns the first and the last moment of a step. A result begins with the replies that led to it,
+/// and rounds that change nothing last until the next step.
+std::pair<std::uint64_t, std::uint64_t> momentsOfStep(const Timeline &timeline, std::size_t number)
+{
+    const RunStory &story = timeline.story();
+    const StoryStep step = story.step(number);
+    std::uint64_t first = step.first().moment;
+    std::uint64_t last = step.last().moment;
+    if (number > 0 && (step.lead().as<fact::Committed>() || step.lead().as<fact::Elected>()))
+        first = std::min(first, story.step(number - 1).last().moment + 1);
+    if (step.first().as<fact::Stalled>())
+        last = std::max(last + 1, number + 1 < story.stepCount()
+                                      ? story.step(number + 1).first().moment
+                                      : timeline.end())
+               - 1;
+    return {first, std::min(last, timeline.end() - 1)};
+}
+
+/// Visits the steps from one on, until it returns false. It unpacks each fact once, which
+/// RunStory::step() would do for each step of a page.
+template <typename Visit>
+void forEachStepFrom(const RunStory &story, std::size_t first, const Visit &visit)
+{
+    const std::uint64_t moment = story.step(first).first().moment;
+    std::size_t begun = moment > 0 ? story.stepsUpTo(moment - 1) : 0;
+    StoryStep step{{}, first};
+    const auto finish = [&] { // only the story knows the count of rounds
+        return visit(step.first().as<fact::Stalled>() ? story.step(step.number) : step);
+    };
+    bool goesOn = true;
+    story.forEachFrom(moment, [&](const StoryFact &one) {
+        begun += one.part == StoryFact::Part::Opens ? 1 : 0;
+        if (begun > step.number + 1) {
+            goesOn = finish();
+            step = {{}, step.number + 1};
+        }
+        if (begun > first && one.isTold())
+            step.facts.push_back(one);
+        return goesOn;
+    });
+    if (goesOn)
+        finish();
+}
+
+} // namespace
+
+StoryModel::StoryModel(const FeedModel *events, QObject *parent)
+    : QAbstractListModel(parent), m_events(events)
+{
+    m_nextSearch.setSingleShot(true);
+    connect(&m_nextSearch, &QTimer::timeout, this, &StoryModel::search);
+}
+
+int StoryModel::rowCount(const QModelIndex &parent) const
+{
+    std::size_t rows = listed();
+    for (const auto &[step, events] : m_unfolded)
+        rows += events.size();
+    return parent.isValid() ? 0 : static_cast<int>(rows);
+}
+
+int StoryModel::rowOf(std::size_t step) const
+{
+    const auto match = std::ranges::lower_bound(m_matches, step);
+    if (step >= m_told || (hasText() && (match == m_matches.end() || *match != step)))
+        return -1;
+    std::size_t row = hasText() ? static_cast<std::size_t>(match - m_matches.begin()) : step;
+    for (const auto &[above, events] : m_unfolded)
+        row += above < step ? events.size() : 0;
+    return static_cast<int>(row);
+}
+
+StoryRow StoryModel::at(int row) const
+{
+    int place = row;
+    for (const auto &[step, events] : m_unfolded) {
+        const int below = row - rowOf(step);
+        if (below <= 0)
+            break;
+        if (below <= std::ssize(events))
+            return events[static_cast<std::size_t>(below) - 1];
+        place -= static_cast<int>(events.size());
+    }
+    const auto number = static_cast<std::size_t>(place);
+    return captionOf(hasText() ? m_matches[number] : number);
+}
+
+QVariant StoryModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid() || index.row() >= rowCount()
+        || (role != Qt::DisplayRole && role != Qt::AccessibleTextRole
+            && role != Qt::AccessibleDescriptionRole))
+        return {};
+    const StoryRow row = at(index.row());
+    if (role != Qt::AccessibleDescriptionRole)
+        return row.kind == StoryRow::Kind::Note
+                   ? row.title
+                   : QStringLiteral("%1  %2 %3")
+                         .arg(clockWords(row.at), row.title, row.reason)
+                         .trimmed();
+    if (!row.isStep())
+        return {};
+    QStringList state;
+    if (row.step + 1 == m_seen)
+        state << tr("current step");
+    if (row.term != Term{})
+        state << tr("term %1").arg(row.term.value);
+    state << (rowsBelow(row.step) > 0 ? tr("unfolded") : tr("folded"));
+    return state.join(QStringLiteral(", "));
+}
+
+/// The headline may know more of its step than the run has recorded yet.
+News StoryModel::newsOfStep(const StoryStep &step) const
+{
+    const bool isHeadline = m_news.isStep && m_news.steps == step.number + 1 && !m_hidesReasons;
+    News news = isHeadline ? m_news : newsOf(step, m_timeline, m_how);
+    if (m_hidesReasons)
+        news.detail.clear();
+    return news;
+}
+
+/// The result is valid until the next call.
+const StoryRow &StoryModel::captionOf(std::size_t step) const
+{
+    if (!m_captions.contains(step)) {
+        const StoryStep facts = m_timeline.story().step(step);
+        const News news = newsOfStep(facts);
+        const auto kind = facts.lead().as<fact::Violated>()  ? StoryRow::Kind::Violation
+                          : facts.lead().as<fact::Elected>() ? StoryRow::Kind::Election
+                                                             : StoryRow::Kind::Step;
+        auto row = std::make_unique<StoryRow>(
+            StoryRow{kind, step, facts.last().at, termOfStep(facts, m_timeline),
+                     QString::fromStdString(news.title), QString::fromStdString(news.detail)});
+        m_captions.insert(step, row.release());
+    }
+    return *m_captions.object(step);
+}
+
+void StoryModel::show(const Snapshot &snapshot, std::size_t told)
+{
+    told = std::min(told, snapshot.timeline.isEmpty() ? 0 : snapshot.timeline.story().stepCount());
+    const bool isLedgerBehind = snapshot.isLedgerBehind();
+    if (told < m_told)
+        clear();
+    if (std::exchange(m_how.isLedgerBehind, isLedgerBehind) != isLedgerBehind)
+        m_captions.clear();
+    m_timeline = snapshot.timeline;
+    m_news = snapshot.news;
+    const std::size_t seen = std::exchange(m_seen, std::min(m_news.steps, told));
+    bool hasChanged = seen != m_seen || told > m_told;
+    // The last step can grow, and the one before it gets its count of rounds.
+    for (const std::size_t count : {m_told - 1, m_told, seen, m_seen})
+        if (count > 0 && count <= m_told)
+            hasChanged = renew(count - 1) || hasChanged;
+    if (hasText()) {
+        m_told = told;
+        search();
+    } else if (told > m_told) {
+        beginInsertRows({}, rowCount(), rowCount() + static_cast<int>(told - m_told) - 1);
+        m_told = told;
+        endInsertRows();
+    }
+    if (hasChanged)
+        Q_EMIT changed();
+}
+
+/// Returns true if a step has another caption by now.
+bool StoryModel::renew(std::size_t step)
+{
+    if (rowsBelow(step) > 0)
+        setEvents(step, eventsOf(step));
+    const std::unique_ptr<StoryRow> before(m_captions.take(step));
+    const int row = rowOf(step);
+    if (hasText() && row < 0 && step + 1 == m_told) // it may have the text by now
+        m_searched = std::min(m_searched, step);
+    if (!before || *before == captionOf(step) || row < 0)
+        return false;
+    Q_EMIT dataChanged(index(row), index(row));
+    return true;
+}
+
+void StoryModel::clear()
+{
+    beginResetModel();
+    m_timeline = {};
+    m_told = m_seen = m_searched = 0;
+    m_captions.clear();
+    m_unfolded.clear();
+    m_matches.clear();
+    endResetModel();
+    Q_EMIT changed();
+}
+
+void StoryModel::setHidesReasons(bool hides)
+{
+    if (std::exchange(m_hidesReasons, hides) == hides)
+        return;
+    m_captions.clear();
+    if (hasText())
+        searchFor(m_text);
+    else if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0), index(rowCount() - 1));
+    Q_EMIT changed();
+}
+
+int StoryModel::rowsBelow(std::size_t step) const
+{
+    const auto found = m_unfolded.find(step);
+    return found == m_unfolded.end() ? 0 : static_cast<int>(found->second.size());
+}
+
+void StoryModel::setUnfolded(std::size_t step, bool isUnfolded)
+{
+    if (const int row = rowOf(step); row >= 0) {
+        setEvents(step, isUnfolded ? eventsOf(step) : std::vector<StoryRow>());
+        Q_EMIT dataChanged(index(row), index(row));
+    }
+}
+
+void StoryModel::setEvents(std::size_t step, std::vector<StoryRow> events)
+{
+    std::vector<StoryRow> &rows = m_unfolded[step];
+    const auto same = std::ranges::mismatch(rows, events).in1 - rows.begin();
+    const int first = rowOf(step) + 1;
+    if (same < std::ssize(rows)) {
+        beginRemoveRows({}, first + static_cast<int>(same), first + rowsBelow(step) - 1);
+        rows.erase(rows.begin() + same, rows.end());
+        endRemoveRows();
+    }
+    if (same < std::ssize(events)) {
+        beginInsertRows({}, first + static_cast<int>(same),
+                        first + static_cast<int>(events.size()) - 1);
+        rows = std::move(events);
+        endInsertRows();
+    }
+    if (rows.empty())
+        m_unfolded.erase(step);
+}
+
+/// Returns at least one row. Heartbeats are left out, unless the step has nothing else.
+std::vector<StoryRow> StoryModel::eventsOf(std::size_t step) const
+{
+    const auto note = [step](const QString &words) {
+        return StoryRow{StoryRow::Kind::Note, step, {}, {}, words};
+    };
+    const auto [first, last] = momentsOfStep(m_timeline, step);
+    const bool isRecorded = first > m_timeline.first() || m_timeline.first() == 0;
+    const std::uint64_t from = isRecorded && first > 0 ? m_timeline.moment(first - 1).seq + 1 : 0;
+    auto lines = isRecorded ? m_events->between(from, m_timeline.moment(last).seq)
+                            : std::vector<const FeedLine *>();
+    const auto isRoutine = [](const FeedLine *line) { return line->kind == FeedKind::Heartbeat; };
+    if (!std::ranges::all_of(lines, isRoutine))
+        std::erase_if(lines, isRoutine);
+    std::vector<StoryRow> rows;
+    for (const FeedLine *line : lines) {
+        if (rows.size() == kMostEventsOfStep) {
+            rows.push_back(note(tr("“Every event” lists the further ones.")));
+            break;
+        }
+        rows.push_back({StoryRow::Kind::Event, step, line->at, line->term,
+                        QString::fromStdString(line->subject + ' ' + line->text), QString(),
+                        line->who, line->seq});
+    }
+    if (!isRecorded || !m_events->hasAllFrom(from))
+        rows.push_back(note(rows.empty() ? tr("Its events are no longer in memory.")
+                                         : tr("Some of its events are no longer in memory.")));
+    else if (rows.empty())
+        rows.push_back(note(tr("It has no event of its own.")));
+    return rows;
+}
+
+void StoryModel::setText(const QString &text)
+{
+    if (text.trimmed() != m_text)
+        searchFor(text.trimmed());
+}
+
+void StoryModel::searchFor(const QString &text)
+{
+    beginResetModel();
+    m_text = text;
+    m_unfolded.clear();
+    m_matches.clear();
+    m_searched = 0;
+    endResetModel();
+    search();
+    Q_EMIT changed();
+}
+
+bool StoryModel::matches(const StoryStep &step) const
+{
+    const News news = newsOfStep(step);
+    return QString::fromStdString(news.title + ' ' + news.detail)
+        .contains(m_text, Qt::CaseInsensitive);
+}
+
+void StoryModel::search()
+{
+    if (!isSearching())
+        return;
+    QElapsedTimer slice;
+    slice.start();
+    std::vector<std::size_t> found;
+    forEachStepFrom(m_timeline.story(), m_searched, [&](const StoryStep &step) {
+        if (matches(step))
+            found.push_back(step.number);
+        m_searched = step.number + 1;
+        return m_searched < m_told && !slice.hasExpired(kSearchSliceMillis);
+    });
+    if (!found.empty()) {
+        beginInsertRows({}, rowCount(), rowCount() + static_cast<int>(found.size()) - 1);
+        m_matches.insert(m_matches.end(), found.begin(), found.end());
+        endInsertRows();
+    }
+    if (isSearching())
+        m_nextSearch.start();
+    Q_EMIT changed();
+}
+
+} // namespace flotilla

@@ -1,0 +1,103 @@
+#pragma once
+
+#include "model/feed_line.h"
+#include "session/snapshot.h"
+
+#include <QAbstractListModel>
+#include <QCache>
+#include <QTimer>
+
+#include <cstddef>
+#include <map>
+#include <vector>
+
+namespace flotilla {
+
+class FeedModel;
+
+/// A step of the story with its caption, or one of its events.
+struct StoryRow {
+    enum class Kind { Step, Election, Violation, Event, Note };
+
+    Kind kind = Kind::Step;
+    std::size_t step = 0; ///< from 0
+    Instant at = {};
+    Term term = {};
+    QString title = {};
+    QString reason = {};
+    NodeId who = {};       ///< of an event
+    std::uint64_t seq = 0; ///< likewise
+
+    [[nodiscard]] bool isStep() const { return kind != Kind::Event && kind != Kind::Note; }
+    bool operator==(const StoryRow &) const = default;
+};
+
+/// The steps of a run that have been told, oldest first. The events of an unfolded step are the rows
+/// after it. A caption is made only when its row is asked for.
+class StoryModel : public QAbstractListModel {
+    Q_OBJECT
+
+public:
+    /// events: has the lines that a step unfolds into.
+    StoryModel(const FeedModel *events, QObject *parent);
+
+    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
+    [[nodiscard]] StoryRow at(int row) const;
+
+    /// Lists so many steps of a run. The last one that its headline has told is the current one.
+    void show(const Snapshot &snapshot, std::size_t told);
+    void clear();
+    /// Leaves out the reasons, which could answer the question of a lesson.
+    void setHidesReasons(bool hides);
+
+    /// Returns the row of the current step; -1 if it is not listed.
+    [[nodiscard]] int currentRow() const { return m_seen > 0 ? rowOf(m_seen - 1) : -1; }
+    /// True if a step comes after the current one.
+    [[nodiscard]] bool isAhead(std::size_t step) const { return step >= m_seen; }
+    /// Returns the row of a step; -1 if it is not listed.
+    [[nodiscard]] int rowOf(std::size_t step) const;
+
+    /// Returns the number of rows that a step is unfolded into; 0 if it is folded.
+    [[nodiscard]] int rowsBelow(std::size_t step) const;
+    void setUnfolded(std::size_t step, bool isUnfolded);
+
+    /// Lists only the steps whose captions have this text, in any case; "" for all. A long story is
+    /// searched between the frames.
+    void setText(const QString &text);
+    [[nodiscard]] bool hasText() const { return !m_text.isEmpty(); }
+    [[nodiscard]] bool isSearching() const { return hasText() && m_searched < m_told; }
+    [[nodiscard]] std::size_t told() const { return m_told; }
+    [[nodiscard]] std::size_t listed() const { return hasText() ? m_matches.size() : m_told; }
+
+Q_SIGNALS:
+    /// Emitted when the current step, a caption or the counts have changed.
+    void changed();
+
+private:
+    [[nodiscard]] const StoryRow &captionOf(std::size_t step) const;
+    [[nodiscard]] News newsOfStep(const StoryStep &step) const;
+    [[nodiscard]] std::vector<StoryRow> eventsOf(std::size_t step) const;
+    [[nodiscard]] bool matches(const StoryStep &step) const;
+    bool renew(std::size_t step);
+    void setEvents(std::size_t step, std::vector<StoryRow> events);
+    void searchFor(const QString &text);
+    void search();
+
+    const FeedModel *m_events;
+    Timeline m_timeline;
+    Telling m_how;
+    News m_news; ///< of the headline
+    std::size_t m_told = 0;
+    std::size_t m_seen = 0; ///< steps up to the current one
+    bool m_hidesReasons = false;
+    mutable QCache<std::size_t, StoryRow> m_captions{512};
+    std::map<std::size_t, std::vector<StoryRow>> m_unfolded; ///< by step; all of them are listed
+
+    QString m_text;
+    std::vector<std::size_t> m_matches; ///< ascending
+    std::size_t m_searched = 0;
+    QTimer m_nextSearch;
+};
+
+} // namespace flotilla

@@ -1,0 +1,168 @@
+#include "gui/panels/story_view.h"
+
+#include "gui/keys/key_texts.h"
+#include "gui/panels/story_delegate.h"
+#include "gui/panels/story_model.h"
+#include "gui/widgets/row_copier.h"
+
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QScopedValueRollback>
+#include <QScrollBar>
+
+#include <algorithm>
+
+namespace flotilla {
+
+StoryView::StoryView(StoryModel *model, QWidget *parent)
+    : QTableView(parent), m_model(model), m_delegate(new StoryDelegate(model, this))
+{
+    setObjectName(QStringLiteral("storyView"));
+    setAccessibleName(tr("Steps of the run, oldest first"));
+    setAccessibleDescription(withKeys(tr("{key:Return} goes to a step. {key:Right} unfolds its "
+                                         "events, and {key:Left} folds them.")));
+    setFrameShape(QFrame::NoFrame);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setVerticalScrollMode(ScrollPerPixel);
+    setEditTriggers(NoEditTriggers);
+    setSelectionBehavior(SelectRows);
+    setSelectionMode(SingleSelection);
+    setShowGrid(false);
+    setTabKeyNavigation(false);
+    horizontalHeader()->hide();
+    horizontalHeader()->setStretchLastSection(true);
+    verticalHeader()->hide();
+    verticalHeader()->setMinimumSectionSize(1);
+    QTableView::setModel(model);
+    setItemDelegate(m_delegate);
+    new RowCopier(this);
+    connect(model, &StoryModel::changed, this, &StoryView::follow);
+    connect(model, &QAbstractItemModel::modelReset, this, [this] { m_follows = true; });
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &StoryView::noteScrolling);
+    connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
+        const StoryRow row = m_model->at(index.row());
+        if (m_isArrowPressed && row.isStep())
+            unfold(index, m_model->rowsBelow(row.step) == 0);
+        else
+            choose(index);
+    });
+}
+
+void StoryView::setTheme(const Theme &theme)
+{
+    m_delegate->setTheme(theme);
+    {
+        const QScopedValueRollback itself(m_scrollsItself, true);
+        verticalHeader()->setDefaultSectionSize(qRound(theme.readingSize() * 3.7));
+    }
+    follow();
+}
+
+int StoryView::measure(int row)
+{
+    const int height = m_delegate->heightOf(row, viewport()->width());
+    setRowHeight(row, height);
+    return height;
+}
+
+void StoryView::paintEvent(QPaintEvent *event)
+{
+    if (int row = rowAt(0); row >= 0)
+        for (int y = rowViewportPosition(row); y < height() && row < m_model->rowCount(); ++row)
+            y += measure(row);
+    QTableView::paintEvent(event);
+}
+
+void StoryView::resizeEvent(QResizeEvent *event)
+{
+    {
+        const QScopedValueRollback itself(m_scrollsItself, true);
+        QTableView::resizeEvent(event);
+    }
+    follow();
+}
+
+/// What Find lists stays where it is.
+void StoryView::follow()
+{
+    viewport()->update();
+    if (m_follows && !m_model->hasText() && m_model->rowCount() > 0)
+        reveal(std::max(m_model->currentRow(), 0));
+}
+
+/// The rows above it are measured first, so that they do not push it out of sight later.
+void StoryView::reveal(int row)
+{
+    const QScopedValueRollback itself(m_scrollsItself, true);
+    for (int above = row, room = viewport()->height(); above >= 0 && room > 0; --above)
+        room -= measure(above);
+    updateGeometries();
+    scrollTo(m_model->index(row));
+}
+
+void StoryView::noteScrolling()
+{
+    if (m_scrollsItself || m_model->rowCount() == 0)
+        return;
+    const int row = std::max(m_model->currentRow(), 0);
+    const int top = rowViewportPosition(row);
+    m_follows = top + rowHeight(row) > 0 && top < viewport()->height();
+}
+
+/// The keys begin at the current step.
+void StoryView::focusInEvent(QFocusEvent *event)
+{
+    const bool isByKey =
+        event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
+    if (m_follows && m_model->currentRow() >= 0 && event->reason() != Qt::MouseFocusReason
+        && (isByKey || !currentIndex().isValid()))
+        setCurrentIndex(m_model->index(m_model->currentRow()));
+    if (isByKey)
+        m_delegate->setShowsFocus(true);
+    QTableView::focusInEvent(event);
+}
+
+void StoryView::keyPressEvent(QKeyEvent *event)
+{
+    m_delegate->setShowsFocus(true);
+    const QModelIndex index = currentIndex();
+    const int key = index.isValid() ? event->key() : 0;
+    if (key == Qt::Key_Return || key == Qt::Key_Enter)
+        choose(index);
+    else if (key == Qt::Key_Right || key == Qt::Key_Left)
+        unfold(index, key == Qt::Key_Right);
+    else if (key == Qt::Key_Home || key == Qt::Key_End) // a table would stay in its row
+        setCurrentIndex(m_model->index(key == Qt::Key_Home ? 0 : m_model->rowCount() - 1));
+    else
+        QTableView::keyPressEvent(event);
+}
+
+void StoryView::mousePressEvent(QMouseEvent *event)
+{
+    m_isArrowPressed = event->position().x() >= viewport()->width() - m_delegate->arrowWidth();
+    m_delegate->setShowsFocus(false);
+    QTableView::mousePressEvent(event);
+}
+
+void StoryView::choose(const QModelIndex &index)
+{
+    const StoryRow row = m_model->at(index.row());
+    if (row.kind == StoryRow::Kind::Note)
+        return;
+    m_follows = true;
+    Q_EMIT chosen(row);
+}
+
+void StoryView::unfold(const QModelIndex &index, bool isUnfolded)
+{
+    const std::size_t step = m_model->at(index.row()).step;
+    const int row = m_model->rowOf(step);
+    setCurrentIndex(m_model->index(row));
+    m_model->setUnfolded(step, isUnfolded);
+    m_follows = false; // a scroll bar may appear
+    reveal(row + m_model->rowsBelow(step));
+    reveal(row);
+    noteScrolling();
+}
+
+} // namespace flotilla

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "picture/theme.h"
+
+#include <QTableView>
+
+namespace flotilla {
+
+class StoryDelegate;
+class StoryModel;
+struct StoryRow;
+
+/// The list of a story. It keeps the current step in sight, unless the user has scrolled away from
+/// it. Only the rows in sight are measured.
+class StoryView : public QTableView {
+    Q_OBJECT
+
+public:
+    StoryView(StoryModel *model, QWidget *parent);
+
+    void setTheme(const Theme &theme);
+    /// Does nothing: it would make the caption of every step.
+    void keyboardSearch(const QString & /*search*/) override {}
+
+Q_SIGNALS:
+    /// Emitted when the user wants to go to a step or an event.
+    void chosen(const flotilla::StoryRow &row);
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+    void focusInEvent(QFocusEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+
+private:
+    void follow();
+    void reveal(int row);
+    int measure(int row);
+    void noteScrolling();
+    void choose(const QModelIndex &index);
+    void unfold(const QModelIndex &index, bool isUnfolded);
+
+    StoryModel *m_model;
+    StoryDelegate *m_delegate;
+    bool m_follows = true;
+    bool m_scrollsItself = false;
+    bool m_isArrowPressed = false;
+};
+
+} // namespace flotilla
