@@ -12038,8 +12038,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>记录开始时 %1 是任期 %2 的候选者</translation>
     </message>
     <message>
-        <source>You let the election timer of %1 expire. So it started an election in term %2 and voted for itself</source>
-        <translation>你让 %1 的选举计时器到期。所以它在任期 %2 发起选举，并投票给自己</translation>
+        <source>An action let the election timer of %1 expire. So it started an election in term %2 and voted for itself</source>
+        <translation>一个操作让 %1 的选举计时器到期。所以它在任期 %2 发起选举，并投票给自己</translation>
     </message>
     <message>
         <source>%1 got no majority in term %2 within %3, and its election timer expired again. So it started an election in term %4 and voted for itself</source>
@@ -12126,8 +12126,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 忽略了 %2 的 TimeoutNow：它不属于当前任期，或者 %1 已是领导者</translation>
     </message>
     <message>
-        <source>You let %1 hand its leadership over to %2, which has all its entries now</source>
-        <translation>你让 %1 把领导权转移给 %2，后者现在拥有它的全部条目</translation>
+        <source>An action let %1 hand its leadership over to %2, which has all its entries now</source>
+        <translation>一个操作让 %1 把领导权转移给 %2，后者现在拥有它的全部条目</translation>
     </message>
     <message>
         <source>A majority had told %1 that it would vote for it. So it started an election in term %2 and voted for itself</source>
@@ -13079,8 +13079,8 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>You</source>
-        <translation>你</translation>
+        <source>Action:</source>
+        <translation>操作：</translation>
     </message>
     <message>
         <source>would get the vote of %1: %2</source>

@@ -14,7 +14,7 @@ struct ActionLine;
 /// Returns "the link between S1 and S2" for a `link` or a `net` line that names one.
 [[nodiscard]] std::string linkNoun(const ActionLine &line);
 
-/// Returns an action in the user's words and language, to follow "You" or "Undo:". For
+/// Returns an action in the user's words and language, to follow "You", "Action:" or "Undo:". For
 /// `link S1 S2 down` that is "cut the link between S1 and S2".
 ///
 /// line: as traces and stored branches have it (actionText). Any other text is returned unchanged.

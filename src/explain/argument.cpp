@@ -55,18 +55,20 @@ Argument::Group withItsTerm(Argument::Group group)
     return group;
 }
 
-/// Returns the majority of the last decision, until the next one is under way or a fault has happened.
+/// Returns the majority of the last decision, until a step begins that does not follow from it.
 std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Timeline &timeline)
 {
     std::vector<Argument::Group> groups;
     timeline.story().forEachBackFrom(timeline.lastUpTo(view.now), [&](const StoryFact &one) {
-        if (view.now - one.at >= kStepLinger || one.as<fact::Network>() || one.as<fact::Health>()
-            || ((one.as<fact::Learned>() || one.as<fact::Sent>())
-                && one.part == StoryFact::Part::Opens))
+        if (view.now - one.at >= kStepLinger)
             return false;
-        if (const auto *appended =
-                one.as<fact::Appended>()) // the commit of a change begins its next part
-            return appended->entry.type != fact::EntryName::Type::Command;
+        const auto *appended = one.as<fact::Appended>();
+        // The commit of a change of members begins its next part.
+        const bool follows =
+            one.as<fact::Answered>() || one.as<fact::Violated>()
+            || (appended && appended->entry.type != fact::EntryName::Type::Command);
+        if (!one.as<fact::Elected>() && !one.as<fact::Committed>())
+            return follows || one.part != StoryFact::Part::Opens;
         const auto majority = majorityIn(one);
         const auto *commit = one.as<fact::Committed>();
         const ServerView *leader = view.server(one.who);

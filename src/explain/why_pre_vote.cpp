@@ -126,7 +126,7 @@ void WhyTeller::handled(At at, const Passage &passage, const TimeoutNow &, std::
     if (const auto sent = sentBefore(at, passage); sent && !full())
         add(*sent, message.from,
             phrase("Why",
-                   "You let %1 hand its leadership over to %2, which has all its entries now")
+                   "An action let %1 hand its leadership over to %2, which has all its entries now")
                 .arg(name(message.from), name(message.to)),
             "", step, {passage.id});
 }

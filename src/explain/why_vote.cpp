@@ -210,7 +210,7 @@ void WhyTeller::stood(At at, NodeId candidate, Term term, std::size_t leadsTo)
                                    : millisWords(moment.at - was.timer.set);
     std::string text;
     if (moment.marks.contains(Mark::Act))
-        text = phrase("Why", "You let the election timer of %1 expire. So it started an election "
+        text = phrase("Why", "An action let the election timer of %1 expire. So it started an election "
                              "in term %2 and voted for itself")
                    .arg(who, numeral(term));
     else if (was.status.role == Role::Candidate)

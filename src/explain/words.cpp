@@ -70,7 +70,7 @@ std::optional<FeedLine> Words::describe(const Event &event, const Names &names)
             line->term = m_before->currentTerm;
         if (line->subject.empty())
             line->subject =
-                said->kind == FeedKind::Act ? phrase("Words", "You") : phrase("Words", "Safety:");
+                said->kind == FeedKind::Act ? phrase("Words", "Action:") : phrase("Words", "Safety:");
     }
     remember(event);
     return line;

@@ -257,7 +257,7 @@ private Q_SLOTS:
         QCOMPARE(t.line({}, what::Drop{1, ask, DropReason::Loss})->term.value, 4U);
         QCOMPARE(t.tell({}, what::Dup{1, ask, 2}),
                  u"S1 → S2: RequestVote duplicated by the network");
-        QCOMPARE(t.tell({}, what::Act{"crash S2"}), u"You crash S2");
+        QCOMPARE(t.tell({}, what::Act{"crash S2"}), u"Action: crash S2");
         QCOMPARE(t.tell({},
                         what::Violated{
                             {"Election Safety", ViolationKind::TwoLeaders, {"S1", "S2", "4"}}}),

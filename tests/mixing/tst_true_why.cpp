@@ -149,7 +149,8 @@ const Claims<About> &claims()
         {"(\\S+) (?:lost power, and with it|crashed\\. Its machine kept running).*",
          [](const Found &m, About t) { return !t.server(m.captured(1)).up && t.isAction; }},
         // Elections
-        {"(?:You let the election timer of (\\S+) expire|(\\S+) (?:got no majority|received no "
+        {"(?:An action let the election timer of (\\S+) expire|(\\S+) (?:got no majority|received "
+         "no "
          "heartbeat).*?)\\. So it started an election in term (\\d+) and voted for itself",
          [](const Found &m, About t) {
              const QString name = m.captured(1) + m.captured(2);
@@ -263,7 +264,7 @@ const Claims<About> &claims()
          [](const Found &m, About t) {
              return t.passes<InstallSnapshot>(m.captured(2), m.captured(1));
          }},
-        {"(?:You let )?\\S+ (?:ignored the TimeoutNow|hands? its leadership).*",
+        {"(?:An action let )?\\S+ (?:ignored the TimeoutNow|hands? its leadership).*",
          [](const Found &, About t) { return t.passes<TimeoutNow>({}, {}); }},
         {"(\\S+) (?:was handing its|received the read|already had the command).*",
          [](const Found &m, About t) {

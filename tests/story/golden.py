@@ -109,11 +109,11 @@ class Stories(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             trace = Path(folder, "run.ndjson")
             for file in files:
-                if file.parent.name == "puzzles" or "engine etcd" in file.read_text("utf-8"):
+                if "puzzles" in file.parts or "engine etcd" in file.read_text("utf-8"):
                     continue
                 with self.subTest(file.name):
                     played = run(file, "--engine", "pure", "--story", "--trace", trace)
-                    self.assertNotEqual(played.stdout, "", played.stderr)
+                    self.assertIn(played.returncode, (0, 3), played.stderr)
                     self.assertEqual(run(trace, "--story").stdout, played.stdout)
                     if file.parent.name == "lessons":
                         self.assertNotIn(" You ", played.stdout)

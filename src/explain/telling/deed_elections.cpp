@@ -202,7 +202,8 @@ std::string DeedTeller::reasonOf(const fact::Elected &elected) const
 {
     if (elected.isStranded)
         return phrase("News", "But by now no majority follows it.");
-    if (elected.olderLeaders.size() == 1)
+    const bool isOnlyCutOff = elected.waited == Duration{} || elected.loss == LeaderLoss::Majority;
+    if (elected.olderLeaders.size() == 1 && isOnlyCutOff)
         return phrase("News", "%1 still acts as leader of an older term.")
             .arg(names(elected.olderLeaders));
     if (elected.waited > Duration{})

@@ -8,6 +8,8 @@ namespace flotilla {
 
 namespace {
 
+constexpr std::size_t kLongestViolation = 140;
+
 double secondsOf(Duration length)
 {
     return static_cast<double>(length.micros) / 1e6;
@@ -34,7 +36,10 @@ StepClock::Text StepClock::textOf(const Timeline &timeline, StoryStep step)
 {
     const News news = newsOf(step, timeline);
     const std::size_t steps = step.number + 1;
-    return {steps, std::move(step), {}, readingSeconds(news.title, news.detail)};
+    // The headline of a violation may add its summary.
+    const std::string detail =
+        step.first().as<fact::Violated>() ? std::string(kLongestViolation, ' ') : news.detail;
+    return {steps, std::move(step), {}, readingSeconds(news.title, detail)};
 }
 
 void StepClock::show(Text text)

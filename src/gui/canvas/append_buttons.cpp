@@ -4,6 +4,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
 #include "gui/words.h"
+#include "model/working_leader.h"
 
 #include <QAction>
 #include <QCoreApplication>
@@ -69,13 +70,10 @@ QRect plusRectOf(const ClusterCanvas &canvas, const ServerView *server)
 /// True if some running server has links to a majority that runs too.
 bool hasRunningMajority(const ClusterView &view)
 {
-    const NodeSet running = view.voters.where(
-        [&](NodeId id) { return view.server(id)->up && !view.server(id)->paused; });
-    return std::ranges::any_of(view.servers, [&](const ServerView &one) {
-        return running.contains(one.id) && view.isMajority(running.where([&](NodeId id) {
-            return id == one.id || (view.links.isUp(one.id, id) && view.links.isUp(id, one.id));
-        }));
-    });
+    const auto reachesMajority = [&](NodeId id) {
+        return view.isMajority(contactsOf(id, view.servers, view.links));
+    };
+    return !(runningAmong(view.servers) & view.voters).where(reachesMajority).empty();
 }
 
 } // namespace
