@@ -55,6 +55,17 @@ Argument::Group withItsTerm(Argument::Group group)
     return group;
 }
 
+/// True of an action of the view's own time that the view is still before.
+bool isYetToCome(const StoryFact &one, const ClusterView &view)
+{
+    if (one.at != view.now)
+        return false;
+    if (const auto *health = one.as<fact::Health>(); health && view.server(one.who) != nullptr)
+        return isRunning(*view.server(one.who)) != health->isReturn();
+    return one.as<fact::Sent>() && view.client(one.who) != nullptr
+           && !view.client(one.who)->status.open;
+}
+
 /// Returns the majority of the last decision, until a step begins that does not follow from it.
 std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Timeline &timeline)
 {
@@ -68,7 +79,7 @@ std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Timeli
             one.as<fact::Answered>() || one.as<fact::Violated>()
             || (appended && appended->entry.type != fact::EntryName::Type::Command);
         if (!one.as<fact::Elected>() && !one.as<fact::Committed>())
-            return follows || one.part != StoryFact::Part::Opens;
+            return follows || one.part != StoryFact::Part::Opens || isYetToCome(one, view);
         const auto majority = majorityIn(one);
         const auto *commit = one.as<fact::Committed>();
         const ServerView *leader = view.server(one.who);

@@ -9,7 +9,7 @@ namespace {
 /// Returns a clause on what the server does. Its places are the other server, the term and the index.
 Phrase forbiddenDeed(const fact::Breach &breach)
 {
-    const Phrase forgotten = phrase("News", "it has forgotten its vote for %1");
+    Phrase forgotten = phrase("News", "it has forgotten its vote for %1");
     switch (breach.rule) {
     case Rule::PersistVote:
     case Rule::PersistTerm:

@@ -1,0 +1,51 @@
+#include "model/story/run_story.h"
+#include "picture/film.h"
+#include "sim/pure_engine.h"
+#include "sim/run.h"
+
+#include <QTest>
+
+#include <algorithm>
+
+using namespace flotilla;
+
+/// An animation that is made step by step.
+class TestFilmSteps : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aCommitIsShownBeforeACrashOfTheSameInstant()
+    {
+        const NodeId leader = Names::serverId(0);
+        PureEngine engine(test::clusterOf(3));
+        engine.keepTimeline();
+        QVERIFY(engine.start().ok());
+        QVERIFY(engine.act(act::Timeout{leader}).ok());
+        while (engine.server(leader).status.commitIndex == Index{})
+            QVERIFY(engine.step(Instant::never()).ok());
+        QVERIFY(engine.act(act::Crash{leader}).ok());
+        Film film;
+        film.timeline = engine.timeline();
+        film.to = film.timeline.frontier();
+        film.pace = 0;
+
+        const std::vector<Film::Shot> shots = film.shots();
+        for (std::size_t number = 0; number < film.timeline.story().stepCount(); ++number) {
+            const News news = newsOf(film.timeline.story().step(number), film.timeline);
+            const auto frames =
+                static_cast<double>(std::ranges::count(shots, news, &Film::Shot::news));
+            const auto letters = static_cast<double>(news.title.size() + news.detail.size());
+            QVERIFY2(frames / film.framesPerSecond >= letters / 17, news.title.c_str());
+        }
+        const auto commit = std::ranges::find_if(shots, [](const Film::Shot &shot) {
+            return shot.news.title == "The no-op is committed.";
+        });
+        QVERIFY(commit != shots.end());
+        const ClusterView view = film.timeline.at(commit->moment);
+        QVERIFY(view.server(leader)->leads());
+        QCOMPARE(argumentOfState(view, &film.timeline).groups.size(), std::size_t{1});
+    }
+};
+
+QTEST_MAIN(TestFilmSteps)
+#include "tst_film_steps.moc"
