@@ -7119,6 +7119,10 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <source>But the vote of %1 is lost.</source>
         <translation>但 %1 的选票丢失了。</translation>
     </message>
+    <message>
+        <source>Saves now take %1, and block the server.</source>
+        <translation>持久化现在需要 %1，并会阻塞服务器。</translation>
+    </message>
 </context>
 <context>
     <name>Notice</name>
@@ -19658,14 +19662,6 @@ Here is a short run of three servers that always decide as you did.</source>
 </context>
 <context>
     <name>flotilla::TimeCommands</name>
-    <message>
-        <source>The members run until they are quiet.</source>
-        <translation>成员会一直运行，直到集群平静下来。</translation>
-    </message>
-    <message>
-        <source>Step then shows what they did.</source>
-        <translation>之后逐步显示它们做了什么。</translation>
-    </message>
     <message>
         <source>Play</source>
         <translation>播放</translation>

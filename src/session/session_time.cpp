@@ -314,20 +314,24 @@ void Session::playTo(SessionRun &run, Instant until)
 
 void Session::check(SessionRun &run, const Result<Done> &result)
 {
-    if (!result) {
-        setPlaying(false);
-        if (result.error().fault == Fault::Environment)
-            Q_EMIT failed(QString::fromStdString(result.error().message));
-        else
-            refuse(result.error());
-    }
     const std::size_t violations = run.backend->state().violations.size();
-    if (std::exchange(run.violationsSeen, violations) < violations && run.isInteractive) {
-        const Lesson *lesson = run.driver.lesson();
-        const bool hasPages = lesson && !lesson->state()->pages.empty();
-        run.pausesWhenTold = isTelling(run) && !m_isStepping && !hasPages;
-        if (!run.pausesWhenTold)
-            setPlaying(false);
+    const bool isViolated =
+        std::exchange(run.violationsSeen, violations) < violations && run.isInteractive;
+    const bool isBroken = !result && result.error().fault == Fault::Environment;
+    const Lesson *lesson = run.driver.lesson();
+    const bool hasPages = lesson && !lesson->state()->pages.empty();
+    const bool wasStepping = m_isStepping;
+    if (isViolated)
+        run.pausesWhenTold = isTelling(run) && !wasStepping && !hasPages && !isBroken;
+    if (isViolated ? !run.pausesWhenTold : !result)
+        setPlaying(false);
+    if (isBroken)
+        Q_EMIT failed(QString::fromStdString(result.error().message));
+    else if (!result)
+        refuse(result.error());
+    if (isViolated) {
+        if (!run.pausesWhenTold && !wasStepping)
+            run.tellLatest();
         // A lesson that awaits the violation turns to its page, for which no time has to pass.
         if (result && hasPages && !run.can().isRealTime()
             && lesson->state()->waits != LessonState::Waits::Reader)

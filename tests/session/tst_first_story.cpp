@@ -229,15 +229,20 @@ private Q_SLOTS:
         QCOMPARE(stepper.captions, expected);
     }
 
+    /// Without its last line, the script ends with an error.
     void playTellsTheForbiddenDeedBeforeItPausesAtTheViolation()
     {
-        LiveReader reader(firstScript(3, "set noop=off rule.majority=off\nisolate S1\ntimeout "
-                                         "S1\ntimeout S2\nrun until violation\n"));
-        reader.watched.session.play();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            !reader.watched.last.violations.empty() && !reader.watched.last.playing, 60'000);
-        QVERIFY(reader.captions.last().startsWith(u"Election Safety is violated."));
-        QVERIFY(reader.captions.at(reader.captions.size() - 2).contains(u"A rule is off"));
+        for (const char *last : {"run until violation\n", ""}) {
+            LiveReader reader(firstScript(
+                3,
+                QByteArray("set noop=off rule.majority=off\nisolate S1\ntimeout S1\ntimeout S2\n")
+                    + last));
+            const Snapshot &now = reader.watched.last;
+            reader.watched.session.play();
+            QTRY_VERIFY_WITH_TIMEOUT(!now.violations.empty() && !now.playing, 60'000);
+            QVERIFY(reader.captions.last().startsWith(u"Election Safety is violated."));
+            QVERIFY(reader.captions.at(reader.captions.size() - 2).contains(u"A rule is off"));
+        }
     }
 
     void stepBackPassesIdleRoundsAtOnce()

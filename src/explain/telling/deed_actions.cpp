@@ -27,6 +27,10 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
     const auto &[name, value] = option;
     if (name == "read")
         return readingWords(value);
+    if (const std::string delay = line.option("delay");
+        !delay.empty() && name == "blocking" && value == "on")
+        return phrase("News", "Saves now take %1, and block the server.")
+            .arg(settingValue({}, delay));
     if (line.verb == "disk" && name == "delay")
         return phrase("News", "Saves now take %1.").arg(settingValue(name, value));
     if (line.verb == "disk" || settingNoun(name) == name)

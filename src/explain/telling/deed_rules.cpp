@@ -71,7 +71,8 @@ std::string DeedTeller::breachWords(const fact::Breach &breach) const
             last = one.who;
     const std::string words =
         forbiddenDeed(breach).arg(name(breach.other), numeral(breach.term), numeral(breach.index));
-    const bool isOfAll = breach.rule == Rule::RandomTimeouts || breach.rule == Rule::HeartbeatReset
+    const bool isOfAll = breach.rule == Rule::UpToDate || breach.rule == Rule::RandomTimeouts
+                         || breach.rule == Rule::HeartbeatReset
                          || (breach.rule == Rule::SaveFirst && !breach.other.isServer());
     return (isOne() || isOfAll ? phrase("News", "A rule is off: %1.")
                                : phrase("News", "A rule is off on %2: %1."))

@@ -92,9 +92,7 @@ void TimeCommands::followRunAhead(const Snapshot &live, const Snapshot &before)
     if (live.aheadFrom == before.aheadFrom && !before.isStepping)
         return;
     if (!m_cursor->isPast())
-        m_cursor->lookAtPoint(*live.aheadFrom,
-                              {tr("The members run until they are quiet.").toStdString(),
-                               tr("Step then shows what they did.").toStdString()});
+        m_cursor->lookAtPoint(*live.aheadFrom, {});
     if (!live.isStepping && !m_cursor->isPlaying())
         m_cursor->playStep();
 }
