@@ -6404,14 +6404,6 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <translation>设置有变：%1。</translation>
     </message>
     <message>
-        <source>%1 is now on.</source>
-        <translation>%1现已启用。</translation>
-    </message>
-    <message>
-        <source>%1 is now off.</source>
-        <translation>%1现已关闭。</translation>
-    </message>
-    <message>
         <source>%1 is now %2.</source>
         <translation>%1现在是 %2。</translation>
     </message>
@@ -7122,6 +7114,14 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
     <message>
         <source>Saves now take %1, and block the server.</source>
         <translation>持久化现在需要 %1，并会阻塞服务器。</translation>
+    </message>
+    <message>
+        <source>Now on: %1.</source>
+        <translation>现已启用：%1。</translation>
+    </message>
+    <message>
+        <source>Now off: %1.</source>
+        <translation>现已关闭：%1。</translation>
     </message>
 </context>
 <context>

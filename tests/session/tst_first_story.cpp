@@ -296,7 +296,7 @@ private Q_SLOTS:
     void onlyTheUserIsYou()
     {
         const Script script = firstScript(3, "run 1ms\nset preVote=on\n");
-        QCOMPARE(captionsOf(played(script)), QStringList{QStringLiteral("Pre-vote is now on. ")});
+        QCOMPARE(captionsOf(played(script)), QStringList{QStringLiteral("Now on: pre-vote. ")});
         Watched watched;
         watched.session.open(plainRun(script.setup));
         watched.session.act(script.statements.back().as<line::Do>()->action);

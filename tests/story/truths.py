@@ -67,6 +67,7 @@ class Witness:
         self.transfers: dict[str, str] = {}
         self.received: dict[str, set[str]] = defaultdict(set)
         self.confirmed: dict[str, dict[str, int]] = defaultdict(dict)
+        self.candidates: dict[int, set[str]] = defaultdict(set)  # also those that have lost their term since
         self.winners: dict[int, set[str]] = defaultdict(set)
         self.saved: dict[str, int] = {}
         self.opened: dict[str, int] = {}
@@ -182,7 +183,7 @@ class Witness:
         running = cluster.running()
 
         def is_state(fact: Json) -> bool:
-            lacks = [len(running & set(fact.get(key, []))) * 2 <= len(fact.get(key, [])) for key in VOTERS if key in fact]
+            lacks = [len(running & set(fact[key])) * 2 <= len(fact[key]) for key in VOTERS if key in fact]
             return bool(fact["state"] == ("restored" if able else "tooFew" if any(lacks) else "divided"))
 
         self.allow("outlook", None, state=is_state, running=running)
@@ -372,10 +373,11 @@ class Witness:
         term = was["currentTerm"] + 1
         leader, heard_at = self.heard.get(node, ("", self.line["t"]))
         is_running = leader in self.cluster.running() and self.cluster.leads(leader)
-        rivals = sum(map(bool, self.given[term - 1].values()))
+        rivals = len(self.candidates[term - 1] | {one for one, voters in self.given[term - 1].items() if voters})
         was_open = rivals > 1 and not self.winners[term - 1]
         is_hopeless = not self.cluster.is_majority(node, self.cluster.contacts(node))
-        self.allow("stall", node, cause=lambda fact: is_hopeless == (fact["cause"] == "alone") and (was_open or fact["cause"] != "split"))
+        causes = ["alone"] if is_hopeless else ["split", "fewVotes"] if was_open else ["fewVotes"]
+        self.allow("stall", node, cause=lambda fact: fact["cause"] in causes)
         self.note(
             "candidate",
             node,
@@ -390,6 +392,7 @@ class Witness:
             **self.quorum(node),
         )
         if not is_pre_vote:
+            self.candidates[term].add(node)
             self.given[term][node].add(node)
             self.received[node] = {node}
 

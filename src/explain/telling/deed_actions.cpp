@@ -37,9 +37,8 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
         return phrase("News", "A setting changes: %1.")
             .arg(actionWords(line.verb + ' ' + name + '=' + value));
     if (value == "on" || value == "off")
-        return capitalised(
-            (value == "on" ? phrase("News", "%1 is now on.") : phrase("News", "%1 is now off."))
-                .arg(settingNoun(name)));
+        return (value == "on" ? phrase("News", "Now on: %1.") : phrase("News", "Now off: %1."))
+            .arg(settingNoun(name));
     return capitalised(
         phrase("News", "%1 is now %2.").arg(settingNoun(name), settingValue(name, value)));
 }
