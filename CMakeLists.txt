@@ -3,7 +3,7 @@ cmake_minimum_required(VERSION 3.25)
 # The first macOS whose library writes floating-point numbers with std::to_chars.
 set(CMAKE_OSX_DEPLOYMENT_TARGET "13.3" CACHE STRING "The oldest macOS that the programs run on")
 
-project(Flotilla VERSION 0.5.0 LANGUAGES CXX
+project(Flotilla VERSION 0.6.0 LANGUAGES CXX
     DESCRIPTION "Raft at work on real sockets, in time that you own")
 
 option(FLOTILLA_WERROR "Warnings are errors: for CI and the presets of developers" OFF)
