@@ -16,6 +16,7 @@
 #include "session/drive.h"
 #include "sim/situation/start_check.h"
 
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTimer>
 
@@ -96,14 +97,21 @@ private:
     Words m_words;
 };
 
+/// Returns a text of a lesson with `{key:Return}` as `Return`.
+std::string withPlainKeys(QString text)
+{
+    static const QRegularExpression key(QStringLiteral(R"(\{key:([A-Za-z0-9+]+)\})"));
+    return text.replace(key, QStringLiteral("\\1")).toStdString();
+}
+
 /// Says what a scenario has to say.
 void tellStatement(const Statement &statement)
 {
     std::visit(Overload{
                    [](const line::Title &title) { say(stdout, "== " + title.text.toStdString()); },
-                   [](const line::Say &words) { say(stdout, "-- " + words.text.toStdString()); },
+                   [](const line::Say &words) { say(stdout, "-- " + withPlainKeys(words.text)); },
                    [](const line::Bookmark &mark) { say(stdout, "** " + mark.text.toStdString()); },
-                   [](const line::Try &aim) { say(stdout, "?? " + aim.text.toStdString()); },
+                   [](const line::Try &aim) { say(stdout, "?? " + withPlainKeys(aim.text)); },
                    [](const line::Ask &ask) { say(stdout, "?? " + ask.text.toStdString()); },
                    [](const auto &) {}, // for the window only
                },
