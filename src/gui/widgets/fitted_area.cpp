@@ -24,7 +24,9 @@ int FittedArea::contentHeight(int width) const
 
 bool FittedArea::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == widget() && event->type() == QEvent::LayoutRequest)
+    // Hidden widgets get no request when their content changes.
+    if (watched == widget()
+        && (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show))
         fitSoon();
     return QScrollArea::eventFilter(watched, event);
 }
