@@ -19,7 +19,7 @@ foreach(file IN LISTS lessons)
         string(REGEX REPLACE "\nask (${quoted}) +(right=|because=)?\"" "\nsay \\1\nask \"" text "${text}")
     endwhile()
     # The strings of both languages are written alike. "@" marks the lines that stay.
-    string(REGEX REPLACE "(^|\n)(title|say|try|ask) (${quoted})[^\n]*"
+    string(REGEX REPLACE "(^|\n)(title|say|try|ask|speed max) (${quoted})[^\n]*"
         "\n@QT_TRANSLATE_NOOP(\"Lesson\", \\3)" text "${text}")
     string(REGEX REPLACE "(^|\n)[^@\n][^\n]*" "\n" text "${text}")
     string(REGEX REPLACE "\n+@?" "\n" text "${text}")

@@ -2177,10 +2177,6 @@
         <translation>第一次选举</translation>
     </message>
     <message>
-        <source>The election timer of S3 has expired. S3 becomes a candidate: it starts term 1, votes for itself, and asks the other servers for their votes. The diamonds are these requests, called RequestVote.</source>
-        <translation>S3 的选举计时器到期，S3 成为候选者：进入任期 1，先投自己一票，再向其他服务器请求投票。图中的菱形就是这些请求，叫作 RequestVote。</translation>
-    </message>
-    <message>
         <source>Each server has one vote per term. It votes for the first candidate that asks. The hollow diamond with the tick is a reply: the vote is granted.</source>
         <translation>每台服务器每个任期只有一票，先到先得。带勾的空心菱形是回复，表示同意。</translation>
     </message>
@@ -2199,14 +2195,6 @@
     <message>
         <source>Resume the old leader: right-click it and choose “Resume”.</source>
         <translation>恢复旧领导者：右键点击它，选择“恢复”。</translation>
-    </message>
-    <message>
-        <source>It continued as leader of term 1. Then it received a message of term 2 and became a follower.
-
-So there can be two leaders for a short time, but never two in the same term.</source>
-        <translation>旧领导者起初仍以任期 1 的领导者身份工作，收到任期 2 的消息后才变成跟随者。
-
-所以短时间内可能同时有两个领导者，但绝不会在同一任期。</translation>
     </message>
     <message>
         <source>How a command is committed</source>
@@ -2309,10 +2297,6 @@ Its first messages name the entry before the next one: entry 10 of term 6.</sour
 领导者的第一批消息会带上前一个条目的位置：任期 6 的条目 10。</translation>
     </message>
     <message>
-        <source>After a rejection the leader goes back by one term. It repeats this until it finds the last entry that both logs have. Then it sends all entries after that one.</source>
-        <translation>每被拒绝一次，领导者就回退一个任期，直到找到两份日志最后一个相同的条目，再把之后的条目全部发过去。</translation>
-    </message>
-    <message>
         <source>Send a command to the leader: type y=1 and click “Send”.</source>
         <translation>向领导者发送一条命令：输入 y=1，点击“发送”。</translation>
     </message>
@@ -2385,18 +2369,6 @@ Press Next and follow the command.</source>
         <translation>C1 没有收到回复，也无法判断丢的是命令还是回复，只好等半秒后重发。</translation>
     </message>
     <message>
-        <source>This is the same command again. If the leader appended it to its log, “pay 5” would be applied twice.</source>
-        <translation>这还是同一条命令。如果领导者再追加一次，“pay 5”就会应用两次。</translation>
-    </message>
-    <message>
-        <source>But each command has a serial number. For each client, the servers store the number and the result of the last applied command. So the leader recognises the repeated command and just sends the reply again.
-
-The log has “pay 5” only once.</source>
-        <translation>不过每条命令都带序列号。服务器为每个客户端记下最后应用的序列号和结果。领导者据此认出重复的命令，只把回复再发一遍。
-
-日志里只有一条“pay 5”。</translation>
-    </message>
-    <message>
         <source>There is a new leader, and the new command is applied exactly once, even if messages are lost.
 
 Two rules ensure this: the client repeats a command until it gets a reply, and each command has a serial number.</source>
@@ -2411,14 +2383,6 @@ Two rules ensure this: the client repeats a command until it gets a reply, and e
     <message>
         <source>Now each server votes for every candidate that asks. With one candidate, this does no harm.</source>
         <translation>现在服务器会投票给每一个来请求的候选者。只有一个候选者时，这不会出问题。</translation>
-    </message>
-    <message>
-        <source>Several crowns have the same colour: this term has several leaders. Each of them accepts commands and overwrites the entries of the others. The guarantee Election Safety is violated.
-
-The rule “One vote per term” prevents this.</source>
-        <translation>几顶王冠颜色相同，说明同一任期有多个领导者。它们都接受命令，还会互相覆盖条目。这违反了“选举安全性”。
-
-“每任期一票”这条规则防的就是这种情况。</translation>
     </message>
     <message>
         <source>The rule is enabled again, all servers were restarted, and there is one leader.
@@ -2905,10 +2869,6 @@ Right-click the new leader and choose “Why?” to see why the old one was lost
 右键点击新的领导者，选择“为什么？”，查看为什么失去了原来的领导者。</translation>
     </message>
     <message>
-        <source>C1 has read the balance again: it is 100. An acknowledged write is on a majority, so every new leader has it.</source>
-        <translation>C1 再次读取了余额：是 100。已确认的写入存储在多数成员上，所以每个新领导者都有它。</translation>
-    </message>
-    <message>
         <source>Restart the killed member: click it.</source>
         <translation>重启被终止的成员：点击它。</translation>
     </message>
@@ -3043,14 +3003,6 @@ Flotilla names the rule and the line of the source: raft.go:239. Right-click the
         <translation>S1 投出了选票，尽管它自己的日志更新。这违反了 RequestVote 的规则 2（§5.4）。
 
 Flotilla 指出了规则和源代码行：raft.go:239。右键点击空心菱形，选择“为什么？”，查看起因。</translation>
-    </message>
-    <message>
-        <source>S2 now leads without “pay 5”, and its next entry would overwrite it. A test would fail only then, far from the cause.
-
-To record your own Raft, press {Manual} and read “Debug your own Raft”.</source>
-        <translation>S2 现在是领导者，却没有“pay 5”，它的下一个条目会将其覆盖。测试要到那时才会失败，离起因已经很远。
-
-要记录你自己的 Raft，请按 {Manual} 并阅读“Debug your own Raft”。</translation>
     </message>
     <message>
         <source>The cluster has a leader. The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
@@ -3325,22 +3277,6 @@ The old leader is still paused and still shows its crown.</source>
 旧领导者还在暂停，王冠也还在。</translation>
     </message>
     <message>
-        <source>What is the first thing that it does when it resumes?</source>
-        <translation>它恢复后最先做什么？</translation>
-    </message>
-    <message>
-        <source>It starts an election</source>
-        <translation>发起选举</translation>
-    </message>
-    <message>
-        <source>It acts as the leader</source>
-        <translation>以领导者的身份行事</translation>
-    </message>
-    <message>
-        <source>It waits as a follower</source>
-        <translation>作为跟随者等待</translation>
-    </message>
-    <message>
         <source>A paused server does not notice its pause. Only a message can tell it that its term is over.</source>
         <translation>暂停的服务器察觉不到自己暂停过。只有收到消息，它才知道自己的任期已经结束。</translation>
     </message>
@@ -3517,14 +3453,6 @@ The old leader is still paused and still shows its crown.</source>
         <translation>这就是那个例外：该条目属于较早的任期。</translation>
     </message>
     <message>
-        <source>S5 has crashed. S1 was restarted and is the leader of term 4. It has sent entry 2 to S3 too.
-
-Now S1, S2 and S3 have the entry: three of five, a majority. But it stays dashed, because the leader does not commit it. The entry is of term 2, as its number and colour show, and S1 leads term 4.</source>
-        <translation>S5 崩溃了。S1 重启后成为任期 4 的领导者，把条目 2 也复制给了 S3。
-
-现在 S1、S2 和 S3 都有这个条目，五台中有三台，已是多数派。但它仍是虚线，领导者没有提交它。从数字和颜色可以看出，条目属于任期 2，而 S1 的任期是 4。</translation>
-    </message>
-    <message>
         <source>Now S1 crashes and S5 returns. Can S5 be elected without “two”?</source>
         <translation>现在 S1 崩溃，S5 重启。没有“two”的 S5 能当选吗？</translation>
     </message>
@@ -3555,10 +3483,6 @@ Now S1, S2 and S3 have the entry: three of five, a majority. But it stays dashed
     <message>
         <source>Only the client can notice that a reply is missing. A committed command is never taken back.</source>
         <translation>只有客户端能察觉回复没有到来。已提交的命令永远不会被撤销。</translation>
-    </message>
-    <message>
-        <source>Will the log have “pay 5” twice?</source>
-        <translation>日志里会有两条“pay 5”吗？</translation>
     </message>
     <message>
         <source>The text does not tell a repetition from a second payment, so a request carries more than its text (§8).</source>
@@ -5476,6 +5400,186 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
         <source>Click “Faults”, then “Timing”, and set the election timeout to 1000 to 2000 ms. Then click the field at the top, type x=9 and press {key:Return}.</source>
         <translation>点击“故障”，再点击“时间参数”，把选举超时设为 1000 到 2000 ms。然后点击顶部的输入框，输入 x=9，再按 {key:Return}。</translation>
     </message>
+    <message>
+        <source>The election timer of S3 has expired. S3 becomes a candidate: it starts term 1, votes for itself, and asks the other servers for their votes. The diamonds are these requests, called RequestVote.
+
+Terms are numbered periods of time. Each term begins with an election.</source>
+        <translation>S3 的选举计时器到期，S3 成为候选者：进入任期 1，先投自己一票，再向其他服务器请求投票。图中的菱形就是这些请求，叫作 RequestVote。
+
+任期是带编号的时间段，每个任期都从一次选举开始。</translation>
+    </message>
+    <message>
+        <source>It resumes next. What is its role before it reads any message?</source>
+        <translation>接下来它会恢复运行。在读到任何消息之前，它是什么角色？</translation>
+    </message>
+    <message>
+        <source>Candidate</source>
+        <translation>候选者</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>跟随者</translation>
+    </message>
+    <message>
+        <source>It resumed as the leader of term 1. Then it read a message of term 2, which had been waiting for it, and became a follower.
+
+So there can be two leaders for a short time, but never two in the same term.</source>
+        <translation>它恢复时仍是任期 1 的领导者，读到一条早已在等它的任期 2 的消息后，才变成跟随者。
+
+所以短时间内可能同时有两个领导者，但绝不会在同一任期。</translation>
+    </message>
+    <message>
+        <source>Every timeout becomes exactly 150 ms, and the leader crashes.</source>
+        <translation>所有选举超时都改为正好 150 ms，领导者崩溃。</translation>
+    </message>
+    <message>
+        <source>After a rejection the leader goes back: to the end of a shorter log, as for b and e, or before the conflicting term, as for f. It repeats this until it finds an entry that both logs have. Then it sends all entries after that one.</source>
+        <translation>被拒绝后，领导者往回退：退到较短日志的末尾，如 b 和 e；或者退到冲突的任期之前，如 f。如此重复，直到找到双方日志都有的条目，再发送它之后的所有条目。</translation>
+    </message>
+    <message>
+        <source>The last replies arrive.</source>
+        <translation>最后几条回复送达。</translation>
+    </message>
+    <message>
+        <source>S5 crashes. S1 restarts, and S2 and S3 elect it for term 4.</source>
+        <translation>S5 崩溃。S1 重启，由 S2 和 S3 选为任期 4 的领导者。</translation>
+    </message>
+    <message>
+        <source>S5 has crashed. S1 was restarted and is the leader of term 4. The wall cuts it off from S4 and S5, but it has sent entry 2 to S3.
+
+Now S1, S2 and S3 have the entry: three of five, a majority. But it stays dashed, because the leader does not commit it. The entry is of term 2, as its number and colour show, and S1 leads term 4.</source>
+        <translation>S5 崩溃了。S1 重启后成为任期 4 的领导者。红墙把它与 S4、S5 隔开，但它已把条目 2 复制给了 S3。
+
+现在 S1、S2 和 S3 都有这个条目，五台中有三台，已是多数派。但它仍是虚线，领导者没有提交它。从数字和颜色可以看出，条目属于任期 2，而 S1 的任期是 4。</translation>
+    </message>
+    <message>
+        <source>The links are healed, and S5 restarts. Its first election fails.</source>
+        <translation>链路修复，S5 重启。它的第一次选举失败。</translation>
+    </message>
+    <message>
+        <source>S5 finds out where the other logs differ from its own.</source>
+        <translation>S5 查出其他日志从哪里开始与自己的不同。</translation>
+    </message>
+    <message>
+        <source>This is the same command again. The servers have applied it already.</source>
+        <translation>这还是同一条命令。服务器已经应用过它了。</translation>
+    </message>
+    <message>
+        <source>Will “pay 5” be applied twice?</source>
+        <translation>“pay 5”会被应用两次吗？</translation>
+    </message>
+    <message>
+        <source>Each command has a serial number. For each client, the servers store the number and the result of the last applied command. So the leader recognises the repeated command and just sends the reply again.
+
+Here the log has “pay 5” only once. A Raft may also append it again, and skip it when it applies the log.</source>
+        <translation>每条命令都带序列号。服务器为每个客户端记下最后应用的序列号和结果。领导者据此认出重复的命令，只把回复再发一遍。
+
+这里的日志只有一条“pay 5”。Raft 的实现也可以再追加一次，等应用日志时再跳过它。</translation>
+    </message>
+    <message>
+        <source>The other two servers elect a leader.</source>
+        <translation>另外两台服务器选出领导者。</translation>
+    </message>
+    <message>
+        <source>Several crowns have the same colour: this term has several leaders. Each of them accepts commands, so their logs can get different entries with the same index and term. The guarantee Election Safety is violated.
+
+The rule “One vote per term” prevents this.</source>
+        <translation>几顶王冠颜色相同，说明同一任期有多个领导者。它们都接受命令，所以各自的日志里可能出现索引和任期相同、内容却不同的条目。这违反了“选举安全性”。
+
+“每任期一票”这条规则防的就是这种情况。</translation>
+    </message>
+    <message>
+        <source>The rule is enabled. All servers restart, and elect a leader.</source>
+        <translation>规则已启用。所有服务器重启，并选出领导者。</translation>
+    </message>
+    <message>
+        <source>C1 sends “pay 5”, and the leader commits it.</source>
+        <translation>C1 发送“pay 5”，领导者将它提交。</translation>
+    </message>
+    <message>
+        <source>The rule is enabled. S5 is cut off, and the others commit x=1 and x=2.</source>
+        <translation>规则已启用。S5 被断开，其他服务器提交 x=1 和 x=2。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 commit a command without S3.</source>
+        <translation>S1 和 S2 在没有 S3 的情况下提交一条命令。</translation>
+    </message>
+    <message>
+        <source>S2 is elected, and S3 catches up.</source>
+        <translation>S2 当选，S3 追上进度。</translation>
+    </message>
+    <message>
+        <source>S2 and S3 elect a leader. There, C1 sets x to 2.</source>
+        <translation>S2 和 S3 选出领导者。C1 在那一侧把 x 设为 2。</translation>
+    </message>
+    <message>
+        <source>The rule is enabled, and S1 leads again. Reads now use a lease.</source>
+        <translation>规则已启用，S1 重新成为领导者。读请求现在使用租约。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 start, and get the log. S3 appends the joint configuration.</source>
+        <translation>S4 和 S5 启动并获得日志。S3 追加联合配置。</translation>
+    </message>
+    <message>
+        <source>C1 has read the balance again, and its card shows the answer. An acknowledged write is on a majority, so every new leader has it.</source>
+        <translation>C1 再次读取了余额，结果显示在它的卡片上。已确认的写入存储在多数成员上，所以每个新领导者都有它。</translation>
+    </message>
+    <message>
+        <source>S3 catches up, and no further election follows.</source>
+        <translation>S3 追上进度，此后不再有选举。</translation>
+    </message>
+    <message>
+        <source>The link is healed, and S3 becomes the leader again.</source>
+        <translation>链路修复，S3 重新成为领导者。</translation>
+    </message>
+    <message>
+        <source>S1 asks again and again.</source>
+        <translation>S1 一再询问。</translation>
+    </message>
+    <message>
+        <source>S1 and S3 keep asking, and C1 keeps sending x=1.</source>
+        <translation>S1 和 S3 不断询问，C1 不断发送 x=1。</translation>
+    </message>
+    <message>
+        <source>The heartbeats have stopped, so a pre-vote succeeds.</source>
+        <translation>心跳已停止，于是一次预投票成功。</translation>
+    </message>
+    <message>
+        <source>The new leader commits x=1, and C1 gets its reply.</source>
+        <translation>新领导者提交 x=1，C1 收到回复。</translation>
+    </message>
+    <message>
+        <source>S1 restarts, is elected, and appends a no-op.</source>
+        <translation>S1 重启、当选，并追加 no-op。</translation>
+    </message>
+    <message>
+        <source>S1 is elected again, and all servers apply their logs.</source>
+        <translation>S1 再次当选，所有服务器应用各自的日志。</translation>
+    </message>
+    <message>
+        <source>S2 restarts with the lazy setting. S3 is paused and cut off.</source>
+        <translation>S2 以延迟刷盘的设置重启。S3 被暂停并断开。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 commit x=2.</source>
+        <translation>S1 和 S2 提交 x=2。</translation>
+    </message>
+    <message>
+        <source>The disk of S1 recovers, and S1 becomes the leader again.</source>
+        <translation>S1 的磁盘恢复正常，S1 重新成为领导者。</translation>
+    </message>
+    <message>
+        <source>S2 now leads without “pay 5”, and its next entry would overwrite it. A test would fail only then, far from the cause.
+
+To record your own Raft, read “Debug your own Raft” in the manual.</source>
+        <translation>S2 现在是领导者，却没有“pay 5”，它的下一个条目会将其覆盖。测试要到那时才会失败，离起因已经很远。
+
+要记录你自己的 Raft，请阅读手册中的“Debug your own Raft”。</translation>
+    </message>
 </context>
 <context>
     <name>LessonShelf</name>
@@ -7126,6 +7230,14 @@ An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.<
 </context>
 <context>
     <name>Notice</name>
+    <message>
+        <source>Fast forward</source>
+        <translation>快进</translation>
+    </message>
+    <message>
+        <source>Events lists the steps.</source>
+        <translation>“事件”列出了这些步骤。</translation>
+    </message>
     <message>
         <source>%1 → %2: %3 is lost.</source>
         <translation>%1 → %2：%3 丢失。</translation>
@@ -16344,6 +16456,18 @@ Double-click: continue this branch</source>
 </context>
 <context>
     <name>flotilla::LessonPanel</name>
+    <message>
+        <source>Task</source>
+        <translation>任务</translation>
+    </message>
+    <message>
+        <source>Free play</source>
+        <translation>自由操作</translation>
+    </message>
+    <message>
+        <source>The lesson is finished, and the run is yours.</source>
+        <translation>课程已结束，这次运行交给你了。</translation>
+    </message>
     <message>
         <source>All lessons</source>
         <translation>所有课程</translation>

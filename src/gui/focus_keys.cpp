@@ -19,6 +19,12 @@ bool isMove(int key)
     return key >= Qt::Key_Home && key <= Qt::Key_PageDown;
 }
 
+bool movesTime(int key)
+{
+    return key == Qt::Key_Space || key == Qt::Key_Period || key == Qt::Key_Comma
+           || key == Qt::Key_PageUp || key == Qt::Key_PageDown || key == Qt::Key_F5;
+}
+
 bool hasMoves(const QWidget *widget)
 {
     return qobject_cast<const QAbstractScrollArea *>(widget)
@@ -66,6 +72,10 @@ FocusKeys::FocusKeys(QWidget *window) : QObject(window)
 
 bool FocusKeys::eventFilter(QObject *watched, QEvent *event)
 {
+    if (event->type() == QEvent::MouseButtonPress)
+        m_isKeyboardInUse = false;
+    else if (event->type() == QEvent::ShortcutOverride)
+        m_isKeyboardInUse = m_isKeyboardInUse || !movesTime(static_cast<QKeyEvent *>(event)->key());
     if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::FocusIn)
         return false;
     auto *widget = qobject_cast<QWidget *>(watched);

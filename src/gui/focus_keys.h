@@ -24,6 +24,10 @@ public:
     /// For all that stands in this window.
     explicit FocusKeys(QWidget *window);
 
+    /// True if a key has been pressed since the last click. The keys that move time do not count,
+    /// since they go along with a mouse.
+    [[nodiscard]] bool isKeyboardInUse() const { return m_isKeyboardInUse; }
+
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
@@ -31,6 +35,7 @@ private:
     [[nodiscard]] bool isFor(const QWidget *widget, const QKeyEvent &key) const;
 
     QPointer<QWidget> m_byKeyboard; ///< was given the focus by a key
+    bool m_isKeyboardInUse = false;
 };
 
 } // namespace flotilla

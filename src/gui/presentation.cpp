@@ -1,6 +1,7 @@
 #include "gui/presentation.h"
 
 #include "gui/appearance.h"
+#include "gui/panels/lesson_panel.h"
 #include "gui/side_panel.h"
 
 #include <QApplication>
@@ -69,14 +70,20 @@ void Presentation::end()
 
 std::function<void()> Presentation::effectOf(int key)
 {
-    const auto either = [&on = *m_commands](CommandId first, CommandId second) {
-        return [&on, first, second] { on[on[first]->isEnabled() ? first : second]->trigger(); };
+    LessonPanel *lesson = m_side->lessons();
+    const auto either = [this, lesson](void (LessonPanel::*inLesson)(), CommandId otherwise) {
+        return [this, lesson, inLesson, otherwise] {
+            if (!lesson->isOpen())
+                return (*m_commands)[otherwise]->trigger();
+            m_side->turnTo(CommandId::ShowLessons);
+            (lesson->*inLesson)();
+        };
     };
     switch (key) {
     case Qt::Key_PageDown:
-        return either(CommandId::LessonNext, CommandId::NextStep);
+        return either(&LessonPanel::presentNext, CommandId::NextStep);
     case Qt::Key_PageUp:
-        return either(CommandId::LessonBack, CommandId::PreviousStep);
+        return either(&LessonPanel::presentPrevious, CommandId::PreviousStep);
     case Qt::Key_Escape:
         return [this] { end(); };
     default:
@@ -90,12 +97,13 @@ bool Presentation::eventFilter(QObject *watched, QEvent *event)
     const bool isKey =
         event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     const auto *widget = qobject_cast<QWidget *>(watched);
-    if (!m_isOn || !isKey || !widget || widget->window() != m_window
-        || qobject_cast<const QLineEdit *>(widget))
+    if (!m_isOn || !isKey || !widget || widget->window() != m_window)
         return QObject::eventFilter(watched, event);
     const auto *key = static_cast<QKeyEvent *>(event);
     const std::function<void()> effect = effectOf(key->key());
-    if (!effect || key->modifiers() & ~Qt::KeypadModifier)
+    const bool leavesField =
+        key->key() == Qt::Key_Escape && qobject_cast<const QLineEdit *>(widget);
+    if (!effect || leavesField || key->modifiers() & ~Qt::KeypadModifier)
         return QObject::eventFilter(watched, event);
     event->accept();
     if (event->type() == QEvent::KeyPress)

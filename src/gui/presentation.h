@@ -16,7 +16,7 @@ class SidePanel;
 
 /// Shows the cluster to a class: large type, full screen, no menus, and the keys of a presenter's remote.
 ///
-/// Page Down goes on, Page Up goes back, B or a full stop slows down. Whatever was open before comes back at
+/// Page Down goes on by one step or page, and Page Up goes back. Whatever was open before comes back at
 /// the end.
 class Presentation : public QObject {
     Q_OBJECT

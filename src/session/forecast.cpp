@@ -31,22 +31,30 @@ void Forecast::playOn()
     m_timeline = m_engine.timeline();
 }
 
-StepEnd Forecast::endAfter(StoryPlace from, Gait gait, IdleRounds rounds)
+StepEnd Forecast::endAfter(StoryPlace from, Gait gait, IdleRounds rounds, bool showsStep)
 {
-    auto end = nextStepEnd(m_timeline, from, gait, rounds);
-    while (!(end && end->isCertain) && !m_isOver
-           && m_timeline.end() <= from.moment + kMostIdleMoments) {
+    auto end = nextStepEnd(m_timeline, from, gait, rounds, showsStep);
+    const Lesson *lesson = m_driver.lesson();
+    while ((!(end && end->isCertain) || (lesson != nullptr && lesson->isInFastForward()))
+           && !m_isOver && m_timeline.end() <= from.moment + kMostIdleMoments) {
         playOn();
-        end = nextStepEnd(m_timeline, from, gait, rounds);
+        end = nextStepEnd(m_timeline, from, gait, rounds, showsStep);
     }
     const Instant frontier = m_timeline.frontier();
     if (m_isAtPage && !(end && (end->isCertain || end->text == StepEnd::Text::TellsStep)))
-        return {{m_timeline.end() - 1, frontier, from.steps}, StepEnd::Text::TellsState, frontier};
+        return pageEnd(m_timeline, {m_timeline.end() - 1, frontier});
     if (end)
         return *end;
     const Instant soon = from.at + kEmptyStep;
     return quietEnd(m_timeline, from,
                     rounds == IdleRounds::Together && frontier > soon ? frontier : soon);
+}
+
+std::span<const FastForward> Forecast::fastForwards()
+{
+    const Lesson *lesson = m_driver.lesson();
+    return lesson != nullptr ? std::span(lesson->state()->fastForwards)
+                             : std::span<const FastForward>();
 }
 
 bool Forecast::continues(const Timeline &run) const

@@ -6,6 +6,7 @@
 #include "sim/pure_engine.h"
 
 #include <cstdint>
+#include <span>
 
 namespace flotilla {
 
@@ -15,8 +16,10 @@ class Forecast {
 public:
     Forecast(const BackendCheckpoint &from, Driver driver);
 
-    /// Returns the next end after a place of the run.
-    [[nodiscard]] StepEnd endAfter(StoryPlace from, Gait gait, IdleRounds rounds);
+    /// Returns the next end after a place of the run, as nextStepEnd().
+    [[nodiscard]] StepEnd endAfter(StoryPlace from, Gait gait, IdleRounds rounds, bool showsStep);
+    /// Returns those of the lesson, as far as it has looked.
+    [[nodiscard]] std::span<const FastForward> fastForwards();
     /// Returns the run as far as it has looked.
     [[nodiscard]] const Timeline &timeline() const { return m_timeline; }
     /// True if it can tell more about a run that has come so far.

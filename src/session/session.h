@@ -76,8 +76,8 @@ public:
     /// Pauses a run to a stop condition.
     void cancel();
     void setAutopilot(const Autopilot &autopilot);
-    /// Solves the current task of a lesson.
-    void help();
+    /// Solves the current task of a lesson. isStep: plays only its first step.
+    void help(bool isStep = false);
     void act(const Action &action);
     /// The next action belongs to the same click as the last one, and is undone with it.
     void joinNextAction();
@@ -175,10 +175,13 @@ private:
     void finishStop(SessionRun &run, Instant since, StopCondition::Kind kind);
     /// Reacts to the result of letting time pass: errors, violations, and what a lesson asks for.
     void check(SessionRun &run, const Result<Done> &result);
+    void pauseForViolation(SessionRun &run);
     [[nodiscard]] bool holdsOn(SessionRun &run, const Result<Done> &result);
 
     // session_steps.cpp
-    [[nodiscard]] bool isTelling(const SessionRun &run) const;
+    void beginStep(SessionRun &run);
+    [[nodiscard]] bool playsSteps(SessionRun &run) const;
+    [[nodiscard]] bool isTelling(SessionRun &run) const;
     void planStep(SessionRun &run);
     void advanceInSteps(SessionRun &run, double seconds);
     void reachEnd(SessionRun &run, StepEnd end);

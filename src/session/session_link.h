@@ -62,7 +62,7 @@ Q_SIGNALS:
     void skipRequested();
     void cancelRequested();
     void autopilotRequested(const flotilla::Autopilot &autopilot);
-    void helpRequested();
+    void helpRequested(bool isStep);
     void actionRequested(const flotilla::Action &action);
     void joinRequested();
     void backendRequested(const flotilla::BackendRequest &request);

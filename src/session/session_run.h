@@ -69,6 +69,11 @@ struct SessionRun {
     {
         return !can().isRealTime() && backend->phase() == Backend::Phase::Busy;
     }
+    /// True once a lesson has shown a page.
+    [[nodiscard]] bool hasPages()
+    {
+        return driver.lesson() != nullptr && !driver.lesson()->state()->pages.empty();
+    }
     /// To be called when the future may differ from the forecast.
     void dropPlan()
     {

@@ -30,17 +30,33 @@ void Session::playStep()
             return beginRunAhead(run);
         if (m_isStepping)
             return advanceInSteps(run, std::numeric_limits<double>::infinity());
-        m_stop.reset();
-        run.clock.forgetAim();
-        setPlaying(true);
-        m_isStepping = true;
+        if (const Runner *script = run.driver.script();
+            script != nullptr && script->hasAnswers() && script->needsAction(*run.backend))
+            return Q_EMIT waitsForTask();
+        beginStep(run);
     });
 }
 
-/// True while Play or Step goes through the steps of a run whose future is known.
-bool Session::isTelling(const SessionRun &run) const
+void Session::beginStep(SessionRun &run)
 {
-    return m_isPlaying && !m_stop && run.can().repeats && (m_isStepping || m_pacer.playsSteps());
+    m_stop.reset();
+    run.clock.forgetAim();
+    setPlaying(true);
+    m_isStepping = true;
+}
+
+/// A fast-forward of a lesson has its own speed, also if the user has chosen a constant one.
+bool Session::playsSteps(SessionRun &run) const
+{
+    const Lesson *lesson = run.driver.lesson();
+    return run.can().repeats
+           && (m_pacer.playsSteps() || (lesson != nullptr && lesson->isInFastForward()));
+}
+
+/// True while Play or Step goes through the steps of a run whose future is known.
+bool Session::isTelling(SessionRun &run) const
+{
+    return m_isPlaying && !m_stop && run.can().repeats && (m_isStepping || playsSteps(run));
 }
 
 void Session::planStep(SessionRun &run)
@@ -53,7 +69,8 @@ void Session::planStep(SessionRun &run)
     }
     const Gait gait = m_isStepping ? Gait::Step : Gait::Play;
     const bool isDriven = run.driver.script() != nullptr || run.driver.autopilot().on;
-    const IdleRounds rounds = isDriven && !m_isStepping ? IdleRounds::Together : IdleRounds::Each;
+    const IdleRounds rounds =
+        isDriven && (!m_isStepping || run.hasPages()) ? IdleRounds::Together : IdleRounds::Each;
     const StoryPlace from = run.told(past);
     // No step is faster than real time, which is the next speed of the slider.
     const double fastest = 1 / m_pacer.pace();
@@ -62,8 +79,12 @@ void Session::planStep(SessionRun &run)
                              nextStepEnd(past, from, gait, rounds)
                                  .value_or(quietEnd(past, from, from.at + kBlindStep)),
                              gait, fastest);
-    const StepEnd end = run.forecast->endAfter(from, gait, rounds);
-    run.clock.aim(run.forecast->timeline(), from.at, end, gait, fastest);
+    const StepEnd end =
+        run.forecast->endAfter(from, gait, rounds, run.clock.showsStep() || !run.hasPages());
+    const Timeline &ahead = run.forecast->timeline();
+    run.clock.aim(ahead, from.at,
+                  run.clock.withFastForwards(ahead, from, end, gait, run.forecast->fastForwards()),
+                  gait, fastest);
 }
 
 /// seconds: of the wall clock.
@@ -81,7 +102,7 @@ void Session::advanceInSteps(SessionRun &run, double seconds)
         else if (run.clock.now() > run.now())
             check(run, run.driver.advance(*run.backend, run.clock.now()));
         run.notePlace();
-    } while (m_isPlaying && m_pacer.playsSteps() && seconds > 0 && !run.waitsForFiles()
+    } while (m_isPlaying && playsSteps(run) && seconds > 0 && !run.waitsForFiles()
              && work.nsecsElapsed() < kFrameWorkNanos);
 }
 
@@ -98,14 +119,15 @@ void Session::reachEnd(SessionRun &run, StepEnd end)
         events = 1;
         check(run, run.driver.advance(*run.backend, place.at + Duration{1}, events));
     }
-    if (end.text != StepEnd::Text::TellsStep && canGoOn()) // to a quiet time, or to a page
+    const bool isQuiet = end.text != StepEnd::Text::TellsStep && place.at > run.now();
+    if ((isQuiet || end.text == StepEnd::Text::TellsPage) && canGoOn())
         check(run, run.driver.advance(*run.backend, std::max(place.at, run.now())));
     const std::size_t steps = run.backend->timeline().story().stepCount();
     if (steps < run.clock.steps()) // the run has not got there
         run.tellLatest();
-    const bool hasToldViolation = run.pausesWhenTold && steps == run.clock.steps();
-    run.pausesWhenTold = run.pausesWhenTold && !hasToldViolation;
-    if (m_isStepping || hasToldViolation)
+    if (run.pausesWhenTold && steps == run.clock.steps())
+        pauseForViolation(run);
+    if (m_isStepping)
         setPlaying(false);
 }
 
@@ -124,10 +146,8 @@ void Session::tellAction(SessionRun &run, std::size_t stepsBefore)
     run.notePlace();
     if (steps > stepsBefore)
         run.clock.jumpTo(past, {past.end() - 1, run.now(), stepsBefore + 1});
-    if (run.pausesWhenTold && steps == run.clock.steps()) {
-        run.pausesWhenTold = false;
-        setPlaying(false);
-    }
+    if (run.pausesWhenTold && steps == run.clock.steps())
+        pauseForViolation(run);
     if (isTelling(run))
         planStep(run);
 }

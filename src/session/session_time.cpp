@@ -76,13 +76,17 @@ void Session::step()
     });
 }
 
-void Session::help()
+void Session::help(bool isStep)
 {
-    withRun([this](SessionRun &run) {
-        if (Runner *script = run.driver.script())
-            script->help();
+    withRun([this, isStep](SessionRun &run) {
+        const Lesson *lesson = run.driver.lesson();
+        if (lesson != nullptr && lesson->state()->waits == LessonState::Waits::Task)
+            run.driver.script()->help();
         run.dropPlan();
-        setPlaying(canPlay(run));
+        if (isStep && run.can().repeats)
+            beginStep(run);
+        else
+            setPlaying(canPlay(run));
     });
 }
 
@@ -215,7 +219,7 @@ void Session::frame(SessionRun &run)
         run.backend->maintain();
     if (m_stop)
         advanceToStop(run);
-    else if (run.can().repeats && (m_isStepping || m_pacer.playsSteps()))
+    else if (isTelling(run))
         advanceInSteps(run, m_pacer.beginFrame());
     else
         advancePaced(run);
@@ -318,25 +322,19 @@ void Session::check(SessionRun &run, const Result<Done> &result)
     const bool isViolated =
         std::exchange(run.violationsSeen, violations) < violations && run.isInteractive;
     const bool isBroken = !result && result.error().fault == Fault::Environment;
-    const Lesson *lesson = run.driver.lesson();
-    const bool hasPages = lesson && !lesson->state()->pages.empty();
-    const bool wasStepping = m_isStepping;
     if (isViolated)
-        run.pausesWhenTold = isTelling(run) && !wasStepping && !hasPages && !isBroken;
-    if (isViolated ? !run.pausesWhenTold : !result)
+        run.pausesWhenTold = isTelling(run) && (!m_isStepping || run.hasPages()) && !isBroken;
+    const bool pausesNow = isViolated && !run.pausesWhenTold;
+    if (pausesNow && !m_isStepping)
+        run.tellLatest();
+    if (isViolated ? pausesNow : !result)
         setPlaying(false);
     if (isBroken)
         Q_EMIT failed(QString::fromStdString(result.error().message));
     else if (!result)
         refuse(result.error());
-    if (isViolated) {
-        if (!run.pausesWhenTold && !wasStepping)
-            run.tellLatest();
-        // A lesson that awaits the violation turns to its page, for which no time has to pass.
-        if (result && hasPages && !run.can().isRealTime()
-            && lesson->state()->waits != LessonState::Waits::Reader)
-            return check(run, run.driver.advance(*run.backend, run.now()));
-    }
+    else if (pausesNow)
+        pauseForViolation(run);
     run.driver.watchPage(*run.backend);
     const TimeWish wish = run.driver.lesson() ? run.driver.lesson()->takeWish() : TimeWish{};
     if (wish.speed)
@@ -346,6 +344,16 @@ void Session::check(SessionRun &run, const Result<Done> &result)
     setPlaying(false);
     run.tellLatest();
     run.clock.showNotice({}); // the page's text is about the state
+}
+
+/// A lesson that awaits the violation turns to its page, for which no time has to pass.
+void Session::pauseForViolation(SessionRun &run)
+{
+    run.pausesWhenTold = false;
+    setPlaying(false);
+    if (run.hasPages() && !run.can().isRealTime()
+        && run.driver.lesson()->state()->waits != LessonState::Waits::Reader)
+        check(run, run.driver.advance(*run.backend, run.now()));
 }
 
 /// Without a window, time stops after a disk error until the disk works again. Returns true while it is stopped.

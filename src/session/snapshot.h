@@ -23,6 +23,8 @@ struct Snapshot : BackendReport {
         past; ///< the step of the history that the view shows; empty if it is live
     /// The step that an animation of the history leads to; empty if none is playing.
     std::optional<std::uint64_t> glidesTo;
+    /// The page of the lesson, from 0, that the steps of the history are leading to.
+    std::optional<std::size_t> headsFor;
     bool playing = false;
     bool isStepping = false; ///< it plays only to the end of one step
     /// Where Step has let a run without a forecast go ahead. The window steps through the history

@@ -210,6 +210,7 @@ private Q_SLOTS:
               "look ledger",
               "speed 1/50",
               "speed max",
+              "speed max \"An election passes.\"",
               "try \"crash the leader\" until leaders 0 within 5s",
               "end",
               "say \"a # b\" # c"})

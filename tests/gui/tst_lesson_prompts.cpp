@@ -14,9 +14,9 @@
 using namespace flotilla;
 using test::LiteralUser;
 
-/// A reader does what the text of each task says, word by word. With FLOTILLA_WATCH=FOLDER, the
-/// reader skips no scene, prints how long each one takes, and saves a picture of each page.
-/// That includes the lessons that need etcd.
+/// A reader does what the text of each task says, word by word. FLOTILLA_KEEP=FOLDER saves a picture
+/// of each page. With FLOTILLA_WATCH=1, the reader hurries no scene, prints how long each one takes,
+/// and reads the lessons that need etcd too.
 class TestLessonPrompts : public QObject {
     Q_OBJECT
 
@@ -36,7 +36,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("number");
         for (const ShelfLesson &one : shelfLessons())
-            if (!one.file.contains(u"/etcd/") || !m_watchFolder.isEmpty()) // etcd takes its time
+            if (!one.file.contains(u"/etcd/") || m_watches) // etcd takes its time
                 QTest::addRow("%d", one.number) << one.number;
     }
 
@@ -49,9 +49,7 @@ private Q_SLOTS:
         QVERIFY(reaches(1));
         for (std::size_t page = 1; page < lesson().pageCount; ++page) {
             const QString place = QStringLiteral("%1-%2").arg(number).arg(page);
-            if (!m_watchFolder.isEmpty())
-                QVERIFY(m_user->window().grab().save(m_watchFolder + u'/' + place
-                                                     + QStringLiteral(".png")));
+            QVERIFY(keepPicture(place));
             if (auto *answer = qobject_cast<QAbstractButton *>(m_user->part("answerButton")))
                 answer->click();
             QElapsedTimer scene;
@@ -61,9 +59,10 @@ private Q_SLOTS:
                          qPrintable(place));
             if (const QString task = m_user->textOf("taskLabel"); lesson().pages.size() == page)
                 QVERIFY2(obey(task) && reaches(page + 1), qPrintable(place + u' ' + task));
-            if (!m_watchFolder.isEmpty())
+            if (m_watches)
                 qInfo("after page %s: %lld ms", qPrintable(place), scene.elapsed());
         }
+        QVERIFY(keepPicture(QStringLiteral("%1-%2").arg(number).arg(lesson().pageCount)));
     }
 
     void aFarFirstPageIsShownWhenItComes()
@@ -81,6 +80,15 @@ private Q_SLOTS:
 private:
     const LessonState &lesson() { return *m_user->window().shown().lesson; }
 
+    bool keepPicture(const QString &name)
+    {
+        const QString folder = qEnvironmentVariable("FLOTILLA_KEEP");
+        if (folder.isEmpty())
+            return true;
+        QTest::qWait(1500); // not a condition of the test: effects fade by the wall clock
+        return m_user->window().grab().save(folder + u'/' + name + QStringLiteral(".png"));
+    }
+
     /// Waits until the lesson rests at a page, or else at a task.
     bool reaches(std::size_t page, bool stopsAtTask = false)
     {
@@ -91,7 +99,7 @@ private:
         };
         const auto isThere = [&] {
             const Snapshot &shown = m_user->window().shown();
-            if (shown.playing && m_watchFolder.isEmpty())
+            if (shown.playing && !m_watches)
                 Q_EMIT m_user->window().session().speedRequested(0.9); // still in steps
             return shown.isLesson() && (hasFailed() || (!shown.playing && isShown()));
         };
@@ -181,7 +189,7 @@ private:
     }
 
     std::unique_ptr<LiteralUser> m_user;
-    QString m_watchFolder = qEnvironmentVariable("FLOTILLA_WATCH");
+    bool m_watches = qEnvironmentVariableIsSet("FLOTILLA_WATCH");
 };
 
 QTEST_MAIN(TestLessonPrompts)

@@ -231,7 +231,20 @@ private Q_SLOTS:
         QVERIFY(reader.telling().waits == LessonState::Waits::Task);
         QVERIFY(reader.engine->act(act::Crash{NodeId{0}}).ok());
         QCOMPARE(reader.readOn(), QStringLiteral("two"));
-        QVERIFY(reader.telling().pages.front().isDone);
+    }
+
+    void aTaskWithAnAnswerIsNotDoneByTime()
+    {
+        for (const bool acts : {true, false}) {
+            Reader reader("say \"one\"\ntry \"elect\" until leader\nanswer timeout S1\nsay \"two\"\n");
+            reader.readOn();
+            QVERIFY(reader.runner->needsAction(*reader.backend));
+            if (acts)
+                QVERIFY(reader.engine->act(act::Timeout{NodeId{0}}).ok()
+                        && reader.runner->takeAction(*reader.backend));
+            QCOMPARE(reader.readOn(), QStringLiteral("two"));
+            QCOMPARE(reader.telling().pages.front().isDone, acts);
+        }
     }
 
     void showsHowItIsDone()

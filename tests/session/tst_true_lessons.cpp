@@ -65,7 +65,7 @@ const std::vector<PageClaim> kPageClaims{
     {7, "elected leader of term 8", "L state=Leader currentTerm=8; b lastLogIndex=4; d lastLogIndex=12"},
     {7, "entry 10 of term 6", "L last=6.10"},
     {7, "Only d can accept", "not inflight 0 type=AppendEntriesReply success=off; inflight 0 success=off from=d"},
-    {7, "goes back by one term", "not L next.f=11"},
+    {7, "the leader goes back", "L next.b>=5 next.e=8 next.f=7"},
     {7, "eight entries were deleted", "f log=1,1,1,4,4,5,5,6,6,6"},
     {7, "two extra entries", "d lastLogIndex=12; L lastLogIndex=10"},
     {7, "all logs are identical", "b last=8.11; d last=8.11; e last=8.11; f last=8.11"},

@@ -67,6 +67,14 @@ News introduction()
             phrase("Notice", "First they elect a leader. Each ring is an election timer.")};
 }
 
+News newsOfFastForward(const std::string &what)
+{
+    return {.title = phrase("Notice", "Fast forward"),
+            .detail =
+                what.empty() ? std::string(phrase("Notice", "Events lists the steps.")) : what,
+            .isFastForward = true};
+}
+
 News newsOfUndo(const std::string &action)
 {
     return {phrase("Notice", "Undone: %1.").arg(actionWords(action)),

@@ -13,11 +13,12 @@ struct StoryStep;
 
 /// A caption: what a step of a run did, and why, in the user's language. Both texts are plain text.
 struct News {
-    std::string title = {};  ///< "" if the headline is to tell the state
-    std::string detail = {}; ///< may be empty
-    std::size_t steps = 0;   ///< of the story, that have been told so far
-    bool isStep = false;     ///< it is the caption of the last of them
-    bool isEarly = false;    ///< a violation of the same time has yet to be told
+    std::string title = {};     ///< "" if the headline is to tell the state
+    std::string detail = {};    ///< may be empty
+    std::size_t steps = 0;      ///< of the story, that have been told so far
+    bool isStep = false;        ///< it is the caption of the last of them
+    bool isEarly = false;       ///< a violation of the same time has yet to be told
+    bool isFastForward = false; ///< it stands for several steps of a lesson
 
     bool operator==(const News &) const = default;
 };
@@ -37,6 +38,8 @@ struct Telling {
 [[nodiscard]] News newsOfRoutine(const Timeline &timeline, std::uint64_t moment);
 /// Returns what Raft is for, as the first sentence of a new cluster.
 [[nodiscard]] News introduction();
+/// Returns the caption under which a part of a lesson passes quickly. what: may be empty.
+[[nodiscard]] News newsOfFastForward(const std::string &what);
 /// action: in the scenario language.
 [[nodiscard]] News newsOfUndo(const std::string &action);
 

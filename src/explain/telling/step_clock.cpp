@@ -10,6 +10,26 @@ namespace {
 
 constexpr std::size_t kLongestViolation = 140;
 
+/// A fast-forward moves for this share of its caption's time, so that its result is seen under it too.
+constexpr double kFastForwardMotion = 0.7;
+constexpr double kShortestFastForward = 1;
+
+BranchPoint endOf(const Timeline &timeline, const FastForward &fastForward)
+{
+    const std::uint64_t last = timeline.end() - 1;
+    return fastForward.to.value_or(BranchPoint{last, timeline.moment(last).at});
+}
+
+/// Returns a step as it was known at a moment.
+StoryStep stepUpTo(const Timeline &timeline, StoryStep step, std::uint64_t moment)
+{
+    while (step.facts.size() > 1 && step.last().moment > moment)
+        step.facts.pop_back();
+    if (timeline.story().stepsUpTo(moment) <= step.number + 1)
+        step.rounds = 0;
+    return step;
+}
+
 double secondsOf(Duration length)
 {
     return static_cast<double>(length.micros) / 1e6;
@@ -32,8 +52,10 @@ double momentSeconds(Duration way)
 
 } // namespace
 
-StepClock::Text StepClock::textOf(const Timeline &timeline, StoryStep step)
+StepClock::Text StepClock::textOf(const Timeline &timeline, StoryStep step) const
 {
+    if (m_page)
+        step = stepUpTo(timeline, std::move(step), m_page->moment);
     const News news = newsOf(step, timeline);
     const std::size_t steps = step.number + 1;
     // The headline of a violation may add its summary.
@@ -48,9 +70,10 @@ void StepClock::show(Text text)
     m_readingLeft = m_text.seconds;
 }
 
-void StepClock::jumpTo(const Timeline &timeline, StoryPlace place)
+void StepClock::jumpTo(const Timeline &timeline, StoryPlace place, std::optional<BranchPoint> page)
 {
     forgetAim();
+    m_page = page;
     auto step = stepShownAt(timeline, place);
     show(step ? textOf(timeline, *std::move(step)) : Text{place.steps});
 }
@@ -59,6 +82,19 @@ void StepClock::showNotice(News notice)
 {
     const double seconds = notice.title.empty() ? 0 : readingSeconds(notice.title, notice.detail);
     show({m_text.steps, {}, std::move(notice), seconds});
+}
+
+void StepClock::showFastForward(const FastForward &fastForward)
+{
+    showNotice(newsOfFastForward(fastForward.caption));
+    m_text.fastForward = fastForward.from;
+}
+
+void StepClock::jumpTo(const Timeline &timeline, const FastForward &fastForward)
+{
+    forgetAim();
+    showFastForward(fastForward);
+    m_text.steps = timeline.story().stepsUpTo(endOf(timeline, fastForward).moment);
 }
 
 void StepClock::forgetAim()
@@ -76,19 +112,46 @@ void StepClock::correct(const Timeline &ahead)
         return;
     StoryStep whole = ahead.story().step(m_text.steps - 1);
     whole.rounds = m_text.step->rounds;
-    if (newsOf(whole, ahead) != newsOf(*m_text.step, ahead))
-        show(textOf(ahead, std::move(whole)));
+    if (Text text = textOf(ahead, std::move(whole));
+        newsOf(*text.step, ahead) != newsOf(*m_text.step, ahead))
+        show(std::move(text));
 }
 
 std::optional<StepClock::Text> StepClock::textAt(const Timeline &ahead, const StepEnd &end) const
 {
     if (end.text == StepEnd::Text::TellsStep)
         return textOf(ahead, ahead.story().step(end.place.steps - 1));
-    if (end.text == StepEnd::Text::Stays || (!m_text.step && m_text.notice.title.empty()))
+    const bool tellsState =
+        end.text == StepEnd::Text::TellsState || end.text == StepEnd::Text::TellsPage;
+    if (!tellsState || (!m_text.step && m_text.notice.title.empty()))
         return std::nullopt;
     const std::uint64_t moment = end.place.moment;
     const Headline state = headlineOf(ahead.at(moment), ahead.options(moment), {}, &ahead);
     return Text{end.place.steps, {}, {}, readingSeconds(state.title, state.detail)};
+}
+
+StepEnd StepClock::withFastForwards(const Timeline &ahead, StoryPlace from, StepEnd end, Gait gait,
+                                    std::span<const FastForward> fastForwards) const
+{
+    const auto next = std::ranges::find_if(
+        fastForwards, [&](const FastForward &one) { return from.point() < endOf(ahead, one); });
+    if (next == fastForwards.end())
+        return end;
+    const BranchPoint to = endOf(ahead, *next);
+    if (end.text == StepEnd::Text::TellsPage && !(next->from < end.place.point()))
+        return end;
+    if (m_text.fastForward != next->from) {
+        if (auto early = endBefore(ahead, from, end, next->from))
+            return *std::move(early);
+        // Who has picked one of its steps in Events gets the others too.
+        if (gait == Gait::Step && from.steps > ahead.story().stepsUpTo(next->from.moment))
+            return end;
+        const BranchPoint start = from.point() < next->from ? next->from : from.point();
+        if (gait == Gait::Play && (start != from.point() || m_readingLeft > 0))
+            return {{start.moment, start.at, from.steps}, StepEnd::Text::StaysUntilRead};
+    }
+    return {placeAfter(ahead, to.moment, to.at), StepEnd::Text::TellsFastForward, from.at,
+            next->to.has_value(), *next};
 }
 
 void StepClock::aim(const Timeline &ahead, Instant from, const StepEnd &end, Gait gait,
@@ -100,28 +163,41 @@ void StepClock::aim(const Timeline &ahead, Instant from, const StepEnd &end, Gai
     m_end = end;
     m_from = from;
     m_passed = 0;
+    if (end.fastForward) {
+        if (m_text.fastForward != end.fastForward->from)
+            showFastForward(*end.fastForward);
+        const double least = end.isCertain ? kShortestFastForward : 0;
+        m_length = way == Duration{} ? 0 : std::max(least, kFastForwardMotion * m_readingLeft);
+        return;
+    }
     m_length = m_showsEachMoment && gait == Gait::Play ? momentSeconds(way) : motionSeconds(way);
     if (fastest > 0)
         m_length = std::max(m_length, secondsOf(way) / fastest);
-    if (gait == Gait::Play && m_coming)
+    if (gait == Gait::Play && (m_coming || end.text == StepEnd::Text::StaysUntilRead))
         m_length = std::max(m_length, m_readingLeft);
 }
 
 void StepClock::aimWithin(const Timeline &timeline, std::uint64_t moment, Instant from,
-                          Instant until, Gait gait, double fastest)
+                          Instant until, Gait gait, double fastest, const LessonScene &scene)
 {
     const StoryPlace place{moment, from, steps()};
-    auto end = nextStepEnd(timeline, place, gait, IdleRounds::Together);
-    const bool isLast =
-        !end || end->newsAt > until || (gait == Gait::Play && end->place.at > until);
-    if (isLast)
-        end = StepEnd{{std::max(moment, timeline.lastUpTo(until)), until, steps()}};
+    auto end = nextStepEnd(timeline, place, gait, IdleRounds::Together, showsStep() || !scene.page);
+    m_page = scene.page;
+    if (scene.page) {
+        end = end ? endBefore(timeline, place, *end, *scene.page) : std::nullopt;
+        const std::size_t told = stepsBeforePage(timeline, *scene.page);
+        if (!end || end->place.steps > told
+            || (end->place.steps == told && end->text == StepEnd::Text::TellsState))
+            end = pageEnd(timeline, *scene.page);
+    } else if (!end || end->newsAt > until || (gait == Gait::Play && end->place.at > until)) {
+        end = StepEnd{{std::max(moment, timeline.lastUpTo(until)), until, steps()},
+                      StepEnd::Text::StaysUntilRead};
+    }
+    end = withFastForwards(timeline, place, *end, gait, scene.fastForwards);
     if (m_showsEachMoment && gait == Gait::Play && moment + 1 < end->place.moment)
         if (const Instant next = timeline.moment(moment + 1).at; next < end->place.at)
             return aim(timeline, from, {{moment + 1, next, steps()}}, gait, fastest);
     aim(timeline, from, *end, gait, fastest);
-    if (isLast && gait == Gait::Play)
-        m_length = std::max(m_length, m_readingLeft);
 }
 
 double StepClock::pass(double seconds)
@@ -131,6 +207,8 @@ double StepClock::pass(double seconds)
     read(m_passed - before);
     if (m_end && m_coming && (hasArrived() || now() > m_end->newsAt))
         show(*std::exchange(m_coming, std::nullopt));
+    if (m_end && m_end->fastForward && hasArrived())
+        m_text.steps = m_end->place.steps;
     return hasArrived() ? std::max(0.0, seconds - (m_passed - before)) : 0;
 }
 

@@ -4,6 +4,7 @@
 #include "explain/telling/step_ends.h"
 
 #include <optional>
+#include <span>
 
 namespace flotilla {
 
@@ -13,18 +14,30 @@ inline constexpr double kNormalSpeed = 1.0 / 50;
 /// At a constant speed above this, steps are too short to read, and the headline tells the state.
 inline constexpr double kFastestTold = 1.0 / 20;
 
+/// What a lesson adds to the steps of its run.
+struct LessonScene {
+    std::span<const FastForward> fastForwards = {};
+    std::optional<BranchPoint> page = {}; ///< the next one
+};
+
 /// Moves the run's time through one step after another, each at one steady speed, and has the text
 /// of the headline meanwhile. In Play, a text stays until it has been read. The live run, the
 /// history and animations share it. Its seconds are those of the normal pace.
 class StepClock {
 public:
-    /// Shows the text of a place that was not planned.
-    void jumpTo(const Timeline &timeline, StoryPlace place);
+    /// Shows the text of a place that was not planned. page: the next one of a lesson.
+    void jumpTo(const Timeline &timeline, StoryPlace place, std::optional<BranchPoint> page = {});
     /// Shows a text that is no step. If it is empty, the headline tells the state.
     void showNotice(News notice);
+    /// Shows the end of a fast-forward, with its caption.
+    void jumpTo(const Timeline &timeline, const FastForward &fastForward);
     /// The future has changed, so the next plan may correct the caption.
     void forgetAim();
 
+    /// Returns an end, or else the way to the next fast-forward or through it, if that comes first.
+    [[nodiscard]] StepEnd withFastForwards(const Timeline &ahead, StoryPlace from, StepEnd end,
+                                           Gait gait,
+                                           std::span<const FastForward> fastForwards) const;
     /// Plans the way to an end. ahead: the run up to that end at least. fastest: run time per second
     /// that it must not exceed; 0 for no limit.
     void aim(const Timeline &ahead, Instant from, const StepEnd &end, Gait gait,
@@ -32,7 +45,7 @@ public:
     /// Plans the way to the next end in a recorded run, or to `until` if that comes first. There,
     /// Play waits for the reader.
     void aimWithin(const Timeline &timeline, std::uint64_t moment, Instant from, Instant until,
-                   Gait gait, double fastest = 0);
+                   Gait gait, double fastest = 0, const LessonScene &scene = {});
     /// Gives each moment of a recorded run a time in which the eye can follow it.
     void setShowsEachMoment(bool shows) { m_showsEachMoment = shows; }
     /// Returns the end that it is on its way to, or has reached.
@@ -51,6 +64,7 @@ public:
 
     /// Returns the number of steps whose captions have appeared.
     [[nodiscard]] std::size_t steps() const { return m_text.steps; }
+    [[nodiscard]] bool showsStep() const { return m_text.step.has_value(); }
     [[nodiscard]] News news(const Timeline &timeline, Telling how = {}) const;
 
 private:
@@ -59,17 +73,20 @@ private:
         std::size_t steps = 0;
         std::optional<StoryStep> step = {};
         News notice = {};
-        double seconds = 0; ///< that it takes to read
+        double seconds = 0;                          ///< that it takes to read
+        std::optional<BranchPoint> fastForward = {}; ///< its beginning, if the notice is about one
     };
 
-    [[nodiscard]] static Text textOf(const Timeline &timeline, StoryStep step);
+    [[nodiscard]] Text textOf(const Timeline &timeline, StoryStep step) const;
     [[nodiscard]] std::optional<Text> textAt(const Timeline &ahead, const StepEnd &end) const;
     void show(Text text);
+    void showFastForward(const FastForward &fastForward);
     void correct(const Timeline &ahead);
 
     Text m_text;
     std::optional<Text> m_coming;
-    bool m_isPlanned = false; ///< the text is of a step that was known to its end
+    std::optional<BranchPoint> m_page; ///< no caption tells what comes after it
+    bool m_isPlanned = false;          ///< the text is of a step that was known to its end
     bool m_showsEachMoment = false;
     double m_readingLeft = 0;
 

@@ -115,10 +115,10 @@ std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
 }
 
 std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from, Gait gait,
-                                   IdleRounds rounds)
+                                   IdleRounds rounds, bool showsStep)
 {
     const auto shown = lastStepOf(timeline, from);
-    if (gait == Gait::Step && shown && shown->last().moment > from.moment) {
+    if (gait == Gait::Step && showsStep && shown && shown->last().moment > from.moment) {
         StepEnd rest = endFor(timeline, *shown, from, gait);
         rest.text = StepEnd::Text::Stays;
         return rest;
@@ -152,6 +152,33 @@ StepEnd quietEnd(const Timeline &timeline, StoryPlace from, Instant at)
     return {{std::max(from.moment, timeline.lastUpTo(at)), at, from.steps},
             lasts(lastStepOf(timeline, from)) ? StepEnd::Text::Stays : StepEnd::Text::TellsState,
             at};
+}
+
+StepEnd pageEnd(const Timeline &timeline, const BranchPoint &page)
+{
+    return {placeAfter(timeline, page.moment, page.at), StepEnd::Text::TellsPage, page.at};
+}
+
+std::size_t stepsBeforePage(const Timeline &timeline, const BranchPoint &page)
+{
+    const StoryPlace place = placeAfter(timeline, page.moment, page.at);
+    const auto last = lastStepOf(timeline, place);
+    const bool isViolation =
+        last && last->first().as<fact::Violated>() != nullptr && last->first().at == page.at;
+    return place.steps - (isViolation ? 1 : 0);
+}
+
+std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from, StepEnd end,
+                                 const BranchPoint &limit)
+{
+    const bool isBefore = end.text == StepEnd::Text::TellsStep
+                              ? end.place.steps <= timeline.story().stepsUpTo(limit.moment)
+                              : end.place.at < limit.at;
+    if (!isBefore)
+        return std::nullopt;
+    end.place.moment = std::max(from.moment, std::min(end.place.moment, limit.moment));
+    end.place.at = std::max(from.at, std::min(end.place.at, limit.at));
+    return end;
 }
 
 StoryPlace previousStepEnd(const Timeline &timeline, StoryPlace from)

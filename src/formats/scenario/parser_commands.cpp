@@ -118,7 +118,8 @@ const std::vector<Parser::Verb> &Parser::verbs()
          "luck"},
         {"bookmark", &Parser::withOneText<line::Bookmark>, When::Always,
          "put a flag on the timeline", "bookmark \"TEXT\""},
-        {"speed", &Parser::readSpeed, When::Always, "set the window's speed", "speed 1/50|max"},
+        {"speed", &Parser::readSpeed, When::Always,
+         "set the window's speed, or fast-forward a lesson", "speed 1/50|max [\"CAPTION\"]"},
         {"ask", &Parser::readAsk, When::SetUp, "ask the reader for a prediction",
          "ask \"QUESTION\" \"WRONG\" right=\"RIGHT\" .. [because=\"REASON\"]\n"
          "ask \"QUESTION\" server S1 ..|FIELD=VALUE .. [because=\"REASON\"]\n"

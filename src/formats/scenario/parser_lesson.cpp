@@ -50,10 +50,15 @@ Parser::Reading Parser::readLook()
 Parser::Reading Parser::readSpeed()
 {
     const Word *word = take(QStringLiteral("a speed, such as 1/50,"));
+    if (word && word->is(u"max")) {
+        const auto caption =
+            atEnd() ? std::optional(QString()) : takeText(QStringLiteral("a caption"));
+        if (!caption || !expectEnd())
+            return std::nullopt;
+        return line::Speed{std::numeric_limits<double>::infinity(), *caption};
+    }
     if (!word || !expectEnd())
         return std::nullopt;
-    if (word->is(u"max"))
-        return line::Speed{std::numeric_limits<double>::infinity()};
     const QStringList parts = word->raw.split(u'/');
     bool ok = parts.size() <= 2 && word->isPlain();
     double speed = ok ? parts[0].toDouble(&ok) : 0;

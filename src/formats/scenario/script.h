@@ -165,6 +165,7 @@ struct Bookmark {
 };
 struct Speed {
     double speed = 0; ///< virtual time a wall-clock time; infinity: as fast as it can
+    QString caption = {}; ///< of what passes that fast in a lesson
 };
 struct Try {
     QString text;

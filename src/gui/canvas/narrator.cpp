@@ -35,7 +35,7 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
                                 .arg(QString::fromStdString(leader->name))
                                 .toStdString();
     const bool restsAtPage = // its text is about the state
-        snapshot.lesson && !snapshot.playing
+        snapshot.lesson && !snapshot.playing && !snapshot.headsFor && !snapshot.news.isFastForward
         && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)
                > 0;
     if (!restsAtPage)

@@ -95,8 +95,7 @@ LessonPanel::LessonPanel(SessionLink *link, Selection *selection, Commands *comm
     m_help->setObjectName(QStringLiteral("helpButton"));
     m_help->setCheckable(false);
     commands->when(CommandId::LessonNext, this, [this] { isAside() ? comeBack() : goNext(); });
-    commands->when(CommandId::LessonBack, this,
-                   [this] { isAside() ? comeBack() : turnTo(pageNow() - 1); });
+    commands->when(CommandId::LessonBack, this, [this] { isAside() ? comeBack() : goBack(); });
     m_luck = new LuckView(link, this);
     m_ui->pageColumn->insertWidget(m_ui->pageColumn->indexOf(m_ui->textLabel) + 1, m_luck);
     m_predictions = new Predictions(m_ui->pageColumn, m_ui->nextButton);
@@ -129,7 +128,7 @@ LessonPanel::LessonPanel(SessionLink *link, Selection *selection, Commands *comm
         if (m_telling->strayedAt)
             recover();
         else
-            Q_EMIT session().helpRequested();
+            Q_EMIT session().helpRequested(false);
     });
     connect(m_ui->shelf, &LearnHome::lessonChosen, this, &LessonPanel::open);
     connect(link, &SessionLink::aboutToSwitch, this,
@@ -160,6 +159,10 @@ bool LessonPanel::event(QEvent *event)
         return Panel::event(event);
     if (isOpen())
         showTask();
+    if (isOpen() && event->type() == QEvent::Show && !event->spontaneous()) {
+        m_led = {};
+        leadFocus(false);
+    }
     return Panel::event(event);
 }
 
@@ -206,6 +209,7 @@ void LessonPanel::setTheme(const Theme &theme)
 void LessonPanel::beginRun()
 {
     m_cue.reset();
+    m_led = {};
     m_looks.clear();
     selection().light({});
 }
@@ -214,7 +218,7 @@ void LessonPanel::showSnapshot(const Snapshot &snapshot)
 {
     const bool isFirst = !m_cue;
     const Cue cue{snapshot.lesson, snapshot.branches, snapshot.playing, snapshot.past,
-                  snapshot.glidesTo};
+                  snapshot.glidesTo, snapshot.headsFor};
     const bool isNews = std::exchange(m_cue, cue) != cue;
     const int branch = snapshot.branches ? snapshot.branches->current : 1;
     const bool isTold = snapshot.isLesson();
@@ -236,6 +240,8 @@ void LessonPanel::showSnapshot(const Snapshot &snapshot)
         if (snapshot.traceFile.isEmpty()) // else all pages are there before they are read
             keepProgress(*m_telling, !shown().can.isRealTime());
     }
+    if (isTold && snapshot.headsFor)
+        noteTurn(*snapshot.headsFor);
     if (hasBegun)
         m_ui->stack->setCurrentWidget(m_ui->lesson);
     if (isNews)
@@ -244,134 +250,17 @@ void LessonPanel::showSnapshot(const Snapshot &snapshot)
         Q_EMIT turned();
 }
 
-/// The last one that had been told at the instant that is shown.
-std::size_t LessonPanel::pageNow() const
-{
-    const auto &pages = m_telling->pages;
-    std::size_t page = pages.size() - 1;
-    while (shown().past && page > 0
-           && pages[page].moment > shown().glidesTo.value_or(shown().past->number))
-        --page;
-    return m_turnedTo < pages.size() && pages[m_turnedTo].moment == pages[page].moment ? m_turnedTo
-                                                                                       : page;
-}
-
-bool LessonPanel::isAstray() const
-{
-    const auto &since = m_telling->strayedAt;
-    return since
-           && (!shown().past || shown().glidesTo.value_or(shown().past->number) >= *since);
-}
-
-bool LessonPanel::isBetweenPages() const
-{
-    if (isDemonstration(shown()) || shown().glidesTo) // such a page tells what is being played
-        return false;
-    const LessonState::Page &page = m_telling->pages[pageNow()];
-    if (shown().past)
-        return shown().past->number > page.moment && shown().view->now > page.at;
-    return !m_telling->isOver && (shown().playing || m_telling->waits == LessonState::Waits::No);
-}
-
-LessonPanel::Next LessonPanel::next() const
-{
-    if (m_telling != shown().lesson)
-        return Next::Return;
-    if (isAstray() && !m_telling->isOver)
-        return Next::Recover;
-    const bool isLive = !shown().past || shown().glidesTo == shown().timeline.end() - 1;
-    if (!isLive || pageNow() + 1 < m_telling->pages.size())
-        return Next::Turn;
-    if (!m_telling->trouble.isEmpty())
-        return Next::Restart;
-    if (m_telling->isOver)
-        return lessonAfter(m_telling->file).isEmpty() ? Next::Shelf : Next::NextLesson;
-    if (m_telling->waits == LessonState::Waits::Task)
-        return Next::Nothing;
-    return shown().playing ? Next::Skip : Next::GoOn;
-}
-
-QString LessonPanel::nextWords() const
-{
-    if (!isAside() && m_predictions->isWaiting())
-        return isQuestionBelow() ? tr("To the question") : tr("Skip question");
-    switch (isAside() ? Next::Return : next()) {
-    case Next::Nothing:
-    case Next::Turn:
-    case Next::GoOn:
-        return tr("Next");
-    case Next::Skip:
-        return tr("Skip ahead");
-    case Next::Return:
-        return tr("Continue");
-    case Next::Recover:
-        return tr("Back to the page");
-    case Next::Restart:
-        return tr("Begin again");
-    case Next::NextLesson:
-        return tr("Next lesson");
-    case Next::Shelf:
-        return m_wayBack.isEmpty() ? tr("All lessons") : m_wayBack;
-    }
-    return {};
-}
-
-void LessonPanel::goNext()
-{
-    if (m_predictions->isWaiting()) {
-        if (isQuestionBelow())
-            return m_ui->pageArea->verticalScrollBar()->triggerAction(QScrollBar::SliderToMaximum);
-        m_predictions->answer(std::nullopt);
-        if (next() != Next::GoOn && next() != Next::Turn)
-            return; // the page's task, or its own verdict, comes first
-    }
-    switch (next()) {
-    case Next::Nothing:
-        return;
-    case Next::Turn:
-        return turnTo(std::min(pageNow() + 1, m_telling->pages.size() - 1));
-    case Next::GoOn:
-        if (shown().glidesTo)
-            Q_EMIT session().instantRequested(Instant::never());
-        return Q_EMIT session().playRequested();
-    case Next::Skip:
-        return Q_EMIT session().skipRequested();
-    case Next::Return:
-        return Q_EMIT session().goToBranchRequested(m_branch);
-    case Next::Recover:
-        return recover();
-    case Next::Restart:
-        return Q_EMIT pageRequested(1);
-    case Next::NextLesson:
-        return open(lessonAfter(m_telling->file));
-    case Next::Shelf:
-        return m_wayBack.isEmpty() ? choose() : Q_EMIT wayBackRequested();
-    }
-}
-
-void LessonPanel::turnTo(std::size_t page)
-{
-    m_turnedTo = page;
-    const LessonState::Page &to = m_telling->pages[page];
-    if (page + 1 == m_telling->pageCount)
-        keepProgress(*m_telling, !shown().can.isRealTime());
-    if (page + 1 == m_telling->pages.size())
-        Q_EMIT session().glideRequested(shown().timeline.end() - 1,
-                                        Instant::never()); // the present
-    else
-        Q_EMIT session().glideRequested(to.moment, to.at);
-    showPage();
-}
-
 void LessonPanel::showPage()
 {
     const std::size_t page = isOpen() ? pageNow() : 0;
+    const bool hadFocus = hasOwnFocus();
+    const bool leadsBack = page > 0 || (isOpen() && isBetweenPages());
     m_ui->foot->setVisible(isOpen());
     showQuestion();
     const bool leadsOn =
         isAside() || (isOpen() && next() != Next::Nothing) || m_predictions->isWaiting();
     commands()[CommandId::LessonNext]->setEnabled(leadsOn);
-    commands()[CommandId::LessonBack]->setEnabled(isAside() || page > 0);
+    commands()[CommandId::LessonBack]->setEnabled(isAside() || leadsBack);
     commands()[CommandId::LessonRestart]->setEnabled(isOpen());
     if (!isOpen()) {
         if (m_ui->stack->currentWidget() == m_ui->lesson)
@@ -396,11 +285,10 @@ void LessonPanel::showPage()
     }
     m_ui->placeLabel->setText(tr("%1 of %2").arg(page + 1).arg(m_telling->pageCount));
     m_ui->nextButton->setText(nextWords());
-    if (!leadsOn)
-        m_ui->nextButton->clearFocus(); // it would go to "Back"
     m_ui->nextButton->setEnabled(leadsOn);
-    m_ui->backButton->setEnabled(page > 0);
+    m_ui->backButton->setEnabled(leadsBack);
     showTask();
+    leadFocus(hadFocus);
     pointAt(holds ? looksOf(m_telling->pages[page]) : QStringList());
     const LessonState::Page &current = m_telling->pages[page];
     if (!current.looks.contains(u"luck") || !shown().can.repeats)
@@ -409,7 +297,7 @@ void LessonPanel::showPage()
         m_luck->ask(*wait);
 }
 
-bool LessonPanel::isQuestionBelow() const
+bool LessonPanel::hasMoreBelow() const
 {
     const QScrollBar *bar = m_ui->pageArea->verticalScrollBar();
     return bar->maximum() - bar->value() > 2 * m_ui->textLabel->fontMetrics().height();
@@ -459,11 +347,16 @@ void LessonPanel::showTask()
 {
     const LessonState::Page &page = m_telling->pages[pageNow()];
     const Next leads = next();
-    QString caption = page.isDone ? tr("✓ Done") : tr("Your turn");
+    QString caption = page.isDone              ? tr("✓ Done")
+                      : leads == Next::Nothing ? tr("Your turn")
+                                               : tr("Task");
     QString words = lessonText(page.task);
     if (leads == Next::Return) {
         caption = tr("Another branch is open");
         words = tr("This branch is not part of the lesson. The lesson is kept where you left it.");
+    } else if (isAstray() && m_telling->isOver && m_telling->trouble.isEmpty()) {
+        caption = tr("Free play");
+        words = tr("The lesson is finished, and the run is yours.");
     } else if (isAstray()) {
         caption = tr("The run has left the lesson");
         words = m_telling->difference.isEmpty()

@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <tuple>
+#include <utility>
 
 namespace flotilla {
 
@@ -52,6 +53,12 @@ public:
     /// From where it was left.
     void open(const QString &file);
 
+    /// Does the next thing for a presenter: scrolls, skips the question, does the task, or plays one
+    /// step. It stays at the last page.
+    void presentNext();
+    /// Goes back by one step or page, but not before the first page.
+    void presentPrevious();
+
     /// True if the page is about the circle alone.
     [[nodiscard]] bool showsCircleAlone() const { return m_looks.contains(u"circle"); }
     /// True if the page is about the terms of entries, so that they are drawn large.
@@ -86,7 +93,7 @@ private:
     /// What the button that leads on does now.
     enum class Next {
         Nothing, ///< there is a task to be done first
-        Turn,    ///< to the next page that has been told
+        Turn,    ///< to the next page that has been told, by way of its scene
         GoOn,
         Skip,
         Return,
@@ -98,15 +105,17 @@ private:
 
     /// The page is shown again when one of these changes.
     using Cue = std::tuple<LessonStatePtr, BranchesPtr, bool, std::optional<Moment>,
-                           std::optional<std::uint64_t>>;
+                           std::optional<std::uint64_t>, std::optional<std::size_t>>;
 
     [[nodiscard]] std::size_t pageNow() const;
     [[nodiscard]] Next next() const;
     [[nodiscard]] QString nextWords() const;
     /// Whether the list stands before a lesson that is open; turning its pages brings that back first.
     [[nodiscard]] bool isAside() const;
-    /// True if the page has to be scrolled to see the answers.
-    [[nodiscard]] bool isQuestionBelow() const;
+    /// True if the page has to be scrolled to see its end, where the answers are.
+    [[nodiscard]] bool hasMoreBelow() const;
+    /// True if nothing happens between this page and the next one.
+    [[nodiscard]] bool isNextAtOnce(std::size_t page) const;
     /// True if the time that is shown is not one that the page was written for.
     [[nodiscard]] bool isAstray() const;
     /// True if the run has moved on from the state that the page describes.
@@ -114,10 +123,17 @@ private:
     void comeBack();
     /// Plays the lesson again up to the page that the run has left.
     void recover();
+    /// Returns false if the page's task, or its own verdict, has appeared and comes first.
+    bool skipQuestion();
     void goNext();
+    void goBack();
     void turnTo(std::size_t page);
+    void noteTurn(std::size_t page);
     void showShelf();
     void showPage();
+    [[nodiscard]] bool hasOwnFocus() const;
+    /// Gives the focus to the next thing to do, if that is new. hadFocus: before the page changed.
+    void leadFocus(bool hadFocus);
     void showQuestion();
     void showTask();
     void pointAt(const QStringList &looks);
@@ -134,6 +150,7 @@ private:
     AnswerButton *m_help;       ///< does the task
     bool m_showsArgument = false;
     bool m_isRecovering = false; ///< the next run is the same lesson, so predictions stay
+    std::pair<std::size_t, const QWidget *> m_led = {}; ///< the page and widget of leadFocus()
     QString m_wayBack;
     QStringList m_looks;        ///< what is pointed at
     CommandId m_lookedPanel = CommandId::ShowLessons; ///< the panel among them

@@ -3,6 +3,7 @@
 #include "gui/files/lesson_shelf.h"
 #include "gui/panels/prediction_box.h"
 
+#include <QAbstractButton>
 #include <QBoxLayout>
 
 #include <algorithm>
@@ -136,6 +137,11 @@ void Predictions::answer(std::optional<std::size_t> option)
         return;
     m_answers[m_page].option = option;
     Q_EMIT answered();
+}
+
+QWidget *Predictions::firstAnswer() const
+{
+    return m_box->findChild<QAbstractButton *>();
 }
 
 void Predictions::focusNextAnswer()

@@ -42,6 +42,8 @@ public:
     /// Sets the answer to the open question; nothing skips it.
     void answer(std::optional<std::size_t> option);
     void focusNextAnswer();
+    /// Returns the button of the first answer; nullptr if there is none.
+    [[nodiscard]] QWidget *firstAnswer() const;
 
 Q_SIGNALS:
     /// Emitted when the reader has answered or skipped.

@@ -164,7 +164,8 @@ void TimeCommands::update()
         on(command).setEnabled(some);
     on(CommandId::Follow).setChecked(seen.following);
 
-    const bool isDue = some && (m_cursor->isPast() || !seen.nextEvent.isEmpty());
+    const bool hasLines = seen.isLesson() && !seen.lesson->isOver && !seen.lesson->strayedAt;
+    const bool isDue = some && (m_cursor->isPast() || !seen.nextEvent.isEmpty() || hasLines);
     const bool hasPast = some && m_cursor->moment() > seen.timeline.first();
     on(CommandId::Step).setEnabled(isDue);
     on(CommandId::StepBack).setEnabled(hasPast);

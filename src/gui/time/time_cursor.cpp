@@ -18,8 +18,7 @@ constexpr auto kFrame = 16ms;
 constexpr double kMostWallMicros = 100'000;
 /// "As fast as it can", of what needs only be read: virtual time a wall-clock time.
 constexpr double kFastest = 20;
-constexpr int kLeastGlideMillis = 700;
-constexpr int kMostGlideMillis = 3000;
+constexpr int kGlideMillis = 700;
 /// How many coming events the past tells.
 constexpr std::size_t kMostComing = 100;
 /// Moments that are looked through at once, backwards.
@@ -31,6 +30,7 @@ TimeCursor::TimeCursor(QObject *parent) : QObject(parent)
 {
     m_timer.setTimerType(Qt::PreciseTimer);
     m_timer.setInterval(kFrame);
+    m_glide.setDuration(kGlideMillis);
     connect(&m_timer, &QTimer::timeout, this, &TimeCursor::advance);
     connect(&m_glide, &QVariantAnimation::valueChanged, this, [this](const QVariant &micros) {
         if (const Instant at{std::llround(micros.toDouble())}; m_glideEnd)
@@ -47,6 +47,8 @@ void TimeCursor::beginRun()
     m_timeline = {};
     m_firstNews = {};
     m_clock = {};
+    m_course = {};
+    m_headsFor.reset();
 }
 
 void TimeCursor::setPresent(const Snapshot &present)
@@ -62,6 +64,8 @@ void TimeCursor::setPresent(const Snapshot &present)
         m_isRecording = !m_traceFile.isEmpty() && isRecordingFile(m_traceFile);
     m_clock.setShowsEachMoment(m_isRecording);
     m_stepsOfPresent = present.news.steps;
+    m_isPresentInFastForward = present.news.isFastForward;
+    m_course = LessonCourse(present);
     // What is looked at may have been let go: the tape is not endless.
     if (m_past && m_past->moment.number < m_timeline.first())
         show(m_timeline.first(), m_timeline.moment(m_timeline.first()).at);
@@ -87,6 +91,7 @@ Snapshot TimeCursor::asSeen(const Snapshot &present) const
     seen.past = m_past->moment;
     if (m_glideEnd)
         seen.glidesTo = m_glideEnd->first;
+    seen.headsFor = m_headsFor;
     seen.view = m_past->view;
     seen.upNext = comingOf(*m_past->view, m_timeline.names(), kMostComing);
     const bool some = !seen.upNext.empty() && seen.upNext.front().waits == Coming::Waits::No;
@@ -110,6 +115,7 @@ void TimeCursor::show(std::uint64_t number, Instant at, News news)
 void TimeCursor::jumpTo(StoryPlace place, News news)
 {
     m_clock.jumpTo(m_timeline, place);
+    m_headsFor = isPlaying() ? m_course.pageAfter(place.point()) : std::nullopt;
     const bool isTooFast = m_glideEnd || (isPlaying() && !playsSteps() && m_speed > kFastestTold);
     if (place.moment == 0 && place.steps == 0 && news.title.empty())
         m_clock.showNotice(m_firstNews);
@@ -185,10 +191,6 @@ void TimeCursor::glideTo(quint64 moment, Instant at)
     m_glide.stop();
     const Instant from = instant();
     const Instant to = std::min(at, m_now);
-    const double forth = static_cast<double>((to - from).micros) / 1000 / m_speed;
-    m_glide.setDuration(
-        to < from ? kLeastGlideMillis
-                  : qRound(std::clamp<double>(forth, kLeastGlideMillis, kMostGlideMillis)));
     m_glide.setStartValue(static_cast<double>(from.micros));
     m_glide.setEndValue(static_cast<double>(to.micros));
     m_glideEnd = {moment, at};
@@ -201,14 +203,17 @@ void TimeCursor::glideTo(quint64 moment, Instant at)
 void TimeCursor::land()
 {
     const auto end = std::exchange(m_glideEnd, std::nullopt);
-    if (!end)
-        return;
-    if (end->second.isNever())
+    if (end)
+        showPage({end->first, end->second});
+}
+
+/// Later moments of the same time stay ahead.
+void TimeCursor::showPage(const BranchPoint &point)
+{
+    if (point.at.isNever() || (point.moment + 1 >= m_timeline.end() && point.at >= m_now))
         toPresent();
-    else if (m_timeline.lastUpTo(end->second) == end->first)
-        lookAt(end->second); // with what was in flight just there
     else
-        lookAtMoment(end->first);
+        show(std::max(point.moment, m_timeline.first()), point.at);
 }
 
 void TimeCursor::toBeginning()
@@ -220,6 +225,7 @@ void TimeCursor::toPresent()
 {
     m_glideEnd.reset();
     m_timer.stop();
+    m_headsFor.reset();
     if (std::exchange(m_past, std::nullopt))
         Q_EMIT moved();
 }
@@ -254,21 +260,52 @@ void TimeCursor::toPreviousStep()
     if (m_timeline.isEmpty())
         return;
     m_glideEnd.reset();
-    jumpTo(previousStepEnd(m_timeline, {moment(), instant(), m_past ? m_clock.steps() : m_stepsOfPresent}));
+    const LessonCourse::Stop stop =
+        m_course.stopBefore({moment(), instant(), m_past ? m_clock.steps() : m_stepsOfPresent},
+                            m_past ? m_past->news.isFastForward : m_isPresentInFastForward, m_headsFor);
+    const auto page = m_course.pageFrom(stop.place.point());
+    if (stop.isPage || !(page || stop.fastForward))
+        return jumpTo(stop.place);
+    // A page at the very same point comes after the caption.
+    if (stop.fastForward)
+        m_clock.jumpTo(m_timeline, *stop.fastForward);
+    else
+        m_clock.jumpTo(m_timeline, stop.place, m_course.sceneTo(page).page);
+    m_headsFor = page;
+    showAsTold(stop.place.moment, stop.place.at);
+}
+
+/// Begins to play, up to the next page of a lesson.
+void TimeCursor::setOut()
+{
+    const BranchPoint here{moment(), instant()};
+    if (!m_headsFor && m_course.hasPageAt(here) && !m_past->news.isFastForward)
+        m_clock.showNotice({}); // its step has been told before the page
+    if (!m_headsFor)
+        m_headsFor = m_course.pageAfter(here);
+    m_wall.start();
+    m_timer.start();
+    showAsTold(here.moment, here.at);
+}
+
+void TimeCursor::reachPage(std::size_t page)
+{
+    m_timer.stop();
+    if (m_course.isLiveAt(page))
+        return toPresent();
+    showPage(*m_course.sceneTo(page).page);
 }
 
 void TimeCursor::playStep()
 {
     if (isPlaying() && m_isStepping)
         return advanceInSteps(std::numeric_limits<double>::infinity());
+    land();
     if (!m_past)
         return;
-    m_glideEnd.reset();
     m_clock.forgetAim();
     m_isStepping = true;
-    m_wall.start();
-    m_timer.start();
-    Q_EMIT moved();
+    setOut();
 }
 
 bool TimeCursor::stepForth(std::optional<Marks> marks)
@@ -330,13 +367,11 @@ bool TimeCursor::stepForthTo(NodeId who)
 void TimeCursor::play()
 {
     m_isStepping = false;
+    land();
     if (!m_past || isPlaying())
         return;
-    m_glideEnd.reset();
-    m_wall.start();
     m_clock.read(static_cast<double>(m_sinceShown.elapsed()) / 1000);
-    m_timer.start();
-    Q_EMIT moved();
+    setOut();
 }
 
 void TimeCursor::pause()
@@ -357,6 +392,8 @@ void TimeCursor::advance()
     const double speed = std::isinf(m_speed) ? kFastest : m_speed;
     const Instant played =
         m_past->at + Duration{std::max<std::int64_t>(1, std::llround(wall * speed))};
+    if (m_headsFor && played >= m_course.sceneTo(m_headsFor).page->at)
+        return reachPage(*m_headsFor);
     if (played < m_now)
         return lookAt(played);
     toPresent();
@@ -365,7 +402,8 @@ void TimeCursor::advance()
 
 bool TimeCursor::playsSteps() const
 {
-    return m_isStepping || m_follows || (m_isRecording && !std::isinf(m_speed));
+    return m_isStepping || m_follows || (m_isRecording && !std::isinf(m_speed))
+           || m_course.isInFastForward({moment(), instant()});
 }
 
 void TimeCursor::advanceInSteps(double seconds)
@@ -373,12 +411,15 @@ void TimeCursor::advanceInSteps(double seconds)
     const double pace = std::min(m_speed, 1.0) / kNormalSpeed;
     if (!m_clock.isUnderWay())
         m_clock.aimWithin(m_timeline, moment(), instant(), m_now,
-                          m_isStepping ? Gait::Step : Gait::Play, 1 / pace);
+                          m_isStepping ? Gait::Step : Gait::Play, 1 / pace, m_course.sceneTo(m_headsFor));
     m_clock.pass(seconds * pace);
+    if (m_headsFor && m_clock.hasArrived() && m_clock.end()->text == StepEnd::Text::TellsPage)
+        return reachPage(*m_headsFor);
     const std::uint64_t number = m_clock.momentIn(m_timeline, moment());
     const Instant now = m_clock.now();
     const bool isAllTold = m_clock.steps() >= m_stepsOfPresent && (m_isStepping || m_clock.readingLeft() <= 0);
-    if (!m_clock.hasArrived() || number + 1 < m_timeline.end() || now < m_now || !isAllTold) {
+    if (m_headsFor || !m_clock.hasArrived() || number + 1 < m_timeline.end() || now < m_now
+        || !isAllTold) {
         if (m_isStepping && m_clock.hasArrived())
             m_timer.stop();
         return showAsTold(number, now);

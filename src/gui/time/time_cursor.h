@@ -1,6 +1,7 @@
 #pragma once
 
 #include "explain/telling/step_clock.h"
+#include "gui/time/lesson_course.h"
 #include "session/snapshot.h"
 
 #include <QElapsedTimer>
@@ -50,7 +51,7 @@ public Q_SLOTS:
     void glideTo(quint64 moment, flotilla::Instant at);
     void toBeginning();
     void toPresent();
-    /// Plays what was recorded; at its end the present is shown.
+    /// Plays what was recorded, up to the next page of a lesson; at its end the present is shown.
     void play();
     void pause();
     /// Plays to the end of the next step of the story. A call meanwhile finishes it at once.
@@ -91,6 +92,9 @@ private:
     /// Shows a moment with the text that the clock has.
     void showAsTold(std::uint64_t number, Instant at);
     void land();
+    void showPage(const BranchPoint &point);
+    void setOut();
+    void reachPage(std::size_t page);
     void advance();
     void advanceInSteps(double seconds);
     void showEvent(std::uint64_t number);
@@ -104,6 +108,9 @@ private:
     bool m_isLedgerBehind = false;
     News m_firstNews; ///< that the run began with
     std::size_t m_stepsOfPresent = 0; ///< that it has told
+    bool m_isPresentInFastForward = false;
+    LessonCourse m_course;
+    std::optional<std::size_t> m_headsFor; ///< as of Snapshot
     QString m_traceFile;
     bool m_isRecording = false; ///< of a program in real time: messages take no time to speak of
     std::optional<Past> m_past; ///< none: the present is shown

@@ -1,6 +1,9 @@
 #include "session/player/lesson.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace flotilla {
@@ -12,6 +15,15 @@ LessonState::Page pageAt(Backend &backend, const QString &text)
     const Timeline timeline = backend.timeline();
     const Instant now = backend.state().now;
     return {text, {}, {}, false, now, timeline.isEmpty() ? 0 : timeline.lastUpTo(now)};
+}
+
+/// Returns the last point at which the line that begins now has certainly not begun. A `run` ends
+/// a microsecond later, together with the actions that follow it.
+BranchPoint pointBeforeLine(Backend &backend)
+{
+    const Timeline timeline = backend.timeline();
+    const std::uint64_t last = timeline.end() - 1;
+    return {last, std::max(timeline.moment(last).at, backend.state().now - Duration{1})};
 }
 
 std::vector<std::size_t> rightOptionsOf(const line::Ask &ask, const ClusterState &run,
@@ -77,6 +89,10 @@ bool Lesson::begin(const Statement &statement, Backend &backend)
     } else if (const auto *say = statement.as<line::Say>()) {
         change([&](LessonState &state) { state.pages.push_back(pageAt(backend, say->text)); });
         m_isUnread = true;
+        if (isInFastForward()) {
+            endFastForward(backend);
+            beginFastForward(backend, {});
+        }
     } else if (const auto *look = statement.as<line::Look>(); look && !m_state->pages.empty()) {
         const ServerView *leader = leaderAmong(backend.state().servers);
         const QString at =
@@ -85,7 +101,7 @@ bool Lesson::begin(const Statement &statement, Backend &backend)
     } else if (const auto *question = statement.as<line::Ask>()) {
         ask(*question, backend.state().now);
     } else if (const auto *speed = statement.as<line::Speed>()) {
-        m_wish.speed = speed->speed;
+        setSpeed(*speed, backend);
     } else if (const auto *task = statement.as<line::Try>()) {
         change([&](LessonState &state) {
             if (state.pages.empty())
@@ -97,6 +113,39 @@ bool Lesson::begin(const Statement &statement, Backend &backend)
         return isRead();
     }
     return false;
+}
+
+/// The line that ends a fast-forward returns to the reader's pace, whatever that is.
+void Lesson::setSpeed(const line::Speed &line, Backend &backend)
+{
+    const bool returns = isInFastForward() && line.speed < 1;
+    endFastForward(backend);
+    if (std::isinf(line.speed) && m_state->pageCount > 0 && backend.can().repeats
+        && !backend.timeline().isEmpty())
+        beginFastForward(backend, line.caption);
+    else if (!returns)
+        m_wish.speed = line.speed;
+}
+
+void Lesson::beginFastForward(Backend &backend, const QString &caption)
+{
+    const QString words = QCoreApplication::translate("Lesson", caption.toUtf8().constData());
+    change([&](LessonState &state) {
+        const BranchPoint page = state.pages.empty() ? BranchPoint() : state.pages.back().point();
+        const BranchPoint line = pointBeforeLine(backend);
+        state.fastForwards.push_back({line < page ? page : line, std::nullopt, words.toStdString()});
+    });
+}
+
+void Lesson::endFastForward(Backend &backend)
+{
+    if (!isInFastForward())
+        return;
+    change([&](LessonState &state) {
+        state.fastForwards.back().to = pointBeforeLine(backend);
+        if (!(state.fastForwards.back().from < *state.fastForwards.back().to))
+            state.fastForwards.pop_back();
+    });
 }
 
 void Lesson::ask(const line::Ask &line, Instant now)
@@ -122,14 +171,24 @@ void Lesson::decide(const ClusterState &run, const SentMarks &marks)
         });
 }
 
-void Lesson::finish(const Statement &statement)
+void Lesson::setTaskUnderWay(bool isUnderWay)
 {
-    if (!statement.is<line::Try>())
-        return;
-    change([](LessonState &state) {
-        state.pages.back().isDone = true;
+    if (m_state->isTaskUnderWay != isUnderWay)
+        change([isUnderWay](LessonState &state) { state.isTaskUnderWay = isUnderWay; });
+}
+
+void Lesson::finishTask(bool isDone)
+{
+    change([isDone](LessonState &state) {
+        state.pages.back().isDone = isDone;
         state.waits = LessonState::Waits::No;
     });
+}
+
+void Lesson::doubtTask()
+{
+    if (m_state->pages.size() > 1)
+        change([](LessonState &state) { state.pages[state.pages.size() - 2].isDone = false; });
 }
 
 void Lesson::end(const QString &trouble)

@@ -34,8 +34,13 @@ public:
     bool begin(const Statement &statement, Backend &backend);
     /// Decides the open question by the state of the run. To be called when its page ends.
     void decide(const ClusterState &run, const SentMarks &marks);
-    /// The line has been played to its end.
-    void finish(const Statement &statement);
+    void setTaskUnderWay(bool isUnderWay);
+    /// The condition of the task is met. isDone: by the reader or by its answers, if it has any.
+    void finishTask(bool isDone);
+    /// Takes back "done" from the page before the last, which has not led to the last one.
+    void doubtTask();
+    /// Ends the fast-forward, if there is one.
+    void endFastForward(Backend &backend);
     /// The last line has been played, or, with trouble, one that could not be.
     void end(const QString &trouble = {});
 
@@ -47,6 +52,11 @@ public:
 
     /// Somebody reads by now.
     [[nodiscard]] bool isRead() const { return m_state->pages.size() >= m_from; }
+    /// True between `speed max` and the next `speed`.
+    [[nodiscard]] bool isInFastForward() const
+    {
+        return !m_state->fastForwards.empty() && !m_state->fastForwards.back().to;
+    }
     [[nodiscard]] const LessonStatePtr &state() const { return m_state; }
     TimeWish takeWish();
 
@@ -54,6 +64,8 @@ private:
     template <typename Change>
     void change(const Change &how);
     void stop(LessonState::Waits waits);
+    void setSpeed(const line::Speed &line, Backend &backend);
+    void beginFastForward(Backend &backend, const QString &caption);
     void ask(const line::Ask &line, Instant now);
 
     LessonStatePtr m_state;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/types.h"
+#include "explain/telling/step_ends.h"
 
 #include <QString>
 #include <QStringList>
@@ -38,6 +39,8 @@ struct LessonState {
         std::optional<Question> question = {};
         QStringList answers =
             {}; ///< the actions that do the task, in the scenario language, if they are known
+
+        [[nodiscard]] BranchPoint point() const { return {moment, at}; }
     };
     enum class Waits {
         No,
@@ -49,7 +52,9 @@ struct LessonState {
     QString title;
     std::vector<Page> pages;
     std::size_t pageCount = 0; ///< with those to come
+    std::vector<FastForward> fastForwards;
     Waits waits = Waits::No;
+    bool isTaskUnderWay = false; ///< it needs no further action, only time
     bool isOver = false;
     /// The moment since which the reader has led the run away from the last page.
     std::optional<std::uint64_t> strayedAt;

@@ -59,7 +59,7 @@ Runner::Runner(Script script, const Backend &backend, std::size_t firstPage, Lis
         m_violationsSeen = engine->violations().size();
 }
 
-Result<Done> Runner::end(Ending ending, const QString &text)
+Result<Done> Runner::end(Backend &backend, Ending ending, const QString &text)
 {
     m_ending = ending;
     const Statement &statement = m_script->statements[m_next];
@@ -68,8 +68,10 @@ Result<Done> Runner::end(Ending ending, const QString &text)
                               .arg(m_script->fileName)
                               .arg(statement.number)
                               .arg(statement.text, text.startsWith(own) ? text.sliced(own.size()) : text);
-    if (m_lesson)
+    if (m_lesson) {
+        m_lesson->endFastForward(backend);
         m_lesson->end(where);
+    }
     // Who reads along may have led the run elsewhere, and is told so in its place.
     if (m_lesson && !m_lesson->state()->pages.empty() && ending != Ending::Broken)
         return Done{};
@@ -98,6 +100,8 @@ bool Runner::begin(Backend &backend, const Statement &statement)
     auto *task = std::get_if<line::Try>(&begun.what);
     const bool isTaken = m_lesson && m_lesson->begin(statement, backend);
     m_nextAnswer.reset();
+    m_hasActed = false;
+    setOnCourse(false);
     if (isTaken)
         task->until.within = kReadersPatience;
     else if (task)
@@ -109,18 +113,42 @@ bool Runner::begin(Backend &backend, const Statement &statement)
     return !isTaken && !m_ending;
 }
 
-Result<bool> Runner::answer(Backend &backend)
+void Runner::help()
+{
+    if (m_isOnCourse)
+        return;
+    m_nextAnswer = m_next + 1;
+    m_hasActed = true;
+    setOnCourse(true);
+}
+
+void Runner::setOnCourse(bool isOnCourse)
+{
+    m_isOnCourse = isOnCourse;
+    if (m_lesson)
+        m_lesson->setTaskUnderWay(isOnCourse);
+}
+
+bool Runner::hasAnswers() const
+{
+    const std::vector<Statement> &lines = m_script->statements;
+    return m_next + 1 < lines.size() && lines[m_next].is<line::Try>()
+           && lines[m_next + 1].is<line::Answer>();
+}
+
+Result<bool> Runner::answer(Backend &backend, std::uint64_t &events)
 {
     for (; m_nextAnswer && *m_nextAnswer < m_script->statements.size(); ++*m_nextAnswer) {
         const auto *answer = std::get_if<line::Answer>(&m_script->statements[*m_nextAnswer].what);
         if (!answer)
             break;
-        if (backend.phase() == Backend::Phase::Busy)
+        if (backend.phase() == Backend::Phase::Busy || events == 0)
             return false;
         // The reader may have done a part of the task.
         if (const auto done = Player::apply(backend, answer->act);
             !done && (!m_hasHadTask || done.error().fault == Fault::Environment))
             return done.error();
+        events -= events == kAllEvents ? 0 : 1;
     }
     m_nextAnswer.reset();
     return true;
@@ -142,7 +170,7 @@ Result<Done> Runner::advance(Backend &backend, Instant until, std::uint64_t &eve
         const Statement &statement = m_script->statements[m_next];
         if (!m_begun && !begin(backend, statement))
             return Done{};
-        auto played = answer(backend);
+        auto played = answer(backend, events);
         if (played && *played)
             played = m_player.go(backend, until, events);
         // What is unsafe is told first: a failure may be its consequence.
@@ -150,10 +178,10 @@ Result<Done> Runner::advance(Backend &backend, Instant until, std::uint64_t &eve
             violation && !awaitsViolation(statement)
             && !(statement.is<line::Do>() && isAwaitedNext(*m_script, m_next, backend.state()))
             && !(m_lesson && leadsToViolation(*m_script, m_next)))
-            return end(Ending::Violated, *violation);
+            return end(backend, Ending::Violated, *violation);
         if (!played) {
             const bool broken = played.error().fault == Fault::Environment;
-            return end(broken ? Ending::Broken : Ending::Failed,
+            return end(backend, broken ? Ending::Broken : Ending::Failed,
                        QString::fromStdString(played.error().message));
         }
         if (!*played)
@@ -161,8 +189,8 @@ Result<Done> Runner::advance(Backend &backend, Instant until, std::uint64_t &eve
         m_begun = false;
         if (statement.is<line::Do>() && events != kAllEvents && events > 0)
             --events;
-        if (m_lesson)
-            m_lesson->finish(statement);
+        if (m_lesson && statement.is<line::Try>())
+            m_lesson->finishTask(m_hasActed || !hasAnswers());
         const bool last = m_next + 1 == m_script->statements.size() || statement.is<line::End>();
         if (!last) {
             ++m_next;
@@ -171,11 +199,12 @@ Result<Done> Runner::advance(Backend &backend, Instant until, std::uint64_t &eve
             continue;
         }
         m_ending = Ending::Held;
-        m_isOnCourse = false;
+        setOnCourse(false);
         if (isGuarded(backend))
             m_shown = PageFacts::of(*backend.engine());
         if (m_lesson) {
             m_lesson->decide(backend.state(), m_player.marks());
+            m_lesson->endFastForward(backend);
             m_lesson->end();
         }
     }

@@ -46,19 +46,17 @@ public:
     Result<Done> advance(Backend &backend, Instant until, std::uint64_t &events);
     /// As Player::observe().
     void observe(const ClusterState &state);
-    /// Solves the current task for the reader, as soon as time continues.
-    void help()
-    {
-        m_nextAnswer = m_next + 1;
-        m_isOnCourse = true;
-    }
+    /// Solves the current task for the reader, as soon as time continues. Does nothing if that is under way.
+    void help();
     /// To be called after each action of the reader. The lesson ends if its page may no longer be true, or if
-    /// its task can no longer be done. Returns true if time has only to pass for the task to be done.
+    /// its task can no longer be done. Returns true if time is to run: to finish the task, or as free play begins.
     bool takeAction(Backend &backend);
     /// The same after time has passed at a task or behind the last page.
     void watchPage(Backend &backend);
-    /// True if a task is open that time alone does not finish.
+    /// True if a task is open that has answers and has not been begun, or that time alone does not finish.
     [[nodiscard]] bool needsAction(Backend &backend) const;
+    /// True if the current line is a task with `answer` lines.
+    [[nodiscard]] bool hasAnswers() const;
 
     /// Returns how the script ended; nothing while it is playing.
     [[nodiscard]] std::optional<Ending> ending() const { return m_ending; }
@@ -67,11 +65,12 @@ public:
     [[nodiscard]] Lesson *lesson() { return m_lesson ? &*m_lesson : nullptr; }
 
 private:
-    Result<Done> end(Ending ending, const QString &text);
+    Result<Done> end(Backend &backend, Ending ending, const QString &text);
     /// Begins the current line. Returns false if the reader has to read or do something first.
     bool begin(Backend &backend, const Statement &statement);
-    /// Applies the answers that are due. Returns true if none is left.
-    Result<bool> answer(Backend &backend);
+    /// Applies the answers that are due, and counts them as events. Returns true if none is left.
+    Result<bool> answer(Backend &backend, std::uint64_t &events);
+    void setOnCourse(bool isOnCourse);
     [[nodiscard]] std::optional<QString> newViolation(const Backend &backend);
 
     // runner_reader.cpp
@@ -98,6 +97,7 @@ private:
     PageFacts m_shown;         ///< when the current page or task began
     Instant m_nextLook;        ///< at whether the task can still be done
     bool m_hasHadTask = false; ///< so the run may differ from the rehearsal
+    bool m_hasActed = false;   ///< the reader or the answers, since the task began
     bool m_isOnCourse = false; ///< the task will be done without a further action
     bool m_isTrial = false;    ///< it only finds out whether the task ends
 };

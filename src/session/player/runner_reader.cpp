@@ -44,6 +44,7 @@ void Runner::stray(Backend &backend, const PageFacts &expected, const std::strin
             .differenceFrom(expected, page != nullptr ? page->solved : expected,
                             backend.state().now);
     const Timeline timeline = backend.timeline();
+    m_lesson->endFastForward(backend);
     m_lesson->stray(timeline.isEmpty() ? 0 : timeline.end() - 1,
                     difference.isEmpty() ? QString::fromStdString(cause) : difference);
 }
@@ -53,7 +54,6 @@ void Runner::beginPage(Backend &backend, const Statement &statement)
     if (!isGuarded(backend))
         return;
     m_shown = PageFacts::of(*backend.engine());
-    m_isOnCourse = false;
     m_nextLook = backend.state().now + kLeastBetweenLooks;
     if (statement.is<line::Try>()) {
         m_hasHadTask = true;
@@ -61,8 +61,10 @@ void Runner::beginPage(Backend &backend, const Statement &statement)
             m_lesson->setAnswers(page->answers);
     } else if (m_hasHadTask) {
         const RehearsedPage *page = rehearsedPage();
-        if (page != nullptr && !m_shown.fits(page->shown, m_lesson->wordsOfPage()))
+        if (page != nullptr && !m_shown.fits(page->shown, m_lesson->wordsOfPage())) {
+            m_lesson->doubtTask();
             stray(backend, page->shown);
+        }
     }
 }
 
@@ -89,6 +91,7 @@ bool Runner::wouldFinishTask(Backend &backend, bool withAnswers) const
 bool Runner::takeAction(Backend &backend)
 {
     const bool hasTask = m_lesson && m_lesson->state()->waits == LessonState::Waits::Task;
+    m_hasActed = true;
     if (!isGuarded(backend))
         return hasTask;
     const RehearsedPage *page = hasTask ? rehearsedPage() : nullptr;
@@ -96,7 +99,7 @@ bool Runner::takeAction(Backend &backend)
     const bool mayHold =
         hasTask
         && (page == nullptr || now.isBetween(m_shown, page->solved, m_lesson->wordsOfPage()));
-    m_isOnCourse = mayHold && wouldFinishTask(backend, false);
+    setOnCourse(mayHold && wouldFinishTask(backend, false));
     const bool isPartOfTask =
         mayHold && now.hasRolesOf(m_shown)
         && (page == nullptr || now.isBetween(m_shown, page->solved, now.names()));
@@ -109,13 +112,14 @@ bool Runner::takeAction(Backend &backend)
                         .arg(actionWords(
                             actionText(engine.recording().back().action, engine.names()))));
     }
-    return m_isOnCourse;
+    return m_isOnCourse
+           || m_ending == Ending::Held; // behind the last page, the run is the reader's
 }
 
 bool Runner::needsAction(Backend &backend) const
 {
     return isGuarded(backend) && m_lesson->state()->waits == LessonState::Waits::Task
-           && !m_isOnCourse && !wouldFinishTask(backend, false);
+           && !m_isOnCourse && ((hasAnswers() && !m_hasActed) || !wouldFinishTask(backend, false));
 }
 
 void Runner::watchPage(Backend &backend)
@@ -133,7 +137,7 @@ void Runner::watchPage(Backend &backend)
         if (!holds || !facts.isBetween(m_shown, m_shown, facts.names()))
             stray(backend, m_shown);
     } else if (!holds) {
-        m_isOnCourse = wouldFinishTask(backend, false);
+        setOnCourse(wouldFinishTask(backend, false));
         if (!m_isOnCourse)
             stray(backend, m_shown);
     } else if (now >= m_nextLook) {

@@ -1,0 +1,293 @@
+#include "gui/files/lesson_shelf.h"
+#include "gui/literal_user.h"
+#include "gui/time/time_cursor.h"
+#include "gui/widgets/fitted_area.h"
+
+#include <QFile>
+#include <QScrollBar>
+#include <QSignalSpy>
+#include <QStandardPaths>
+
+#include <algorithm>
+#include <memory>
+
+using namespace flotilla;
+using test::LiteralUser;
+
+/// What plays between the pages of a lesson, for a lecturer with a remote and for a reader.
+class TestPresentedLessons : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
+        QCoreApplication::setApplicationName(QStringLiteral("tst_presented_lessons"));
+        QSettings().clear();
+        m_user = std::make_unique<LiteralUser>();
+        QVERIFY(m_user->isReady());
+    }
+    void init() { QVERIFY(setSpeed(kQuickPace)); }
+    void cleanup() { command(CommandId::Present).setChecked(false); }
+    void cleanupTestCase() { m_user.reset(); }
+
+    void pageDownAlonePresentsIt_data()
+    {
+        QTest::addColumn<int>("number");
+        for (const ShelfLesson &one : shelfLessons())
+            if (!one.file.contains(u"/etcd/"))
+                QTest::addRow("%d", one.number) << one.number;
+    }
+    void pageDownAlonePresentsIt()
+    {
+        QFETCH(int, number);
+        QVERIFY(open(number, 1));
+        command(CommandId::Present).setChecked(true);
+        QVERIFY(m_user->isReady());
+        const QString file = lesson().file;
+        const QStringList slides = present(Qt::Key_PageDown, lesson().pageCount);
+        if (qEnvironmentVariableIsSet("FLOTILLA_WATCH"))
+            qInfo("%s", qPrintable(slides.join(u'\n')));
+        QVERIFY2(isAtPage(lesson().pageCount), qPrintable(slides.join(u'\n')));
+        QVERIFY(lesson().isOver && !lesson().strayedAt && lesson().trouble.isEmpty());
+        QVERIFY(std::ranges::all_of(lesson().pages, [](const LessonState::Page &page) {
+            return page.isDone == !page.task.isEmpty();
+        }));
+        QCOMPARE(shown().speed, kQuickPace);
+        QVERIFY(isLessonDone(file));
+        for (std::size_t page = 1; page < lesson().pageCount; ++page) {
+            const QStringList scene = slides.filter(QStringLiteral("after page %1: ").arg(page));
+            QVERIFY2(scene.size() <= kMostCaptions, qPrintable(scene.join(u'\n')));
+        }
+        for (int press = 0; press < 3; ++press)
+            QTest::keyClick(static_cast<QWidget *>(nullptr), Qt::Key_PageDown);
+        QVERIFY(!m_user->window().opener().isOpening() && lesson().file == file);
+
+        QStringList back = present(Qt::Key_PageUp, 1);
+        std::ranges::reverse(back);
+        QCOMPARE(firstDifference(back, slides), QString());
+        QCOMPARE(firstDifference(present(Qt::Key_PageDown, lesson().pageCount), slides), QString());
+    }
+
+    void figure8TellsItsPointAgainAfterBack()
+    {
+        QVERIFY(setSpeed(kVisiblePace) && open(8, 3));
+        const QStringList first = playScene(4);
+        QCOMPARE(first.filter(QStringLiteral("Fast forward")).size(), 2);
+        QVERIFY2(first.join(u'\n').contains(u"S2 deletes \"two\".")
+                     && !first.join(u'\n').contains(u"refuse"),
+                 qPrintable(first.join(u'\n')));
+        QVERIFY(std::cmp_greater(shown().timeline.story().stepCount(), 30)); // for Events
+        QVERIFY(m_user->pressButton(QStringLiteral("Next")) && awaitsPage(5));
+        for (const std::size_t page : {4U, 3U})
+            QVERIFY(m_user->pressButton(QStringLiteral("Back")) && awaitsPage(page));
+        QCOMPARE(playScene(4), first);
+    }
+
+    void theSliderStays_data()
+    {
+        QTest::addColumn<bool>("follows");
+        QTest::addColumn<double>("speed");
+        QTest::newRow("faster than real time") << true << 4.0;
+        QTest::newRow("constant") << false << 0.7;
+    }
+    void theSliderStays()
+    {
+        QFETCH(bool, follows);
+        QFETCH(double, speed);
+        Q_EMIT m_user->window().session().followRequested(follows);
+        QVERIFY(setSpeed(speed) && open(8, 2));
+        (void)playScene(3);
+        QVERIFY(m_user->pressButton(QStringLiteral("Back")) && awaitsPage(2));
+        (void)playScene(3);
+        Q_EMIT m_user->window().session().followRequested(true);
+        QVERIFY(isAtPage(3));
+        QCOMPARE(shown().speed, speed);
+    }
+
+    void aTeachersFullSpeedIsAFastForwardOfAnyLength()
+    {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(QStringLiteral("long.flotilla")));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write("cluster 3\nspeed max\nsay \"one\"\nrun 60s\nsay \"two\"\n"
+                   "speed max \"<b>%1\"\ncrash leader\nsay \"three\"\n");
+        file.close();
+        QVERIFY(setSpeed(kVisiblePace) && m_user->window().opener().openScenario(file.fileName()));
+        QVERIFY(m_user->isReady() && awaitsPage(1));
+        QCOMPARE(playScene(2), QStringList{QStringLiteral("Fast forward|Events lists the steps.")});
+        QCOMPARE(playScene(3), QStringList{QStringLiteral("Fast forward|<b>%1")});
+        QCOMPARE(shown().speed, kVisiblePace);
+    }
+
+    void aTaskIsDoneOnlyIfItWasDone()
+    {
+        QVERIFY(open(9, 2) && m_user->pressButton(QStringLiteral("Skip question")));
+        QSignalSpy waits(&m_user->window().session(), &SessionLink::waitsForTask);
+        command(CommandId::NextStep).trigger();
+        QTRY_COMPARE(waits.size(), 1);
+        command(CommandId::PlayPause).trigger();
+        QTRY_COMPARE(waits.size(), 2);
+        QVERIFY(isAtPage(2));
+
+        Q_EMIT m_user->window().session().runToRequested(
+            {.kind = StopCondition::Kind::Election}); // which delivers the reply
+        QTRY_COMPARE(lesson().pages.size(), std::size_t{3});
+        QVERIFY(!lesson().pages[1].isDone && lesson().strayedAt);
+
+        QVERIFY(open(9, 2));
+        m_user->window().session().act(act::Deliver{});
+        QTRY_VERIFY(lesson().strayedAt);
+        QVERIFY(!lesson().pages[1].isDone);
+    }
+
+    void aTaskThatIsAskedForTwiceIsDoneOnce()
+    {
+        QVERIFY(open(3, 6));
+        const auto entries = m_user->view().leader()->status.lastLogIndex.value;
+        Q_EMIT m_user->window().session().helpRequested(true);
+        QTRY_VERIFY(lesson().isTaskUnderWay && !shown().playing);
+        Q_EMIT m_user->window().session().helpRequested(false);
+        QVERIFY(awaitsPage(7));
+        QCOMPARE(m_user->view().leader()->status.lastLogIndex.value, entries + 1);
+    }
+
+    void freePlayGetsNoComplaint()
+    {
+        QVERIFY(open(4, 6));
+        const NodeId first = m_user->view().leader()->id;
+        m_user->click(first);
+        QVERIFY(LiteralUser::awaits([&] {
+            return m_user->view().leader() != nullptr && m_user->view().leader()->id != first;
+        }));
+        QCOMPARE(m_user->textOf("taskCaption"), QStringLiteral("Free play"));
+        QCOMPARE(m_user->part("helpButton")->accessibleName(), QStringLiteral("Back to the page"));
+        LiteralUser::clickOn(m_user->part("helpButton"), {10, 10});
+        QVERIFY(m_user->isReady() && awaitsPage(6));
+    }
+
+    void theFocusIsOnTheNextThingToDo()
+    {
+        QVERIFY(open(9, 1));
+        LiteralUser::pressKey(QStringLiteral("Alt+Right"));
+        QVERIFY(awaitsPage(2));
+        QCOMPARE(focusName(), QStringLiteral("answerButton"));
+        LiteralUser::pressKey(QStringLiteral("Space"));
+        QTRY_COMPARE(focusName(), QStringLiteral("helpButton"));
+        LiteralUser::pressKey(QStringLiteral("Space"));
+        QVERIFY(awaitsPage(3));
+        QCOMPARE(focusName(), QStringLiteral("nextButton"));
+    }
+
+    void aPageThatArrivesBehindAnotherTabKeepsItsEnd()
+    {
+        QVERIFY(open(24, 2) && m_user->pressButton(QStringLiteral("Faults")));
+        Q_EMIT m_user->window().session().helpRequested(false);
+        QVERIFY(awaitsPage(3));
+        const auto *area = qobject_cast<FittedArea *>(m_user->part("pageArea"));
+        QVERIFY(area != nullptr);
+        QTRY_VERIFY(area->verticalScrollBar()->isVisible()
+                    || area->height() >= area->contentHeight(area->width()));
+    }
+
+private:
+    /// Both are in steps. At the second one, each caption lasts for several frames.
+    static constexpr double kQuickPace = 0.9;
+    static constexpr double kVisiblePace = 0.2;
+    static constexpr qsizetype kMostCaptions = 10;
+    static constexpr int kMostPresses = 80;
+
+    const Snapshot &shown() { return m_user->window().shown(); }
+    const LessonState &lesson() { return *shown().lesson; }
+    QAction &command(CommandId name) { return *m_user->window().commands()[name]; }
+    static QString firstDifference(const QStringList &seen, const QStringList &expected)
+    {
+        for (qsizetype i = 0; i < std::max(seen.size(), expected.size()); ++i)
+            if (seen.value(i) != expected.value(i))
+                return seen.value(i) + QStringLiteral(" instead of ") + expected.value(i);
+        return {};
+    }
+    static QString focusName()
+    {
+        const QWidget *focus = QApplication::focusWidget();
+        return focus != nullptr ? focus->objectName() : QString();
+    }
+    bool setSpeed(double speed)
+    {
+        Q_EMIT m_user->window().session().speedRequested(speed);
+        return LiteralUser::awaits([&] { return shown().speed == speed; });
+    }
+    bool open(int number, std::size_t page)
+    {
+        return m_user->window().opener().openLink(
+                   QStringLiteral("#lesson=%1&page=%2").arg(number).arg(page))
+               && m_user->isReady() && awaitsPage(page);
+    }
+    std::size_t pageNow() { return m_user->textOf("placeLabel").section(u' ', 0, 0).toUInt(); }
+    bool isDimmed()
+    {
+        const QWidget *text = m_user->part("textLabel");
+        return text == nullptr || text->property("quiet").toBool();
+    }
+    bool isAtPage(std::size_t page)
+    {
+        return !shown().playing && !shown().glidesTo && !isDimmed() && pageNow() == page;
+    }
+    bool awaitsPage(std::size_t page)
+    {
+        return LiteralUser::awaits([&] { return isAtPage(page); });
+    }
+    QString caption()
+    {
+        // The history of lesson 15 knows of a fifth server, and so names the followers.
+        return QString::fromStdString(shown().news.title + '|' + shown().news.detail)
+            .replace(QStringLiteral("S1, S2 and S4 store"), QStringLiteral("The followers store"));
+    }
+    /// Returns the page, or the caption between two pages.
+    QString slide()
+    {
+        return isDimmed() ? QStringLiteral("after page %1: %2").arg(pageNow()).arg(caption())
+                          : QStringLiteral("page %1").arg(pageNow());
+    }
+
+    /// Presses a key until a page is reached, and returns all that the class has seen.
+    QStringList present(Qt::Key key, std::size_t page)
+    {
+        const auto state = [this] {
+            const auto *area = qobject_cast<FittedArea *>(m_user->part("pageArea"));
+            return std::tuple(slide(), shown().moment(), shown().view->now, shown().news.steps,
+                              m_user->textOf("nextButton"), area->verticalScrollBar()->value());
+        };
+        QStringList slides{slide()};
+        for (int press = 0; press < kMostPresses && !isAtPage(page); ++press) {
+            const auto before = state();
+            QTest::keyClick(static_cast<QWidget *>(nullptr), key);
+            if (!LiteralUser::awaits(
+                    [&] { return !shown().playing && !shown().glidesTo && state() != before; }))
+                return slides << QStringLiteral("the key does nothing");
+            if (slides.last() != slide())
+                slides << slide();
+        }
+        return slides;
+    }
+
+    /// Presses Next, and returns the captions up to a page.
+    QStringList playScene(std::size_t page)
+    {
+        QStringList captions;
+        const QObject context;
+        connect(&m_user->window().session(), &SessionLink::frameChanged, &context, [&] {
+            const bool isNew = captions.isEmpty() || captions.last() != caption();
+            if (shown().playing && !shown().news.title.empty() && isNew)
+                captions << caption();
+        });
+        command(CommandId::LessonNext).trigger();
+        return awaitsPage(page) ? captions : QStringList();
+    }
+
+    std::unique_ptr<LiteralUser> m_user;
+};
+
+QTEST_MAIN(TestPresentedLessons)
+#include "tst_presented_lessons.moc"
