@@ -153,6 +153,15 @@ private Q_SLOTS:
         QCOMPARE(m_user->view().leader()->status.lastLogIndex.value, entries + 1);
     }
 
+    void aPredictionIsClosedOnceItsTaskHasBegun()
+    {
+        QVERIFY(open(2, 3) && m_user->pressButton(QStringLiteral("Skip question")));
+        Q_EMIT m_user->window().session().helpRequested(true);
+        QTRY_VERIFY(lesson().isTaskUnderWay && !shown().playing);
+        QCOMPARE(m_user->canvas().headline().title, std::string("S2 resumes."));
+        QVERIFY(m_user->view().servers[1].leads() && !m_user->part("answerButton")->isEnabled());
+    }
+
     void freePlayGetsNoComplaint()
     {
         QVERIFY(open(4, 6));

@@ -310,7 +310,7 @@ void LessonPanel::showQuestion()
     const bool mayAnswer =
         isOpen() && m_telling == shown().lesson && m_telling->trouble.isEmpty()
         && (!shown().traceFile.isEmpty()
-            || (page + 1 == m_telling->pages.size() && !shown().playing
+            || (page + 1 == m_telling->pages.size() && !shown().playing && !m_telling->isTaskUnderWay
                 && (m_telling->waits != LessonState::Waits::No || m_telling->isOver)));
     const bool holds = isOpen() && m_telling == shown().lesson && !isAstray();
     m_predictions->show(holds ? m_telling : nullptr, page, mayAnswer);
@@ -409,7 +409,7 @@ Argument LessonPanel::argumentFor(const QString &look) const
 
 void LessonPanel::pointAt(const QStringList &looks)
 {
-    const bool isStill = !shown().playing && !shown().glidesTo;
+    const bool isStill = !shown().playing && !shown().glidesTo && !(isOpen() && isBetweenPages());
     if (!shown().view || (m_looks == looks && (looks.isEmpty() || m_showsArgument == isStill)))
         return;
     m_looks = looks;
