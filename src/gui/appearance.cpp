@@ -19,6 +19,9 @@ namespace flotilla {
 namespace {
 
 constexpr std::array kSizes{80, 90, 100, 110, 125, 150, 175, 200, 250, 300};
+/// The largest size for the stage and its controls in a laptop's window, or a smaller one.
+constexpr int kLaptopSize = 150;
+constexpr QSize kLaptopWindow(1366, 768);
 
 std::size_t placeOf(int percent)
 {
@@ -113,6 +116,29 @@ void Appearance::changeSize(int steps)
         std::clamp(place, 0, static_cast<int>(kSizes.size()) - 1))]);
 }
 
+void Appearance::setWindowSize(QSize window)
+{
+    const int before = stageSize();
+    m_window = window;
+    if (stageSize() != before)
+        Q_EMIT changed();
+}
+
+int Appearance::stageSize() const
+{
+    const int most = std::max(kLaptopSize,
+                              std::min(kLaptopSize * m_window.width() / kLaptopWindow.width(),
+                                       kLaptopSize * m_window.height() / kLaptopWindow.height()));
+    return std::min(m_size, *std::prev(std::ranges::upper_bound(kSizes, most)));
+}
+
+Theme Appearance::stageTheme() const
+{
+    Theme theme = m_theme;
+    theme.scale = stageSize() / 100.0;
+    return theme;
+}
+
 std::span<const int> Appearance::sizes()
 {
     return kSizes;
@@ -200,6 +226,7 @@ void Appearance::setForFingers()
 QString Appearance::styleSheet() const
 {
     const Theme &t = m_theme;
+    const Theme stage = stageTheme();
     QString sheet = QString::fromUtf8(bytesOfFile(QStringLiteral(":/flotilla/window.qss")));
     if (m_isForFingers)
         sheet += QString::fromUtf8(bytesOfFile(QStringLiteral(":/flotilla/fingers.qss")));
@@ -223,6 +250,8 @@ QString Appearance::styleSheet() const
         {QLatin1StringView("@warn"), blended(t.panel, t.alarm, 0.07).name()},
         {QLatin1StringView("@reading"), QString::number(std::lround(15 * t.scale))},
         {QLatin1StringView("@headline"), QString::number(std::lround(20 * t.scale))},
+        {QLatin1StringView("@controls"), QString::number(std::lround(stage.readingSize()))},
+        {QLatin1StringView("@clock"), QString::number(std::lround(15 * stage.scale))},
         {QLatin1StringView("@type"), QString::number(m_size)},
     };
     for (const auto &[word, value] : words)

@@ -4,6 +4,7 @@
 
 #include <QObject>
 #include <QPalette>
+#include <QSize>
 #include <QString>
 
 #include <span>
@@ -24,6 +25,9 @@ public:
     explicit Appearance(QObject *parent = nullptr);
 
     [[nodiscard]] const Theme &theme() const { return m_theme; }
+    /// Returns the theme of the stage and its controls. Their type grows only as far as the window
+    /// has room, since larger controls would leave the stage less of it.
+    [[nodiscard]] Theme stageTheme() const;
     [[nodiscard]] Choice choice() const { return m_choice; }
     [[nodiscard]] Theme::Palette termPalette() const { return m_terms; }
     /// Of type, in per cent of the usual.
@@ -38,6 +42,7 @@ public:
     void setPassing(bool isPassing);
     /// So many of the offered sizes up, or down.
     void changeSize(int steps);
+    void setWindowSize(QSize window);
     /// Makes buttons and rows large enough for fingers.
     void setForFingers();
     /// The system's palette may have changed.
@@ -55,6 +60,7 @@ Q_SIGNALS:
 
 private:
     void apply();
+    [[nodiscard]] int stageSize() const;
     [[nodiscard]] Theme::Ground ground() const;
     [[nodiscard]] QPalette palette() const;
 
@@ -62,6 +68,7 @@ private:
     Choice m_choice = Choice::System;
     Theme::Palette m_terms = Theme::Palette::Standard;
     int m_size = 100;
+    QSize m_window;
     int m_sizeBefore = 0; ///< 0: sizes are kept
     bool m_isForFingers = false;
     Theme m_theme;

@@ -91,6 +91,8 @@ bool MainWindow::event(QEvent *event)
     // The cluster starts when the window is on the screen, so that the window never waits for it.
     if (event->type() == QEvent::Show && !std::exchange(m_isShown, true))
         QTimer::singleShot(0, m_opener, &RunOpener::openFirst);
+    if (event->type() == QEvent::Resize)
+        m_appearance.setWindowSize(size());
     return QMainWindow::event(event);
 }
 
@@ -168,7 +170,7 @@ void MainWindow::pauseServers()
 Picture MainWindow::picture() const
 {
     const ClusterCanvas &canvas = *m_ui->canvas;
-    return {canvas.view(), m_appearance.theme(), canvas.size(), canvas.options().wishes,
+    return {canvas.view(), canvas.theme(), canvas.size(), canvas.options().wishes,
             canvas.headline(), {}, m_diagram->shown()};
 }
 

@@ -87,6 +87,13 @@ private:
         connect(&m_appearance, &Appearance::changed, part,
                 [this, part] { part->setTheme(m_appearance.theme()); });
     }
+    /// Likewise for the stage and the timeline.
+    template <typename Part>
+    void dressAsStage(Part *part)
+    {
+        connect(&m_appearance, &Appearance::changed, part,
+                [this, part] { part->setTheme(m_appearance.stageTheme()); });
+    }
     [[nodiscard]] QAction &on(CommandId command) const { return *(*m_commands)[command]; }
 
     std::unique_ptr<Ui::MainWindow> m_ui;

@@ -68,7 +68,7 @@ void MainWindow::makeStage()
     canvas->setAccessibleDescription(withKeys(canvas->accessibleDescription()));
     canvas->setSelection(m_selection);
     canvas->setCommands(m_commands);
-    dress(canvas);
+    dressAsStage(canvas);
     LessonPanel *lesson = m_side->lessons();
     connect(canvas, &ClusterCanvas::activated, m_acts, [this, lesson](const Hit &what) {
         if (!lesson->answerWith(what))
@@ -81,7 +81,7 @@ void MainWindow::makeStage()
         static_cast<DiskPanel *>(side().panel(CommandId::ShowDisk))->showLedger();
     });
     auto *cut = new CutTool(canvas);
-    dress(cut);
+    dressAsStage(cut);
     m_commands->when(CommandId::Partition, this, [this, cut] {
         on(CommandId::ShowSpacetime).setChecked(false);
         cut->open();
@@ -104,7 +104,7 @@ void MainWindow::makeTime()
     connect(head, &TransportBar::left, this, &MainWindow::focusStage);
     connect(m_acts, &Acts::submitHereRequested, head, &TransportBar::focusSubmit);
     m_ui->tapeBar->follow(m_session, m_commands);
-    dress(m_ui->tapeBar);
+    dressAsStage(m_ui->tapeBar);
     m_ui->centre->addNotice(new AutopilotBar(m_session, &on(CommandId::Autopilot), this));
 
     auto *untilBar = new UntilBar(this);

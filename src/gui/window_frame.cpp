@@ -113,7 +113,7 @@ bool WindowFrame::eventFilter(QObject *watched, QEvent *event)
 
 int WindowFrame::sideWidth() const
 {
-    const int em = fontInfo().pixelSize();
+    const int em = m_parts.head->fontInfo().pixelSize(); // it stops growing for the stage's sake
     const int usual =
         std::clamp(width() * 23 / 100, std::min(em * kUsualSide, width() / 3), em * kWidestSide);
     return std::min(std::max({m_chosenWidth > 0 ? m_chosenWidth : usual, em * kLeastSide,

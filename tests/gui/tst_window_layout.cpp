@@ -165,21 +165,20 @@ private Q_SLOTS:
     {
         QTest::addColumn<QRect>("screen");
         QTest::addColumn<QString>("language");
+        QTest::addColumn<int>("typeSize");
         for (const QScreen *screen : QGuiApplication::screens())
             for (const char *language : {"en", "zh_CN"})
                 QTest::addRow("%s %s", qPrintable(screen->name()), language)
-                    << screen->geometry() << QString::fromLatin1(language);
+                    << screen->geometry() << QString::fromLatin1(language) << 100;
+        QTest::addRow("laptop en 200") << laptop() << QStringLiteral("en") << 200;
     }
     void nothingOverlapsOrIsCut()
     {
         QFETCH(const QRect, screen);
         QFETCH(const QString, language);
-        QSettings().clear();
+        QFETCH(const int, typeSize);
         installLanguage(language);
-        m_window = std::make_unique<MainWindow>(RunBook(m_folder.path()), MainWindow::Begin{});
-        m_window->setGeometry(screen);
-        m_window->show();
-        QTRY_VERIFY(m_window->opener().isOpening());
+        openWindow(screen, typeSize);
         m_faults.clear();
         for (const bool presents : {false, true}) {
             m_window->commands()[CommandId::Present]->setChecked(presents);
@@ -196,7 +195,69 @@ private Q_SLOTS:
         QVERIFY2(m_faults.isEmpty(), qPrintable(QStringList(m_faults.values()).join(u'\n')));
     }
 
+    void largerTypeTakesNothingFromTheStage_data()
+    {
+        QTest::addColumn<bool>("presents");
+        QTest::addColumn<bool>("hasLesson");
+        QTest::addRow("a run") << false << false;
+        QTest::addRow("a lesson") << false << true;
+        QTest::addRow("presenting a run") << true << false;
+        QTest::addRow("presenting a lesson") << true << true;
+    }
+    void largerTypeTakesNothingFromTheStage()
+    {
+        QFETCH(const bool, presents);
+        QFETCH(const bool, hasLesson);
+        StageLayout before;
+        int textBefore = 0;
+        for (const int typeSize : {150, 175, 200}) {
+            openWindow(laptop(), typeSize);
+            m_window->commands()[CommandId::Present]->setChecked(presents);
+            m_window->showOpened(hasLesson ? m_lessons.at(2).front() : m_clusters[1]);
+            QVERIFY(settleLayouts());
+            QCOMPARE(m_window->size(), laptop().size());
+            const StageLayout stage = m_window->findChild<ClusterCanvas *>()->stage();
+            QVERIFY(stage.em >= before.em && stage.table.type >= before.table.type);
+            QVERIFY(stage.titleSize >= before.titleSize && stage.readingSize >= before.readingSize);
+            QVERIFY(stage.circle.discRadius >= before.circle.discRadius);
+            const QWidget *pace = part("speedSlider");
+            QVERIFY(pace->isVisible() && pace->visibleRegion() == QRegion(pace->rect()));
+            const int text = part("textLabel")->fontInfo().pixelSize();
+            QVERIFY(!hasLesson || text > textBefore);
+            before = stage;
+            textBefore = text;
+        }
+    }
+
+    void theControlsGrowWithTheTypeWhereThereIsRoom()
+    {
+        openWindow(screenNamed(u"desktop"), 200);
+        QTRY_COMPARE(part("playButton")->fontInfo().pixelSize(), 26);
+        m_window->resize(laptop().size());
+        QTRY_COMPARE(part("playButton")->fontInfo().pixelSize(), 20);
+    }
+
 private:
+    static QRect screenNamed(QStringView name)
+    {
+        for (const QScreen *screen : QGuiApplication::screens())
+            if (screen->name() == name)
+                return screen->geometry();
+        return {};
+    }
+    static QRect laptop() { return screenNamed(u"laptop"); }
+
+    void openWindow(const QRect &screen, int typeSize)
+    {
+        m_window.reset();
+        QSettings().clear();
+        QSettings().setValue("typeSize", typeSize);
+        m_window = std::make_unique<MainWindow>(RunBook(m_folder.path()), MainWindow::Begin{});
+        m_window->setGeometry(screen);
+        m_window->show();
+        QTRY_VERIFY(m_window->opener().isOpening());
+    }
+
     void checkLesson(const std::vector<Snapshot> &pages)
     {
         m_window->showOpened(pages.front());
@@ -233,6 +294,11 @@ private:
         (void)canvas->grab();
         for (const QString &fault : canvas->layoutFaults())
             note(fault, where);
+        for (const Argument::Cell &cell : canvas->headline().argument.cells)
+            if (const ServerView *server = canvas->view()->server(cell.server);
+                server != nullptr && cell.index == server->log.lastIndex().next()
+                && !canvas->freeCellOf(*server).isEmpty())
+                note(QStringLiteral("“+” covers a framed cell"), where);
         if (m_window->width() == 1366 && canvas->view()->servers.size() == 5
             && canvas->serverDiameter() < 64)
             note(QStringLiteral("a server is narrower than 64 pixels"),
