@@ -1852,6 +1852,10 @@
         <translation>所有条目都已提交。</translation>
     </message>
     <message>
+        <source>Entry %1 is on %2.</source>
+        <translation>条目 %1 在 %2上。</translation>
+    </message>
+    <message>
         <source>Entry %1, %2, is on %3.</source>
         <translation>条目 %1（%2）在 %3上。</translation>
     </message>

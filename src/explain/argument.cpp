@@ -243,6 +243,16 @@ void addLackingLeader(Argument &argument, const Timeline &timeline, std::uint64_
         argument.sentence = phrase("Argument", "None of its voters had stored that entry.");
 }
 
+/// Returns the answer that fits no order of the calls, or nullptr. Those before it were right.
+const CalledSpan *lastAnswerOf(const Violation &violation)
+{
+    const CalledSpan *last = nullptr;
+    for (const CalledSpan &call : violation.calls)
+        if (call.to && call.answer && (last == nullptr || call.to >= last->to))
+            last = &call;
+    return last;
+}
+
 } // namespace
 
 Argument argumentOfState(const ClusterView &view, const Timeline *timeline)
@@ -266,10 +276,10 @@ Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment, NodeId
         return argument;
     if (const auto votes = electorsOf(timeline, moment, leader, server->status.currentTerm)) {
         argument.groups = {withItsTerm(wonGroup(*votes))};
-        noteVoters(argument, timeline, view, *votes);
-        std::erase_if(argument.notes, [&](const Argument::Note &note) { // it may have voted again
-            return view.server(note.server)->status.currentTerm != votes->term;
-        });
+        for (const ServerView &voter : view.servers) // also those whose vote came too late to count
+            if (voter.id != leader && voter.status.currentTerm == votes->term
+                && voter.status.votedFor == leader)
+                argument.notes.push_back({voter.id, votedWords(view, leader)});
     }
     return argument;
 }
@@ -358,9 +368,8 @@ Argument argumentOfViolation(const Timeline &timeline, const Violation &violatio
                                   true});
     if (argument.groups.empty() && server != nullptr)
         argument.stressed.insert(server->id);
-    for (const CalledSpan &call : violation.calls)
-        if (call.client.isClient())
-            argument.stressed.insert(call.client);
+    if (const CalledSpan *wrong = lastAnswerOf(violation); wrong && wrong->client.isClient())
+        argument.stressed.insert(wrong->client);
     for (const Index at : focus.indexes) {
         if (server != nullptr)
             argument.cells.push_back({server->id, at});

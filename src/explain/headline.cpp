@@ -343,8 +343,14 @@ private:
             count(leader, where([&](const ServerView &server) {
                       return server.log.mayHold(at, leader.log.hashAt(at));
                   }));
-        const std::string fact = phrase("Headline", "Entry %1, %2, is on %3.")
-                                     .arg(numeral(at), entryNoun(entry), serversWords(copies));
+        // A scenario's filler, such as x10 in entry 10, says nothing, and its cell may not show it.
+        const bool isFiller = entry.command && !entry.fromClient() && !entry.value().empty()
+                              && entry.value().substr(1) == std::to_string(at.value);
+        const std::string fact =
+            isFiller
+                ? phrase("Headline", "Entry %1 is on %2.").arg(numeral(at), serversWords(copies))
+                : phrase("Headline", "Entry %1, %2, is on %3.")
+                      .arg(numeral(at), entryNoun(entry), serversWords(copies));
         const std::size_t missing = weakestOf(copies).missing();
         if (entry.term != leader.status.currentTerm
             && !optionsOf(leader).broken.contains(Rule::CurrentTermCommit))

@@ -20,8 +20,10 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
     const Log *log = &server.log;
     std::optional<State> state = startIn(*log, applied);
     if (const Log &committed = view.history.committed;
-        !state && committed.has(applied) && committed.hashAt(applied) == log->hashAt(applied)) {
-        log = &committed; // a trace does not contain the data of snapshots
+        !state && committed.has(applied) && log->mayHold(applied, committed.hashAt(applied))) {
+        // A trace does not contain the data of snapshots, and a rule that is off lets a snapshot
+        // reach beyond the applied entries.
+        log = &committed;
         state = startIn(committed, applied);
     }
     if (!state)

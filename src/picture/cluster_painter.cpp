@@ -12,6 +12,8 @@ namespace flotilla {
 
 namespace {
 
+constexpr qreal kRecedingOpacity = 0.18;
+
 /// Takes the room of the held messages. Returns the counts of their stacks.
 std::vector<Label> countsOf(const Drawing &drawing, const std::vector<MessagePlace> &places,
                             Room &room)
@@ -85,6 +87,8 @@ void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const T
     Room room(layout);
     for (const QRectF &box : above)
         room.take(box);
+    for (const ServerView &server : view.servers)
+        room.take(signsOnRim(drawing, server));
     std::vector<MessagePlace> places = placeMessages(layout, view, at);
     std::vector<Label> labels = countsOf(drawing, places, room);
     for (const MessagePlace &place : places)
@@ -112,7 +116,11 @@ void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const T
     const std::size_t clients = std::min(view.clients.size(), layout.clients.size());
     for (std::size_t i = 0; i < clients; ++i)
         drawClientWay(drawing, view.clients[i]);
+    const qreal opacity = painter.opacity();
+    if (showsContradictingSets(drawing))
+        painter.setOpacity(opacity * kRecedingOpacity);
     drawMessages(drawing, std::move(places), above);
+    painter.setOpacity(opacity);
     for (const ServerView &server : view.servers) {
         if (layout.has(server.id))
             drawServerDisc(drawing, server);

@@ -242,7 +242,7 @@ const Claims<On> &headlineClaims()
          }},
         {"All its entries are committed\\.",
          [](const Found &, On s) { return s.it.log.lastIndex() <= s.committed; }},
-        {"Entry (\\d+), .+, is on (\\d+ of [^.]+) (?:servers|voters)\\.",
+        {"Entry (\\d+)(?:, .+,)? is on (\\d+ of [^.]+) (?:servers|voters)\\.",
          [](const Found &m, On s) {
              return !s.isSafe
                     || (m.captured(1).toUInt() == s.next().value && s.next() > s.committed

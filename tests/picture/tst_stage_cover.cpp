@@ -86,6 +86,7 @@ void actAtRandom(StageRun &run, std::mt19937 &random, int step)
 
 struct DrawnStage {
     ClusterLayout circle;
+    LogTable table;
     std::vector<Ink> inks;
 };
 
@@ -97,7 +98,16 @@ DrawnStage drawnStageOf(const ClusterView &view, const StageContent &content = {
     QPainter painter(&sheet);
     StagePainter(StagePainter::Medium::Vectors).paint(painter, view, theme, layout, content);
     painter.end();
-    return {layout.circle, sheet.recorder.inks};
+    return {layout.circle, layout.table, sheet.recorder.inks};
+}
+
+/// Returns the box of a text in a server's row of the logs; a null rectangle if it is not there.
+QRectF textInRow(const DrawnStage &stage, NodeId server, const QString &text)
+{
+    const auto found = std::ranges::find_if(stage.inks, [&](const Ink &ink) {
+        return ink.text == text && stage.table.row(server).contains(ink.box.center());
+    });
+    return found != stage.inks.end() ? found->box : QRectF();
 }
 
 /// True if a message is drawn as wide as its text needs, and without it.
@@ -167,6 +177,74 @@ private Q_SLOTS:
             }
         }
         QVERIFY(ports > 400 * 4);
+    }
+
+    void noPortTouchesASignOfItsServer()
+    {
+        for (std::size_t servers = 3; servers <= 7; ++servers) {
+            StageRun run(servers, 0);
+            StageContent content;
+            for (std::size_t i = 0; i < servers; ++i) {
+                run.act(act::Pause{Names::serverId(i)});
+                content.marks.real.ports.push_back(41001);
+            }
+            const DrawnStage stage = drawnStageOf(run.view(), content);
+            const qreal radius = stage.circle.discRadius;
+            std::size_t ports = 0;
+            for (const Ink &ink : stage.inks) {
+                if (ink.text != u":41001")
+                    continue;
+                ++ports;
+                for (const ServerPlace &server : stage.circle.servers) {
+                    const QPointF pauseSign = server.centre + QPointF(0.78, 0.78) * radius;
+                    QVERIFY(distance(ink.box, pauseSign) > radius * 0.24);
+                    QVERIFY(distance(ink.box, server.centre) > stage.circle.figureRadius + 3);
+                }
+            }
+            QVERIFY(ports >= std::min<std::size_t>(servers, 5));
+        }
+    }
+
+    void overwrittenStandsAtTheEntryThatIsStruckOut()
+    {
+        StageRun run;
+        const NodeId first = run.leader();
+        run.act(act::Isolate{first});
+        run.act(act::Propose{first, "put z 9"});
+        run.run(1000);
+        run.commit("put x 2");
+        run.act(act::Heal{});
+        while (run.view().server(first)->status.commitIndex < Index{3})
+            run.run(1);
+        const Timeline timeline = run.timeline();
+        StageContent content;
+        content.headline = headlineOf(run.view(), {}, {}, &timeline);
+        const DrawnStage stage = drawnStageOf(run.view(), content);
+        const QRectF word = textInRow(stage, first, QStringLiteral("overwritten"));
+        const QRectF struck = textInRow(stage, first, QStringLiteral("z=9"));
+        const QRectF committed = textInRow(stage, first, QStringLiteral("x=2"));
+        QVERIFY(!word.isNull() && !struck.isNull() && !committed.isNull());
+        QVERIFY(qAbs(word.center().y() - struck.center().y()) < 3);
+        QVERIFY(word.left() > struck.right() && word.left() < committed.right());
+        QVERIFY(word.bottom() < committed.top());
+        QCOMPARE(coveredText(stage.inks), QString());
+        for (const Ink &ink : stage.inks) // nor does the mark of commitIndex pass behind it
+            QVERIFY(ink.box.width() > 6 || !ink.box.intersects(word));
+    }
+
+    void noButtonCoversAWordOfTheDisk()
+    {
+        StageRun run(3);
+        run.act(act::Disk{{}, {.flush = Duration::millis(60'000)}});
+        run.commit("put x 1");
+        const ClusterView view = run.view();
+        const LogColumns columns(drawnStageOf(view).table, view);
+        const QRectF plus = columns.cell(run.leader(), *columns.find(Index{3}));
+        StageContent content;
+        content.marks.buttons = {plus};
+        const QRectF word =
+            textInRow(drawnStageOf(view, content), run.leader(), QStringLiteral("in the cache"));
+        QVERIFY(!word.isNull() && !word.intersects(plus));
     }
 
     void onlyRepliesWithNewsAreLargerThanAHeartbeat()

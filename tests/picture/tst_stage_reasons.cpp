@@ -67,6 +67,97 @@ class TestStageReasons : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void everyVoterOfALeaderIsMarked()
+    {
+        StageRun run;
+        run.act(act::Timeout{run.follower()});
+        run.run(100);
+        const Timeline timeline = run.timeline();
+        const Argument argument = argumentOfLeader(timeline, timeline.end() - 1, run.leader());
+        QCOMPARE(argument.groups.front().servers.size(), std::size_t{3});
+        QCOMPARE(argument.notes.size(), std::size_t{4});
+    }
+
+    void onlyTheAnswerThatFitsNoOrderIsFramed()
+    {
+        const StageRun run(3, 2);
+        const NodeId stale = Names::clientId(0);
+        Violation violation{"Linearizability", ViolationKind::NoOrderOfCalls, {}, run.view().now};
+        violation.calls = {{Names::clientId(1), "C2", "get x", "1", Instant{1}, Instant{2}},
+                           {stale, "C1", "put x 2", "ok", Instant{3}, Instant{4}},
+                           {stale, "C1", "get x", "1", Instant{5}, Instant{6}}};
+        QVERIFY(argumentOfViolation(run.timeline(), violation).stressed == only(stale));
+    }
+
+    void aServerThatVotesByItsOwnLogIsNoLearner()
+    {
+        const StageRun run(3);
+        ClusterView view = run.view();
+        ServerView &server = view.servers[run.follower().value];
+        server.voter = false;
+        view.members.learners = only(server.id);
+        QCOMPARE(SeenStage(view).heightOf(QStringLiteral("learner")), 0.0);
+        server.members.voters.erase(server.id);
+        QVERIFY(SeenStage(view).heightOf(QStringLiteral("learner")) > 0);
+    }
+
+    void messagesRecedeBehindMajoritiesThatContradict()
+    {
+        StageRun run(3, 0);
+        run.act(act::Propose{run.leader(), "x"});
+        run.run(5);
+        const ClusterView view = run.view();
+        const Theme theme = Theme::light(pinnedFont());
+        const StageLayout layout = stageLayoutOf(view, QRectF(0, 0, 980, 540), theme);
+        const auto solidPixels = [&](bool isBroken) {
+            StageContent content;
+            content.headline.argument.groups = {{only(run.leader()), {}, {}},
+                                                {only(run.follower()), {}, {}}};
+            content.headline.argument.isBroken = isBroken;
+            QImage image(980, 540, QImage::Format_RGB32);
+            QPainter painter(&image);
+            StagePainter().paint(painter, view, theme, layout, content);
+            const QPoint centre =
+                placeMessages(layout.circle, view, view.now).back().centre.toPoint();
+            int count = 0;
+            for (int y = -6; y <= 6; ++y)
+                count += int{image.pixelColor(centre + QPoint(0, y))
+                             == theme.termColour(view.leader()->status.currentTerm)};
+            return count;
+        };
+        QVERIFY(solidPixels(false) > 0);
+        QCOMPARE(solidPixels(true), 0);
+    }
+
+    void aSnapshotOfUnappliedEntriesLeavesTheValues()
+    {
+        StageRun run(3);
+        run.commit("put x 1");
+        const NodeId leader = run.leader();
+        OptionsChange change;
+        change.rulesOff.insert(Rule::SnapshotApplied);
+        run.act(act::Set{{}, change});
+        run.act(act::Isolate{leader});
+        run.act(act::Propose{leader, "pay 5"});
+        run.act(act::Compact{leader});
+        QCOMPARE(run.view().server(leader)->log.firstIndex(), Index{4});
+        const SeenStage seen(run.view());
+        QVERIFY(seen.textsIn(seen.layout.table.row(leader)).contains(u"x=1"));
+    }
+
+    void theHeadlineLeavesOutACommandThatOnlyNumbersItsEntry()
+    {
+        StageRun run;
+        run.act(act::Propose{run.leader(), "x2"});
+        QVERIFY(headlineOf(run.view()).detail.starts_with("Entry 2 is on 1 of 5 servers."));
+    }
+
+    void theLogsGoBelowTheCircleOnlyWhereRoomIsShort()
+    {
+        const StageLayout layout = SeenStage(StageRun(3, 0).view(), {}, {1001, 597}).layout;
+        QVERIFY(layout.table.rect.left() > layout.circle.rect.right());
+    }
+
     void aTickShowsWhichCopiesTheLeaderKnowsOf()
     {
         StageRun run;

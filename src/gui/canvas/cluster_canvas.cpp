@@ -6,6 +6,7 @@
 #include "gui/commands.h"
 #include "gui/keys/key_texts.h"
 #include "picture/diagram/diagram.h"
+#include "picture/stage/log_cell.h"
 #include "picture/stage/stage_faults.h"
 
 #include <QApplication>
@@ -222,7 +223,13 @@ QRectF ClusterCanvas::freeCellOf(const ServerView &server) const
         return {};
     const LogColumns all = columns();
     const Index next = server.log.lastIndex().next();
-    return all.shows(next) ? m_camera.toWidget(all.cell(server.id, *all.find(next))) : QRectF();
+    if (!all.shows(next)
+        || std::ranges::count(m_headline.argument.cells, Argument::Cell{server.id, next}) > 0)
+        return {};
+    QRectF cell = all.cell(server.id, *all.find(next));
+    if (const qreal type = m_stage.table.type; !isTallCell(cell.height(), type))
+        cell.setLeft(cell.left() + type * 0.2); // the leader's tick is on the edge
+    return m_camera.toWidget(cell);
 }
 
 QRectF ClusterCanvas::ledgerTitleRect() const

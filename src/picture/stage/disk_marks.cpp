@@ -23,14 +23,60 @@ qreal progressOfSave(const Drawing &drawing, const DiskView &disk)
                       0.0, 1.0);
 }
 
-/// Writes a word into the free columns behind an index, if it fits.
-void writeBehind(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                 NodeId server, Index last, const QString &word, const QColor &colour)
+/// A word in a row of the logs.
+struct RowWord {
+    QString text;
+    Lettering::Type type;
+    QRectF box;      ///< null if there is no room
+    qreal arrow = 0; ///< the width of the arrow that points back at its entries
+};
+
+/// Returns the place of a word behind an index, and behind the buttons that are there.
+QRectF boxBehind(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                 EntryHit last, QSizeF size)
 {
-    const Lettering::Type type{table.type * 0.92};
-    const QPointF at(columns.edgeAfter(last) + table.type * 0.5, table.row(server).center().y());
-    if (at.x() + drawing.lettering.width(word, type) <= table.cellsRight)
-        drawing.lettering.draw(at, word, type, colour, Lettering::Anchor::Left);
+    const qreal gap = table.type * 0.5;
+    QRectF box({columns.edgeAfter(last.index) + gap, table.row(last.server).top()}, size);
+    for (const QRectF &button : drawing.options.buttons)
+        if (button.intersects(box))
+            box.moveLeft(button.right() + gap);
+    return box.right() <= table.cellsRight ? box : QRectF();
+}
+
+/// True if the entry in this column has just replaced a lost one.
+bool isReplaced(const LostEntries &lost, const ServerView &server, const LogColumn &column)
+{
+    const Index at = column.first;
+    return server.up && at == column.last && at >= lost.first && lost.before.has(at)
+           && server.log.has(at);
+}
+
+/// The word follows the last entry that is gone, at its height.
+RowWord wordOfLoss(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                   const LostEntries &lost, const ServerView &server)
+{
+    const Index last = lost.before.lastIndex();
+    const bool isAboveEntries = last <= server.log.lastIndex();
+    const qreal height = isAboveEntries ? std::floor(table.cellHeight / 2) - 1 : table.cellHeight;
+    RowWord word{server.up ? Text::tr("overwritten") : Text::tr("lost"),
+                 {std::min(table.type * 0.92, height)},
+                 {}};
+    word.arrow = server.up ? word.type.pixels * 0.8 : 0;
+    if (word.type.pixels >= 8 && (server.up ? columns.shows(last) : !isAboveEntries))
+        word.box = boxBehind(drawing, table, columns, {server.id, last},
+                             {word.arrow + drawing.lettering.width(word.text, word.type), height});
+    return word;
+}
+
+void drawRowWord(const Drawing &drawing, const RowWord &word, const QColor &colour)
+{
+    if (word.box.isNull())
+        return;
+    const QPointF start(word.box.left(), word.box.center().y());
+    if (word.arrow > 0)
+        drawArrowHead(drawing.painter, start, {-1, 0}, word.arrow * 0.7, colour);
+    drawing.lettering.draw(start + QPointF(word.arrow, 0), word.text, word.type, colour,
+                           Lettering::Anchor::Left);
 }
 
 QString placeWord(EntryPlace place)
@@ -135,15 +181,32 @@ void drawDiskLine(const Drawing &drawing, const LogTable &table, const LogColumn
     if (columns.shows(disk.damage.unreadable))
         drawVoidCell(drawing, columns.cell(server.id, *columns.find(disk.damage.unreadable)), {},
                      table.type * 1.4);
-    if (const QString word = placeWord(placeOf(server, last)); !word.isEmpty() && server.up)
-        writeBehind(drawing, table, columns, server.id, last, word, drawing.theme.quiet);
 }
 
-bool isReplaced(const LostEntries &lost, const ServerView &server, const LogColumn &column)
+void drawPlaceWord(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                   const ServerView &server)
 {
-    const Index at = column.first;
-    return lost.server == server.id && server.up && at == column.last && at >= lost.first
-           && lost.before.has(at) && server.log.has(at);
+    const Index last = server.log.lastIndex();
+    RowWord word{placeWord(placeOf(server, last)), {table.type * 0.92}, {}};
+    if (word.text.isEmpty() || !server.up)
+        return;
+    word.box = boxBehind(drawing, table, columns, {server.id, last},
+                         {drawing.lettering.width(word.text, word.type), table.cellHeight});
+    drawRowWord(drawing, word, drawing.theme.quiet);
+}
+
+void makeRoomForLoss(const Drawing &drawing, const LogTable &table, LogColumns &columns,
+                     const LostEntries &lost)
+{
+    const ServerView *server = drawing.view.server(lost.server);
+    if (server == nullptr)
+        return;
+    const QRectF word = wordOfLoss(drawing, table, columns, lost, *server).box;
+    for (const LogColumn &column : columns.all())
+        if (isReplaced(lost, *server, column)
+            || (server->log.has(column.first)
+                && columns.cell(lost.server, column).adjusted(-3, 0, 3, 0).intersects(word)))
+            columns.lower(lost.server, column);
 }
 
 void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
@@ -157,11 +220,9 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
         const Index at = column.first;
         QRectF box = columns.cell(lost.server, column);
         if (isReplaced(lost, *server, column))
-            box.setHeight(std::floor(box.height() / 2) - 1);
+            box.setCoords(box.left(), table.row(lost.server).top(), box.right(), box.top() - 1);
         else if (at < lost.first || at > last || at <= server->log.lastIndex())
             continue;
-        if (server->up && column.kind == LogColumn::Kind::Wide && at == server->log.lastIndex())
-            box.setRight(box.right() - table.type); // for the leader's tick
         QString text;
         if (column.kind == LogColumn::Kind::Wide && lost.before.has(at) && box.height() >= 9)
             text = table.termColumns > 0
@@ -169,10 +230,7 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
                        : entryText(drawing.view, lost.before.at(at), at, lost.before);
         drawVoidCell(drawing, box, text, std::min(table.type, box.height() * 0.85));
     }
-    const Index end = std::max(last, server->log.lastIndex());
-    if (server->up ? placeOf(*server, server->log.lastIndex()) == EntryPlace::Disk : end == last)
-        writeBehind(drawing, table, columns, lost.server, end,
-                    server->up ? Text::tr("overwritten") : Text::tr("lost"), drawing.theme.alarm);
+    drawRowWord(drawing, wordOfLoss(drawing, table, columns, lost, *server), drawing.theme.alarm);
 }
 
 void drawSaveBadge(const Drawing &drawing, QPointF centre, qreal radius, qreal progress)

@@ -11,9 +11,12 @@ namespace flotilla {
 /// Draws the line below a server's entries, which says where each of them is, and marks an unreadable one.
 void drawDiskLine(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                   const ServerView &server);
-/// True if the entry in this column has just replaced a lost one. Each then has half of the cell.
-[[nodiscard]] bool isReplaced(const LostEntries &lost, const ServerView &server,
-                              const LogColumn &column);
+/// Says behind a server's last entry where it is, unless it is on the disk.
+void drawPlaceWord(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                   const ServerView &server);
+/// Frees the upper half of a row for its overwritten entries, and for the word behind them.
+void makeRoomForLoss(const Drawing &drawing, const LogTable &table, LogColumns &columns,
+                     const LostEntries &lost);
 /// Draws the outlines of entries that a failure has taken, or that were overwritten.
 void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                      const LostEntries &lost);

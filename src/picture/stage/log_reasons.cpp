@@ -53,8 +53,8 @@ public:
         frame(leader.id, probe.compared);
         frame(probe.follower, probe.compared);
         if (m_columns.shows(probe.compared))
-            drawEqualityMark(m_drawing, cornerOf(probe.follower, probe.compared), m_badge,
-                             probe.matches);
+            drawEqualityMark(m_drawing, cornerOf(probe.follower, probe.compared),
+                             badgeOn(probe.follower, probe.compared), probe.matches);
         drawNextIndex(leader, probe.follower);
     }
 
@@ -67,7 +67,7 @@ public:
         else if (leader.status.peers.contains(server))
             match = leader.status.matchIndex.at(server.value);
         if (m_columns.find(match) != nullptr)
-            drawMatchIndexMark(m_drawing, cornerOf(server, match), m_badge);
+            drawMatchIndexMark(m_drawing, cornerOf(server, match), badgeOn(server, match));
     }
 
     void drawNextIndex(const ServerView &leader, NodeId peer) const
@@ -81,18 +81,22 @@ public:
     }
 
 private:
+    [[nodiscard]] qreal badgeOn(NodeId server, Index at) const
+    {
+        return std::min(m_badge, m_columns.cell(server, *m_columns.find(at)).height() * 0.3);
+    }
+
     /// Between low rows, a sign on the corner could belong to either, so it is on the edge.
     [[nodiscard]] QPointF cornerOf(NodeId server, Index at) const
     {
         const LogColumn &column = *m_columns.find(at);
-        if (!isTallCell(m_table.cellHeight, m_table.type)
-            && column.kind != LogColumn::Kind::Narrow) {
-            const QRectF cell = m_columns.cell(server, column);
+        const QRectF cell = m_columns.cell(server, column);
+        if (cell.height() < m_table.cellHeight) // its text fills it
+            return {cell.right() + badgeOn(server, at) / 2, cell.center().y()};
+        if (!isTallCell(cell.height(), m_table.type) && column.kind != LogColumn::Kind::Narrow)
             return {cell.right(), cell.center().y()};
-        }
         const bool hasRoom = column.kind == LogColumn::Kind::Wide && m_table.termColumns == 0;
-        return m_columns.cell(server, column).topRight()
-               + (hasRoom ? QPointF(-1.35, 0.3) : QPointF(-0.3, 0.15)) * m_badge;
+        return cell.topRight() + (hasRoom ? QPointF(-1.35, 0.3) : QPointF(-0.3, 0.15)) * m_badge;
     }
 
     const Drawing &m_drawing;
@@ -111,8 +115,9 @@ std::vector<LegendItem> drawLogReasons(const Drawing &drawing, const LogTable &t
     const ServerView *asked = leaderAskedFor(drawing);
     // An exercise must not give its answer away, and an explanation has frames of its own.
     const ServerView *leader = asked == nullptr && table.grows ? view.leader() : asked;
-    const bool mayFrame =
-        table.grows && !drawing.options.hidesOutcome && drawing.options.argument.cells.empty();
+    const bool mayFrame = table.grows && !drawing.options.hidesOutcome
+                          && drawing.options.argument.cells.empty()
+                          && !showsContradictingSets(drawing);
 
     const auto voted = mayFrame ? entriesDecidingVotes(view) : std::vector<Argument::Cell>();
     for (const Argument::Cell &cell : voted)

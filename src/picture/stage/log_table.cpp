@@ -230,7 +230,15 @@ bool LogColumns::isFolded() const
 
 QRectF LogColumns::cell(NodeId server, const LogColumn &column) const
 {
-    return {column.left, m_table.row(server).top(), column.width - m_gap, m_table.cellHeight};
+    QRectF box(column.left, m_table.row(server).top(), column.width - m_gap, m_table.cellHeight);
+    if (std::ranges::count(m_lowered, EntryHit{server, column.first}) > 0)
+        box.setTop(box.top() + qFloor(box.height() / 2));
+    return box;
+}
+
+void LogColumns::lower(NodeId server, const LogColumn &column)
+{
+    m_lowered.push_back({server, column.first});
 }
 
 qreal LogColumns::edgeAfter(Index at) const

@@ -77,6 +77,8 @@ public:
     [[nodiscard]] bool shows(Index at) const;
     [[nodiscard]] bool isFolded() const;
     [[nodiscard]] QRectF cell(NodeId server, const LogColumn &column) const;
+    /// Leaves a cell only its lower half.
+    void lower(NodeId server, const LogColumn &column);
     /// Returns the x between this index and the next one.
     [[nodiscard]] qreal edgeAfter(Index at) const;
 
@@ -94,6 +96,7 @@ private:
     LogTable m_table;
     qreal m_gap = 0;
     std::vector<LogColumn> m_columns;
+    std::vector<EntryHit> m_lowered;
 };
 
 /// Returns the last index of a server's log. NodeId{} stands for the committed entries.

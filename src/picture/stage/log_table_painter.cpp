@@ -40,8 +40,10 @@ public:
         for (const ServerView &server : m_view.servers) {
             drawPlate(server.id);
             drawName(server);
-            drawLog(server, losses);
+            drawLog(server);
             drawDiskLine(m_drawing, m_table, m_columns, server);
+            if (std::ranges::count(losses, server.id, &LostEntries::server) == 0)
+                drawPlaceWord(m_drawing, m_table, m_columns, server);
             if (m_table.hasLedger)
                 drawValues(server, values.of(m_view, server));
             else
@@ -171,7 +173,7 @@ private:
         return cell;
     }
 
-    void drawLog(const ServerView &server, const std::vector<LostEntries> &losses) const
+    void drawLog(const ServerView &server) const
     {
         const Log &log = server.log;
         const QRectF row = m_table.row(server.id);
@@ -182,7 +184,7 @@ private:
         }
         QRectF snapshot;
         for (const LogColumn &column : m_columns.all()) {
-            QRectF box = m_columns.cell(server.id, column);
+            const QRectF box = m_columns.cell(server.id, column);
             const Index at = std::min(column.last, log.lastIndex());
             LogCell cell;
             if (at >= column.first && !log.has(at)) {
@@ -193,13 +195,9 @@ private:
                 cell = cellOf(column, log.at(at), at, log);
                 cell.isCommitted = isCommitted(m_view, server, at);
             }
-            qreal type = m_type;
-            for (const LostEntries &lost : losses)
-                if (isReplaced(lost, server, column)) {
-                    box.setTop(box.top() + qFloor(box.height() / 2));
-                    type = std::min(type, box.height() * 0.85);
-                }
-            drawLogCell(m_drawing, box, cell, type);
+            const bool isLowered = box.height() < row.height();
+            drawLogCell(m_drawing, box, cell,
+                        isLowered ? std::min(m_type, box.height() * 0.85) : m_type);
         }
         if (const Index last = log.firstIndex().previous(); !snapshot.isNull())
             drawLogCell(m_drawing, snapshot,
@@ -210,11 +208,12 @@ private:
                         m_type);
         // A log that ends within a folded column fills that column's cell.
         Index known = server.status.commitIndex;
-        if (const LogColumn *column = m_columns.find(known);
-            column != nullptr && known == log.lastIndex())
+        const LogColumn *column = m_columns.find(known);
+        if (column != nullptr && known == log.lastIndex())
             known = column->last;
         if (server.up && known != Index{})
-            drawCommitMark(m_drawing, m_columns.edgeAfter(known), row);
+            drawCommitMark(m_drawing, m_columns.edgeAfter(known),
+                           column != nullptr ? m_columns.cell(server.id, *column) : row);
     }
 
     /// A watched member tells its commit index, and the leader tells how many entries it lacks.

@@ -17,6 +17,7 @@ std::vector<Label> placePorts(const Drawing &drawing, Room &room)
     for (const ServerPlace &server : layout.servers)
         middle += server.centre / static_cast<qreal>(ports.size());
     const Lettering::Type type{std::max(10.0, layout.readingSize * 0.88)};
+    const qreal clear = layout.discRadius * 1.17 + 3; // of a selection and the outline of a set
     for (std::size_t i = 0; i < ports.size(); ++i) {
         const QString text =
             ports[i] == 0 ? Text::tr("closed") : QStringLiteral(":%1").arg(ports[i]);
@@ -28,7 +29,7 @@ std::vector<Label> placePorts(const Drawing &drawing, Room &room)
         for (const QPointF side :
              {QPointF(0, down), QPointF(out, down), QPointF(out, 0), QPointF(-out, down),
               QPointF(0, -down), QPointF(out, -down), QPointF(-out, 0)}) {
-            const qreal reach = (layout.discRadius + 4) / QLineF({}, side).length();
+            const qreal reach = clear / QLineF({}, side).length();
             box.moveCenter(centre
                            + QPointF(side.x() * (reach + box.width() / 2),
                                      side.y() * (reach + box.height() / 2)));

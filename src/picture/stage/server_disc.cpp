@@ -1,5 +1,6 @@
 #include "explain/tally.h"
 #include "model/sides.h"
+#include "picture/geometry.h"
 #include "picture/marks.h"
 #include "picture/stage/stage_parts.h"
 #include "picture/text.h"
@@ -43,7 +44,7 @@ QString roleWord(const ClusterView &view, const ServerView &server)
     if (!server.up)
         return !server.traits.showsCrashes ? Text::tr("no reply") : Text::tr("crashed");
     const Configuration &members = view.members;
-    if (!server.voter)
+    if (!server.voter && !server.members.allVoters().contains(server.id)) // it goes by its own log
         return members.learners.contains(server.id) ? Text::tr("learner") : Text::tr("not a voter");
     if (server.status.role == Role::Follower && members.isJoint()) {
         if (!members.voters.contains(server.id))
@@ -320,6 +321,17 @@ QRectF crownAbove(const Drawing &drawing, const ServerView &server)
         return {};
     return {drawing.layout.centreOf(server.id) - QPointF(0.45, 1.5) * radius,
             QSizeF(0.9, 0.7) * radius};
+}
+
+QRectF signsOnRim(const Drawing &drawing, const ServerView &server)
+{
+    const bool saves = server.disk && server.disk->options.isSlow();
+    if (!server.up || (!server.paused && !saves) || !drawing.layout.has(server.id))
+        return {};
+    const qreal radius = drawing.layout.discRadius;
+    const qreal half = std::max(6.0, radius * 0.25);
+    return boxAround(drawing.layout.centreOf(server.id) + QPointF(0.78, 0.78) * radius,
+                     QSizeF(2, 2) * half);
 }
 
 void drawServerDisc(const Drawing &drawing, const ServerView &server)

@@ -292,6 +292,11 @@ void drawShapeOf(const Drawing &drawing, const Argument::Group &group, const QPa
 
 } // namespace
 
+bool showsContradictingSets(const Drawing &drawing)
+{
+    return drawing.options.argument.isBroken && drawing.options.argument.groups.size() > 1;
+}
+
 void drawWalls(const Drawing &drawing, const std::vector<Wall> &walls)
 {
     const qreal width = drawing.line(std::clamp(drawing.layout.discRadius * 0.09, 2.5, 5.0));

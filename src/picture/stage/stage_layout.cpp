@@ -99,7 +99,7 @@ Division divide(const ClusterView &view, const QRectF &circle, const QRectF &tab
     return division;
 }
 
-/// Tries the logs beside the circle and below it, with several shares of the room.
+/// Tries the logs beside the circle and, if room is short there, below it, with several shares.
 Division bestDivision(const ClusterView &view, const QRectF &body, qreal em, qreal nameWidth,
                       const StageOptions &options, bool isEnlarged)
 {
@@ -115,6 +115,8 @@ Division bestDivision(const ClusterView &view, const QRectF &body, qreal em, qre
         offer(QRectF(body.topLeft(), QSizeF(width, body.height())),
               body.adjusted(width + gap, 0, 0, 0));
     }
+    if (best && best->comfort(em) >= 1)
+        return *best;
     for (const qreal share : {0.5, 0.44, 0.56, 0.38, 0.62, 0.68}) {
         const qreal height = body.height() * share;
         offer(QRectF(body.topLeft(), QSizeF(body.width(), height)),

@@ -1,6 +1,7 @@
 #include "picture/stage/stage_painter.h"
 
 #include "picture/diagram/diagram.h"
+#include "picture/stage/disk_marks.h"
 #include "picture/stage/stage_parts.h"
 
 #include <cmath>
@@ -44,7 +45,9 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
     painter.save();
     painter.setTransform(content.camera, true);
     if (layout.hasLogs) {
-        const LogColumns columns(layout.table, view, content.anchor);
+        LogColumns columns(layout.table, view, content.anchor);
+        for (const LostEntries &lost : content.headline.losses)
+            makeRoomForLoss(drawing, layout.table, columns, lost);
         drawLogTable(drawing, layout.table, columns, m_values, content.headline.losses);
     }
     painter.restore();

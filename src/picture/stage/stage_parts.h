@@ -24,6 +24,8 @@ struct Label {
 /// Draws the shapes behind the servers: the argument's groups, or else the sides of a partition.
 /// Returns their labels and the argument's notes, as far as there is room, and takes that room.
 [[nodiscard]] std::vector<Label> drawSets(const Drawing &drawing, Room &room);
+/// True if the stage explains a violation by two sets of servers. All else then recedes.
+[[nodiscard]] bool showsContradictingSets(const Drawing &drawing);
 void drawWalls(const Drawing &drawing, const std::vector<Wall> &walls);
 /// Draws labels, and the frames of what the argument stresses.
 void drawLabels(const Drawing &drawing, const std::vector<Label> &labels);
@@ -31,6 +33,9 @@ void drawLabels(const Drawing &drawing, const std::vector<Label> &labels);
 [[nodiscard]] bool isInsideDisc(const Drawing &drawing, const Argument::Note &note);
 /// Returns the box of a crown that stands above its server; a null rectangle if there is none.
 [[nodiscard]] QRectF crownAbove(const Drawing &drawing, const ServerView &server);
+/// Returns the box of the signs for a pause and a save on a server's rim; a null rectangle if it
+/// can have neither.
+[[nodiscard]] QRectF signsOnRim(const Drawing &drawing, const ServerView &server);
 /// Draws a server as a disc with its name and term inside.
 void drawServerDisc(const Drawing &drawing, const ServerView &server);
 /// Draws a thin line to the server that a client has asked.
