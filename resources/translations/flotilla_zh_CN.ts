@@ -538,8 +538,8 @@
         <translation>两边都有</translation>
     </message>
     <message>
-        <source>%1 stored entry %3. Every later leader needs the vote of one of them, here of %2. None of them votes for a log that lacks it.</source>
-        <translation>%1 存储了条目 %3。以后的每个领导者都需要其中一台的选票，这里是 %2。它们都不会投票给缺少该条目的日志。</translation>
+        <source>The copies on %1 committed entry %3. Every later leader needs the vote of one of them, here of %2. None of them votes for a log that lacks it.</source>
+        <translation>条目 %3 凭 %1 上的副本得以提交。以后的每个领导者都需要其中一台的选票，这里是 %2。它们都不会投票给缺少该条目的日志。</translation>
     </message>
     <message>
         <source>%1 votes</source>
@@ -2325,14 +2325,6 @@ So there are two different entries at index 2. That is allowed, because neither 
 于是索引 2 上有了两个不同的条目。这没有问题，因为两个都没提交。</translation>
     </message>
     <message>
-        <source>S1 crashes again, and S5 is restarted. The last entry of S5 is of term 3, the last entries of the others are older. So S2, S3 and S4 vote for S5, and it replaces their entries with its own.
-
-The entry “two” was on a majority of the servers and is now deleted. If S1 had committed it, a confirmed command would be lost.</source>
-        <translation>S1 再次崩溃，S5 重启。S5 最后一个条目属于任期 3，比其他服务器的都新，所以 S2、S3 和 S4 都投票给它。S5 随后用自己的条目覆盖了它们的条目。
-
-“two”曾经复制到多数派，现在却被删除了。假如 S1 当时提交了它，就会丢失一条已确认的命令。</translation>
-    </message>
-    <message>
         <source>So Raft has this rule: a leader counts copies only for entries of its own term. If such an entry is on a majority, no server with an older log can be elected. Then the entry is committed, and all earlier entries with it.
 
 The entry “three” waits for this.</source>
@@ -2809,10 +2801,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>现在让 S1 生成快照：右键点击 S1，选择“生成快照”。</translation>
     </message>
     <message>
-        <source>The snapshot of S1 includes an entry that no other server has. So S1 has carried out a command that was never decided. The guarantee State Machine Safety is violated.</source>
-        <translation>S1 的快照里有一个其他服务器都没有的条目，也就是说，S1 执行了一条从未达成共识的命令。这违反了“状态机安全性”。</translation>
-    </message>
-    <message>
         <source>Change the members</source>
         <translation>成员变更</translation>
     </message>
@@ -2995,10 +2983,6 @@ Measure the round trip, add the time of a slow disk write, and give all members 
     <message>
         <source>Find the bug in a recorded Raft</source>
         <translation>从记录中找出 Raft 的 bug</translation>
-    </message>
-    <message>
-        <source>S0 leads term 1. The test has cut off S2, so “pay 5” is on S0 and S1 only. That is a majority: the entry is committed, and must never be lost.</source>
-        <translation>S0 是任期 1 的领导者。测试隔离了 S2，所以“pay 5”只在 S0 和 S1 上。这已是多数：该条目已提交，绝不能丢失。</translation>
     </message>
     <message>
         <source>S1 grants the vote, although its own log is more up to date. This breaks rule 2 of RequestVote (§5.4).
@@ -5583,6 +5567,22 @@ To record your own Raft, read “Debug your own Raft” in the manual.</source>
         <translation>S2 现在是领导者，却没有“pay 5”，它的下一个条目会将其覆盖。测试要到那时才会失败，离起因已经很远。
 
 要记录你自己的 Raft，请阅读手册中的“Debug your own Raft”。</translation>
+    </message>
+    <message>
+        <source>S1 crashes again, and S5 is restarted. The last entry of S5 is of term 3, the last entries of the others are older. So S2, S3 and S4 vote for S5; the shape shows the first three votes. Then S5 replaces their entries with its own.
+
+The entry “two” was on a majority of the servers and is now deleted. If S1 had committed it, a confirmed command would be lost.</source>
+        <translation>S1 再次崩溃，S5 重启。S5 最后一个条目属于任期 3，比其他服务器的都新，所以 S2、S3 和 S4 都投票给它；色块标出的是最先到达的三票。S5 随后用自己的条目覆盖了它们的条目。
+
+“two”曾经复制到多数派，现在却被删除了。假如 S1 当时提交了它，就会丢失一条已确认的命令。</translation>
+    </message>
+    <message>
+        <source>The snapshot of S1 includes an entry that no other server has. So it contains a command that was never decided. The guarantee State Machine Safety is violated.</source>
+        <translation>S1 的快照里有一个其他服务器都没有的条目，也就是说，它包含一条从未达成共识的命令。这违反了“状态机安全性”。</translation>
+    </message>
+    <message>
+        <source>S0 leads term 1. The test drops all messages to S2, which the recording does not show. So “pay 5” is on S0 and S1 only. That is a majority: the entry is committed, and must never be lost.</source>
+        <translation>S0 是任期 1 的领导者。测试丢弃了所有发往 S2 的消息，这在记录中看不到。所以“pay 5”只在 S0 和 S1 上。这已是多数：该条目已提交，绝不能丢失。</translation>
     </message>
 </context>
 <context>

@@ -339,8 +339,8 @@ Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index 
     markHolders(argument, view, argument.stressed, at);
     argument.sentence =
         phrase("Argument",
-               "%1 stored entry %3. Every later leader needs the vote of one of them, here of "
-               "%2. None of them votes for a log that lacks it.")
+               "The copies on %1 committed entry %3. Every later leader needs the vote of one of "
+               "them, here of %2. None of them votes for a log that lacks it.")
             .arg(listWords(copies->servers, timeline.names()),
                  listWords(argument.stressed, timeline.names()), numeral(at));
     return argument;

@@ -43,7 +43,10 @@ QString airyText(const QString &text)
         html += QStringLiteral("<p style='line-height:120%; white-space:pre-wrap'>") + paragraph
                 + QStringLiteral("</p>");
     static const QRegularExpression address(QStringLiteral("(https://[\\w./#%-]*[\\w/])"));
-    return html.replace(address, QStringLiteral("<a href='\\1'>\\1</a>"));
+    html.replace(address, QStringLiteral("<a href='\\1'>\\1</a>"));
+    // In large type, a long host name needs a place where its line can break.
+    static const QRegularExpression longHost(QStringLiteral("(>https://\\w{20,}\\.)"));
+    return html.replace(longHost, QStringLiteral("\\1&#8203;"));
 }
 
 /// Sets a property that the style sheet depends on.
