@@ -8,7 +8,7 @@ namespace flotilla {
 
 } // namespace flotilla
 
-/// Broken code, never a failing world: on in every build (STYLE 10).
+/// Broken code, never a failing world: on in every build.
 #define FLOTILLA_INVARIANT(condition, why)                                                         \
     do {                                                                                           \
         if (!(condition)) [[unlikely]]                                                             \

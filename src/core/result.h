@@ -20,7 +20,7 @@ struct Error {
     Fault fault = Fault::Refused;
 };
 
-/// A value, or why there is none (STYLE 11).
+/// A value, or why there is none.
 template <typename T>
 class [[nodiscard]] Result {
 public:
