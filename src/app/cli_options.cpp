@@ -18,7 +18,8 @@ struct Choices {
     QCommandLineOption seed =
         cliOption("seed", "Seed of all random values. Overrides the seed of the file.", "N");
     QCommandLineOption trace = cliOption(
-        "trace", "Write a trace to this file, one JSON object per line; - is standard output.",
+        "trace",
+        "Write a trace to this file, one JSON object per line. For run, - is standard output.",
         "OUT.ndjson");
     QCommandLineOption engine =
         cliOption("engine",
@@ -41,7 +42,7 @@ struct Choices {
                   "os: saved data survives the end "
                   "of the program only, but runs are faster.",
                   "full|os", "full");
-    QCommandLineOption quiet = cliOption("quiet", "Print errors only.");
+    QCommandLineOption quiet = cliOption("quiet", "Print errors only. No effect on drive.");
     QCommandLineOption story = cliOption(
         "story", "Print the run as the window tells it, one line per step, when it has ended.");
     QCommandLineOption seeds =
