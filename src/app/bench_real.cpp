@@ -36,9 +36,10 @@ struct Rates {
     double windowed = 0;
     double stored = 0; ///< 0: there is no folder in memory
 
-    /// Returns the events per second that the kernel's work allows, one at a time. An event needs
-    /// two hops between threads, its request and its result, and one message over TCP.
-    [[nodiscard]] double kernel() const { return 1 / (2 / cores + 1 / raw); }
+    /// Returns the events per second if each took three TCP messages in a row: its request and its
+    /// result between cores, and one within a thread. The servers can be faster, since they get
+    /// their requests without TCP, and several at once.
+    [[nodiscard]] double threeMessages() const { return 1 / (2 / cores + 1 / raw); }
 };
 
 /// Timeline and pure engine run along, as they do in the window.
@@ -106,13 +107,13 @@ Result<Done> measureThroughput(Figures &figures)
                        QStringLiteral("speed of servers in parallel / of TCP within one thread"),
                        of([](const Rates &r) { return r.windowed / r.raw; }), B::None, 0, ratio});
     figures.push_back({QStringLiteral("one by one / two hops between cores and a raw one"),
-                       QStringLiteral("speed of servers in turn / of the kernel's work alone"),
-                       of([](const Rates &r) { return r.oneByOne / r.kernel(); }), B::AtLeast, 0.6,
-                       ratio});
+                       QStringLiteral("speed of servers in turn / at 3 TCP messages per event"),
+                       of([](const Rates &r) { return r.oneByOne / r.threeMessages(); }),
+                       B::AtLeast, 0.6, ratio});
     figures.push_back({QStringLiteral("windowed / two hops between cores and a raw one"),
-                       QStringLiteral("speed of servers in parallel / of the kernel's work alone"),
-                       of([](const Rates &r) { return r.windowed / r.kernel(); }), B::AtLeast, 1.2,
-                       ratio});
+                       QStringLiteral("speed of servers in parallel / at 3 TCP messages per event"),
+                       of([](const Rates &r) { return r.windowed / r.threeMessages(); }),
+                       B::AtLeast, 1.2, ratio});
     if (rounds.front().stored > 0)
         figures.push_back(
             {QStringLiteral("what SQLite adds to an event (durability=os, in memory)"),
