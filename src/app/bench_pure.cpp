@@ -12,6 +12,9 @@ namespace {
 
 constexpr Duration kLength = Duration::seconds(500);
 constexpr int kBareEvents = 2'000'000;
+/// A kept timeline includes the story, which takes over a quarter of an event's instructions. The
+/// limit also leaves room for processors that favour the small loop of the bare queue.
+constexpr double kLeastShareOfBare = 0.07;
 
 Result<double> pureTurnsPerSecond()
 {
@@ -79,7 +82,7 @@ Result<Done> measurePure(Figures &figures)
     const QString ratio = QStringLiteral("ratio");
     figures.push_back({QStringLiteral("pure engine, its timeline kept / bare events"),
                        QStringLiteral("speed of the simulation / of a bare event queue"),
-                       bestPure / bestBare, B::AtLeast, 0.11, ratio, true});
+                       bestPure / bestBare, B::AtLeast, kLeastShareOfBare, ratio, true});
     figures.push_back({QStringLiteral("pure engine, its timeline kept / raw TCP hops"),
                        QStringLiteral("speed of the simulation / of TCP within one thread"),
                        bestPure / bestHops, B::None, 0, ratio});

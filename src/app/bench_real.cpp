@@ -10,6 +10,10 @@ namespace flotilla::bench {
 
 namespace {
 
+/// An event without SQLite mostly waits for threads to wake, so a machine that wakes them faster
+/// has a larger share with the same program.
+constexpr double kMostShareOfSqlite = 2;
+
 Result<double> realTurnsPerSecond(Grant grant, Duration length, const ClusterOptions &options)
 {
     auto cluster = Cluster::make(workload(), options);
@@ -118,8 +122,8 @@ Result<Done> measureThroughput(Figures &figures)
         figures.push_back(
             {QStringLiteral("what SQLite adds to an event (durability=os, in memory)"),
              QStringLiteral("time that SQLite adds (on a RAM disk) / time without it"),
-             of([](const Rates &r) { return r.windowed / r.stored - 1; }), B::AtMost, 1,
-             QStringLiteral("times the event")});
+             of([](const Rates &r) { return r.windowed / r.stored - 1; }), B::AtMost,
+             kMostShareOfSqlite, QStringLiteral("times the event")});
     return Done{};
 }
 
