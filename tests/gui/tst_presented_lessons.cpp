@@ -153,6 +153,21 @@ private Q_SLOTS:
         QCOMPARE(m_user->view().leader()->status.lastLogIndex.value, entries + 1);
     }
 
+    void aQuestionStaysUntilTheFirstCaption()
+    {
+        QVERIFY(setSpeed(kVisiblePace) && open(6, 2));
+        QStringList titles;
+        const QObject context;
+        connect(&m_user->window().session(), &SessionLink::frameChanged, &context, [&] {
+            titles << QString::fromStdString(m_user->canvas().headline().title);
+            titles.removeDuplicates();
+        });
+        (void)playScene(3);
+        QCOMPARE(titles.mid(0, 2),
+                 (QStringList{QStringLiteral("What do you predict?"),
+                              QStringLiteral("S4 starts an election for term 2.")}));
+    }
+
     void aPredictionIsClosedOnceItsTaskHasBegun()
     {
         QVERIFY(open(2, 3) && m_user->pressButton(QStringLiteral("Skip question")));

@@ -40,6 +40,9 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
                > 0;
     if (!restsAtPage)
         m_headline = withNews(std::move(m_headline), snapshot.news);
+    // The state would stand only for a moment before the first caption.
+    m_keepsQuestion =
+        !m_question.isEmpty() && snapshot.lesson && snapshot.playing && snapshot.news.title.empty();
     m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendHint(*m_canvas));
     if (!restsAtPage && m_question.isEmpty())
         m_canvas->announcer()->tellHeadline(m_headline,
@@ -50,7 +53,7 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
 void Narrator::setQuestion(const QString &question)
 {
     m_canvas->setHidesOutcome(!question.isEmpty());
-    if (std::exchange(m_question, question) != question)
+    if (!m_keepsQuestion && std::exchange(m_question, question) != question)
         tell();
 }
 

@@ -35,6 +35,7 @@ private:
     std::shared_ptr<const ClusterView> m_view;
     Headline m_headline; ///< of the run
     QString m_question;
+    bool m_keepsQuestion = false; ///< its scene has begun, and has no caption yet
 };
 
 } // namespace flotilla
