@@ -392,8 +392,8 @@
         <translation>将选举计时器设为依次到期</translation>
     </message>
     <message>
-        <source>let saves bypass the disk&apos;s cache</source>
-        <translation>让保存绕过磁盘缓存</translation>
+        <source>let every save be flushed at once</source>
+        <translation>让每次持久化都立即刷盘</translation>
     </message>
     <message>
         <source>turn off automatic snapshots</source>
@@ -2205,10 +2205,6 @@
         <translation>命令是怎样提交的</translation>
     </message>
     <message>
-        <source>Each server writes the entry to its disk and then replies. The leader counts the copies. Its own copy and two more are three of five: a majority.</source>
-        <translation>每台服务器先把条目落盘，再回复。领导者统计副本数：自己一份，再加两份，五份里有三份，就达到了多数派。</translation>
-    </message>
-    <message>
         <source>Every command takes the same steps: the leader appends it, a majority stores it, the leader commits it, and the client gets its reply.</source>
         <translation>每条命令的流程都一样：领导者追加，多数派存储，领导者提交，客户端收到回复。</translation>
     </message>
@@ -2249,10 +2245,6 @@
         <translation>所有请求都被拒绝，因为每台服务器在本任期都已投过票。每个候选者只有一票。这就是选票瓜分：任期 1 选不出领导者。</translation>
     </message>
     <message>
-        <source>If all servers now waited equally long, the next vote would be split too. So each server chooses a new random election timeout between 150 and 300 ms. Watch the rings: the timers expire one after the other.</source>
-        <translation>如果大家再等同样长的时间，下一轮选票还会被瓜分。所以每台服务器都在 150 到 300 ms 之间重新随机选一个选举超时。看圆环：计时器会先后到期。</translation>
-    </message>
-    <message>
         <source>One timer expired first, and its server got the votes before the other timers expired.
 
 The authors of Raft first tried to rank the servers, but each solution had new special cases. Random timeouts are simpler.</source>
@@ -2281,24 +2273,8 @@ Raft 的作者起初试过给服务器排优先级，但每种方案都会带来
         <translation>修复网络：点击“修复所有链路”。</translation>
     </message>
     <message>
-        <source>S2 received the newer term and became a follower. The uncommitted entry in its log was replaced by the entries of the new leader.
-
-No confirmed command is lost: no client had received a reply for the replaced entry.</source>
-        <translation>S2 看到更高的任期，变成跟随者。它未提交的条目被新领导者的条目覆盖。
-
-已确认的命令一条也没丢：被覆盖的条目从未向任何客户端确认过。</translation>
-    </message>
-    <message>
         <source>Log repair</source>
         <translation>日志修复</translation>
-    </message>
-    <message>
-        <source>A leader never changes its own log, it only appends to it. All other logs are changed to match the leader&apos;s log.
-
-Its first messages name the entry before the next one: entry 10 of term 6.</source>
-        <translation>领导者的日志只追加，从不修改。其他服务器的日志都要向它看齐。
-
-领导者的第一批消息会带上前一个条目的位置：任期 6 的条目 10。</translation>
     </message>
     <message>
         <source>Send a command to the leader: type y=1 and click “Send”.</source>
@@ -2363,14 +2339,6 @@ Press Next and follow the command.</source>
     <message>
         <source>C1 receives no reply. It cannot know whether the command or the reply was lost. So it waits half a second and sends the command again.</source>
         <translation>C1 没有收到回复，也无法判断丢的是命令还是回复，只好等半秒后重发。</translation>
-    </message>
-    <message>
-        <source>There is a new leader, and the new command is applied exactly once, even if messages are lost.
-
-Two rules ensure this: the client repeats a command until it gets a reply, and each command has a serial number.</source>
-        <translation>即使换了领导者、丢了消息，新命令也恰好应用一次。
-
-这靠两条规则：客户端不断重试，直到收到回复；每条命令都带序列号。</translation>
     </message>
     <message>
         <source>Break the rules</source>
@@ -2605,16 +2573,8 @@ The second rule: each command of a client has a serial number.</source>
         <translation>日志接着最后一个条目继续增长。已提交的条目一个也没丢。</translation>
     </message>
     <message>
-        <source>The followers have replaced all entries after that one. On f, eight entries were deleted. None of them was committed, so no client had received a reply for them.</source>
-        <translation>跟随者替换了该条目之后的全部条目，f 删除了八个。这些条目都没有提交，也就从未向客户端确认过。</translation>
-    </message>
-    <message>
         <source>d still has its two extra entries. They are not in conflict yet: the leader has no entry 11.</source>
         <translation>d 仍有两个多余的条目。它们还没有冲突：领导者没有条目 11。</translation>
-    </message>
-    <message>
-        <source>Now all logs are identical. One check is enough for this: does the previous entry match? If two logs have one entry in common, all earlier entries are identical too.</source>
-        <translation>现在所有日志都一致了。这只靠一项检查：前一个条目是否匹配？两份日志只要有一个条目相同，之前的条目就全都相同。</translation>
     </message>
     <message>
         <source>Three servers store the same list of commands, so that no command is lost if one server fails. For this they need a leader, which they elect themselves.
@@ -2653,14 +2613,6 @@ Press Next and watch the timers run down.</source>
         <translation>服务器重新连入</translation>
     </message>
     <message>
-        <source>S1 leads term 1. Now the links of S3 fail, while S1 and S2 go on: two of three servers are a majority.
-
-Watch the term of S3.</source>
-        <translation>S1 是任期 1 的领导者。现在 S3 的链路中断，S1 和 S2 照常工作：三台中的两台就是多数派。
-
-注意看 S3 的任期。</translation>
-    </message>
-    <message>
         <source>A server that sees a higher term becomes a follower, and a leader is no exception. So S1 stepped down, and the cluster had to elect a leader again, although nothing was wrong with S1.</source>
         <translation>看到更高任期的服务器会成为跟随者，领导者也不例外。因此 S1 退位，集群必须重新选举领导者，尽管 S1 一切正常。</translation>
     </message>
@@ -2693,14 +2645,6 @@ Most production systems work this way. “Snapshots, members, fast reads” in t
         <translation>让 S1 崩溃：点击它。</translation>
     </message>
     <message>
-        <source>There was no leader until the election timer of another server expired. Until then, no client got a reply.
-
-S1 is updated and returns as a follower.</source>
-        <translation>在另一台服务器选举超时之前，集群没有领导者，客户端都收不到回复。
-
-S1 已完成升级，以跟随者身份重新加入。</translation>
-    </message>
-    <message>
         <source>The new leader has to be restarted too. This time it hands over before it stops: it sends another server all entries that this one lacks, and then a TimeoutNow message. The receiver starts an election at once.</source>
         <translation>新领导者也要重启。这一次它先交接再停止：把另一台服务器缺少的条目补齐，再发送 TimeoutNow。对方收到后立即发起选举。</translation>
     </message>
@@ -2713,24 +2657,12 @@ S1 已完成升级，以跟随者身份重新加入。</translation>
         <translation>在“打破规则”面板中关闭“一张选票只计一次”。</translation>
     </message>
     <message>
-        <source>S1 has told S2 to take over. But now the network is divided, and only S3 receives the request of S2. The hollow diamond is its vote: with its own vote, S2 has two of five.</source>
-        <translation>S1 已通知 S2 接任，但这时发生了网络分区，只有 S3 收到 S2 的请求。空心菱形是 S3 的选票：加上自己的一票，S2 有五票中的两票。</translation>
-    </message>
-    <message>
         <source>Duplicate the vote: right-click the hollow diamond and choose “Duplicate”.</source>
         <translation>复制这张选票：右键点击空心菱形，选择“复制”。</translation>
     </message>
     <message>
         <source>S2 has counted the vote of S3 twice and leads with two votes. On the other side, S1 does not know that and still leads three servers. Now C1 sends a command.</source>
         <translation>S2 把 S3 的选票计了两次，凭两票当上了领导者。在另一边，S1 不知道这件事，仍然领导着三台服务器。现在 C1 发送一条命令。</translation>
-    </message>
-    <message>
-        <source>S1, S4 and S5 have stored “pay 5”, so it is committed. But S2 leads a later term and does not have it. When the links are healed, S2 will overwrite it. The guarantee Leader Completeness is violated.
-
-The vote of a server counts once, and a transfer is as safe as any other election.</source>
-        <translation>S1、S4 和 S5 都存储了“pay 5”，它已经提交。但 S2 是更高任期的领导者，却没有这个条目，链路修复后就会覆盖它。这违反了“领导者完整性”。
-
-只要每台服务器的选票只计一次，领导权转移就和普通选举一样安全。</translation>
     </message>
     <message>
         <source>Reads that are fast and right</source>
@@ -2757,24 +2689,8 @@ There is a cheaper way. It is switched on now.</source>
         <translation>S1 回复了 1，而 x 早已是 2。如果先发一轮心跳，S1 就会发现多数派已不再跟随自己，也就不会回复。</translation>
     </message>
     <message>
-        <source>There is a third way, without any message. After a majority has answered a heartbeat, no other server is elected for the minimum election timeout. For that long, S1 has a lease: it answers reads at once.
-
-The ring around S1 shows what is left of it. Each heartbeat renews it.</source>
-        <translation>第三种办法完全不用发消息。多数派回复一次心跳后，在最短选举超时之内不可能有别的服务器当选。这段时间里 S1 持有租约，可以立即回复读请求。
-
-S1 外面的圆环显示租约的剩余时间。每次心跳都会续租。</translation>
-    </message>
-    <message>
         <source>Isolate S1: right-click it and choose “Isolate”. Watch its ring.</source>
         <translation>隔离 S1：右键点击它，选择“隔离”。观察它的圆环。</translation>
-    </message>
-    <message>
-        <source>No majority answered S1 any more, so its lease expired. Only after that can another server be elected and change x.
-
-This needs clocks that run equally fast. If the clock of a server jumps, a lease may outlive its leader.</source>
-        <translation>不再有多数派回复 S1，所以它的租约到期了。只有在那之后，别的服务器才可能当选并修改 x。
-
-这要求各台服务器的时钟走得一样快。如果某台服务器的时钟跳变，租约可能比领导者的任期更长。</translation>
     </message>
     <message>
         <source>Snapshots</source>
@@ -2783,10 +2699,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>Let S1 take a snapshot: right-click S1 and choose “Take a snapshot”.</source>
         <translation>让 S1 生成快照：右键点击 S1，选择“生成快照”。</translation>
-    </message>
-    <message>
-        <source>S1 sent its snapshot in several parts. Each stack was a bit fuller than the one before. With the last part, S3 has the same values as the others, without having seen the entries.</source>
-        <translation>S1 把快照分块发送，每一叠都比前一叠更满。收到最后一块后，S3 的值就和其他服务器一样了，尽管它从未见过那些条目。</translation>
     </message>
     <message>
         <source>Disable “Snapshots hold applied entries” in the panel “Break a rule”.</source>
@@ -2993,14 +2905,6 @@ Flotilla names the rule and the line of the source: raft.go:239. Right-click the
 Flotilla 指出了规则和源代码行：raft.go:239。右键点击空心菱形，选择“为什么？”，查看起因。</translation>
     </message>
     <message>
-        <source>The cluster has a leader. The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
-
-Press Next and follow the capsule with the text x=3.</source>
-        <translation>集群已有领导者。客户端 C1 想写入一条命令：x=3。只有领导者接受命令。
-
-按“下一页”，跟踪写着 x=3 的胶囊。</translation>
-    </message>
-    <message>
         <source>The leader has appended the command to its log, the row with the crown, as entry 2. The dashed outline means “not committed”: if this server fails now, the entry can be lost.
 
 So the client gets no reply yet. First the leader sends the entry to all other servers.</source>
@@ -3015,10 +2919,6 @@ The followers do not know yet that the entry is committed. The bar in each row s
         <translation>现在客户端收到回复：完成。Raft 绝不会丢失已确认的命令。
 
 跟随者还不知道条目已提交。每行的竖线是 commitIndex，表示这台服务器知道已提交到哪里。下一次心跳会推进这些竖线。</translation>
-    </message>
-    <message>
-        <source>Now all bars are behind entry 2, and every server has applied it: x is 3 everywhere. All servers apply the same commands in the same order, so all reach the same values.</source>
-        <translation>现在所有竖线都移到了条目 2 之后，每台服务器都应用了它，x 都是 3。所有服务器按相同的顺序应用相同的命令，所以结果也相同。</translation>
     </message>
     <message>
         <source>Send a command of your own: type y=7 and click “Send”.</source>
@@ -3041,14 +2941,6 @@ A cluster of five servers works as long as any three are up. Try it: crash other
 五台中只要有任意三台在运行，集群就能工作。试着让别的服务器崩溃，看看会怎样。</translation>
     </message>
     <message>
-        <source>After several crashes, the logs of the servers differ. This is Figure 7 of the Raft paper: L has just been elected leader of term 8.
-
-Entries are missing on b. There are extra entries on d. On e and f, some entries are missing and others are wrong.</source>
-        <translation>几次崩溃之后，各服务器的日志不同了。这是 Raft 论文的图 7：L 刚当选为任期 8 的领导者。
-
-b 缺少条目，d 有多余的条目。e 和 f 既缺少一些条目，又有一些错误的条目。</translation>
-    </message>
-    <message>
         <source>A server rejects the message if its entry 10 is missing or different. The reply says what the server has instead. Only d can accept the message: its log matches up to entry 10.</source>
         <translation>条目 10 缺失或不同的服务器会拒绝这条消息，并在回复中说明自己的日志情况。只有 d 能接受：它的日志到条目 10 为止都匹配。</translation>
     </message>
@@ -3065,10 +2957,6 @@ The panel “Break a rule” has more rules. Disable each of them and find out w
         <translation>再次隔离 S3：右键点击它，选择“隔离”。</translation>
     </message>
     <message>
-        <source>The links of S1 are cut. The other two servers have elected a new leader, and x is 2 there. S1 does not know that: it still takes itself for the leader, and its value of x is still 1.</source>
-        <translation>S1 的链路已断开。另外两台服务器选出了新领导者，那边的 x 是 2。S1 毫不知情，仍以为自己是领导者，它的 x 还是 1。</translation>
-    </message>
-    <message>
         <source>Every command adds an entry to the logs of S1 and S2. But only the values beside the logs count: that there were 3 apples once matters to nobody.
 
 S1 can keep the values and delete the entries.</source>
@@ -3083,10 +2971,6 @@ A restarted server begins with its snapshot, so it is ready sooner.</source>
         <translation>S1 的日志开头折叠起来，由快照取代。S1 的值没有变化。
 
 服务器重启时从快照开始恢复，所以启动更快。</translation>
-    </message>
-    <message>
-        <source>S4 is outside the circle, and it was stopped. A removed server gets no more heartbeats. If it kept running, it would start one election after another and depose each leader.</source>
-        <translation>S4 在圆圈之外，并且已被停止。被移除的服务器不再收到心跳。如果它继续运行，就会一次又一次地发起选举，迫使每个领导者退位。</translation>
     </message>
     <message>
         <source>etcd: adding a member loses the quorum</source>
@@ -3381,10 +3265,6 @@ The old leader is still paused and still shows its crown.</source>
         <translation>S2 退位，由另一台服务器领导</translation>
     </message>
     <message>
-        <source>Three of five can elect a leader. No message of its term reaches S2, so S2 has no reason to step down.</source>
-        <translation>五台中的三台可以选出领导者。新任期的消息到不了 S2，所以 S2 没有理由退位。</translation>
-    </message>
-    <message>
         <source>The three servers received no heartbeats and elected a new leader. Now there are two leaders. Look at their terms: they are different.</source>
         <translation>那三台服务器收不到心跳，选出了新的领导者。现在有两个领导者。看它们的任期：并不相同。</translation>
     </message>
@@ -3471,10 +3351,6 @@ The old leader is still paused and still shows its crown.</source>
     <message>
         <source>Only the client can notice that a reply is missing. A committed command is never taken back.</source>
         <translation>只有客户端能察觉回复没有到来。已提交的命令永远不会被撤销。</translation>
-    </message>
-    <message>
-        <source>The text does not tell a repetition from a second payment, so a request carries more than its text (§8).</source>
-        <translation>仅凭文本无法区分重发和第二次付款，所以请求里不只有文本（§8）。</translation>
     </message>
     <message>
         <source>The leader may crash in the meantime. But the serial numbers are stored in the log with the commands. So the next leader has them too.</source>
@@ -3641,14 +3517,6 @@ S1 的内存里有这个值，见“值”一列。</translation>
         <translation>领导者可能已被取代而不自知（§8）。</translation>
     </message>
     <message>
-        <source>The log has not grown. S1 sent a heartbeat, and when a majority had answered, it sent the value.
-
-Leave out the heartbeat to see what it is for.</source>
-        <translation>日志没有变长。S1 发出一次心跳，多数派回复后，它就发送了这个值。
-
-省掉心跳，看看它有什么用。</translation>
-    </message>
-    <message>
         <source>What does a client get if it reads x at S1 now?</source>
         <translation>如果客户端现在在 S1 读取 x，会得到什么？</translation>
     </message>
@@ -3693,10 +3561,6 @@ Leave out the heartbeat to see what it is for.</source>
         <translation>从值看不出是哪些命令产生了它们，而 S3 也不需要知道（§7）。</translation>
     </message>
     <message>
-        <source>A snapshot may include only entries that are committed, because nobody can take one out again.</source>
-        <translation>快照只能包含已提交的条目，因为条目一旦并入快照就无法撤回。</translation>
-    </message>
-    <message>
         <source>Which majority does a decision need during the change?</source>
         <translation>变更期间，一项决定需要哪个多数派？</translation>
     </message>
@@ -3719,10 +3583,6 @@ Leave out the heartbeat to see what it is for.</source>
     <message>
         <source>The removal took two majorities again, because the servers learn of a change one after the other. Leave out the old majority and see.</source>
         <translation>移除时同样需要两个多数派，因为各台服务器得知变更有先有后。下面去掉旧的多数派试试。</translation>
-    </message>
-    <message>
-        <source>S4 and S5 are to join, but the network is divided before S1 and S2 learn of it. Each server counts by its own log. For S3, S4 and S5 the voters are all five, and three are a majority.</source>
-        <translation>S4 和 S5 要加入，但在 S1 和 S2 得知之前，发生了网络分区。每台服务器都按自己的日志计数。对 S3、S4 和 S5 来说，五台都是投票者，三台就是多数派。</translation>
     </message>
     <message>
         <source>Can S1 be elected on its side, with two votes?</source>
@@ -3893,14 +3753,6 @@ Here S3 leads, and its link to S1 is about to fail.</source>
         <translation>多数派并不能让领导者免受更高任期的影响。S2 会把这个任期传过去。</translation>
     </message>
     <message>
-        <source>S1 received no heartbeats and started an election. S2 took over its term, and S3 learned that term from S2.
-
-Now S3 is the one without heartbeats. No write is committed during an election.</source>
-        <translation>S1 收不到心跳，发起了选举。S2 接受了它的任期，S3 又从 S2 得知了这个任期。
-
-现在轮到 S3 收不到心跳了。选举期间不会有写入被提交。</translation>
-    </message>
-    <message>
         <source>The link stays down. Click the server that will lead in the end.</source>
         <translation>链路保持断开。点击最终会成为领导者的服务器。</translation>
     </message>
@@ -4035,14 +3887,6 @@ Next, S2 returns with the lazy setting. S3 is paused and cut off, and C1 writes 
         <translation>S2 断电了，但它的日志完好：实线表示“在磁盘上”。代价是每次写入都要 fsync。
 
 接下来 S2 带着延迟刷盘的设置重新加入。S3 被暂停并隔离，C1 写入 x=2。</translation>
-    </message>
-    <message>
-        <source>S1 and S2 have acknowledged x=2, and C1 has its reply. S3 has missed it.
-
-Now only S2 loses power. It restarts while S1 is slow to answer.</source>
-        <translation>S1 和 S2 已确认 x=2，C1 也收到了回复。S3 错过了它。
-
-现在只有 S2 断电。它重启时，S1 正好反应迟缓。</translation>
     </message>
     <message>
         <source>Two majorities share one server. That helps only if this server remembers the entry.</source>
@@ -4441,14 +4285,6 @@ The program has one bug. Watch for the place where it first shows.</source>
         <translation>两边都接受命令，但只有多数派能提交。网络恢复后，S1 和 S2 会删除它们的条目（§5.3）。</translation>
     </message>
     <message>
-        <source>S3 has two of three votes, its own and this one. The shape behind them shows that majority. So S3 becomes the leader of term 1. The leader is filled with the colour of its term and has a crown.
-
-No other server can win this term: two majorities always share at least one server, and that server has already voted.</source>
-        <translation>S3 拿到了三票中的两票：自己的一票，加上这一票。背后的色块表示这个多数派。于是 S3 成为任期 1 的领导者。领导者用任期的颜色填满，并戴着王冠。
-
-本任期不会再有别的服务器当选：任意两个多数派必有交集，而交集中的服务器已经投过票了。</translation>
-    </message>
-    <message>
         <source>The entry is on a majority of the disks, so it is committed. The shape shows the servers that the leader has counted. The entry is solid now, in every log that has it. Even if any two servers fail, another server still has the entry.
 
 The leader applies the command: its value of x is 3. It also writes the entry to leader_logs.db, below the logs.</source>
@@ -4469,14 +4305,6 @@ A server votes only for a candidate whose log is at least as up-to-date as its o
         <translation>红色的墙断开了 S1、S2 与另外三台服务器之间的所有链路。只有一侧是多数派，但服务器自己并不知道。S2 仍是领导者，只是它发往另一侧的消息都会被丢弃。</translation>
     </message>
     <message>
-        <source>S4 first got the log. Then S3 appended an entry with the old and the new voters. As long as it is in force, every decision needs two majorities: one of the old voters and one of the new ones. Each has a shape, and the stage counts both.
-
-Press Next and see how the change ends.</source>
-        <translation>S4 先追上了日志，然后 S3 追加了一个同时包含新旧投票者的条目。在它生效期间，每个决定都需要旧投票者和新投票者各自的多数派。两个多数派各有一个色块，画面上分别计数。
-
-按“下一页”，看变更如何完成。</translation>
-    </message>
-    <message>
         <source>S2 has won. It is the server in the middle and reaches both others, so the model calms down. The real cluster did not: it took no writes until the switch recovered. Databases that depended on it failed over, and the API was impaired for six and a half hours.
 
 The model cuts one link cleanly, and lacks etcd&apos;s own rules for votes.</source>
@@ -4493,34 +4321,6 @@ Source: “A Byzantine failure in the real world”, Cloudflare blog, 27 Novembe
 来源：“A Byzantine failure in the real world”，Cloudflare 博客，2020 年 11 月 27 日，https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/</translation>
     </message>
     <message>
-        <source>S4 stepped down, so S2 was free to vote. There is a new leader, and x=1 is committed. Pre-vote and check-quorum belong together.
-
-The example is constructed, and its links fail completely. Real faults come and go.
-
-Source: “Raft does not Guarantee Liveness in the face of Network Faults”, Decentralized Thoughts, 12 December 2020, https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/</source>
-        <translation>S4 退位了，于是 S2 可以自由投票。现在有了新的领导者，x=1 已提交。预投票和多数派检查应当一起使用。
-
-这个例子是构造出来的，其中的链路彻底断开。真实的故障时有时无。
-
-来源：“Raft does not Guarantee Liveness in the face of Network Faults”，Decentralized Thoughts，2020 年 12 月 12 日，https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/</translation>
-    </message>
-    <message>
-        <source>The no-op has committed entry 2 with it, and C1 has read 2. Redis-Raft was corrected with a no-op too.
-
-The model has one key and one crash. Jepsen used lists, and paused and killed processes at random.
-
-Source: https://github.com/RedisLabs/redisraft/issues/19, with issue 18 and pull request 22.</source>
-        <translation>no-op 连带提交了条目 2，C1 读到了 2。Redis-Raft 也是用 no-op 修正的。
-
-模型只有一个键和一次崩溃。Jepsen 使用的是列表，并随机暂停和终止进程。
-
-来源：https://github.com/RedisLabs/redisraft/issues/19 ，以及 issue 18 和 pull request 22。</translation>
-    </message>
-    <message>
-        <source>S1 and S3 are only slow, and S2 alone loses data. Can x=2 be lost?</source>
-        <translation>S1 和 S3 只是慢，只有 S2 丢失数据。x=2 可能丢失吗？</translation>
-    </message>
-    <message>
         <source>S2 came back without x=2. S2 and S3 are a majority, so they elected a leader that lacks it. Click x=2 in leader_logs.db to see where it went.
 
 The model loses its whole cache, and has three servers. Jepsen simulated the power failures on five.
@@ -4531,30 +4331,6 @@ Source: https://github.com/nats-io/nats-server/issues/7564, with issue 7567.</so
 模型会丢失整个缓存，且只有三台服务器。Jepsen 是在五台服务器上模拟断电的。
 
 来源：https://github.com/nats-io/nats-server/issues/7564 ，以及 issue 7567。</translation>
-    </message>
-    <message>
-        <source>A forgetful server and a lagging one have elected a leader. It will overwrite x=2 on S1. Click x=2 in leader_logs.db to see where it went.
-
-The model always notices its damage. etcd noticed it only when the leader named a later entry, and a real disk may hide it.
-
-Source: https://github.com/etcd-io/etcd/issues/15699</source>
-        <translation>一台丢了数据的服务器和一台落后的服务器选出了领导者，它将覆盖 S1 上的 x=2。点击 leader_logs.db 中的 x=2，看看它去了哪里。
-
-模型总能发现损坏。etcd 要等领导者提到更靠后的条目才会发现，而真实的磁盘可能悄悄损坏。
-
-来源：https://github.com/etcd-io/etcd/issues/15699</translation>
-    </message>
-    <message>
-        <source>The write was slow, but S1 has stayed the leader. The price is a longer outage after a real crash.
-
-In the model, every save of S1 stalls equally long. A real disk stalls now and then.
-
-Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
-        <translation>写入很慢，但 S1 仍是领导者。代价是真正崩溃之后的中断时间更长。
-
-在模型里，S1 的每次持久化都停顿同样长的时间。真实的磁盘只是偶尔停顿。
-
-来源：https://github.com/etcd-io/etcd/issues/7970 ，以及 issue 13587。</translation>
     </message>
     <message>
         <source>What is Raft?</source>
@@ -5281,10 +5057,6 @@ Is that bad luck? The bars show how long 1,000 other runs from the same crash ar
 这是运气不好吗？柱状图显示，从同一次崩溃开始的另外 1,000 次运行各有多久没有领导者。</translation>
     </message>
     <message>
-        <source>The same crash, with 5 ms of randomness. A message takes longer than that, and a leader needs all three remaining votes. So most votes are still split.</source>
-        <translation>同一次崩溃，这次有 5 ms 的随机性。一条消息的耗时比这更长，而领导者需要剩下的全部三张选票。所以选票多半仍会被瓜分。</translation>
-    </message>
-    <message>
         <source>With 150 ms of randomness, one server usually asks for votes before the next timer expires. Click a bar to watch one of its runs.</source>
         <translation>有了 150 ms 的随机性，通常会有一台服务器在下一个计时器到期之前请求投票。点击一根柱子，观看其中的一次运行。</translation>
     </message>
@@ -5397,10 +5169,6 @@ Terms are numbered periods of time. Each term begins with an election.</source>
 任期是带编号的时间段，每个任期都从一次选举开始。</translation>
     </message>
     <message>
-        <source>It resumes next. What is its role before it reads any message?</source>
-        <translation>接下来它会恢复运行。在读到任何消息之前，它是什么角色？</translation>
-    </message>
-    <message>
         <source>Candidate</source>
         <translation>候选者</translation>
     </message>
@@ -5453,20 +5221,8 @@ Now S1, S2 and S3 have the entry: three of five, a majority. But it stays dashed
         <translation>S5 查出其他日志从哪里开始与自己的不同。</translation>
     </message>
     <message>
-        <source>This is the same command again. The servers have applied it already.</source>
-        <translation>这还是同一条命令。服务器已经应用过它了。</translation>
-    </message>
-    <message>
         <source>Will “pay 5” be applied twice?</source>
         <translation>“pay 5”会被应用两次吗？</translation>
-    </message>
-    <message>
-        <source>Each command has a serial number. For each client, the servers store the number and the result of the last applied command. So the leader recognises the repeated command and just sends the reply again.
-
-Here the log has “pay 5” only once. A Raft may also append it again, and skip it when it applies the log.</source>
-        <translation>每条命令都带序列号。服务器为每个客户端记下最后应用的序列号和结果。领导者据此认出重复的命令，只把回复再发一遍。
-
-这里的日志只有一条“pay 5”。Raft 的实现也可以再追加一次，等应用日志时再跳过它。</translation>
     </message>
     <message>
         <source>The other two servers elect a leader.</source>
@@ -5581,8 +5337,260 @@ The entry “two” was on a majority of the servers and is now deleted. If S1 h
         <translation>S1 的快照里有一个其他服务器都没有的条目，也就是说，它包含一条从未达成共识的命令。这违反了“状态机安全性”。</translation>
     </message>
     <message>
-        <source>S0 leads term 1. The test drops all messages to S2, which the recording does not show. So “pay 5” is on S0 and S1 only. That is a majority: the entry is committed, and must never be lost.</source>
-        <translation>S0 是任期 1 的领导者。测试丢弃了所有发往 S2 的消息，这在记录中看不到。所以“pay 5”只在 S0 和 S1 上。这已是多数：该条目已提交，绝不能丢失。</translation>
+        <source>S3 has two of three votes, its own and that of S2. The outline shows that majority. So S3 becomes the leader of term 1. The leader is filled with the colour of its term and has a crown.
+
+No other server can win this term: two majorities always share at least one server, and that server has already voted.</source>
+        <translation>S3 拿到了三票中的两票：自己的一票，加上S2 的一票。轮廓表示这个多数派。于是 S3 成为任期 1 的领导者。领导者用任期的颜色填满，并戴着王冠。
+
+本任期不会再有别的服务器当选：任意两个多数派必有交集，而交集中的服务器已经投过票了。</translation>
+    </message>
+    <message>
+        <source>The old leader resumes next. What is its role before it reads any message?</source>
+        <translation>接下来旧领导者会恢复运行。在读到任何消息之前，它是什么角色？</translation>
+    </message>
+    <message>
+        <source>The cluster has a leader. The client C1 wants the servers to store a command: x=3. Only the leader accepts commands. Entry 1, the no-op, is an empty entry with which the leader began its term.
+
+Follow the capsule with the text x=3.</source>
+        <translation>集群已有领导者。客户端 C1 想写入一条命令：x=3。只有领导者接受命令。条目 1 是 no-op，即领导者在任期开始时追加的空条目。
+
+请跟踪写着 x=3 的胶囊。</translation>
+    </message>
+    <message>
+        <source>Each server writes the entry to its disk and then replies. The leader counts the copies. It needs its own copy and two more: three of five, a majority.</source>
+        <translation>每台服务器先把条目落盘，再回复。领导者统计副本数。它需要自己的一份，再加两份：五份里有三份，就是多数派。</translation>
+    </message>
+    <message>
+        <source>Now all bars are past entry 2, and every server has applied it: x is 3 everywhere. All servers apply the same commands in the same order, so all reach the same values.</source>
+        <translation>现在所有竖线都移到了条目 2 之后，每台服务器都应用了它，x 都是 3。所有服务器按相同的顺序应用相同的命令，所以结果也相同。</translation>
+    </message>
+    <message>
+        <source>If all servers now waited equally long, the next vote would be split too. So each server chooses a new random election timeout between 150 and 300 ms. Watch the rings: one timer expires before the others.</source>
+        <translation>如果大家再等同样长的时间，下一轮选票还会被瓜分。所以每台服务器都在 150 到 300 ms 之间重新随机选一个选举超时。看圆环：有一个计时器会先到期。</translation>
+    </message>
+    <message>
+        <source>The same crash, with 5 ms of randomness. A message takes longer than that, and a leader needs all three remaining votes. So most votes are still split. Each chart has its own scale.</source>
+        <translation>同一次崩溃，这次有 5 ms 的随机性。一条消息的耗时比这更长，而领导者需要剩下的全部三张选票。所以选票多半仍会被瓜分。每张图的纵轴比例各不相同。</translation>
+    </message>
+    <message>
+        <source>Three of five can elect a leader. No message of the new term reaches S2, so S2 has no reason to step down.</source>
+        <translation>五台中的三台可以选出领导者。新任期的消息到不了 S2，所以 S2 没有理由退位。</translation>
+    </message>
+    <message>
+        <source>S2 received the newer term and became a follower. The uncommitted entry on S1 and S2 was replaced by the entries of the new leader.
+
+No confirmed command is lost: no client had received a reply for the replaced entry.</source>
+        <translation>S2 看到更高的任期，变成跟随者。S1 和 S2 上未提交的条目被新领导者的条目覆盖。
+
+已确认的命令一条也没丢：被覆盖的条目从未向任何客户端确认过。</translation>
+    </message>
+    <message>
+        <source>After several crashes, the logs of the servers differ. This is Figure 7 of the Raft paper: L has just been elected leader of term 8. The number in an entry is its term.
+
+Entries are missing on b. There are extra entries on d. On e and f, some entries are missing and others are wrong.</source>
+        <translation>几次崩溃之后，各服务器的日志不同了。这是 Raft 论文的图 7：L 刚当选为任期 8 的领导者。条目里的数字是它的任期。
+
+b 缺少条目，d 有多余的条目。e 和 f 既缺少一些条目，又有一些错误的条目。</translation>
+    </message>
+    <message>
+        <source>A leader never changes its own log, it only appends to it. All other logs are changed to match the leader&apos;s log.
+
+Its first messages name its last entry: entry 10 of term 6.</source>
+        <translation>领导者的日志只追加，从不修改。其他服务器的日志都要向它看齐。
+
+领导者的第一批消息会带上它的最后一个条目的位置：任期 6 的条目 10。</translation>
+    </message>
+    <message>
+        <source>Now b has its missing entries, and e and f have replaced their wrong ones. On f, eight entries were deleted. None of them was committed, so no client had received a reply for them.</source>
+        <translation>现在 b 补齐了缺少的条目，e 和 f 替换了错误的条目，f 删除了八个。这些条目都没有提交，也就从未向客户端确认过。</translation>
+    </message>
+    <message>
+        <source>The new entry 11 conflicts with that of d, so d has deleted its entries 11 and 12. Now all logs are identical.
+
+One check is enough for this: does the previous entry match? If two logs have one entry in common, all earlier entries are identical too.</source>
+        <translation>新的条目 11 与 d 的冲突，所以 d 删除了它的条目 11 和 12。现在所有日志都一致了。
+
+这只靠一项检查：前一个条目是否匹配？两份日志只要有一个条目相同，之前的条目就全都相同。</translation>
+    </message>
+    <message>
+        <source>This is the same command again. The servers have applied it already. C1 tries another server, which will redirect it to the leader.</source>
+        <translation>这还是同一条命令。服务器已经应用过它了。C1 换了一台服务器，它会把 C1 重定向到领导者。</translation>
+    </message>
+    <message>
+        <source>The words “pay 5” could be a repetition or a second payment, so a request carries more than its text (§8).</source>
+        <translation>仅凭“pay 5”这几个字无法区分重发和第二次付款，所以请求里不只有文本（§8）。</translation>
+    </message>
+    <message>
+        <source>Each command has a serial number. For each client, the servers store the number and the result of the last applied command. So the leader recognises the repeated command and just sends the reply again.
+
+Here the log has “pay 5” only once. Other implementations append it again, and skip it when they apply the log.</source>
+        <translation>每条命令都带序列号。服务器为每个客户端记下最后应用的序列号和结果。领导者据此认出重复的命令，只把回复再发一遍。
+
+这里的日志只有一条“pay 5”。其他实现会再追加一次，等应用日志时再跳过它。</translation>
+    </message>
+    <message>
+        <source>C1 sent “pay 7” as the leader crashed. There is a new leader, and the command is applied exactly once, even if messages are lost.
+
+Two rules ensure this: the client repeats a command until it gets a reply, and each command has a serial number.</source>
+        <translation>领导者崩溃时，C1 发送了“pay 7”。即使换了领导者、丢了消息，这条命令也恰好应用一次。
+
+这靠两条规则：客户端不断重试，直到收到回复；每条命令都带序列号。</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1. Next, the links of S3 fail, while S1 and S2 go on: two of three servers are a majority.
+
+Watch the term of S3.</source>
+        <translation>S1 是任期 1 的领导者。接下来 S3 的链路会中断，S1 和 S2 照常工作：三台中的两台就是多数派。
+
+注意看 S3 的任期。</translation>
+    </message>
+    <message>
+        <source>There was no leader until the election timer of another server expired. Until then, no client got a reply.
+
+Next, S1 is updated and returns as a follower.</source>
+        <translation>在另一台服务器选举超时之前，集群没有领导者，客户端都收不到回复。
+
+接下来 S1 完成升级，以跟随者身份重新加入。</translation>
+    </message>
+    <message>
+        <source>S1 has told S2 to take over. But now the network is divided, and only S3 receives the request of S2. The hollow diamond is the vote of S3. When it arrives, S2 has two of five.</source>
+        <translation>S1 已通知 S2 接任，但这时发生了网络分区，只有 S3 收到 S2 的请求。空心菱形是 S3 的选票。它送达后，S2 就有五票中的两票。</translation>
+    </message>
+    <message>
+        <source>S1, S4 and S5 have stored “pay 5”, so it is committed. But S2 leads a later term and does not have it. When the links are healed, S2 will overwrite it. The guarantee Leader Completeness is violated.
+
+With the rule enabled, each vote counts once, and a transfer is as safe as any other election.</source>
+        <translation>S1、S4 和 S5 都存储了“pay 5”，它已经提交。但 S2 是更高任期的领导者，却没有这个条目，链路修复后就会覆盖它。这违反了“领导者完整性”。
+
+启用这条规则时，每张选票只计一次，领导权转移就和普通选举一样安全。</translation>
+    </message>
+    <message>
+        <source>C2 has read x again. The log has not grown: entry 3 is the earlier read. S1 sent a heartbeat, and when a majority had answered, it sent the value.
+
+Leave out the heartbeat to see what it is for.</source>
+        <translation>C2 又读了一次 x。日志没有变长：条目 3 是先前那次读请求。S1 发出一次心跳，多数派回复后，它就发送了这个值。
+
+省掉心跳，看看它有什么用。</translation>
+    </message>
+    <message>
+        <source>The links of S1 are cut. The other two servers have elected a new leader, which has set x to 2. S1 does not know that: it still takes itself for the leader, and its value of x is still 1.</source>
+        <translation>S1 的链路已断开。另外两台服务器选出了新领导者，它已把 x 设为 2。S1 毫不知情，仍以为自己是领导者，它的 x 还是 1。</translation>
+    </message>
+    <message>
+        <source>The rule is enabled again, and S1 leads. The red notice is about the earlier read.
+
+There is a third way, without any message. After a majority has answered a heartbeat, no other server is elected for the minimum election timeout. For that long, S1 has a lease: it answers reads at once, as it has just done for both clients.
+
+The black ring around S1 shows what is left of the lease. Each heartbeat that a majority answers renews it.</source>
+        <translation>规则已重新启用，S1 是领导者。红色提示说的是先前那次读取。
+
+还有第三种办法，不需要任何消息。多数派回复心跳之后，在最短选举超时之内不会有别的服务器当选。这段时间里 S1 持有租约：它可以立即回复读请求，刚才对两个客户端就是这样做的。
+
+S1 周围的黑色圆环表示租约还剩多久。每次得到多数派回复的心跳都会续约。</translation>
+    </message>
+    <message>
+        <source>No majority answered S1 any more, so its lease expired. Only after that can another server be elected and change x. S1 has stepped down, so its ring is an election timer again.
+
+This needs clocks that run equally fast. If the clock of a server jumps, a lease may outlive its leader.</source>
+        <translation>不再有多数派回复 S1，所以它的租约到期了。只有在那之后，别的服务器才可能当选并修改 x。S1 已经退位，所以它的圆环又是选举计时器了。
+
+这要求各台服务器的时钟走得一样快。如果某台服务器的时钟跳变，租约可能比领导者的任期更长。</translation>
+    </message>
+    <message>
+        <source>S1 sent its snapshot in several parts. With the last part, S3 has the same values as the others, without having seen the entries.</source>
+        <translation>S1 把快照分块发送。收到最后一块后，S3 的值就和其他服务器一样了，尽管它从未见过那些条目。</translation>
+    </message>
+    <message>
+        <source>A snapshot may include only entries that are committed and applied, because no entry can be taken out of a snapshot.</source>
+        <translation>快照只能包含已提交且已应用的条目，因为条目一旦并入快照就无法撤回。</translation>
+    </message>
+    <message>
+        <source>S4 first got the log. Then S3 appended an entry with the old and the new voters. As long as it is in force, every decision needs two majorities: one of the old voters and one of the new ones. The stage draws a shape around each group, and counts both.
+
+Press Next and see how the change ends.</source>
+        <translation>S4 先追上了日志，然后 S3 追加了一个同时包含新旧投票者的条目。在它生效期间，每个决定都需要旧投票者和新投票者各自的多数派。两个多数派各有一个色块，画面上分别计数。
+
+按“下一页”，看变更如何完成。</translation>
+    </message>
+    <message>
+        <source>S4 is no longer a member, and it was stopped. A removed server gets no more heartbeats. If it kept running, it would start one election after another and depose each leader.</source>
+        <translation>S4 已不是成员，并且已被停止。被移除的服务器不再收到心跳。如果它继续运行，就会一次又一次地发起选举，迫使每个领导者退位。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 are to join, but the network is divided before S1 and S2 get the entry with the new voters. Each server counts by its own log. For S3, S4 and S5 the voters are all five, and three are a majority.</source>
+        <translation>S4 和 S5 要加入，但在 S1 和 S2 收到带有新投票者的条目之前，发生了网络分区。每台服务器都按自己的日志计数。对 S3、S4 和 S5 来说，五台都是投票者，三台就是多数派。</translation>
+    </message>
+    <message>
+        <source>S1 received no heartbeats and started an election. S2 moved to the higher term and elected S1. S3 learned that term from S2.
+
+Now S3 is the one without heartbeats. No write is committed during an election.</source>
+        <translation>S1 收不到心跳，发起了选举。S2 进入更高的任期，并选举了 S1。S3 又从 S2 得知了这个任期。
+
+现在轮到 S3 收不到心跳了。选举期间不会有写入被提交。</translation>
+    </message>
+    <message>
+        <source>S4 stepped down, so S2 got no more heartbeats. There is a new leader, S2 itself, and x=1 is committed. Pre-vote and check-quorum belong together.
+
+The example is constructed, and its links fail completely. Real faults come and go.
+
+Source: “Raft does not Guarantee Liveness in the face of Network Faults”, Decentralized Thoughts, 12 December 2020, https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/</source>
+        <translation>S4 退位了，于是 S2 不再收到心跳。现在有了新的领导者，正是 S2，x=1 已提交。预投票和多数派检查应当一起使用。
+
+这个例子是构造出来的，其中的链路彻底断开。真实的故障时有时无。
+
+来源：“Raft does not Guarantee Liveness in the face of Network Faults”，Decentralized Thoughts，2020 年 12 月 12 日，https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/</translation>
+    </message>
+    <message>
+        <source>The no-op is committed, so the leader knows that entry 2 is committed too. C1 has read 2. Redis-Raft was corrected with a no-op too.
+
+The model has one key and one crash. Jepsen used lists, and paused and killed processes at random.
+
+Source: https://github.com/RedisLabs/redisraft/issues/19, with issue 18 and pull request 22.</source>
+        <translation>no-op 已提交，所以领导者知道条目 2 也已提交。C1 读到了 2。Redis-Raft 也是用 no-op 修正的。
+
+模型只有一个键和一次崩溃。Jepsen 使用的是列表，并随机暂停和终止进程。
+
+来源：https://github.com/RedisLabs/redisraft/issues/19 ，以及 issue 18 和 pull request 22。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 have acknowledged x=2, and C1 has its reply. S3 has missed it. The older entries have been flushed meanwhile.
+
+Now only S2 loses power. It restarts while S1 is slow to answer.</source>
+        <translation>S1 和 S2 已确认 x=2，C1 也收到了回复。S3 错过了它。较早的条目在此期间已经刷盘。
+
+现在只有 S2 断电。它重启时，S1 正好反应迟缓。</translation>
+    </message>
+    <message>
+        <source>S2 alone loses data. Can x=2 be lost?</source>
+        <translation>只有 S2 丢失数据。x=2 可能丢失吗？</translation>
+    </message>
+    <message>
+        <source>A forgetful server and a lagging one have elected a leader. It will overwrite x=2 on S1. Click x=2 in leader_logs.db to see where it went.
+
+With the rule enabled, the model always notices its damage. etcd noticed it only when the leader named a later entry, and a real disk may hide it.
+
+Source: https://github.com/etcd-io/etcd/issues/15699</source>
+        <translation>一台丢了数据的服务器和一台落后的服务器选出了领导者，它将覆盖 S1 上的 x=2。点击 leader_logs.db 中的 x=2，看看它去了哪里。
+
+启用这条规则时，模型总能发现损坏。etcd 要等领导者提到更靠后的条目才会发现，而真实的磁盘可能悄悄损坏。
+
+来源：https://github.com/etcd-io/etcd/issues/15699</translation>
+    </message>
+    <message>
+        <source>S1 was stalled for 600 ms, but no timer expired, so S1 has stayed the leader. The price is a longer outage after a real crash.
+
+In the model, every save of S1 stalls equally long. A real disk stalls now and then.
+
+Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
+        <translation>S1 停顿了 600 ms，但没有计时器到期，所以它仍是领导者。代价是真正崩溃之后的中断时间更长。
+
+在模型里，S1 的每次持久化都停顿同样长的时间。真实的磁盘只是偶尔停顿。
+
+来源：https://github.com/etcd-io/etcd/issues/7970 ，以及 issue 13587。</translation>
+    </message>
+    <message>
+        <source>S0 leads term 1. Since then the test drops all messages to S2, which the recording does not show. So “pay 5” is on S0 and S1 only. That is a majority: the entry is committed, and must never be lost.</source>
+        <translation>S0 是任期 1 的领导者。此后测试丢弃了所有发往 S2 的消息，这在记录中看不到。所以“pay 5”只在 S0 和 S1 上。这已是多数：该条目已提交，绝不能丢失。</translation>
     </message>
 </context>
 <context>

@@ -181,7 +181,7 @@ std::string diskSettingWords(const std::string &name, const std::string &value)
                              : phrase("Action", "let saves run in the background");
     if (name == "flush")
         return value == "0ms"
-                   ? phrase("Action", "let saves bypass the disk's cache")
+                   ? phrase("Action", "let every save be flushed at once")
                    : phrase("Action", "let the cache be flushed every %1").arg(spacedTimes(value));
     return value == "0ms" ? phrase("Action", "let saves take no time")
                           : phrase("Action", "let saves take %1").arg(spacedTimes(value));

@@ -174,13 +174,16 @@ void StatusLine::showViolation(const std::vector<Violation> &violations)
         return;
     const Violation &first = violations.front();
     const bool isFinding = first.kind == ViolationKind::RuleBroken;
-    const QString words =
-        (isFinding                               ? tr("At %2 s, %1: %3")
-         : propertyTitle(first.property).empty() ? tr("The rule “%1” was broken at %2 s: %3")
-                                                 : tr("%1 was violated at %2 s: %3"))
+    const auto with = [&](const QString &sentence) {
+        return (isFinding                               ? tr("At %2 s, %1: %3")
+                : propertyTitle(first.property).empty() ? tr("The rule “%1” was broken at %2 s: %3")
+                                                        : tr("%1 was violated at %2 s: %3"))
             .arg(QString::fromStdString(isFinding ? first.arguments.back() : first.property),
-                 clockWords(first.at), QString::fromStdString(violationWords(first)));
+                 clockWords(first.at), sentence);
+    };
+    const QString words = with(QString::fromStdString(violationWords(first)));
     m_violation->setText(words);
+    m_violation->setShortText(with({}).trimmed().chopped(1)); // without the colon
     m_violation->setToolTip(plainTip(words));
 }
 

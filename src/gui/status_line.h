@@ -11,6 +11,7 @@ class QToolButton;
 
 namespace flotilla {
 
+class ElidedLabel;
 class Appearance;
 
 /// Says at the right of the menu bar whether the run is correct. A click shows the run's hash and folder.
@@ -35,7 +36,7 @@ private:
     const Appearance *m_appearance;
     QMenuBar *m_bar;
     QToolButton *m_check; ///< what the reference simulation says; opens the facts
-    QLabel *m_violation;
+    ElidedLabel *m_violation;
     QLabel *m_hash = nullptr;
     QLabel *m_folder = nullptr;
     bool m_isWanted = true;

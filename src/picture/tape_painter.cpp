@@ -90,6 +90,7 @@ public:
 
     void paint(const TapeLook &look)
     {
+        m_knob = x(look.seen);
         m_painter.save();
         // Half a sign and half the playhead may stand over at the ends.
         m_painter.setClipRect(m_place.rect.adjusted(-m_em * 0.7, 0, m_em * 0.7, 0));
@@ -187,7 +188,12 @@ private:
         }
         // A short time without a leader has its length above it.
         const qreal width = metrics.horizontalAdvance(length);
-        const qreal left = std::max(box.center().x() - width / 2, m_place.rect.left());
+        const qreal clear = m_em * kGap * 0.6; // of the playhead's knob
+        qreal left = std::max(box.center().x() - width / 2, m_place.rect.left());
+        if (left < m_knob + clear && m_knob - clear < left + width)
+            left = m_knob - clear - width >= std::max(m_freeAbove, m_place.rect.left())
+                       ? m_knob - clear - width
+                       : m_knob + clear;
         if (isLed || left < m_freeAbove || m_tape.endOf(stretch) == stretch.from)
             return;
         m_painter.drawText(QPointF(left, box.top() - 1), length);
@@ -413,6 +419,7 @@ private:
     const Theme &m_theme;
     qreal m_em;
     Rows m_rows;
+    qreal m_knob = 0;
     qreal m_freeAbove = 0;       ///< where the next label above the band may begin
     std::vector<qreal> m_onBand; ///< the signs that stand on it, from the left
 };

@@ -1,6 +1,7 @@
 #include "gui/files/lesson_shelf.h"
 #include "gui/literal_user.h"
 #include "gui/time/time_cursor.h"
+#include "gui/widgets/elided_label.h"
 #include "gui/widgets/fitted_area.h"
 
 #include <QFile>
@@ -213,6 +214,16 @@ private Q_SLOTS:
         QVERIFY(area != nullptr);
         QTRY_VERIFY(area->verticalScrollBar()->isVisible()
                     || area->height() >= area->contentHeight(area->width()));
+    }
+
+    void theNoticeOfALongViolationIsNotCut()
+    {
+        QVERIFY(open(12, 7));
+        QStringList notices;
+        for (const ElidedLabel *label : m_user->window().findChildren<ElidedLabel *>())
+            if (label->isVisible() && label->text().contains(u"was violated"))
+                notices << label->shownText();
+        QCOMPARE(notices, QStringList{QStringLiteral("Leader Completeness was violated at 0.989 s")});
     }
 
 private:

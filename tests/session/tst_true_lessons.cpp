@@ -136,7 +136,7 @@ const std::vector<PageClaim> kPageClaims{
     {25, "told that x is 2", "client C1 done; S1 state=Leader"},
     {25, "The new leader has entry 2", "S1 up=off; leader lastLogIndex=2 commitIndex=1"},
     {25, "no answer at all", "client C1 pending"},
-    {25, "has committed entry 2", "client C1 done; leader lastApplied>=3"},
+    {25, "entry 2 is committed too", "client C1 done; leader lastApplied>=3"},
     {26, "x=1 is committed", "ledger 2 \"put x 1\""},
     {26, "finds nothing", "S1 lastApplied=3; S2 up=on"},
     {26, "its log is whole", "S2 up=off lastLogIndex=3"},

@@ -100,6 +100,7 @@ LessonPanel::LessonPanel(SessionLink *link, Selection *selection, Commands *comm
     commands->when(CommandId::LessonNext, this, [this] { isAside() ? comeBack() : goNext(); });
     commands->when(CommandId::LessonBack, this, [this] { isAside() ? comeBack() : goBack(); });
     m_luck = new LuckView(link, this);
+    m_luck->hideVerdict();
     m_ui->pageColumn->insertWidget(m_ui->pageColumn->indexOf(m_ui->textLabel) + 1, m_luck);
     m_predictions = new Predictions(m_ui->pageColumn, m_ui->nextButton);
     commands->when(CommandId::LessonAnswer, this, [this] { m_predictions->focusNextAnswer(); });

@@ -179,7 +179,7 @@ Histograms::Row LuckView::rowOf(const Trial &trial) const
             ? QString::fromStdString(
                 luckWords(reruns.wait, row.distribution, reruns.patience(trial.settings)))
             : tr("Your run is not compared, since its settings or timers were changed.");
-    if (!verdict.isEmpty())
+    if (m_showsVerdict && !verdict.isEmpty())
         row.title.prepend((verdict + u' ' + m_reason).trimmed() + QStringLiteral("\n\n"));
     return row;
 }

@@ -23,6 +23,8 @@ public:
     LuckView(SessionLink *session, QWidget *parent);
     ~LuckView() override;
 
+    /// Leaves out the sentence about the user's own run, for a page that has its own text.
+    void hideVerdict() { m_showsVerdict = false; }
     /// Shows the view, and begins to fill it unless it has this wait.
     void ask(const Wait &wait);
     /// Hides the view, and stops its work.
@@ -66,6 +68,7 @@ private:
     SessionReruns m_reruns;      ///< its checkpoint is null until the session has answered
     std::vector<Trial> m_trials; ///< the first has the settings of the wait itself
     QFutureWatcher<Trial> m_batch;
+    bool m_showsVerdict = true;
     bool m_isWorking = false; ///< the result of m_batch is still to be taken
     Histograms m_histograms{{}, 0, 0, m_theme};
     std::optional<Histograms::Bar> m_pointed;
