@@ -11,8 +11,8 @@ class QToolButton;
 
 namespace flotilla {
 
-class ElidedLabel;
 class Appearance;
+class ElidedLabel;
 
 /// Says at the right of the menu bar whether the run is correct. A click shows the run's hash and folder.
 class StatusLine : public QWidget {

@@ -223,7 +223,8 @@ private Q_SLOTS:
         for (const ElidedLabel *label : m_user->window().findChildren<ElidedLabel *>())
             if (label->isVisible() && label->text().contains(u"was violated"))
                 notices << label->shownText();
-        QCOMPARE(notices, QStringList{QStringLiteral("Leader Completeness was violated at 0.989 s")});
+        QCOMPARE(notices,
+                 QStringList{QStringLiteral("Leader Completeness was violated at 0.989 s")});
     }
 
 private:
