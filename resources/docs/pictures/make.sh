@@ -97,7 +97,7 @@ signs() {
     draw members 245ms; keep sign-install-snapshot 52x48+37+259
     draw members 500ms 1100x500; keep sign-lease 114x114+26+86
     keep sign-snapshot 214x46+483+140; keep sign-members 184x46+696+140
-    draw long-log 10ms; keep sign-cut 186x92+300+246; keep sign-folded 232x94+18+340
+    draw long-log 10ms; keep sign-cut 212x104+24+322; keep sign-folded 208x158+356+152
     draw disks 110ms; keep sign-saving 290x49+410+166; keep sign-cache 290x49+410+215
     keep sign-lost 290x49+410+264; keep sign-damaged 290x49+410+313; keep sign-drum 132x130+262+176
 }
