@@ -7,6 +7,7 @@
 #include "gui/focus_keys.h"
 #include "gui/help_commands.h"
 #include "gui/panel_options.h"
+#include "gui/panels/lesson_panel.h"
 #include "gui/possible_commands.h"
 #include "gui/presentation.h"
 #include "gui/run_notices.h"
@@ -117,7 +118,7 @@ void MainWindow::showOpened(const Snapshot &snapshot)
     if (!m_opener->showOpened())
         return;
     switchTo(snapshot, true);
-    if (!isTypedIn(focusWidget()))
+    if (!isTypedIn(focusWidget()) && !(snapshot.isLesson() && m_side->lessons()->hasOwnFocus()))
         focusStage();
 }
 

@@ -194,8 +194,15 @@ private Q_SLOTS:
 
     void theFocusIsOnTheNextThingToDo()
     {
-        QVERIFY(open(9, 1));
-        LiteralUser::pressKey(QStringLiteral("Alt+Right"));
+        QSettings().clear(); // the lesson begins at its first page
+        for (const char *key : {"Ctrl+L", "Home"})
+            LiteralUser::pressKey(QLatin1StringView(key));
+        for (int number = 1; number < 9; ++number)
+            LiteralUser::pressKey(QStringLiteral("Down"));
+        LiteralUser::pressKey(QStringLiteral("Return"));
+        QVERIFY(m_user->isReady() && awaitsPage(1));
+        QCOMPARE(focusName(), QStringLiteral("nextButton"));
+        LiteralUser::pressKey(QStringLiteral("Space"));
         QVERIFY(awaitsPage(2));
         QCOMPARE(focusName(), QStringLiteral("answerButton"));
         LiteralUser::pressKey(QStringLiteral("Space"));

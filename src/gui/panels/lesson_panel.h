@@ -44,6 +44,9 @@ public:
     /// there too while this panel is hidden.
     [[nodiscard]] QWidget *foot() const;
 
+    /// True if the focus is on the panel or on its foot.
+    [[nodiscard]] bool hasOwnFocus() const;
+
     /// Returns the list of all lessons, questions and puzzles.
     [[nodiscard]] LearnHome *home() const;
     /// Shows the list of all, to choose one from.
@@ -131,7 +134,6 @@ private:
     void noteTurn(std::size_t page);
     void showShelf();
     void showPage();
-    [[nodiscard]] bool hasOwnFocus() const;
     /// Gives the focus to the next thing to do, if that is new. hadFocus: before the page changed.
     void leadFocus(bool hadFocus);
     void showQuestion();
