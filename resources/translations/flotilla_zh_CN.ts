@@ -1944,6 +1944,10 @@
         <translation>但条目 %1 还没有在多数派上落盘，断电就可能丢失。</translation>
     </message>
     <message>
+        <source>But entries %2 to %1 are not on a majority of the disks: a power failure can lose them.</source>
+        <translation>但条目 %2 到 %1 还没有在多数派上落盘，断电就可能丢失。</translation>
+    </message>
+    <message>
         <source>%2 servers have lost entries.</source>
         <translation>%2 台服务器丢失了条目。</translation>
     </message>
@@ -8011,6 +8015,14 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>confirmed to the leader (matchIndex)</source>
         <translation>已向领导者确认（matchIndex）</translation>
+    </message>
+    <message>
+        <source>confirmed to %1 (matchIndex)</source>
+        <translation>已向 %1 确认（matchIndex）</translation>
+    </message>
+    <message>
+        <source>matchIndex of %1</source>
+        <translation>%1 的 matchIndex</translation>
     </message>
     <message>
         <source>then %1 more</source>

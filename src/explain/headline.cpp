@@ -383,13 +383,23 @@ private:
         const NodeSet cached = where([last](const ServerView &server) {
             return placeOf(server, last) == EntryPlace::Cache;
         });
-        const NodeSet flushed = where([last](const ServerView &server) {
-            return server.log.lastIndex() >= last && placeOf(server, last) == EntryPlace::Disk;
-        });
-        if (!cached.empty() && !isEnough(leader, flushed))
-            return phrase("Headline", "But entry %1 is not on a majority of the disks: a power "
-                                      "failure can lose it.")
-                .arg(numeral(last));
+        const auto isOnDisks = [&](Index at) {
+            return isEnough(leader, where([at](const ServerView &server) {
+                                return server.log.lastIndex() >= at
+                                       && placeOf(server, at) == EntryPlace::Disk;
+                            }));
+        };
+        if (!cached.empty() && !isOnDisks(last)) {
+            Index first = last;
+            while (first.value > 1 && !isOnDisks(Index{first.value - 1}))
+                first = Index{first.value - 1};
+            return (first == last
+                        ? phrase("Headline", "But entry %1 is not on a majority of the disks: a "
+                                             "power failure can lose it.")
+                        : phrase("Headline", "But entries %2 to %1 are not on a majority of the "
+                                             "disks: a power failure can lose them."))
+                .arg(numeral(last), numeral(first));
+        }
         if (leader.changesMembers)
             return phrase("Headline", "A change of members is under way.");
         const NodeSet members = membersFor(m_view, leader).members();

@@ -13,7 +13,7 @@ constexpr qreal kLegendType = 0.88;
 constexpr qreal kLegendLine = 1.6;
 constexpr qreal kLegendGap = 1.2;
 
-QString legendWords(LegendItem item, bool isShort)
+QString legendWords(LegendItem item, bool isShort, const QString &leader)
 {
     switch (item) {
     case LegendItem::Committed:
@@ -35,6 +35,8 @@ QString legendWords(LegendItem item, bool isShort)
     case LegendItem::Compared:
         return Text::tr("compared");
     case LegendItem::MatchIndex:
+        if (!leader.isEmpty())
+            return (isShort ? Text::tr("matchIndex of %1") : Text::tr("confirmed to %1 (matchIndex)")).arg(leader);
         return isShort ? Text::tr("matchIndex") : Text::tr("confirmed to the leader (matchIndex)");
     case LegendItem::NextIndex:
         return Text::tr("nextIndex");
@@ -84,14 +86,14 @@ void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
 
 /// Returns the left ends of the items, as far as they fit.
 std::vector<QPointF> legendPlaces(const Drawing &drawing, std::span<const LegendItem> items,
-                                  const QRectF &rect, bool isShort)
+                                  const QRectF &rect, bool isShort, const QString &leader)
 {
     const qreal em = drawing.layout.readingSize;
     std::vector<QPointF> places;
     QPointF at;
     for (const LegendItem item : items) {
         const qreal width = signWidth(item, em)
-                            + drawing.lettering.width(legendWords(item, isShort), {em * kLegendType});
+                            + drawing.lettering.width(legendWords(item, isShort, leader), {em * kLegendType});
         if (at.x() > 0 && at.x() + width > rect.width()) // it goes into the next line
             at = {0, at.y() + em * kLegendLine};
         if (at.y() + em * kLegendLine > rect.height() + 1 || width > rect.width())
@@ -104,17 +106,17 @@ std::vector<QPointF> legendPlaces(const Drawing &drawing, std::span<const Legend
 
 } // namespace
 
-void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect)
+void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect, const QString &leader)
 {
     const qreal em = drawing.layout.readingSize;
-    std::vector<QPointF> places = legendPlaces(drawing, items, rect, false);
+    std::vector<QPointF> places = legendPlaces(drawing, items, rect, false, leader);
     const bool isShort = places.size() < items.size();
     if (isShort)
-        places = legendPlaces(drawing, items, rect, true);
+        places = legendPlaces(drawing, items, rect, true, leader);
     for (std::size_t i = 0; i < places.size(); ++i) {
         const qreal sign = signWidth(items[i], em);
         drawLegendSign(drawing, items[i], places[i] + QPointF(sign / 2 - em * 0.25, 0));
-        drawing.lettering.draw(places[i] + QPointF(sign, 0), legendWords(items[i], isShort),
+        drawing.lettering.draw(places[i] + QPointF(sign, 0), legendWords(items[i], isShort, leader),
                                {em * kLegendType}, drawing.theme.quiet, Lettering::Anchor::Left);
     }
 }

@@ -133,7 +133,8 @@ const Claims<On> &headlineClaims()
              });
              return !s.isSafe || !areMostOf(s.copiesOfNext() - unsaved, s.it.members);
          }},
-        {"But entry (\\d+) is not on a majority of the disks: a power failure can lose it\\.",
+        {"But entr(?:y|ies) (\\d+) (?:is|to \\d+ are) not on a majority of the disks: a power "
+         "failure can lose (?:it|them)\\.",
          [](const Found &m, On s) {
              const NodeSet flushed = s.where([&](const ServerView &one) {
                  return (one.disk ? one.disk->flushed.lastIndex : one.log.lastIndex()).value

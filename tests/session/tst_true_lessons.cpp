@@ -138,7 +138,7 @@ const std::vector<PageClaim> kPageClaims{
     {25, "no answer at all", "client C1 pending"},
     {25, "entry 2 is committed too", "client C1 done; leader lastApplied>=3"},
     {26, "x=1 is committed", "ledger 2 \"put x 1\""},
-    {26, "finds nothing", "S1 lastApplied=3; S2 up=on"},
+    {26, "finds nothing", "S1 lastApplied=3; S2 up=on; >entries 2 to 3 are not on a majority of the disks"},
     {26, "its log is whole", "S2 up=off lastLogIndex=3"},
     {26, "S3 has missed it", "S1 lastLogIndex=4; S2 lastLogIndex=4; S3 lastLogIndex=3; client C1 done"},
     {26, "came back without x=2", "S2 lastLogIndex<=4; >differs from the entries up to 4"},

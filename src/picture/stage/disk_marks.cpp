@@ -159,10 +159,12 @@ void drawPlaceMark(const Drawing &drawing, const QRectF &bar, EntryPlace place, 
 void drawDiskLine(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                   const ServerView &server)
 {
-    if (!server.disk)
+    if (std::ranges::none_of(drawing.view.servers, [](const auto &one) { return bool(one.disk); }))
         return;
-    const DiskView &disk = *server.disk;
     const Index last = server.log.lastIndex();
+    DiskView plain; // it has saved everything
+    plain.flushed.lastIndex = plain.saved.lastIndex = last;
+    const DiskView &disk = server.disk ? *server.disk : plain;
     const qreal gap = table.pitch - table.cellHeight;
     const qreal height = std::clamp(std::round(gap * 0.42), 3.0, table.type * 0.5);
     const qreal top = table.row(server.id).bottom() + std::min(2.0, std::round(gap - height) / 2);

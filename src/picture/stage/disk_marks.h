@@ -6,7 +6,7 @@
 
 namespace flotilla {
 
-// The signs of the disk. A server without a DiskView has none of them.
+// The signs of the disk. A cluster without a DiskView has none of them.
 
 /// Draws the line below a server's entries, which says where each of them is, and marks an unreadable one.
 void drawDiskLine(const Drawing &drawing, const LogTable &table, const LogColumns &columns,

@@ -107,14 +107,20 @@ private:
 
 } // namespace
 
+const ServerView *leaderOfTicks(const Drawing &drawing, const LogTable &table)
+{
+    const ServerView *asked = leaderAskedFor(drawing);
+    return asked == nullptr && table.grows ? drawing.view.leader() : asked;
+}
+
 std::vector<LegendItem> drawLogReasons(const Drawing &drawing, const LogTable &table,
                                        const LogColumns &columns)
 {
     const ClusterView &view = drawing.view;
     const ReasonPainter painter(drawing, table, columns);
     const ServerView *asked = leaderAskedFor(drawing);
+    const ServerView *leader = leaderOfTicks(drawing, table);
     // An exercise must not give its answer away, and an explanation has frames of its own.
-    const ServerView *leader = asked == nullptr && table.grows ? view.leader() : asked;
     const bool mayFrame = table.grows && !drawing.options.hidesOutcome
                           && drawing.options.argument.cells.empty()
                           && !showsContradictingSets(drawing);

@@ -7,6 +7,8 @@
 
 namespace flotilla {
 
+/// Returns the leader whose matchIndex the logs show; nullptr if there is none.
+[[nodiscard]] const ServerView *leaderOfTicks(const Drawing &drawing, const LogTable &table);
 /// Draws what decides in the logs: the leader's matchIndex, nextIndex and the compared entries of a
 /// repair, and the last entries in a vote. Returns the signs that the legend has to explain.
 std::vector<LegendItem> drawLogReasons(const Drawing &drawing, const LogTable &table,

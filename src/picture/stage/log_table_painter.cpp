@@ -70,7 +70,11 @@ public:
             key.setHeight(key.height() / 2);
             drawDiskKey(m_drawing, key.translated(0, key.height()));
         }
-        drawLegend(m_drawing, signs, key);
+        const ServerView *leader = leaderOfTicks(m_drawing, m_table);
+        const bool isOneOfSeveral =
+            leader != nullptr && std::ranges::count_if(m_view.servers, &ServerView::leads) > 1;
+        drawLegend(m_drawing, signs, key,
+                   isOneOfSeveral ? QString::fromStdString(leader->name) : QString());
     }
 
 private:
