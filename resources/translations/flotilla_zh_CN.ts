@@ -4297,14 +4297,6 @@ The leader applies the command: its value of x is 3. It also writes the entry to
 领导者应用这条命令，它的 x 变成 3，并把条目写入日志下方的 leader_logs.db。</translation>
     </message>
     <message>
-        <source>There is a new leader in a new term. Its log has both commands.
-
-A server votes only for a candidate whose log is at least as up-to-date as its own. Each committed entry is on a majority of the servers, and a candidate needs the votes of a majority. So at least one voter has the entry. It rejects every candidate without it. The two shapes show both majorities for x=2, and who is in both.</source>
-        <translation>新任期有了新领导者，两条命令都在它的日志里。
-
-服务器只投票给日志至少和自己一样新的候选者。已提交的条目都在多数派上，而当选也需要多数派。所以投票者中至少有一个持有该条目，它会拒绝缺少该条目的候选者。两个色块就是 x=2 的这两个多数派，重叠处是交集。</translation>
-    </message>
-    <message>
         <source>The red wall cuts all links between S1, S2 and the other three servers. Only one side has a majority. The servers do not know this. S2 is still the leader, but its messages to the other side are dropped.</source>
         <translation>红色的墙断开了 S1、S2 与另外三台服务器之间的所有链路。只有一侧是多数派，但服务器自己并不知道。S2 仍是领导者，只是它发往另一侧的消息都会被丢弃。</translation>
     </message>
@@ -5061,10 +5053,6 @@ Is that bad luck? The bars show how long 1,000 other runs from the same crash ar
 这是运气不好吗？柱状图显示，从同一次崩溃开始的另外 1,000 次运行各有多久没有领导者。</translation>
     </message>
     <message>
-        <source>With 150 ms of randomness, one server usually asks for votes before the next timer expires. Click a bar to watch one of its runs.</source>
-        <translation>有了 150 ms 的随机性，通常会有一台服务器在下一个计时器到期之前请求投票。点击一根柱子，观看其中的一次运行。</translation>
-    </message>
-    <message>
         <source>An election across a continent, one server down</source>
         <translation>横跨大陆的选举，一台服务器宕机</translation>
     </message>
@@ -5337,10 +5325,6 @@ The entry “two” was on a majority of the servers and is now deleted. If S1 h
 “two”曾经复制到多数派，现在却被删除了。假如 S1 当时提交了它，就会丢失一条已确认的命令。</translation>
     </message>
     <message>
-        <source>The snapshot of S1 includes an entry that no other server has. So it contains a command that was never decided. The guarantee State Machine Safety is violated.</source>
-        <translation>S1 的快照里有一个其他服务器都没有的条目，也就是说，它包含一条从未达成共识的命令。这违反了“状态机安全性”。</translation>
-    </message>
-    <message>
         <source>S3 has two of three votes, its own and that of S2. The outline shows that majority. So S3 becomes the leader of term 1. The leader is filled with the colour of its term and has a crown.
 
 No other server can win this term: two majorities always share at least one server, and that server has already voted.</source>
@@ -5371,10 +5355,6 @@ Follow the capsule with the text x=3.</source>
     <message>
         <source>If all servers now waited equally long, the next vote would be split too. So each server chooses a new random election timeout between 150 and 300 ms. Watch the rings: one timer expires before the others.</source>
         <translation>如果大家再等同样长的时间，下一轮选票还会被瓜分。所以每台服务器都在 150 到 300 ms 之间重新随机选一个选举超时。看圆环：有一个计时器会先到期。</translation>
-    </message>
-    <message>
-        <source>The same crash, with 5 ms of randomness. A message takes longer than that, and a leader needs all three remaining votes. So most votes are still split. Each chart has its own scale.</source>
-        <translation>同一次崩溃，这次有 5 ms 的随机性。一条消息的耗时比这更长，而领导者需要剩下的全部三张选票。所以选票多半仍会被瓜分。每张图的纵轴比例各不相同。</translation>
     </message>
     <message>
         <source>Three of five can elect a leader. No message of the new term reaches S2, so S2 has no reason to step down.</source>
@@ -5481,18 +5461,6 @@ Leave out the heartbeat to see what it is for.</source>
         <translation>S1 的链路已断开。另外两台服务器选出了新领导者，它已把 x 设为 2。S1 毫不知情，仍以为自己是领导者，它的 x 还是 1。</translation>
     </message>
     <message>
-        <source>The rule is enabled again, and S1 leads. The red notice is about the earlier read.
-
-There is a third way, without any message. After a majority has answered a heartbeat, no other server is elected for the minimum election timeout. For that long, S1 has a lease: it answers reads at once, as it has just done for both clients.
-
-The black ring around S1 shows what is left of the lease. Each heartbeat that a majority answers renews it.</source>
-        <translation>规则已重新启用，S1 是领导者。红色提示说的是先前那次读取。
-
-还有第三种办法，不需要任何消息。多数派回复心跳之后，在最短选举超时之内不会有别的服务器当选。这段时间里 S1 持有租约：它可以立即回复读请求，刚才对两个客户端就是这样做的。
-
-S1 周围的黑色圆环表示租约还剩多久。每次得到多数派回复的心跳都会续约。</translation>
-    </message>
-    <message>
         <source>No majority answered S1 any more, so its lease expired. Only after that can another server be elected and change x. S1 has stepped down, so its ring is an election timer again.
 
 This needs clocks that run equally fast. If the clock of a server jumps, a lease may outlive its leader.</source>
@@ -5595,6 +5563,42 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>S0 leads term 1. Since then the test drops all messages to S2, which the recording does not show. So “pay 5” is on S0 and S1 only. That is a majority: the entry is committed, and must never be lost.</source>
         <translation>S0 是任期 1 的领导者。此后测试丢弃了所有发往 S2 的消息，这在记录中看不到。所以“pay 5”只在 S0 和 S1 上。这已是多数：该条目已提交，绝不能丢失。</translation>
+    </message>
+    <message>
+        <source>There is a new leader in a new term. Its log has both commands.
+
+A server votes only for a candidate whose log is at least as up-to-date as its own. Each committed entry is on a majority of the servers, and a candidate needs the votes of a majority. So at least one voter has the entry. It rejects every candidate without it. Here all five have x=2. One shape shows the three copies that were counted for its commit, the other the voters.</source>
+        <translation>新任期有了新领导者，两条命令都在它的日志里。
+
+服务器只投票给日志至少和自己一样新的候选者。已提交的条目都在多数派上，而当选也需要多数派。所以投票者中至少有一个持有该条目，它会拒绝缺少该条目的候选者。这里五台都有 x=2。一个色块是提交时计入的三份副本，另一个是投票者。</translation>
+    </message>
+    <message>
+        <source>The second chart shows the same crash with 5 ms of randomness. A message takes longer than that, and a leader needs all three remaining votes. So most votes are still split. Each chart has its own scale.</source>
+        <translation>第二张图是同一次崩溃，这次有 5 ms 的随机性。一条消息的耗时比这更长，而领导者需要剩下的全部三张选票。所以选票多半仍会被瓜分。每张图的纵轴比例各不相同。</translation>
+    </message>
+    <message>
+        <source>With 150 ms of randomness, one server usually asks for votes before the next timer expires. The cluster on the stage got these timeouts only after six split votes, and its next election succeeded.
+
+Click a bar to watch one of its runs.</source>
+        <translation>有了 150 ms 的随机性，通常会有一台服务器在下一个计时器到期之前请求投票。画面上的集群在选票被瓜分六次之后才换成这样的超时，下一次选举就成功了。
+
+点击一根柱子，观看其中的一次运行。</translation>
+    </message>
+    <message>
+        <source>The rule is enabled again, and S1 was made the leader. The red notice is about the earlier read.
+
+There is a third way, without any message. Followers now refuse to vote for the minimum election timeout after a heartbeat. If a majority answers one, S1 has a lease for that long, counted from when it sent the heartbeat. It answers reads at once, as it has just done for both clients.
+
+The black ring around S1 shows what is left of the lease. Each heartbeat that a majority answers renews it.</source>
+        <translation>规则已重新启用，S1 被重新推为领导者。红色提示说的是先前那次读取。
+
+还有第三种办法，不需要任何消息。现在，跟随者收到心跳后，在最短选举超时之内拒绝投票。如果多数派回复了一次心跳，S1 就持有这么长的租约，从它发出心跳时算起。它可以立即回复读请求，刚才对两个客户端就是这样做的。
+
+S1 周围的黑色圆环表示租约还剩多久。每次得到多数派回复的心跳都会续约。</translation>
+    </message>
+    <message>
+        <source>The snapshot of S1 includes an entry that no other server has. The next leader may put another command at that index, and S1 could not take its own back. So Flotilla already reports that State Machine Safety is violated.</source>
+        <translation>S1 的快照里有一个其他服务器都没有的条目。下一个领导者可能在那个索引放入另一条命令，而 S1 无法撤回自己的。所以 Flotilla 现在就报告违反了“状态机安全性”。</translation>
     </message>
 </context>
 <context>
