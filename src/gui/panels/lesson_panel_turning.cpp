@@ -168,8 +168,9 @@ void LessonPanel::presentNext()
 {
     if (isAside())
         return comeBack();
-    if (hasMoreBelow() && !isBetweenPages())
-        return m_ui->pageArea->verticalScrollBar()->triggerAction(QScrollBar::SliderPageStepAdd);
+    QScrollBar *bar = m_ui->pageArea->verticalScrollBar();
+    if (bar->maximum() - bar->value() > fontMetrics().height() / 2 && !isBetweenPages())
+        return bar->triggerAction(QScrollBar::SliderPageStepAdd);
     if (!skipQuestion())
         return;
     const Next leads = next();
