@@ -300,7 +300,7 @@ private:
         const auto state = [this] {
             const auto *area = qobject_cast<FittedArea *>(m_user->part("pageArea"));
             return std::tuple(slide(), shown().moment(), shown().view->now, shown().news.steps,
-                              m_user->textOf("nextButton"), area->verticalScrollBar()->value());
+                              m_user->textOf("taskLabel"), area->verticalScrollBar()->value());
         };
         QStringList slides{slide()};
         for (int press = 0; press < kMostPresses && !isAtPage(page); ++press) {
