@@ -107,7 +107,8 @@ void Session::advanceInSteps(SessionRun &run, double seconds)
 }
 
 /// The events and actions at the very time of the end are handled one by one, since each may be a
-/// step of its own.
+/// step of its own. The clock may forget its end meanwhile, so this is a copy.
+// NOLINTNEXTLINE(performance-unnecessary-value-param)
 void Session::reachEnd(SessionRun &run, StepEnd end)
 {
     const StoryPlace &place = end.place;

@@ -178,6 +178,13 @@ private Q_SLOTS:
         QVERIFY(m_user->view().servers[1].leads() && !m_user->part("answerButton")->isEnabled());
     }
 
+    void aViolationGivesWayAfterItsPage()
+    {
+        QVERIFY(open(25, 2) && m_user->canvas().headline().isBroken);
+        Q_EMIT m_user->window().session().helpRequested(true);
+        QTRY_VERIFY(m_user->canvas().headline().title.starts_with("Now on: the rule"));
+    }
+
     void freePlayGetsNoComplaint()
     {
         QVERIFY(open(4, 6));

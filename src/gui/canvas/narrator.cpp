@@ -11,6 +11,21 @@
 
 namespace flotilla {
 
+namespace {
+
+/// True if a page of a lesson has come since the last violation.
+bool isPastViolationPage(const Snapshot &snapshot)
+{
+    return snapshot.lesson && !snapshot.violations.empty()
+           && std::ranges::any_of(snapshot.lesson->pages, [&](const LessonState::Page &page) {
+                  return page.moment >= snapshot.timeline.first() && page.moment < snapshot.moment()
+                         && snapshot.timeline.moment(page.moment).seq
+                                >= snapshot.violations.back().seq;
+              });
+}
+
+} // namespace
+
 Narrator::Narrator(Selection *selection, ClusterCanvas *canvas)
     : QObject(canvas), m_selection(selection), m_canvas(canvas)
 {
@@ -38,8 +53,10 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
         snapshot.lesson && !snapshot.playing && !snapshot.headsFor && !snapshot.news.isFastForward
         && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)
                > 0;
+    News news = snapshot.news;
+    news.isEarly = news.isEarly || isPastViolationPage(snapshot); // it need not stay then
     if (!restsAtPage)
-        m_headline = withNews(std::move(m_headline), snapshot.news);
+        m_headline = withNews(std::move(m_headline), news);
     // The state would stand only for a moment before the first caption.
     m_keepsQuestion =
         !m_question.isEmpty() && snapshot.lesson && snapshot.playing && snapshot.news.title.empty();
