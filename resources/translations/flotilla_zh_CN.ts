@@ -3541,10 +3541,6 @@ S1 的内存里有这个值，见“值”一列。</translation>
         <translation>读请求不发任何消息，就发现不了链路已经断开。</translation>
     </message>
     <message>
-        <source>S3 was cut off all the time and needs the entries that S1 has deleted.</source>
-        <translation>S3 一直处于隔离状态，它需要的条目已被 S1 删除。</translation>
-    </message>
-    <message>
         <source>What does S1 do when S3 returns?</source>
         <translation>S3 重新连入时，S1 会怎么做？</translation>
     </message>
@@ -5597,8 +5593,16 @@ The black ring around S1 shows what is left of the lease. Each heartbeat that a 
 S1 周围的黑色圆环表示租约还剩多久。每次得到多数派回复的心跳都会续约。</translation>
     </message>
     <message>
-        <source>The snapshot of S1 includes an entry that no other server has. The next leader may put another command at that index, and S1 could not take its own back. So Flotilla already reports that State Machine Safety is violated.</source>
-        <translation>S1 的快照里有一个其他服务器都没有的条目。下一个领导者可能在那个索引放入另一条命令，而 S1 无法撤回自己的。所以 Flotilla 现在就报告违反了“状态机安全性”。</translation>
+        <source>S3 was cut off all the time and needs the entries that S1 has deleted. They are still in leader_logs.db, but that is only a record for you. No server reads it.</source>
+        <translation>S3 一直处于断开状态，它需要 S1 已经删除的那些条目。leader_logs.db 里还有它们，但那只是给你看的记录，没有服务器会读它。</translation>
+    </message>
+    <message>
+        <source>The snapshot of S1 includes entry 6, which no other server has. A snapshot is always drawn solid, but this entry is not committed.
+
+The next leader may put another command at that index, and S1 could not take its own back. So Flotilla already reports that State Machine Safety is violated.</source>
+        <translation>S1 的快照里有条目 6，而其他服务器都没有它。快照总是画成实心的，但这个条目并未提交。
+
+下一个领导者可能在那个索引放入另一条命令，而 S1 无法撤回自己的。所以 Flotilla 现在就报告违反了“状态机安全性”。</translation>
     </message>
 </context>
 <context>
