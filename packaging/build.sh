@@ -35,6 +35,7 @@ train() {
 
 configure release "$@"
 if grep -qs 'CMAKE_CXX_COMPILER_ID "GNU"' $build/CMakeFiles/*/CMakeCXXCompiler.cmake; then
+    export CCACHE_BASEDIR= # with a base_dir, ccache gives the two builds different paths, and the profile does not fit
     cmake $build -DFLOTILLA_PROFILE=generate
     cmake --build $build --target flotilla-cli
     train
