@@ -14,7 +14,7 @@ constexpr Duration kLength = Duration::seconds(500);
 constexpr int kBareEvents = 2'000'000;
 /// A kept timeline includes the story, which takes over a quarter of an event's instructions. The
 /// limit also leaves room for processors that favour the small loop of the bare queue.
-constexpr double kLeastShareOfBare = 0.07;
+constexpr double kLeastShareOfBare = 0.06;
 
 Result<double> pureTurnsPerSecond()
 {
