@@ -21,7 +21,9 @@ PAGE = ROOT / "build/web/page"
 DESKTOP = ROOT / "build/release/bin"
 SCREEN = (1440, 900)
 PHONE = (390, 844)
-HOME, END, ENTER, CTRL = "\ue011", "\ue010", "\ue007", "\ue009"  # as WebDriver names the keys
+# As WebDriver names the keys.
+HOME, END, ENTER, CTRL, SHIFT = "\ue011", "\ue010", "\ue007", "\ue009", "\ue008"
+LEFT, UP, RIGHT, DOWN = "\ue012", "\ue013", "\ue014", "\ue015"
 
 # What a reader can do next in a lesson. 'seen' differs after each step.
 NEXT_STEP = """[find('helpButton') ?? find('nextButton')].map(button => button && {
@@ -64,6 +66,40 @@ def use(window: Window) -> None:
     window.browser.click(leader["x"], leader["y"])
     window.browser.press(CTRL, "j")
     window.wait("whyTitle")
+
+
+def use_keys(window: Window) -> None:
+    """Types a command without a click on its field, and presses keys with Ctrl, which the browser must not get."""
+    browser = window.browser
+
+    def press(*keys: str) -> None:
+        browser.press(CTRL, *keys)
+        assert browser.run("lastKey.defaultPrevented"), f"the browser gets Ctrl with {keys}"
+
+    window.open(link_to_run("cluster 3\nlink S1 S2 down\nrun 1s\n") + "&at=1")
+    browser.run("addEventListener('keydown', event => { window.lastKey = event; }, true)")
+    window.wait("joinButton")
+    press(SHIFT, "H")
+    browser.wait("healed link", "!find('joinButton')")
+    press(SHIFT, UP)
+    window.wait("wholeButton")
+    press(SHIFT, DOWN)
+    browser.wait("whole stage", "!find('wholeButton')")
+    pace = window.wait("speedSlider")["value"]
+    press(SHIFT, RIGHT)
+    window.wait("speedSlider", condition=f"part.value != {json.dumps(pace)}")
+    press(SHIFT, LEFT)
+    window.wait("speedSlider", pace)
+    browser.write("x = 1.5")  # the keys of Play and Step are text too, once it has begun
+    window.wait("submitEdit", "x = 1.5")
+    browser.press(ENTER)
+    press("g")
+    browser.press(" ")
+    browser.wait("both commands", "flotilla.look().includes('leader_logs.db · entries up to 3')")
+    press(SHIFT, "X")
+    window.wait(text="crashed")
+    press("/")
+    window.wait("cheatSheet")
 
 
 def take_steps(window: Window) -> None:
@@ -222,7 +258,8 @@ def try_browser(name: str) -> None:
 
         with served(PAGE) as address:
             window = Window(browser, address)
-            for step in (use, take_steps, ask_luck, learn, practise, open_link, ask, hand_in, judge_logs, fit_phone):
+            for step in (use, use_keys, take_steps, ask_luck, learn, practise, open_link, ask, hand_in, judge_logs,
+                         fit_phone):
                 window.forget()
                 do(step)
         do(open_offline)
