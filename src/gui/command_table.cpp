@@ -165,9 +165,9 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Show how it came about, step by step, or what is still missing")},
 
     {COMMAND(PlayPause), Menu::Time, 1, "Space", false, SAYS("Play"), SAYS("Start or stop time")},
-    {COMMAND(NextStep), Menu::Time, 1, ".", false, SAYS("&Step"),
+    {COMMAND(NextStep), Menu::Time, 1, "Right; .", false, SAYS("&Step"),
      SAYS("Play one step of the story, and wait")},
-    {COMMAND(PreviousStep), Menu::Time, 1, ",", false, SAYS("Step &back"),
+    {COMMAND(PreviousStep), Menu::Time, 1, "Left; ,", false, SAYS("Step &back"),
      SAYS("Show the end of the step before")},
     {COMMAND(Step), Menu::Time, 1, ">", false, SAYS("One e&vent"), SAYS("Run one event")},
     {COMMAND(StepBack), Menu::Time, 1, "<", false, SAYS("One eve&nt back"),
@@ -370,9 +370,10 @@ bool isInMenuBar(CommandId command)
     using enum CommandId;
     // clang-format off
     constexpr CommandId kInMenuBar[] = {
-        NewCluster, NewEtcd, OpenFile, PreviousRun, SaveRun, CopyLink, ExportPicture, Preferences, Quit,
+        NewCluster, NewEtcd, OpenFile, PreviousRun, SaveRun, CopyLink, ExportPicture, ExportFilm,
+        Preferences, Quit,
         CrashLeader, BringAllBack, Partition, HealAll, Autopilot, AddServer, RemoveServer, UndoAct, RedoAct,
-        PlayPause, Step, RunUntil, KeepMark, BackToMark, Slower, Faster,
+        PlayPause, NextStep, PreviousStep, Step, RunUntil, KeepMark, BackToMark, Slower, Faster,
         ShowSpacetime, HidePanel, FullScreen, Present,
         Lessons, Questions, Puzzles, OwnLogs, EditLogs,
         CommandPalette, CheatSheet, FirstSteps, Manual, About,

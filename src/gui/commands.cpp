@@ -1,8 +1,8 @@
 #include "gui/commands.h"
 
 #include "gui/command_table.h"
-#include "gui/focus_keys.h"
 #include "gui/keys/key_bindings.h"
+#include "gui/keys/key_router.h"
 #include "gui/keys/key_texts.h"
 #include "gui/keys/keyboard.h"
 
@@ -42,7 +42,7 @@ QString tipWithKeys(const QAction *action)
 
 } // namespace
 
-Commands::Commands(QWidget *window) : QObject(window)
+Commands::Commands(QWidget *window) : QObject(window), m_keys(new KeyRouter(window))
 {
     m_actions.reserve(kCommands);
     for (const CommandSpec &spec : commandTable()) {
@@ -65,7 +65,6 @@ Commands::Commands(QWidget *window) : QObject(window)
     (*this)[CommandId::Preferences]->setMenuRole(QAction::PreferencesRole);
     for (const CommandId repeated : {CommandId::NextStep, CommandId::PreviousStep, CommandId::Step})
         (*this)[repeated]->setAutoRepeat(true);
-    new FocusKeys(window);
     for (const Menu menu : {Menu::Theme, Menu::Terms}) {
         auto *group = new QActionGroup(this);
         for (const CommandSpec &spec : commandTable()) {

@@ -19,6 +19,8 @@ class QWidget;
 
 namespace flotilla {
 
+class KeyRouter;
+
 /// Everything that the window can be told to do, in the order of the menus.
 enum class CommandId {
     // File
@@ -198,6 +200,7 @@ public:
         connect((*this)[command], &QAction::triggered, receiver, slot);
     }
     [[nodiscard]] const std::vector<QAction *> &all() const { return m_actions; }
+    [[nodiscard]] KeyRouter *keys() const { return m_keys; }
     /// Returns the topic of a command ("Cluster").
     [[nodiscard]] QString menuOf(const QAction *action) const;
     /// What it is called, without mnemonic and dots ("Crash the leader").
@@ -232,6 +235,7 @@ public:
     [[nodiscard]] QMenu *topMenuOf(CommandId command) const;
 
 private:
+    KeyRouter *m_keys;
     std::vector<QAction *> m_actions;
     QList<ListedCommand> m_offered;
     QList<std::pair<CommandId, QPointer<QWidget>>> m_diversions;

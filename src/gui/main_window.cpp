@@ -4,8 +4,8 @@
 #include "gui/canvas/diagram_control.h"
 #include "gui/etcd_commands.h"
 #include "gui/files/file_commands.h"
-#include "gui/focus_keys.h"
 #include "gui/help_commands.h"
+#include "gui/keys/key_router.h"
 #include "gui/panel_options.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/possible_commands.h"
@@ -38,6 +38,7 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     setAcceptDrops(true);
     m_ui->centre->setFocusProxy(m_ui->canvas);
     m_commands->fill(m_ui->menuBar);
+    connect(m_commands->keys(), &KeyRouter::numberLeft, this, &MainWindow::focusStage);
     connect(m_session, &SessionLink::opened, this, &MainWindow::showOpened);
     connect(m_session, &SessionLink::branched, this,
             [this](const Snapshot &live) { switchTo(live, false); });

@@ -1,12 +1,10 @@
 #include "gui/presentation.h"
 
 #include "gui/appearance.h"
+#include "gui/keys/key_router.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/side_panel.h"
 
-#include <QApplication>
-#include <QKeyEvent>
-#include <QLineEdit>
 #include <QMainWindow>
 #include <QMenuBar>
 #include <QScreen>
@@ -32,7 +30,8 @@ Presentation::Presentation(Commands *commands, Appearance *appearance, SidePanel
 {
     connect((*commands)[CommandId::Present], &QAction::toggled, this,
             [this](bool on) { on ? begin() : end(); });
-    qApp->installEventFilter(this);
+    connect(this, &Presentation::changed, commands->keys(), &KeyRouter::setPresenting);
+    connect(commands->keys(), &KeyRouter::remotePressed, this, &Presentation::press);
 }
 
 void Presentation::begin()
@@ -68,47 +67,19 @@ void Presentation::end()
     Q_EMIT changed(false);
 }
 
-std::function<void()> Presentation::effectOf(int key)
+void Presentation::press(int key)
 {
+    if (key == Qt::Key_Escape)
+        return end();
+    const bool isNext = key == Qt::Key_PageDown;
     LessonPanel *lesson = m_side->lessons();
-    const auto either = [this, lesson](void (LessonPanel::*inLesson)(), CommandId otherwise) {
-        return [this, lesson, inLesson, otherwise] {
-            if (!lesson->isOpen())
-                return (*m_commands)[otherwise]->trigger();
-            m_side->turnTo(CommandId::ShowLessons);
-            (lesson->*inLesson)();
-        };
-    };
-    switch (key) {
-    case Qt::Key_PageDown:
-        return either(&LessonPanel::presentNext, CommandId::NextStep);
-    case Qt::Key_PageUp:
-        return either(&LessonPanel::presentPrevious, CommandId::PreviousStep);
-    case Qt::Key_Escape:
-        return [this] { end(); };
-    default:
-        return {};
-    }
-}
-
-/// These keys come before the shortcuts that they have otherwise.
-bool Presentation::eventFilter(QObject *watched, QEvent *event)
-{
-    const bool isKey =
-        event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
-    const auto *widget = qobject_cast<QWidget *>(watched);
-    if (!m_isOn || !isKey || !widget || widget->window() != m_window)
-        return QObject::eventFilter(watched, event);
-    const auto *key = static_cast<QKeyEvent *>(event);
-    const std::function<void()> effect = effectOf(key->key());
-    const bool leavesField =
-        key->key() == Qt::Key_Escape && qobject_cast<const QLineEdit *>(widget);
-    if (!effect || leavesField || key->modifiers() & ~Qt::KeypadModifier)
-        return QObject::eventFilter(watched, event);
-    event->accept();
-    if (event->type() == QEvent::KeyPress)
-        effect();
-    return true;
+    if (!lesson->isOpen())
+        return (*m_commands)[isNext ? CommandId::NextStep : CommandId::PreviousStep]->trigger();
+    m_side->turnTo(CommandId::ShowLessons);
+    if (isNext)
+        lesson->presentNext();
+    else
+        lesson->presentPrevious();
 }
 
 } // namespace flotilla

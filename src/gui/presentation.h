@@ -4,7 +4,6 @@
 
 #include <QObject>
 
-#include <functional>
 #include <optional>
 
 class QMainWindow;
@@ -31,13 +30,9 @@ Q_SIGNALS:
     /// Emitted when it has begun or ended.
     void changed(bool isOn);
 
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
-
 private:
     void begin();
-    /// Returns what a key does in a presentation; nothing if it keeps its usual meaning.
-    [[nodiscard]] std::function<void()> effectOf(int key);
+    void press(int key);
 
     Commands *m_commands;
     Appearance *m_appearance;

@@ -1,6 +1,6 @@
 #include "gui/side_panel.h"
 
-#include "gui/focus_keys.h"
+#include "gui/keys/key_router.h"
 #include "gui/panels/branches_panel.h"
 #include "gui/panels/disk_panel.h"
 #include "gui/panels/feed_panel.h"

@@ -361,9 +361,15 @@ void ClusterCanvas::scrollLogsTo(std::optional<Index> newest)
     lookAnew();
 }
 
+bool ClusterCanvas::isNavigated() const
+{
+    return !m_commands || (m_isReached && m_selection->chosen() != Hit());
+}
+
 bool ClusterCanvas::isByKeyboard() const
 {
-    return hasFocus() && m_selection->pointed() == Hit() && !(m_selection->chosen() == Hit());
+    return hasFocus() && isNavigated()
+           && m_selection->pointed() == Hit() && !(m_selection->chosen() == Hit());
 }
 
 PaintOptions ClusterCanvas::paintOptions() const
@@ -460,7 +466,7 @@ void ClusterCanvas::paintFoot(QPainter &painter)
             tr("Diamond: vote. Square: entries. Barred: refused. Red cross: dropped"),
             tr("Grey bands are folded time"), tr("Left and Right go from event to event")};
     else if (m_isReadOnly)
-        acts = QStringList{tr("Arrow keys select")};
+        acts = QStringList{isNavigated() ? tr("Arrow keys select") : tr("Left and Right step")};
     else if (!told.isEmpty() && !m_menu && (isByKeyboard() || !(m_selection->pointed() == Hit())))
         acts = actWords(*m_view, m_selection->current(), isByKeyboard());
     else if (text.isEmpty() && hasBegun && !m_options.isPresented && m_stage.hasLogs)

@@ -24,7 +24,7 @@ class Commands;
 struct Diagram;
 
 /// The stage: the cluster as it is now, to look at and to act on: what the mouse is over and what keys choose go
-/// into the window's selection; a click on a server, or Enter on what is chosen, activates it.
+/// into the window's selection; a click on a server, or Enter during keyboard navigation, activates it.
 ///
 /// What is pointed at changes with the mouse alone: a message that is pointed at stays so while it
 /// flies on, and what passes under a mouse at rest is not pointed at. Keys put the mouse aside until
@@ -83,6 +83,9 @@ public:
     [[nodiscard]] const Selection &selection() const { return *m_selection; }
     /// Null: it was given none.
     [[nodiscard]] const Commands *commands() const { return m_commands; }
+    /// True while arrows select and Enter acts as a click. On the stage of a run, Tab begins that,
+    /// and Esc, a click or another focus ends it.
+    [[nodiscard]] bool isNavigated() const;
     /// The server that was chosen by keyboard or under the mouse.
     [[nodiscard]] std::optional<NodeId> chosenServer() const;
     /// Where a thing is drawn, in the widget's coordinates; empty where it is not in the picture.
@@ -224,6 +227,7 @@ private:
     std::optional<QPointF> m_mouse;
     QPointF m_mouseAside;     ///< where the mouse was pointed anew, or put aside
     bool m_keysLead = false;  ///< the ring was moved by keys, and the mouse not since
+    bool m_isReached = false; ///< by Tab or by a screen reader
     bool m_isTabbing = false; ///< the last thing that was pressed is the Tab key
     std::optional<Press> m_press;
     bool m_isByFinger = false; ///< the last press; a finger is less exact than a mouse

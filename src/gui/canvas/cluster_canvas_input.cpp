@@ -259,6 +259,7 @@ void ClusterCanvas::takeUp(const Hit &what)
     if (what == Hit())
         return;
     m_keysLead = true;
+    m_isReached = window()->focusWidget() == this;
     m_mouseAside = m_mouse.value_or(QPointF());
     m_selection->point({});
     m_selection->choose(what);
@@ -280,7 +281,7 @@ bool ClusterCanvas::eventFilter(QObject *watched, QEvent *event)
         const int key = static_cast<QKeyEvent *>(event)->key();
         m_isTabbing = key == Qt::Key_Tab || key == Qt::Key_Backtab;
     } else if (event->type() == QEvent::MouseButtonPress) {
-        m_isTabbing = false;
+        m_isTabbing = m_isReached = false;
     }
     return QWidget::eventFilter(watched, event);
 }
@@ -291,15 +292,6 @@ bool ClusterCanvas::event(QEvent *event)
         follow(*gesture);
         event->accept();
         return true;
-    }
-    // Space plays and pauses, but where a ring shows what it is for.
-    if (event->type() == QEvent::ShortcutOverride) {
-        auto *key = static_cast<QKeyEvent *>(event);
-        if (key->key() == Qt::Key_Space && key->modifiers() == Qt::NoModifier && m_keysLead
-            && isByKeyboard()) {
-            event->accept();
-            return true;
-        }
     }
     return QWidget::event(event);
 }
@@ -340,7 +332,7 @@ bool ClusterCanvas::letGo()
     }
     const bool had = !(m_selection->chosen() == Hit()) || m_anchor;
     scrollLogsTo({});
-    m_keysLead = false;
+    m_keysLead = m_isReached = false;
     m_selection->choose({});
     return had;
 }
@@ -356,7 +348,8 @@ void ClusterCanvas::keyPressEvent(QKeyEvent *event)
     case Qt::Key_Return:
     case Qt::Key_Enter:
     case Qt::Key_Space:
-        if (!(chosen == Hit()) && !event->isAutoRepeat())
+        if (isNavigated() && chosen != Hit() && !event->isAutoRepeat()
+            && (event->key() != Qt::Key_Space || !m_commands))
             activate(chosen);
         return;
     case Qt::Key_Escape:
@@ -367,9 +360,13 @@ void ClusterCanvas::keyPressEvent(QKeyEvent *event)
     case Qt::Key_Right:
     case Qt::Key_Up:
     case Qt::Key_Down:
+        if (isNavigated())
+            takeUp(walk(*event));
+        return;
     case Qt::Key_PageUp:
     case Qt::Key_PageDown:
-        takeUp(walk(*event));
+        if (isNavigated() || m_isReached) // the ring ends with a message that arrives
+            takeUp(walk(*event));
         return;
     default:
         break;
@@ -393,7 +390,7 @@ void ClusterCanvas::focusInEvent(QFocusEvent *event)
 void ClusterCanvas::focusOutEvent(QFocusEvent *event)
 {
     if (event->reason() != Qt::PopupFocusReason && event->reason() != Qt::ActiveWindowFocusReason)
-        m_keysLead = false;
+        m_keysLead = m_isReached = false;
     m_announcer->tellFocus();
     update();
 }
@@ -402,7 +399,9 @@ void ClusterCanvas::focusOutEvent(QFocusEvent *event)
 bool ClusterCanvas::focusNextPrevChild(bool next)
 {
     if (hasFocus() && m_view) {
-        const Hit further = nextEndpoint(*m_view, m_selection->chosen(), next);
+        const Hit chosen = m_selection->chosen();
+        const bool beginsThere = next && !isNavigated() && chosen != Hit();
+        const Hit further = beginsThere ? chosen : nextEndpoint(*m_view, chosen, next);
         if (!(further == Hit()) && (!m_diagram || !rectOf(further).isNull())) {
             takeUp(further);
             return true;

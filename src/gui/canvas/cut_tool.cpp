@@ -196,20 +196,6 @@ void CutTool::keyPressEvent(QKeyEvent *event)
     }
 }
 
-bool CutTool::event(QEvent *event)
-{
-    // Arrows, Enter and Esc are for the line, whatever commands have them.
-    if (event->type() == QEvent::ShortcutOverride) {
-        const int key = static_cast<QKeyEvent *>(event)->key();
-        if (key == Qt::Key_Escape || key == Qt::Key_Return || key == Qt::Key_Enter
-            || (key >= Qt::Key_Left && key <= Qt::Key_Down)) {
-            event->accept();
-            return true;
-        }
-    }
-    return QWidget::event(event);
-}
-
 void CutTool::focusOutEvent(QFocusEvent *event)
 {
     if (event->reason() != Qt::ActiveWindowFocusReason && event->reason() != Qt::PopupFocusReason)

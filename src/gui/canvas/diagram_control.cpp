@@ -51,7 +51,7 @@ DiagramControl::DiagramControl(SessionLink *session, Selection *selection, Clust
 QString DiagramControl::description()
 {
     return withKeys(
-        tr("Messages over time. Left and Right go from event to event. Up and Down select a server "
+        tr("Messages over time. Left and Right go from event to event. Tab selects a server "
            "or client, {key:PgDown} and {key:PgUp} a message in flight. {key:Return} crashes or "
            "restarts a server, or delivers a message; {key:Menu} opens a menu."));
 }
@@ -217,7 +217,7 @@ bool DiagramControl::takeKey(const QKeyEvent &event)
         return false;
     if (key == Qt::Key_Left || key == Qt::Key_Right)
         step(key == Qt::Key_Right);
-    else if (key == Qt::Key_Up || key == Qt::Key_Down)
+    else if ((key == Qt::Key_Up || key == Qt::Key_Down) && m_canvas->isNavigated())
         chooseLane(key == Qt::Key_Down);
     else
         return false;

@@ -120,7 +120,10 @@ QList<CheatSheet::Group> CheatSheet::groupsOf(const Commands &commands)
             group = groups.insert(group, {command.menu, {}});
         group->lines.append({Commands::nameOf(command.action), keys});
     }
-    groups.append({tr("On the cluster"),
+    groups.append({tr("Commands of clients"),
+                   {{tr("Send the typed text"), keyCaps(Qt::Key_Return)},
+                    {tr("Recall earlier commands"), {QStringLiteral("↑ ↓")}}}});
+    groups.append({tr("On the stage, after Tab"),
                    {{tr("Choose a server or client"), keyCaps(Qt::Key_Tab)},
                     {tr("Move to the nearest one"), {QStringLiteral("← ↑ ↓ →")}},
                     {tr("Choose a message"), keyCaps(Qt::Key_PageUp) + keyCaps(Qt::Key_PageDown)},

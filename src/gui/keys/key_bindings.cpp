@@ -65,10 +65,13 @@ QList<QKeySequence> KeyBindings::of(CommandId command) const
     if (const auto own = m_changed.find(command); own != m_changed.end())
         return {own->second};
     QList<QKeySequence> keys = usual(command);
-    keys.removeIf([this](const QKeySequence &key) {
-        return std::ranges::any_of(m_changed, [&](const auto &one) { return one.second == key; });
-    });
+    keys.removeIf([this](const QKeySequence &key) { return isOfUser(key); });
     return keys;
+}
+
+bool KeyBindings::isOfUser(const QKeySequence &key) const
+{
+    return std::ranges::any_of(m_changed, [&](const auto &one) { return one.second == key; });
 }
 
 QList<QKeySequence> KeyBindings::usual(CommandId command)

@@ -19,6 +19,8 @@ public:
     /// Returns the keys of a command, the one to be shown first. A key that the user gave to a
     /// command is no other command's, whatever it usually does.
     [[nodiscard]] QList<QKeySequence> of(CommandId command) const;
+    /// True if the user has given this key to a command.
+    [[nodiscard]] bool isOfUser(const QKeySequence &key) const;
     /// Returns the keys that a command has at the first start.
     [[nodiscard]] static QList<QKeySequence> usual(CommandId command);
 

@@ -1,14 +1,15 @@
 #include "gui/keys/typing.h"
 
-#include "gui/focus_keys.h"
+#include "formats/input/run_link.h"
+#include "gui/keys/key_router.h"
+
 
 #include <QAction>
-#include <QComboBox>
+#include <QClipboard>
 #include <QGuiApplication>
 #include <QInputMethod>
 #include <QKeyEvent>
 #include <QLineEdit>
-#include <QMenuBar>
 
 #include <utility>
 
@@ -22,43 +23,75 @@ constexpr bool kOffersInputMethod = false; // a phone would open its keyboard wi
 constexpr bool kOffersInputMethod = true;
 #endif
 
-bool usesLetters(const QWidget *widget)
-{
-    return isTypedIn(widget) || widget->testAttribute(Qt::WA_InputMethodEnabled)
-           || qobject_cast<const QMenuBar *>(widget) != nullptr
-           || qobject_cast<const QComboBox *>(widget) != nullptr;
-}
-
-QAction *commandWith(const QKeySequence &key, const QWidget &window)
-{
-    for (QAction *command : window.actions())
-        if (command->shortcuts().contains(key))
-            return command;
-    return nullptr;
-}
-
-bool isKeyOfCommand(const QKeyEvent &key, const QWidget &window)
-{
-    const bool mayNeedShift = !key.text().front().isLetter(); // as ">" does
-    return commandWith(key.keyCombination(), window) != nullptr
-           || (mayNeedShift && commandWith(key.key(), window) != nullptr);
-}
-
 /// Input methods for Chinese and Japanese turn the keys for Play and Step into wide signs.
-QAction *commandOfSign(const QString &sign, const QWidget &window)
+QAction *commandOfSign(const QString &sign, const KeyRouter &keys)
 {
     constexpr QStringView kSigns = u" .,<>\u3000。，、《》＜＞";
     constexpr QStringView kKeys = u" .,<> .,,<><>";
     static_assert(kSigns.size() == kKeys.size());
     const qsizetype place = sign.size() == 1 ? kSigns.indexOf(sign.front()) : -1;
-    return place < 0 ? nullptr : commandWith(kKeys[place].unicode(), window);
+    return place < 0 ? nullptr : keys.commandWith(kKeys[place].unicode());
 }
 
 } // namespace
 
-Typing::Typing(QLineEdit *field) : QObject(field), m_field(field)
+Typing::Typing(QLineEdit *field, KeyRouter *keys) : QObject(field), m_field(field), m_keys(keys)
 {
+    keys->setField(this);
     QCoreApplication::instance()->installEventFilter(this);
+}
+
+bool Typing::canPaste()
+{
+    const QString line = QGuiApplication::clipboard()->text().trimmed();
+    return !line.isEmpty() && !line.contains(u'\n') && !line.contains(u'\r') && !isLink(line);
+}
+
+void Typing::take(const QKeyEvent &key)
+{
+    if (key.matches(QKeySequence::Paste)) {
+        write(QGuiApplication::clipboard()->text().remove(u'\n').remove(u'\r'));
+    } else if (key.key() == Qt::Key_Up || key.key() == Qt::Key_Down) {
+        recall(key.key() == Qt::Key_Up ? 1 : -1);
+    } else if (key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter) {
+        Q_EMIT m_field->returnPressed();
+    } else if (key.key() == Qt::Key_Backspace) {
+        write({});
+        m_field->backspace();
+    } else {
+        write(key.text());
+    }
+}
+
+void Typing::write(const QString &text)
+{
+    if (m_field->window()->focusWidget() != m_field) {
+        m_field->setFocus(Qt::OtherFocusReason);
+        m_field->end(false);
+    }
+    m_field->insert(text);
+}
+
+void Typing::recall(int by)
+{
+    if (m_line + by < 0 || m_line + by >= m_lines.size())
+        return;
+    if (m_line == 0)
+        m_lines.front() = m_field->text();
+    m_line += by;
+    m_field->setFocus(Qt::OtherFocusReason);
+    m_field->setText(m_lines[m_line]);
+}
+
+void Typing::finish(const QString &sent)
+{
+    constexpr qsizetype kMostLines = 500;
+    if (!sent.isEmpty() && sent != m_lines.value(1))
+        m_lines.insert(1, sent);
+    if (m_lines.size() > kMostLines)
+        m_lines.removeLast();
+    m_line = 0;
+    m_field->setText({}); // after clear(), Ctrl+Z would seem to take the command back
 }
 
 bool Typing::eventFilter(QObject *watched, QEvent *event)
@@ -67,7 +100,7 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
     case QEvent::ShortcutOverride:
     case QEvent::KeyPress:
         setTouched(false);
-        return standsIn(watched) && takeKey(*static_cast<QKeyEvent *>(event));
+        return false;
     case QEvent::InputMethod:
         return standsIn(watched) && takeComposed(*static_cast<QInputMethodEvent *>(event));
     case QEvent::InputMethodQuery:
@@ -97,31 +130,16 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
 bool Typing::standsIn(const QObject *receiver) const
 {
     const QWidget *focus = m_field->window()->focusWidget();
-    if (!m_field->isVisible() || !m_field->isEnabled())
-        return false;
-    return focus == nullptr ? receiver == m_field->window()
-                            : receiver == focus && !usesLetters(focus);
-}
-
-bool Typing::takeKey(QKeyEvent &key)
-{
-    if (!writesCharacter(key) || key.key() == Qt::Key_Space
-        || isKeyOfCommand(key, *m_field->window()))
-        return false;
-    if (key.type() == QEvent::KeyPress) {
-        m_field->setFocus(Qt::OtherFocusReason);
-        m_field->end(false);
-        m_field->insert(key.text());
-    }
-    key.accept();
-    return true;
+    if (focus == nullptr)
+        focus = m_field->window();
+    return receiver == focus && m_keys->passesTextOn(focus);
 }
 
 /// The focus follows when the word is complete, because moving it would end the composition.
 bool Typing::takeComposed(QInputMethodEvent &input)
 {
     const bool wasComposing = std::exchange(m_isComposing, !input.preeditString().isEmpty());
-    if (QAction *command = commandOfSign(input.commitString(), *m_field->window());
+    if (QAction *command = commandOfSign(input.commitString(), *m_keys);
         command != nullptr && !wasComposing) {
         command->trigger();
         return true;

@@ -2,7 +2,7 @@
 
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/run_loader.h"
-#include "gui/focus_keys.h"
+#include "gui/keys/key_router.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/panels/predictions.h"
 #include "gui/time/lesson_course.h"
@@ -212,10 +212,9 @@ void LessonPanel::leadFocus(bool hadFocus)
     const std::pair<std::size_t, const QWidget *> led(pageNow(), target);
     if (isAside() || target == nullptr || std::exchange(m_led, led) == led)
         return;
-    const auto *keys = window()->findChild<FocusKeys *>();
     const auto *field = qobject_cast<QLineEdit *>(window()->focusWidget());
     const bool isBusy = (field != nullptr && !field->text().isEmpty()) || !isVisible();
-    if (keys != nullptr && keys->isKeyboardInUse() && (hadFocus || !isBusy))
+    if (commands().keys()->isKeyboardInUse() && (hadFocus || !isBusy))
         target->setFocus(Qt::TabFocusReason);
     else if (hadFocus)
         target->setFocus(Qt::MouseFocusReason);

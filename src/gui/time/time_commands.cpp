@@ -5,8 +5,6 @@
 #include "gui/widgets/glyphs.h"
 
 #include <QAction>
-#include <QApplication>
-#include <QToolButton>
 
 namespace flotilla {
 
@@ -39,25 +37,15 @@ TimeCommands::TimeCommands(SessionLink *session, const Commands *commands,
       m_cursor(cursor)
 {
     commands->when(CommandId::PlayPause, this, &TimeCommands::playPause);
-    const auto withShift = [this](CommandId event) { // a click on the button
-        const bool isHeld = QGuiApplication::keyboardModifiers() == Qt::ShiftModifier
-                            && qobject_cast<QToolButton *>(QApplication::widgetAt(QCursor::pos()));
-        if (isHeld)
-            on(event).trigger();
-        return isHeld;
-    };
-    commands->when(CommandId::NextStep, this, [this, withShift] {
-        if (withShift(CommandId::Step) || runsAhead(m_session->live()))
+    commands->when(CommandId::NextStep, this, [this] {
+        if (runsAhead(m_session->live()))
             return;
         if (m_cursor->isPast())
             m_cursor->playStep();
         else
             Q_EMIT m_session->storyStepRequested();
     });
-    commands->when(CommandId::PreviousStep, this, [this, withShift] {
-        if (!withShift(CommandId::StepBack))
-            m_cursor->toPreviousStep();
-    });
+    commands->when(CommandId::PreviousStep, this, [this] { m_cursor->toPreviousStep(); });
     connect(cursor, &TimeCursor::stepReachedPresent, this, [this] {
         if (m_session->live().can.repeats) // otherwise an idle cluster would run ahead without end
             Q_EMIT m_session->storyStepRequested();

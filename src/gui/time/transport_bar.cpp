@@ -58,7 +58,6 @@ TransportBar::TransportBar(QWidget *parent)
             if (!button->hasFocus()) // else it was pressed by a key
                 Q_EMIT left();
         });
-    m_ui->submitEdit->installEventFilter(this);
 }
 
 TransportBar::~TransportBar() = default;
@@ -66,8 +65,16 @@ TransportBar::~TransportBar() = default;
 bool TransportBar::eventFilter(QObject *watched, QEvent *event)
 {
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
-    if (key == Qt::Key_Escape) {
-        m_ui->submitEdit->clear();
+    if (auto *button = qobject_cast<QToolButton *>(watched)) {
+        if (event->type() == QEvent::MouseButtonRelease && button->isDown()
+            && static_cast<QMouseEvent *>(event)->modifiers() == Qt::ShiftModifier) {
+            button->setDown(false); // so its own command is not triggered
+            (*m_commands)[button == m_ui->stepButton ? CommandId::Step : CommandId::StepBack]
+                ->trigger();
+            Q_EMIT left();
+        }
+    } else if (key == Qt::Key_Escape) {
+        m_typing->finish({});
         m_server.reset();
         showPrompt();
         Q_EMIT left();
@@ -80,7 +87,11 @@ void TransportBar::follow(SessionLink *session, const Commands *commands,
                           const Selection *selection)
 {
     m_session = session;
-    new Typing(m_ui->submitEdit);
+    m_commands = commands;
+    m_typing = new Typing(m_ui->submitEdit, commands->keys());
+    m_ui->submitEdit->installEventFilter(this);
+    m_ui->stepButton->installEventFilter(this);
+    m_ui->stepBackButton->installEventFilter(this);
     m_ui->playButton->setDefaultAction((*commands)[CommandId::PlayPause]);
     m_ui->stepButton->setDefaultAction((*commands)[CommandId::NextStep]);
     m_ui->stepBackButton->setDefaultAction((*commands)[CommandId::PreviousStep]);
@@ -198,7 +209,7 @@ void TransportBar::submit()
     const QString text = m_ui->submitEdit->text();
     if (text.isEmpty() || !takesCommands(m_session->shown()))
         return;
-    m_ui->submitEdit->setText({}); // after clear(), Ctrl+Z would seem to take the command back
+    m_typing->finish(text);
     const std::string command = typedCommand(text.toStdString());
     m_session->actAll(
         sendingActions(m_session->shown(), command, std::exchange(m_server, {}), m_client));

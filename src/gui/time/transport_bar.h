@@ -12,6 +12,7 @@ namespace flotilla {
 
 class Commands;
 class Selection;
+class Typing;
 namespace Ui {
 class TransportBar;
 }
@@ -54,6 +55,8 @@ private:
     std::unique_ptr<Ui::TransportBar> m_ui;
     QStringList m_playWords;
     SessionLink *m_session = nullptr;
+    const Commands *m_commands = nullptr;
+    Typing *m_typing = nullptr;
     std::optional<NodeId> m_client; ///< that was selected last
     std::optional<NodeId> m_server; ///< that gets the next command first
 };

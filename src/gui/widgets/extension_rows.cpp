@@ -9,7 +9,7 @@ namespace flotilla {
 
 ExtensionRows::ExtensionRows(QFormLayout *form)
     : QObject(form->parentWidget()),
-      m_preVote(new QCheckBox(tr("Pre-&vote"), form->parentWidget())),
+      m_preVote(new QCheckBox(tr("&Pre-vote"), form->parentWidget())),
       m_checkQuorum(new QCheckBox(tr("Check &quorum"), form->parentWidget())),
       m_read(new QComboBox(form->parentWidget())),
       m_compactAfter(new QSpinBox(form->parentWidget()))
