@@ -29,6 +29,7 @@
 #include "gui/time/autopilot_bar.h"
 #include "gui/time/bookmarks.h"
 #include "gui/time/branch_bin.h"
+#include "gui/time/choice_watch.h"
 #include "gui/time/run_until.h"
 #include "gui/time/tape_view.h"
 #include "gui/time/time_commands.h"
@@ -97,6 +98,7 @@ void MainWindow::makeStage()
 void MainWindow::makeTime()
 {
     dress(new TimeCommands(m_session, m_commands, m_selection, m_cursor));
+    connect(new ChoiceWatch(this), &ChoiceWatch::changed, m_session, &SessionLink::choosingChanged);
     TransportBar *head = m_ui->transportBar;
     head->follow(m_session, m_commands, m_selection);
     connect(&m_appearance, &Appearance::changed, head,

@@ -23,6 +23,7 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
     connect(session, &SessionLink::actionRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::branchRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::undoRequested, this, &RunNotices::countClick);
+    connect(session, &SessionLink::actionRequested, this, &RunNotices::showLateness);
     connect(session, &SessionLink::actionRequested, this, &RunNotices::showAdvice);
     connect(session, &SessionLink::branchRequested, this,
             [this](const BranchPoint &, const Action &action) { showAdvice(action); });
@@ -57,6 +58,19 @@ void RunNotices::countClick()
     m_sinceClick.start();
     if (m_session->live().real.files == RealParts::Files::Locked) // the action has to wait
         showFilesProblem();
+}
+
+/// Step lets servers without a forecast run ahead, and an action cannot reach back.
+void RunNotices::showLateness()
+{
+    const Snapshot &shown = m_session->shown();
+    const Snapshot &live = m_session->live();
+    if (!shown.past || !live.aheadFrom || shown.view->now >= live.view->now)
+        return;
+    m_bar->tell(MessageBar::Tone::Note,
+                tr("Step has let the servers run ahead. The picture showed %1 s, but your action "
+                   "takes effect at about %2 s.")
+                    .arg(clockWords(shown.view->now), clockWords(live.view->now)));
 }
 
 void RunNotices::showAdvice(const Action &action)

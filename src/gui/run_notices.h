@@ -24,6 +24,7 @@ public:
 
 private:
     void countClick();
+    void showLateness();
     void showAdvice(const Action &action);
     void showFilesProblem();
     [[nodiscard]] QString afterStartNotes(const QString &message) const;

@@ -104,13 +104,9 @@ void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const T
     std::ranges::move(drawSets(drawing, room), std::back_inserter(labels));
     for (const Label &label : labels)
         above.push_back(label.box);
-    std::vector<Label> ports = placePorts(drawing, room);
-    std::erase_if(ports, [&places](const Label &port) { // it gives way to a message
-        return std::ranges::any_of(places,
-                                   [box = TurnedBox::of(port.box)](const MessagePlace &one) {
-                                       return one.figure.touches(box);
-                                   });
-    });
+    const std::vector<Label> ports = placePorts(drawing, room);
+    for (const Label &port : ports)
+        above.push_back(port.box);
 
     drawLinkMarks(drawing);
     const std::size_t clients = std::min(view.clients.size(), layout.clients.size());

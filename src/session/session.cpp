@@ -440,6 +440,8 @@ Snapshot Session::snapshot()
         now.lesson = lesson->state();
     now.speed = isRealTime ? run.realTimeSpeed : m_pacer.speed();
     now.isStepping = m_isStepping;
+    now.isChoosing = m_isChoosing;
+    now.hurries = isTelling(run) && run.clock.hurries();
     now.aheadFrom = run.aheadFrom;
     now.following = !isRealTime && m_pacer.follows();
     now.news = newsFor(now);

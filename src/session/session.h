@@ -58,6 +58,8 @@ public:
     void close();
     void play();
     void pause();
+    /// While the user chooses, Play and Step let no virtual time pass.
+    void setChoosing(bool isChoosing);
     /// Handles one event.
     void step();
     /// Plays one step of the story, and pauses. A call meanwhile finishes it at once.
@@ -184,7 +186,7 @@ private:
     [[nodiscard]] bool isTelling(SessionRun &run) const;
     void planStep(SessionRun &run);
     void advanceInSteps(SessionRun &run, double seconds);
-    void reachEnd(SessionRun &run, StepEnd end);
+    void reachEnd(SessionRun &run, StepEnd end, bool owedViolation);
     void tellAction(SessionRun &run, std::size_t stepsBefore);
     [[nodiscard]] News newsFor(const Snapshot &now) const;
 
@@ -211,6 +213,7 @@ private:
     QTimer *m_frames; ///< runs only while there is something to do
     Pacer m_pacer;
     bool m_isPlaying = false;
+    bool m_isChoosing = false;
     bool m_isStepping = false;        ///< until the end of one step
     std::optional<ActiveStop> m_stop; ///< only while it is playing
     Next m_next = Next::Update;

@@ -53,6 +53,7 @@ Q_SIGNALS:
     void openRequested(const flotilla::RunSource &source);
     void playRequested();
     void pauseRequested();
+    void choosingChanged(bool isChoosing);
     void stepRequested();
     void storyStepRequested();
     void speedRequested(double speed);

@@ -44,7 +44,6 @@ struct SessionRun {
     std::unique_ptr<Forecast> forecast;   ///< null until a step is planned
     RunPlace plannedFrom;                 ///< where the last planned frame has left the run
     std::optional<BranchPoint> aheadFrom; ///< as of Snapshot
-    bool pausesWhenTold = false;          ///< a violation waits for the steps that have led to it
     std::size_t undoneSeen = 0;
 
     Driver driver;
@@ -85,12 +84,17 @@ struct SessionRun {
     {
         return {past.end() - 1, now(), clock.steps()};
     }
+    /// True while a violation waits for the captions of the steps that have led to it.
+    [[nodiscard]] bool owesViolation() const
+    {
+        return isInteractive && can().repeats && violationsSeen > 0
+               && violationAfter(backend->timeline(), clock.steps());
+    }
     /// Drops the plan, and tells the last step.
     void tellLatest()
     {
         const Timeline past = backend->timeline();
         dropPlan();
-        pausesWhenTold = false;
         if (!past.isEmpty())
             clock.jumpTo(past, placeAfter(past, past.end() - 1, now()));
         notePlace();

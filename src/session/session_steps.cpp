@@ -96,9 +96,10 @@ void Session::advanceInSteps(SessionRun &run, double seconds)
     do {
         if (!run.clock.isUnderWay())
             planStep(run);
+        const bool owedViolation = run.owesViolation();
         seconds = run.clock.pass(seconds * m_pacer.pace()) / m_pacer.pace();
         if (run.clock.hasArrived())
-            reachEnd(run, *run.clock.end());
+            reachEnd(run, *run.clock.end(), owedViolation);
         else if (run.clock.now() > run.now())
             check(run, run.driver.advance(*run.backend, run.clock.now()));
         run.notePlace();
@@ -109,7 +110,7 @@ void Session::advanceInSteps(SessionRun &run, double seconds)
 /// The events and actions at the very time of the end are handled one by one, since each may be a
 /// step of its own. The clock may forget its end meanwhile, so this is a copy.
 // NOLINTNEXTLINE(performance-unnecessary-value-param)
-void Session::reachEnd(SessionRun &run, StepEnd end)
+void Session::reachEnd(SessionRun &run, StepEnd end, bool owedViolation)
 {
     const StoryPlace &place = end.place;
     const auto canGoOn = [&] { return m_isPlaying && !run.waitsForFiles(); };
@@ -126,7 +127,7 @@ void Session::reachEnd(SessionRun &run, StepEnd end)
     const std::size_t steps = run.backend->timeline().story().stepCount();
     if (steps < run.clock.steps()) // the run has not got there
         run.tellLatest();
-    if (run.pausesWhenTold && steps == run.clock.steps())
+    if (m_isPlaying && owedViolation && !run.owesViolation())
         pauseForViolation(run);
     if (m_isStepping)
         setPlaying(false);
@@ -143,11 +144,12 @@ void Session::tellAction(SessionRun &run, std::size_t stepsBefore)
     const std::size_t steps = past.story().stepCount();
     if (!isTelling(run) && (steps > stepsBefore || run.clock.news(past).isStep))
         return run.tellLatest();
+    const bool owedViolation = run.owesViolation();
     run.dropPlan();
     run.notePlace();
     if (steps > stepsBefore)
         run.clock.jumpTo(past, {past.end() - 1, run.now(), stepsBefore + 1});
-    if (run.pausesWhenTold && steps == run.clock.steps())
+    if (owedViolation && !run.owesViolation())
         pauseForViolation(run);
     if (isTelling(run))
         planStep(run);

@@ -40,6 +40,7 @@ void SessionThread::serve(SessionLink &link)
     pass(&SessionLink::openRequested, &Session::open);
     pass(&SessionLink::playRequested, &Session::play);
     pass(&SessionLink::pauseRequested, &Session::pause);
+    pass(&SessionLink::choosingChanged, &Session::setChoosing);
     pass(&SessionLink::stepRequested, &Session::step);
     pass(&SessionLink::storyStepRequested, &Session::playStep);
     pass(&SessionLink::speedRequested, &Session::setSpeed);

@@ -53,6 +53,14 @@ void Session::pause()
     withRun([this](const SessionRun &) { setPlaying(false); });
 }
 
+void Session::setChoosing(bool isChoosing)
+{
+    post([this, isChoosing] {
+        m_isChoosing = isChoosing;
+        update();
+    });
+}
+
 void Session::cancel()
 {
     withRun([this](const SessionRun &) { setPlaying(m_isPlaying && !m_stop); });
@@ -217,7 +225,11 @@ void Session::frame(SessionRun &run)
         return;
     if (!run.sinceHeld.isValid())
         run.backend->maintain();
-    if (m_stop)
+    if (m_isChoosing)
+        m_pacer.restart();
+    else if (!isTelling(run) && run.owesViolation())
+        pauseForViolation(run);
+    else if (m_stop)
         advanceToStop(run);
     else if (isTelling(run))
         advanceInSteps(run, m_pacer.beginFrame());
@@ -322,11 +334,7 @@ void Session::check(SessionRun &run, const Result<Done> &result)
     const bool isViolated =
         std::exchange(run.violationsSeen, violations) < violations && run.isInteractive;
     const bool isBroken = !result && result.error().fault == Fault::Environment;
-    if (isViolated)
-        run.pausesWhenTold = isTelling(run) && (!m_isStepping || run.hasPages()) && !isBroken;
-    const bool pausesNow = isViolated && !run.pausesWhenTold;
-    if (pausesNow && !m_isStepping)
-        run.tellLatest();
+    const bool pausesNow = isViolated && (isBroken || !isTelling(run) || !run.owesViolation());
     if (isViolated ? pausesNow : !result)
         setPlaying(false);
     if (isBroken)
@@ -349,7 +357,7 @@ void Session::check(SessionRun &run, const Result<Done> &result)
 /// A lesson that awaits the violation turns to its page, for which no time has to pass.
 void Session::pauseForViolation(SessionRun &run)
 {
-    run.pausesWhenTold = false;
+    run.tellLatest();
     setPlaying(false);
     if (run.hasPages() && !run.can().isRealTime()
         && run.driver.lesson()->state()->waits != LessonState::Waits::Reader)

@@ -27,6 +27,8 @@ struct Snapshot : BackendReport {
     std::optional<std::size_t> headsFor;
     bool playing = false;
     bool isStepping = false; ///< it plays only to the end of one step
+    bool isChoosing = false; ///< virtual time and the history wait for a choice of the user
+    bool hurries = false;    ///< as of StepClock
     /// Where Step has let a run without a forecast go ahead. The window steps through the history
     /// from there. Empty after an action, and when time passes in another way.
     std::optional<BranchPoint> aheadFrom;

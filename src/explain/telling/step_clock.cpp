@@ -217,6 +217,13 @@ void StepClock::read(double seconds)
     m_readingLeft = std::max(0.0, m_readingLeft - seconds);
 }
 
+bool StepClock::hurries() const
+{
+    constexpr double kHurried = 4 * kNormalSpeed; // a usual election timeout stays below it
+    return m_end && !m_end->fastForward && !m_showsEachMoment
+           && secondsOf(m_end->place.at - m_from) > kHurried * m_length;
+}
+
 Instant StepClock::now() const
 {
     if (!m_end)

@@ -60,6 +60,8 @@ public:
     [[nodiscard]] std::uint64_t momentIn(const Timeline &timeline, std::uint64_t soFar) const;
     [[nodiscard]] bool hasArrived() const { return m_end && m_passed >= m_length; }
     [[nodiscard]] bool isUnderWay() const { return m_end && !hasArrived(); }
+    /// True if it passes a long wait much faster than its usual pace, and no caption says so.
+    [[nodiscard]] bool hurries() const;
     [[nodiscard]] double readingLeft() const { return m_readingLeft; }
 
     /// Returns the number of steps whose captions have appeared.

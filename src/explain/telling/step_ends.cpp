@@ -181,6 +181,18 @@ std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from, Step
     return end;
 }
 
+std::optional<StoryPlace> violationAfter(const Timeline &timeline, std::size_t steps)
+{
+    const auto next = stepNumbered(timeline, steps);
+    if (!next)
+        return std::nullopt;
+    const std::uint64_t from = std::max(next->first().moment, timeline.first() + 1);
+    const auto moment = timeline.next(from - 1, Mark::Violation);
+    if (!moment)
+        return std::nullopt;
+    return placeAfter(timeline, *moment, timeline.moment(*moment).at);
+}
+
 StoryPlace previousStepEnd(const Timeline &timeline, StoryPlace from)
 {
     const std::size_t steps = std::min(from.steps, timeline.story().stepCount());

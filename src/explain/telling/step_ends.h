@@ -78,6 +78,8 @@ inline constexpr std::uint64_t kMostIdleMoments = 2000;
 /// Returns an end if it comes before a limit; a step that begins before the limit is cut off there.
 [[nodiscard]] std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from,
                                                StepEnd end, const BranchPoint &limit);
+/// Returns where Play has to stop for the first violation that is not among so many steps.
+[[nodiscard]] std::optional<StoryPlace> violationAfter(const Timeline &timeline, std::size_t steps);
 /// Returns the last end of a step before a place, or else the first moment of the timeline.
 [[nodiscard]] StoryPlace previousStepEnd(const Timeline &timeline, StoryPlace from);
 

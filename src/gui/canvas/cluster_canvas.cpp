@@ -135,6 +135,12 @@ void ClusterCanvas::setNext(const QString &words)
         update();
 }
 
+void ClusterCanvas::setPace(const QString &words)
+{
+    if (std::exchange(m_pace, words) != words)
+        update();
+}
+
 void ClusterCanvas::setHint(const QString &words)
 {
     if (std::exchange(m_hint, words) == words)
@@ -409,7 +415,7 @@ void ClusterCanvas::paintEvent(QPaintEvent *)
         return painter.fillRect(rect(), m_theme.paper);
     m_painter.paint(painter, *m_view, m_theme, m_stage,
                     {m_headline, m_isPast ? tr("history") : QString(), paintOptions(), m_anchor,
-                     m_camera.transform(), m_diagram.get()});
+                     m_camera.transform(), m_diagram.get(), m_pace});
     paintFoot(painter);
     if (m_isPast) {
         painter.setPen(QPen(m_theme.accent, m_stage.em * 0.5));

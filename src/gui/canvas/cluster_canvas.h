@@ -52,6 +52,9 @@ public:
     /// Sets a hint that takes the place of the next event; "" for none.
     void setHint(const QString &words);
     [[nodiscard]] const QString &hint() const { return m_hint; }
+    /// As in StageContent.
+    void setPace(const QString &words);
+    [[nodiscard]] const QString &pace() const { return m_pace; }
     /// Sets the words for the view; they need more of the run than the view has.
     void setHeadline(const Headline &headline);
     [[nodiscard]] const Headline &headline() const { return m_headline; }
@@ -223,6 +226,7 @@ private:
     RealParts m_real;
     QString m_nextWords;
     QString m_hint;
+    QString m_pace;
     int m_aside = 0;
     std::optional<QPointF> m_mouse;
     QPointF m_mouseAside;     ///< where the mouse was pointed anew, or put aside

@@ -7,9 +7,11 @@
 #include "model/sides.h"
 #include "picture/geometry.h"
 
+#include <QApplication>
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QToolButton>
 
 #include <algorithm>
 #include <iterator>
@@ -18,7 +20,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kShortestCut = 40; ///< pixels; a shorter line was a click
+constexpr qreal kShortestCut = 40; ///< pixels; a shorter line was a slip
 
 } // namespace
 
@@ -34,8 +36,18 @@ std::array<std::vector<NodeId>, 2> sidesOf(const QLineF &line, const std::vector
     return sides;
 }
 
-CutTool::CutTool(ClusterCanvas *canvas) : QWidget(canvas), m_canvas(canvas)
+CutTool::CutTool(ClusterCanvas *canvas)
+    : QWidget(canvas), m_canvas(canvas), m_accept(addButton(tr("Cut here"), "cutHereButton")),
+      m_cancel(addButton(tr("Cancel"), "cancelCutButton"))
 {
+    connect(m_accept, &QToolButton::clicked, this, &CutTool::cut);
+    connect(m_cancel, &QToolButton::clicked, this, &QWidget::hide);
+    connect(canvas, &ClusterCanvas::laidOut, this, [this] {
+        if (isVisible())
+            propose(m_first);
+    });
+    setMouseTracking(true);
+    setContextMenuPolicy(Qt::PreventContextMenu);
     setObjectName(QStringLiteral("cutTool"));
     setAccessibleName(tr("Partition the cluster"));
     setFocusPolicy(Qt::StrongFocus);
@@ -43,11 +55,28 @@ CutTool::CutTool(ClusterCanvas *canvas) : QWidget(canvas), m_canvas(canvas)
     hide();
 }
 
+QToolButton *CutTool::addButton(const QString &text, const char *name)
+{
+    auto *button = new QToolButton(this);
+    button->setObjectName(QLatin1StringView(name));
+    button->setProperty("repairs", true); // for the style sheet
+    button->setText(text);
+    button->setAccessibleName(text);
+    button->setCursor(Qt::PointingHandCursor);
+    button->setFocusPolicy(Qt::NoFocus); // Enter and Esc do the same
+    return button;
+}
+
+bool CutTool::isOnLine(QPointF point) const
+{
+    constexpr qreal kReach = 12;
+    return passes(m_line, boxAround(point, {1, 1}), kReach);
+}
+
 void CutTool::open()
 {
     if (servers().size() < 2)
         return;
-    setGeometry(m_canvas->rect());
     const ServerView *leader = m_canvas->view()->leader();
     propose(leader != nullptr ? leader->id.value : 0);
     show();
@@ -84,6 +113,14 @@ void CutTool::propose(int first)
     const QSizeF room = m_canvas->stage().circle.rect.size();
     const QPointF way = (normal.p2() - normal.p1()) * std::min(room.width(), room.height()) * 0.5;
     m_line = QLineF(middle - way, middle + way);
+    setGeometry(m_canvas->rect());
+    QRect button(QPoint(), m_accept->sizeHint());
+    button.moveCenter(middle.toPoint());
+    m_accept->setGeometry(button);
+    m_accept->show();
+    button.setSize(m_cancel->sizeHint());
+    button.moveBottomRight(m_canvas->stage().foot.toRect().bottomRight());
+    m_cancel->setGeometry(button);
     setAccessibleDescription(sidesWords());
     update();
 }
@@ -106,13 +143,13 @@ void CutTool::paintEvent(QPaintEvent *)
     painter.setRenderHint(QPainter::Antialiasing);
     const std::vector<QPointF> centres = servers();
     const std::array<std::vector<NodeId>, 2> sides = sidesOf(m_line, centres);
-    painter.setPen(QPen(m_theme.alarm, 2));
+    painter.setPen(QPen(m_theme.accent, 1.5));
     for (const NodeId from : sides[0])
         for (const NodeId to : sides[1])
             if (QPointF at; QLineF(centres[from.value], centres[to.value]).intersects(m_line, &at)
                             == QLineF::BoundedIntersection)
                 painter.drawEllipse(at, 4, 4);
-    painter.setPen(QPen(m_theme.alarm, 3, Qt::DashLine, Qt::RoundCap));
+    painter.setPen(QPen(m_theme.accent, 2, Qt::DashLine, Qt::RoundCap));
     painter.drawLine(m_line);
 
     const QString sidesText = sidesWords();
@@ -120,11 +157,12 @@ void CutTool::paintEvent(QPaintEvent *)
         (sidesText.isEmpty() ? tr("The line has all servers on one side.") : sidesText)
         + QStringLiteral(" · ")
         + (m_isDrawing ? tr("Release the mouse to cut the links; Esc cancels")
-                       : withKeys(tr("Draw a line through the cluster, or press {key:Return} to "
-                                     "use this one; ← → turn it, Esc cancels")));
+                       : withKeys(tr("Click the line or press {key:Return} to cut there, or draw "
+                                     "another line. ← → turn it")));
     const StageLayout &stage = m_canvas->stage();
     painter.fillRect(stage.foot, m_theme.paper);
-    StageFoot().paint(painter, stage.foot, m_theme, stage.em, text, true, {});
+    StageFoot().paint(painter, stage.foot.adjusted(0, 0, -m_cancel->width() - stage.em, 0), m_theme,
+                      stage.em, text, true, {});
 }
 
 void CutTool::mousePressEvent(QMouseEvent *event)
@@ -133,27 +171,30 @@ void CutTool::mousePressEvent(QMouseEvent *event)
         hide();
         return;
     }
-    m_isDrawing = true;
-    m_line = {event->position(), event->position()};
-    update();
+    m_pressed = event->position();
 }
 
 void CutTool::mouseMoveEvent(QMouseEvent *event)
 {
-    if (!m_isDrawing)
+    const QPointF at = event->position();
+    setCursor(!m_pressed && isOnLine(at) ? Qt::PointingHandCursor : Qt::CrossCursor);
+    if (!m_pressed || (!m_isDrawing && distance(*m_pressed, at) < QApplication::startDragDistance()))
         return;
-    m_line.setP2(event->position());
+    m_isDrawing = true;
+    m_accept->hide();
+    m_line = {*m_pressed, at};
     update();
 }
 
-void CutTool::mouseReleaseEvent(QMouseEvent *)
+void CutTool::mouseReleaseEvent(QMouseEvent *event)
 {
-    if (!std::exchange(m_isDrawing, false))
+    if (!std::exchange(m_pressed, std::nullopt))
         return;
-    if (m_line.length() < kShortestCut)
-        propose(m_first);
-    else
+    if (std::exchange(m_isDrawing, false) ? m_line.length() >= kShortestCut
+                                          : isOnLine(event->position()))
         cut();
+    else
+        propose(m_first);
 }
 
 void CutTool::cut()
@@ -206,6 +247,7 @@ void CutTool::focusOutEvent(QFocusEvent *event)
 void CutTool::hideEvent(QHideEvent *event)
 {
     m_isDrawing = false;
+    m_pressed.reset();
     QWidget::hideEvent(event);
     Q_EMIT closed();
 }

@@ -6,7 +6,10 @@
 #include <QWidget>
 
 #include <array>
+#include <optional>
 #include <vector>
+
+class QToolButton;
 
 namespace flotilla {
 
@@ -18,7 +21,7 @@ class ClusterCanvas;
                                                          const std::vector<QPointF> &servers);
 
 /// Partitions the cluster along a line that the user draws through it. It covers the canvas while it is
-/// open, and proposes a line that keys can turn.
+/// open, and proposes a line that a click accepts and keys can turn.
 class CutTool : public QWidget {
     Q_OBJECT
 
@@ -47,9 +50,14 @@ private:
     /// Puts the line between some neighbours on the ring and the other servers.
     void propose(int first);
     void cut();
+    [[nodiscard]] QToolButton *addButton(const QString &text, const char *name);
+    [[nodiscard]] bool isOnLine(QPointF point) const;
     [[nodiscard]] QString sidesWords() const;
 
     ClusterCanvas *m_canvas;
+    QToolButton *m_accept;
+    QToolButton *m_cancel;
+    std::optional<QPointF> m_pressed; ///< where the mouse button went down
     Theme m_theme;
     QLineF m_line;
     int m_first = 0; ///< of the neighbours on one side of the proposed line

@@ -24,6 +24,32 @@ bool isPastViolationPage(const Snapshot &snapshot)
               });
 }
 
+/// True if nothing has happened since an action, and no page of a lesson says how to go on.
+bool restsAfterAction(const Snapshot &snapshot)
+{
+    const Timeline &run = snapshot.timeline;
+    if (!snapshot.view || run.isEmpty() || snapshot.past || snapshot.isStepping
+        || (snapshot.isLesson() && !snapshot.lesson->strayedAt))
+        return false;
+    if (snapshot.can.repeats) {
+        const Moment last = run.moment(snapshot.moment());
+        return !snapshot.lastAct.isEmpty() && last.marks.contains(Mark::Act)
+               && last.at == snapshot.view->now;
+    }
+    const auto action = run.previous(run.end(), Mark::Act);
+    return snapshot.traceFile.isEmpty() && action && run.moment(*action).at == snapshot.view->now;
+}
+
+/// Says why time stands still or races, where the user would not expect it.
+QString paceNoteOf(const Snapshot &snapshot)
+{
+    if (!snapshot.playing)
+        return restsAfterAction(snapshot) ? Narrator::tr("Paused: press Play or Step.") : QString();
+    if (snapshot.isChoosing && (snapshot.past || !snapshot.can.isRealTime()))
+        return Narrator::tr("Time waits while you choose.");
+    return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
+}
+
 } // namespace
 
 Narrator::Narrator(Selection *selection, ClusterCanvas *canvas)
@@ -60,6 +86,7 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
     // The state would stand only for a moment before the first caption.
     m_keepsQuestion =
         !m_question.isEmpty() && snapshot.lesson && snapshot.playing && snapshot.news.title.empty();
+    m_canvas->setPace(paceNoteOf(snapshot));
     m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendHint(*m_canvas));
     if (!restsAtPage && m_question.isEmpty())
         m_canvas->announcer()->tellHeadline(m_headline,

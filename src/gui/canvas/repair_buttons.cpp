@@ -9,6 +9,7 @@
 #include <QToolButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace flotilla {
 
@@ -23,19 +24,19 @@ bool hasCutLinks(const ClusterView &view)
     return false;
 }
 
-/// True if messages can pass a box of the stage. Those of clients count only if asked for.
-bool isOnLane(const ClusterLayout &circle, const QRectF &box, bool countsClients)
+/// Returns how many ways of messages cross a box of the stage: of servers, and of clients.
+std::pair<int, int> lanesThrough(const ClusterLayout &circle, const QRectF &box)
 {
     const std::size_t servers = circle.servers.size();
-    const std::size_t all = servers + (countsClients ? circle.clients.size() : 0);
+    std::pair<int, int> lanes;
     for (std::size_t one = 0; one < servers; ++one)
-        for (std::size_t other = one + 1; other < all; ++other) {
+        for (std::size_t other = one + 1; other < servers + circle.clients.size(); ++other) {
             const NodeId to =
                 other < servers ? Names::serverId(other) : Names::clientId(other - servers);
             if (passes(circle.linkLine(Names::serverId(one), to), box, circle.message.across * 2.2))
-                return true;
+                ++(other < servers ? lanes.first : lanes.second);
         }
-    return false;
+    return lanes;
 }
 
 } // namespace
@@ -132,9 +133,9 @@ void RepairButtons::placeInCorner(QToolButton *button, bool isNeeded)
           {corners.topRight(), corners.topLeft(), corners.bottomRight(), corners.bottomLeft()});
 }
 
-/// Shows a button at the first of these centres where it covers nothing, and if possible where no
-/// message will pass. Without such a place it is hidden: a click on the server and the context menu
-/// do the same.
+/// Shows a button at that one of these centres where it covers no figure, and the fewest messages
+/// pass behind it. Without such a place it is hidden: a click on the server and the context menu do
+/// the same.
 void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> centres)
 {
     const ClusterView &view = *m_canvas->view();
@@ -150,29 +151,26 @@ void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> ce
     const auto coversButton = [&](const QToolButton *other) {
         return other != button && !other->isHidden() && other->geometry().intersects(rect);
     };
-    const ClusterLayout &circle = m_canvas->stage().circle;
-    const std::vector<MessagePlace> messages = placeMessages(circle, view, view.now);
-    const auto coversMessage = [&](const MessagePlace &message) {
-        const QRectF box = m_canvas->onStage(rect);
-        return message.figure.touches(TurnedBox::of(box)) || message.count.intersects(box);
-    };
-    enum class Avoids { AllLanes, LanesOfServers, Messages };
-    for (const Avoids avoids : {Avoids::AllLanes, Avoids::LanesOfServers, Avoids::Messages})
-        for (const QPointF &centre : centres) {
-            rect.moveCenter(centre.toPoint());
-            if (!m_canvas->pictureRect().contains(rect)
-                || m_canvas->stage().table.rect.intersects(rect)
-                || std::ranges::any_of(view.servers, covers)
-                || std::ranges::any_of(view.clients, covers)
-                || std::ranges::any_of(m_canvas->findChildren<QToolButton *>(), coversButton)
-                || std::ranges::any_of(messages, coversMessage)
-                || (avoids != Avoids::Messages
-                    && isOnLane(circle, m_canvas->onStage(rect), avoids == Avoids::AllLanes)))
-                continue;
-            button->setGeometry(rect);
-            return button->show();
+    QRect best;
+    std::pair<int, int> fewest;
+    for (const QPointF &centre : centres) {
+        rect.moveCenter(centre.toPoint());
+        if (!m_canvas->pictureRect().contains(rect) || m_canvas->stage().table.rect.intersects(rect)
+            || std::ranges::any_of(view.servers, covers) || std::ranges::any_of(view.clients, covers)
+            || std::ranges::any_of(m_canvas->findChildren<QToolButton *>(Qt::FindDirectChildrenOnly),
+                                   coversButton))
+            continue;
+        if (!button->isHidden() && rect == button->geometry())
+            return; // it stays, even if a better place has become free
+        const auto lanes = lanesThrough(m_canvas->stage().circle, m_canvas->onStage(rect));
+        if (best.isNull() || lanes < fewest) {
+            best = rect;
+            fewest = lanes;
         }
-    button->hide();
+    }
+    if (!best.isNull())
+        button->setGeometry(best);
+    button->setVisible(!best.isNull());
 }
 
 } // namespace flotilla

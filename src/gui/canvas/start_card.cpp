@@ -14,13 +14,16 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     : QFrame(parent), m_title(new QLabel(tr("Watch Raft at work"), this)),
       m_real(new QLabel(tr("These are real servers on this computer. Each has its own thread, TCP "
                            "port and SQLite file."),
-                        this))
+                        this)),
+      m_slow(new QLabel(tr("The pace “normal” is slow motion."), this))
 {
     setObjectName(QStringLiteral("startCard"));
     m_title->setObjectName(QStringLiteral("startTitle"));
     m_title->setWordWrap(true);
     m_real->setObjectName(QStringLiteral("realLabel"));
     m_real->setWordWrap(true);
+    m_slow->setObjectName(QStringLiteral("slowLabel"));
+    m_slow->setWordWrap(true);
     auto *begin = new KeyButton(tr("Begin"), (*commands)[CommandId::PlayPause], this);
     begin->setObjectName(QStringLiteral("beginButton"));
     auto *learn = new QPushButton(tr("Learn Raft step by step"), this);
@@ -35,6 +38,7 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     auto *column = columnIn(this, {14, 4, 14, 4}, 8);
     column->addWidget(m_title);
     column->addWidget(m_real);
+    column->addWidget(m_slow);
     column->addWidget(begin);
     column->addWidget(learn);
     column->addWidget(m_ask);
@@ -59,6 +63,7 @@ void StartCard::resizeEvent(QResizeEvent *event)
     const bool isBelowStage = width() > window()->width() / 2;
     if (isBelowStage != m_title->isHidden()) {
         m_title->setHidden(isBelowStage);
+        m_slow->setHidden(isBelowStage);
         m_real->setVisible(m_isReal && !isBelowStage);
         m_ask->setStyleSheet(isBelowStage ? QStringLiteral("QPushButton { padding: 1px 14px; }")
                                           : QString());

@@ -26,6 +26,7 @@ protected:
 private:
     QLabel *m_title;
     QLabel *m_real;
+    QLabel *m_slow;
     bool m_isReal = false;
     QPushButton *m_ask = nullptr;
 };

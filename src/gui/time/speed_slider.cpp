@@ -15,23 +15,12 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::array kSpeeds{1.0 / 1000,
-                             1.0 / 500,
-                             1.0 / 200,
-                             1.0 / 100,
-                             1.0 / 50,
-                             1.0 / 20,
-                             1.0 / 10,
-                             1.0 / 5,
-                             1.0 / 2,
-                             1.0,
-                             2.0,
-                             5.0,
-                             10.0,
-                             20.0,
-                             50.0,
-                             100.0,
-                             std::numeric_limits<double>::infinity()};
+constexpr std::array kSpeeds{
+    kNormalSpeed / 20, kNormalSpeed / 10, kNormalSpeed / 4, kNormalSpeed / 2, kNormalSpeed / 1.5,
+    kNormalSpeed,
+    kNormalSpeed * 1.25, kNormalSpeed * 1.5, kNormalSpeed * 2, kNormalSpeed * 3, kNormalSpeed * 5,
+    kNormalSpeed * 10, kNormalSpeed * 25,
+    1.0, 10.0, std::numeric_limits<double>::infinity()};
 
 } // namespace
 

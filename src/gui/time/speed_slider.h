@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-/// The speed of virtual time on a log scale: 1, 2, 5 a decade from 1/1000 to 100, then as fast as it can.
+/// The speed of virtual time from 1/1000 to as fast as it can, in stops that are closest near the normal pace.
 /// A click moves the handle to its place. A notch marks the normal pace, and a double click returns there.
 class SpeedSlider : public QSlider {
     Q_OBJECT

@@ -57,6 +57,8 @@ void TimeCursor::setPresent(const Snapshot &present)
     m_now = present.view ? present.view->now : Instant{};
     m_speed = present.speed;
     m_follows = present.playsSteps();
+    m_isChoosing = present.isChoosing;
+    m_hasViolations = !present.violations.empty();
     m_isLedgerBehind = present.isLedgerBehind();
     if (m_timeline.end() == 1)
         m_firstNews = present.news;
@@ -100,6 +102,7 @@ Snapshot TimeCursor::asSeen(const Snapshot &present) const
     seen.options = m_timeline.options(m_past->moment.number);
     seen.playing = isPlaying();
     seen.isStepping = isPlaying() && m_isStepping;
+    seen.hurries = isPlaying() && m_clock.hurries();
     seen.news = m_past->news;
     std::erase_if(seen.violations, [this](const Violation &violation) {
         return violation.seq > m_past->moment.seq;
@@ -382,11 +385,26 @@ void TimeCursor::pause()
     Q_EMIT moved();
 }
 
+/// The live run stops at those violations that it has not told yet.
+std::optional<StoryPlace> TimeCursor::comingViolation() const
+{
+    const auto next = m_hasViolations ? violationAfter(m_timeline, m_clock.steps()) : std::nullopt;
+    return next && next->steps <= m_stepsOfPresent ? next : std::nullopt;
+}
+
+void TimeCursor::stopAt(StoryPlace violation)
+{
+    m_timer.stop();
+    showPage(violation.point());
+}
+
 void TimeCursor::advance()
 {
     const double wall =
         std::min(static_cast<double>(m_wall.nsecsElapsed()) / 1000, kMostWallMicros);
     m_wall.start();
+    if (m_isChoosing)
+        return;
     if (playsSteps())
         return advanceInSteps(wall / 1e6);
     const double speed = std::isinf(m_speed) ? kFastest : m_speed;
@@ -394,6 +412,8 @@ void TimeCursor::advance()
         m_past->at + Duration{std::max<std::int64_t>(1, std::llround(wall * speed))};
     if (m_headsFor && played >= m_course.sceneTo(m_headsFor).page->at)
         return reachPage(*m_headsFor);
+    if (const auto violation = comingViolation(); violation && played >= violation->at)
+        return stopAt(*violation);
     if (played < m_now)
         return lookAt(played);
     toPresent();
@@ -412,9 +432,12 @@ void TimeCursor::advanceInSteps(double seconds)
     if (!m_clock.isUnderWay())
         m_clock.aimWithin(m_timeline, moment(), instant(), m_now,
                           m_isStepping ? Gait::Step : Gait::Play, 1 / pace, m_course.sceneTo(m_headsFor));
+    const auto violation = comingViolation();
     m_clock.pass(seconds * pace);
     if (m_headsFor && m_clock.hasArrived() && m_clock.end()->text == StepEnd::Text::TellsPage)
         return reachPage(*m_headsFor);
+    if (violation && !m_isStepping && m_clock.steps() >= violation->steps)
+        return stopAt(*violation);
     const std::uint64_t number = m_clock.momentIn(m_timeline, moment());
     const Instant now = m_clock.now();
     const bool isAllTold = m_clock.steps() >= m_stepsOfPresent && (m_isStepping || m_clock.readingLeft() <= 0);

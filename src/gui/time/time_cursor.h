@@ -51,7 +51,7 @@ public Q_SLOTS:
     void glideTo(quint64 moment, flotilla::Instant at);
     void toBeginning();
     void toPresent();
-    /// Plays what was recorded, up to the next page of a lesson; at its end the present is shown.
+    /// Plays what was recorded, up to a violation or a lesson's next page; at its end the present is shown.
     void play();
     void pause();
     /// Plays to the end of the next step of the story. A call meanwhile finishes it at once.
@@ -95,6 +95,8 @@ private:
     void showPage(const BranchPoint &point);
     void setOut();
     void reachPage(std::size_t page);
+    [[nodiscard]] std::optional<StoryPlace> comingViolation() const;
+    void stopAt(StoryPlace violation);
     void advance();
     void advanceInSteps(double seconds);
     void showEvent(std::uint64_t number);
@@ -105,6 +107,8 @@ private:
     double m_speed = 0.02;
     bool m_follows = false;
     bool m_isStepping = false;
+    bool m_isChoosing = false; ///< as of Snapshot
+    bool m_hasViolations = false;
     bool m_isLedgerBehind = false;
     News m_firstNews; ///< that the run began with
     std::size_t m_stepsOfPresent = 0; ///< that it has told

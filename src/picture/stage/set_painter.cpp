@@ -171,6 +171,12 @@ public:
         return best;
     }
 
+    /// True if a label there would cover a wall, or lie on its far side.
+    [[nodiscard]] bool crossesWall(const DrawnSet &set, const QRectF &box) const
+    {
+        return wallsCrossed(box, anchorOf(set)) > 0;
+    }
+
 private:
     static constexpr qreal kNoPlace = 1e6;
 
@@ -190,17 +196,21 @@ private:
         return sum / std::max(weights, 1.0);
     }
 
+    [[nodiscard]] std::ptrdiff_t wallsCrossed(const QRectF &box, QPointF anchor) const
+    {
+        return std::ranges::count_if(m_walls, [&](const Wall &wall) {
+            return !wall.line.isNull()
+                   && (passes(wall.line, box, 2)
+                       || wall.line.intersects({anchor, box.center()}) == QLineF::BoundedIntersection);
+        });
+    }
+
     [[nodiscard]] qreal costOf(const DrawnSet &set, const QRectF &box, QPointF anchor) const
     {
         const qreal radius = m_layout.discRadius;
         if (!m_room.fits(box))
             return kNoPlace;
-        qreal cost = 0;
-        for (const Wall &wall : m_walls)
-            if (!wall.line.isNull()
-                && (passes(wall.line, box, 2)
-                    || wall.line.intersects({anchor, box.center()}) == QLineF::BoundedIntersection))
-                cost += radius * 6;
+        qreal cost = radius * 6 * static_cast<qreal>(wallsCrossed(box, anchor));
         // Messages would pass over it. Without walls, links are everywhere.
         bool isOnLink = false;
         set.group.servers.forEach([&](NodeId from) {
@@ -225,22 +235,26 @@ private:
     std::vector<Wall> m_walls;
 };
 
-/// Its box is null if there is no room, even for two lines of smaller type.
+/// Its box is null if there is no room, even for two lines of smaller type. It gets smaller before
+/// it covers a wall.
 Label labelOf(const Drawing &drawing, const DrawnSet &set, const LabelPlacer &placer)
 {
     const Theme &theme = drawing.theme;
     const QString line = QString::fromStdString(set.group.label);
     Label label{{},         {},      {0, set.isBold}, set.isBold ? theme.ink : theme.quiet,
                 theme.thin, set.mark};
+    Label onWall = label;
     for (const qreal scale : {1.0, 0.85, 0.7})
         for (const QString &text : {line, inTwoLines(line)}) {
             label.text = text;
             label.type.pixels = std::max(9.0, drawing.layout.readingSize * scale);
             label.box = placer.place(set, labelSize(drawing, text, label.type, set.mark));
-            if (!label.box.isNull())
+            if (!label.box.isNull() && !placer.crossesWall(set, label.box))
                 return label;
+            if (onWall.box.isNull())
+                onWall = label;
         }
-    return label;
+    return onWall;
 }
 
 void drawPlatedLabel(const Drawing &drawing, const Label &label)

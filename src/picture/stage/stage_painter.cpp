@@ -78,9 +78,23 @@ void StagePainter::paintHeadline(QPainter &painter, const Theme &theme, const St
     m_title.set(QString::fromStdString(headline.title), theme.font(layout.titleSize, true),
                 title.size());
     m_title.draw(painter, title.topLeft(), headline.isBroken ? theme.alarm : theme.ink);
+    const QRectF &detail = layout.detail;
+    if (!content.pace.isEmpty()) {
+        Lettering lettering(painter, theme);
+        const Lettering::Type type{layout.readingSize, true};
+        const QString words = QString::fromStdString(headline.detail);
+        const qreal needed = lettering.width(content.pace, type);
+        const qreal indent = words.isEmpty() ? 0 : lettering.width(words, {type.pixels}) + type.pixels;
+        if (indent + needed > detail.width()) {
+            m_detail.set(words + u' ' + content.pace, theme.font(type.pixels), detail.size());
+            return m_detail.draw(painter, detail.topLeft(), theme.quiet);
+        }
+        m_pace.set(content.pace, theme.font(type.pixels, true), detail.size());
+        m_pace.draw(painter, detail.topLeft() + QPointF(indent, 0), theme.ink);
+    }
     m_detail.set(QString::fromStdString(headline.detail), theme.font(layout.readingSize),
-                 layout.detail.size());
-    m_detail.draw(painter, layout.detail.topLeft(), theme.quiet);
+                 detail.size());
+    m_detail.draw(painter, detail.topLeft(), theme.quiet);
 }
 
 } // namespace flotilla

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <QObject>
+#include <QSet>
+
+class QWidget;
+
+namespace flotilla {
+
+/// Knows whether the user is choosing: in a menu, in the command search, or a partition.
+class ChoiceWatch : public QObject {
+    Q_OBJECT
+
+public:
+    /// The window's child.
+    explicit ChoiceWatch(QWidget *window);
+
+Q_SIGNALS:
+    /// Emitted when a choice begins, and after the command that ends it.
+    void changed(bool isChoosing);
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    void forget(QObject *choice);
+
+    QSet<const QObject *> m_open;
+};
+
+} // namespace flotilla
