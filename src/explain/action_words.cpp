@@ -312,6 +312,26 @@ std::string actionWords(std::string_view line)
     return text.empty() ? plainText(line) : text;
 }
 
+std::string briefActionWords(std::string_view line)
+{
+    constexpr std::size_t kLongest = 90;
+    const ActionLine parts(line);
+    std::string whole = actionWords(line);
+    if (beginningOf(whole, kLongest) == whole || parts.options.size() < 2
+        || (parts.verb != "set" && parts.verb != "net" && parts.verb != "disk"))
+        return whole;
+    const bool enablesRules = std::ranges::all_of(parts.options, [](const auto &option) {
+        return option.first.starts_with("rule.") && option.second == "on";
+    });
+    std::string changes = (enablesRules ? phrase("Action", "turn on %1 rules")
+                                        : phrase("Action", "change %1 settings"))
+                              .arg(numeral(parts.options.size()));
+    if (parts.words.size() < (parts.verb == "net" ? 2U : 1U))
+        return changes;
+    return phrase("Action", "%1 on %2")
+        .arg(changes, plainText(parts.verb == "net" ? linkNoun(parts) : listWords(parts.words)));
+}
+
 std::string refusalReason(std::string_view line, std::string message)
 {
     // Translations have punctuation of their own.

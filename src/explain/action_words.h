@@ -20,6 +20,9 @@ struct ActionLine;
 /// line: as traces and stored branches have it (actionText). Any other text is returned unchanged.
 [[nodiscard]] std::string actionWords(std::string_view line);
 
+/// As actionWords(), but settings are only counted if a caption has no room for them.
+[[nodiscard]] std::string briefActionWords(std::string_view line);
+
 /// Returns the reason for which an action was refused, without the commands and the advice that are
 /// meant for the author of a scenario. line: the action, as for actionWords().
 [[nodiscard]] std::string refusalReason(std::string_view line, std::string message);

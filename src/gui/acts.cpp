@@ -55,6 +55,28 @@ std::vector<Action> healing(const ClusterView &view)
     return all;
 }
 
+/// Returns the actions that make a link as usual again. They name only what changes, and the
+/// headline tells the last one.
+std::vector<Action> healing(const LinkTable &links, const LinkHit &link)
+{
+    const TraitsChange usual = TraitsChange::to(links.commonTraits());
+    const TraitsChange there = TraitsChange::to(links.traits(link.from, link.to));
+    const TraitsChange back = TraitsChange::to(links.traits(link.to, link.from));
+    const auto needed = [&](auto trait) {
+        return there.*trait != usual.*trait || back.*trait != usual.*trait ? usual.*trait
+                                                                           : std::nullopt;
+    };
+    const TraitsChange change{needed(&TraitsChange::delay), needed(&TraitsChange::loss),
+                              needed(&TraitsChange::dup), needed(&TraitsChange::reorder),
+                              needed(&TraitsChange::longReorder)};
+    std::vector<Action> all;
+    if (change != TraitsChange{})
+        all.emplace_back(act::NetLink{link.from, link.to, change, false});
+    if (!links.isUp(link.from, link.to) || !links.isUp(link.to, link.from))
+        all.emplace_back(act::SetLink{link.from, link.to, true, false});
+    return all;
+}
+
 /// Offers Undo or Redo. named: "Undo: %1". line: the action in the scenario language; "" if there is none.
 void offerAgain(QAction &command, const QString &plain, const QString &named, const QString &line)
 {
@@ -276,18 +298,17 @@ void Acts::connectLink()
     });
     when(CommandId::HealLink, [this](const LinkHit &link, bool) {
         if (view())
-            m_session->actAll({act::SetLink{link.from, link.to, true, false}, slowed(link, false)});
+            m_session->actAll(healing(view()->links, link));
     });
 }
 
 Action Acts::slowed(const LinkHit &link, bool slow) const
 {
     const LinkTraits &common = view()->links.commonTraits();
-    if (!slow)
-        return act::NetLink{link.from, link.to, TraitsChange::to(common), false};
+    const std::int64_t factor = slow ? kSlow : 1;
     TraitsChange change;
-    change.delay = {common.delayMin * kSlow, common.delayMax * kSlow};
-    if (common.delayMax == Duration{})
+    change.delay = {common.delayMin * factor, common.delayMax * factor};
+    if (slow && common.delayMax == Duration{})
         change.delay = {kDelay, kDelay};
     return act::NetLink{link.from, link.to, change, false};
 }
@@ -424,9 +445,12 @@ void Acts::updateLink()
     const auto link = m_selection->link();
     const bool some = now && link && isLink(*link);
     for (const CommandId command :
-         {CommandId::CutLink, CommandId::CutLinkOneWay, CommandId::SlowLink, CommandId::EditLink,
-          CommandId::HealLink})
+         {CommandId::CutLink, CommandId::CutLinkOneWay, CommandId::SlowLink, CommandId::EditLink})
         on(command).setEnabled(some);
+    m_commands->allow(CommandId::HealLink,
+                      !some                                ? tr("select a link")
+                      : healing(now->links, *link).empty() ? tr("the link has no fault")
+                                                           : QString());
     const bool there = some && !now->links.isUp(link->from, link->to);
     const bool back = some && !now->links.isUp(link->to, link->from);
     const bool slow = some && now->links.traits(link->from, link->to).delayMax > Duration{}

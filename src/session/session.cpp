@@ -329,7 +329,7 @@ void Session::applyActions(SessionRun &run)
             setPlaying(false);
         if (!m_isPlaying)
             m_pacer.restart();
-        tellAction(run, stepsBefore);
+        tellAction(run, action, stepsBefore);
     }
 }
 

@@ -187,7 +187,7 @@ private:
     void planStep(SessionRun &run);
     void advanceInSteps(SessionRun &run, double seconds);
     void reachEnd(SessionRun &run, StepEnd end, bool owedViolation);
-    void tellAction(SessionRun &run, std::size_t stepsBefore);
+    void tellAction(SessionRun &run, const Action &action, std::size_t stepsBefore);
     [[nodiscard]] News newsFor(const Snapshot &now) const;
 
     // session_ahead.cpp

@@ -133,22 +133,28 @@ void Session::reachEnd(SessionRun &run, StepEnd end, bool owedViolation)
         setPlaying(false);
 }
 
-/// Play tells the action's steps from the first one on. An action without a step, such as a command
-/// that only joins a queue, does not cut a caption short.
-void Session::tellAction(SessionRun &run, std::size_t stepsBefore)
+/// Play tells the action's steps from the first one on. An action that the story leaves out gets
+/// a caption too, but a command that only joins a queue does not cut another one short.
+void Session::tellAction(SessionRun &run, const Action &action, std::size_t stepsBefore)
 {
     const Timeline past = run.backend->timeline();
     if (!run.isInteractive || past.isEmpty() || run.backend->engine() == nullptr
         || run.backend->engine()->place() == run.plannedFrom)
         return;
     const std::size_t steps = past.story().stepCount();
-    if (!isTelling(run) && (steps > stepsBefore || run.clock.news(past).isStep))
-        return run.tellLatest();
+    const bool isUntold = !std::holds_alternative<act::Submit>(action)
+ && !std::holds_alternative<act::Drop>(action) // with a crash, it is a part of that
+ && !isInStep(past, past.end() - 1);
+    const News own = isUntold ? newsOfAction(actionText(action, past.names())) : News();
+    if (!isTelling(run) && (steps > stepsBefore || run.clock.news(past).isStep || isUntold))
+        return run.setNotice(own);
     const bool owedViolation = run.owesViolation();
     run.dropPlan();
     run.notePlace();
     if (steps > stepsBefore)
         run.clock.jumpTo(past, {past.end() - 1, run.now(), stepsBefore + 1});
+    else if (isUntold)
+        run.clock.showNotice(own);
     if (owedViolation && !run.owesViolation())
         pauseForViolation(run);
     if (isTelling(run))

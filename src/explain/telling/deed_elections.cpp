@@ -132,11 +132,18 @@ NodeSet DeedTeller::votersOf(NodeId candidate, bool haveGranted) const
     return voters;
 }
 
-/// Only this candidate gets votes in the step.
-std::string DeedTeller::grantWords(NodeId candidate) const
+std::string DeedTeller::lostVoteWords() const
 {
     if (const auto *lost = m_step.find<fact::VoteLost>())
         return phrase("News", "But the vote of %1 is lost.").arg(name(lost->voter));
+    return {};
+}
+
+/// Only this candidate gets votes in the step.
+std::string DeedTeller::grantWords(NodeId candidate) const
+{
+    if (std::string lost = lostVoteWords(); !lost.empty())
+        return lost;
     const StoryFact *refusal = refusalOf(candidate);
     if (refusal != nullptr && votersOf(candidate, true).contains(refusal->who))
         refusal = nullptr;
@@ -250,7 +257,32 @@ News DeedTeller::say(const fact::Yielded &yielded) const
     const Phrase title =
         yielded.wasLeader ? phrase("News", "%1 steps down.")
                           : byNumber(phrase("News", "%1 gives up."), phrase("News", "%1 give up."));
-    return {title.arg(doers()), reasonOf(yielded)};
+    return withSequel({title.arg(doers()), reasonOf(yielded)});
+}
+
+/// Adds what the former leader has done with the message that deposed it.
+News DeedTeller::withSequel(News steppingDown) const
+{
+    const auto tell = [&](const Phrase &title, const std::string &object, std::string reason = {}) {
+        return News{title.arg(doer(), object), reason.empty() ? steppingDown.detail : std::move(reason)};
+    };
+    for (const StoryFact &one : m_step.facts) {
+        if (!one.isTold())
+            continue;
+        if (const auto *deleted = one.as<fact::Deleted>())
+            return tell(phrase("News", "%1 steps down and deletes %2."), nounOf(*deleted), reasonOf(*deleted));
+        if (const auto *refused = one.as<fact::Refused>())
+            return tell(phrase("News", "%1 steps down. Its log does not match that of %2."), name(refused->leader));
+        if (one.as<fact::Stored>() || one.as<fact::CaughtUp>())
+            return tell(phrase("News", "%1 steps down and stores %2."), phrase("News", "new entries"));
+        const auto *vote = one.as<fact::Voted>();
+        if (vote == nullptr)
+            continue;
+        if (vote->answer != fact::Voted::Answer::Granted)
+            return tell(phrase("News", "%1 steps down: %2 asks for votes in a higher term."), name(vote->candidate), refusalWords(one));
+        return tell(phrase("News", "%1 steps down and votes for %2."), name(vote->candidate), lostVoteWords());
+    }
+    return steppingDown;
 }
 
 News DeedTeller::say(const fact::Handover &handover) const

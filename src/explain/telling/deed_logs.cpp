@@ -71,6 +71,10 @@ std::string DeedTeller::reasonOf(const fact::Committed &commit) const
 {
     if (commit.entry.type == fact::EntryName::Type::Housekeeping)
         return phrase("News", "It logs its version and its members' addresses.");
+    if (m_step.find<fact::Yielded>() != nullptr)
+        return phrase("News", "%1 is no voter now, and steps down.").arg(doer());
+    if (const auto *next = m_step.find<fact::Appended>(); next && commit.members.empty())
+        return phrase("News", "So %1 appends %2.").arg(doer(), nounOf(next->entry));
     if (!commit.members.empty())
         return phrase("News", "The voters are %1.").arg(names(commit.members));
     if (commit.hasOlder && commit.countedTerm == commit.term)
@@ -177,11 +181,9 @@ std::string DeedTeller::reasonOf(const fact::Deleted &deleted) const
 
 News DeedTeller::say(const fact::Deleted &deleted) const
 {
-    const bool isNamed =
-        deleted.from == deleted.to && deleted.entry.type == fact::EntryName::Type::Command;
     return {byNumber(phrase("News", "%1 deletes %2."), phrase("News", "%1 delete %2."))
                 .arg(followers(),
-                     isNamed ? nounOf(deleted.entry) : diskEntriesWords(deleted.from, deleted.to)),
+                     nounOf(deleted)),
             reasonOf(deleted)};
 }
 

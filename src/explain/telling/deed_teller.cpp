@@ -27,6 +27,13 @@ std::string nounOf(const fact::EntryName &entry)
     return diskEntriesWords(entry.index, entry.index);
 }
 
+std::string nounOf(const fact::Deleted &deleted)
+{
+    const bool isNamed =
+        deleted.from == deleted.to && deleted.entry.type == fact::EntryName::Type::Command;
+    return isNamed ? nounOf(deleted.entry) : diskEntriesWords(deleted.from, deleted.to);
+}
+
 std::string countWords(const fact::Quorum &quorum, NodeSet some)
 {
     return talliesWords(quorum.tallies(some));
@@ -61,7 +68,7 @@ News DeedTeller::tell() const
         news.detail.clear();
     else if (const auto *breach = m_step.find<fact::Breach>())
         news.detail = breachWords(*breach);
-    else if (outlived != nullptr && !last.as<fact::Deleted>())
+    else if (outlived != nullptr && m_step.find<fact::Deleted>() == nullptr)
         news.detail =
             phrase("News", "%1 sent the message while it still led.").arg(name(outlived->leader));
     return news;

@@ -11,6 +11,8 @@ namespace flotilla {
 
 /// Returns a command, "the no-op", "the joint configuration" or "entry 7".
 [[nodiscard]] std::string nounOf(const fact::EntryName &entry);
+/// Returns a command, or "entries 2 to 4".
+[[nodiscard]] std::string nounOf(const fact::Deleted &deleted);
 /// Returns "3 of 5" for these servers, or one such count for each set of voters.
 [[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
@@ -57,6 +59,8 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Stood &stood) const;
     [[nodiscard]] std::string reasonOf(const fact::Elected &elected) const;
     [[nodiscard]] std::string reasonOf(const fact::Yielded &yielded) const;
+    [[nodiscard]] News withSequel(News steppingDown) const;
+    [[nodiscard]] std::string lostVoteWords() const;
     [[nodiscard]] std::string defeatWords() const;
     [[nodiscard]] std::string refusalWords(const StoryFact &refusal) const;
     [[nodiscard]] std::string grantWords(NodeId candidate) const;

@@ -34,12 +34,7 @@ News newsOfRoutine(const Timeline &timeline, std::uint64_t number)
 {
     if (timeline.isEmpty() || number <= timeline.first())
         return {};
-    bool isTold = false;
-    timeline.story().forEachFrom(number, [&](const StoryFact &one) {
-        isTold = one.moment == number && one.isTold();
-        return one.moment == number && !isTold;
-    });
-    if (isTold)
+    if (isInStep(timeline, number))
         return {};
     const Moment moment = timeline.moment(number);
     const Names &names = timeline.names();
@@ -75,10 +70,18 @@ News newsOfFastForward(const std::string &what)
             .isFastForward = true};
 }
 
+News newsOfAction(const std::string &action)
+{
+    return {phrase("News", "You %1.").arg(briefActionWords(action))};
+}
+
 News newsOfUndo(const std::string &action)
 {
-    return {phrase("Notice", "Undone: %1.").arg(actionWords(action)),
-            phrase("Notice", "The run is as it was before that action.")};
+    constexpr std::size_t kLongestWithDetail = 56;
+    News news{phrase("Notice", "Undone: %1.").arg(briefActionWords(action))};
+    if (beginningOf(news.title, kLongestWithDetail) == news.title)
+        news.detail = phrase("Notice", "The run is as it was before that action.");
+    return news;
 }
 
 /// The rate of subtitles is 17 characters a second. A Chinese character takes about as long as two.

@@ -40,7 +40,8 @@ struct Telling {
 [[nodiscard]] News introduction();
 /// Returns the caption under which a part of a lesson passes quickly. what: may be empty.
 [[nodiscard]] News newsOfFastForward(const std::string &what);
-/// action: in the scenario language.
+/// Returns the caption of an action of the user. action: in the scenario language.
+[[nodiscard]] News newsOfAction(const std::string &action);
 [[nodiscard]] News newsOfUndo(const std::string &action);
 
 /// Returns the seconds that it takes to read two lines while watching the stage.

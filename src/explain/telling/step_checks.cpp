@@ -368,8 +368,13 @@ StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
     const auto *breach = step.find<fact::Breach>();
     // The conditions are those of our servers, for a real message.
     if (timeline.traits() == ServerTraits{} && example.depth != StoryFact::Depth::Title
-        && breach == nullptr)
+        && breach == nullptr) {
         std::visit(CheckLister(example, timeline, checks), example.body);
+        if (example.as<fact::Yielded>()) // a former leader handles the message as a follower
+            for (const StoryFact &sequel : step.facts)
+                if (sequel.isTold() && !sequel.isCompanion() && !sequel.as<fact::Yielded>())
+                    std::visit(CheckLister(sequel, timeline, checks), sequel.body);
+    }
     if (const auto *stake = step.find<fact::AtStake>();
         stake && stake->isCommitted && !checks.lines.empty())
         checks.lines.push_back({Kind::Note, phrase("News", "A crash cannot undo a commit.")});

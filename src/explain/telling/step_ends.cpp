@@ -85,6 +85,16 @@ StepEnd endFor(const Timeline &timeline, const StoryStep &step, StoryPlace from,
 
 } // namespace
 
+bool isInStep(const Timeline &timeline, std::uint64_t moment)
+{
+    bool isTold = false;
+    timeline.story().forEachFrom(moment, [&](const StoryFact &one) {
+        isTold = one.moment == moment && one.isTold();
+        return one.moment == moment && !isTold;
+    });
+    return isTold;
+}
+
 StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at)
 {
     return {moment, at, timeline.story().stepsUpTo(moment)};

@@ -57,6 +57,8 @@ enum class IdleRounds { Each, Together };
 /// The search for an end looks at so many moments for rounds of heartbeats.
 inline constexpr std::uint64_t kMostIdleMoments = 2000;
 
+/// True if a step tells something of a moment.
+[[nodiscard]] bool isInStep(const Timeline &timeline, std::uint64_t moment);
 /// Returns the place right after a moment, with all of its steps told.
 [[nodiscard]] StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at);
 /// Returns the place at which a step is complete. number: below RunStory::stepCount().

@@ -21,7 +21,7 @@ using FactBody =
                  fact::Compacted, fact::Learned, fact::Kept, fact::Sent, fact::Repeated, fact::Read,
                  fact::Redirected, fact::Rejected, fact::Stored, fact::CaughtUp, fact::WentBack,
                  fact::Answered, fact::Appended, fact::Stood, fact::Voted, fact::Handover,
-                 fact::GaveUp, fact::Yielded, fact::Refused, fact::Installed, fact::Deleted,
+                 fact::GaveUp, fact::Refused, fact::Installed, fact::Deleted, fact::Yielded,
                  fact::Recommitted, fact::Committed, fact::Elected, fact::Network, fact::Health,
                  fact::Violated>;
 

@@ -18,6 +18,26 @@ std::size_t bytesOfPage(const auto &page)
            + (page.memory ? sizeof(StoryMemory) + page.memory->ballots.size() * sizeof(Ballot) : 0);
 }
 
+/// True if a server does both deeds in one event, so that one caption tells them.
+bool isSequel(const StoryFact &first, const StoryFact &second)
+{
+    using namespace fact;
+    if (first.who != second.who || first.at != second.at)
+        return false;
+    if (const auto *yielded = first.as<Yielded>())
+        return yielded->wasLeader
+               && (second.as<Voted>() || second.as<Refused>() || second.as<Deleted>()
+                   || second.as<Stored>() || second.as<CaughtUp>());
+    const auto *commit = first.as<Committed>();
+    if (commit == nullptr)
+        return false;
+    if (const auto *yielded = second.as<Yielded>())
+        return yielded->cause == Yielded::Cause::Removed;
+    const auto *appended = second.as<Appended>();
+    return appended != nullptr && commit->entry.type == EntryName::Type::Joint
+           && appended->entry.type == EntryName::Type::Members;
+}
+
 } // namespace
 
 StoryBook::StoryBook(StoryMemory first)
@@ -65,18 +85,24 @@ void StoryBook::add(std::vector<StoryFact> &facts, StoryFact::Depth most)
     using Part = StoryFact::Part;
     bool followsDeed = false;
     bool followsYield = false; // which is never what a rule forbids
+    const bool hasBreach = std::ranges::any_of(facts, &StoryFact::as<fact::Breach>);
+    const StoryFact *lastDeed = nullptr; // that may have a sequel
     for (StoryFact &fact : facts) {
         const bool isDeed =
             !fact.isCompanion() || (fact.as<fact::Breach>() && (!followsDeed || followsYield));
         if (!isDeed && !followsDeed)
             fact.part = Part::Aside;
-        if (isDeed && fact.isTold() && !continuesStep(fact))
-            fact.part = Part::Opens;
+        if (isDeed && fact.isTold()) {
+            const bool joins = lastDeed != nullptr && isSequel(*lastDeed, fact);
+            if (!joins && !continuesStep(fact))
+                fact.part = Part::Opens;
+            lastDeed = joins || hasBreach ? nullptr : &fact;
+        }
         followsDeed = followsDeed || fact.isTold();
         followsYield = fact.isTold() ? fact.as<fact::Yielded>() != nullptr : followsYield;
         const bool isKnown = !fact.isTold() || m_memory.hasTaught(fact);
         fact.depth = isKnown ? std::min(most, StoryFact::Depth::Reason) : most;
-        write(std::move(fact));
+        write(fact);
     }
     facts.clear();
 }
