@@ -403,6 +403,14 @@
         <source>let leaders wait for a new voter without a time limit</source>
         <translation>让领导者无限期等待新的投票者</translation>
     </message>
+    <message>
+        <source>turn on %1 rules</source>
+        <translation>启用 %1 条规则</translation>
+    </message>
+    <message>
+        <source>change %1 settings</source>
+        <translation>更改 %1 项设置</translation>
+    </message>
 </context>
 <context>
     <name>AppendReplyCase</name>
@@ -7251,6 +7259,73 @@ The next leader may put another command at that index, and S1 could not take its
         <source>Now off: %1.</source>
         <translation>现已关闭：%1。</translation>
     </message>
+    <message>
+        <source>%1 steps down and deletes %2.</source>
+        <translation>%1 退位，并删除 %2。</translation>
+    </message>
+    <message>
+        <source>%1 steps down. Its log does not match that of %2.</source>
+        <translation>%1 退位。它的日志与 %2 的不匹配。</translation>
+    </message>
+    <message>
+        <source>%1 steps down and stores %2.</source>
+        <translation>%1 退位，并存储%2。</translation>
+    </message>
+    <message>
+        <source>%1 steps down, since %2 has a higher term.</source>
+        <translation>%2 的任期更高，%1 退位。</translation>
+    </message>
+    <message>
+        <source>%1 steps down and votes for %2.</source>
+        <translation>%1 退位，并投票给 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is no voter now, and steps down.</source>
+        <translation>%1 不再是投票者，于是退位。</translation>
+    </message>
+    <message>
+        <source>So %1 appends %2.</source>
+        <translation>于是 %1 追加%2。</translation>
+    </message>
+</context>
+<context>
+    <name>Notations</name>
+    <message>
+        <source>every number is a term</source>
+        <translation>每个数字都是一个任期</translation>
+    </message>
+    <message>
+        <source>the brackets may hold entries or logs. Write a line of terms for each server.</source>
+        <translation>括号里可能是条目，也可能是日志。请为每台服务器写一行任期。</translation>
+    </message>
+    <message>
+        <source>the first line has the indexes</source>
+        <translation>第一行是索引</translation>
+    </message>
+    <message>
+        <source>the first number is the server</source>
+        <translation>第一个数字是服务器</translation>
+    </message>
+    <message>
+        <source>every digit is a term</source>
+        <translation>每一位数字都是一个任期</translation>
+    </message>
+    <message>
+        <source>term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>an entry is (%1)</source>
+        <translation>条目的形式是（%1）</translation>
+    </message>
 </context>
 <context>
     <name>Notice</name>
@@ -7329,45 +7404,6 @@ The next leader may put another command at that index, and S1 could not take its
     <message>
         <source>At the start, the rule “%1” is off on %2.</source>
         <translation>开始时，规则“%1”在 %2 上已关闭。</translation>
-    </message>
-</context>
-<context>
-    <name>Notations</name>
-    <message>
-        <source>every number is a term</source>
-        <translation>每个数字都是一个任期</translation>
-    </message>
-    <message>
-        <source>the brackets may hold entries or logs. Write a line of terms for each server.</source>
-        <translation>括号里可能是条目，也可能是日志。请为每台服务器写一行任期。</translation>
-    </message>
-    <message>
-        <source>the first line has the indexes</source>
-        <translation>第一行是索引</translation>
-    </message>
-    <message>
-        <source>the first number is the server</source>
-        <translation>第一个数字是服务器</translation>
-    </message>
-    <message>
-        <source>every digit is a term</source>
-        <translation>每一位数字都是一个任期</translation>
-    </message>
-    <message>
-        <source>term</source>
-        <translation>任期</translation>
-    </message>
-    <message>
-        <source>index</source>
-        <translation>索引</translation>
-    </message>
-    <message>
-        <source>command</source>
-        <translation>命令</translation>
-    </message>
-    <message>
-        <source>an entry is (%1)</source>
-        <translation>条目的形式是（%1）</translation>
     </message>
 </context>
 <context>
@@ -14597,6 +14633,14 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <source>Redo the actio&amp;n: %1</source>
         <translation>重做操作：%1(&amp;N)</translation>
     </message>
+    <message>
+        <source>select a link</source>
+        <translation>请选中一条链路</translation>
+    </message>
+    <message>
+        <source>the link has no fault</source>
+        <translation>这条链路没有故障</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AnswerForm</name>
@@ -14738,10 +14782,6 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <translation>故障注入</translation>
     </message>
     <message>
-        <source> faults / s</source>
-        <translation> 次/秒</translation>
-    </message>
-    <message>
         <source>seed</source>
         <translation>种子</translation>
     </message>
@@ -14758,10 +14798,6 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <translation>停止故障注入</translation>
     </message>
     <message>
-        <source>Autopilot: faults and commands happen at random</source>
-        <translation>故障注入：随机产生故障和命令</translation>
-    </message>
-    <message>
         <source>Faults per second</source>
         <translation>每秒故障数</translation>
     </message>
@@ -14776,6 +14812,14 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>Stop making faults; what is down or cut stays so</source>
         <translation>不再产生故障；已宕机或断开的保持原样</translation>
+    </message>
+    <message>
+        <source>Autopilot: random commands, and faults at this rate</source>
+        <translation>故障注入：随机发送命令，并按此频率产生故障</translation>
+    </message>
+    <message>
+        <source> / virtual s</source>
+        <translation> 次/虚拟秒</translation>
     </message>
 </context>
 <context>
@@ -14953,10 +14997,6 @@ Double-click: continue this branch</source>
         <translation>所有快捷键</translation>
     </message>
     <message>
-        <source>On the cluster</source>
-        <translation>在集群上</translation>
-    </message>
-    <message>
         <source>Choose a server or client</source>
         <translation>选择服务器或客户端</translation>
     </message>
@@ -14983,6 +15023,22 @@ Double-click: continue this branch</source>
     <message>
         <source>Clear the selection</source>
         <translation>清除选择</translation>
+    </message>
+    <message>
+        <source>Commands of clients</source>
+        <translation>客户端的命令</translation>
+    </message>
+    <message>
+        <source>Send the typed text</source>
+        <translation>发送输入的文本</translation>
+    </message>
+    <message>
+        <source>Recall earlier commands</source>
+        <translation>调出之前的命令</translation>
+    </message>
+    <message>
+        <source>On the stage, after Tab</source>
+        <translation>按 Tab 之后，在画面上</translation>
     </message>
 </context>
 <context>
@@ -15127,6 +15183,10 @@ Double-click: continue this branch</source>
         <source>Diamond: vote. Square: entries. Barred: refused. Red cross: dropped</source>
         <translation>菱形：投票。方形：条目。带横杠：被拒绝。红叉：被丢弃</translation>
     </message>
+    <message>
+        <source>Left and Right step</source>
+        <translation>左右方向键单步</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::CommandPalette</name>
@@ -15185,6 +15245,10 @@ Double-click: continue this branch</source>
         <source>select a server</source>
         <translation>请选中一台服务器</translation>
     </message>
+    <message>
+        <source>leave the exercise first</source>
+        <translation>请先退出练习</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::ComputerWords</name>
@@ -15232,8 +15296,16 @@ Double-click: continue this branch</source>
         <translation>松开鼠标即断开链路；Esc 取消</translation>
     </message>
     <message>
-        <source>Draw a line through the cluster, or press {key:Return} to use this one; ← → turn it, Esc cancels</source>
-        <translation>画一条线穿过集群，或按 {key:Return} 使用这一条；← → 转动它，Esc 取消</translation>
+        <source>Cut here</source>
+        <translation>在此断开</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Click the line or press {key:Return} to cut there, or draw another line. ← → turn it</source>
+        <translation>点击这条线或按 {key:Return} 在此断开，也可以另画一条线。← → 转动它</translation>
     </message>
 </context>
 <context>
@@ -15286,10 +15358,6 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::DiagramControl</name>
     <message>
-        <source>Messages over time. Left and Right go from event to event. Up and Down select a server or client, {key:PgDown} and {key:PgUp} a message in flight. {key:Return} crashes or restarts a server, or delivers a message; {key:Menu} opens a menu.</source>
-        <translation>消息时序图。左右方向键逐个查看事件。上下方向键选择服务器或客户端，{key:PgDown} 和 {key:PgUp} 选择传输中的消息。{key:Return} 让服务器崩溃或重启，或送达消息；{key:Menu} 打开菜单。</translation>
-    </message>
-    <message>
         <source>There is no run to copy.</source>
         <translation>没有可复制的运行。</translation>
     </message>
@@ -15308,6 +15376,10 @@ Double-click: continue this branch</source>
     <message>
         <source>%1 → %2: %3. Sent at %4, in flight for %5.</source>
         <translation>%1 → %2：%3。发送于 %4，已传输 %5。</translation>
+    </message>
+    <message>
+        <source>Messages over time. Left and Right go from event to event. Tab selects a server or client, {key:PgDown} and {key:PgUp} a message in flight. {key:Return} crashes or restarts a server, or delivers a message; {key:Menu} opens a menu.</source>
+        <translation>消息时序图。左右方向键逐个查看事件。Tab 选择服务器或客户端，{key:PgDown} 和 {key:PgUp} 选择传输中的消息。{key:Return} 让服务器崩溃或重启，或送达消息；{key:Menu} 打开菜单。</translation>
     </message>
 </context>
 <context>
@@ -15707,10 +15779,6 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::ExtensionRows</name>
     <message>
-        <source>Pre-&amp;vote</source>
-        <translation>预投票(&amp;V)</translation>
-    </message>
-    <message>
         <source>Check &amp;quorum</source>
         <translation>多数派检查(&amp;Q)</translation>
     </message>
@@ -15770,51 +15838,9 @@ Double-click: continue this branch</source>
         <source>Snapshot &amp;after</source>
         <translation>快照间隔(&amp;A)</translation>
     </message>
-</context>
-<context>
-    <name>flotilla::StoryModel</name>
     <message>
-        <source>current step</source>
-        <translation>当前步骤</translation>
-    </message>
-    <message>
-        <source>term %1</source>
-        <translation>任期 %1</translation>
-    </message>
-    <message>
-        <source>unfolded</source>
-        <translation>已展开</translation>
-    </message>
-    <message>
-        <source>folded</source>
-        <translation>已折叠</translation>
-    </message>
-    <message>
-        <source>“Every event” lists the further ones.</source>
-        <translation>其余事件见“所有事件”。</translation>
-    </message>
-    <message>
-        <source>Its events are no longer in memory.</source>
-        <translation>它的事件已不在内存中。</translation>
-    </message>
-    <message>
-        <source>Some of its events are no longer in memory.</source>
-        <translation>它的部分事件已不在内存中。</translation>
-    </message>
-    <message>
-        <source>It has no event of its own.</source>
-        <translation>它没有自己的事件。</translation>
-    </message>
-</context>
-<context>
-    <name>flotilla::StoryView</name>
-    <message>
-        <source>Steps of the run, oldest first</source>
-        <translation>运行的各个步骤，从最早的开始</translation>
-    </message>
-    <message>
-        <source>{key:Return} goes to a step. {key:Right} unfolds its events, and {key:Left} folds them.</source>
-        <translation>{key:Return} 转到某一步。{key:Right} 展开它的事件，{key:Left} 将其折叠。</translation>
+        <source>&amp;Pre-vote</source>
+        <translation>预投票(&amp;P)</translation>
     </message>
 </context>
 <context>
@@ -16036,6 +16062,42 @@ Double-click: continue this branch</source>
     <message>
         <source>The Mermaid diagram is copied to the clipboard.</source>
         <translation>Mermaid 图已复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>A walk through Raft</source>
+        <translation>Raft 全程演示</translation>
+    </message>
+    <message>
+        <source>A partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>A split vote</source>
+        <translation>选票瓜分</translation>
+    </message>
+    <message>
+        <source>A network that drops messages</source>
+        <translation>会丢弃消息的网络</translation>
+    </message>
+    <message>
+        <source>Figure 7: logs are repaired</source>
+        <translation>图 7：修复日志</translation>
+    </message>
+    <message>
+        <source>Figure 8 (d): an entry on a majority is lost</source>
+        <translation>图 8 (d)：已在多数派上的条目丢失</translation>
+    </message>
+    <message>
+        <source>Figure 8 (e): that entry is committed</source>
+        <translation>图 8 (e)：该条目被提交</translation>
+    </message>
+    <message>
+        <source>Across a continent, with one server down</source>
+        <translation>跨越大陆，一台服务器宕机</translation>
+    </message>
+    <message>
+        <source>Across a continent, with two servers down</source>
+        <translation>跨越大陆，两台服务器宕机</translation>
     </message>
 </context>
 <context>
@@ -16740,10 +16802,6 @@ Double-click: continue this branch</source>
         <translation>%1 – Flotilla</translation>
     </message>
     <message>
-        <source>The servers and the messages between them. Tab and arrow keys select a server or client, {key:PgDown} and {key:PgUp} a message in flight, {key:Ctrl+Left} and {key:Ctrl+Right} a link of the selected server, {key:Ctrl+Down} its other direction. {key:Return} crashes or restarts a server, delivers a message, cuts or heals a link; {key:Menu} opens a menu; Escape clears the selection.</source>
-        <translation>服务器以及它们之间的消息。Tab 和方向键选择服务器或客户端，{key:PgDown} 和 {key:PgUp} 选择途中的消息，{key:Ctrl+Left} 和 {key:Ctrl+Right} 选择所选服务器的链路，{key:Ctrl+Down} 选择它的另一方向。{key:Return} 让服务器崩溃或重启、送达消息、断开或修复链路；{key:Menu} 打开菜单；Esc 取消选择。</translation>
-    </message>
-    <message>
         <source>The branch “%1” is deleted.</source>
         <translation>分支“%1”已删除。</translation>
     </message>
@@ -16764,6 +16822,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Practice</source>
         <translation>练习</translation>
+    </message>
+    <message>
+        <source>The servers and the messages between them. Tab selects a server or client. Then arrow keys select another one, {key:PgDown} and {key:PgUp} a message in flight, {key:Ctrl+Left} and {key:Ctrl+Right} a link of the selected server, {key:Ctrl+Down} its other direction. {key:Return} crashes or restarts a server, delivers a message, cuts or heals a link; {key:Menu} opens a menu; Escape clears the selection.</source>
+        <translation>服务器以及它们之间的消息。Tab 选择服务器或客户端。之后方向键选择另一个，{key:PgDown} 和 {key:PgUp} 选择途中的消息，{key:Ctrl+Left} 和 {key:Ctrl+Right} 选择所选服务器的链路，{key:Ctrl+Down} 选择它的另一方向。{key:Return} 让服务器崩溃或重启、送达消息、断开或修复链路；{key:Menu} 打开菜单；Esc 取消选择。</translation>
     </message>
 </context>
 <context>
@@ -16865,13 +16927,21 @@ Double-click: continue this branch</source>
         <source>Your turn: send a command such as x=1, or click %1 to crash it.</source>
         <translation>轮到你了：发送一条命令，例如 x=1，或点击 %1 让它崩溃。</translation>
     </message>
+    <message>
+        <source>Paused: press Play or Step.</source>
+        <translation>已暂停：请按“播放”或“单步”。</translation>
+    </message>
+    <message>
+        <source>Time waits while you choose.</source>
+        <translation>你选择时，时间会等待。</translation>
+    </message>
+    <message>
+        <source>Fast forward</source>
+        <translation>快进</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::NetworkPanel</name>
-    <message>
-        <source>&amp;For</source>
-        <translation>适用于(&amp;F)</translation>
-    </message>
     <message>
         <source>Link that is shown and changed</source>
         <translation>要显示和修改的链路</translation>
@@ -16883,10 +16953,6 @@ Double-click: continue this branch</source>
     <message>
         <source>Direction of the link that is changed</source>
         <translation>要修改的链路方向</translation>
-    </message>
-    <message>
-        <source>&amp;Latency</source>
-        <translation>延迟(&amp;L)</translation>
     </message>
     <message>
         <source>Shortest latency of a message</source>
@@ -16903,10 +16969,6 @@ Double-click: continue this branch</source>
     <message>
         <source>Longest latency of a message</source>
         <translation>消息的最长延迟</translation>
-    </message>
-    <message>
-        <source>Dr&amp;opped</source>
-        <translation>丢弃(&amp;O)</translation>
     </message>
     <message>
         <source>Percentage of messages that are dropped</source>
@@ -16953,10 +17015,6 @@ Double-click: continue this branch</source>
         <translation>消息在接收方等待，直到你在画面上或“接下来”中送达</translation>
     </message>
     <message>
-        <source>&amp;Hold all messages</source>
-        <translation>扣留所有消息(&amp;H)</translation>
-    </message>
-    <message>
         <source>all links</source>
         <translation>所有链路</translation>
     </message>
@@ -16987,6 +17045,22 @@ Double-click: continue this branch</source>
     <message>
         <source>To change one link, click it on the stage. Its context menu cuts it.</source>
         <translation>要修改某条链路，请在画面上点击它。用它的右键菜单可以断开它。</translation>
+    </message>
+    <message>
+        <source>F&amp;or</source>
+        <translation>适用于(&amp;O)</translation>
+    </message>
+    <message>
+        <source>L&amp;atency</source>
+        <translation>延迟(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Dro&amp;pped</source>
+        <translation>丢弃(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Hold all &amp;messages</source>
+        <translation>扣留所有消息(&amp;M)</translation>
     </message>
 </context>
 <context>
@@ -18424,6 +18498,10 @@ They are lost when you close the window. Free some space or make the folder writ
         <source>Stop holding messages, and let them arrive</source>
         <translation>不再扣留消息，让它们到达</translation>
     </message>
+    <message>
+        <source>Heal</source>
+        <translation>修复</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Role</name>
@@ -18852,6 +18930,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>The lesson waits for you. Time continues when you do its task.</source>
         <translation>课程在等你。完成它的任务后，时间才会继续。</translation>
+    </message>
+    <message>
+        <source>Step has let the servers run ahead. The picture showed %1 s, but your action takes effect at about %2 s.</source>
+        <translation>“单步”已让服务器先行运行。画面显示的是 %1 秒，但你的操作约在 %2 秒生效。</translation>
     </message>
 </context>
 <context>
@@ -19485,6 +19567,10 @@ Here is a short run of three servers that always decide as you did.</source>
         <source>These are real servers on this computer. Each has its own thread, TCP port and SQLite file.</source>
         <translation>这些是这台电脑上真实运行的服务器。每台都有自己的线程、TCP 端口和 SQLite 文件。</translation>
     </message>
+    <message>
+        <source>The pace “normal” is slow motion.</source>
+        <translation>“正常”速度是慢动作。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::StatusLine</name>
@@ -19559,6 +19645,52 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>New events will be checked</source>
         <translation>将核对新的事件</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::StoryModel</name>
+    <message>
+        <source>current step</source>
+        <translation>当前步骤</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>unfolded</source>
+        <translation>已展开</translation>
+    </message>
+    <message>
+        <source>folded</source>
+        <translation>已折叠</translation>
+    </message>
+    <message>
+        <source>“Every event” lists the further ones.</source>
+        <translation>其余事件见“所有事件”。</translation>
+    </message>
+    <message>
+        <source>Its events are no longer in memory.</source>
+        <translation>它的事件已不在内存中。</translation>
+    </message>
+    <message>
+        <source>Some of its events are no longer in memory.</source>
+        <translation>它的部分事件已不在内存中。</translation>
+    </message>
+    <message>
+        <source>It has no event of its own.</source>
+        <translation>它没有自己的事件。</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::StoryView</name>
+    <message>
+        <source>Steps of the run, oldest first</source>
+        <translation>运行的各个步骤，从最早的开始</translation>
+    </message>
+    <message>
+        <source>{key:Return} goes to a step. {key:Right} unfolds its events, and {key:Left} folds them.</source>
+        <translation>{key:Return} 转到某一步。{key:Right} 展开它的事件，{key:Left} 将其折叠。</translation>
     </message>
 </context>
 <context>
@@ -19830,10 +19962,6 @@ Here is a short run of three servers that always decide as you did.</source>
 <context>
     <name>flotilla::TimingPanel</name>
     <message>
-        <source>&amp;For</source>
-        <translation>适用于(&amp;F)</translation>
-    </message>
-    <message>
         <source>Server whose timing is shown and changed</source>
         <translation>显示和更改其时间参数的服务器</translation>
     </message>
@@ -19860,10 +19988,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Longest election timeout</source>
         <translation>最长选举超时</translation>
-    </message>
-    <message>
-        <source>&amp;Heartbeat interval</source>
-        <translation>心跳间隔(&amp;H)</translation>
     </message>
     <message>
         <source>Heartbeat interval</source>
@@ -19900,6 +20024,14 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>A change takes effect at once and restarts all election timers.</source>
         <translation>修改立即生效，并重置所有选举计时器。</translation>
+    </message>
+    <message>
+        <source>F&amp;or</source>
+        <translation>适用于(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Heart&amp;beat interval</source>
+        <translation>心跳间隔(&amp;B)</translation>
     </message>
 </context>
 <context>

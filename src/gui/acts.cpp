@@ -290,7 +290,10 @@ void Acts::connectLink()
         act(act::SetLink{link.from, link.to, !cut, false});
     });
     when(CommandId::CutLinkOneWay, [this](const LinkHit &link, bool cut) {
-        act(act::SetLink{link.from, link.to, !cut, true});
+        if (cut && view() && !view()->links.isUp(link.from, link.to)) // it is cut both ways
+            act(act::SetLink{link.to, link.from, true, true});
+        else
+            act(act::SetLink{link.from, link.to, !cut, true});
     });
     when(CommandId::SlowLink, [this](const LinkHit &link, bool checked) {
         if (view())

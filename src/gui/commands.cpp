@@ -7,6 +7,7 @@
 #include "gui/keys/keyboard.h"
 
 #include <QActionGroup>
+#include <QEvent>
 #include <QMenu>
 #include <QMenuBar>
 #include <QRegularExpression>
@@ -40,6 +41,14 @@ QString tipWithKeys(const QAction *action)
                           : QStringLiteral("%1 (%2)").arg(action->statusTip(), keys);
 }
 
+/// True for the commands that change, play, save or export the run.
+bool needsRun(const CommandSpec &spec)
+{
+    return spec.menu == Menu::Cluster || spec.menu == Menu::Selection || spec.menu == Menu::Time
+           || spec.menu == Menu::History
+           || (spec.command >= CommandId::SaveRun && spec.command <= CommandId::ExportFilm);
+}
+
 } // namespace
 
 Commands::Commands(QWidget *window) : QObject(window), m_keys(new KeyRouter(window))
@@ -59,6 +68,12 @@ Commands::Commands(QWidget *window) : QObject(window), m_keys(new KeyRouter(wind
         action->setToolTip(tipWithKeys(action));
         window->addAction(action);
         m_actions.push_back(action);
+        if (needsRun(spec)) { // a group disables it, whatever its own part sets meanwhile
+            auto *group = new QActionGroup(this);
+            group->setExclusive(false);
+            group->addAction(action);
+            m_ofRun.append({spec.command, group});
+        }
     }
     (*this)[CommandId::Quit]->setMenuRole(QAction::QuitRole);
     (*this)[CommandId::About]->setMenuRole(QAction::AboutRole);
@@ -99,10 +114,25 @@ void Commands::allow(CommandId command, const QString &obstacle)
     action->setEnabled(obstacle.isEmpty());
 }
 
+void Commands::setRunHidden(bool isHidden)
+{
+    m_isRunHidden = isHidden;
+    for (const auto &[command, group] : std::as_const(m_ofRun))
+        group->setEnabled(!isHidden || isDiverted(command));
+}
+
+bool Commands::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Show || event->type() == QEvent::Hide) // of a diversion
+        setRunHidden(m_isRunHidden);
+    return QObject::eventFilter(watched, event);
+}
+
 void Commands::divert(CommandId command, QWidget *widget, const std::function<void()> &instead)
 {
     m_diversions.removeIf([](const auto &diversion) { return diversion.second.isNull(); });
     m_diversions.append({command, widget});
+    widget->installEventFilter(this);
     connect((*this)[command], &QAction::triggered, widget, [widget, instead] {
         if (widget->isVisible())
             instead();
@@ -118,6 +148,8 @@ bool Commands::isDiverted(CommandId command) const
 
 QString Commands::whyNot(const QAction *action) const
 {
+    if (action->actionGroup() != nullptr && !action->actionGroup()->isEnabled())
+        return tr("leave the exercise first");
     if (const QString obstacle = action->property(kObstacle).toString(); !obstacle.isEmpty())
         return obstacle;
     const CommandSpec *spec = specOf(action);

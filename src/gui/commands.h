@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+class QActionGroup;
 class QMenu;
 class QMenuBar;
 class QWidget;
@@ -213,6 +214,8 @@ public:
     /// How it begins with: what resetting a shortcut goes back to.
     [[nodiscard]] QKeySequence usualShortcut(const QAction *action) const;
 
+    /// While an exercise hides the run, its commands are disabled, unless they are diverted.
+    void setRunHidden(bool isHidden);
     /// While the widget is visible, the command calls this function instead of acting on the run.
     void divert(CommandId command, QWidget *widget, const std::function<void()> &instead);
     [[nodiscard]] bool isDiverted(CommandId command) const;
@@ -234,11 +237,16 @@ public:
     /// Returns the menu of the menu bar that has a command; nullptr if there is none.
     [[nodiscard]] QMenu *topMenuOf(CommandId command) const;
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     KeyRouter *m_keys;
     std::vector<QAction *> m_actions;
     QList<ListedCommand> m_offered;
     QList<std::pair<CommandId, QPointer<QWidget>>> m_diversions;
+    QList<std::pair<CommandId, QActionGroup *>> m_ofRun;
+    bool m_isRunHidden = false;
     QMenuBar *m_bar = nullptr;
 };
 

@@ -66,7 +66,10 @@ Index DiskCommands::entryInFile() const
 
 void DiskCommands::setDelay(Duration delay, bool blocks)
 {
-    m_session->act(act::Disk{{chosen()->id}, {std::pair(delay, delay), blocks, {}}});
+    DiskOptionsChange change{std::pair(delay, delay)};
+    if (blocks != (chosen()->disk && chosen()->disk->options.blocking))
+        change.blocking = blocks;
+    m_session->act(act::Disk{{chosen()->id}, change});
 }
 
 void DiskCommands::damage(act::Damage::How how)

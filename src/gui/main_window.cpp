@@ -109,8 +109,11 @@ void MainWindow::closeEvent(QCloseEvent *event)
         return event->ignore();
     m_bin->empty();
     m_opener->note();
-    m_presentation->end();
     m_place->save();
+    if (on(CommandId::Present).isChecked()) {
+        m_presentation->end();
+        m_place->setHeld(true); // the window still has the size of the large type
+    }
     event->accept();
 }
 

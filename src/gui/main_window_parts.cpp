@@ -108,6 +108,12 @@ void MainWindow::makeTime()
     m_ui->tapeBar->follow(m_session, m_commands);
     dressAsStage(m_ui->tapeBar);
     m_ui->centre->addNotice(new AutopilotBar(m_session, &on(CommandId::Autopilot), this));
+    m_commands->when(CommandId::Autopilot, this, [this](bool isOn) {
+        if (!isOn)
+            return;
+        m_cursor->toPresent();
+        Q_EMIT m_session->playRequested();
+    });
 
     auto *untilBar = new UntilBar(this);
     m_ui->centre->addNotice(untilBar);
@@ -168,6 +174,7 @@ void MainWindow::makeFiles()
             });
     m_commands->when(CommandId::Bookmark, this,
                      [this, bookmarks] { bookmarks->ask(m_cursor->instant()); });
+    connect(m_ui->tapeBar, &TapeBar::bookmarkRequested, bookmarks, &Bookmarks::ask);
 
     m_files = new FileCommands(
         m_session, m_commands, m_opener, [this] { return picture(); }, this);
@@ -217,6 +224,7 @@ void MainWindow::makeLook()
     new LookCommands(m_commands, &m_appearance, this);
     m_presentation = new Presentation(m_commands, &m_appearance, m_side, this);
     connect(m_presentation, &Presentation::changed, this, [this](bool isOn) {
+        m_place->save();
         m_place->setHeld(isOn);
         m_ui->canvas->setPresenting(isOn);
         if (isOn)
@@ -237,6 +245,8 @@ void MainWindow::makePractice()
     m_practice =
         new PracticeCommands(m_session, m_commands, m_side, m_opener, m_ui->pages, m_ui->centre);
     dress(m_practice);
+    connect(m_ui->pages, &QStackedWidget::currentChanged, m_commands,
+            [commands = m_commands](int page) { commands->setRunHidden(page > 0); });
     connect(m_practice, &PracticeCommands::entered, this, &MainWindow::pauseServers);
     m_commands->when(CommandId::EditLogs, this,
                      [this] { m_practice->editLogs(shown().view.get()); });

@@ -78,6 +78,9 @@ const Laid &laid(Face &face, const QString &text)
     Laid fresh;
     fresh.text.setTextFormat(Qt::PlainText);
     fresh.text.setPerformanceHint(QStaticText::AggressiveCaching);
+    QTextOption option;
+    option.setTextDirection(Qt::LeftToRight); // also if it begins with a command in Hebrew
+    fresh.text.setTextOption(option);
     fresh.text.setText(text);
     fresh.text.prepare({}, face.font);
     fresh.width = fresh.text.size().width();

@@ -40,6 +40,7 @@ void Paragraph::wrap(const QFont &font)
     QTextLayout layout(text, font);
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    option.setTextDirection(Qt::LeftToRight); // also if it begins with a command in Hebrew
     layout.setTextOption(option);
     layout.beginLayout();
     for (QTextLine line = layout.createLine(); line.isValid() && !m_isCut && !text.isEmpty();
@@ -50,6 +51,7 @@ void Paragraph::wrap(const QFont &font)
             m_isCut ? metrics.elidedText(text.mid(line.textStart()), Qt::ElideRight, m_box.width())
                     : text.mid(line.textStart(), line.textLength()));
         laid.setTextFormat(Qt::PlainText);
+        laid.setTextOption(option);
         m_lines << laid;
         m_width = std::max(m_width, m_isCut ? m_box.width() : line.naturalTextWidth());
     }

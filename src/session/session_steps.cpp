@@ -142,9 +142,10 @@ void Session::tellAction(SessionRun &run, const Action &action, std::size_t step
         || run.backend->engine()->place() == run.plannedFrom)
         return;
     const std::size_t steps = past.story().stepCount();
-    const bool isUntold = !std::holds_alternative<act::Submit>(action)
- && !std::holds_alternative<act::Drop>(action) // with a crash, it is a part of that
- && !isInStep(past, past.end() - 1);
+    const bool isUntold =
+        !std::holds_alternative<act::Submit>(action)
+        && !std::holds_alternative<act::Drop>(action) // with a crash, it is a part of that
+        && !isInStep(past, past.end() - 1);
     const News own = isUntold ? newsOfAction(actionText(action, past.names())) : News();
     if (!isTelling(run) && (steps > stepsBefore || run.clock.news(past).isStep || isUntold))
         return run.setNotice(own);

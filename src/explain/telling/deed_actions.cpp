@@ -143,8 +143,7 @@ News DeedTeller::say(const fact::Acted &acted) const
     if (acted.kind == fact::Acted::Kind::Drop)
         return dropNews(acted);
     const ActionLine line(acted.text);
-    News news = acted.isByHand ? newsOfAction(acted.text)
-                               : scriptedNews(line);
+    News news = acted.isByHand ? newsOfAction(acted.text) : scriptedNews(line);
     if (std::string effect = effectOf(acted, line); !effect.empty())
         news.detail = std::move(effect);
     else if (std::string outlook = outlookWords(); !outlook.empty())

@@ -264,23 +264,29 @@ News DeedTeller::say(const fact::Yielded &yielded) const
 News DeedTeller::withSequel(News steppingDown) const
 {
     const auto tell = [&](const Phrase &title, const std::string &object, std::string reason = {}) {
-        return News{title.arg(doer(), object), reason.empty() ? steppingDown.detail : std::move(reason)};
+        return News{title.arg(doer(), object),
+                    reason.empty() ? steppingDown.detail : std::move(reason)};
     };
     for (const StoryFact &one : m_step.facts) {
         if (!one.isTold())
             continue;
         if (const auto *deleted = one.as<fact::Deleted>())
-            return tell(phrase("News", "%1 steps down and deletes %2."), nounOf(*deleted), reasonOf(*deleted));
+            return tell(phrase("News", "%1 steps down and deletes %2."), nounOf(*deleted),
+                        reasonOf(*deleted));
         if (const auto *refused = one.as<fact::Refused>())
-            return tell(phrase("News", "%1 steps down. Its log does not match that of %2."), name(refused->leader));
+            return tell(phrase("News", "%1 steps down. Its log does not match that of %2."),
+                        name(refused->leader));
         if (one.as<fact::Stored>() || one.as<fact::CaughtUp>())
-            return tell(phrase("News", "%1 steps down and stores %2."), phrase("News", "new entries"));
+            return tell(phrase("News", "%1 steps down and stores %2."),
+                        phrase("News", "new entries"));
         const auto *vote = one.as<fact::Voted>();
         if (vote == nullptr)
             continue;
         if (vote->answer != fact::Voted::Answer::Granted)
-            return tell(phrase("News", "%1 steps down: %2 asks for votes in a higher term."), name(vote->candidate), refusalWords(one));
-        return tell(phrase("News", "%1 steps down and votes for %2."), name(vote->candidate), lostVoteWords());
+            return tell(phrase("News", "%1 steps down, since %2 has a higher term."),
+                        name(vote->candidate), refusalWords(one));
+        return tell(phrase("News", "%1 steps down and votes for %2."), name(vote->candidate),
+                    lostVoteWords());
     }
     return steppingDown;
 }

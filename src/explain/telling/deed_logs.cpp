@@ -182,8 +182,7 @@ std::string DeedTeller::reasonOf(const fact::Deleted &deleted) const
 News DeedTeller::say(const fact::Deleted &deleted) const
 {
     return {byNumber(phrase("News", "%1 deletes %2."), phrase("News", "%1 delete %2."))
-                .arg(followers(),
-                     nounOf(deleted)),
+                .arg(followers(), nounOf(deleted)),
             reasonOf(deleted)};
 }
 

@@ -178,7 +178,8 @@ void CutTool::mouseMoveEvent(QMouseEvent *event)
 {
     const QPointF at = event->position();
     setCursor(!m_pressed && isOnLine(at) ? Qt::PointingHandCursor : Qt::CrossCursor);
-    if (!m_pressed || (!m_isDrawing && distance(*m_pressed, at) < QApplication::startDragDistance()))
+    if (!m_pressed
+        || (!m_isDrawing && distance(*m_pressed, at) < QApplication::startDragDistance()))
         return;
     m_isDrawing = true;
     m_accept->hide();

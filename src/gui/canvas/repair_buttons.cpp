@@ -45,6 +45,7 @@ RepairButtons::RepairButtons(ClusterCanvas *canvas)
     : QObject(canvas), m_canvas(canvas),
       m_join(add(Commands::nameOf((*canvas->commands())[CommandId::HealAll]),
                  (*canvas->commands())[CommandId::HealAll]->statusTip())),
+      m_shortJoin(add(tr("Heal"), m_join->toolTip())),
       m_release(add(tr("Release all"), tr("Stop holding messages, and let them arrive"))),
       m_whole(add(Commands::nameOf((*canvas->commands())[CommandId::ZoomToFit]),
                   (*canvas->commands())[CommandId::ZoomToFit]->statusTip()))
@@ -53,9 +54,11 @@ RepairButtons::RepairButtons(ClusterCanvas *canvas)
     m_whole->setObjectName(QStringLiteral("wholeButton"));
     connect(m_release, &QToolButton::clicked, this, [this] { Q_EMIT actionRequested(act::Net{}); });
     m_release->setObjectName(QStringLiteral("releaseButton"));
-    connect(m_join, &QToolButton::clicked, (*canvas->commands())[CommandId::HealAll],
-            &QAction::trigger);
-    m_join->setObjectName(QStringLiteral("joinButton"));
+    for (QToolButton *join : {m_join, m_shortJoin}) {
+        connect(join, &QToolButton::clicked, (*canvas->commands())[CommandId::HealAll],
+                &QAction::trigger);
+        join->setObjectName(QStringLiteral("joinButton"));
+    }
     canvas->installEventFilter(this);
 }
 
@@ -98,6 +101,7 @@ void RepairButtons::update()
             button->hide();
     }
     placeInCorner(m_join, view && hasCutLinks(*view));
+    placeInCorner(m_shortJoin, view && m_join->isHidden() && hasCutLinks(*view));
     placeInCorner(m_release,
                   view && !m_isScripted && view->links.isManual() && !view->inFlight.empty());
     if (!view)
@@ -140,7 +144,7 @@ void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> ce
 {
     const ClusterView &view = *m_canvas->view();
     QRect rect(QPoint(), button->sizeHint());
-    const bool isInCorner = button == m_join || button == m_release;
+    const bool isInCorner = button == m_join || button == m_shortJoin || button == m_release;
     const auto covers = [&](const auto &endpoint) {
         const QRectF figure = m_canvas->rectOf(endpoint.id);
         const qreal radius = figure.width() / 2;
@@ -156,9 +160,10 @@ void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> ce
     for (const QPointF &centre : centres) {
         rect.moveCenter(centre.toPoint());
         if (!m_canvas->pictureRect().contains(rect) || m_canvas->stage().table.rect.intersects(rect)
-            || std::ranges::any_of(view.servers, covers) || std::ranges::any_of(view.clients, covers)
-            || std::ranges::any_of(m_canvas->findChildren<QToolButton *>(Qt::FindDirectChildrenOnly),
-                                   coversButton))
+            || std::ranges::any_of(view.servers, covers)
+            || std::ranges::any_of(view.clients, covers)
+            || std::ranges::any_of(
+                m_canvas->findChildren<QToolButton *>(Qt::FindDirectChildrenOnly), coversButton))
             continue;
         if (!button->isHidden() && rect == button->geometry())
             return; // it stays, even if a better place has become free

@@ -40,6 +40,7 @@ private:
     ClusterCanvas *m_canvas;
     std::map<NodeId, QToolButton *> m_restart; ///< by server
     QToolButton *m_join;
+    QToolButton *m_shortJoin; ///< where that one has no room
     QToolButton *m_release;
     QToolButton *m_whole;
     bool m_isScripted = false;

@@ -83,8 +83,7 @@ void WhyButton::offerAbout(const WhyHit &about)
     m_about = about;
     m_state = stateOf(*m_session->shown().view, about);
     m_entryTerm = termOfEntry(*m_session->shown().view, about);
-    setText(fontMetrics().elidedText(title, Qt::ElideRight,
-                                     m_canvas->width() / 2 - 2 * fontInfo().pixelSize()));
+    m_question = title;
     setReaderName(this, title);
     setToolTip(tr("Show how it came about, step by step"));
     setVisible(true);
@@ -114,6 +113,8 @@ bool WhyButton::eventFilter(QObject *watched, QEvent *event)
 
 void WhyButton::place()
 {
+    setText(fontMetrics().elidedText(m_question, Qt::ElideRight,
+                                     m_canvas->width() / 2 - 3 * fontInfo().pixelSize()));
     const QRect foot = m_canvas->stage().foot.toRect();
     const QSize size = sizeHint().boundedTo({m_canvas->width() / 2, foot.height()});
     const int gap = fontInfo().pixelSize() / 2;

@@ -34,9 +34,10 @@ private:
     Selection *m_selection;
     ClusterCanvas *m_canvas;
     WhyHit m_about;
-    QString m_state;  ///< of the thing that it is about, as far as the question names it
-    Term m_entryTerm; ///< as of termOfEntry(), at the same time
-    QTimer m_rest;    ///< the mouse passes over many things on its way to the button
+    QString m_question; ///< at full length
+    QString m_state;    ///< of the thing that it is about, as far as the question names it
+    Term m_entryTerm;   ///< as of termOfEntry(), at the same time
+    QTimer m_rest;      ///< the mouse passes over many things on its way to the button
 };
 
 } // namespace flotilla

@@ -10,6 +10,7 @@
 #include <QFileInfo>
 #include <QInputDialog>
 #include <QMimeDatabase>
+#include <QRegularExpression>
 #include <QStyle>
 
 #include <algorithm>
@@ -26,6 +27,17 @@ struct ChooserWords {
 QString suffixOf(const QString &filter)
 {
     return filter.section(QStringLiteral("*."), 1, 1).section(u')', 0, 0).section(u' ', 0, 0);
+}
+
+/// Qt takes whatever follows a dot for a suffix, as in "lab 2.1".
+bool hasSuffix(const QString &file, const QStringList &filters)
+{
+    static const QRegularExpression usual(QStringLiteral("^[A-Za-z]{2,4}$"));
+    const QString suffix = QFileInfo(file).suffix();
+    return usual.match(suffix).hasMatch()
+           || std::ranges::any_of(filters, [&](const QString &filter) {
+                  return suffixOf(filter).compare(suffix, Qt::CaseInsensitive) == 0;
+              });
 }
 
 /// A path for a file of that name in the page's memory.
@@ -108,11 +120,20 @@ void DiskChooser::chooseToSave(const FileQuestion &question, const ChosenToSave 
     });
     if (cancelled)
         QObject::connect(dialog, &QFileDialog::rejected, m_window, cancelled);
-    QObject::connect(dialog, &QFileDialog::fileSelected, m_window,
-                     [dialog, chosen, filters = question.filters](const QString &file) {
-                         const auto filter = filters.indexOf(dialog->selectedNameFilter());
-                         chosen(file, static_cast<int>(std::max<qsizetype>(0, filter)));
-                     });
+    QObject::connect(dialog, &QFileDialog::fileSelected, m_window, [=, this](const QString &file) {
+        const QStringList &filters = question.filters;
+        const int filter =
+            std::max(0, static_cast<int>(filters.indexOf(dialog->selectedNameFilter())));
+        const QString suffix = suffixOf(filters[filter]);
+        if (suffix.isEmpty() || hasSuffix(file, filters))
+            return chosen(file, filter);
+        const QFileInfo whole(file + u'.' + suffix);
+        if (whole.exists()) // the user has not agreed to replace that one
+            chooseToSave({question.title, filters, filter, whole.path(), whole.fileName()}, chosen,
+                         cancelled);
+        else
+            chosen(whole.filePath(), filter);
+    });
     dialog->open();
 }
 

@@ -111,13 +111,22 @@ QMenu *FileCommands::builtInScenarios()
 {
     auto *menu = new QMenu(tr("Open a &built-in scenario"), m_window);
     menu->setObjectName(QStringLiteral("menuScenarios"));
-    const QDir folder(QStringLiteral(":/flotilla/scenarios"));
-    for (const QString &name : folder.entryList({QStringLiteral("*.flotilla")}, QDir::Files)) {
-        const QString path = folder.filePath(name);
-        connect(menu->addAction(QString(name).remove(QStringLiteral(".flotilla"))),
-                &QAction::triggered, m_opener, [this, path] { m_opener->openScenario(path); });
+    const std::pair<const char *, QString> scenarios[] = {
+        {"walkthrough", tr("A walk through Raft")},
+        {"partition", tr("A partition")},
+        {"split-vote", tr("A split vote")},
+        {"lossy", tr("A network that drops messages")},
+        {"figure-7", tr("Figure 7: logs are repaired")},
+        {"figure-8-d", tr("Figure 8 (d): an entry on a majority is lost")},
+        {"figure-8-e", tr("Figure 8 (e): that entry is committed")},
+        {"wan-one-down", tr("Across a continent, with one server down")},
+        {"wan-two-down", tr("Across a continent, with two servers down")}};
+    for (const auto &[name, title] : scenarios) {
+        const QString path =
+            QStringLiteral(":/flotilla/scenarios/%1.flotilla").arg(QLatin1StringView(name));
+        connect(menu->addAction(title), &QAction::triggered, m_opener,
+                [this, path] { m_opener->openScenario(path); });
     }
-    menu->setEnabled(!menu->isEmpty());
     return menu;
 }
 

@@ -3,7 +3,6 @@
 #include "formats/input/run_link.h"
 #include "gui/keys/key_router.h"
 
-
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>

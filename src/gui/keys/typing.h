@@ -46,9 +46,9 @@ private:
     QLineEdit *m_field;
     const KeyRouter *m_keys;
     QStringList m_lines{QString()}; ///< the unsent text, and then the commands from the latest back
-    qsizetype m_line = 0; ///< the one in the field
-    bool m_isComposing = false; ///< the field shows an input method's text, without the focus
-    bool m_isTouched = false;   ///< a finger was used since the last key
+    qsizetype m_line = 0;           ///< the one in the field
+    bool m_isComposing = false;     ///< the field shows an input method's text, without the focus
+    bool m_isTouched = false;       ///< a finger was used since the last key
 };
 
 } // namespace flotilla

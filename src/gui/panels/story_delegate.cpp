@@ -30,6 +30,7 @@ qreal writeWrapped(QPainter *painter, const QString &text, const QFont &font, co
         return 0;
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    option.setTextDirection(Qt::LeftToRight);
     QTextLayout layout(text, font);
     layout.setTextOption(option);
     layout.setCacheEnabled(true);

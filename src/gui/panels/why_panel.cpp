@@ -57,6 +57,7 @@ WhyPanel::WhyPanel(SessionLink *link, Selection *selection, Commands *commands, 
     connect(m_inspector, &InspectorPanel::unfolded, this, [this, whole](bool isOpen) {
         whole->setStretchFactor(m_inspector, isOpen ? 1 : 0);
         m_isInspecting = isOpen;
+        m_hasStepped = false;
         if (isOpen)
             m_luckPage->hide();
         shareRoom();
@@ -75,6 +76,10 @@ WhyPanel::WhyPanel(SessionLink *link, Selection *selection, Commands *commands, 
             // What an entry still lacks is worth watching while the run goes on.
             if (!m_answer.story && (!m_answer.isOpen || std::holds_alternative<NodeId>(m_question)))
                 m_question = {};
+            m_hasStepped = true;
+            if (isBelowStage())
+                m_inspector->fold();
+            shareRoom();
         });
 }
 
@@ -241,10 +246,10 @@ void WhyPanel::showTitle()
     m_title->setVisible(!m_answer.title.isEmpty());
 }
 
-/// Without a question, and below the stage, the inspector has the whole panel.
+/// Until a question or a step, and below the stage, the inspector has the whole panel.
 void WhyPanel::shareRoom()
 {
-    m_causes->setHidden(showsLuck() || (m_isInspecting && (followsStep() || isBelowStage())));
+    m_causes->setHidden(showsLuck() || (m_isInspecting && ((followsStep() && !m_hasStepped) || isBelowStage())));
     // Below the stage, the causes need its row.
     m_inspector->setHidden(showsLuck() || (!m_isInspecting && isBelowStage()));
 }

@@ -87,6 +87,7 @@ private:
     Lit m_lit;          ///< by this panel
     bool m_wasPast = false;
     bool m_hadSelection = false;
+    bool m_hasStepped = false; ///< since the inspector was unfolded
     bool m_isInspecting = false;
 };
 

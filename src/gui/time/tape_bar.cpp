@@ -54,7 +54,12 @@ void TapeBar::follow(SessionLink *session, const Commands *commands)
             menu->addAction(luckQuestion(*wait), session,
                             [session, wait] { Q_EMIT session->luckRequested(*wait); });
         commands->fill(menu, {ToBeginning, BackToElection, BackToCommit, BackToMessage,
-                              RunToMessage, RunToCommit, RunToElection, ToPresent, Bookmark});
+                              RunToMessage, RunToCommit, RunToElection, ToPresent});
+        if (m_tape->underMouse() && !m_tape->tape().isEmpty())
+            menu->addAction((*commands)[Bookmark]->text(), this,
+                            [this, time = m_tape->timeAt(at)] { Q_EMIT bookmarkRequested(time); });
+        else // the menu was opened by a key
+            menu->addAction((*commands)[Bookmark]);
         menu->popup(m_tape->mapToGlobal(at));
     });
     QAction *toPresent = (*commands)[ToPresent];

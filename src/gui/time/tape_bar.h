@@ -27,6 +27,7 @@ public:
 Q_SIGNALS:
     /// Emitted when the user wants to see the list of branches.
     void branchesRequested();
+    void bookmarkRequested(flotilla::Instant at);
 
 private:
     void beginRun();

@@ -151,12 +151,16 @@ void TapeView::mousePressEvent(QMouseEvent *event)
         return;
     }
     m_drags = true;
-    if (const Tape::Sign *sign = tapeSignAt(m_tape, place(), event->position(), m_theme))
-        Q_EMIT lookRequested(sign->at);
-    else if (const RunBookmark *mark = bookmarkAt(event->position()))
-        Q_EMIT lookRequested(std::clamp(mark->at, m_tape.begin(), m_tape.end()));
-    else
-        dragTo(event->position().x());
+    Q_EMIT lookRequested(timeAt(event->position()));
+}
+
+Instant TapeView::timeAt(QPointF point) const
+{
+    if (const Tape::Sign *sign = tapeSignAt(m_tape, place(), point, m_theme))
+        return sign->at;
+    if (const RunBookmark *mark = bookmarkAt(point))
+        return std::clamp(mark->at, m_tape.begin(), m_tape.end());
+    return std::clamp(place().at(point.x()), m_tape.keptFrom(), m_tape.end());
 }
 
 void TapeView::mouseMoveEvent(QMouseEvent *event)

@@ -41,6 +41,7 @@ void breakLines(QTextLayout &text, qreal width, qreal lineHeight)
 {
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    option.setTextDirection(Qt::LeftToRight);
     text.setTextOption(option);
     text.beginLayout();
     for (QTextLine line = text.createLine(); line.isValid(); line = text.createLine()) {

@@ -178,10 +178,16 @@ void LogColumns::addCrowded(const ClusterView &view, Index newest, qreal room, q
         }
     };
     takeWides(room - newest.value * narrow, narrow);
-    const bool folds = wides.size() < std::min(m_table.grows ? 3U : 1U, newest.value);
-    const qreal folded = folds ? qRound(m_table.type * kFoldedColumn) : 0;
-    if (folds)
-        takeWides(std::min(room * kWideShare, room - folded), 0);
+    bool folds = wides.size() < std::min(m_table.grows ? 3U : 1U, newest.value);
+    const qreal foldWidth = qRound(m_table.type * kFoldedColumn);
+    if (folds) {
+        std::vector<ColumnWish> unfolded = wides;
+        takeWides(std::min(room * kWideShare, room - foldWidth), 0);
+        folds = unfolded.empty() || wides.size() > unfolded.size(); // else it would gain no text
+        if (!folds)
+            wides = std::move(unfolded);
+    }
+    const qreal folded = folds ? foldWidth : 0;
     if (folds && wides.empty())
         wides.push_back({std::min(room - folded, wishOf(m_table, view, newest).least), 0});
 

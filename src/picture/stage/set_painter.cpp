@@ -201,7 +201,8 @@ private:
         return std::ranges::count_if(m_walls, [&](const Wall &wall) {
             return !wall.line.isNull()
                    && (passes(wall.line, box, 2)
-                       || wall.line.intersects({anchor, box.center()}) == QLineF::BoundedIntersection);
+                       || wall.line.intersects({anchor, box.center()})
+                              == QLineF::BoundedIntersection);
         });
     }
 

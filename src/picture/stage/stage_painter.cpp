@@ -84,7 +84,8 @@ void StagePainter::paintHeadline(QPainter &painter, const Theme &theme, const St
         const Lettering::Type type{layout.readingSize, true};
         const QString words = QString::fromStdString(headline.detail);
         const qreal needed = lettering.width(content.pace, type);
-        const qreal indent = words.isEmpty() ? 0 : lettering.width(words, {type.pixels}) + type.pixels;
+        const qreal indent =
+            words.isEmpty() ? 0 : lettering.width(words, {type.pixels}) + type.pixels;
         if (indent + needed > detail.width()) {
             m_detail.set(words + u' ' + content.pace, theme.font(type.pixels), detail.size());
             return m_detail.draw(painter, detail.topLeft(), theme.quiet);

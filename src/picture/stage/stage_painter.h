@@ -18,7 +18,7 @@ struct StageContent {
     std::optional<Index> anchor;      ///< as in LogColumns
     QTransform camera;                ///< zooms and moves the body
     const Diagram *diagram = nullptr; ///< takes the place of the circle and the logs
-    QString pace = {}; ///< follows the headline, and says that time waits or hurries
+    QString pace = {};                ///< follows the headline, and says that time waits or hurries
 };
 
 /// Draws the stage: headline, circle, logs, leader_logs.db and values. It keeps what the next frame
