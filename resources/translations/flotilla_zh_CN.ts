@@ -7284,8 +7284,8 @@ The next leader may put another command at that index, and S1 could not take its
         <translation>%1 不再是投票者，于是退位。</translation>
     </message>
     <message>
-        <source>So %1 appends %2.</source>
-        <translation>于是 %1 追加%2。</translation>
+        <source>The new one follows.</source>
+        <translation>接下来是新配置。</translation>
     </message>
 </context>
 <context>
@@ -16064,10 +16064,6 @@ Double-click: continue this branch</source>
         <translation>Mermaid 图已复制到剪贴板。</translation>
     </message>
     <message>
-        <source>A walk through Raft</source>
-        <translation>Raft 全程演示</translation>
-    </message>
-    <message>
         <source>A partition</source>
         <translation>网络分区</translation>
     </message>
@@ -16098,6 +16094,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Across a continent, with two servers down</source>
         <translation>跨越大陆，两台服务器宕机</translation>
+    </message>
+    <message>
+        <source>Walkthrough of Raft</source>
+        <translation>Raft 全程演示</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
+#include "gui/files/run_loader.h"
 #include "gui/main_window.h"
 #include "gui/widget_faults.h"
 #include "session/session_thread.h"
@@ -49,6 +50,15 @@ public:
         return *m_window.findChild<ClusterCanvas *>(QStringLiteral("canvas"));
     }
     [[nodiscard]] const ClusterView &view() const { return *canvas().view(); }
+    [[nodiscard]] const Snapshot &shown() const { return m_window.shown(); }
+    /// Opens a scenario, and plays it as fast as possible up to a time.
+    [[nodiscard]] bool arrivesAt(const QString &scenario, Instant time)
+    {
+        auto run = loadWritten(scenario, QStringLiteral("test"));
+        if (run)
+            std::get<NewRun>(run->source.run).playTo = time;
+        return m_window.opener().open(run) && isReady();
+    }
     /// Returns the visible widget of this name, or nullptr.
     [[nodiscard]] QWidget *part(const char *name) const
     {

@@ -3,9 +3,11 @@
 #include "gui/files/lesson_shelf.h"
 #include "gui/keys/keyboard.h"
 #include "gui/main_window.h"
+#include "gui/practice/practice_commands.h"
 #include "session/session_thread.h"
 
 #include <QAction>
+#include <QActionGroup>
 #include <QApplication>
 #include <QFile>
 #include <QLineEdit>
@@ -149,7 +151,7 @@ private Q_SLOTS:
                 QVERIFY2(!entry->shortcut().isEmpty() || !mnemonicOf(entry->text()).isNull(),
                          qPrintable(entry->text()));
             }
-        QVERIFY2(entries > 30 && entries <= 40, qPrintable(QString::number(entries)));
+        QVERIFY2(entries > 30 && entries <= 43, qPrintable(QString::number(entries)));
     }
 
     /// A letter that is pressed by mistake must not do what nobody has heard of.
@@ -354,7 +356,7 @@ private:
             QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget(), 20'000);
         QCoreApplication::processEvents();
         closeOthers();
-        const bool isChoice = action.actionGroup() != nullptr;
+        const bool isChoice = action.actionGroup() && action.actionGroup()->isExclusive();
         if (action.isCheckable() && !isChoice && action.isChecked() != wasChecked) {
             action.trigger();
             QCoreApplication::processEvents();
@@ -374,9 +376,10 @@ private:
             QTest::keyClick(other, Qt::Key_Escape);
             QTRY_VERIFY2(!isStillThere(other), qPrintable(m_lastOpened));
         }
-        if (auto *line = m_window->findChild<QLineEdit *>(QStringLiteral("paletteLine"));
-            line->isVisible())
-            QTest::keyClick(line, Qt::Key_Escape);
+        for (const char *name : {"paletteLine", "cutTool"})
+            if (auto *tool = m_window->findChild<QWidget *>(QLatin1StringView(name));
+                tool->isVisible())
+                QTest::keyClick(tool, Qt::Key_Escape);
     }
 
     bool isStillThere(QWidget *widget)
@@ -399,6 +402,7 @@ private:
 
     void play(bool on)
     {
+        m_window->practice().leave();
         commands()[CommandId::ToPresent]->trigger();
         QAction *cancel = commands()[CommandId::Cancel];
         if (cancel->isEnabled())

@@ -36,7 +36,8 @@ private Q_SLOTS:
     void arrowsGoToTheNearestThatWay()
     {
         m_desk->press(Qt::Key_Down);
-        QCOMPARE(chosen(), Hit(NodeId{0})); // nothing was chosen: the first
+        QCOMPARE(chosen(), Hit());
+        m_desk->press(Qt::Key_Tab);
         m_desk->press(Qt::Key_Right);
         QCOMPARE(chosen(), Hit(NodeId{1}));
         m_desk->press(Qt::Key_Down);
@@ -51,6 +52,7 @@ private Q_SLOTS:
 
     void pageKeysGoThroughMessagesAsTheyArrive()
     {
+        m_desk->press(Qt::Key_Tab);
         for (const std::uint32_t id : {8U, 9U, 7U, 7U}) {
             m_desk->press(Qt::Key_PageDown);
             QCOMPARE(chosen(), Hit(MessageHit{id}));
@@ -90,6 +92,7 @@ private Q_SLOTS:
 
     void enterDeliversAMessage()
     {
+        m_desk->press(Qt::Key_Tab);
         m_desk->press(Qt::Key_PageDown);
         m_desk->press(Qt::Key_Enter);
         const auto *deliver = m_desk->only<act::Deliver>();
@@ -115,20 +118,24 @@ private Q_SLOTS:
         QVERIFY(joined && joined->up);
     }
 
-    /// It is the window's key for time, but where a ring that keys have moved shows what it is for.
-    void spaceActsOnlyWhereKeysMovedTheRing()
+    void spacePlaysDuringTheNavigation()
     {
         const QSignalSpy played(m_desk->commands[CommandId::PlayPause], &QAction::triggered);
-        m_desk->press(Qt::Key_Space);
-        QCOMPARE(played.size(), 1);
         m_desk->press(Qt::Key_Tab);
         m_desk->press(Qt::Key_Space);
         QCOMPARE(played.size(), 1);
-        QVERIFY(m_desk->only<act::Crash>());
-        m_desk->press(Qt::Key_Escape);
-        m_desk->press(Qt::Key_Space);
-        QCOMPARE(played.size(), 2);
-        QCOMPARE(m_desk->actions.size(), std::size_t{1});
+        QVERIFY(m_desk->actions.empty());
+    }
+
+    void aClickEndsTheNavigationAndTabResumesIt()
+    {
+        m_desk->press(Qt::Key_Tab);
+        m_desk->click(m_desk->at(MessageHit{8}));
+        m_desk->press(Qt::Key_Return);
+        QVERIFY(m_desk->actions.empty());
+        m_desk->press(Qt::Key_Tab);
+        m_desk->press(Qt::Key_Return);
+        QVERIFY(m_desk->only<act::Deliver>());
     }
 
     /// What a click has chosen has a ring too, and Space plays all the same.
@@ -146,6 +153,7 @@ private Q_SLOTS:
 
     void escapeLetsGo()
     {
+        m_desk->press(Qt::Key_Tab);
         m_desk->press(Qt::Key_PageDown);
         m_desk->press(Qt::Key_Escape);
         QCOMPARE(chosen(), Hit());
@@ -160,6 +168,7 @@ private Q_SLOTS:
     }
     void keysOpenTheMenu()
     {
+        m_desk->press(Qt::Key_Tab);
         QFETCH(int, key);
         QFETCH(int, modifiers);
         m_desk->press(Qt::Key_PageDown);

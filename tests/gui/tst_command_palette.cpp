@@ -79,7 +79,7 @@ private Q_SLOTS:
     void findsPanelsAndScenarios()
     {
         QVERIFY(found(QStringLiteral("on disk")).startsWith(QStringLiteral("On disk")));
-        QVERIFY(found(QStringLiteral("walkthrough")).startsWith(QStringLiteral("walkthrough")));
+        QVERIFY(found(QStringLiteral("walkthrough")).startsWith(QStringLiteral("Walkthrough")));
     }
 
     void findsOptionsRulesAndLessons()

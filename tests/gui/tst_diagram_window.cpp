@@ -110,7 +110,7 @@ private Q_SLOTS:
         QVERIFY(!told.filter(QStringLiteral("S2 → S5: RequestVote, term 2")).isEmpty());
         QTest::keyClick(canvas(), Qt::Key_Left);
         QVERIFY(m_window->cursor().isPast());
-        QTest::keyClick(canvas(), Qt::Key_Down);
+        QTest::keyClick(canvas(), Qt::Key_Tab);
         QTest::keyClick(canvas(), Qt::Key_Down);
         QCOMPARE(m_window->selection().chosen(), Hit(S2));
         const QAccessibleInterface *tree = QAccessible::queryAccessibleInterface(canvas());

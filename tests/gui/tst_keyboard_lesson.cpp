@@ -54,7 +54,7 @@ private Q_SLOTS:
         QTest::keyClick(QApplication::activeModalWidget(), Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(view() && view() != before && !QApplication::activeModalWidget(),
                                  20'000);
-        for (int notch = 0; notch < 4; ++notch)
+        for (int notch = 0; notch < 7; ++notch)
             press(Qt::Key_Right, Qt::ControlModifier | Qt::ShiftModifier);
 
         press(Qt::Key_Space);
@@ -69,8 +69,6 @@ private Q_SLOTS:
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("=3"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(view()->clients.front().status.answered == 1, 20'000);
-        canvas()->setFocus(Qt::TabFocusReason); // where Tab leads, however often it takes
-        press(Qt::Key_Escape); // Space is for the time again, not for the server that Tab came to
 
         pauseWithMessagesInFlight();
         if (QTest::currentTestFailed())
@@ -78,6 +76,7 @@ private Q_SLOTS:
         step();
 
         QVERIFY(!view()->inFlight.empty());
+        press(Qt::Key_Tab);
         press(Qt::Key_PageDown);
         const auto message = m_window->selection().message();
         QVERIFY(message);

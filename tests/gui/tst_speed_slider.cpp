@@ -28,14 +28,14 @@ private Q_SLOTS:
         QCOMPARE(slider.speed(), 0.02);
     }
 
-    /// Every place is faster than the one before by a like factor.
-    void isLogarithmic()
+    void goesALittleFasterAndALittleSlower()
     {
         const SpeedSlider slider;
-        for (int i = slider.minimum() + 1; i < slider.maximum(); ++i) {
+        for (int i = slider.value(); i <= slider.value() + 4; ++i) {
             const double factor = SpeedSlider::speedAt(i) / SpeedSlider::speedAt(i - 1);
-            QVERIFY2(factor > 1.9 && factor < 2.6, qPrintable(QString::number(i)));
+            QVERIFY2(factor > 1.1 && factor < 1.51, qPrintable(QString::number(i)));
         }
+        QCOMPARE(SpeedSlider::speedAt(slider.maximum() - 2), 1.0);
     }
 
     void everySpeedHasItsPlace()
@@ -54,7 +54,7 @@ private Q_SLOTS:
         QCOMPARE(chosen.size(), 0);
         QTest::keyClick(&slider, Qt::Key_Right);
         QCOMPARE(chosen.size(), 1);
-        QCOMPARE(chosen.front().front().toDouble(), 2.0);
+        QCOMPARE(chosen.front().front().toDouble(), 10.0);
     }
 
     void aClickGoesToItsPlace()

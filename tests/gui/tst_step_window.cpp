@@ -93,7 +93,7 @@ private Q_SLOTS:
         QTRY_VERIFY(find<QLabel>("whyTitle")->text().contains(u"not committed"));
         stepUntil("The no-op is committed.");
         m_window->session().act(act::Heal{});
-        stepUntil("S3 deletes");
+        stepUntil("deletes \"lost\"");
         QTRY_COMPARE(find<QLabel>("whyTitle")->text(),
                      QStringLiteral("Why did S3 delete entry 2?"));
         QVERIFY(headline().detail.find("never committed") != std::string::npos);

@@ -111,8 +111,8 @@ private:
     {
         QVERIFY(reads("Press Pause and choose Cluster > Partition") && press("Pause"));
         QVERIFY(m_user->choose(QStringLiteral("Cluster > Partition")));
-        QVERIFY(reads("press <kbd>Enter</kbd> to use it. Send x=3, and press Play"));
-        LiteralUser::type(QStringLiteral("\rx=3\r"));
+        QVERIFY(reads("press Cut here. Send x=3, and press Play") && press("Cut here"));
+        LiteralUser::type(QStringLiteral("x=3\r"));
         QVERIFY(press("Play"));
         QVERIFY(reads("two crowns"));
         QVERIFY(sees([this] { return leaders() == 2 && copiesOf("put x 3", true) == 3; }));

@@ -1,6 +1,7 @@
 #include "gui/literal_user.h"
 #include "gui/widgets/message_bar.h"
 
+#include <QDoubleSpinBox>
 #include <QInputMethodEvent>
 #include <QLineEdit>
 #include <QStandardPaths>
@@ -89,6 +90,81 @@ private Q_SLOTS:
         LiteralUser::pressKey(QStringLiteral("Esc"));
         LiteralUser::type(QStringLiteral("x"));
         QCOMPARE(field()->text(), QStringLiteral("x"));
+    }
+
+    void upAndDownRecallCommandsAndKeepTheUnsentText()
+    {
+        LiteralUser::type(QStringLiteral("x=1\rx=2\rx=2\r"));
+        LiteralUser::pressKey(QStringLiteral("Up"));
+        QCOMPARE(field()->text(), u"x=2");
+        LiteralUser::type(QStringLiteral("0\rge"));
+        QStringList seen;
+        for (const char *key : {"Up", "Up", "Up", "Up", "Down", "Down", "Down", "Down"}) {
+            LiteralUser::pressKey(QLatin1StringView(key));
+            seen << field()->text();
+        }
+        QCOMPARE(seen.join(u' '), u"x=20 x=2 x=1 x=1 x=2 x=20 ge ge");
+    }
+
+    void arrowsAndSpaceEditATextAndOtherwiseMoveTime()
+    {
+        LiteralUser::type(QStringLiteral("ab"));
+        LiteralUser::pressKey(QStringLiteral("Left"));
+        LiteralUser::type(QStringLiteral(" "));
+        QCOMPARE(field()->text(), u"a b");
+        field()->clear();
+        LiteralUser::pressKey(QStringLiteral("Right"));
+        LiteralUser::type(QStringLiteral(" "));
+        QCOMPARE(m_triggered.join(u' '), u"NextStep PlayPause");
+    }
+
+    /// A French keyboard needs Shift for the point.
+    void shiftMeansOneEventOnlyWithAClick()
+    {
+        Commands &commands = m_user->window().commands();
+        commands.setShortcut(commands[CommandId::NextStep],
+                             QKeySequence(Qt::SHIFT | Qt::Key_Period));
+        QWindow *window = m_user->window().windowHandle();
+        const QPoint step = m_user->part("stepButton")->mapTo(&m_user->window(), QPoint(12, 12));
+        QTest::mouseClick(window, Qt::LeftButton, Qt::ShiftModifier, step);
+        QTest::keyClick(window, Qt::Key_Period, Qt::ShiftModifier);
+        QCOMPARE(m_triggered.join(u' '), u"Step NextStep");
+    }
+
+    void enterAppliesANumberAndEscapeDropsIt()
+    {
+        m_user->window().commands()[CommandId::ShowTiming]->trigger();
+        auto *box = qobject_cast<QDoubleSpinBox *>(m_user->part("heartbeatBox"));
+        for (const char *typed : {"20 ms\rx=1", "30\x1by=2", "z=3"}) {
+            box->setFocus();
+            box->selectAll();
+            LiteralUser::type(QLatin1StringView(typed));
+            QCOMPARE(box->value(), 20);
+        }
+        QCOMPARE(field()->text(), u"x=1y=2z=3");
+        QTRY_COMPARE(m_user->shown().lastAct, u"set heartbeat=20ms");
+    }
+
+    void noPanelTakesTheLetterOfAMenu()
+    {
+        const MainWindow &window = m_user->window();
+        for (const QAction *menu : window.menuBar()->actions())
+            for (const auto *part : window.centralWidget()->findChildren<QWidget *>()) {
+                const QString text = part->property("text").toString();
+                const QKeySequence key = QKeySequence::mnemonic(text);
+                QVERIFY2(key.isEmpty() || key != QKeySequence::mnemonic(menu->text()),
+                         qPrintable(text));
+            }
+    }
+
+    void theBlankKeyOfARemoteDoesNothing()
+    {
+        LiteralUser::pressKey(QStringLiteral("F5"));
+        QVERIFY(m_user->isReady());
+        LiteralUser::type(QStringLiteral("bb.."));
+        QCOMPARE(m_triggered.join(u' '), u"Present");
+        LiteralUser::type(QStringLiteral("bob=1.5"));
+        QCOMPARE(field()->text(), u"bob=1.5");
     }
 
     void anInputMethodWritesIntoTheField()

@@ -173,6 +173,8 @@ private Q_SLOTS:
 
         const NodeId first = view()->leader()->id;
         run("CrashLeader");
+        QVERIFY(
+            find<MessageBar>("messageBar")->text().contains(u"your action takes effect at about"));
         EVENTUALLY(!m_window->shown().past && !view()->server(first)->up);
         run("NextStep");
         EVENTUALLY(live.aheadFrom && rests());

@@ -154,29 +154,55 @@ private Q_SLOTS:
         QVERIFY(withText > 100);
     }
 
-    void noPortCoversAMessage()
+    void noPortGivesWayToAMessage()
     {
         StageRun run(5, 3);
         StageContent content;
         content.marks.real.ports = {41001, 41002, 41003, 41004, 41005};
-        int ports = 0;
+        QList<QRectF> first;
         for (std::size_t millis = 0; millis < 400; ++millis) {
             if (millis % 25 == 0)
                 run.act(act::Submit{Names::clientId(millis / 25 % 3), "hello world",
                                     Names::serverId(millis / 25 % 5)});
             run.run(1);
-            const ClusterView view = run.view();
-            const DrawnStage stage = drawnStageOf(view, content);
-            const std::vector<MessagePlace> messages = placeMessages(stage.circle, view, view.now);
-            for (const Ink &ink : stage.inks) {
-                if (!ink.text.startsWith(u":41"))
-                    continue;
-                ++ports;
-                for (const MessagePlace &message : messages)
-                    QVERIFY(!message.figure.touches(TurnedBox::of(ink.box.adjusted(2, 2, -2, -2))));
-            }
+            QList<QRectF> ports;
+            for (const Ink &ink : drawnStageOf(run.view(), content).inks)
+                if (ink.text.startsWith(u":41"))
+                    ports << ink.box;
+            if (millis == 0)
+                first = ports;
+            QCOMPARE(ports, first);
         }
-        QVERIFY(ports > 400 * 4);
+        QCOMPARE(first.size(), 5);
+    }
+
+    void aShortLogDoesNotFoldWithoutGain()
+    {
+        StageRun run(3, 1);
+        run.run(400);
+        for (const char *command : {"three", "five"})
+            run.act(act::Propose{run.view().leader()->id, command});
+        for (int width = 250; width < 700; width += 5) {
+            const LogTable table = logTableOf(3, QRectF(0, 0, width, 250), 14, 20, {});
+            const LogColumns columns(table, run.view(), {});
+            QVERIFY2(!columns.isFolded(), qPrintable(QString::number(width)));
+        }
+    }
+
+    void aCommandInHebrewDoesNotTurnItsSentenceRound()
+    {
+        const auto beginningOfLine = [](const QString &text) {
+            QImage image(30, 30, QImage::Format_RGB32);
+            image.fill(Qt::white);
+            QPainter painter(&image);
+            Paragraph line;
+            line.set(text, Theme::light().font(20), {600, 30});
+            line.draw(painter, {}, Qt::black);
+            painter.end();
+            return image;
+        };
+        QCOMPARE(beginningOfLine(QStringLiteral("\"שלום\" is committed.")),
+                 beginningOfLine(QStringLiteral("\"שלום\" waits for a majority.")));
     }
 
     void noPortTouchesASignOfItsServer()

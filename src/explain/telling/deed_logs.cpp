@@ -73,8 +73,6 @@ std::string DeedTeller::reasonOf(const fact::Committed &commit) const
         return phrase("News", "It logs its version and its members' addresses.");
     if (m_step.find<fact::Yielded>() != nullptr)
         return phrase("News", "%1 is no voter now, and steps down.").arg(doer());
-    if (const auto *next = m_step.find<fact::Appended>(); next && commit.members.empty())
-        return phrase("News", "So %1 appends %2.").arg(doer(), nounOf(next->entry));
     if (!commit.members.empty())
         return phrase("News", "The voters are %1.").arg(names(commit.members));
     if (commit.hasOlder && commit.countedTerm == commit.term)
@@ -88,6 +86,9 @@ std::string DeedTeller::reasonOf(const fact::Committed &commit) const
     if (!commit.down.empty() && (commit.down & commit.counted).empty()
         && commit.quorum.newVoters.empty())
         return phrase("News", "%1 are enough, even with %2 down.").arg(count, names(commit.down));
+    if (m_step.find<fact::Appended>() != nullptr) // after the joint configuration
+        return followedBy(phrase("News", "%1 confirmed it.").arg(count),
+                          phrase("News", "The new one follows."));
     const bool isWritten = commit.isInLedger && !m_how.isLedgerBehind && teaches();
     return followedBy(phrase("News", "%1 confirmed it.").arg(count),
                       isWritten ? phrase("News", "It is in leader_logs.db.") : std::string());

@@ -112,7 +112,7 @@ QMenu *FileCommands::builtInScenarios()
     auto *menu = new QMenu(tr("Open a &built-in scenario"), m_window);
     menu->setObjectName(QStringLiteral("menuScenarios"));
     const std::pair<const char *, QString> scenarios[] = {
-        {"walkthrough", tr("A walk through Raft")},
+        {"walkthrough", tr("Walkthrough of Raft")},
         {"partition", tr("A partition")},
         {"split-vote", tr("A split vote")},
         {"lossy", tr("A network that drops messages")},

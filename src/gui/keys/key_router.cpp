@@ -215,8 +215,10 @@ bool KeyRouter::eventFilter(QObject *watched, QEvent *event)
     switch (event->type()) {
     case QEvent::ShortcutOverride:
     case QEvent::KeyPress: { // they come again for each parent of the widget that ignores them
-        QWidget *focus = m_window->focusWidget() != nullptr ? m_window->focusWidget() : m_window;
-        return watched == focus && takeKey(*static_cast<QKeyEvent *>(event), focus);
+        QWidget *receiver = widget();
+        const QWidget *focus = m_window->focusWidget();
+        return receiver != nullptr && (receiver == focus || !receiver->isAncestorOf(focus))
+               && takeKey(*static_cast<QKeyEvent *>(event), receiver);
     }
     case QEvent::MouseButtonPress:
         m_isKeyboardInUse = false;

@@ -385,17 +385,23 @@ void TimeCursor::pause()
     Q_EMIT moved();
 }
 
-/// The live run stops at those violations that it has not told yet.
+/// The live run stops at those violations that it has not told yet, and a lesson stops at its page.
 std::optional<StoryPlace> TimeCursor::comingViolation() const
 {
-    const auto next = m_hasViolations ? violationAfter(m_timeline, m_clock.steps()) : std::nullopt;
+    if (!m_hasViolations || m_headsFor)
+        return std::nullopt;
+    const auto next = violationAfter(m_timeline, m_clock.steps());
     return next && next->steps <= m_stepsOfPresent ? next : std::nullopt;
 }
 
 void TimeCursor::stopAt(StoryPlace violation)
 {
+    constexpr Duration kOverrun = Duration::millis(5); // of a live run at a constant speed
     m_timer.stop();
-    showPage(violation.point());
+    if (m_now - violation.at <= kOverrun)
+        toPresent();
+    else
+        jumpTo(violation);
 }
 
 void TimeCursor::advance()
