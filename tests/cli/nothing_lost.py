@@ -242,12 +242,40 @@ class NothingLost(unittest.TestCase):
         sql("d/node-S1.db", "CREATE UNIQUE INDEX one ON log(log_index > 3) WHERE log_index > 3")
         self.follow_way_out("d/node-S1.db")
 
-    def test_a_closed_ledger_is_read_without_files_beside_it(self) -> None:
+    def test_a_closed_ledger_is_read_where_nothing_can_be_written(self) -> None:
         sent = self.leave_run(1)
-        os.mkdir("d/leader_logs.db-shm")  # as on a read-only drive, also for root
-        with contextlib.closing(sqlite3.connect("file:d/leader_logs.db?mode=ro", uri=True)) as tool:
-            self.assertEqual(tool.execute("SELECT max(command) FROM commits").fetchall(), [tuple(sent)])
-        self.assertFalse(Path("d/leader_logs.db-wal").exists())
+        self.assertNotEqual(run("serve", "--nodes", "2", "--data", "d", "--resume", lines="end\n").returncode, 0)
+        self.addCleanup(os.chmod, "d", 0o700)
+        os.chmod(".", 0o755)
+        subprocess.run(["chmod", "-R", "a=rX", "d"], check=True)
+        if os.geteuid() == 0:  # root may write everywhere
+            os.seteuid(65534)
+            self.addCleanup(os.seteuid, 0)
+        self.assertEqual(commands_in("d/leader_logs.db"), sent)
+
+    def test_a_reader_of_a_closed_ledger_does_not_stop_the_next_run(self) -> None:
+        sent = self.leave_run(3)
+        with contextlib.closing(sqlite3.connect("d/leader_logs.db")) as tool:
+            cursor = tool.execute("SELECT * FROM commits")
+            cursor.fetchone()
+            done = resume('run until leader\npropose leader "more"\nrun 1s\n')
+            self.assertEqual((done.returncode, done.stderr), (0, ""))
+            self.assertEqual(commands_in("d/leader_logs.db"), [*sent, "more"])
+
+    def test_a_reader_that_holds_up_a_ledger_without_a_log_is_named(self) -> None:
+        for edit in "", "UPDATE commits SET command = 'mine' WHERE log_index = 2":
+            shutil.rmtree("d", ignore_errors=True)
+            shutil.copytree(RELEASED / "d0e1840a/closed", "d")
+            sql("d/leader_logs.db", edit)
+            with contextlib.closing(sqlite3.connect("d/leader_logs.db")) as tool:
+                cursor = tool.execute("SELECT * FROM commits")
+                cursor.fetchone()
+                done = resume()
+                self.assertEqual(done.returncode, 4)
+                self.assertIn("another program is reading it", done.stderr)
+                cursor.close()
+                self.assertEqual(resume().returncode, 0)
+            self.assertEqual(commands_in("d/leader_logs.db"), ["first", "second"])
 
     def test_a_copy_of_an_open_folder_is_free(self) -> None:
         self.serve()

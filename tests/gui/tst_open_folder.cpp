@@ -10,6 +10,7 @@
 #include <QProcess>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTest>
@@ -161,6 +162,36 @@ private Q_SLOTS:
         Q_EMIT field->returnPressed();
         play();
         QTRY_VERIFY(commitsOf(live().ledgerFile).contains(u"put y 7"));
+    }
+
+    static void commitsUnderAnOpenReader_data()
+    {
+        QTest::addColumn<QString>("way");
+        QTest::newRow("the record") << "flag";
+        QTest::newRow("a new run") << "resume";
+    }
+    void commitsUnderAnOpenReader()
+    {
+        QFETCH(const QString, way);
+        const ReleasedFolder copy(QStringLiteral("d0e1840a"), QStringLiteral("closed"));
+        open(QStringLiteral("flag"), copy.path());
+        const QString ledger = live().ledgerFile;
+        close();
+        QVERIFY(QFile::exists(ledger + QStringLiteral("-wal")));
+
+        const auto removal = qScopeGuard([&] { QSqlDatabase::removeDatabase(ledger); });
+        QSqlDatabase reader = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), ledger);
+        reader.setDatabaseName(ledger);
+        QVERIFY(reader.open());
+        QSqlQuery cursor(QStringLiteral("SELECT * FROM commits"), reader);
+        QVERIFY(cursor.next());
+        open(way, copy.path());
+        auto *field = m_window->findChild<QLineEdit *>(QStringLiteral("submitEdit"));
+        field->setText(QStringLiteral("y=7"));
+        Q_EMIT field->returnPressed();
+        play();
+        QTRY_VERIFY(commitsOf(ledger).contains(u"put y 7"));
+        close();
     }
 
     static void theSuccessorOfAnUnplayedRunStays_data()

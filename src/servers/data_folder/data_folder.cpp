@@ -61,11 +61,9 @@ DataFolder::~DataFolder()
 {
     if (m_temporary && m_temporary->isValid())
         removeFolder(m_temporary->path()); // the window may be reading a file
-    if (!m_isWritten || !m_lock || !FileStamp::of(m_directory.lockFile()).isSameFile(m_lockStamp))
-        return;
-    if (const auto owner = Database::ownerOf(m_directory.ledgerFile());
-        owner && owner->cluster == m_cluster)
-        Database::leaveWriteAheadLog(m_directory.ledgerFile());
+    if ((m_isWritten || m_hadEmptyLog) && m_lock
+        && FileStamp::of(m_directory.lockFile()).isSameFile(m_lockStamp))
+        Database::leaveEmptyLog(m_directory.ledgerFile());
 }
 
 bool DataFolder::isFree(const QString &path)
@@ -103,6 +101,7 @@ Result<std::unique_ptr<DataFolder>> DataFolder::open(const QString &path, bool r
                              .arg(name));
     if (auto locked = folder->lock(name); !locked)
         return locked.error();
+    folder->m_hadEmptyLog = resume && Database::hasEmptyLog(folder->m_directory.ledgerFile());
     QStringList there = QDir(absolute).entryList(QDir::AllEntries | QDir::Hidden | QDir::System
                                                  | QDir::NoDotAndDotDot);
     there.removeAll(RunDirectory::lockName());

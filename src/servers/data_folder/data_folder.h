@@ -69,6 +69,7 @@ private:
     std::vector<StoredRun::Lost> m_lost;
     FileChange m_ledgerChange = FileChange::None;
     bool m_isWritten = false;
+    bool m_hadEmptyLog = false; ///< the ledger, when the folder was opened
     QStringList m_notes;
     std::vector<act::Disk> m_disks;
     std::optional<QTemporaryDir> m_temporary;

@@ -249,6 +249,8 @@ Result<Done> Database::useWriteAheadLog()
         return Done{};
     const QSqlError why = query.lastError();
     query = QSqlQuery();
+    if (!isSet && codeOf(why) == SqliteCode::Busy && !isLocked(m_file))
+        return heldByReader();
     if (!mayLackSharedMemory(why) || !useRollbackJournal())
         return error(why);
     query = QSqlQuery(m_database);
@@ -298,7 +300,9 @@ Result<Done> Database::createSchema(const FileKind &kind, FileUse use)
             return done;
     for (const QString &index : indexes)
         (void)run(index); // its table or column may be gone
-    return run(QStringLiteral("COMMIT"));
+    QSqlQuery last = prepared(QStringLiteral("COMMIT"));
+    const auto done = run(last);
+    return codeOf(last.lastError()) == SqliteCode::Busy ? heldByReader() : done;
 }
 
 Result<Done> Database::checkKind(const FileKind &kind, qint64 applicationId) const

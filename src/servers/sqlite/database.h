@@ -115,9 +115,10 @@ public:
     [[nodiscard]] static std::optional<FileOwner> ownerOf(const QString &file);
     /// True if a file has tables, views or indexes that its kind has not, or cannot be read.
     [[nodiscard]] static bool hasAdditions(const QString &file, const FileKind &kind);
-    /// Makes a closed file readable where nothing can be created beside it. Does nothing while
-    /// another program has it open.
-    static void leaveWriteAheadLog(const QString &file);
+    /// Leaves an empty write-ahead log and its index beside a closed file. SQLite needs them to
+    /// read it where nothing can be created.
+    static void leaveEmptyLog(const QString &file);
+    [[nodiscard]] static bool hasEmptyLog(const QString &file);
 
     // database_watch.cpp
 
@@ -146,6 +147,9 @@ private:
     [[nodiscard]] Result<Done> setUp(Durability durability, const FileKind &kind,
                                      IfMissing ifMissing, FileUse use);
     [[nodiscard]] static QSqlError tryWriting(const QString &file, int patienceMillis);
+    /// Such a connection creates the write-ahead log like any other, but never deletes it.
+    void setReadOnly();
+    [[nodiscard]] Error heldByReader() const;
     void beginWatch();
     [[nodiscard]] qint64 dataVersion();
     [[nodiscard]] Result<Done> checkContent() const;

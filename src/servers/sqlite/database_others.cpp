@@ -14,13 +14,22 @@ QString tableListOf(const FileKind &kind)
     return QStringLiteral("('owner', '%1')").arg(kind.tables.join(QStringLiteral("', '")));
 }
 
+/// Beside an empty file, SQLite deletes the write-ahead log.
+bool isSafeToOpen(const QString &file)
+{
+    const QFileInfo info(file);
+    return !info.isSymLink() && info.isFile() && info.size() > 0;
+}
+
 } // namespace
 
 QVariantList Database::peek(const QString &file, const QString &statement, int columns)
 {
-    if (const QFileInfo info(file); info.isSymLink() || !info.isFile() || info.size() == 0)
-        return {}; // beside an empty file, SQLite deletes the write-ahead log
+    if (!isSafeToOpen(file))
+        return {};
     Database database(file, {}, {});
+    if (hasEmptyLog(file))
+        database.setReadOnly();
     database.m_database.open(); // or the query fails
     database.setPatience(kShortLock);
     QSqlQuery query(database.m_database);
@@ -46,9 +55,33 @@ bool Database::hasAdditions(const QString &file, const FileKind &kind)
     return QFileInfo(file).size() > 0 && peek(file, count).value(0, 1).toInt() > 0;
 }
 
-void Database::leaveWriteAheadLog(const QString &file)
+void Database::setReadOnly()
 {
-    (void)peek(file, QStringLiteral("PRAGMA journal_mode=DELETE"));
+    m_database.setConnectOptions(
+        QStringLiteral("QSQLITE_OPEN_READONLY;QSQLITE_BUSY_TIMEOUT=%1").arg(kShortLock.count()));
+}
+
+bool Database::hasEmptyLog(const QString &file)
+{
+    const QFileInfo log(file + QStringLiteral("-wal"));
+    return log.isFile() && log.size() == 0;
+}
+
+void Database::leaveEmptyLog(const QString &file)
+{
+    if (!isSafeToOpen(file))
+        return;
+    Database database(file, {}, {});
+    database.setReadOnly();
+    if (database.m_database.open())
+        (void)database.value(QStringLiteral("SELECT count(*) FROM sqlite_master"));
+}
+
+/// Only a file without a write-ahead log can be, as version 0.6.0 has left its ledgers.
+Error Database::heldByReader() const
+{
+    return error(QStringLiteral("another program is reading it"),
+                 QStringLiteral("End the query or transaction in that program, or close it"));
 }
 
 QStringList Database::texts(const QString &statement, std::initializer_list<QVariant> values) const
