@@ -1,5 +1,8 @@
 cmake_minimum_required(VERSION 3.25)
 
+include(packaging/cmake/folder_name.cmake)
+flotilla_check_folder("${CMAKE_SOURCE_DIR}")
+
 # The first macOS whose library writes floating-point numbers with std::to_chars.
 set(CMAKE_OSX_DEPLOYMENT_TARGET "13.3" CACHE STRING "The oldest macOS that the programs run on")
 
@@ -49,6 +52,9 @@ list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c\\+\\+(/|$)"
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     set(CMAKE_CXX_COMPILER_LAUNCHER "${CCACHE}")
+    if(CMAKE_HOST_UNIX)
+        list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER /bin/sh "${CMAKE_SOURCE_DIR}/packaging/cmake/cached.sh")
+    endif()
 endif()
 
 # With CMAKE_UNITY_BUILD, a target is one unit, unless src/CMakeLists.txt divides it by folder.

@@ -133,9 +133,18 @@ may_fetch() { # question
     [[ $answer == [yY1]* ]]
 }
 
+is_git_bash() { [ "$manager" = none ] && [[ $(uname -s) =~ ^(MINGW|MSYS|CYGWIN) ]]; }
+
 name_the_way_out() {
     if [ "$manager" = msys2 ]; then
         say 'MSYS2 could not install them. Check the network, run "pacman -Syu" twice in its shell, and try again.'
+    elif is_git_bash && can_use_conda; then
+        local script=packaging/run.ps1
+        [ "$purpose" != tests ] || script=tests/run.ps1
+        say "This shell cannot install them, but Flotilla's script for Windows can. In Flotilla's folder, run:"
+        say "    powershell -ExecutionPolicy Bypass -File $script"
+    elif is_git_bash; then
+        say "Install them with Qt's own installer, add them to the PATH, and run this command again."
     elif [ "$manager" = none ] && is_mac_for_homebrew; then
         say "Flotilla can install them with Homebrew, which is not in the PATH. This line installs it:"
         # shellcheck disable=SC2016 # for the user's shell
@@ -193,7 +202,7 @@ get_required() {
         say 'The compiler comes first: run "xcode-select --install", and then this command again.'
         exit 1
     fi
-    if can_use_conda && [ "$manager" != msys2 ] && find_conda >/dev/null; then
+    if can_use_conda && [ "$manager" != msys2 ] && ! is_git_bash && find_conda >/dev/null; then
         install_from_system || fetch_build_tools
     elif ! install_from_system; then
         name_the_way_out

@@ -3,14 +3,15 @@
 
 find_package(Qt6 6.4.2 REQUIRED COMPONENTS Core LinguistTools)
 
-add_library(flotilla_texts OBJECT resources.qrc)
-add_library(flotilla_resources OBJECT flotilla.qrc)
-target_link_libraries(flotilla_texts PRIVATE Qt6::Core)
-target_link_libraries(flotilla_resources PRIVATE Qt6::Core)
 # The first format knows no times, so the same files give the same bytes. Not every Qt reads zstd.
 set(rcc_options --format-version 1 --no-zstd)
-set_target_properties(flotilla_texts flotilla_resources PROPERTIES AUTORCC ON
-    AUTORCC_OPTIONS "${rcc_options}")
+# AUTORCC would not quote its command, and so fail in a folder such as "flotilla (1)".
+qt_add_resources(text_sources resources.qrc OPTIONS ${rcc_options})
+qt_add_resources(resource_sources flotilla.qrc OPTIONS ${rcc_options})
+add_library(flotilla_texts OBJECT ${text_sources})
+add_library(flotilla_resources OBJECT ${resource_sources})
+target_link_libraries(flotilla_texts PRIVATE Qt6::Core)
+target_link_libraries(flotilla_resources PRIVATE Qt6::Core)
 
 flotilla_glob(pictures docs/pictures RECURSE *.png)
 qt_add_resources(flotilla_resources pictures PREFIX /flotilla

@@ -131,6 +131,11 @@ function(choose_qt variable)
         string(APPEND failures "\n    ${qt}\n        ${cause}")
     endforeach()
     file(REMOVE "${build}/CMakeCache.txt") # the next call would find the same Qt there
+    if(failures MATCHES "error:[^\n]*ranges")
+        message("Flotilla needs std::ranges of C++20, which the library of ${compiler} lacks. Name a newer compiler \
+in CXX. On macOS, install Xcode 14.3 or later, or its command line tools. All messages are in ${build}/probe.log.")
+        return()
+    endif()
     message("No Qt works with ${compiler}. These were tried:${failures}
 All messages are in ${build}/probe.log.
 Name another Qt in CMAKE_PREFIX_PATH, or another compiler in CXX. If a Qt above is not the system's, take it out of \
@@ -147,12 +152,8 @@ foreach(index RANGE ${CMAKE_ARGC})
     endif()
 endforeach()
 
-set(parts "${root};end") # in a list, a bracket without its partner hides the separator
-list(LENGTH parts count)
-if(NOT count EQUAL 2 OR root MATCHES ";")
-    message(FATAL_ERROR "CMake cannot build in ${root}, since that path has a semicolon or a bracket without its \
-partner. Rename the folder, and run this command again.")
-endif()
+include("${here}/folder_name.cmake")
+flotilla_check_folder("${root}")
 
 set(keeps_cache OFF)
 read_cache()
@@ -170,6 +171,10 @@ if(NOT keeps_cache)
         options_for_qt(anew "${qt}")
     endif()
     list(APPEND anew --fresh)
+    if(root MATCHES "['`*?]") # Ninja 1.11 splits the paths of headers there
+        message("The path ${root} has the character ${CMAKE_MATCH_0}. If each start compiles everything again, rename \
+the folder.")
+    endif()
 endif()
 
 set(quiet "")

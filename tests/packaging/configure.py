@@ -64,12 +64,15 @@ class Configure(unittest.TestCase):
         for name in own_files:
             (self.tree / name).parent.mkdir(exist_ok=True)
             (self.tree / name).write_text("mine", encoding="utf-8")
-        self.tree = self.tree.parent.rename(self.home / "Zoë's [old] courses") / "flotilla"
+        self.tree = self.tree.parent.rename(self.home / "Zoë's [old] courses (1)") / "flotilla"
         self.assertEqual(self.configure(QT, tests="ON"), 0, self.said)
         self.assertIn(f"CMAKE_HOME_DIRECTORY:INTERNAL={self.tree}\n", self.made("CMakeCache.txt"))
         self.assertIn("FLOTILLA_JOB_KIND:INTERNAL=large_build\n", self.made("CMakeCache.txt"))
         self.assertIn("formats/tst_parser", self.made("tests/CTestTestfile.cmake"))
         self.assertEqual([(self.tree / name).read_text(encoding="utf-8") for name in own_files], ["mine", "mine"])
+        built = subprocess.run([NINJA, "-C", self.tree / "build/quick", "flotilla_texts"],
+                               text=True, capture_output=True, check=False)
+        self.assertEqual(built.returncode, 0, built.stdout)
 
     def test_without_a_fit_qt_it_says_which_were_tried(self) -> None:
         self.assertEqual(self.configure(self.unfit), 1)
@@ -77,9 +80,11 @@ class Configure(unittest.TestCase):
         self.assertFalse((self.tree / "build/quick/build.ninja").exists())
 
     def test_a_path_that_cmake_cannot_handle_is_named(self) -> None:
-        self.tree = self.tree.parent.rename(self.home / "Courses [2027") / "flotilla"
-        self.assertEqual(self.configure(QT), 1)
-        self.assertIn("Rename the folder", " ".join(self.said.split()))
+        for name, fault in ("Courses [2027", "its partner"), ("R&D", "character &"), ("C#", "character #"):
+            self.tree = self.tree.parent.rename(self.home / name) / "flotilla"
+            self.assertEqual(self.configure(QT), 1)
+            self.assertIn(f"{fault}. Rename the folder", " ".join(self.said.split()))
+            self.assertFalse((self.tree / "build").exists())
 
 
 if __name__ == "__main__":

@@ -190,6 +190,13 @@ class Others(System):
         self.assertEqual(self.deps("MINGW64_NT-10.0"), 1)
         self.assertIn("pacman -Syu", self.said)
 
+    def test_git_bash_is_led_to_the_powershell_script(self) -> None:
+        self.environment["MSYSTEM"] = "MINGW64"
+        for purpose, script in ("build", "packaging/run.ps1"), ("tests", "tests/run.ps1"):
+            self.assertEqual(self.deps("MINGW64_NT-10.0", purpose), 1)
+            self.assertIn(f"powershell -ExecutionPolicy Bypass -File {script}\n", self.said)
+            self.assertNotIn("Miniforge", self.said)
+
     def test_the_plain_shell_of_msys2_is_told_the_right_one(self) -> None:
         self.stand_in(self.bin / "pacman", PACMAN)
         self.environment["MSYSTEM"] = "MSYS"

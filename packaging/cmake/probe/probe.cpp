@@ -3,6 +3,7 @@
 #include <QGuiApplication>
 #include <QSqlDatabase>
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 
@@ -27,7 +28,8 @@ int main(int argc, char **argv)
         return 0;
     }
     const QCoreApplication app(argc, argv);
-    if (QSqlDatabase::isDriverAvailable(QStringLiteral("QSQLITE")))
+    // The library of Xcode 14.2 lacks these algorithms, which Flotilla uses everywhere.
+    if (std::ranges::count(QSqlDatabase::drivers(), QStringLiteral("QSQLITE")) > 0)
         return 0;
     std::fputs("error: it has no driver for SQLite\n", stderr);
     return 1;
