@@ -1,5 +1,6 @@
 #include "formats/scenario/parser.h"
 
+#include "formats/scenario/guessed_line.h"
 #include "formats/scenario/lexer_tidy.h"
 #include "formats/scenario/nearest.h"
 
@@ -20,9 +21,11 @@ constexpr qsizetype kLongestTidied = 4000;
 QString told(const QString &word)
 {
     constexpr qsizetype kShown = 60;
-    if (word.size() <= kShown)
-        return QStringLiteral("\"%1\"").arg(word);
-    return QStringLiteral("\"%1…\"").arg(word.left(kShown));
+    const bool hasQuotes = word.size() > 1 && word.startsWith(u'"') && word.endsWith(u'"');
+    const QString bare = hasQuotes ? word.sliced(1, word.size() - 2) : word;
+    if (bare.size() <= kShown)
+        return QStringLiteral("\"%1\"").arg(bare);
+    return QStringLiteral("\"%1…\"").arg(bare.left(kShown));
 }
 
 Error errorAt(const QString &fileName, int line, int column, const QString &text)
@@ -64,7 +67,11 @@ Result<std::optional<Statement>> Parser::read(const QString &text, int number)
         return std::optional<Statement>(); // it is blank
     if (!reading) {
         takeBack();
-        return errorAt(m_fileName, number, m_complaint->column, m_complaint->text);
+        const auto isGood = [this](const QString &other) { return Parser(*this).read(other, 1).ok(); };
+        const QString advice =
+            text.size() <= kLongestTidied ? adviceForGuess(text, m_names, isGood) : QString();
+        return errorAt(m_fileName, number, m_complaint->column,
+                       advice.isEmpty() ? m_complaint->text : advice);
     }
     if (const auto *until = std::get_if<line::RunUntil>(&*reading))
         m_measures.insert(until->measure);

@@ -46,6 +46,9 @@ std::optional<NodeId> Parser::named(const Value &value, const std::vector<NodeId
             m_usesDoubtfulName = m_usesDoubtfulName || m_doubtfulNames.contains(name);
             return id;
         }
+        if (value.text == u'"' + name + u'"')
+            return complain(value.column,
+                            QStringLiteral("a name has no quotes: write %1").arg(name));
         known.append(name);
     }
     if (known.isEmpty())

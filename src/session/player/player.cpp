@@ -54,6 +54,30 @@ Result<ActionResult> applyAndWarn(Backend &backend, const Action &action)
     return backend.apply(action);
 }
 
+/// Returns the error for `restart leader`, with the line that restarts the servers that are down.
+Error restartOfLeaderRefused(const ClusterState &state)
+{
+    std::string down;
+    for (const ServerView &server : state.servers)
+        if (!server.up)
+            down += ' ' + server.name;
+    if (down.empty())
+        return {"no server is down; crash one first, and then write \"restart all\"", Fault::Refused};
+    return {"a server that is down is no longer the leader. Write: restart" + down, Fault::Refused};
+}
+
+/// True if the servers that are up are no majority, in the configuration of any server.
+bool isMajorityDown(const ClusterState &state)
+{
+    const NodeSet up = NodeSet::first(state.servers.size()).where([&](NodeId id) {
+        return state.servers[id.value].up;
+    });
+    return up.size() < state.servers.size()
+           && std::ranges::none_of(state.servers, [&](const ServerView &server) {
+                  return isMajorityOf(server.members, up);
+              });
+}
+
 bool isBusy(const Backend &backend)
 {
     return backend.phase() == Backend::Phase::Busy;
@@ -170,7 +194,12 @@ Result<ActionResult> Player::apply(Backend &backend, const line::Do &what)
 {
     if (!what.leader)
         return applyAndWarn(backend, what.action);
+    if (std::holds_alternative<act::Restart>(what.action))
+        return restartOfLeaderRefused(backend.state());
     const ServerView *leader = findLeader(backend.state(), *what.leader);
+    if (!leader && isMajorityDown(backend.state()))
+        return lineRefused(QStringLiteral("there is no leader, and too many servers are down; write "
+                                          "\"restart all\" and \"run until leader\" first"));
     if (!leader || leader->id.value >= what.byLeader.size())
         return lineRefused(
             what.leader->term
