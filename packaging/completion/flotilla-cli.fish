@@ -30,6 +30,7 @@ complete -c flotilla-cli -n $cluster -l quiet
 set -l run '__fish_seen_subcommand_from run'
 complete -c flotilla-cli -n $run -l seeds -x
 complete -c flotilla-cli -n $run -l story
+complete -c flotilla-cli -n $run -l explain
 complete -c flotilla-cli -n $run -l json
 complete -c flotilla-cli -n $run -l csv
 complete -c flotilla-cli -n $run -l plot -r
@@ -42,6 +43,7 @@ for option in data trace
     complete -c flotilla-cli -n $serve -l $option -r
 end
 complete -c flotilla-cli -n $serve -l resume
+complete -c flotilla-cli -n $serve -l story
 
 set -l render '__fish_seen_subcommand_from render'
 for option in at from to size scale pace fps seed

@@ -25,9 +25,9 @@ _flotilla_cli() {
             words="run drive serve client render check explore recorder repeat etcd watch question grade sheet situation bench --help --version"
         else
             case ${COMP_WORDS[1]} in
-            run) words="$cluster --story --seeds --json --csv --plot" ;;
+            run) words="$cluster --story --explain --seeds --json --csv --plot" ;;
             drive) words=$cluster ;;
-            serve) words="--nodes --port --speed --data --resume --seed --trace --help" ;;
+            serve) words="--nodes --port --speed --data --resume --seed --trace --story --help" ;;
             render) words="--at --from --to --out --size --scale --theme --view --pace --fps --seed --help" ;;
             check) words="--together --json --help" ;;
             explore) words="--seeds --profile --rule --servers --features --disk --flush --hours --shortest --terms --entries --late --memory --json --out --quiet --help" ;;

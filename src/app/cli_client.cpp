@@ -20,6 +20,10 @@ namespace {
 QString help()
 {
     return QStringLiteral(
+        "Examples, while flotilla-cli serve takes clients at 127.0.0.1:7001:\n"
+        "  flotilla-cli client 127.0.0.1:7001 hello\n"
+        "  flotilla-cli client 127.0.0.1:7001 \"put x 1\"\n"
+        "  flotilla-cli client 127.0.0.1:7001 \"get x\"\n\n"
         "Usage: flotilla-cli client HOST:PORT [\"TEXT\"|-]\n\n"
         "Sends commands to a cluster that flotilla-cli serve runs on this machine, and prints the\n"
         "results. The command is TEXT, or each line of standard input. Use the port of any "
@@ -57,6 +61,7 @@ public:
     explicit ClientSession(const QString &where, quint16 port) : m_where(where), m_client(port)
     {
         QObject::connect(&m_client, &OutsideClient::joined, &m_loop, [this] {
+            m_hasJoined = true;
             m_isNewSession = m_open.has_value();
             if (!m_open)
                 m_loop.quit();
@@ -116,7 +121,11 @@ public:
         if (m_open)
             err << "Whether " << QString::fromStdString(commandWords(*m_open))
                 << " was applied is unknown. ";
-        err << "Check that flotilla-cli serve is running with this port.\n";
+        err << "Check that flotilla-cli serve is running with this port.";
+        if (!m_hasJoined)
+            err << " The ports on the window's stage are for servers only. To open ports for "
+                   "clients, search for \"Accept external clients\" in Help > Ask or find.";
+        err << '\n';
         return 4;
     }
 
@@ -147,6 +156,7 @@ private:
     OutsideClient m_client;
     std::optional<std::string> m_open; ///< sent, and not answered yet
     std::optional<QString> m_failure;
+    bool m_hasJoined = false;
     bool m_hasFailed = false;
     bool m_isRefused = false;
     bool m_isNewSession = false; ///< and that has not been said yet

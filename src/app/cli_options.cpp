@@ -45,6 +45,9 @@ struct Choices {
     QCommandLineOption quiet = cliOption("quiet", "Print errors only. No effect on drive.");
     QCommandLineOption story = cliOption(
         "story", "Print the run as the window tells it, one line per step, when it has ended.");
+    QCommandLineOption explain =
+        cliOption("explain", "As --story, with the servers' ports and files, the scenario's own "
+                             "texts, and the last rows of leader_logs.db.");
     QCommandLineOption seeds =
         cliOption("seeds",
                   "Play each FILE once for each seed, in the simulation and on all cores, and "
@@ -74,11 +77,20 @@ CliVerb verbNamed(const QString &name, const Choices &choices)
                                "Exit code: 0 success, 2 wrong usage, 3 a safety property was "
                                "violated, 4 disk or network error.")};
     CliVerb run(name,
-                choices.all() << choices.story << choices.seeds << choices.json << choices.csv
-                              << choices.plot,
+                choices.all() << choices.story << choices.explain << choices.seeds << choices.json
+                              << choices.csv << choices.plot,
                 QStringLiteral("Runs a scenario and checks its expectations.\nExit code: 0 "
                                "success, 1 an expectation failed, 2 wrong usage or an error in the "
                                "file, 3 a safety property was violated, 4 disk or network error."));
+    run.setExamples(
+        "  flotilla-cli run :/flotilla/scenarios/walkthrough.flotilla --explain\n"
+        "      walk through Raft, with a scenario that is built in\n"
+        "  flotilla-cli run my.flotilla --story --data demo\n"
+        "      tell your own scenario, and keep demo/leader_logs.db. Begin with:\n"
+        "          cluster 3\n"
+        "          client C1\n"
+        "          submit C1 \"hello\"\n"
+        "          run until client C1 done\n");
     run.takesFile(QStringLiteral("The scenario (.flotilla)."));
     return run;
 }
@@ -97,7 +109,7 @@ Result<SeedsOptions> readSeedsOptions(const CliVerb &verb, const Choices &choice
 {
     constexpr std::uint64_t kMostRuns = 10'000'000;
     for (const auto &option :
-         {choices.seed, choices.trace, choices.data, choices.resume, choices.story})
+         {choices.seed, choices.trace, choices.data, choices.resume, choices.story, choices.explain})
         if (verb.isSet(option))
             return verb.wrong(QStringLiteral("--%1 is for a single run; leave out it or --seeds")
                                   .arg(option.names().constFirst()));
@@ -169,8 +181,13 @@ Result<CliOptions> readCliOptions(const QString &name, const QStringList &argume
         options.seeds = *std::move(seeds);
         return options;
     }
-    options.story = runs && verb.isSet(choices.story);
+    options.explains = runs && verb.isSet(choices.explain);
+    options.story = options.explains || (runs && verb.isSet(choices.story));
     options.json = runs && verb.isSet(choices.json);
+    if (options.explains
+        && (options.json || verb.isSet(choices.quiet) || verb.value(choices.trace) == u"-"))
+        return verb.wrong(QStringLiteral(
+            "--explain prints text for people; leave out --json, --quiet and --trace -"));
     if (options.json && !options.story)
         return verb.wrong(
             QStringLiteral("--json needs --seeds or --story; add, say, --seeds 1..1000"));

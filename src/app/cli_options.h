@@ -31,6 +31,7 @@ struct CliOptions {
     QString traceFile; ///< "": none; "-": standard output
     bool quiet = false;
     bool story = false;                ///< its steps are printed, in place of its events
+    bool explains = false;             ///< the story has the scenario's texts, servers and rows
     bool json = false;                 ///< of the story
     std::optional<SeedsOptions> seeds; ///< then all other members are unused
 

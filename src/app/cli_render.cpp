@@ -23,7 +23,7 @@ namespace {
 
 struct RenderChoices {
     QCommandLineOption at = cliOption(
-        "at", "Draw the cluster at this time: 183250us, 50ms, 1.5s, or 50 (milliseconds).", "T");
+        "at", "Draw the cluster at this time: 183250us, 50ms, 1.5s, 50 (milliseconds), or end.", "T");
     QCommandLineOption from =
         cliOption("from", "Draw an animation that starts at this time (default: 0).", "T");
     QCommandLineOption to =
@@ -85,7 +85,7 @@ Error usage(const QString &text)
 struct RenderOptions {
     QString file;
     QString out;
-    std::optional<Instant> at;
+    std::optional<Instant> at; ///< never: the end of the run
     std::optional<Instant> from;
     std::optional<Instant> to;
     std::optional<std::uint64_t> seed;
@@ -175,7 +175,8 @@ std::optional<Error> readInstants(const CliVerb &render, const RenderChoices &ch
     for (const auto &[option, instant] : all) {
         if (!render.isSet(option))
             continue;
-        const auto read = instantIn(render, option);
+        const bool isEnd = &option == &choices.at && render.value(option) == u"end";
+        const auto read = isEnd ? Instant::never() : instantIn(render, option);
         if (!read)
             return read.error();
         instant = *read;
@@ -285,13 +286,14 @@ Result<Done> draw(const RenderOptions &options, Timeline timeline)
 {
     const Instant end = timeline.frontier();
     if (options.at) {
-        if (auto error = notReached("at", *options.at, end))
+        const Instant at = options.at->isNever() ? end : *options.at;
+        if (auto error = notReached("at", at, end))
             return *error;
         Film still = options.film; // held to the same bounds
         still.timeline = timeline;
         if (auto error = still.whyNot())
             return *error;
-        const auto view = std::make_shared<const ClusterView>(timeline.at(*options.at));
+        const auto view = std::make_shared<const ClusterView>(timeline.at(at));
         Picture picture{view, still.theme, still.size, {}};
         const std::uint64_t moment = timeline.lastUpTo(view->now);
         if (still.isStage)

@@ -9,6 +9,7 @@
 #include "explain/words.h"
 #include "formats/input/file_kind.h"
 #include "formats/scenario/parser.h"
+#include "model/story/run_story.h"
 #include "model/time_text.h"
 #include "practice/puzzle.h"
 #include "session/backend/trace_file.h"
@@ -118,6 +119,62 @@ void tellStatement(const Statement &statement)
                statement.what);
 }
 
+/// Adds what a scenario has to say to its story: bookmarks as headings, and texts as paragraphs.
+void explainStatement(const Statement &statement, Backend &backend, StoryInserts &inserts)
+{
+    constexpr std::size_t kColumns = 80;
+    const std::string text = std::visit<std::string>(
+        Overload{
+            [](const line::Title &title) { return "==== " + title.text.toStdString(); },
+            [](const line::Bookmark &mark) { return "== " + mark.text.toStdString(); },
+            [](const line::Say &words) { return withPlainKeys(words.text); },
+            [](const line::Try &aim) { return withPlainKeys(aim.text); },
+            [](const line::Ask &ask) { return ask.text.toStdString(); },
+            [](const auto &) { return std::string(); },
+        },
+        statement.what);
+    if (text.empty())
+        return;
+    PrintedLines &lines = inserts[backend.timeline().story().stepCount()];
+    if (statement.is<line::Title, line::Bookmark>())
+        lines.emplace_back();
+    lines.emplace_back();
+    for (const QString &part : QString::fromStdString(text).simplified().split(u' ')) {
+        const std::string word = part.toStdString();
+        if (!lines.back().empty() && lines.back().size() + word.size() >= kColumns)
+            lines.emplace_back();
+        lines.back() += (lines.back().empty() ? "" : " ") + word;
+    }
+}
+
+void printCommits(const QString &ledgerFile)
+{
+    if (ledgerFile.isEmpty())
+        return;
+    const auto table = commitsTable(ledgerFile);
+    if (!table)
+        return complain(table.error().message);
+    say(stdout, "");
+    for (const std::string &line : *table)
+        say(stdout, line);
+}
+
+/// Says what a reader of the run would look for in vain: an answer, or leader_logs.db.
+void tellLooseEnds(const Backend &backend, const ClusterOptions &options)
+{
+    const Engine *engine = backend.engine();
+    const ClusterState state = backend.state();
+    for (const ClientView &client : state.clients)
+        if (client.status.open && !(engine && engine->isOutside(client.id)))
+            complain("the scenario has ended, but " + unansweredWords(client)
+                     + ". To wait for one, add: run until client " + client.name + " done");
+    if (!engine || engine->ledger().size() == 0 || !options.dataFolder.isEmpty())
+        return;
+    complain(options.simulated
+                 ? "leader_logs.db was only simulated. For the file, replace --engine pure by --data DIR"
+                 : "leader_logs.db was in a temporary folder. To keep it, add --data DIR");
+}
+
 /// "84 events and 61 messages in 812.5 ms; 4 rows in the ledger".
 std::string summary(const Backend &backend)
 {
@@ -150,12 +207,13 @@ int checkRunTrace(const QString &file)
 
 } // namespace
 
-CliSession::CliSession()
+CliSession::CliSession(std::function<void(std::string_view)> tell)
 {
-    QObject::connect(&m_session, &Session::logged, [this](const QString &line, bool isError) {
-        m_hadDiskError = m_hadDiskError || isError;
-        complain(line.toStdString());
-    });
+    QObject::connect(&m_session, &Session::logged,
+                     [this, take = std::move(tell)](const QString &line, bool isError) {
+                         m_hadDiskError = m_hadDiskError || isError;
+                         take(line.toStdString());
+                     });
 }
 
 Result<Done> CliSession::addTrace(const QString &name, const QStringList &inputs,
@@ -212,6 +270,7 @@ int playLoadedScript(const CliOptions &options, Script script)
                                 ? folder.emplace().filePath(QStringLiteral("run.ndjson"))
                                 : QString();
     Teller teller;
+    StoryInserts inserts;
     CliSession cli;
     Session &session = cli.session();
     const QStringList inputs{options.file,
@@ -233,6 +292,11 @@ int playLoadedScript(const CliOptions &options, Script script)
             say(stdout, line.toStdString());
         });
     }
+    if (options.explains)
+        session.setScriptListener([&](const Statement &statement) {
+            if (Backend *playing = session.backend())
+                explainStatement(statement, *playing, inserts);
+        });
     QTimer looking;
     QObject::connect(&looking, &QTimer::timeout, [&session] {
         if (interruption() != 0)
@@ -245,6 +309,10 @@ int playLoadedScript(const CliOptions &options, Script script)
     if (unreachable)
         complain("warning: " + situation::unreachableWarning(*unreachable));
 
+    if (options.explains && session.backend()) {
+        const PrintedLines parts = realPartsTable(*session.backend());
+        inserts[0].insert(inserts[0].begin(), parts.begin(), parts.end());
+    }
     const auto *plan = std::get_if<NewRun>(&source.run);
     const bool isLesson = plan && plan->script
                           && std::ranges::any_of(plan->script->statements, &Statement::is<line::Say>);
@@ -252,7 +320,9 @@ int playLoadedScript(const CliOptions &options, Script script)
     teller.flush(session.backend() ? session.backend()->realParts() : RealParts());
     if (Backend *told = session.backend(); told && options.story)
         printStory(told->timeline(), options.json,
-                   {told->realParts().files == RealParts::Files::Unwritable, !isLesson});
+                   {told->realParts().files == RealParts::Files::Unwritable, !isLesson}, inserts);
+    if (options.explains && session.backend())
+        printCommits(ledgerFileOf(*session.backend()));
     if (!played) {
         std::fflush(stdout);
         say(stderr, played.error().message);
@@ -261,6 +331,9 @@ int playLoadedScript(const CliOptions &options, Script script)
         say(stderr, situation::unreachableBlame());
     if (tells && can.repeats)
         say(stdout, summary(*session.backend()));
+    if ((tells || options.story) && ending == Ending::Held
+        && can.clock != Capabilities::Clock::Finished)
+        tellLooseEnds(*session.backend(), options.cluster);
     const int code = cli.finish(
         exitCode(cli.hadDiskError() && ending != Ending::Violated ? Ending::Broken : ending));
     if (interruption() != 0 || !can.isRealTime() || code == exitCode(Ending::Broken))

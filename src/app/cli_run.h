@@ -2,6 +2,7 @@
 
 #include "app/cli_options.h"
 #include "app/cli_trace_file.h"
+#include "app/terminal.h"
 #include "session/session.h"
 
 namespace flotilla {
@@ -14,7 +15,8 @@ int runDrive(const CliOptions &options);
 /// A session that writes its problems to standard error, and its events to trace files.
 class CliSession {
 public:
-    CliSession();
+    /// tell: gets the problems that the run meets.
+    explicit CliSession(std::function<void(std::string_view)> tell = complain);
     /// Adds a trace file, before the run starts. "-" is standard output; "" adds none.
     /// Refuses to overwrite one of the inputs, or a file of the stored run in `dataFolder`.
     Result<Done> addTrace(const QString &name, const QStringList &inputs,

@@ -1,8 +1,12 @@
 #include "app/cli_verbs.h"
 
+#include "app/cli_printer.h"
 #include "app/cli_run.h"
+#include "app/cli_serve_words.h"
+#include "app/cli_story.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
+#include "model/story/run_story.h"
 #include "servers/cluster/folder_history.h"
 #include "servers/data_folder/run_directory.h"
 #include "session/drive.h"
@@ -28,7 +32,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// How often it looks whether it was interrupted.
+/// How often it looks whether it was interrupted, and for new steps of the story.
 constexpr auto kInterruptPoll = 20ms;
 constexpr double kMostSpeed = 1000;
 
@@ -53,10 +57,12 @@ struct ServeChoices {
     QCommandLineOption seed = cliOption("seed", "Seed of all random values.", "N", "1");
     QCommandLineOption trace =
         cliOption("trace", "Write a trace to this file, one JSON object per line.", "OUT.ndjson");
+    QCommandLineOption story = cliOption(
+        "story", "Tell the story on standard error. At a terminal, it is told without this option.");
 
     [[nodiscard]] QList<QCommandLineOption> all() const
     {
-        return {nodes, port, speed, data, resume, seed, trace};
+        return {nodes, port, speed, data, resume, seed, trace, story};
     }
 };
 
@@ -68,6 +74,8 @@ struct WantedService {
     ClusterOptions cluster;
     std::optional<StoredSetup> stored; ///< of the resumed run, unless --nodes is given
     QString traceFile;
+    bool isForPerson = false;
+    bool tellsStory = false;
 };
 
 /// That can change which servers the folder has, so it comes before they are read.
@@ -126,6 +134,8 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
     wanted.cluster.guessesServers = wanted.cluster.resume && !directory.memberList()
                                     && (!wanted.stored || wanted.stored->isGuess);
     wanted.cluster.oracle = false;
+    wanted.isForPerson = isAtTerminal();
+    wanted.tellsStory = wanted.isForPerson || serve.isSet(choices.story);
     wanted.traceFile = *trace;
     if (wanted.traceFile == u"-")
         return serve.wrong(QStringLiteral("--trace - is not possible here, because the answers go "
@@ -135,7 +145,7 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
 
 using TakeLine = std::function<void(const QByteArray &)>;
 
-/// Splits a stream of bytes into lines.
+/// Splits a stream of bytes into lines. An empty one, without a line end, follows the last.
 class LineSplitter {
 public:
     explicit LineSplitter(TakeLine take) : m_take(std::move(take)) {}
@@ -151,6 +161,8 @@ public:
         }
         if (bytes.empty() && !m_line.isEmpty()) // the last line may lack its end
             m_take(std::exchange(m_line, {}));
+        if (bytes.empty())
+            m_take({});
     }
 
 private:
@@ -204,12 +216,52 @@ private:
 
 std::atomic<bool> interrupted = false;
 
-/// At once, to whoever waits for it.
-void tell(const std::string &line)
-{
-    std::puts(line.c_str());
-    std::fflush(stdout);
-}
+/// What `serve` prints: sentences for a person, or JSON for a program.
+class ServeOutput {
+public:
+    explicit ServeOutput(const WantedService &wanted)
+    {
+        if (wanted.tellsStory)
+            m_errors.emplace(stderr);
+        if (wanted.isForPerson)
+            m_terminal.emplace(stdout);
+    }
+
+    /// Prints on standard output, at once.
+    void tell(const PrintedLines &lines)
+    {
+        for (const std::string &line : lines)
+            if (m_terminal)
+                m_terminal->print(line);
+            else
+                std::puts(line.c_str());
+        std::fflush(stdout);
+    }
+    /// isEvident: a person sees the result anyway.
+    void answer(const std::string &json, bool isEvident)
+    {
+        const PrintedLines lines = m_terminal ? answerForPerson(json) : PrintedLines{json};
+        tell(lines.empty() && !isEvident ? PrintedLines{"ok"} : lines);
+    }
+    void tellProblem(std::string_view why)
+    {
+        if (m_errors)
+            m_errors->print("flotilla-cli: " + std::string(why));
+        else
+            complain(why);
+    }
+    void tellStory(Backend &backend, bool isLast)
+    {
+        if (auto &printer = m_terminal ? m_terminal : m_errors)
+            for (const std::string &line : m_story.newLines(backend, isLast))
+                printer->print(line);
+    }
+
+private:
+    std::optional<BackgroundPrinter> m_errors;   ///< only with a story
+    std::optional<BackgroundPrinter> m_terminal; ///< only for a person
+    LiveStory m_story;
+};
 
 QString clusterLine(const WantedService &wanted)
 {
@@ -232,7 +284,8 @@ QString clusterLine(const WantedService &wanted)
 /// Plays the cluster at the wall clock's pace, with the lines of standard input, until it ends.
 Result<int> runService(const WantedService &wanted)
 {
-    CliSession cli;
+    ServeOutput output(wanted);
+    CliSession cli([&output](std::string_view why) { output.tellProblem(why); });
     Session &session = cli.session();
     if (const auto added =
             cli.addTrace(wanted.traceFile, {QStringLiteral("-")}, wanted.cluster.dataFolder);
@@ -243,19 +296,25 @@ Result<int> runService(const WantedService &wanted)
         source.options = wanted.cluster;
         source.isInteractive = false;
         source.settings[QStringLiteral("endless")] = true;
+        source.settings[QStringLiteral("story")] = wanted.tellsStory;
         source.journalFolder = wanted.cluster.dataFolder;
         return source;
     });
-    auto begun = drive.begin(clusterLine(wanted));
+    auto begun = drive.begin(clusterLine(wanted), [&](const QString &line) {
+        return takeServeWord(line, session, drive);
+    });
     if (begun)
         begun = session.backend()->handle(request::TakeClients{true, wanted.port});
     if (!begun)
         return begun.error();
+    Backend &backend = *session.backend();
     BackendReport report;
-    session.backend()->report(report);
+    backend.report(report);
     for (const ServerView &server : report.view->servers)
-        tell(server.name + " takes clients at 127.0.0.1:"
-             + std::to_string(report.clientPort + server.id.value));
+        output.tell({server.name + " takes clients at 127.0.0.1:"
+                     + std::to_string(report.clientPort + server.id.value)});
+    if (wanted.isForPerson)
+        output.tell(serveGreeting(report.ledgerFile, !wanted.cluster.dataFolder.isEmpty()));
 
     // The cluster runs the event loop while it works, so the loop may end only between two requests.
     bool isOver = false;
@@ -273,10 +332,18 @@ Result<int> runService(const WantedService &wanted)
     QObject::connect(&poll, &QTimer::timeout, [&] {
         if (interrupted)
             session.post(end);
+        else if (wanted.tellsStory)
+            session.post([&] { output.tellStory(backend, false); });
     });
     const auto answer = [&](const QByteArray &line) {
-        if (const std::string text = isOver ? "" : drive.answer(line); !text.empty())
-            tell(text);
+        if (line.isEmpty() && wanted.isForPerson) // a program's cluster runs on without input
+            end();
+        if (line.isEmpty() || isOver)
+            return;
+        const auto steps = [&] { return backend.timeline().story().stepCount(); };
+        const std::size_t before = steps();
+        if (const std::string text = drive.answer(line); !text.empty())
+            output.answer(text, steps() > before || drive.ended());
         if (drive.ended())
             end();
     };
@@ -289,8 +356,10 @@ Result<int> runService(const WantedService &wanted)
     session.setSpeed(wanted.speed);
     session.play();
     QCoreApplication::exec();
+    poll.stop();
     if (failure)
         return *failure;
+    output.tellStory(backend, true);
     return cli.finish(drive.exitCode());
 }
 
@@ -303,11 +372,19 @@ int runServe(const QStringList &arguments)
         QStringLiteral("serve"), choices.all(),
         QStringLiteral("Runs a cluster in real time, with a port for external clients at each "
                        "server (see flotilla-cli client).\n"
-                       "It reads scenario commands such as \"crash leader\" from standard "
-                       "input and answers each line with a line of JSON.\n"
-                       "It ends at \"end\" or when it is interrupted (Ctrl+C).\n"
+                       "It reads send TEXT, commits, status, help, and scenario commands such as "
+                       "\"crash leader\" from standard input.\n"
+                       "At a terminal, it tells what happens. Elsewhere, it answers each line "
+                       "with a line of JSON.\n"
+                       "It ends at \"quit\" or \"end\", or when it is interrupted (Ctrl+C).\n"
                        "Exit code: 0 success, 2 wrong usage, 3 a safety property was violated, "
                        "4 disk or network error."));
+    verb.setExamples("  flotilla-cli serve --data demo\n"
+                     "      start three servers; then type: send hello\n"
+                     "  flotilla-cli serve --data demo --resume\n"
+                     "      continue with their files\n"
+                     "  flotilla-cli serve --nodes 5 --port 7001\n"
+                     "      start five servers, which take clients at the ports 7001 to 7005\n");
     if (const auto code = verb.start(arguments, "serve [options]"))
         return *code;
     std::signal(SIGINT, [](int) { interrupted = true; });

@@ -6,20 +6,49 @@
 #include "model/story/run_story.h"
 
 #include <cstdio>
+#include <utility>
 
 namespace flotilla {
 
-void printStory(const Timeline &timeline, bool isJson, Telling how)
+void printStory(const Timeline &timeline, bool isJson, Telling how, const StoryInserts &inserts)
 {
+    auto next = inserts.begin();
+    const auto insertUpTo = [&](std::size_t steps) {
+        for (; next != inserts.end() && next->first <= steps; ++next)
+            for (const std::string &line : next->second)
+                say(stdout, line);
+    };
+    insertUpTo(0);
     if (const std::string start = isJson ? std::string() : startLine(timeline); !start.empty())
         say(stdout, start);
     timeline.story().forEachStep([&](const StoryStep &step) {
+        insertUpTo(step.number);
         const News news = newsOf(step, timeline, how);
         if (isJson)
             std::puts(stepJson(step, news, timeline.names()).c_str());
         else
             say(stdout, stepLine(step, news));
     });
+    insertUpTo(SIZE_MAX);
+}
+
+PrintedLines LiveStory::newLines(Backend &backend, bool isLast)
+{
+    const Timeline timeline = backend.timeline();
+    if (timeline.isEmpty() && !std::exchange(m_isOver, true)) // Engine::letGoOfPast()
+        return {"The story ends here, since it would take ever more memory. The servers continue."};
+    const RunStory &story = timeline.story();
+    PrintedLines lines;
+    for (; m_told < story.stepCount(); ++m_told) {
+        const StoryStep step = story.step(m_told);
+        if (!isLast && m_told + 1 == story.stepCount()
+            && timeline.frontier() - step.last().at < kStepLinger)
+            break;
+        const Telling how{.isLedgerBehind = !backend.realParts().hasAllRows(),
+                          .isScriptYours = true};
+        lines.push_back(stepLine(step, newsOf(step, timeline, how)));
+    }
+    return lines;
 }
 
 } // namespace flotilla

@@ -1,11 +1,30 @@
 #pragma once
 
+#include "app/cli_tables.h"
 #include "explain/telling/news.h"
+
+#include <map>
 
 namespace flotilla {
 
+/// Lines to print in a story, by the number of steps that come before them.
+using StoryInserts = std::map<std::size_t, PrintedLines>;
+
 /// Prints a line for each step of a run's story: its time and both sentences, or an object of JSON
 /// with its facts too.
-void printStory(const Timeline &timeline, bool isJson, Telling how);
+void printStory(const Timeline &timeline, bool isJson, Telling how,
+                const StoryInserts &inserts = {});
+
+/// The story of a run that is still playing.
+class LiveStory {
+public:
+    /// Returns the lines of the steps that have ended since the last call. isLast: also the line of
+    /// a step that more servers could join.
+    [[nodiscard]] PrintedLines newLines(Backend &backend, bool isLast);
+
+private:
+    std::size_t m_told = 0;
+    bool m_isOver = false;
+};
 
 } // namespace flotilla

@@ -55,6 +55,11 @@ CliVerb::CliVerb(QString name, QList<QCommandLineOption> options, const QString 
     m_parser->setApplicationDescription(about);
 }
 
+void CliVerb::setExamples(const char *lines)
+{
+    m_examples = QStringLiteral("Examples:\n%1\n").arg(QString::fromUtf8(lines));
+}
+
 void CliVerb::takesFile(const QString &aboutIt)
 {
     m_parser->addPositionalArgument(QStringLiteral("FILE"), aboutIt);
@@ -134,7 +139,7 @@ Error CliVerb::mustBe(const QCommandLineOption &option, QAnyStringView what) con
 QString CliVerb::help(const QStringList &usage) const
 {
     const QString text = m_parser->helpText(); // Qt names the program as it was called
-    return QStringLiteral("Usage: flotilla-cli ")
+    return m_examples + QStringLiteral("Usage: flotilla-cli ")
            + usage.join(QStringLiteral("\n       flotilla-cli ")) + text.mid(text.indexOf(u'\n'));
 }
 

@@ -28,6 +28,8 @@ public:
     /// about: what it does, and its exit codes.
     CliVerb(QString name, QList<QCommandLineOption> options, const QString &about);
 
+    /// Sets the lines that the help begins with.
+    void setExamples(const char *lines);
     /// It works on a FILE.
     void takesFile(const QString &aboutIt);
     /// arguments: what stands behind the verb.
@@ -68,6 +70,7 @@ public:
 
 private:
     QString m_name;
+    QString m_examples;
     QList<QCommandLineOption> m_options;
     std::unique_ptr<QCommandLineParser> m_parser; ///< which can't be moved
 };

@@ -45,7 +45,7 @@ constexpr Verb kVerbs[] = {
      [](const QStringList &rest) { return runOrDrive(QStringLiteral("run"), rest); }},
     {"drive", "read scenario commands from standard input, answer in JSON",
      [](const QStringList &rest) { return runOrDrive(QStringLiteral("drive"), rest); }},
-    {"serve", "run a cluster in real time, with ports for external clients", runServe},
+    {"serve", "run a cluster in real time, for you and for external clients", runServe},
     {"client", "send commands to a cluster that \"serve\" runs", runClient},
     {"render FILE", "draw a scenario or a trace, as a picture or an animation", runRender},
     {"check FILE", "check a trace, or recordings of your own Raft", runCheck},
@@ -63,7 +63,12 @@ constexpr Verb kVerbs[] = {
 
 void printVerbs()
 {
-    std::puts("Usage: flotilla-cli COMMAND [options]\n\n"
+    std::puts("Examples:\n"
+              "  flotilla-cli serve --data demo\n"
+              "      start three servers; then send messages and crash servers by typing\n"
+              "  flotilla-cli run :/flotilla/scenarios/walkthrough.flotilla --explain\n"
+              "      walk through Raft, with a scenario that is built in\n\n"
+              "Usage: flotilla-cli COMMAND [options]\n\n"
               "Runs clusters of real Raft servers in virtual time, without a window.\n");
     for (const Verb &verb : kVerbs)
         std::printf("  %-11s %s\n", verb.usage, verb.about);

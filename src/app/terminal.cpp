@@ -5,6 +5,7 @@
 #include <QByteArray>
 
 #include <atomic>
+#include <cerrno>
 #include <csignal>
 #include <string>
 
@@ -83,6 +84,30 @@ void complain(std::string_view why)
 {
     std::fflush(stdout);
     say(stderr, "flotilla-cli: " + std::string(why));
+}
+
+void writeUnbuffered(int descriptor, std::string_view bytes)
+{
+    while (!bytes.empty()) {
+        const auto count = write(descriptor, bytes.data(), static_cast<unsigned>(bytes.size()));
+        if (count > 0)
+            bytes.remove_prefix(static_cast<std::size_t>(count));
+        else if (count == 0 || errno != EINTR)
+            return;
+    }
+}
+
+bool isAtTerminal()
+{
+#ifdef Q_OS_WIN // isatty() is also true for NUL
+    DWORD mode = 0;
+    return GetConsoleMode(GetStdHandle(STD_INPUT_HANDLE), &mode) != 0
+           && GetConsoleMode(GetStdHandle(STD_OUTPUT_HANDLE), &mode) != 0;
+#else
+    const pid_t foreground = tcgetpgrp(STDIN_FILENO);
+    return isatty(STDIN_FILENO) != 0 && isatty(STDOUT_FILENO) != 0
+           && (foreground < 0 || foreground == getpgrp());
+#endif
 }
 
 void joinTerminal()

@@ -9,6 +9,10 @@ namespace flotilla {
 void say(std::FILE *to, std::string_view line);
 /// The same on standard error, as "flotilla-cli: …".
 void complain(std::string_view why);
+/// Writes past the C library, whose lock on a stream that is stuck would keep the program from ending.
+void writeUnbuffered(int descriptor, std::string_view bytes);
+/// True if standard input and output are a terminal, and this is not one of its background jobs.
+[[nodiscard]] bool isAtTerminal();
 /// Shows "3 of 40 runs" on one line of standard error, if that is a terminal. The last call clears it.
 void showProgress(std::string_view what, std::size_t done, std::size_t all);
 

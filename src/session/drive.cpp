@@ -43,6 +43,8 @@ std::string Drive::answerLine(QByteArrayView raw)
     if (decoder.hasError())
         return refuse({where + "this line is not UTF-8; send UTF-8", Fault::BadInput});
 
+    if (const Said said = m_ownWords ? m_ownWords(text) : std::nullopt)
+        return *said ? replyWith(**said) : reply(said->error().message);
     if (m_run)
         m_parser.setNames(m_run->state().names); // others may have added some
     const Names before = m_parser.names();
@@ -85,8 +87,9 @@ Result<std::optional<Statement>> Drive::read(const QString &text)
     return asWritten;
 }
 
-Result<Done> Drive::begin(const QString &setUpLine)
+Result<Done> Drive::begin(const QString &setUpLine, OwnWords ownWords)
 {
+    m_ownWords = std::move(ownWords);
     const auto statement = read(setUpLine);
     if (!statement)
         return statement.error();
@@ -111,6 +114,10 @@ std::string Drive::play(const Statement &statement)
     }
     if (const auto started = start(); !started)
         return refuse(started.error());
+    const auto *action = m_ownWords ? statement.as<line::Do>() : nullptr;
+    const ServerView *meant =
+        action && action->leader ? findLeader(m_run->state(), *action->leader) : nullptr;
+    const std::string meantName = meant ? meant->name : std::string();
     const auto played = m_session.execute(statement);
     if (!played)
         return refuse(played.error());
@@ -128,6 +135,8 @@ std::string Drive::play(const Statement &statement)
             JsonWriter(out).field("term", played->term->value);
         if (played->took)
             JsonWriter(out).field("tookUs", played->took->micros);
+        if (!meantName.empty())
+            JsonWriter(out).field("leader", meantName);
     });
 }
 
@@ -209,6 +218,17 @@ std::string Drive::reply(std::optional<std::string> error,
         writeNewGaps(json);
     });
     return out;
+}
+
+std::string Drive::replyWith(const std::vector<std::string> &lines)
+{
+    return reply(std::nullopt, [&](std::string &out) {
+        JsonWriter json(out);
+        json.key("lines").array([&] {
+            for (const std::string &line : lines)
+                json.value(line);
+        });
+    });
 }
 
 void Drive::query(std::string &out, std::optional<NodeId> wanted) const

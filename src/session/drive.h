@@ -28,6 +28,9 @@ class Drive {
 public:
     /// Returns the run for a script that has only a setup.
     using SourceMaker = std::function<RunSource(Script)>;
+    /// The lines that answer a command of the caller's own; nothing if it has no such command.
+    using Said = std::optional<Result<std::vector<std::string>>>;
+    using OwnWords = std::function<Said(const QString &line)>;
 
     Drive(Session &session, SourceMaker makeSource)
         : m_parser(QStringLiteral("stdin")), m_session(session), m_makeSource(std::move(makeSource))
@@ -37,8 +40,9 @@ public:
     /// Takes a line with its end, in UTF-8 or UTF-16. Returns the answer without its line end; "" for a
     /// blank line, a comment, and a line that is not whole yet.
     [[nodiscard]] std::string answer(const QByteArray &line);
-    /// Says how the run begins, before the first line, and begins it.
-    [[nodiscard]] Result<Done> begin(const QString &setUpLine);
+    /// Says how the run begins, before the first line, and begins it. From then on, ownWords gets
+    /// each line first, and the answer to an action on `leader` names that server.
+    [[nodiscard]] Result<Done> begin(const QString &setUpLine, OwnWords ownWords = {});
     /// The end of the dialogue: a run that was only set up is started, so that its trace begins.
     [[nodiscard]] std::string finish();
 
@@ -52,6 +56,7 @@ private:
     /// writeMore: adds the fields that follow "ok", "t" and "error".
     std::string reply(std::optional<std::string> error = {},
                       const std::function<void(std::string &)> &writeMore = {});
+    std::string replyWith(const std::vector<std::string> &lines);
     std::string play(const Statement &statement);
     [[nodiscard]] Result<std::optional<Statement>> read(const QString &text);
     Result<Done> start();
@@ -66,6 +71,7 @@ private:
     Parser m_parser;
     Session &m_session;
     SourceMaker m_makeSource;
+    OwnWords m_ownWords;
     const Backend *m_run = nullptr; ///< null until the run has started
     std::vector<Statement> m_waiting; ///< what is to be done when the engine has started
     QStringList m_setUp;              ///< the lines that were read until then

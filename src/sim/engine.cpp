@@ -485,6 +485,11 @@ std::vector<Flight> Engine::bytesInFlight() const
 
 void Engine::letGoOfPast()
 {
+    constexpr std::size_t kMostTimelineBytes = std::size_t{64} * 1024 * 1024;
+    if (timeline().bytes() > kMostTimelineBytes) {
+        m_chronicler.reset();
+        m_recorder.reset();
+    }
     m_run.recording.letGoBefore(m_run.recording.size());
     if (const ServerView *leader = leaderAmong(m_run.servers)) {
         m_run.safety.letGoUpTo(leader->log.firstIndex().previous());

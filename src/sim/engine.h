@@ -132,7 +132,7 @@ public:
     /// Everything that was done, for the recording.
     [[nodiscard]] const Recording &recording() const { return m_run.recording; }
     /// For runs without end that nobody goes back in: forgets the recorded actions before the last ones, and
-    /// what a leader's snapshot has replaced.
+    /// what a leader's snapshot has replaced. Once the timeline is large, it is dropped and no longer kept.
     void letGoOfPast();
     /// Where the run stands.
     [[nodiscard]] RunPlace place() const { return state().place(); }

@@ -1,0 +1,83 @@
+#include "app/cli_printer.h"
+
+#include "app/terminal.h"
+#include "model/text/plain_text.h"
+
+#include <chrono>
+#include <condition_variable>
+#include <deque>
+#include <mutex>
+#include <utility>
+
+namespace flotilla {
+
+struct BackgroundPrinter::Queue {
+    static constexpr std::size_t kMostLines = 2000;
+    static constexpr std::chrono::seconds kLastWait{2};
+
+    void printTo(int descriptor)
+    {
+        std::unique_lock lock(mutex);
+        while (true) {
+            changed.wait(lock, [this] { return isClosed || !lines.empty(); });
+            if (lines.empty())
+                break;
+            std::string text = std::move(lines.front());
+            lines.pop_front();
+            if (leftOut > 0)
+                text.insert(0, "Lines left out while the output was held up: "
+                                   + std::to_string(std::exchange(leftOut, 0)) + ".\n");
+            lock.unlock();
+            writeUnbuffered(descriptor, text);
+            lock.lock();
+        }
+        isDone = true;
+        changed.notify_all();
+    }
+
+    /// Returns false if the stream takes no more lines.
+    bool close()
+    {
+        std::unique_lock lock(mutex);
+        isClosed = true;
+        changed.notify_all();
+        std::size_t before = lines.size();
+        while (!changed.wait_for(lock, kLastWait, [this] { return isDone; }))
+            if (std::exchange(before, lines.size()) == lines.size())
+                return false;
+        return true;
+    }
+
+    std::mutex mutex;
+    std::condition_variable changed;
+    std::deque<std::string> lines;
+    std::size_t leftOut = 0; ///< before the first line
+    bool isClosed = false;
+    bool isDone = false;
+};
+
+BackgroundPrinter::BackgroundPrinter(std::FILE *stream)
+    : m_queue(std::make_shared<Queue>()), m_thread(&Queue::printTo, m_queue, fileno(stream))
+{
+}
+
+BackgroundPrinter::~BackgroundPrinter()
+{
+    if (m_queue->close())
+        m_thread.join();
+    else
+        m_thread.detach();
+}
+
+void BackgroundPrinter::print(const std::string &line)
+{
+    const std::lock_guard lock(m_queue->mutex);
+    if (m_queue->lines.size() == Queue::kMostLines) {
+        m_queue->lines.pop_front();
+        ++m_queue->leftOut;
+    }
+    m_queue->lines.push_back(plainText(line) + '\n');
+    m_queue->changed.notify_all();
+}
+
+} // namespace flotilla
