@@ -8,6 +8,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 build=$root/build/quick
 
 program=flotilla
+walks_through=
 if [ "${1-}" = --cli ]; then
     program=flotilla-cli
     shift
@@ -46,9 +47,10 @@ if [ $program = flotilla ] && why=$(lacks_display); then
     echo "There is no display to open the window on ($why), so here is a scenario in the terminal." >&2
     program=flotilla-cli
     if [ $# -eq 0 ]; then
-        set -- "$root/resources/scenarios/walkthrough.flotilla"
+        walks_through=yes
+    else
+        set -- run --story "$@"
     fi
-    set -- run --story "$@"
 fi
 
 units=$(ninja -C "$build" -t commands "$program" | grep -c -- '-c .*/Unity/')
@@ -58,6 +60,9 @@ if ! NINJA_STATUS=@ cmake --build "$build" --target "$program" 2>&1 | tee "$buil
     stop_after_build "$build/build.log"
 fi
 
+if [ -n "$walks_through" ]; then
+    exec bash "$root/packaging/walkthrough.sh" "$build/bin/$program" "$root/build"
+fi
 if [ "$program" = flotilla ] && [ -x "$build/bin/flotilla.app/Contents/MacOS/flotilla" ]; then
     program=flotilla.app/Contents/MacOS/flotilla
 fi

@@ -193,7 +193,8 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
     find_program(SYSTEM_PYTHON python3 PATHS /usr/bin /usr/local/bin NO_DEFAULT_PATH)
     find_program(SYSTEM_PYTHON python3)
     if(NOT SYSTEM_PYTHON)
-        set(SYSTEM_PYTHON "${CMAKE_CURRENT_SOURCE_DIR}/build/no_python.sh")
+        file(COPY build/no_python.sh DESTINATION . FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
+        set(SYSTEM_PYTHON "${CMAKE_CURRENT_BINARY_DIR}/no_python.sh") # a zip may have lost its run bit
     endif()
     if(QT_FEATURE_accessibility_atspi_bridge)
         add_test(NAME gui/atspi COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
@@ -266,6 +267,9 @@ if(SYSTEM_PYTHON AND TARGET flotilla-cli)
     add_test(NAME cli/nothing_lost COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/cli/nothing_lost.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(cli/nothing_lost PROPERTIES LABELS cli TIMEOUT 300)
+    add_test(NAME cli/first_task COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
+        "${CMAKE_CURRENT_SOURCE_DIR}/cli/first_task.py" "$<TARGET_FILE:flotilla-cli>")
+    set_tests_properties(cli/first_task PROPERTIES LABELS cli TIMEOUT 300)
     flotilla_test_program(remote_window gui session/remote_window.cpp)
     add_test(NAME session/one_history COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/session/one_history.py" "$<TARGET_FILE:remote_window>"
@@ -280,13 +284,13 @@ if(SYSTEM_PYTHON AND TARGET flotilla-cli)
 endif()
 
 if(UNIX AND TARGET flotilla-cli)
-    add_test(NAME build/options COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/build/options.sh"
+    add_test(NAME build/options COMMAND bash "${CMAKE_CURRENT_SOURCE_DIR}/build/options.sh"
         "${CMAKE_SOURCE_DIR}" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(build/options PROPERTIES LABELS build TIMEOUT 60)
 endif()
 
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-    add_test(NAME build/metadata COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/build/metadata.sh"
+    add_test(NAME build/metadata COMMAND bash "${CMAKE_CURRENT_SOURCE_DIR}/build/metadata.sh"
         "${CMAKE_SOURCE_DIR}" "${CMAKE_BINARY_DIR}/packaging/${FLOTILLA_APP_ID}.metainfo.xml")
     set_tests_properties(build/metadata PROPERTIES LABELS build TIMEOUT 120)
 endif()

@@ -23,7 +23,8 @@ class Run(Computer):
 
     def test_without_a_display_the_walkthrough_is_told(self) -> None:
         self.run_sh()
-        self.assertIn(f"flotilla-cli|run|--story|{self.tree}/resources/scenarios/walkthrough.flotilla", self.said)
+        self.assertIn(f"flotilla-cli|run|{self.tree}/resources/scenarios/walkthrough.flotilla|--explain|"
+                      f"--data|{self.tree}/build/walkthrough-1\n", self.said)
         self.environment["DISPLAY"] = ":0"
         self.run_sh()
         self.assertIn("called: flotilla|\n", self.said)
@@ -31,7 +32,7 @@ class Run(Computer):
     def test_with_a_stale_display_the_walkthrough_is_told(self) -> None:
         self.environment["DISPLAY"] = "localhost:10"
         self.run_sh()
-        self.assert_said_in_order("(Qt says: no localhost:10)", "|--target|flotilla-cli\n", "flotilla-cli|run|--story|")
+        self.assert_said_in_order("(Qt says: no localhost:10)", "|--target|flotilla-cli\n", "|--explain|")
 
     def test_every_qt_is_offered_for_the_trial(self) -> None:
         self.make_qt(self.home / "my env", "6.11.0")
@@ -48,6 +49,7 @@ class Run(Computer):
     def test_a_newer_compiler_beside_an_old_one_is_used(self) -> None:
         self.make_tools(self.home, gcc=11)
         self.stand_in(self.bin / "g++-13", "sed s/__GNUC__/13/")
+        self.environment["DISPLAY"] = ":0"
         self.run_sh()
         self.assertEqual(self.out, f"g++-13, {self.bin}/cmake\n")
 
@@ -55,9 +57,24 @@ class Run(Computer):
         fetched = self.home / ".cache/flotilla/tools"
         self.make_tools(fetched)
         (fetched / "packages").touch()
-        self.environment["CXX"] = "g++-11"
+        self.environment |= {"CXX": "g++-11", "DISPLAY": ":0"}
         self.run_sh()
         self.assertEqual(self.out, f"c++, {fetched}/bin/cmake\n")
+
+
+class Cache(Computer):
+    def compile(self, ccache: str, compiler: str) -> int:
+        self.stand_in(self.bin / "ccache", ccache)
+        self.stand_in(self.bin / "c++", compiler)
+        return self.call("/bin/sh", str(ROOT / "packaging/cmake/cached.sh"), "ccache", "c++", "a b.cpp")
+
+    def test_a_cache_that_cannot_be_written_is_left_out(self) -> None:
+        self.assertEqual(self.compile("echo 'ccache: error: Permission denied' >&2; exit 1", ""), 0)
+        self.assertIn("called: c++|a b.cpp\n", self.said)
+
+    def test_an_error_of_the_compiler_is_shown_once(self) -> None:
+        self.assertEqual(self.compile('"$@"', "echo 'error: no such type' >&2; exit 3"), 3)
+        self.assertEqual((self.said.count("called: c++"), self.said.count("no such type")), (1, 1))
 
 
 class Skips(Computer):
