@@ -474,9 +474,9 @@ Error Database::error(const QSqlError &sqlError) const
     case SqliteCode::Full:
         return error(QStringLiteral("the disk is full") + said, QStringLiteral("Free some space"));
     case SqliteCode::ReadOnly:
-        return error(
-            QStringLiteral("it is read-only") + said,
-            QStringLiteral("Allow writing to the file and its folder, or choose another folder"));
+        return error(QStringLiteral("it is read-only") + said,
+                     QStringLiteral("Allow writing to the file, to its -wal and -shm files and to "
+                                    "its folder, or choose another folder"));
     case SqliteCode::CantOpen:
         return error(QStringLiteral("it cannot be opened") + said,
                      QStringLiteral("Check that its folder exists and is writable, and that no "
