@@ -14,6 +14,7 @@ import subprocess
 import sys
 import tempfile
 import termios
+import time
 import unittest
 from pathlib import Path
 
@@ -128,6 +129,32 @@ class ForPrograms(InFolder):
             self.assertEqual(answers[-2]["leader"], "S3")
             self.assertRegex(done.stderr, "S3.* crashes" if options else r"\A\Z")
             self.assertEqual(messages_in(f"{folder}/leader_logs.db"), ["it's #1", "a b", "put x 1"])
+
+    def test_under_a_steady_load_the_story_ends_before_it_fills_the_memory(self) -> None:
+        with Path("story").open("wb") as story:
+            program = subprocess.Popen([CLI, "serve", "--story"], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                       stderr=story, text=True)
+        self.addCleanup(program.__exit__, None, None, None)
+        self.addCleanup(program.kill)
+
+        def ask(line: str) -> None:
+            assert program.stdout
+            print(line, file=program.stdin, flush=True)
+            self.assertIn('"ok":true', next(answer for answer in program.stdout if answer.startswith("{")))
+
+        ask("powerfail all")  # the messages only wait, which is faster
+        text = "x" * 65000
+        for client in range(1, 12):
+            ask(f"client C{client}")
+            for _ in range(100):  # the timeline keeps so many waiting messages of a client
+                ask(f'submit C{client} "{text}"')
+        deadline = time.monotonic() + PATIENCE
+        while b"The story ends here" not in Path("story").read_bytes():
+            self.assertLess(time.monotonic(), deadline)
+            ask("heal")
+        ask("restart S1")
+        ask("quit")
+        self.assertEqual(program.wait(PATIENCE), 0)
 
 
 class Advice(InFolder):

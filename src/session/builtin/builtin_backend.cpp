@@ -139,9 +139,11 @@ void BuiltInBackend::maintain()
     m_servers->cluster->restartWhoCanSave();
     if (m_takesClients)
         m_ports->handOver(m_servers->cluster->engine());
-    if (m_nextCheck.hasExpired())
+    const bool isCheckDue = m_nextCheck.hasExpired();
+    if (isCheckDue)
         checkFiles();
-    if (!m_journal.isDue())
+    // Each action is stored at once, so under a steady load the journal is never due.
+    if (!m_journal.isDue() && !(isCheckDue && isEndless()))
         return;
     store();
     if (m_isStored && isEndless())
