@@ -360,6 +360,9 @@ Result<int> runService(const WantedService &wanted)
     if (failure)
         return *failure;
     output.tellStory(backend, true);
+    for (const ClientView &client : backend.engine()->clients())
+        if (client.status.open && !backend.engine()->isOutside(client.id))
+            output.tellProblem("the servers have stopped, but " + unansweredWords(client));
     return cli.finish(drive.exitCode());
 }
 

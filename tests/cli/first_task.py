@@ -182,6 +182,17 @@ class Advice(InFolder):
         quiet = play(scenario, "--quiet")
         self.assertEqual(quiet.stdout + quiet.stderr, "")
 
+    def test_serve_names_the_message_that_it_leaves_unanswered(self) -> None:
+        self.assertIn('no answer to "hello"', call(CLI, "serve", lines="crash S1\ncrash S2\nsend hello\nquit\n").stderr)
+
+    def test_the_empty_log_of_a_deleted_database_occupies_no_folder(self) -> None:
+        for _ in range(2):
+            done = play("cluster 3\nrun 1s\n", "--quiet", "--data", "d")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            for file in Path("d").iterdir():
+                if not file.name.endswith(("-wal", "-shm")):
+                    file.unlink()
+
     def test_the_help_begins_with_examples_and_those_of_run_work(self) -> None:
         for verb in [], ["serve"], ["client"], ["run"]:
             text = call(CLI, *verb, "--help").stdout

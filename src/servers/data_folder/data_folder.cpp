@@ -106,6 +106,9 @@ Result<std::unique_ptr<DataFolder>> DataFolder::open(const QString &path, bool r
                                                  | QDir::NoDotAndDotDot);
     there.removeAll(RunDirectory::lockName());
     there.removeIf(isSystemClutter);
+    if (const QString ledger = folder->m_directory.ledgerFile(); Database::hasEmptyLog(ledger))
+        for (const char *ending : {"-wal", "-shm"}) // alone, they hold nothing
+            there.removeAll(QFileInfo(ledger).fileName() + QLatin1StringView(ending));
     for (const QString &entry : std::as_const(there))
         if (const QString file = fileInCloud(entry); !file.isEmpty()) // it would count as lost
             return fileError(QStringLiteral("%1 of the folder %2 is only in iCloud; choose "
