@@ -7287,6 +7287,22 @@ The next leader may put another command at that index, and S1 could not take its
         <source>The new one follows.</source>
         <translation>接下来是新配置。</translation>
     </message>
+    <message>
+        <source>%1 steps down for %2 of term %3, and deletes %4.</source>
+        <translation>%1 因任期 %3 的 %2 而退位，并删除 %4。</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2 and catches up.</source>
+        <translation>%1 删除 %2，并追上了日志。</translation>
+    </message>
+    <message>
+        <source>%1 delete %2 and catch up.</source>
+        <translation>%1 删除 %2，并追上了日志。</translation>
+    </message>
+    <message>
+        <source>It sends %1 next.</source>
+        <translation>接着它发送 %1。</translation>
+    </message>
 </context>
 <context>
     <name>Notations</name>

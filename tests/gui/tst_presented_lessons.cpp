@@ -76,7 +76,7 @@ private Q_SLOTS:
         QVERIFY(setSpeed(kVisiblePace) && open(8, 3));
         const QStringList first = playScene(4);
         QCOMPARE(first.filter(QStringLiteral("Fast forward")).size(), 2);
-        QVERIFY2(first.join(u'\n').contains(u"S2 and S3 delete \"two\".")
+        QVERIFY2(first.join(u'\n').contains(u"S2 and S3 delete \"two\"")
                      && !first.join(u'\n').contains(u"refuse"),
                  qPrintable(first.join(u'\n')));
         QVERIFY(std::cmp_greater(shown().timeline.story().stepCount(), 30)); // for Events

@@ -270,9 +270,15 @@ News DeedTeller::withSequel(News steppingDown) const
     for (const StoryFact &one : m_step.facts) {
         if (!one.isTold())
             continue;
-        if (const auto *deleted = one.as<fact::Deleted>())
+        if (const auto *deleted = one.as<fact::Deleted>()) {
+            if (deleted->safeCopy != Index{}) // that reason names neither the leader nor its term
+                return {phrase("News", "%1 steps down for %2 of term %3, and deletes %4.")
+                            .arg(doer(), name(deleted->leader),
+                                 numeral(m_step.find<fact::Yielded>()->newTerm), nounOf(*deleted)),
+                        reasonOf(*deleted)};
             return tell(phrase("News", "%1 steps down and deletes %2."), nounOf(*deleted),
                         reasonOf(*deleted));
+        }
         if (const auto *refused = one.as<fact::Refused>())
             return tell(phrase("News", "%1 steps down. Its log does not match that of %2."),
                         name(refused->leader));

@@ -182,9 +182,16 @@ std::string DeedTeller::reasonOf(const fact::Deleted &deleted) const
 
 News DeedTeller::say(const fact::Deleted &deleted) const
 {
-    return {byNumber(phrase("News", "%1 deletes %2."), phrase("News", "%1 delete %2."))
-                .arg(followers(), nounOf(deleted)),
-            reasonOf(deleted)};
+    NodeSet level;
+    for (const StoryFact &one : m_step.facts)
+        if (one.isTold() && one.as<fact::CaughtUp>())
+            level.insert(one.who);
+    const Phrase title =
+        level == m_doers
+            ? byNumber(phrase("News", "%1 deletes %2 and catches up."),
+                       phrase("News", "%1 delete %2 and catch up."))
+            : byNumber(phrase("News", "%1 deletes %2."), phrase("News", "%1 delete %2."));
+    return {title.arg(followers(), nounOf(deleted)), reasonOf(deleted)};
 }
 
 News DeedTeller::say(const fact::CaughtUp &caughtUp) const

@@ -5,6 +5,7 @@
 #include "explain/tally.h"
 #include "explain/telling/deed_teller.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -370,10 +371,12 @@ StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
     if (timeline.traits() == ServerTraits{} && example.depth != StoryFact::Depth::Title
         && breach == nullptr) {
         std::visit(CheckLister(example, timeline, checks), example.body);
-        if (example.as<fact::Yielded>()) // a former leader handles the message as a follower
-            for (const StoryFact &sequel : step.facts)
-                if (sequel.isTold() && !sequel.isCompanion() && !sequel.as<fact::Yielded>())
-                    std::visit(CheckLister(sequel, timeline, checks), sequel.body);
+        // A former leader handles the message as a follower.
+        const auto sequel = std::ranges::find_if(step.facts, [](const StoryFact &one) {
+            return one.isTold() && !one.isCompanion() && !one.as<fact::Yielded>();
+        });
+        if (example.as<fact::Yielded>() && sequel != step.facts.end())
+            std::visit(CheckLister(*sequel, timeline, checks), sequel->body);
     }
     if (const auto *stake = step.find<fact::AtStake>();
         stake && stake->isCommitted && !checks.lines.empty())

@@ -305,10 +305,8 @@ void Chronicler::takeStore(const Change &change, const AppendEntries &request, I
         return;
     if (isRepair || request.leaderCommit >= firstNew) {
         const bool isLevel = works && log == sender.log;
-        const bool replaces = // the deletion is the deed that matters
-            hasDeleted && m_facts.back().who == id && m_facts.back().as<fact::Deleted>();
         return add(id, fact::CaughtUp{sender.id, firstNew, last, isLevel, isUncounted},
-                   (isLevel && !replaces) || !hasDeleted);
+                   isLevel || !hasDeleted);
     }
     // A copy after the commit is a latecomer, and the no-op is told by its commit.
     if (works

@@ -18,7 +18,7 @@ std::size_t bytesOfPage(const auto &page)
            + (page.memory ? sizeof(StoryMemory) + page.memory->ballots.size() * sizeof(Ballot) : 0);
 }
 
-/// True if a server does both deeds in one event, so that one caption tells them.
+/// True if a server or a client does both deeds in one event, so that one caption tells them.
 bool isSequel(const StoryFact &first, const StoryFact &second)
 {
     using namespace fact;
@@ -28,6 +28,11 @@ bool isSequel(const StoryFact &first, const StoryFact &second)
         return yielded->wasLeader
                && (second.as<Voted>() || second.as<Refused>() || second.as<Deleted>()
                    || second.as<Stored>() || second.as<CaughtUp>());
+    if (first.as<Deleted>())
+        return second.as<CaughtUp>() != nullptr;
+    if (const auto *next = second.as<Sent>())
+        return first.as<Answered>() && next->cause == Sent::Cause::Queued
+               && next->obstacle == Sent::Obstacle::None;
     const auto *commit = first.as<Committed>();
     if (commit == nullptr)
         return false;
@@ -96,7 +101,7 @@ void StoryBook::add(std::vector<StoryFact> &facts, StoryFact::Depth most)
             const bool joins = lastDeed != nullptr && isSequel(*lastDeed, fact);
             if (!joins && !continuesStep(fact))
                 fact.part = Part::Opens;
-            lastDeed = joins || hasBreach ? nullptr : &fact;
+            lastDeed = hasBreach || (joins && !fact.as<fact::Deleted>()) ? nullptr : &fact;
         }
         followsDeed = followsDeed || fact.isTold();
         followsYield = fact.isTold() ? fact.as<fact::Yielded>() != nullptr : followsYield;
