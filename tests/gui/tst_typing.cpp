@@ -157,14 +157,27 @@ private Q_SLOTS:
             }
     }
 
-    void theBlankKeyOfARemoteDoesNothing()
+    void aPresentationTakesNoLetter()
     {
         LiteralUser::pressKey(QStringLiteral("F5"));
         QVERIFY(m_user->isReady());
-        LiteralUser::type(QStringLiteral("bb.."));
-        QCOMPARE(m_triggered.join(u' '), u"Present");
-        LiteralUser::type(QStringLiteral("bob=1.5"));
-        QCOMPARE(field()->text(), u"bob=1.5");
+        LiteralUser::type(QStringLiteral("b c"));
+        QCOMPARE(field()->text(), u"b c");
+    }
+
+    void enterSendsAfterANewBranchHasTakenTheFocus()
+    {
+        QVERIFY(m_user->arrivesAt(QStringLiteral("cluster 3\nrun 1s\n"), Instant{1'000'000}));
+        m_user->window().commands()[CommandId::ShowTiming]->trigger();
+        LiteralUser::pressKey(QStringLiteral("Home"));
+        LiteralUser::type(QStringLiteral("x=1"));
+        m_user->part("heartbeatBox")->setFocus();
+        LiteralUser::pressKey(QStringLiteral("Up"));
+        QTRY_VERIFY(!m_user->shown().past);
+        QVERIFY(QApplication::focusWidget() == nullptr);
+        LiteralUser::type(QStringLiteral("\r"));
+        QTRY_COMPARE(m_user->view().clients.size(), 1U);
+        QCOMPARE(field()->text(), QString());
     }
 
     void anInputMethodWritesIntoTheField()

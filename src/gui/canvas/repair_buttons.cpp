@@ -3,7 +3,9 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
 #include "gui/words.h"
+#include "model/sides.h"
 #include "picture/geometry.h"
+#include "picture/stage/set_shapes.h"
 
 #include <QEvent>
 #include <QToolButton>
@@ -101,7 +103,7 @@ void RepairButtons::update()
             button->hide();
     }
     placeInCorner(m_join, view && hasCutLinks(*view));
-    placeInCorner(m_shortJoin, view && m_join->isHidden() && hasCutLinks(*view));
+    placeInCorner(m_shortJoin, view && !m_isScripted && m_join->isHidden() && hasCutLinks(*view));
     placeInCorner(m_release,
                   view && !m_isScripted && view->links.isManual() && !view->inFlight.empty());
     if (!view)
@@ -156,7 +158,7 @@ void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> ce
         return other != button && !other->isHidden() && other->geometry().intersects(rect);
     };
     QRect best;
-    std::pair<int, int> fewest;
+    std::pair<bool, std::pair<int, int>> fewest;
     for (const QPointF &centre : centres) {
         rect.moveCenter(centre.toPoint());
         if (!m_canvas->pictureRect().contains(rect) || m_canvas->stage().table.rect.intersects(rect)
@@ -167,10 +169,17 @@ void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> ce
             continue;
         if (!button->isHidden() && rect == button->geometry())
             return; // it stays, even if a better place has become free
-        const auto lanes = lanesThrough(m_canvas->stage().circle, m_canvas->onStage(rect));
-        if (best.isNull() || lanes < fewest) {
+        const ClusterLayout &circle = m_canvas->stage().circle;
+        const QRectF box = m_canvas->onStage(rect);
+        const auto isCovered = [&](const Wall &wall) {
+            return !wall.line.isNull() && passes(wall.line, box, 4);
+        };
+        const std::pair covered(
+            std::ranges::any_of(wallsBetween(circle, partitionOf(view)), isCovered),
+            lanesThrough(circle, box));
+        if (best.isNull() || covered < fewest) {
             best = rect;
-            fewest = lanes;
+            fewest = covered;
         }
     }
     if (!best.isNull())

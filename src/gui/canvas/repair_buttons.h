@@ -21,7 +21,8 @@ public:
     /// The canvas's child.
     explicit RepairButtons(ClusterCanvas *canvas);
 
-    /// Hides the button for held messages, as in a lesson that delivers them itself.
+    /// Hides the button for held messages, as in a lesson that delivers them itself. The short
+    /// button for Heal leaves its room to the lesson's labels.
     void setScripted(bool isScripted) { m_isScripted = isScripted; }
 
 Q_SIGNALS:

@@ -17,14 +17,9 @@
 #include <QScrollArea>
 #include <QScrollBar>
 
-#include <chrono>
-
 namespace flotilla {
 
 namespace {
-
-/// The second letter of a text follows the first one within this time.
-constexpr std::chrono::seconds kNextLetter{2};
 
 template <typename... Widgets>
 bool isWidgetOf(const QWidget *widget)
@@ -75,11 +70,13 @@ bool takesSpace(const QWidget *widget)
            || (view != nullptr && view->currentIndex().data(Qt::CheckStateRole).isValid());
 }
 
-/// True for the stage outside of its keyboard navigation, and for the timeline.
+/// True for the stage outside of its keyboard navigation, and for the timeline. The window gets
+/// the keys after a panel with the focus was disabled, as for a new branch.
 bool ignoresEnter(const QWidget *widget)
 {
     const auto *stage = qobject_cast<const ClusterCanvas *>(widget);
-    return stage != nullptr ? !stage->isNavigated() : isWidgetOf<TapeView, QScrollArea>(widget);
+    return stage != nullptr ? !stage->isNavigated()
+                            : widget->isWindow() || isWidgetOf<TapeView, QScrollArea>(widget);
 }
 
 } // namespace
@@ -101,9 +98,10 @@ KeyRouter::KeyRouter(QWidget *window) : QObject(window), m_window(window)
 KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) const
 {
     const bool isPlain = (key.modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier;
-    if (m_isPresenting && isPlain)
-        if (const Route route = routeInPresentation(key, focus); route != Route::Usual)
-            return route;
+    const bool usesEscape = isTypedIn(focus) || isWidgetOf<CutTool>(focus);
+    if (m_isPresenting && isPlain
+        && (isPageKey(key.key()) || (key.key() == Qt::Key_Escape && !usesEscape)))
+        return Route::Remote;
     if (key.matches(QKeySequence::Paste)) {
         const bool isForField = (passesTextOn(focus) || isField(focus)) && Typing::canPaste()
                                 && !KeyBindings().isOfUser(key.keyCombination());
@@ -112,20 +110,6 @@ KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) 
     if (writesCharacter(key) && key.key() != Qt::Key_Space)
         return routeOfCharacter(key, focus);
     return isPlain ? routeOfPlainKey(key.key(), focus) : Route::Usual;
-}
-
-KeyRouter::Route KeyRouter::routeInPresentation(const QKeyEvent &key, const QWidget *focus)
-{
-    if (isPageKey(key.key()))
-        return Route::Remote;
-    if (isTypedIn(focus) || isWidgetOf<CutTool>(focus))
-        return Route::Usual;
-    if (key.key() == Qt::Key_Escape)
-        return Route::Remote;
-    const bool isBlank = (key.key() == Qt::Key_B || key.key() == Qt::Key_Period)
-                         && !focus->testAttribute(Qt::WA_InputMethodEnabled)
-                         && !KeyBindings().isOfUser(key.key());
-    return isBlank ? Route::Blank : Route::Usual;
 }
 
 KeyRouter::Route KeyRouter::routeOfCharacter(const QKeyEvent &key, const QWidget *focus) const
@@ -265,7 +249,6 @@ bool KeyRouter::takeKey(QKeyEvent &key, QWidget *focus)
 
 bool KeyRouter::press(Route route, QKeyEvent &key, QWidget *focus)
 {
-    const bool followsBlank = !std::exchange(m_afterBlank, {}).hasExpired();
     switch (route) {
     case Route::Usual:
     case Route::Command:
@@ -273,8 +256,6 @@ bool KeyRouter::press(Route route, QKeyEvent &key, QWidget *focus)
         m_hasTyped = m_hasTyped || writesCharacter(key);
         return false;
     case Route::Field:
-        if (followsBlank && writesCharacter(key))
-            m_field->write(QStringLiteral("b"));
         m_field->take(key);
         break;
     case Route::NumberEnd:
@@ -285,10 +266,6 @@ bool KeyRouter::press(Route route, QKeyEvent &key, QWidget *focus)
         break;
     case Route::Remote:
         Q_EMIT remotePressed(key.key());
-        break;
-    case Route::Blank:
-        if (key.key() == Qt::Key_B && !followsBlank)
-            m_afterBlank.setRemainingTime(kNextLetter);
         break;
     }
     key.accept();

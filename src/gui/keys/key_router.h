@@ -1,6 +1,5 @@
 #pragma once
 
-#include <QDeadlineTimer>
 #include <QObject>
 #include <QPointer>
 
@@ -54,11 +53,9 @@ private:
         Field,
         NumberEnd,
         Remote,
-        Blank, ///< a remote's key for a black screen, which does nothing here
     };
 
     [[nodiscard]] Route routeOf(const QKeyEvent &key, const QWidget *focus) const;
-    [[nodiscard]] static Route routeInPresentation(const QKeyEvent &key, const QWidget *focus);
     [[nodiscard]] Route routeOfCharacter(const QKeyEvent &key, const QWidget *focus) const;
     [[nodiscard]] Route routeOfPlainKey(int key, const QWidget *focus) const;
     [[nodiscard]] bool movesWithin(int key, const QWidget *focus) const;
@@ -73,7 +70,6 @@ private:
     QWidget *m_window;
     Typing *m_field = nullptr;
     QPointer<QWidget> m_byKeyboard; ///< was given the focus by a key
-    QDeadlineTimer m_afterBlank;    ///< until then, a "b" may turn out to begin a text
     bool m_hasTyped = false;        ///< in the widget with the focus
     bool m_isKeyboardInUse = false;
     bool m_isPresenting = false;

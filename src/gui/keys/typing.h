@@ -25,8 +25,6 @@ public:
 
     /// Handles a character, Paste, Up, Down, Backspace or Enter.
     void take(const QKeyEvent &key);
-    /// Gives the field the focus, and inserts a text.
-    void write(const QString &text);
     /// Empties the field. sent: a command that Up is to recall, or "".
     void finish(const QString &sent);
 
@@ -40,6 +38,8 @@ private:
 
     /// True if text for this object is for the field.
     [[nodiscard]] bool standsIn(const QObject *receiver) const;
+    /// Gives the field the focus, and inserts a text.
+    void write(const QString &text);
     void recall(int by);
     void setTouched(bool isTouched);
 

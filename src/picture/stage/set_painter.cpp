@@ -22,7 +22,8 @@ struct DrawnSet {
     Argument::Group group;
     QPainterPath shape;
     bool isBold = true;
-    int mark = 0; ///< as in Label; a set that is marked has no shape
+    int mark = 0;        ///< as in Label; a set that is marked has no shape
+    bool isSide = false; ///< of a partition
 };
 
 /// Returns the members by which a side counts: those in its most up-to-date log (§6).
@@ -61,6 +62,7 @@ std::vector<DrawnSet> setsOf(const Drawing &drawing)
         && (argument.groups.empty() || (argument.isOfState && argument.groups.size() > 1))) {
         for (const NodeSet side : sides) {
             DrawnSet &set = sets.emplace_back();
+            set.isSide = true;
             set.group = groupOfSide(drawing.view, side, set.isBold);
             set.shape = shapeAround(drawing.layout, side, radius * 1.2);
             if (drawing.options.hidesReach
@@ -236,8 +238,8 @@ private:
     std::vector<Wall> m_walls;
 };
 
-/// Its box is null if there is no room, even for two lines of smaller type. It gets smaller before
-/// it covers a wall.
+/// Its box is null if there is no room, even for two lines of smaller type. That of a side gets
+/// smaller before it covers a wall.
 Label labelOf(const Drawing &drawing, const DrawnSet &set, const LabelPlacer &placer)
 {
     const Theme &theme = drawing.theme;
@@ -250,7 +252,7 @@ Label labelOf(const Drawing &drawing, const DrawnSet &set, const LabelPlacer &pl
             label.text = text;
             label.type.pixels = std::max(9.0, drawing.layout.readingSize * scale);
             label.box = placer.place(set, labelSize(drawing, text, label.type, set.mark));
-            if (!label.box.isNull() && !placer.crossesWall(set, label.box))
+            if (!label.box.isNull() && !(set.isSide && placer.crossesWall(set, label.box)))
                 return label;
             if (onWall.box.isNull())
                 onWall = label;
