@@ -29,6 +29,7 @@ TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *
     m_output->setAccessibleName(tr("Replies of etcd"));
     m_output->installEventFilter(this);
     m_output->setReadOnly(true);
+    m_output->setAttribute(Qt::WA_InputMethodEnabled); // so KeyRouter leaves typed text to it
     m_output->setTabChangesFocus(true);
     m_output->setFrameShape(QFrame::NoFrame);
     m_output->setMaximumBlockCount(kMostOutputLines);
