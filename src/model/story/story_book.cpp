@@ -30,9 +30,9 @@ bool isSequel(const StoryFact &first, const StoryFact &second)
                    || second.as<Stored>() || second.as<CaughtUp>());
     if (first.as<Deleted>())
         return second.as<CaughtUp>() != nullptr;
-    if (const auto *next = second.as<Sent>())
-        return first.as<Answered>() && next->cause == Sent::Cause::Queued
-               && next->obstacle == Sent::Obstacle::None;
+    if (const auto *next = second.as<fact::Sent>())
+        return first.as<Answered>() && next->cause == fact::Sent::Cause::Queued
+               && next->obstacle == fact::Sent::Obstacle::None;
     const auto *commit = first.as<Committed>();
     if (commit == nullptr)
         return false;
