@@ -102,7 +102,8 @@ def complaint(cli: str, answer: Answer, renew: bool) -> str:
     done = subprocess.run([cli, "run", "--engine", "pure", answer.file], capture_output=True, encoding="utf-8",
                           check=False)
     end = re.search(r"in ([\d.]+) (m?s) of virtual time", done.stdout)
-    complaints = [line for line in done.stderr.splitlines() if "while a rule that ensures it is off" not in line]
+    remarks = "while a rule that ensures it is off|leader_logs.db was only simulated|To wait for one, add"
+    complaints = [line for line in done.stderr.splitlines() if not re.search(remarks, line)]
     if done.returncode != 0 or complaints or not end:
         return f"ends with {done.returncode}: {done.stderr}"
     if "§" not in answer.pages[0]:

@@ -243,6 +243,9 @@ class NothingLost(unittest.TestCase):
         self.follow_way_out("d/node-S1.db")
 
     def test_a_closed_ledger_is_read_where_nothing_can_be_written(self) -> None:
+        public = tempfile.mkdtemp(dir="/tmp")  # only its owner can enter the home of the tests
+        self.addCleanup(shutil.rmtree, public)
+        os.chdir(public)
         sent = self.leave_run(1)
         self.assertNotEqual(run("serve", "--nodes", "2", "--data", "d", "--resume", lines="end\n").returncode, 0)
         self.addCleanup(os.chmod, "d", 0o700)

@@ -160,8 +160,9 @@ private Q_SLOTS:
     /// Ctrl+C and Ctrl+\ belong to the terminal, where they are the same on a Mac.
     void noPageOfTheManualNamesAKeyByItself()
     {
+        // A terminal has the same keys on every system.
         static const QRegularExpression marked(
-            QStringLiteral(R"(<kbd>.*?</kbd>|Ctrl\+[C\\](?!\w))"));
+            QStringLiteral(R"(<kbd>.*?</kbd>|Ctrl\+[C\\](?!\w)|terminal.*Ctrl\+S.*Ctrl\+Q)"));
         QStringList wrong;
         const QDir folder(QStringLiteral(FLOTILLA_SOURCE_DIR "/resources/docs"));
         for (const QString &page : folder.entryList({QStringLiteral("*.md")}))
