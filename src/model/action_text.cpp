@@ -2,51 +2,16 @@
 
 #include "core/key_value.h"
 #include "model/message_fields.h"
+#include "model/option_text.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string_view>
 #include <type_traits>
 
 namespace flotilla {
 
 namespace {
-
-/// The shortest decimal that reads back to the same number.
-std::string decimal(double number)
-{
-    std::array<char, 400> buffer{};
-    const auto [end, error] = std::to_chars(buffer.data(), buffer.data() + buffer.size(), number,
-                                            std::chars_format::fixed);
-    return error == std::errc() ? std::string(buffer.data(), end) : std::string("0");
-}
-
-/// Returns the value of an option as the language writes it.
-template <typename T>
-std::string valueText(const T &value)
-{
-    if constexpr (std::is_same_v<T, bool>)
-        return value ? "on" : "off";
-    else if constexpr (std::is_same_v<T, double>)
-        return decimal(value);
-    else if constexpr (std::is_same_v<T, Duration>)
-        return durationText(value);
-    else if constexpr (std::is_same_v<T, std::pair<Duration, Duration>>)
-        return durationText(value.first) + ".." + durationText(value.second);
-    else if constexpr (std::is_same_v<T, Replicate>)
-        return value == Replicate::Eager ? "eager" : "heartbeat";
-    else if constexpr (std::is_same_v<T, Persist>)
-        return value == Persist::Implicit ? "implicit" : "explicit";
-    else if constexpr (std::is_same_v<T, ReadBy>)
-        return readByName(value);
-    else if constexpr (std::is_same_v<T, Membership>)
-        return membershipName(value);
-    else if constexpr (std::is_same_v<T, Outcome>)
-        return outcomeName(value);
-    else
-        return numeral(value);
-}
 
 bool isPlain(char c)
 {
@@ -132,9 +97,7 @@ public:
     }
     Line &add(const OptionsChange &change)
     {
-        given("electionTimeout", change.electionTimeout);
-        forEachOption([&](const char *name, auto value, auto) { given(name, change.*value); });
-        given("invariants", change.invariants);
+        forEachValue(change, [this](const char *name, const auto &value) { given(name, value); });
         const auto nameOf = [](Rule rule) { return "rule." + std::string(ruleName(rule)); };
         change.rulesOff.forEach([&](Rule rule) { option(nameOf(rule), "off"); });
         change.rulesOn.forEach([&](Rule rule) { option(nameOf(rule), "on"); });
@@ -142,8 +105,8 @@ public:
     }
     Line &add(const TraitsChange &change)
     {
-        given("delay", change.delay).given("loss", change.loss).given("dup", change.dup);
-        return given("reorder", change.reorder).given("longreorder", change.longReorder);
+        forEachValue(change, [this](const char *name, const auto &value) { given(name, value); });
+        return *this;
     }
     Line &add(const Match &match)
     {

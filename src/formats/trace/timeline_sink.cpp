@@ -164,9 +164,9 @@ void TimelineSink::mark(const Event &event)
 
 void TimelineSink::readOptions()
 {
-    m_options.assign(m_state.servers().size(), m_header.options);
+    m_options.clear();
     for (const ServerView &server : m_state.servers())
-        m_options[server.id.value].broken = m_state.rules().offAt(server.id);
+        m_options.push_back(m_state.rules().optionsAt(server.id));
 }
 
 RunFacts TimelineSink::facts()

@@ -21,9 +21,9 @@ void followTraits(const Action &action, const Names &names, LinkTable &links)
         change.applyTo(traits);
         return traits;
     };
-    if (const auto *net = std::get_if<act::Net>(&action); net && net->change.loss) {
+    if (const auto *net = std::get_if<act::Net>(&action); net && net->change != TraitsChange{}) {
         links.setTraits(changed(net->change, links.commonTraits()));
-    } else if (const auto *link = std::get_if<act::NetLink>(&action); link && link->change.loss) {
+    } else if (const auto *link = std::get_if<act::NetLink>(&action)) {
         links.setTraits(link->from, link->to, changed(link->change, links.traits(link->from, link->to)));
         if (!link->oneWay)
             links.setTraits(link->to, link->from, changed(link->change, links.traits(link->to, link->from)));

@@ -1,6 +1,7 @@
 #include "formats/trace/traced_action.h"
 
 #include "explain/action_line.h"
+#include "model/option_text.h"
 
 #include <utility>
 
@@ -10,19 +11,12 @@ namespace {
 
 act::Set setIn(const ActionLine &line, const Names &names)
 {
-    constexpr std::string_view kRule = "rule.";
     act::Set set;
     for (const std::string &word : line.words)
         if (const auto id = names.find(word); id && id->isServer())
             set.servers.push_back(*id);
     for (const auto &[name, value] : line.options)
-        if (name == "noop")
-            set.change.noop = value == "on";
-        else if (name == "persist")
-            set.change.persist = value == "implicit" ? Persist::Implicit : Persist::Explicit;
-        else if (const auto rule =
-                     name.starts_with(kRule) ? ruleNamed(name.substr(kRule.size())) : std::nullopt)
-            (value == "off" ? set.change.rulesOff : set.change.rulesOn).insert(*rule);
+        readOption(set.change, name, value);
     return set;
 }
 
@@ -39,17 +33,11 @@ act::Partition partitionIn(const ActionLine &line, const Names &names)
     return partition;
 }
 
-/// The digits are read here, since the C library reads numbers by the user's locale.
-TraitsChange lossIn(const ActionLine &line)
+TraitsChange traitsIn(const ActionLine &line)
 {
     TraitsChange change;
-    if (const std::string loss = line.option("loss"); !loss.empty()) {
-        double scale = 1;
-        change.loss = 0;
-        for (const char digit : loss)
-            if (digit >= '0' && digit <= '9')
-                *change.loss += (digit - '0') * std::exchange(scale, scale / 10);
-    }
+    for (const auto &[name, value] : line.options)
+        readOption(change, name, value);
     return change;
 }
 
@@ -98,9 +86,9 @@ std::optional<Action> actionInTrace(std::string_view text, const Names &names)
     if (line.verb == "create")
         return createIn(line, names);
     if (line.verb == "net" && !first)
-        return act::Net{line.word(0) == "manual", lossIn(line)};
+        return act::Net{line.word(0) == "manual", traitsIn(line)};
     if (line.verb == "net" && second)
-        return act::NetLink{*first, *second, lossIn(line), line.words.back() == "oneway"};
+        return act::NetLink{*first, *second, traitsIn(line), line.words.back() == "oneway"};
     if (line.verb == "transfer" && first && second && first->isServer() && second->isServer())
         return act::Transfer{*first, *second};
     if (auto kind = kindNamed(line.verb))

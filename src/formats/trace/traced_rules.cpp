@@ -6,9 +6,9 @@ namespace flotilla {
 
 void TracedRules::begin(const TraceHeader &header)
 {
-    m_off.fill(header.options.broken);
+    m_options.fill(header.options);
     for (const TraceHeader::Server &server : header.servers)
-        m_off[server.id.value] = server.rulesOff.value_or(header.options.broken);
+        m_options[server.id.value].broken = server.rulesOff.value_or(header.options.broken);
     m_wasAnyOff = !header.options.broken.empty() || !offAtAny(header.names).empty();
 }
 
@@ -17,13 +17,9 @@ void TracedRules::take(const act::Set &set)
     for (std::size_t place = 0; place < kMaxServers; ++place) {
         if (!set.servers.empty() && std::ranges::count(set.servers, Names::serverId(place)) == 0)
             continue;
-        RaftOptions options;
-        options.broken = m_off[place];
-        set.change.applyTo(options);
-        m_off[place] = options.broken;
+        set.change.applyTo(m_options[place]);
+        m_wasAnyOff = m_wasAnyOff || !m_options[place].broken.empty();
     }
-    m_wasAnyOff =
-        m_wasAnyOff || !std::ranges::all_of(m_off, [](RuleSet off) { return off.empty(); });
 }
 
 RuleSet TracedRules::offAtAny(const Names &names) const

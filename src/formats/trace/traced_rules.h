@@ -8,20 +8,24 @@
 
 namespace flotilla {
 
-/// The rules that are off at each server, as a trace's header and its `set` commands say.
+/// The options and disabled rules of each server, as a trace's header and its `set` commands say.
 class TracedRules {
 public:
     void begin(const TraceHeader &header);
     void take(const act::Set &set);
 
-    [[nodiscard]] RuleSet offAt(NodeId server) const { return m_off[server.value]; }
+    [[nodiscard]] const RaftOptions &optionsAt(NodeId server) const
+    {
+        return m_options[server.value];
+    }
+    [[nodiscard]] RuleSet offAt(NodeId server) const { return optionsAt(server).broken; }
     /// Returns the rules that are off at one of these servers or more.
     [[nodiscard]] RuleSet offAtAny(const Names &names) const;
     /// True if a rule is off, or was. Its effects can outlast that.
     [[nodiscard]] bool wasAnyOff() const { return m_wasAnyOff; }
 
 private:
-    std::array<RuleSet, kMaxServers> m_off{}; ///< also of servers that may be created later
+    std::array<RaftOptions, kMaxServers> m_options{}; ///< also of servers that may be created later
     bool m_wasAnyOff = false;
 };
 
