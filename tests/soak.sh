@@ -6,7 +6,7 @@ set -euo pipefail
 # Painting is shared out by Qt's own pool of threads, and between the window and the conductor its own queue
 # carries the values: the thread sanitizer sees neither's locks.
 threaded='^(servers|formats|session|cli)/'
-parts=(asan tsan determinism swarm mixing power snapshot fuzz disk kill9 history clients serve recorders questions monkeys past close elsewhere newest etcd windows web)
+parts=(asan tsan determinism swarm mixing sentences power snapshot fuzz disk kill9 history clients serve recorders questions monkeys past close elsewhere newest etcd windows web)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 release=$root/build/release
@@ -120,6 +120,14 @@ for part in "$@"; do
         build_release tst_mixing
         bash "$root/tests/soak/mixing.sh" "$release/tests/mixing/tst_mixing" || failed+=("$part")
         bash "$root/tests/soak/mixing.sh" "$release/tests/mixing/tst_mixing" 20 runsWithHazardsAreJudgedRight || failed+=("$part")
+        ;;
+    sentences)
+        true_tests=(mixing/tst_true_{feed,stage,story,why} gui/tst_true_{panels,words} session/tst_true_lessons)
+        build_release flotilla-cli "${true_tests[@]#*/}"
+        for one in "${true_tests[@]}"; do
+            FLOTILLA_RUNS=800 FLOTILLA_SEEDS=1..5000 all_of "$one" || failed+=("$part")
+        done
+        FLOTILLA_RUNS=5000 python3 -B "$root/tests/story/golden.py" "$release/bin/flotilla-cli" || failed+=("$part")
         ;;
     power)
         build_release flotilla-cli tst_mixing

@@ -2071,6 +2071,10 @@
         <source>%1 still acts as leader of the older term %2.</source>
         <translation>%1 仍以较旧任期 %2 的领导者身份行事。</translation>
     </message>
+    <message>
+        <source>Its snapshot goes beyond its commitIndex.</source>
+        <translation>它的快照超出了它的 commitIndex。</translation>
+    </message>
 </context>
 <context>
     <name>Json</name>
@@ -6768,10 +6772,6 @@ The next leader may put another command at that index, and S1 could not take its
         <translation>其余服务器仍是多数派。</translation>
     </message>
     <message>
-        <source>Elections keep failing.</source>
-        <translation>选举不断失败。</translation>
-    </message>
-    <message>
         <source>%1 waits for a majority.</source>
         <translation>%1 在等待多数派。</translation>
     </message>
@@ -6784,24 +6784,12 @@ The next leader may put another command at that index, and S1 could not take its
         <translation>%1 不断尝试。</translation>
     </message>
     <message>
-        <source>The votes are split.</source>
-        <translation>选票被瓜分。</translation>
-    </message>
-    <message>
-        <source>No candidate gets enough votes in time.</source>
-        <translation>没有候选者及时得到足够的选票。</translation>
-    </message>
-    <message>
         <source>Too few servers run. Restarts would end that.</source>
         <translation>运行的服务器太少，重启即可解决。</translation>
     </message>
     <message>
         <source>No leader works yet.</source>
         <translation>还没有正常工作的领导者。</translation>
-    </message>
-    <message>
-        <source>No answer of the leader arrives in time.</source>
-        <translation>领导者的回复没有及时到达。</translation>
     </message>
     <message>
         <source>No answer came from %1 in time.</source>
@@ -7028,10 +7016,6 @@ The next leader may put another command at that index, and S1 could not take its
         <translation>任期 %1 中，投给 %2 的票太多。</translation>
     </message>
     <message>
-        <source>In term %1, too many refused their votes.</source>
-        <translation>任期 %1 中，拒绝投票的太多。</translation>
-    </message>
-    <message>
         <source>In term %1, requests or votes were lost.</source>
         <translation>任期 %1 中，请求或选票丢失了。</translation>
     </message>
@@ -7228,10 +7212,6 @@ The next leader may put another command at that index, and S1 could not take its
         <translation>至今又尝试了 %1 次。</translation>
     </message>
     <message>
-        <source>Elections on the side of %1 keep failing.</source>
-        <translation>%1 这一侧的选举不断失败。</translation>
-    </message>
-    <message>
         <source>%1 voters are too few.</source>
         <translation>%1 投票者太少。</translation>
     </message>
@@ -7302,6 +7282,62 @@ The next leader may put another command at that index, and S1 could not take its
     <message>
         <source>It sends %1 next.</source>
         <translation>接着它发送 %1。</translation>
+    </message>
+    <message>
+        <source>In term %1, %2 did not vote for it.</source>
+        <translation>任期 %1 中，%2 没有投票给它。</translation>
+    </message>
+    <message>
+        <source>%1, a candidate,</source>
+        <translation>候选者 %1</translation>
+    </message>
+    <message>
+        <source>That ends its election.</source>
+        <translation>它的选举就此结束。</translation>
+    </message>
+    <message>
+        <source>That ends the election of %1.</source>
+        <translation>%1 的选举就此结束。</translation>
+    </message>
+    <message>
+        <source>%1 more tries among them.</source>
+        <translation>它们又尝试了 %1 次。</translation>
+    </message>
+    <message>
+        <source>No candidate has won yet.</source>
+        <translation>还没有候选者获胜。</translation>
+    </message>
+    <message>
+        <source>%1 keep trying.</source>
+        <translation>%1 不断尝试。</translation>
+    </message>
+    <message>
+        <source>But %1 still leads.</source>
+        <translation>但 %1 仍是领导者。</translation>
+    </message>
+    <message>
+        <source>A learner has no vote.</source>
+        <translation>学习者没有投票权。</translation>
+    </message>
+    <message>
+        <source>The voters stay the same.</source>
+        <translation>投票者不变。</translation>
+    </message>
+    <message>
+        <source>The %1 voters now include %2.</source>
+        <translation>现在 %1 个投票者中包括 %2。</translation>
+    </message>
+    <message>
+        <source>The %1 voters no longer include %2.</source>
+        <translation>%1 个投票者中不再有 %2。</translation>
+    </message>
+    <message>
+        <source>the entry for the learner %1</source>
+        <translation>添加学习者 %1 的条目</translation>
+    </message>
+    <message>
+        <source>the entry for the learners %1</source>
+        <translation>添加学习者 %1 的条目</translation>
     </message>
 </context>
 <context>
@@ -8123,6 +8159,10 @@ The next leader may put another command at that index, and S1 could not take its
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 running: no majority</source>
+        <translation>%1 在运行：不是多数派</translation>
     </message>
 </context>
 <context>
@@ -20550,6 +20590,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>A recording has no reasons. These are the last steps of %1, newest first.</source>
         <translation>记录里没有原因。下面是 %1 的最后几步，最新的在前。</translation>
+    </message>
+    <message>
+        <source>How does %1 know?</source>
+        <translation>%1 是怎么知道的？</translation>
     </message>
 </context>
 <context>

@@ -110,28 +110,20 @@ void noteVoters(Argument &argument, const Timeline &timeline, const ClusterView 
     });
 }
 
-/// True if a running member to which the leader has a link fits.
-template <typename Fits>
-bool reachesOneThat(const ClusterView &view, const ServerView &leader, const Fits &fits)
-{
-    return std::ranges::any_of(view.servers, [&](const ServerView &other) {
-        return leader.status.peers.contains(other.id) && canAct(other)
-               && carriesMessages(view.links, leader.id, other.id) && fits(other);
-    });
-}
-
 /// True until a leader's election has had its effect: its first entry is committed, or all follow it.
-bool isNewLeader(const ClusterView &view, const ServerView &leader)
+bool isNewLeader(const ClusterView &view, const ServerView &leader, ServerOptions options)
 {
     const Term term = leader.status.currentTerm;
+    const auto isAboutToFollow = [&](const ServerView &other) {
+        return leader.status.peers.contains(other.id) && canAct(other, options)
+               && carriesMessages(view.links, leader.id, other.id)
+               && other.status.currentTerm <= term && other.leader != leader.id;
+    };
     return leader.log.termAt(leader.status.commitIndex) != term
-           && (leader.log.lastTerm() == term
-               || reachesOneThat(view, leader, [&](const ServerView &other) {
-                      return other.status.currentTerm <= term && other.leader != leader.id;
-                  }));
+           && (leader.log.lastTerm() == term || std::ranges::any_of(view.servers, isAboutToFollow));
 }
 
-void noteOpenVotes(Argument &argument, const ClusterView &view)
+void noteOpenVotes(Argument &argument, const ClusterView &view, ServerOptions options)
 {
     for (const ServerView &voter : view.servers) {
         const ServerView *chosen = view.server(voter.status.votedFor.value_or(NodeId{}));
@@ -139,7 +131,7 @@ void noteOpenVotes(Argument &argument, const ClusterView &view)
             || chosen->status.currentTerm != voter.status.currentTerm)
             continue;
         if (chosen->status.role == Role::Candidate
-            || (chosen->status.role == Role::Leader && isNewLeader(view, *chosen)))
+            || (chosen->status.role == Role::Leader && isNewLeader(view, *chosen, options)))
             argument.notes.push_back({voter.id, votedWords(view, chosen->id)});
     }
 }
@@ -255,11 +247,12 @@ const CalledSpan *lastAnswerOf(const Violation &violation)
 
 } // namespace
 
-Argument argumentOfState(const ClusterView &view, const Timeline *timeline)
+Argument argumentOfState(const ClusterView &view, const Timeline *timeline,
+                         std::span<const RaftOptions> options)
 {
     Argument argument;
     argument.isOfState = true;
-    noteOpenVotes(argument, view);
+    noteOpenVotes(argument, view, options);
     if (view.members.isJoint())
         addJointGroups(argument, view);
     else if (timeline != nullptr && !timeline->isEmpty())

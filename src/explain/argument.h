@@ -4,6 +4,7 @@
 #include "model/violation.h"
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -51,7 +52,8 @@ struct Argument {
 /// Returns the votes and the majority that matter in a state: of a running election, of joint
 /// consensus, or of an election or commit that has just happened. timeline: may be null; only it
 /// knows the last two.
-[[nodiscard]] Argument argumentOfState(const ClusterView &view, const Timeline *timeline);
+[[nodiscard]] Argument argumentOfState(const ClusterView &view, const Timeline *timeline,
+                                       std::span<const RaftOptions> options = {});
 /// Returns the majority that has elected a server, if it leads at that moment.
 [[nodiscard]] Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment,
                                         NodeId leader);

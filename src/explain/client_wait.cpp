@@ -7,7 +7,8 @@ namespace flotilla {
 
 namespace {
 
-std::optional<ClientWait> waitOf(const ClusterView &view, const ClientView &client)
+std::optional<ClientWait> waitOf(const ClusterView &view, const ClientView &client,
+                                 ServerOptions options)
 {
     const ClientStatus &status = client.status;
     const ServerView *asked = view.server(status.server);
@@ -43,7 +44,7 @@ std::optional<ClientWait> waitOf(const ClusterView &view, const ClientView &clie
         return ClientWait{waits, phrase("Headline", "%1 could not name a leader. When the timer "
                                                     "expires, the client tries another server.")
                                      .arg(asked->name)};
-    if (asked->status.role != Role::Leader || !canAct(*asked)
+    if (asked->status.role != Role::Leader || !canAct(*asked, options)
         || !carriesMessages(view.links, client.id, asked->id))
         return ClientWait{waits,
                           phrase("Headline", "%1 has not answered. When the timer expires, the "
@@ -54,10 +55,10 @@ std::optional<ClientWait> waitOf(const ClusterView &view, const ClientView &clie
 
 } // namespace
 
-std::optional<ClientWait> clientWaitOf(const ClusterView &view)
+std::optional<ClientWait> clientWaitOf(const ClusterView &view, ServerOptions options)
 {
     for (const ClientView &client : view.clients)
-        if (auto wait = waitOf(view, client))
+        if (auto wait = waitOf(view, client, options))
             return wait;
     return std::nullopt;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/view.h"
+#include "model/working_leader.h"
 
 #include <optional>
 #include <string>
@@ -14,6 +15,7 @@ struct ClientWait {
 };
 
 /// Returns the wait of the first client that has one: for its timer, or for a second or third server.
-[[nodiscard]] std::optional<ClientWait> clientWaitOf(const ClusterView &view);
+[[nodiscard]] std::optional<ClientWait> clientWaitOf(const ClusterView &view,
+                                                     ServerOptions options);
 
 } // namespace flotilla

@@ -64,9 +64,9 @@ private:
         some.forEach([&](NodeId id) { names.push_back(m_view.server(id)->name); });
         return listWords(names);
     }
-    [[nodiscard]] RaftOptions optionsOf(const ServerView &server) const
+    [[nodiscard]] const RaftOptions &optionsOf(const ServerView &server) const
     {
-        return server.id.value < m_options.size() ? m_options[server.id.value] : RaftOptions{};
+        return optionsIn(m_options, server.id);
     }
     [[nodiscard]] std::vector<Tally> count(const ServerView &by, NodeSet some) const
     {
@@ -147,9 +147,13 @@ private:
         if (candidates.size() == 1)
             return {phrase("Headline", "%1 is a candidate for term %2.").arg(first.name, term),
                     prospectOf(first)};
+        const NodeSet all = where([&](const ServerView &server) {
+            return server.up && server.status.role == Role::Candidate
+                   && server.status.currentTerm == first.status.currentTerm;
+        });
         return {candidates.size() > kMostNamed
                     ? phrase("Headline", "%1 servers are candidates for term %2.")
-                          .arg(numeral(candidates.size()), term)
+                          .arg(numeral(all.size()), term)
                     : phrase("Headline", "%1 are candidates for term %2.")
                           .arg(namesOf(candidates), term),
                 outlookOf(candidates)};
@@ -287,7 +291,7 @@ private:
                 phrase("Headline", "%1 still acts as leader of term %2.").arg(leader.name, term),
                 phrase("Headline", "Too many voters have a higher term, and reject its messages.")};
         const Progress made = progress();
-        if (const auto wait = made.isSettled ? clientWaitOf(m_view) : std::nullopt)
+        if (const auto wait = made.isSettled ? clientWaitOf(m_view, m_options) : std::nullopt)
             return waitFor(wait->title, wait->detail);
         auto [fact, outlook, isSettled] = made;
         const NodeSet stale = m_leaders & where([&](const ServerView &other) {
@@ -332,6 +336,8 @@ private:
             return replication(open);
         if (log.lastIndex() == Index{}) // the first lesson has no logs yet
             return {afterAllCommitted(), {}, true};
+        if (lastCommitted(m_view) < log.lastIndex()) // a rule is off
+            return {phrase("Headline", "Its snapshot goes beyond its commitIndex."), {}};
         return {phrase("Headline", "All its entries are committed."), afterAllCommitted(), true};
     }
 
@@ -432,7 +438,7 @@ private:
                 .arg(numeral(behind.size()));
         // The timers and links of other programs are not known.
         const NodeSet following = where([&](const ServerView &other) {
-            return other.status.currentTerm <= leader.status.currentTerm && canAct(other)
+            return other.status.currentTerm <= leader.status.currentTerm && canAct(other, m_options)
                    && m_view.links.traits(leader.id, other.id).loss == 0 && !m_view.links.isManual()
                    && (!other.voter || !other.timer.due.isNever())
                    && !optionsOf(other).broken.contains(Rule::HeartbeatReset);
@@ -547,7 +553,7 @@ Headline headlineOf(const ClusterView &view, const std::vector<RaftOptions> &opt
         if (std::string loss = lossWords(view, losses); !loss.empty() && !headline.isBroken)
             headline.detail = std::move(loss);
         headline.losses = std::move(losses);
-        headline.argument = argumentOfState(view, timeline);
+        headline.argument = argumentOfState(view, timeline, options);
         return headline;
     }
     constexpr std::size_t kLongest = 140; // bytes

@@ -17,6 +17,11 @@ struct Commit {
     NodeId server;
     Index index;
 };
+/// How that entry was committed for the first time, whichever server did that.
+struct FirstCommit {
+    NodeId server;
+    Index index;
+};
 /// Why a message was sent and answered as it was, or lost. It is under way at the moment that is
 /// asked about, or came to its end in it.
 struct Letter {
@@ -42,7 +47,7 @@ struct Saving {
 } // namespace why
 
 using WhySubject = std::variant<why::Commit, why::Letter, why::CurrentTerm, why::Standing,
-                                why::Client, why::Saving>;
+                                why::Client, why::Saving, why::FirstCommit>;
 
 /// One step of a chain of causes.
 struct WhyStep {

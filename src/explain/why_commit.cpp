@@ -15,15 +15,27 @@ void WhyTeller::tell(std::uint64_t moment, const why::Commit &subject)
         return;
     if (server->status.commitIndex >= subject.index)
         return committed(moment, subject.server, subject.index, kNone);
-    if (!isCommitted(m_past.view(moment), *server, subject.index))
+    tell(moment, why::FirstCommit{subject.server, subject.index});
+}
+
+void WhyTeller::tell(std::uint64_t moment, const why::FirstCommit &subject)
+{
+    const ServerView *server = m_past.server(moment, subject.server);
+    if (!server || !isCommitted(m_past.view(moment), *server, subject.index))
         return;
-    // Another server knew it, even if all have crashed since.
+    // A server knew it then, even if all have crashed since. After an action, several may.
     const At since = m_past.since(
         moment, [&](const ClusterView &view) { return lastCommitted(view) >= subject.index; });
+    const ServerView *first = nullptr;
     for (const ServerView &other : m_past.view(since).servers)
-        if (other.status.commitIndex >= subject.index
-            && other.log.mayHold(subject.index, server->log.hashAt(subject.index)))
-            return committed(since, other.id, subject.index, kNone);
+        if (other.status.commitIndex >= subject.index && (!first || other.leads())
+            && (server->log.isForgotten(subject.index)
+                || other.log.mayHold(subject.index, server->log.hashAt(subject.index))))
+            first = &other;
+    if (first)
+        committed(since, first->id, subject.index, kNone);
+    else if (server->status.commitIndex >= subject.index) // of an earlier run, or after a violation
+        committed(moment, subject.server, subject.index, kNone);
 }
 
 /// Goes back to when the server's commitIndex came to cover the entry.

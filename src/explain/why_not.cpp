@@ -46,7 +46,10 @@ std::string words(const Action &action, const Names &names)
 
 class Asking {
 public:
-    Asking(const ClusterView &view, const Names &names) : m_view(view), m_names(names) {}
+    Asking(const ClusterView &view, const Names &names, ServerOptions options)
+        : m_view(view), m_names(names), m_options(options)
+    {
+    }
 
     WhyNot ask(const why::Uncommitted &entry);
     WhyNot ask(const why::Unelected &server);
@@ -77,6 +80,7 @@ private:
 
     const ClusterView &m_view;
     const Names &m_names;
+    ServerOptions m_options;
     WhyNot m_told;
 };
 
@@ -216,7 +220,8 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
                              "it with its own")
                 .arg(name(leader->id), numeral(leader->status.currentTerm)),
             "§5.3");
-    else if (term != leader->status.currentTerm)
+    else if (term != leader->status.currentTerm
+             && !optionsIn(m_options, leader->id).isOff(Rule::CurrentTermCommit))
         say(phrase("WhyNot", "It is of term %1, but %2 leads term %3. It is committed together "
                              "with the first committed entry of term %3")
                 .arg(numeral(term), name(leader->id), numeral(leader->status.currentTerm)),
@@ -254,14 +259,16 @@ WhyNot Asking::ask(const why::Unelected &asked)
         m_told.isSo = true;
         return m_told;
     }
+    const RuleSet off = optionsIn(m_options, asked.server).broken;
     const std::vector<Tally> votes =
-        talliesOf(membersFor(m_view, *server), server->status.votesGranted);
+        talliesOf(membersFor(m_view, *server), server->status.votesGranted, off);
     if (leads)
         say(phrase("WhyNot", "%1 still acts as leader of term %2, but %3 leads the newer term %4")
                 .arg(name(asked.server), numeral(server->status.currentTerm), name(leader->id),
                      numeral(leader->status.currentTerm)),
             "§5.1");
-    else if (leader && canAct(*leader) && canAct(*server) && !m_view.links.isManual()
+    else if (leader && canAct(*leader, m_options) && canAct(*server, m_options)
+             && !off.contains(Rule::HeartbeatReset) && !m_view.links.isManual()
              && server->status.currentTerm <= leader->status.currentTerm
              && carriesMessages(m_view.links, leader->id, asked.server))
         say(phrase("WhyNot", "%1 receives heartbeats from %2, the leader of term %3. Each one "
@@ -334,9 +341,11 @@ WhyNot Asking::ask(const why::Waiting &asked)
 
 } // namespace
 
-WhyNot whyNot(const ClusterView &view, const Names &names, const WhyNotSubject &subject)
+WhyNot whyNot(const ClusterView &view, const Names &names, const WhyNotSubject &subject,
+              ServerOptions options)
 {
-    return std::visit([&](const auto &of) { return Asking(view, names).ask(of); }, subject);
+    return std::visit([&](const auto &of) { return Asking(view, names, options).ask(of); },
+                      subject);
 }
 
 } // namespace flotilla

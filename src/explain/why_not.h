@@ -2,6 +2,7 @@
 
 #include "model/action.h"
 #include "model/view.h"
+#include "model/working_leader.h"
 
 #include <string>
 #include <variant>
@@ -55,6 +56,6 @@ struct WhyNot {
 /// network will lose, and not options: a new leader is taken to append a no-op. Costs
 /// O(servers² log servers), and a look into each log.
 [[nodiscard]] WhyNot whyNot(const ClusterView &view, const Names &names,
-                            const WhyNotSubject &subject);
+                            const WhyNotSubject &subject, ServerOptions options = {});
 
 } // namespace flotilla

@@ -1,6 +1,7 @@
 #include "explain/why_teller.h"
 
 #include "explain/message_words.h"
+#include "model/working_leader.h"
 
 #include <algorithm>
 
@@ -56,8 +57,7 @@ const ServerView &WhyTeller::before(At at, NodeId id)
 
 RuleSet WhyTeller::brokenAt(At at, NodeId server) const
 {
-    const std::vector<RaftOptions> &options = m_past.timeline().options(at);
-    return server.value < options.size() ? options[server.value].broken : RuleSet{};
+    return optionsIn(m_past.timeline().options(at), server).broken;
 }
 
 bool WhyTeller::handled(At at, const std::optional<Passage> &passage, std::size_t leadsTo)

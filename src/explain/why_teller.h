@@ -21,6 +21,7 @@ public:
     static constexpr std::size_t kNone = ~std::size_t{0};
 
     void tell(std::uint64_t moment, const why::Commit &subject);
+    void tell(std::uint64_t moment, const why::FirstCommit &subject);
     void tell(std::uint64_t moment, const why::Letter &subject);
     void tell(std::uint64_t moment, const why::CurrentTerm &subject);
     void tell(std::uint64_t moment, const why::Standing &subject);

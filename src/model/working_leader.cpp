@@ -6,8 +6,7 @@ namespace {
 
 /// takesPart: has to hold for the leader, and for each server of its majority.
 const ServerView *leaderOfMajority(const std::vector<ServerView> &servers, const LinkTable &links,
-                                   std::span<const RaftOptions> options,
-                                   bool (*takesPart)(const ServerView &))
+                                   ServerOptions options, const auto &takesPart)
 {
     const ServerView *found = nullptr;
     for (const ServerView &server : servers) {
@@ -17,8 +16,7 @@ const ServerView *leaderOfMajority(const std::vector<ServerView> &servers, const
         const NodeSet loyal = loyalContactsOf(server, servers, links).where([&](NodeId id) {
             return takesPart(servers[id.value]);
         });
-        const RuleSet off =
-            server.id.value < options.size() ? options[server.id.value].broken : RuleSet();
+        const RuleSet off = optionsIn(options, server.id).broken;
         if (weakestOf(talliesOf(configurationOf(server, servers), loyal, off)).missing() == 0)
             found = &server;
     }
@@ -27,17 +25,24 @@ const ServerView *leaderOfMajority(const std::vector<ServerView> &servers, const
 
 } // namespace
 
+const RaftOptions &optionsIn(ServerOptions options, NodeId server)
+{
+    static const RaftOptions kUsual;
+    return server.value < options.size() ? options[server.value] : kUsual;
+}
+
 bool isRunning(const ServerView &server)
 {
     return server.up && !server.paused;
 }
 
-bool canAct(const ServerView &server)
+bool canAct(const ServerView &server, ServerOptions options)
 {
     if (!isRunning(server) || !server.isBlocked())
         return isRunning(server);
     const SaveInProgress save = server.disk->save.value_or(SaveInProgress{});
-    return save.end - save.begin <= kLongestOrdinarySave;
+    return (save.end - save.begin).micros
+           <= optionsIn(options, server.id).electionTimeoutMin.micros / 3;
 }
 
 NodeSet runningAmong(const std::vector<ServerView> &servers)
@@ -81,15 +86,17 @@ Configuration configurationOf(const ServerView &server, const std::vector<Server
 }
 
 const ServerView *connectedLeaderAmong(const std::vector<ServerView> &servers,
-                                       const LinkTable &links, std::span<const RaftOptions> options)
+                                       const LinkTable &links, ServerOptions options)
 {
     return leaderOfMajority(servers, links, options, isRunning);
 }
 
 const ServerView *workingLeaderAmong(const std::vector<ServerView> &servers, const LinkTable &links,
-                                     std::span<const RaftOptions> options)
+                                     ServerOptions options)
 {
-    return leaderOfMajority(servers, links, options, canAct);
+    return leaderOfMajority(servers, links, options, [options](const ServerView &server) {
+        return canAct(server, options);
+    });
 }
 
 } // namespace flotilla

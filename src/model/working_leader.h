@@ -8,14 +8,17 @@
 
 namespace flotilla {
 
-/// A server that is blocked by a longer save is stalled. It is the default heartbeat interval, and
-/// does not follow the options, since a trace does not show all their changes.
-inline constexpr Duration kLongestOrdinarySave = Duration::millis(50);
+/// The options of all servers at one time, by server, as Timeline::options() returns them.
+using ServerOptions = std::span<const RaftOptions>;
+
+/// Returns the default options if those of the server are not known.
+[[nodiscard]] const RaftOptions &optionsIn(ServerOptions options, NodeId server);
 
 /// True if a server is up and not paused, so it will handle its messages without any action.
 [[nodiscard]] bool isRunning(const ServerView &server);
-/// True if it runs, and is not stalled by its disk.
-[[nodiscard]] bool canAct(const ServerView &server);
+/// True if it runs, and is not stalled: blocked by a save that takes more than a third of its
+/// shortest election timeout.
+[[nodiscard]] bool canAct(const ServerView &server, ServerOptions options);
 /// Returns the servers that run.
 [[nodiscard]] NodeSet runningAmong(const std::vector<ServerView> &servers);
 /// True if a link loses every message that is delivered automatically.
@@ -38,10 +41,9 @@ inline constexpr Duration kLongestOrdinarySave = Duration::millis(50);
 /// which it counts; may be empty.
 [[nodiscard]] const ServerView *connectedLeaderAmong(const std::vector<ServerView> &servers,
                                                      const LinkTable &links,
-                                                     std::span<const RaftOptions> options = {});
+                                                     ServerOptions options = {});
 /// As connectedLeaderAmong(), but the leader and that majority also have to be able to act.
 [[nodiscard]] const ServerView *workingLeaderAmong(const std::vector<ServerView> &servers,
-                                                   const LinkTable &links,
-                                                   std::span<const RaftOptions> options = {});
+                                                   const LinkTable &links, ServerOptions options);
 
 } // namespace flotilla

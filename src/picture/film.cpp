@@ -81,7 +81,9 @@ private:
     void paintServers(QPainter &painter, const ClusterView &view)
     {
         PaintOptions marks;
-        marks.argument = argumentOfState(view, &m_film.timeline);
+        const Timeline &timeline = m_film.timeline;
+        marks.argument =
+            argumentOfState(view, &timeline, timeline.options(timeline.lastUpTo(view.now)));
         m_picture.paint(painter, m_film.size, view, m_film.theme,
                         circleAloneIn(view, rect(), m_film.theme, m_film.wishes), marks);
         painter.setFont(m_film.theme.font(m_film.theme.readingSize()));

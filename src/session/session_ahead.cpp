@@ -20,9 +20,9 @@ constexpr int kMostTimeouts = 2;
 constexpr Duration kAheadSlice = Duration::millis(50);
 
 /// True if a leader works, all servers within its reach have committed its log, and no client waits.
-bool isSettled(const ClusterView &view)
+bool isSettled(const ClusterView &view, ServerOptions options)
 {
-    const ServerView *leader = workingLeaderAmong(view.servers, view.links);
+    const ServerView *leader = workingLeaderAmong(view.servers, view.links, options);
     if (leader == nullptr
         || std::ranges::any_of(view.clients, &ClientStatus::open, &ClientView::status))
         return false;
@@ -42,7 +42,8 @@ bool hasRunEnough(const Timeline &past, Instant since, Instant now)
     const std::size_t steps = past.story().stepCount();
     const Instant quietSince =
         steps > 0 ? std::max(since, past.story().step(steps - 1).last().at) : since;
-    return now - quietSince >= options.heartbeat * kQuietHeartbeats && isSettled(past.at(last));
+    return now - quietSince >= options.heartbeat * kQuietHeartbeats
+           && isSettled(past.at(last), past.options(last));
 }
 
 } // namespace

@@ -96,6 +96,7 @@ public:
     }
     /// The number of the last command that a client has sent, in an earlier run too.
     [[nodiscard]] std::uint64_t lastOpOf(NodeId client) const;
+    [[nodiscard]] const std::vector<RaftOptions> &options() const { return m_run.options; }
     [[nodiscard]] const RaftOptions &optionsOf(NodeId id) const { return m_run.options[id.value]; }
     /// Returns what a server has saved, and would restart with after a crash.
     [[nodiscard]] PersistentState diskOf(NodeId server) const;

@@ -1,6 +1,7 @@
 #include "explain/action_words.h"
 #include "explain/headline.h"
 #include "explain/majorities.h"
+#include "explain/message_words.h"
 #include "explain/story.h"
 #include "gui/claims.h"
 #include "mixing/every_run.h"
@@ -11,6 +12,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
 using namespace flotilla;
 using namespace flotilla::mixing;
@@ -27,19 +29,21 @@ NodeSet linkedWith(const ClusterView &view, const ServerView &server)
     });
 }
 
-bool stalls(const ServerView &server)
+bool stalls(const Facts &facts, const ServerView &server)
 {
     return server.disk && server.disk->options.blocking && server.disk->save
-           && server.disk->save->end - server.disk->save->begin > Duration::millis(50);
+           && (server.disk->save->end - server.disk->save->begin) * 3
+                  > facts.options.at(server.id.value).electionTimeoutMin;
 }
 
-bool works(const ClusterView &view, const ServerView &server)
+bool works(const Facts &facts, const ServerView &server)
 {
+    const ClusterView &view = facts.view;
     const auto accepts = [&](NodeId id) {
         return view.server(id)->status.currentTerm <= server.status.currentTerm
-               && !stalls(*view.server(id));
+               && !stalls(facts, *view.server(id));
     };
-    return server.leads() && !server.paused && !stalls(server)
+    return server.leads() && !server.paused && !stalls(facts, server)
            && areMostOf(linkedWith(view, server).where(accepts), server.members);
 }
 
@@ -123,8 +127,10 @@ const Claims<On> &headlineClaims()
          }},
         {"(\\S+) leads term (\\d+), but waits for other disks\\. Too many voters[^.]+\\.",
          [](const Found &m, On s) {
-             return s.is(m.captured(1), Role::Leader, m.captured(2)) && !works(s.view, s.it)
-                    && !(s.reached() & s.where(stalls)).empty();
+             return s.is(m.captured(1), Role::Leader, m.captured(2)) && !works(s, s.it)
+                    && !(s.reached() & s.where([&](const ServerView &one) {
+                            return stalls(s, one);
+                        })).empty();
          }},
         {"A copy counts only when it is saved\\.",
          [](const Found &, On s) {
@@ -174,7 +180,7 @@ const Claims<On> &headlineClaims()
          }},
         {"(\\S+) still acts as leader of term (\\d+)\\. Too many voters have a higher term[^.]+\\.",
          [](const Found &m, On s) {
-             return s.is(m.captured(1), Role::Leader, m.captured(2)) && !works(s.view, s.it);
+             return s.is(m.captured(1), Role::Leader, m.captured(2)) && !works(s, s.it);
          }},
         {"The election timers of (\\d+) servers expire at the same time\\.",
          [](const Found &m, On s) {
@@ -241,6 +247,8 @@ const Claims<On> &headlineClaims()
              return s.is(m.captured(1), Role::Leader, m.captured(2))
                     && m.captured(2).toUInt() < s.it.status.currentTerm.value;
          }},
+        {"Its snapshot goes beyond its commitIndex\\.",
+         [](const Found &, On s) { return s.it.status.snapshotIndex > s.it.status.commitIndex; }},
         {"All its entries are committed\\.",
          [](const Found &, On s) { return s.it.log.lastIndex() <= s.committed; }},
         {"Entry (\\d+)(?:, .+,)? is on (\\d+ of [^.]+) (?:servers|voters)\\.",
@@ -328,10 +336,38 @@ const Claims<On> &headlineClaims()
     return all;
 }
 
+/// The calls and answers of all clients, as the events of a run have them.
+class CallLog final : public TraceSink {
+public:
+    void begin(const TraceHeader &) override { m_commands.clear(); }
+    void take(const Event &event, const Names &names) override
+    {
+        const auto *invoke = std::get_if<what::Invoke>(&event.body);
+        const auto *answer = std::get_if<what::Return>(&event.body);
+        if (invoke != nullptr || answer != nullptr)
+            m_commands.emplace(Key{answer != nullptr, names.of(event.node), event.at},
+                               (answer ? answer->command : invoke->command)->text);
+    }
+    /// words: begin with the command.
+    [[nodiscard]] bool contains(bool isAnswer, const QString &client, Instant at,
+                                const QString &words) const
+    {
+        const auto [first, end] = m_commands.equal_range({isAnswer, client.toStdString(), at});
+        return std::any_of(first, end, [&](const auto &call) {
+            return words.toStdString().starts_with(commandPhrase(call.second));
+        });
+    }
+
+private:
+    using Key = std::tuple<bool, std::string, Instant>;
+    std::multimap<Key, std::string> m_commands;
+};
+
 /// A step of a story: the state after it, and the state before.
 struct Step : Facts {
     const ClusterView &before;
     const ServerView *doer; ///< null for a rule or a client
+    const CallLog &calls;
 
     [[nodiscard]] const ServerView &was(const QString &name) const
     {
@@ -351,7 +387,7 @@ const Claims<const Step &> &storyClaims()
 {
     using At = const Step &;
     static const Claims<At> all{
-        {"The rule “.*” is off\\.|A rule is off: (?!\\S+ loses).*",
+        {"The rule “.*” is off\\.|A rule is off(?: on \\S+)?: (?!\\S+ loses).*",
          [](const Found &, At s) { return s.hasRuleOff(); }},
         {"(\\S+) starts an election for term (\\d+)\\. It votes for itself\\.",
          [](const Found &m, At s) {
@@ -418,8 +454,11 @@ const Claims<const Step &> &storyClaims()
          [](const Found &, At s) {
              return s.doer->status.commitIndex > s.before.server(s.doer->id)->status.commitIndex;
          }},
-        {"\\S+ (?:sends|gets the reply to) (?:\"|\\w+\\+?=).*",
-         [](const Found &, At) { return true; }},
+        {"(\\S+) (sends|gets the reply to) ((?:\"|\\w+\\+?=).*)",
+         [](const Found &m, At s) {
+             return s.calls.contains(m.captured(2) != u"sends", m.captured(1), s.view.now,
+                                     m.captured(3));
+         }},
     };
     return all;
 }
@@ -441,7 +480,10 @@ QString firstLieOnStage(const PlayedRun &run,
         const Facts facts{seen, timeline.options(moment.number)};
         const Headline headline = headlineOf(seen, facts.options);
         const QString subject = QString::fromStdString(headline.title).section(u' ', 0, 0);
-        lie = look({facts, facts.server(subject), committed, run.isSafe}, headline);
+        const auto &violations = run.engine.violations(); // a failing disk can cause one
+        const bool isSafe =
+            run.isSafe && (violations.empty() || moment.seq < violations.front().seq);
+        lie = look({facts, facts.server(subject), committed, isSafe}, headline);
         if (!lie.isEmpty())
             lie = QStringLiteral("%1 µs: %2 (%3 %4)")
                       .arg(QString::number(moment.at.micros), lie,
@@ -516,7 +558,7 @@ private Q_SLOTS:
                         && !(stored->servers - copies[{last, view.history.committed.hashAt(last)}])
                                 .empty()
                         && std::ranges::none_of(view.servers, [](const ServerView &one) {
-                               return one.log.snapshot() != nullptr;
+                               return one.status.snapshotIndex != Index{};
                            }))
                         lie = QStringLiteral("false copies at %1").arg(moment.at.micros);
                     return lie.isEmpty();
@@ -537,7 +579,7 @@ private Q_SLOTS:
                 0, timeline.end(), [&](const Moment &moment, const ClusterView &view) {
                     std::optional<NodeId> &found = leaders[moment.at] = std::nullopt;
                     for (const ServerView &one : view.servers)
-                        if (works(view, one)
+                        if (works({view, timeline.options(moment.number)}, one)
                             && (!found
                                 || view.server(*found)->status.currentTerm
                                        < one.status.currentTerm))
@@ -554,30 +596,36 @@ private Q_SLOTS:
     void everyStepOfAStoryIsTrue()
     {
         int stories = 0;
-        forEveryRun(kSeeds, [&stories](const PlayedRun &run) {
-            const Timeline timeline = run.engine.timeline();
-            const auto &violations = run.engine.violations();
-            for (std::size_t i = 0; i < std::min<std::size_t>(violations.size(), 2); ++i) {
-                ViolationStory story = storyOf(timeline, violations[i]);
-                if (story.steps.empty() || story.steps.size() > ViolationStory::kMostSteps
-                    || story.steps.back().at != violations[i].at)
-                    return QStringLiteral("no story of %1").arg(i);
-                story.steps.pop_back();
-                stories += story.steps.size() > 1 ? 1 : 0;
-                for (const WhyStep &step : story.steps) {
-                    const ClusterView after = timeline.at(step.moment);
-                    const ClusterView before = timeline.at(step.moment - (step.moment > 0 ? 1 : 0));
-                    if (QString lie =
-                            storyClaims().firstLie(QString::fromStdString(step.text),
-                                                   Step{{after, timeline.options(step.moment)},
-                                                        before,
-                                                        after.server(step.who)});
-                        !lie.isEmpty())
-                        return lie;
+        CallLog calls;
+        forEveryRun(
+            kSeeds,
+            [&](const PlayedRun &run) {
+                const Timeline timeline = run.engine.timeline();
+                const auto &violations = run.engine.violations();
+                for (std::size_t i = 0; i < std::min<std::size_t>(violations.size(), 2); ++i) {
+                    ViolationStory story = storyOf(timeline, violations[i]);
+                    if (story.steps.empty() || story.steps.size() > ViolationStory::kMostSteps
+                        || story.steps.back().at != violations[i].at)
+                        return QStringLiteral("no story of %1").arg(i);
+                    story.steps.pop_back();
+                    stories += story.steps.size() > 1 ? 1 : 0;
+                    for (const WhyStep &step : story.steps) {
+                        const ClusterView after = timeline.at(step.moment);
+                        const ClusterView before =
+                            timeline.at(step.moment - (step.moment > 0 ? 1 : 0));
+                        if (QString lie =
+                                storyClaims().firstLie(QString::fromStdString(step.text),
+                                                       Step{{after, timeline.options(step.moment)},
+                                                            before,
+                                                            after.server(step.who),
+                                                            calls});
+                            !lie.isEmpty())
+                            return lie;
+                    }
                 }
-            }
-            return QString();
-        });
+                return QString();
+            },
+            &calls);
         QVERIFY(stories >= 6);
     }
 

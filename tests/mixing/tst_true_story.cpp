@@ -39,8 +39,12 @@ bool writeRun(std::uint64_t seed, const QDir &folder)
         return file.open(QIODevice::WriteOnly)
                && file.write(text.data(), std::ssize(text)) == std::ssize(text);
     };
-    return write(".flotilla", writer.scenario()) && write(".ndjson", writer.trace())
-           && write(".story", jsonOf(writer.engine().timeline()));
+    const Timeline timeline = writer.engine().timeline();
+    std::string timeouts;
+    for (const RaftOptions &options : timeline.options(0))
+        timeouts += std::to_string(options.electionTimeoutMin.micros) + '\n';
+    return write(".timeouts", timeouts) && write(".flotilla", writer.scenario())
+           && write(".ndjson", writer.trace()) && write(".story", jsonOf(timeline));
 }
 
 QString firstUnevenStep(const Timeline &timeline)

@@ -454,8 +454,10 @@ std::vector<WhySubject> questions(const ClusterView &view)
         all.emplace_back(why::Standing{server.id});
         all.emplace_back(why::CurrentTerm{server.id});
         all.emplace_back(why::Saving{server.id});
-        if (server.status.commitIndex.value > 0)
+        if (server.status.commitIndex.value > 0) {
             all.emplace_back(why::Commit{server.id, server.status.commitIndex});
+            all.emplace_back(why::FirstCommit{server.id, server.status.commitIndex});
+        }
     }
     for (const MessageView &flying : view.inFlight)
         all.emplace_back(why::Letter{flying.id});

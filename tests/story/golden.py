@@ -8,11 +8,13 @@ from __future__ import annotations
 
 import copy
 import functools
+import os
 import re
 import subprocess
 import sys
 import tempfile
 import unittest
+from collections import Counter
 from pathlib import Path
 from typing import Any
 
@@ -99,6 +101,29 @@ class Stories(unittest.TestCase):
         self.assertLessEqual(median, 65)
         self.assertLessEqual(most, 100)
 
+    def test_the_folds_of_ordinary_runs_are_true(self) -> None:
+        """FLOTILLA_RUNS asks for more of them. They have long waits, loss, and every second one pre-vote."""
+        causes: Counter[str] = Counter()
+        with tempfile.TemporaryDirectory() as folder:
+            file, trace = Path(folder, "ordinary.flotilla"), Path(folder, "ordinary.ndjson")
+            for seed in range(1, int(os.environ.get("FLOTILLA_RUNS", "100")) + 1):
+                file.write_text(scenario(seed).replace("\n", " preVote=on\n", seed % 2))
+                steps = lines_of(run(file, "--engine", "pure", "--story", "--json", "--trace", trace).stdout)
+                with self.subTest(seed):
+                    self.assertEqual(judge(lines_of(trace.read_text("utf-8")), steps).faults, [])
+                causes.update(fact["cause"] for fact in facts(steps, "stall") + facts(steps, "send"))
+        print(dict(causes))
+        self.assertLessEqual({"alone", "led", "noWinner", "silence"}, set(causes))
+
+    def test_a_paused_server_is_no_part_of_the_majority_of_its_side(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "paused.flotilla")
+            file.write_text("cluster 3\npartition {S1 S2} {S3}\npause S2\nrun 10ms\n")
+            picture = subprocess.check_output(
+                [sys.argv[1], "render", file, "--view", "stage", "--at", "end", "--out", "-"], encoding="utf-8"
+            )
+        self.assertIn("1 of 3 running: no majority", picture)
+
     def test_real_servers_tell_the_same(self) -> None:
         for name in "first-story", "repair", "joint-commit":
             real = run(FOLDER / f"{name}.flotilla", "--story", "--durability", "os")
@@ -126,6 +151,9 @@ class Stories(unittest.TestCase):
 
         self.assertIn("false index", plant("older-term", "commit", index=2))
         self.assertIn("false reason", plant("no-majority", "notElected", reason="split"))
+        self.assertIn("false cause", plant("pre-vote-holds", "stall", cause="noWinner"))
+        self.assertIn("false cause", plant("slow-votes", "stall", cause="split"))
+        self.assertIn("false cause", plant("answers-lost", "send", cause="noLeader"))
         self.assertIn("false waited", plant("paused-leader", "elected", waited=15000))
         self.assertIn("missing: delete", plant("repair", "delete", kind="store"))
 

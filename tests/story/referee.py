@@ -2,6 +2,7 @@
 """Judges the facts of stories against their traces.
 
 Usage: referee.py FOLDER, with pairs of NAME.ndjson (a trace) and NAME.story (`run --story --json`).
+NAME.flotilla and NAME.timeouts have the parts of the set-up that a trace lacks.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ import json
 import math
 import sys
 from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -41,13 +43,14 @@ def false_keys(fact: Json, truth: Truth) -> list[str]:
     return wrong
 
 
-def judge(trace: list[Json], story: list[Json], starts_cut: bool = False) -> Verdict:
-    """A trace does not say whether its cluster starts with all links cut."""
+def judge(trace: list[Json], story: list[Json], starts_cut: bool = False, timeouts: Iterable[int] = ()) -> Verdict:
+    """A trace does not say whether its cluster starts with all links cut, nor each server's first timeout."""
     truths: list[Truth] = []
     allowed: list[Truth] = []
     end = 0.0
     try:
         witness = Witness(trace[0], starts_cut)
+        witness.cluster.timeouts.update(zip(witness.cluster.states, timeouts, strict=False))
         truths, allowed = witness.truths, witness.allowed
         for line in trace[1:]:
             end = line["t"]
@@ -84,7 +87,8 @@ def main(folder: Path) -> int:
     for story in sorted(folder.glob("*.story")):
         trace = story.with_suffix(".ndjson").read_text("utf-8")
         starts_cut = "links=down" in story.with_suffix(".flotilla").read_text("utf-8")
-        verdicts.append(judge(lines_of(trace), lines_of(story.read_text("utf-8")), starts_cut))
+        timeouts = map(int, story.with_suffix(".timeouts").read_text("utf-8").split())
+        verdicts.append(judge(lines_of(trace), lines_of(story.read_text("utf-8")), starts_cut, timeouts))
         for fault in verdicts[-1].faults[:2]:
             print(f"{story.stem}: {fault}", file=sys.stderr)
     print(sum(one.judged for one in verdicts), sum(one.unjudged for one in verdicts))

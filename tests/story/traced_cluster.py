@@ -23,6 +23,7 @@ class Entry:
     is_command: bool
     config: Config  # in force from this entry on
     before: Entry | None
+    learners: frozenset[str] = frozenset()  # of a configuration
 
 
 class Cluster:
@@ -32,7 +33,9 @@ class Cluster:
         self.states: dict[str, Json] = {}
         self.down: set[str] = set()
         self.paused: set[str] = set()
-        self.stalled: set[str] = set()  # blocked by a save of more than 50 ms
+        self.blocked_for: dict[str, int] = {}  # the length of the save that blocks a server
+        self.first_timeout: int = header["electionTimeout"][0]
+        self.timeouts: dict[str, int] = {}  # the shortest ones, where they differ from that
         self.cut: set[tuple[str, str]] = set()
         self.loses_all = False
         self.first_rules = set(header.get("rulesOff", []))
@@ -51,7 +54,8 @@ class Cluster:
     def add_entry(self, before: Entry, told: Json) -> Entry:
         config = [set(voters) for voters in told["config"]] if "config" in told else before.config
         is_command = "config" not in told and (told["value"] != "" or "client" in told)
-        entry = Entry(before.index + 1, told["term"], told["value"], is_command, config, before)
+        learners = frozenset(told.get("learners", []))
+        entry = Entry(before.index + 1, told["term"], told["value"], is_command, config, before, learners)
         known = self.entries.setdefault((entry.index, entry.term), entry)
         if known.value is None:
             vars(known).update(vars(entry))
@@ -113,8 +117,11 @@ class Cluster:
 
     def follow_disk(self, server: str, disk: Json) -> None:
         save = disk.get("save")
-        stalls = save and disk["blocking"] and save["end"] - save["begin"] > 50_000
-        (self.stalled.add if stalls else self.stalled.discard)(server)
+        self.blocked_for[server] = save["end"] - save["begin"] if save and disk["blocking"] else 0
+
+    @property
+    def stalled(self) -> set[str]:
+        return {s for s, time in self.blocked_for.items() if 3 * time > self.timeouts.get(s, self.first_timeout)}
 
     def set_links(self, some: Iterable[str], others: Iterable[str], is_up: bool) -> None:
         links = {link for a in some for b in others if a != b for link in ((a, b), (b, a))}
@@ -141,6 +148,10 @@ class Cluster:
         elif verb == "net" and not servers and (loss := re.search(r"loss=(\S+)", text)):
             self.loses_all = float(loss[1]) >= 1
         elif verb == "set":
+            if timeout := re.search(r"electionTimeout=(\d+)(ms|us)", text):
+                shortest = int(timeout[1]) * (1000 if timeout[2] == "ms" else 1)
+                self.timeouts.update(dict.fromkeys(servers or self.states, shortest))
+                self.first_timeout = self.first_timeout if servers else shortest
             changed = [self.rules_off[s] for s in servers] or [self.first_rules, *self.rules_off.values()]
             for rule, value in re.findall(r"rule\.(\w+)=(\w+)", text):
                 for rules in changed:

@@ -44,7 +44,12 @@ def names_command(command: str) -> Callable[[Json], bool]:
 def entry_keys(entry: Entry | None) -> Json:
     if entry is None or entry.value is None:
         return {}
-    return {"entryIndex": entry.index, "entryTerm": entry.term, "command": names_command(entry.value)}
+    return {
+        "entryIndex": entry.index,
+        "entryTerm": entry.term,
+        "command": names_command(entry.value),
+        "learners": lambda fact: set(fact.get("learners", [])) <= entry.learners,
+    }
 
 
 class Witness:
@@ -67,11 +72,15 @@ class Witness:
         self.transfers: dict[str, str] = {}
         self.received: dict[str, set[str]] = defaultdict(set)
         self.confirmed: dict[str, dict[str, int]] = defaultdict(dict)
-        self.candidates: dict[int, set[str]] = defaultdict(set)  # also those that have lost their term since
         self.winners: dict[int, set[str]] = defaultdict(set)
         self.saved: dict[str, int] = {}
         self.opened: dict[str, int] = {}
         self.asked: dict[str, str] = {}
+        self.redirects: dict[str, str] = {}  # the leader that the asked server has named since, or ""
+        self.ops: dict[str, int] = {}
+        self.tried_in_vain: dict[str, int] = {}  # the term of a candidacy without a majority within reach
+        self.tried_twice: set[str] = set()
+        self.rounds = 0  # candidacies with one, since the last victory
         self.committed = 0
         self.folded = 0
         self.first_snapshot = max(one.get("snapshot", {}).get("lastIncludedIndex", 0) for one in header["init"])
@@ -220,8 +229,12 @@ class Witness:
     def on_crash(self, node: str) -> None:
         self.cluster.down.add(node)
         self.cluster.paused.discard(node)
+        stood = self.cluster.states[node]["state"] == "Candidate"
         self.note_health(node, "crash", "stop")
-        self.truths[-1].keys.update(wasLeader=node == self.leader)
+        self.truths[-1].keys.update(
+            wasLeader=node == self.leader,
+            wasCandidate=lambda fact: fact.get("wasCandidate", False) == (stood and fact["change"] == "crash"),
+        )
 
     def include_earlier_health(self, node: str) -> None:
         """A power failure includes a crash, and a restart the cut at the damage of its file."""
@@ -300,6 +313,9 @@ class Witness:
     def on_recv(self, node: str) -> None:
         message, state = self.line["msg"], self.line.get("st")
         if state is None:
+            is_awaited = (message["from"], message.get("op")) == (self.asked.get(node), self.ops.get(node))
+            if is_awaited and message.get("outcome") == "redirect":
+                self.redirects[node] = message["leader"]
             return
         was, sender, kind = self.cluster.states[node], message["from"], message["type"]
         counts = message["term"] == state["currentTerm"] or "ignoreStale" in self.cluster.rules_off[node]
@@ -373,11 +389,8 @@ class Witness:
         term = was["currentTerm"] + 1
         leader, heard_at = self.heard.get(node, ("", self.line["t"]))
         is_running = leader in self.cluster.running() and self.cluster.leads(leader)
-        rivals = len(self.candidates[term - 1] | {one for one, voters in self.given[term - 1].items() if voters})
-        was_open = rivals > 1 and not self.winners[term - 1]
-        is_hopeless = not self.cluster.is_majority(node, self.cluster.contacts(node))
-        causes = ["alone"] if is_hopeless else ["split", "fewVotes"] if was_open else ["fewVotes"]
-        self.allow("stall", node, cause=lambda fact: fact["cause"] in causes)
+        was_split = self.is_split(term - 1)
+        self.note_round(node, term, was_split)
         self.note(
             "candidate",
             node,
@@ -388,15 +401,51 @@ class Witness:
             cause=lambda fact: fact["cause"] != "transfer" or is_transfer,
             silence=lambda fact, most=self.line["t"] - heard_at: fact["silence"] <= most,
             leader=lambda fact: is_transfer or "leader" not in fact or (fact["leader"] == leader and is_running),
-            afterSplit=lambda fact: was_open or not fact.get("afterSplit"),
+            afterSplit=lambda fact: was_split or not fact.get("afterSplit"),
             **self.quorum(node),
         )
         if not is_pre_vote:
-            self.candidates[term].add(node)
             self.given[term][node].add(node)
             self.received[node] = {node}
 
     on_pretimeout = on_timeout
+
+    def can_win(self, candidate: str, term: int) -> bool:
+        cluster, given = self.cluster, self.given[term]
+        undecided = set(cluster.states) - cluster.down - set().union(*given.values())
+        free = {voter for voter in undecided - set(self.refused[candidate, term]) if cluster.carries(candidate, voter)}
+        return cluster.is_majority(candidate, given[candidate] | free)
+
+    def is_split(self, term: int) -> bool:
+        """True if a voter has refused one candidate for another, and none has won or still can."""
+        rivals = [one for one, voters in self.given[term].items() if voters]
+        refusals = [why for one in self.cluster.states for why in self.refused[one, term].values()]
+        is_contested = any("alreadyVoted" in why for why in refusals)
+        return is_contested and not self.winners[term] and not any(self.can_win(one, term) for one in rivals)
+
+    def note_round(self, node: str, term: int, was_split: bool) -> None:
+        """A fold needs earlier tries that have failed."""
+        contacts, is_retry = self.cluster.contacts(node), self.cluster.states[node]["state"] != "Follower"
+        if not self.cluster.is_majority(node, contacts):
+            tried = contacts & set(self.tried_in_vain)
+            if node in tried or any(self.tried_in_vain[one] < term for one in tried) or tried & self.tried_twice:
+                self.allow(
+                    "stall",
+                    node,
+                    cause="alone",
+                    contacts=contacts,
+                    candidates=lambda fact: set(fact["candidates"]) <= tried | {node},
+                )
+                self.tried_twice.add(node)
+            self.tried_in_vain[node] = term
+            return
+        self.rounds += 1
+        if self.rounds > 2 and self.leader and is_retry:
+            self.allow("stall", node, cause="led", leader=self.leader, candidates={node})
+        elif self.rounds > 2 and not self.leader:
+            self.allow("stall", node, cause="noWinner")
+            if was_split:
+                self.allow("stall", node, cause="split", term=term - 1)
 
     def note_defeat(self, node: str, term: int) -> None:
         """Each reason has its condition. The story may choose among those that hold."""
@@ -405,12 +454,6 @@ class Witness:
         rivals, refused = set(given) - {node}, self.refused[node, term]
         possible = cluster.contacts(node) | counted
         ahead = {voter for voter, why in refused.items() if "logBehind" in why}
-        undecided = set(cluster.states) - cluster.down - set().union(*given.values())
-
-        def can_win(one: str) -> bool:
-            free = {voter for voter in undecided - set(self.refused[one, term]) if cluster.carries(one, voter)}
-            return cluster.is_majority(one, given[one] | free)
-
         chosen = {one for one, voters in given.items() if cluster.is_majority(node, voters)}
         winners = (self.winners[term] - {node}) | (set() if node in chosen else chosen)
         is_contested = any("alreadyVoted" in why for why in refused.values())
@@ -423,7 +466,7 @@ class Witness:
             "unreachable": (not is_reachable, set()),
             "outvoted": (bool(winners), winners),
             "logBehind": (is_reachable and not cluster.is_majority(node, possible - ahead), ahead),
-            "split": (is_reachable and is_contested and not winners and not any(map(can_win, given)), rivals),
+            "split": (is_reachable and is_contested and not winners and self.is_split(term), rivals),
             "refused": (is_reachable and not cluster.is_majority(node, possible - set(refused)), set(refused)),
             "lost": (is_open and bool(lost), lost),
             "late": (is_open and not cluster.is_majority(node, counted), set()),
@@ -449,6 +492,7 @@ class Witness:
         waited = self.line["t"] - since
         self.winners[term].add(node)
         self.confirmed[node] = {}
+        self.rounds = 0
         self.note(
             "elected",
             node,
@@ -527,11 +571,12 @@ class Witness:
             ledger=False,
             down=voters & cluster.down,
             members=lambda fact: "members" not in fact or [set(fact["members"])] == entries[0].config,
+            formerVoters=lambda f: "formerVoters" not in f or not entry or set(f["formerVoters"]) == entry.config[0],
             **keys,
             **entry_keys((commands or entries)[0]),
         )
         if self.folded > self.committed:  # a broken rule has let a snapshot hide these entries
-            for key in "commands", "older", "countedTerm", "entryIndex", "entryTerm", "command":
+            for key in "commands", "older", "countedTerm", "entryIndex", "entryTerm", "command", "learners":
                 self.truths[-1].keys.pop(key, None)
         self.committed = index
 
@@ -628,6 +673,9 @@ class Witness:
         obstacle = "cut" if not cluster.carries(client, to) else "paused" if to in cluster.paused else "none"
         keys = {"to": to, "obstacle": "down" if to in cluster.down else obstacle}
         keys["command"] = names_command(request["command"])
+        redirect = self.redirects.pop(client, None)
+        is_at_once = redirect and (self.last["ev"], self.last.get("node")) == ("recv", client)
+        self.ops[client] = request["op"]
         if self.last["ev"] == "invoke":
             self.truths[-1].keys.update(keys)
         else:
@@ -638,6 +686,7 @@ class Witness:
             self.note(
                 "send",
                 client,
+                cause="silence" if redirect is None else "askedBefore" if is_at_once else "noLeader",
                 other=lambda f: f.get("other") == (named if f["cause"] == "askedBefore" else before),
                 **keys,
             )

@@ -47,11 +47,12 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
 News settingNews(const ActionLine &line)
 {
     News news{settingSentence(line, line.options.back())};
+    const std::size_t told = line.options.back() == ActionLine::Option("blocking", "on") ? 2 : 1;
     if (line.verb == "net" && line.words.size() > 1)
         news.detail = phrase("News", "That concerns %1.").arg(linkNoun(line));
     else if (line.verb != "net" && !line.words.empty())
         news.detail = phrase("News", "That concerns %1.").arg(listWords(line.words));
-    else if (line.options.size() > 1)
+    else if (line.options.size() > told)
         news.detail = phrase("News", "Other settings change too.");
     return news;
 }
@@ -142,8 +143,9 @@ News DeedTeller::say(const fact::Acted &acted) const
 {
     if (acted.kind == fact::Acted::Kind::Drop)
         return dropNews(acted);
-    const ActionLine line(acted.text);
-    News news = acted.isByHand ? newsOfAction(acted.text) : scriptedNews(line);
+    const std::string &text = acted.changes.empty() ? acted.text : acted.changes;
+    const ActionLine line(text);
+    News news = acted.isByHand ? newsOfAction(text) : scriptedNews(line);
     if (std::string effect = effectOf(acted, line); !effect.empty())
         news.detail = std::move(effect);
     else if (std::string outlook = outlookWords(); !outlook.empty())

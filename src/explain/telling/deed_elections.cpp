@@ -23,7 +23,7 @@ std::string DeedTeller::defeatWords() const
     case Reason::LogBehind:
         return words(phrase("News", "In term %1, its log was behind."));
     case Reason::Refused:
-        return words(phrase("News", "In term %1, too many refused their votes."));
+        return words(phrase("News", "In term %1, %2 did not vote for it."));
     case Reason::Lost:
         return words(phrase("News", "In term %1, requests or votes were lost."));
     case Reason::Late:

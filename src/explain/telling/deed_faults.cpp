@@ -74,8 +74,11 @@ std::string DeedTeller::outlookWords() const
 std::string DeedTeller::titleOf(const fact::Health &health) const
 {
     using Change = fact::Health::Change;
-    const std::string who =
-        isOne() && health.wasLeader ? phrase("News", "%1, the leader,").arg(doer()) : doers();
+    std::string who = doers();
+    if (isOne() && health.wasLeader)
+        who = phrase("News", "%1, the leader,").arg(who);
+    else if (isOne() && health.wasCandidate)
+        who = phrase("News", "%1, a candidate,").arg(who);
     const auto title = [&](const Phrase &one, const Phrase &several) {
         return byNumber(one, several).arg(who);
     };
@@ -114,16 +117,24 @@ std::string DeedTeller::failureWords(const fact::Health &health) const
     const auto *stake = m_step.find<fact::AtStake>();
     if (stake != nullptr && !stake->isCommitted)
         return phrase("News", "%1 is not committed. The next leader's log decides.")
-            .arg(nounOf(stake->entry));
+            .arg(nounOf(stake->entry, m_names));
     const bool hasHitLeader = std::ranges::any_of(m_facts, [](const StoryFact *each) {
         return std::get<fact::Health>(each->body).wasLeader;
     });
+    NodeSet candidates;
+    for (const StoryFact *each : m_facts)
+        if (std::get<fact::Health>(each->body).wasCandidate)
+            candidates.insert(each->who);
+    if (!hasHitLeader && !candidates.empty())
+        return byNumber(phrase("News", "That ends its election."),
+                        phrase("News", "That ends the election of %1."))
+            .arg(names(candidates));
     if (!hasHitLeader)
         return health.change == fact::Health::Change::Crash
                    ? rule(phrase("News", "A majority can go on."))
                    : std::string();
     return followedBy(phrase("News", "The heartbeats stop."),
-                      stake ? phrase("News", "%1 is safe.").arg(nounOf(stake->entry))
+                      stake ? phrase("News", "%1 is safe.").arg(nounOf(stake->entry, m_names))
                             : std::string());
 }
 
@@ -213,27 +224,34 @@ News DeedTeller::say(const fact::Network &network) const
 News DeedTeller::say(const fact::Stalled &stall) const
 {
     using Cause = fact::Stalled::Cause;
-    const auto counted = [this](std::string detail) {
+    const bool countsOthers = stall.cause == Cause::Alone && stall.candidates != stall.contacts;
+    const auto counted = [&](std::string detail) {
         if (m_step.rounds < 2)
             return detail;
-        return followedBy(detail,
-                          phrase("News", "%1 more tries so far.").arg(numeral(m_step.rounds)));
+        return followedBy(detail, (countsOthers ? phrase("News", "%1 more tries among them.")
+                                                : phrase("News", "%1 more tries so far."))
+                                      .arg(numeral(m_step.rounds)));
     };
-    const std::string failing = phrase("News", "Elections keep failing.");
+    // Each sentence stays true while the round that has just begun succeeds.
+    const std::string open = phrase("News", "No candidate has won yet.");
+    const std::string tries = (stall.candidates.size() == 1 ? phrase("News", "%1 keeps trying.")
+                                                            : phrase("News", "%1 keep trying."))
+                                  .arg(names(stall.candidates));
     const std::string command = commandNoun(stall.command);
     const std::string waits = phrase("News", "%1 waits for a majority.").arg(command);
     const std::string asks = phrase("News", "%1 keeps sending %2.").arg(doer(), command);
     switch (stall.cause) {
     case Cause::Alone:
-        return {stall.contacts.size() == 1
-                    ? phrase("News", "%1 keeps trying.").arg(doer())
-                    : phrase("News", "Elections on the side of %1 keep failing.").arg(doer()),
-                counted(phrase("News", "%1 voters are too few.")
-                            .arg(countWords(stall.quorum, stall.contacts)))};
+        return {tries, counted(phrase("News", "%1 voters are too few.")
+                                   .arg(countWords(stall.quorum, stall.contacts)))};
+    case Cause::Led:
+        return {tries, counted(phrase("News", "But %1 still leads.").arg(name(stall.leader)))};
     case Cause::Split:
-        return {failing, counted(phrase("News", "The votes are split."))};
-    case Cause::FewVotes:
-        return {failing, counted(phrase("News", "No candidate gets enough votes in time."))};
+        return {
+            open,
+            counted(phrase("News", "The votes of term %1 were split.").arg(numeral(stall.term)))};
+    case Cause::NoWinner:
+        return {open, counted({})};
     case Cause::TooFew:
         return {waits, counted(phrase("News", "Too few servers run. Restarts would end that."))};
     case Cause::NoMajority:
@@ -243,7 +261,7 @@ News DeedTeller::say(const fact::Stalled &stall) const
     case Cause::NoAnswer:
         break;
     }
-    return {asks, counted(phrase("News", "No answer of the leader arrives in time."))};
+    return {asks, counted({})};
 }
 
 } // namespace flotilla

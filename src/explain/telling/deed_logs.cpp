@@ -24,13 +24,15 @@ std::string DeedTeller::reasonOf(const fact::Appended &appended) const
             .arg(countWords(appended.quorum, appended.contacts));
     if (appended.entry.type == Type::Joint && !appended.quorum.newVoters.empty())
         return phrase("News", "Old and new voters each need a majority.");
+    if (!appended.entry.learners.empty())
+        return phrase("News", "A learner has no vote.");
     return m_facts.size() == 1 ? rule(phrase("News", "It can still be lost.")) : std::string();
 }
 
 News DeedTeller::say(const fact::Appended &appended) const
 {
     const Index first = std::get<fact::Appended>(m_facts.front()->body).entry.index;
-    const std::string what = m_facts.size() == 1 ? nounOf(appended.entry)
+    const std::string what = m_facts.size() == 1 ? nounOf(appended.entry, m_names)
                                                  : diskEntriesWords(first, appended.entry.index);
     return {phrase("News", "%1 appends %2 to its log.").arg(doer(), what), reasonOf(appended)};
 }
@@ -62,9 +64,24 @@ News DeedTeller::say(const fact::Stored &stored) const
     if (!areAlike)
         return {storeTitle(phrase("News", "new entries"))};
     return {storeTitle(stored.from == stored.entry.index
-                           ? nounOf(stored.entry)
+                           ? nounOf(stored.entry, m_names)
                            : diskEntriesWords(stored.from, stored.entry.index)),
             reasonOf(stored)};
+}
+
+/// Of more voters than a caption can name, it names those that have changed.
+std::string DeedTeller::votersWords(const fact::Committed &commit) const
+{
+    if (commit.members == commit.formerVoters)
+        return phrase("News", "The voters stay the same.");
+    if (commit.members.size() <= kMostNamed || commit.formerVoters.empty())
+        return phrase("News", "The voters are %1.").arg(names(commit.members));
+    if (const NodeSet added = commit.members - commit.formerVoters; !added.empty())
+        return phrase("News", "The %1 voters now include %2.")
+            .arg(numeral(commit.members.size()), listWords(added, m_names));
+    return phrase("News", "The %1 voters no longer include %2.")
+        .arg(numeral(commit.members.size()),
+             listWords(commit.formerVoters - commit.members, m_names));
 }
 
 std::string DeedTeller::reasonOf(const fact::Committed &commit) const
@@ -74,7 +91,7 @@ std::string DeedTeller::reasonOf(const fact::Committed &commit) const
     if (m_step.find<fact::Yielded>() != nullptr)
         return phrase("News", "%1 is no voter now, and steps down.").arg(doer());
     if (!commit.members.empty())
-        return phrase("News", "The voters are %1.").arg(names(commit.members));
+        return votersWords(commit);
     if (commit.hasOlder && commit.countedTerm == commit.term)
         return phrase("News", "An entry of term %1 commits the older ones too.")
             .arg(numeral(commit.term));
@@ -104,13 +121,14 @@ News DeedTeller::say(const fact::Committed &last) const
         commit.from = earlier.from;
         commit.commands += earlier.commands;
         commit.hasOlder = earlier.hasOlder;
+        commit.formerVoters = earlier.members.empty() ? commit.formerVoters : earlier.formerVoters;
         commit.members = commit.members.empty() ? earlier.members : commit.members;
     }
     if (commit.commands > 1)
         return {phrase("News", "%1 commands are committed, up to %2.")
-                    .arg(numeral(commit.commands), nounOf(commit.entry)),
+                    .arg(numeral(commit.commands), nounOf(commit.entry, m_names)),
                 commit.hasOlder || !commit.members.empty() ? reasonOf(commit) : std::string()};
-    return {asSentence(phrase("News", "%1 is committed").arg(nounOf(commit.entry))),
+    return {asSentence(phrase("News", "%1 is committed").arg(nounOf(commit.entry, m_names))),
             reasonOf(commit)};
 }
 
@@ -124,7 +142,7 @@ News DeedTeller::say(const fact::Learned &learned) const
 {
     return {byNumber(phrase("News", "%1 learns that %2 is committed."),
                      phrase("News", "%1 learn that %2 is committed."))
-                .arg(followers(), nounOf(learned.entry)),
+                .arg(followers(), nounOf(learned.entry, m_names)),
             rule(phrase("News", "A later message from %1 says so.").arg(name(learned.leader)))};
 }
 

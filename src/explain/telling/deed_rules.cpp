@@ -62,7 +62,7 @@ Phrase forbiddenDeed(const fact::Breach &breach)
 
 } // namespace
 
-/// If several servers share the step, it names the one that is meant.
+/// Names the server that is meant, unless the title is about that server alone.
 std::string DeedTeller::breachWords(const fact::Breach &breach) const
 {
     NodeId last;
@@ -74,7 +74,10 @@ std::string DeedTeller::breachWords(const fact::Breach &breach) const
     const bool isOfAll = breach.rule == Rule::UpToDate || breach.rule == Rule::RandomTimeouts
                          || breach.rule == Rule::HeartbeatReset
                          || (breach.rule == Rule::SaveFirst && !breach.other.isServer());
-    return (isOne() || isOfAll ? phrase("News", "A rule is off: %1.")
+    const StoryFact &deed = *m_facts.back();
+    const bool isNamed =
+        isOne() && !deed.as<fact::Committed>() && (m_facts.size() == 1 || !deed.as<fact::Voted>());
+    return (isNamed || isOfAll ? phrase("News", "A rule is off: %1.")
                                : phrase("News", "A rule is off on %2: %1."))
         .arg(words, name(last));
 }

@@ -27,6 +27,15 @@ std::string nounOf(const fact::EntryName &entry)
     return diskEntriesWords(entry.index, entry.index);
 }
 
+std::string nounOf(const fact::EntryName &entry, const Names &names)
+{
+    if (entry.learners.empty())
+        return nounOf(entry);
+    return (entry.learners.size() == 1 ? phrase("News", "the entry for the learner %1")
+                                       : phrase("News", "the entry for the learners %1"))
+        .arg(listWords(entry.learners, names));
+}
+
 std::string nounOf(const fact::Deleted &deleted)
 {
     const bool isNamed =
@@ -45,8 +54,9 @@ NodeId firstServerOf(NodeSet some)
 }
 
 DeedTeller::DeedTeller(const StoryStep &step, const Timeline &timeline, Telling how)
-    : m_step(step), m_names(timeline.names()), m_isOurs(timeline.traits() == ServerTraits{}),
-      m_how(how)
+    : m_step(step), m_names(timeline.names()),
+      m_serverCount(timeline.options(step.first().moment).size()),
+      m_isOurs(timeline.traits() == ServerTraits{}), m_how(how)
 {
     const StoryFact &lead = step.lead();
     for (const StoryFact &fact : step.facts) {
@@ -84,15 +94,14 @@ std::string DeedTeller::rule(std::string words) const
 
 std::string DeedTeller::names(NodeSet some) const
 {
-    constexpr std::size_t kMostNamed = 4;
     return some.size() > kMostNamed ? phrase("News", "%1 servers").arg(numeral(some.size()))
                                     : listWords(some, m_names);
 }
 
 std::string DeedTeller::namesOr(NodeSet some, const Phrase &allOthers) const
 {
-    return some.size() > 2 && some.size() + 1 == m_names.servers.size() ? std::string(allOthers)
-                                                                        : names(some);
+    return some.size() > 2 && some.size() + 1 == m_serverCount ? std::string(allOthers)
+                                                               : names(some);
 }
 
 std::string DeedTeller::followers() const

@@ -11,6 +11,8 @@ namespace flotilla {
 
 /// Returns a command, "the no-op", "the joint configuration" or "entry 7".
 [[nodiscard]] std::string nounOf(const fact::EntryName &entry);
+/// The same, but it names the learners that the entry adds.
+[[nodiscard]] std::string nounOf(const fact::EntryName &entry, const Names &names);
 /// Returns a command, or "entries 2 to 4".
 [[nodiscard]] std::string nounOf(const fact::Deleted &deleted);
 /// Returns "3 of 5" for these servers, or one such count for each set of voters.
@@ -28,6 +30,8 @@ public:
     [[nodiscard]] News tell() const;
 
 private:
+    static constexpr std::size_t kMostNamed = 4;
+
     [[nodiscard]] const std::string &name(NodeId id) const { return m_names.of(id); }
     /// Returns "S1, S2 and S3", or "7 servers".
     [[nodiscard]] std::string names(NodeSet some) const;
@@ -85,6 +89,7 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Stored &stored) const;
     [[nodiscard]] std::string reasonOf(const fact::Committed &commit) const;
     [[nodiscard]] std::string reasonOf(const fact::Deleted &deleted) const;
+    [[nodiscard]] std::string votersWords(const fact::Committed &commit) const;
     [[nodiscard]] std::string storeTitle(const std::string &what) const;
 
     // deed_clients.cpp
@@ -118,7 +123,8 @@ private:
 
     const StoryStep &m_step;
     const Names &m_names;
-    bool m_isOurs; ///< the servers are the built-in ones, whose reasons are known
+    std::size_t m_serverCount; ///< when the step began
+    bool m_isOurs;             ///< the servers are the built-in ones, whose reasons are known
     Telling m_how;
     std::vector<const StoryFact *> m_facts; ///< of the deed, in order
     NodeSet m_doers;

@@ -128,7 +128,7 @@ public:
 
     void operator()(const fact::Appended &it)
     {
-        ask(phrase("News", "Why did %1 append %2?").arg(m_who, nounOf(it.entry)));
+        ask(phrase("News", "Why did %1 append %2?").arg(m_who, nounOf(it.entry, m_names)));
         check(true, phrase("News", "It acts as leader."), "currentTerm " + numeral(it.entry.term),
               "§5.3");
         follows(phrase("News", "So the entry gets the next index, and this term."),
@@ -138,7 +138,7 @@ public:
 
     void operator()(const fact::Stored &it)
     {
-        ask(phrase("News", "Why did %1 store %2?").arg(m_who, nounOf(it.entry)));
+        ask(phrase("News", "Why did %1 store %2?").arg(m_who, nounOf(it.entry, m_names)));
         checkTerm(it.term, it.currentTerm);
         if (!m_off.contains(Rule::PrevLogTerm))
             check(true, phrase("News", "Its log fits the entry before."),
@@ -163,7 +163,7 @@ public:
         if (!isMajorityOf(it.quorum.members(), it.counted) || it.countedTerm != it.term)
             return;
         const std::string index = numeral(it.index);
-        ask(phrase("News", "Why is %1 committed?").arg(nounOf(it.entry)));
+        ask(phrase("News", "Why is %1 committed?").arg(nounOf(it.entry, m_names)));
         check(
             true,
             phrase("News", "%1 knows that a majority has entry %2 (matchIndex).").arg(m_who, index),
@@ -184,7 +184,7 @@ public:
 
     void operator()(const fact::Learned &it)
     {
-        ask(phrase("News", "Why can %1 apply %2?").arg(m_who, nounOf(it.entry)));
+        ask(phrase("News", "Why can %1 apply %2?").arg(m_who, nounOf(it.entry, m_names)));
         check(true, phrase("News", "The leader's commitIndex is higher than its own."),
               "leaderCommit " + numeral(it.leaderCommit), "§5.3");
         follows(phrase("News", "So it raises its commitIndex to %1.").arg(numeral(it.commitIndex)),

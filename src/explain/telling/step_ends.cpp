@@ -24,7 +24,8 @@ bool beginsIdleRound(const Timeline &timeline, const Moment &moment)
         || std::ranges::any_of(view.clients, &ClientStatus::open, &ClientView::status))
         return false;
     const Status &status = sender.status;
-    if (const ServerView *working = workingLeaderAmong(view.servers, view.links))
+    if (const ServerView *working =
+            workingLeaderAmong(view.servers, view.links, timeline.options(moment.number)))
         return working == &sender
                && (status.commitIndex == status.lastLogIndex
                    || status.lastLogTerm < status.currentTerm);

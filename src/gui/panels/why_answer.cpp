@@ -92,7 +92,7 @@ void Answering::addSteps(const std::vector<WhyStep> &steps)
 bool Answering::missing(const WhyNotSubject &subject, const QString &heading,
                         const QString &remedyTitle)
 {
-    WhyNot not_ = whyNot(m_view, m_timeline.names(), subject);
+    WhyNot not_ = whyNot(m_view, m_timeline.names(), subject, m_timeline.options(m_moment));
     if (not_.isSo)
         return false;
     if (!heading.isEmpty())
@@ -205,7 +205,13 @@ void Answering::answer(const EntryHit &entry)
                 WhyWords::tr("It is committed, but %1 does not know that: its commitIndex is %2.")
                     .arg(name(entry.server))
                     .arg(server->status.commitIndex.value));
-    because(m_moment, why::Commit{entry.server, entry.index});
+    const auto commit = explain(m_timeline, m_moment, why::FirstCommit{entry.server, entry.index}).steps;
+    addSteps(commit);
+    const auto known = explain(m_timeline, m_moment, why::Commit{entry.server, entry.index}).steps;
+    if (!commit.empty() && !known.empty() && known.front().moment != commit.front().moment) {
+        addLine(WhyLine::Kind::Heading, WhyWords::tr("How does %1 know?").arg(name(entry.server)));
+        addSteps({known.front()});
+    }
     Argument &argument = m_answer.lit.argument;
     argument = argumentOfSafety(m_timeline, m_moment, entry.index);
     if (argument.isEmpty()) {

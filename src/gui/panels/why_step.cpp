@@ -49,7 +49,7 @@ WhyAnswer answerOfStep(const Snapshot &snapshot)
     if (!snapshot.view || timeline.isEmpty())
         return {};
     const ClusterView &view = *snapshot.view;
-    const ServerView *leader = workingLeaderAmong(view.servers, view.links);
+    const ServerView *leader = workingLeaderAmong(view.servers, view.links, snapshot.options);
     const bool isQuiet =
         leader != nullptr && !leader->status.peers.empty() && snapshot.news.title.empty()
         && timeline.traits() == ServerTraits{}

@@ -29,7 +29,7 @@ StoryMemory memoryAtStart(const Chronicler::Scene &scene, Index committed)
     return memory;
 }
 
-LeaderLoss lossOfLeader(const ServerView &former)
+LeaderLoss lossOfLeader(const ServerView &former, ServerOptions options)
 {
     if (!former.up)
         return LeaderLoss::Crash;
@@ -37,7 +37,7 @@ LeaderLoss lossOfLeader(const ServerView &former)
         return LeaderLoss::StepDown;
     if (former.paused)
         return LeaderLoss::Pause;
-    return canAct(former) ? LeaderLoss::Majority : LeaderLoss::None;
+    return canAct(former, options) ? LeaderLoss::Majority : LeaderLoss::None;
 }
 
 /// One turn can have two commits: that of a joint configuration, and that of the new one.
@@ -72,6 +72,7 @@ Chronicler::Chronicler(Scene scene, const Timeline &before, std::uint64_t moment
 void Chronicler::lookAround()
 {
     m_links = m_scene.links;
+    m_options = m_scene.options;
     for (const ServerView &one : m_scene.servers) {
         m_statuses.at(one.id.value) = one.status;
         if (one.leader && one.status.role == Role::Follower)
@@ -84,8 +85,7 @@ void Chronicler::lookAround()
 
 const RaftOptions &Chronicler::optionsOf(NodeId id) const
 {
-    static const RaftOptions kUsual;
-    return id.value < m_scene.options.size() ? m_scene.options[id.value] : kUsual;
+    return optionsIn(m_scene.options, id);
 }
 
 bool Chronicler::isSafe() const
@@ -250,7 +250,7 @@ void Chronicler::followLeader(std::uint64_t moment)
     if (last.leader == next.leader && last.term == next.term)
         return;
     if (last.isLed())
-        next.loss = lossOfLeader(server(last.leader));
+        next.loss = lossOfLeader(server(last.leader), m_scene.options);
     m_book.add(next);
 }
 

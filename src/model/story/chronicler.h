@@ -96,6 +96,7 @@ private:
     /// What a crash has cost, until it is known to be a power failure.
     struct Failure {
         bool wasLeader = false;
+        bool wasCandidate = false;
         std::optional<fact::Forgot> forgot;
     };
 
@@ -150,6 +151,7 @@ private:
     void countForAction(const Message &message);
     void takeForgery(const Message &message);
     void endTurnOfAction();
+    [[nodiscard]] std::string changesOfAction() const;
     [[nodiscard]] bool isWorthAStep(const fact::Acted &acted) const;
 
     // chronicler_faults.cpp
@@ -170,6 +172,9 @@ private:
     [[nodiscard]] fact::Stood::Cause causeOfCandidacy() const;
     void takeCandidacy(const Change &change);
     [[nodiscard]] fact::Stood candidacyOf(const Change &change) const;
+    [[nodiscard]] std::optional<fact::Stalled> repeatOf(const Change &change,
+                                                        const fact::Stood &stood) const;
+    [[nodiscard]] bool endsFailedRounds(NodeId voter, const fact::Voted &vote) const;
     void takeVictory(const Change &change);
     void takeWait(NodeId winner, fact::Elected &elected) const;
     void takeYield(const Change &change);
@@ -222,7 +227,8 @@ private:
     std::array<Status, kMaxServers> m_statuses; ///< before the next event
     std::array<Heard, kMaxServers> m_heard;
     std::array<KnownClient, kMaxClients> m_clients;
-    LinkTable m_links;
+    LinkTable m_links;                  ///< before the action of this turn
+    std::vector<RaftOptions> m_options; ///< likewise
     std::optional<Log> m_oldLog;
     std::shared_ptr<const Action> m_action; ///< the last one; may be null
     Author m_author = Author::Script;

@@ -1,5 +1,7 @@
 #include "model/story/chronicler.h"
 
+#include "model/option_text.h"
+
 #include <algorithm>
 
 namespace flotilla {
@@ -40,6 +42,31 @@ fact::Acted::Cargo cargoOf(const Message &message)
         vote && vote->voteGranted && !vote->preVote)
         return Cargo::Votes;
     return std::holds_alternative<ClientReply>(message.body) ? Cargo::Answers : Cargo::Mixed;
+}
+
+/// Removes the options that alter none of these settings. Returns true if it has removed some, and
+/// others remain.
+template <typename Change, typename Settings>
+bool keepWhatChanges(Change &change, const std::vector<Settings> &before)
+{
+    bool hasRemoved = false;
+    bool hasKept = false;
+    forEachValue(change, [&](std::string_view name, auto &value) {
+        if (!value)
+            return;
+        Change alone;
+        readOption(alone, name, valueText(*value));
+        const bool alters =
+            name == "invariants" || std::ranges::any_of(before, [&](const Settings &old) {
+                Settings changed = old;
+                alone.applyTo(changed);
+                return changed != old;
+            });
+        (alters ? hasKept : hasRemoved) = true;
+        if (!alters)
+            value.reset();
+    });
+    return hasRemoved && hasKept;
 }
 
 } // namespace
@@ -110,15 +137,41 @@ bool Chronicler::isWorthAStep(const fact::Acted &acted) const
     return !isActing<act::Heartbeat, act::Compact, act::Reseed>();
 }
 
+std::string Chronicler::changesOfAction() const
+{
+    const auto textOf = [this](auto action, const auto &before) {
+        return keepWhatChanges(action.change, before) ? actionText(action, m_scene.names)
+                                                      : std::string();
+    };
+    if (const auto *set = std::get_if<act::Set>(m_action.get()))
+        return textOf(*set, m_options);
+    if (const auto *link = std::get_if<act::NetLink>(m_action.get()))
+        return textOf(*link, std::vector{m_links.traits(link->from, link->to),
+                                         m_links.traits(link->to, link->from)});
+    const auto *net = std::get_if<act::Net>(m_action.get());
+    if (net == nullptr)
+        return {};
+    std::vector<LinkTraits> all;
+    const std::vector<NodeId> endpoints = m_scene.names.all();
+    for (const NodeId from : endpoints)
+        for (const NodeId to : endpoints)
+            all.push_back(m_links.traits(from, to));
+    return textOf(*net, all);
+}
+
 void Chronicler::endTurnOfAction()
 {
+    if (auto *acted = pending<fact::Acted>())
+        acted->changes = changesOfAction();
     for (StoryFact &one : m_facts)
         if (const auto *acted = one.as<fact::Acted>(); acted && !isWorthAStep(*acted))
             one.part = StoryFact::Part::Aside;
     if (isActing<act::SetLink, act::Isolate, act::Heal, act::Partition>())
         compareLinks();
-    if (m_turn.mayChangeLeader)
-        m_links = m_scene.links;
+    if (!m_turn.mayChangeLeader)
+        return;
+    m_links = m_scene.links;
+    m_options = m_scene.options;
 }
 
 } // namespace flotilla

@@ -127,15 +127,55 @@ fact::Stood Chronicler::candidacyOf(const Change &change) const
         || heard.at <= memory().of(id).timerMovedAt || isOff(id, Rule::HeartbeatReset))
         return stood;
     stood.silence = m_now - heard.at;
-    if (server(heard.leader).leads() && canAct(server(heard.leader)))
+    if (server(heard.leader).leads() && canAct(server(heard.leader), m_scene.options))
         stood.leader = heard.leader;
     return stood;
+}
+
+/// Returns nothing unless the candidacy follows tries that the story has told, and that have failed.
+std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
+                                                  const fact::Stood &stood) const
+{
+    using Cause = fact::Stalled::Cause;
+    const NodeId id = change.server.id;
+    if (!stood.quorum.isMetBy(stood.contacts)) {
+        const NodeSet tried = memory().hopeless & stood.contacts;
+        const auto isOvertaken = [&](NodeId other) {
+            return !stood.isPreVote && memory().of(other).lastCandidacy < stood.term;
+        };
+        if (!tried.contains(id) && tried.where(isOvertaken).empty()
+            && !memory().stalledHopeless.contains(id))
+            return std::nullopt;
+        return fact::Stalled{Cause::Alone, {}, stood.contacts, stood.quorum, tried | only(id)};
+    }
+    if (!memory().elections.with(id, stood).areFolded())
+        return std::nullopt;
+    if (workingLeader().isServer() && showsOutages(traits())) {
+        if (change.was.role == Role::Follower || stood.cause == fact::Stood::Cause::PreVote)
+            return std::nullopt;
+        return fact::Stalled{
+            .cause = Cause::Led, .candidates = only(id), .leader = workingLeader()};
+    }
+    if (stood.followsSplit)
+        return fact::Stalled{.cause = Cause::Split, .term = change.was.currentTerm};
+    return fact::Stalled{Cause::NoWinner};
+}
+
+/// True once a candidate has been given a majority, unless one was given in vain in the term before.
+bool Chronicler::endsFailedRounds(NodeId voter, const fact::Voted &vote) const
+{
+    if (vote.isPreVote || vote.answer != fact::Voted::Answer::Granted)
+        return false;
+    const fact::Quorum quorum = quorumOf(server(vote.candidate), server(vote.candidate).status);
+    const Ballot &before = memory().ballotOf(Term{vote.term.value - 1});
+    const auto hadMajority = [&](NodeId id) { return quorum.isMetBy(before.of(id).given); };
+    return quorum.isMetBy(memory().ballotOf(vote.term).of(vote.candidate).given | only(voter))
+           && (allServers().where(hadMajority) - before.winners).empty();
 }
 
 /// A cut-off candidate is left out while the majority has something to decide.
 void Chronicler::takeCandidacy(const Change &change)
 {
-    using Cause = fact::Stalled::Cause;
     const NodeId id = change.server.id;
     const fact::Stood stood = candidacyOf(change);
     const bool isHopeless = !stood.quorum.isMetBy(stood.contacts);
@@ -146,19 +186,20 @@ void Chronicler::takeCandidacy(const Change &change)
         && !stood.contacts.where([this](NodeId one) { return server(one).leads(); }).empty();
     const bool isBeside = isHopeless && !reachesLeader && isMajorityAtWork();
     const ElectionRounds rounds = memory().elections.with(id, stood);
-    const bool isRepeat = isHopeless ? memory().hopeless.contains(id) : rounds.areFolded();
-    const bool isTold = isForced || (!isBeside && !isRepeat);
+    const auto repeat = repeatOf(change, stood);
+    const bool isTold = isForced || (!isBeside && !repeat);
     add(id, stood, isTold);
     if (change.was.role == Role::Candidate && stood.cause != fact::Stood::Cause::Transfer
         && (showsAll() || memory().of(id).lastCandidacy == change.was.currentTerm))
         add(id, defeatOf(change), isTold);
     if (isTold)
         return checkCandidacy(id, stood, m_heard.at(id.value).leader);
-    if (isHopeless && !isBeside)
-        addRound(id, {Cause::Alone, {}, stood.contacts, stood.quorum},
-                 memory().stalledHopeless.contains(id));
-    else if (!isHopeless && rounds.count > memory().elections.count)
-        addRound(id, {stood.followsSplit ? Cause::Split : Cause::FewVotes}, rounds.isStalled);
+    if (!repeat || isBeside)
+        return;
+    if (isHopeless)
+        addRound(id, *repeat, memory().stalledHopeless.contains(id));
+    else if (rounds.count > memory().elections.count)
+        addRound(id, *repeat, rounds.isStalled);
 }
 
 /// Returns the rivals that have competed for the same voters, if no candidate can still get a
@@ -294,7 +335,8 @@ void Chronicler::takeYield(const Change &change)
     const NodeSet given = memory().ballotOf(yielded.term).of(change.server.id).given;
     const bool wasWinning =
         change.was.role == Role::Candidate && quorumOf(change.server, change.was).isMetBy(given);
-    const bool isRound = memory().elections.areFolded() || !reachesMajority(change.server.id);
+    const bool isRound = (memory().elections.areFolded() && yielded.cause != Cause::Leader)
+                         || !reachesMajority(change.server.id);
     add(change.server.id, yielded,
         yielded.wasLeader || (!isRound && (wasWinning || !change.message<RequestVote>())));
 }
@@ -338,8 +380,8 @@ void Chronicler::takeVote(const Change &change, const RequestVote &request)
         && votedFor != candidate.id
         && candidate.status.role == (request.preVote ? Role::PreCandidate : Role::Candidate)
         && message.term == (request.preVote ? term.next() : term);
-    const bool isTold =
-        isAwaited && reachesMajority(candidate.id) && !memory().elections.areFolded();
+    const bool isTold = isAwaited && reachesMajority(candidate.id)
+                        && (!memory().elections.areFolded() || endsFailedRounds(id, vote));
     add(id, vote, isTold || m_turn.isForged);
     const std::size_t place = m_facts.size() - 1;
     checkVote(id, vote);

@@ -154,6 +154,8 @@ bool Chronicler::takeHealth(const Change &change)
     m_heard.at(id.value) = {};
     const Failure before = std::exchange(m_failures.at(id.value), {});
     const Failure failure{before.wasLeader || workingLeader() == id,
+                          before.wasCandidate
+                              || (*to == To::Crash && change.was.role == Role::Candidate),
                           sumOf(before.forgot, change.is, lossOf(change))};
     // A power failure includes a crash, and a restart the cut at the damage of its file.
     const bool isCrash = *to == To::Crash || *to == To::Stop;
@@ -162,7 +164,7 @@ bool Chronicler::takeHealth(const Change &change)
         m_failures.at(id.value) = failure;
         return true;
     }
-    add(id, fact::Health{*to, failure.wasLeader});
+    add(id, fact::Health{*to, failure.wasLeader, failure.wasCandidate});
     if (failure.forgot)
         add(id, *failure.forgot);
     if (failure.wasLeader && (isCrash || *to == To::PowerFailure))

@@ -53,6 +53,15 @@ fact::EntryName nameOfCommit(const ServerView &leader, Index from, Index to)
     return fact::EntryName::of(leader.log, to);
 }
 
+/// Returns the old voters in joint consensus, and no server if a snapshot hides them.
+NodeSet votersBefore(const Log &log, Index at, NodeSet first)
+{
+    const auto members = log.membersAt(at.previous());
+    if (!members)
+        return first;
+    return members->index < at ? members->configuration.voters : NodeSet();
+}
+
 /// A client sends a command again soon, if at all.
 constexpr std::size_t kFurthestCopy = 1024;
 
@@ -165,25 +174,27 @@ void Chronicler::takeCommit(const Change &change)
         else if (log.has(each) && log.at(each).configuration())
             members = log.at(each).configuration();
     }
+    const bool endsChange = members && !members->isJoint();
     const bool isFollowed = commands > 0 && holdsCommandAt(change.server, at.next());
     add(change.server.id,
-        fact::Committed{.from = from,
-                        .index = at,
-                        .counted = counted,
-                        .quorum = quorum,
-                        .term = term,
-                        .countedTerm = log.termAt(at),
-                        .countsNoop = log.has(at) && !log.at(at).command,
-                        .commands = commands,
-                        .entry = nameOfCommit(change.server, from, at),
-                        .hasOlder = log.has(from) && log.termAt(from) < term,
-                        .members = members && !members->isJoint() ? members->voters : NodeSet(),
-                        .down = quorum.members().allVoters().where([this](NodeId id) {
-                            return traits().showsCrashes && allServers().contains(id)
-                                   && !server(id).up;
-                        }),
-                        .isSafe = isSafe(),
-                        .hasMore = isFollowed || (memory().isBusy && hasOpenCommand())});
+        fact::Committed{
+            .from = from,
+            .index = at,
+            .counted = counted,
+            .quorum = quorum,
+            .term = term,
+            .countedTerm = log.termAt(at),
+            .countsNoop = log.has(at) && !log.at(at).command,
+            .commands = commands,
+            .entry = nameOfCommit(change.server, from, at),
+            .hasOlder = log.has(from) && log.termAt(from) < term,
+            .members = endsChange ? members->voters : NodeSet(),
+            .formerVoters = endsChange ? votersBefore(log, from, m_scene.firstVoters) : NodeSet(),
+            .down = quorum.members().allVoters().where([this](NodeId id) {
+                return traits().showsCrashes && allServers().contains(id) && !server(id).up;
+            }),
+            .isSafe = isSafe(),
+            .hasMore = isFollowed || (memory().isBusy && hasOpenCommand())});
     checkCount(change, counted, quorum);
     if (log.has(at) && log.termAt(at) < term)
         addBreach(change.server.id, {Rule::CurrentTermCommit, {}, log.termAt(at), at});

@@ -43,7 +43,8 @@ struct EntryName {
     Type type = {};
     Index index;
     Term term;
-    std::string command; ///< as of shortLabel()
+    std::string command;   ///< as of shortLabel()
+    NodeSet learners = {}; ///< that a configuration adds, if it is no part of a change of voters
 
     [[nodiscard]] static EntryName of(const Log &log, Index at);
 
@@ -53,6 +54,7 @@ struct EntryName {
         visit("entryIndex", it.index);
         visit("entryTerm", it.term);
         visit("command", it.command);
+        visit("learners", it.learners);
     }
 };
 

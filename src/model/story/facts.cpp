@@ -35,8 +35,18 @@ fact::EntryName fact::EntryName::of(const Log &log, Index at)
     if (!log.has(at))
         return {Type::Unknown, at, {}, {}};
     const Entry &entry = log.at(at);
-    if (const auto members = entry.configuration())
-        return {members->isJoint() ? Type::Joint : Type::Members, at, entry.term, {}};
+    if (const auto members = entry.configuration()) {
+        if (members->isJoint())
+            return {Type::Joint, at, entry.term, {}};
+        const auto earlier = log.membersAt(at.previous());
+        const Configuration old = earlier ? earlier->configuration : Configuration{members->voters};
+        const bool keepsVoters = !old.isJoint() && old.voters == members->voters;
+        return {Type::Members,
+                at,
+                entry.term,
+                {},
+                keepsVoters ? members->learners - old.learners : NodeSet()};
+    }
     return {entry.command ? Type::Command : Type::Noop, at, entry.term, shortLabel(entry.value())};
 }
 
@@ -66,7 +76,8 @@ std::uint64_t StoryFact::deed() const
                  [&](const Stalled &it) {
                      if (who.isClient())
                          return of(who.value, it.cause);
-                     return it.cause == Stalled::Cause::Alone ? of(it.contacts.bits()) : of();
+                     return it.cause == Stalled::Cause::Alone ? of(it.contacts.bits())
+                                                              : of(it.leader.value, 0, 0);
                  },
                  [&](const Learned &it) { return of(it.leader.value, it.entry.index.value); },
                  [&](const Rejected &it) {

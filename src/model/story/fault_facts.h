@@ -30,6 +30,8 @@ struct Acted {
     std::uint32_t messages = 0; ///< that it drops or duplicates
     NodeId sender = {};         ///< of all of them, if they have one
     Cargo cargo = {};           ///< of all of them
+    std::string changes =
+        {}; ///< `text` without the settings that stay as they are; "" if that is the same
 
     static void fields(auto &it, auto &&visit)
     {
@@ -39,6 +41,7 @@ struct Acted {
         visit("messages", it.messages);
         visit("sender", it.sender);
         visit("cargo", it.cargo);
+        visit("changes", it.changes);
     }
 };
 
@@ -66,7 +69,8 @@ struct Health {
     }
 
     Change change = {};
-    bool wasLeader = false; ///< the working one
+    bool wasLeader = false;    ///< the working one
+    bool wasCandidate = false; ///< until this crash or power failure
 
     /// True if the server runs afterwards.
     [[nodiscard]] bool isReturn() const { return change >= Change::Restart; }
@@ -75,6 +79,7 @@ struct Health {
     {
         visit("change", it.change);
         visit("wasLeader", it.wasLeader);
+        visit("wasCandidate", it.wasCandidate);
     }
 };
 
@@ -168,17 +173,20 @@ struct Outlook {
 /// Elections, or the requests of a client, repeat without a result.
 struct Stalled {
     static constexpr const char *kName = "stall";
-    enum class Cause { Alone, Split, FewVotes, TooFew, NoMajority, NoLeader, NoAnswer };
+    enum class Cause { Alone, Led, Split, NoWinner, TooFew, NoMajority, NoLeader, NoAnswer };
     friend constexpr auto namesOf(Cause)
     {
-        return std::array{"alone",      "split",    "fewVotes", "tooFew",
-                          "noMajority", "noLeader", "noAnswer"};
+        return std::array{"alone",  "led",        "split",    "noWinner",
+                          "tooFew", "noMajority", "noLeader", "noAnswer"};
     }
 
     Cause cause = {};
     std::string command = {}; ///< of a client
     NodeSet contacts = {};    ///< of the candidate; for a client, the running servers
     Quorum quorum = {};
+    NodeSet candidates = {};  ///< Alone, Led: those that have tried
+    NodeId leader = {};       ///< Led: the working one
+    Term term = {};           ///< Split: whose votes were split
     std::uint32_t rounds = 0; ///< since its step began
 
     static void fields(auto &it, auto &&visit)
@@ -187,6 +195,9 @@ struct Stalled {
         visit("command", it.command);
         visit("contacts", it.contacts);
         Quorum::fields(it.quorum, visit);
+        visit("candidates", it.candidates);
+        visit("leader", it.leader);
+        visit("term", it.term);
         visit("rounds", it.rounds);
     }
 };

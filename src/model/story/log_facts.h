@@ -99,7 +99,9 @@ struct Committed {
     EntryName entry = {};       ///< the last command; without one, the entry at `index`
     bool hasOlder = false;      ///< the entry at `from` is of an older term
     NodeSet members = {};       ///< the voters, if the entries end a change of members
-    NodeSet down = {};          ///< the voters that are down
+    NodeSet formerVoters =
+        {};            ///< then those before that change; empty if the log does not show them
+    NodeSet down = {}; ///< the voters that are down
     bool isInLedger = false;
     bool isSafe = false;  ///< Raft's assumptions have held so far
     bool hasMore = false; ///< other commands are under way
@@ -117,6 +119,7 @@ struct Committed {
         EntryName::fields(it.entry, visit);
         visit("older", it.hasOlder);
         visit("members", it.members);
+        visit("formerVoters", it.formerVoters);
         visit("down", it.down);
         visit("ledger", it.isInLedger);
         visit("safe", it.isSafe);

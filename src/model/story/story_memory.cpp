@@ -147,7 +147,7 @@ void StoryMemory::rememberCandidacy(const StoryFact &fact, const fact::Stood &st
     if (stood.quorum.isMetBy(stood.contacts))
         elections = elections.with(fact.who, stood);
     else if (fact.isTold())
-        hopeless = hopeless | stood.contacts;
+        hopeless.insert(fact.who);
     if (!fact.isTold())
         ++step.untoldRounds;
     if (stood.isPreVote)
@@ -163,6 +163,7 @@ void StoryMemory::rememberOfElections(const StoryFact &fact)
         rememberCandidacy(fact, *stood);
     } else if (const auto *vote = fact.as<fact::Voted>()) {
         rememberVote(who, *vote);
+        elections.isStalled = elections.isStalled && !fact.isTold();
     } else if (const auto *lost = fact.as<fact::VoteLost>()) {
         openBallot(lost->term).candidates.at(who.value).lost.insert(lost->voter);
     } else if (const auto *elected = fact.as<fact::Elected>()) {
@@ -177,6 +178,8 @@ void StoryMemory::rememberOfElections(const StoryFact &fact)
         beginRounds();
     } else if (const auto *yielded = fact.as<fact::Yielded>(); yielded && yielded->wasLeader) {
         beginRounds();
+    } else if (yielded && yielded->cause == fact::Yielded::Cause::Leader && fact.isTold()) {
+        elections = {};
     } else if (const auto *handover = fact.as<fact::Handover>()) {
         transfer = {who, handover->to, fact.at + handover->limit};
     } else if (const auto *givenUp = fact.as<fact::GaveUp>(); givenUp && givenUp->isTransfer) {
@@ -293,6 +296,8 @@ void StoryMemory::rememberOfFaults(const StoryFact &fact)
         rememberAction(fact, *acted);
     } else if (const auto *outlook = fact.as<fact::Outlook>()) {
         lacksMajority = outlook->state != fact::Outlook::State::Restored;
+        if (!lacksMajority)
+            hopeless = stalledHopeless = {};
     } else if (const auto *stall = fact.as<fact::Stalled>()) {
         rememberStall(fact, *stall);
     } else if (fact.as<fact::Breach>()) {

@@ -95,7 +95,7 @@ struct StoryMemory {
     Transfer transfer;
 
     ElectionRounds elections;
-    NodeSet hopeless;        ///< a step has said that they lack a majority within reach
+    NodeSet hopeless;        ///< a step has told their candidacy without a majority within reach
     NodeSet stalledHopeless; ///< a step has said that their elections repeat
     std::array<ClientRounds, kMaxClients> clients = {};
 

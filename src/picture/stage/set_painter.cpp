@@ -1,5 +1,6 @@
 #include "explain/tally.h"
 #include "model/sides.h"
+#include "model/working_leader.h"
 #include "picture/geometry.h"
 #include "picture/marks.h"
 #include "picture/stage/set_shapes.h"
@@ -38,14 +39,17 @@ Configuration membersOfSide(const ClusterView &view, NodeSet side)
 
 Argument::Group groupOfSide(const ClusterView &view, NodeSet side, bool &hasMajority)
 {
-    const NodeSet running = side.where([&](NodeId id) { return view.server(id)->up; });
+    const NodeSet running = side & runningAmong(view.servers);
     const Configuration members = membersOfSide(view, running);
     hasMajority = isMajorityOf(members, running);
     const QString count = QString::fromStdString(talliesWords(talliesOf(members, running)));
     if (hasMajority && !view.isMajority(running))
         return {side, {}, Text::tr("%1 voters in their logs").arg(count).toStdString()};
+    const bool isAnyPaused =
+        !side.where([&](NodeId id) { return view.server(id)->paused; }).empty();
     const QString words = hasMajority       ? Text::tr("%1: a majority")
                           : running == side ? Text::tr("%1: no majority")
+                          : isAnyPaused     ? Text::tr("%1 running: no majority")
                                             : Text::tr("%1 up: no majority");
     return {side, {}, words.arg(count).toStdString()};
 }

@@ -91,7 +91,8 @@ public:
 private:
     [[nodiscard]] Term leaderTerm() const
     {
-        const ServerView *leader = workingLeaderAmong(m_engine.servers(), m_engine.links());
+        const ServerView *leader =
+            workingLeaderAmong(m_engine.servers(), m_engine.links(), m_engine.options());
         return leader != nullptr ? leader->status.currentTerm : Term{};
     }
     [[nodiscard]] ClientStatus status() const
