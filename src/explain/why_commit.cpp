@@ -75,15 +75,21 @@ void WhyTeller::committedByCounting(At at, NodeId leader, Index index, std::size
         At since;
     };
     std::vector<Counted> counted;
-    now.status.peers.forEach([&](NodeId peer) {
-        if (now.status.matchIndex[peer.value] < last || !members.allVoters().contains(peer))
-            return;
-        const At since = m_past.since(at, [&](const ClusterView &view) {
+    (members.allVoters() - only(leader)).forEach([&](NodeId peer) {
+        const auto hasConfirmed = [&](const ClusterView &view) {
             const Status &then = serverIn(view, leader).status;
             return then.role == Role::Leader && then.currentTerm == term
-                   && then.matchIndex[peer.value] >= last;
-        });
-        counted.push_back({peer, since});
+                   && then.peers.contains(peer) && then.matchIndex[peer.value] >= last;
+        };
+        const auto confirms = [last](const AppendEntriesReply &reply) {
+            return reply.success && reply.matchIndex >= last;
+        };
+        // With the next configuration, the leader forgets the voters that leave.
+        const bool hasLeft = isOfThisEvent && !now.status.peers.contains(peer);
+        if (const At seen = hasLeft ? at - 1 : at; hasConfirmed(m_past.view(seen)))
+            counted.push_back({peer, m_past.since(seen, hasConfirmed)});
+        else if (hasLeft && receivedAs<AppendEntriesReply>(at, leader, peer, confirms))
+            counted.push_back({peer, at});
     });
     std::ranges::stable_sort(counted, {}, &Counted::since);
     NodeSet peers;

@@ -113,7 +113,8 @@ void WhyTeller::asked(At at, NodeId server, std::size_t leadsTo)
 void WhyTeller::handled(At at, const Passage &passage, const TimeoutNow &, std::size_t leadsTo)
 {
     const Message &message = *passage.message;
-    const bool stands = after(at, message.to).status.currentTerm > message.term;
+    const bool stands = before(at, message.to).status.currentTerm <= message.term
+                        && after(at, message.to).status.currentTerm > message.term;
     const std::size_t step =
         add(at, message.to,
             (stands ? phrase("Why", "%2 told %1 to take over the leadership. So %1 started an "

@@ -408,8 +408,11 @@ const Claims<const Step &> &storyClaims()
                     || m.captured(3) == countOf(counted, s.was(m.captured(1)).members)
                     || s.breaks(*s.doer, Rule::JointMajorities);
          }},
-        {"(\\S+?)(?:, the leader,)? (?:crashes|loses power|is stopped)\\.",
-         [](const Found &m, At s) { return !s.server(m.captured(1)).up; }},
+        {"(\\S+?)(?:, the leader,|(, a candidate,))? (?:crashes|loses power|is stopped)\\.",
+         [](const Found &m, At s) {
+             return !s.server(m.captured(1)).up
+                    && (!m.hasCaptured(2) || s.was(m.captured(1)).status.role == Role::Candidate);
+         }},
         {"Saved state is damaged on (\\S+)\\.",
          [](const Found &m, At s) { return s.server(m.captured(1)).isDamaged(); }},
         {"(?:A rule is off: )?(\\S+) loses entr(?:y|ies) (\\d+)[^.]*\\.",

@@ -323,8 +323,13 @@ const Claims<About> &claims()
         {"Entry (\\d+) \\(prevLogIndex\\) of (\\S+) has term (\\d+) \\(prevLogTerm\\), as on [^. "
          "]+\\.?",
          [](const Found &m, About t) {
-             return t.server(m.captured(2)).log.termAt(Index{m.captured(1).toUInt()}).value
-                    == m.captured(3).toUInt();
+             const Index at{m.captured(1).toUInt()};
+             const ServerView &server = t.server(m.captured(2));
+             // The same event may replace that entry by a snapshot.
+             const Log log = server.log.isForgotten(at)
+                                 ? t.timeline->at(t.moment - 1).server(server.id)->log
+                                 : server.log;
+             return log.termAt(at).value == m.captured(3).toUInt();
          }},
         {"So the log of (\\S+) matches the log of (\\S+) up to there",
          [](const Found &m, About t) {
@@ -347,7 +352,15 @@ const Claims<About> &claims()
          [](const Found &m, About t) { return t.has({}, last(m, 1)); }},
         {"(\\S+) replied to \\S+(?:: its| that its) log matches up to entry (\\d+)"
          "(?: \\(matchIndex\\))?",
-         [](const Found &m, About t) { return t.has(m.captured(1), m.captured(2)); }},
+         [](const Found &m, About t) {
+             const auto saysSo = [&](const AppendEntriesReply &it) {
+                 return it.success && it.matchIndex.value == m.captured(2).toUInt();
+             };
+             // Its disk may have lost the entry while the reply was in flight.
+             return t.has(m.captured(1), m.captured(2))
+                    || (t.server(m.captured(1)).disk
+                        && t.passes<AppendEntriesReply>(m.captured(1), {}, saysSo));
+         }},
         {"(\\S+) was rejected by ([^ ,]+)(?: and reduced nextIndex (?:from (\\d+) )?to|, whose "
          "nextIndex is) (\\d+).*",
          [](const Found &m, About t) {

@@ -99,6 +99,28 @@ private Q_SLOTS:
         }
     }
 
+    void aVoterThatLeavesIsCountedForTheJointConfiguration()
+    {
+        const NarratedRun run(
+            "cluster 5\ntimeout S1\nrun 100ms\nreconfig S1 voters=S1,S2\nrun 100ms\n");
+        const auto steps =
+            explain(run.timeline, run.last(), why::FirstCommit{NodeId{0}, Index{2}}).steps;
+        QVERIFY2(steps.at(0).text.starts_with("S1 committed entry 2: it is"),
+                 steps.at(0).text.c_str());
+    }
+
+    void aLateTimeoutNowStartsNoElection()
+    {
+        const NarratedRun run(
+            "cluster 3\ntimeout S1\nrun 100ms\nnet manual\ndrop all\ntransfer S1 S2\ntimeout S3\n"
+            "deliver from=S3 to=S2\ndeliver type=TimeoutNow\n");
+        const ClusterView before = run.timeline.at(run.last() - 1);
+        const auto steps =
+            explain(run.timeline, run.last(), why::Letter{before.inFlight.at(0).id}).steps;
+        QVERIFY2(steps.at(0).text.starts_with("S2 ignored the TimeoutNow"),
+                 steps.at(0).text.c_str());
+    }
+
     void allCandidatesAreCounted()
     {
         const NarratedRun run(

@@ -389,7 +389,7 @@ class Witness:
         term = was["currentTerm"] + 1
         leader, heard_at = self.heard.get(node, ("", self.line["t"]))
         is_running = leader in self.cluster.running() and self.cluster.leads(leader)
-        was_split = self.is_split(term - 1)
+        was_split = self.is_split(term - 1) and not self.winners[term - 1]
         self.note_round(node, term, was_split)
         self.note(
             "candidate",
@@ -417,11 +417,11 @@ class Witness:
         return cluster.is_majority(candidate, given[candidate] | free)
 
     def is_split(self, term: int) -> bool:
-        """True if a voter has refused one candidate for another, and none has won or still can."""
+        """True if a voter has refused one candidate for another, and none can still win."""
         rivals = [one for one, voters in self.given[term].items() if voters]
         refusals = [why for one in self.cluster.states for why in self.refused[one, term].values()]
         is_contested = any("alreadyVoted" in why for why in refusals)
-        return is_contested and not self.winners[term] and not any(self.can_win(one, term) for one in rivals)
+        return is_contested and not any(self.can_win(one, term) for one in rivals)
 
     def note_round(self, node: str, term: int, was_split: bool) -> None:
         """A fold needs earlier tries that have failed."""

@@ -141,7 +141,7 @@ std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
     if (!stood.quorum.isMetBy(stood.contacts)) {
         const NodeSet tried = memory().hopeless & stood.contacts;
         const auto isOvertaken = [&](NodeId other) {
-            return !stood.isPreVote && memory().of(other).lastCandidacy < stood.term;
+            return !stood.isPreVote && memory().of(other).lastTry < stood.term;
         };
         if (!tried.contains(id) && tried.where(isOvertaken).empty()
             && !memory().stalledHopeless.contains(id))

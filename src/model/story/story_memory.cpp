@@ -150,6 +150,7 @@ void StoryMemory::rememberCandidacy(const StoryFact &fact, const fact::Stood &st
         hopeless.insert(fact.who);
     if (!fact.isTold())
         ++step.untoldRounds;
+    servers.at(fact.who.value).lastTry = stood.term;
     if (stood.isPreVote)
         return;
     servers.at(fact.who.value).lastCandidacy = stood.term;

@@ -65,6 +65,7 @@ struct StoryMemory {
         std::uint64_t lastRefusal = 0; ///< as of StoryFact::deed()
         std::uint64_t lastBreach = 0;  ///< likewise
         Term lastCandidacy;
+        Term lastTry;                 ///< the same, with pre-votes
         std::uint64_t lastChange = 0; ///< the moment at which it last failed, resumed or won
         Instant timerMovedAt;         ///< by anything but a message
         bool isDamaged = false;
