@@ -1,5 +1,7 @@
 #include "own_raft/early_state.h"
 
+#include "own_raft/call_matcher.h"
+
 #include <cstdint>
 
 namespace flotilla {
@@ -8,21 +10,21 @@ namespace {
 
 /// A section sends to every peer, and other calls return meanwhile.
 constexpr int kMostStepsInSection = 256;
+/// A section that waits for no call goes on within this time, or is reported as held.
+constexpr std::int64_t kSectionPauseMicros = 50'000;
 
-/// Returns the next section of a step's server that changes its term, role, log or commitIndex, or
-/// nullptr.
-const RecordedStep *nextChange(const RaftRecording &recording, std::size_t from)
+/// True if a request carries the first entries that a section appends to the sender's log.
+bool carriesAppended(const RecordedRequest &request, const RecordedLog &change,
+                     const RecordedServer &sender)
 {
-    std::size_t next = recording.steps[from].nextOwn;
-    for (int seen = 0; next != RecordedStep::kNone && seen < kMostStepsInSection; ++seen) {
-        const RecordedStep &step = recording.steps[next];
-        if (step.kind == RecordedStep::Kind::Kill || step.kind == RecordedStep::Kind::Make)
-            return nullptr;
-        if (step.isSection() && (step.term || step.role || step.log || step.commit))
-            return &step;
-        next = step.nextOwn;
-    }
-    return nullptr;
+    const std::int64_t last = sender.lastIndex();
+    const std::int64_t beyond = request.lastNew() - last;
+    if (change.from > last + 1 || beyond < 1 || beyond > request.count
+        || request.lastNew() >= change.from + std::ssize(change.entries))
+        return false;
+    const Entry &appended =
+        change.entries[static_cast<std::size_t>(request.lastNew() - change.from)];
+    return !request.entries || (!request.entries->empty() && request.entries->back() == appended);
 }
 
 void takeCandidacy(RecordedStep &early, const RecordedStep &section, const RecordedServer &sender)
@@ -35,7 +37,7 @@ void takeCandidacy(RecordedStep &early, const RecordedStep &section, const Recor
     early.role = Role::Candidate;
 }
 
-void takeLeadership(RecordedStep &early, const RecordedStep &section,
+void takeLeadership(RecordedStep &early, const RecordedStep &section, std::size_t call,
                     const RecordedRequest &request, const RecordedServer &sender)
 {
     if (section.role.value_or(sender.role) != Role::Leader || section.snapshot)
@@ -45,15 +47,41 @@ void takeLeadership(RecordedStep &early, const RecordedStep &section,
         early.role = Role::Leader;
         early.next = section.next;
     }
-    if (request.lastNew() > sender.lastIndex())
+    if (section.log && carriesAppended(request, *section.log, sender))
         early.log = section.log;
-    if (request.commit > sender.commit && request.commit == section.commit) {
+    const bool hasLaterReply = section.callStep != RecordedStep::kNone && section.callStep >= call;
+    if (!hasLaterReply && request.commit > sender.commit && request.commit == section.commit) {
         early.commit = section.commit;
         early.match = section.match;
     }
 }
 
 } // namespace
+
+const RecordedStep *sectionAround(const RaftRecording &recording, std::size_t call)
+{
+    using Kind = RecordedStep::Kind;
+    const RecordedStep &sent = recording.steps[call];
+    const RequestAddress address = addressOf(sent.to, sent.request);
+    std::int64_t active = sent.micros;
+    std::size_t next = sent.nextOwn;
+    for (int seen = 0; next != RecordedStep::kNone && seen < kMostStepsInSection; ++seen) {
+        const RecordedStep &step = recording.steps[next];
+        next = step.nextOwn;
+        if (step.kind == Kind::Alive)
+            continue;
+        const bool hasWaited = step.kind == Kind::Back || step.kind == Kind::Held || step.endsHold;
+        const bool isNextRound =
+            step.kind == Kind::Call && addressOf(step.to, step.request) == address;
+        if (step.kind == Kind::Kill || step.kind == Kind::Make || isNextRound
+            || (!hasWaited && step.micros - active > kSectionPauseMicros))
+            return nullptr;
+        if (step.isSection() && (step.term || step.role || step.log || step.commit))
+            return &step;
+        active = step.micros;
+    }
+    return nullptr;
+}
 
 std::optional<RecordedStep> earlyStateOf(const RaftRecording &recording, std::size_t call,
                                          const RecordedServer &sender)
@@ -67,7 +95,7 @@ std::optional<RecordedStep> earlyStateOf(const RaftRecording &recording, std::si
                                       || request.lastNew() > sender.lastIndex();
     if (!isAhead || request.kind == RequestKind::Other)
         return std::nullopt;
-    const RecordedStep *section = nextChange(recording, call);
+    const RecordedStep *section = sectionAround(recording, call);
     if (section == nullptr || section->term.value_or(sender.term) != term)
         return std::nullopt;
     RecordedStep early;
@@ -77,7 +105,7 @@ std::optional<RecordedStep> earlyStateOf(const RaftRecording &recording, std::si
     if (isVote)
         takeCandidacy(early, *section, sender);
     else
-        takeLeadership(early, *section, request, sender);
+        takeLeadership(early, *section, call, request, sender);
     if (!early.role && !early.log && !early.commit)
         return std::nullopt;
     return early;

@@ -1,4 +1,5 @@
 #include "model/text/phrases.h"
+#include "own_raft/early_state.h"
 #include "own_raft/evidence.h"
 #include "own_raft/finding_words.h"
 #include "own_raft/message_check.h"
@@ -14,6 +15,8 @@ namespace {
 
 /// A request is compared with at most this many states of its sender.
 constexpr std::size_t kMostSenderStates = 2000;
+/// The recorders report a section that lasts longer as held.
+constexpr std::int64_t kUnreportedSectionMicros = 500'000;
 
 /// A request is made some time before it is sent, so a field is right if it fits any state that its
 /// sender has had in the term. A wrong field is a fault if it changes the receiver's answer. Otherwise
@@ -47,6 +50,7 @@ private:
 
     void checkSender(std::size_t at, std::span<const PastState> states, const PastState *inTerm);
     void checkVote(const Sent &sent);
+    [[nodiscard]] bool lacksPrevious(const Sent &sent) const;
     void checkPrevious(const Sent &sent);
     void checkCarried(const Sent &sent);
     void checkSnapshot(const Sent &sent);
@@ -239,6 +243,25 @@ void RequestCheck::finish()
             report(each.at, std::move(each.text), each.harm, each.entries);
 }
 
+/// True if prevLogIndex is beyond the sender's log. An entry that is recorded later counts only if the
+/// sender may have had it already.
+bool RequestCheck::lacksPrevious(const Sent &sent) const
+{
+    const RecordedRequest &request = sent.call.request;
+    const std::int64_t prev = request.prevIndex;
+    if (prev > sent.sender.lastIndex())
+        return true;
+    if (sent.sender.step < sent.at
+        || prev <= m_history.after(sent.call.server, sent.at).lastIndex())
+        return false;
+    const PastState &first = *std::ranges::find_if(sent.states, [&](const PastState &state) {
+        return state.step > sent.at && state.lastIndex() >= prev;
+    });
+    return sectionAround(m_evidence.recording, sent.at) != &m_evidence.step(first.step)
+           && (first.termAt(prev) != request.prevTerm
+               || m_evidence.runningTime(sent.at, first.step) > kUnreportedSectionMicros);
+}
+
 void RequestCheck::checkPrevious(const Sent &sent)
 {
     const RecordedRequest &request = sent.call.request;
@@ -249,7 +272,7 @@ void RequestCheck::checkPrevious(const Sent &sent)
         return;
     const PastState &follower = m_history.before(sent.call.to, sent.call.gotStep);
     const bool isHeard = sent.got && follower.term <= leader.term;
-    if (!request.hasIndex || prev > leader.lastIndex()) {
+    if (!request.hasIndex || lacksPrevious(sent)) {
         if (request.hasIndex || (isHeard && isRefused))
             report(sent.at,
                    phrase("Recording", "%1 sends prevLogIndex %2, which is not an index of its log")

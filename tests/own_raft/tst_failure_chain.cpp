@@ -335,6 +335,18 @@ private Q_SLOTS:
         VERIFY_HAS(run.chain(), "and had been in term 1\nA possible cause");
     }
 
+    static void namesAPrevLogIndexThatIsAppendedOnlyLater()
+    {
+        for (const int beats : {1, 9}) { // a single one may be sent by the section that appends
+            Script run;
+            run.elect(0, 1);
+            run.heartbeats(beats, 1, Script::append(1, 0, 0), 1, false);
+            run.line("st", 0, Script::entries(1));
+            run.end(true, kNoAgreement);
+            QCOMPARE(run.found().contains("request-fields"), beats > 1);
+        }
+    }
+
     void suspectsStartIfEverythingIsApplied()
     {
         Script run;

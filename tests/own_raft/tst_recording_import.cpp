@@ -126,6 +126,44 @@ private Q_SLOTS:
                  "S0 appends \"x\" to its log. S1 stores \"x\". \"x\" is committed.");
     }
 
+    static void leavesAnAppendAtItsTime_data()
+    {
+        QTest::addColumn<QByteArray>("request");
+        QTest::addColumn<int>("millis");
+        const auto row = [](const char *name, const std::string &request, int millis) {
+            QTest::newRow(name) << QByteArray::fromStdString(request) << millis;
+        };
+        row("wrong prevLogIndex", RecordingScript::append(1, 0, 0), 1);
+        row("more entries", RecordingScript::append(0, 2, 0), 1);
+        row("another entry", RecordingScript::append(0, 1, 0) + ",'entries':[[1,'y']]", 1);
+        row("much later", RecordingScript::append(0, 1, 0), 2700);
+    }
+
+    static void leavesAnAppendAtItsTime()
+    {
+        QFETCH(const QByteArray, request);
+        QFETCH(const int, millis);
+        RecordingScript run;
+        run.elect(0, 1);
+        run.exchange(0, 1, "AppendEntries", request.toStdString(), 1, false);
+        run.line("kill", 2);
+        run.wait(millis);
+        run.line("st", 0, RecordingScript::entries(1));
+        QVERIFY2(titlesOf(run).contains("S2 crashes. S0 appends"), titlesOf(run));
+    }
+
+    static void followsASectionThatWaitsForItsCall()
+    {
+        RecordingScript run;
+        run.elect(0, 1);
+        run.call(0, 1, "AppendEntries", RecordingScript::append(0, 1, 0) + ",'entries':[[1,'x']]");
+        run.line("kill", 2);
+        run.wait(400);
+        run.line("back", 0, "'id':" + std::to_string(run.calls));
+        run.line("st", 0, RecordingScript::entries(1));
+        QVERIFY2(titlesOf(run).contains("to its log. S2 crashes."), titlesOf(run));
+    }
+
     /// S0 may have been cut off at any time.
     static void givesNoFigureForAnOutage()
     {
