@@ -268,6 +268,31 @@ void dropMistakenFlags(std::vector<RecordedStep> &steps)
     }
 }
 
+/// Some programs mark a heartbeat with one entry of a term below 1. It counts as an entry only in a
+/// program that also stores such entries.
+void dropHeartbeatMarkers(std::vector<RecordedStep> &steps)
+{
+    const auto isMarker = [](const Entry &entry) { return entry.term.value == 0; };
+    if (std::ranges::any_of(steps, [&](const RecordedStep &step) {
+            return step.log && std::ranges::any_of(step.log->entries, isMarker);
+        }))
+        return;
+    for (RecordedStep &call : steps) {
+        auto &entries = call.request.entries;
+        if (call.kind != RecordedStep::Kind::Call || !entries || entries->size() != 1
+            || !isMarker(entries->front()))
+            continue;
+        if (call.gotStep != kNone) {
+            RecordedStep &got = steps[call.gotStep];
+            if (got.log && !got.log->entries.empty())
+                continue;
+            got.request.count = 0;
+        }
+        entries.reset();
+        call.request.count = 0;
+    }
+}
+
 } // namespace
 
 RequestAddress addressOf(std::uint8_t to, const RecordedRequest &request)
@@ -297,6 +322,7 @@ void matchCalls(RaftRecording &recording)
     markAlteredReplies(steps);
     completeReplies(recording, twins);
     dropMistakenFlags(steps);
+    dropHeartbeatMarkers(steps);
 }
 
 } // namespace flotilla

@@ -13,6 +13,23 @@ namespace {
 /// A service that decides whether to install a snapshot needs less time.
 constexpr std::int64_t kInstallMicros = 400'000;
 
+/// True if a call carries one entry that is not in its sender's log, such as the marker of a heartbeat.
+bool carriesStrayEntry(const Evidence &evidence, std::size_t call)
+{
+    const RecordedStep &sent = evidence.step(call);
+    const auto &entries = sent.request.entries;
+    if (!entries || entries->size() != 1)
+        return false;
+    const Entry &entry = entries->front();
+    const Index index{static_cast<std::uint32_t>(sent.request.lastNew())};
+    const auto has = [&](const PastState &state) {
+        return state.log.has(index) && state.log.at(index) == entry;
+    };
+    const auto states = evidence.history.upTo(sent.server, call);
+    return !states.empty() && !has(states.back())
+           && !has(evidence.history.after(sent.server, call));
+}
+
 } // namespace
 
 std::vector<FindingDetail> RuleJudge::sending(const RecordedStep &got) const
@@ -198,7 +215,8 @@ void RuleJudge::checkStored(const JudgedStep &section)
     if (request.prevIndex < section.before.snapshot
         || m_evidence.mayHoldInHandler(
             section.at, [&](const RecordedServer &server) { return firstLacking(server) == 0; })
-        || m_evidence.mayBeDisturbed(section.at))
+        || m_evidence.mayBeDisturbed(section.at)
+        || (!step.log && step.callStep != kNone && carriesStrayEntry(m_evidence, step.callStep)))
         return;
     const std::int64_t index = firstLacking(section.after);
     m_evidence.report(

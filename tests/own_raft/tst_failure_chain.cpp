@@ -335,6 +335,24 @@ private Q_SLOTS:
         VERIFY_HAS(run.chain(), "and had been in term 1\nA possible cause");
     }
 
+    static void acceptsAMarkerInAHeartbeat()
+    {
+        for (const char *marker : {"[[-1,'beat']]", "[[0,'']]", "[[1,'beat']]"}) {
+            Script run;
+            run.replicate(1);
+            const std::string request = Script::append(1, 1, 0) + ",'entries':" + marker;
+            run.heartbeats(2, 1, request);
+            QCOMPARE(run.found(), "");
+            Script stored = run;
+            stored.exchange(0, 1, "AppendEntries", request, 1, true,
+                            std::string("'log':[2,") + marker + ']');
+            QVERIFY(!stored.found().isEmpty());
+            run.heartbeats(1, 1, Script::append(1, 1, 0) + ",'entries':[[1,'x']]");
+            run.line("st", 0, Script::entries(2));
+            QCOMPARE(run.found(), "safety append-entries-3");
+        }
+    }
+
     static void namesAPrevLogIndexThatIsAppendedOnlyLater()
     {
         for (const int beats : {1, 9}) { // a single one may be sent by the section that appends
