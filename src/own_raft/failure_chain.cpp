@@ -47,6 +47,8 @@ bool isTied(const Evidence &evidence, const Occurrence &found, const Trouble &tr
     return found.finding.step <= trouble.until && holds(tie::kDuring, found.until >= trouble.since)
            && holds(tie::kAtServer, trouble.server < 0 || found.server == trouble.server)
            && holds(tie::kPeer, found.server == trouble.peer) && holds(tie::kPair, isPair)
+           && holds(tie::kNamed, found.server == trouble.server)
+           && holds(tie::kNoHint, found.finding.isFault())
            && holds(tie::kTerm, found.term == trouble.term)
            && holds(tie::kEntries, found.entries.overlaps(trouble.entries))
            && holds(tie::kVotes, found.request == RequestKind::Vote)

@@ -34,10 +34,10 @@ std::vector<Lead> leadsOf(TestComplaint::Kind complaint)
                 {Persistent, kEntries},
                 {LeaderCompleteness, kEntries | kWeak}};
     case TestComplaint::Kind::Order:
-        return {{ApplyOrder, kAtServer | kEntries},    {AppliedAfterRestart, kAtServer},
-                {SnapshotSaved, kAtServer | kEntries}, {SnapshotInstalled, kAtServer | kEntries},
-                {ApplyOrder, kAtServer | kWeak},       {ApplyCommitted, kAtServer | kWeak},
-                {Persistent, kAtServer | kWeak}};
+        return {{ApplyOrder, kAtServer | kEntries},       {AppliedAfterRestart, kAtServer},
+                {SnapshotSaved, kAtServer | kEntries},    {SnapshotInstalled, kAtServer | kEntries},
+                {ApplyOrder, kAtServer | kWeak},          {ApplyCommitted, kAtServer | kWeak},
+                {Persistent, kAtServer | kNoHint | kWeak}};
     case TestComplaint::Kind::EarlyCommit:
         return {{CommitMajority, kDuring},
                 {ApplyCommitted, kDuring},
@@ -55,7 +55,10 @@ std::vector<Lead> leadsOf(TestComplaint::Kind complaint)
     case TestComplaint::Kind::LogSize:
         return {{SnapshotTaken, 0}};
     case TestComplaint::Kind::Unknown:
-        return {{StateMachineSafety, kWeak}, {ElectionSafety, kWeak}, {LeaderCompleteness, kWeak}};
+        return {{StateMachineSafety, kWeak},
+                {ElectionSafety, kWeak},
+                {LeaderCompleteness, kWeak},
+                {Persistent, kNamed | kDuring | kWeak}};
     case TestComplaint::Kind::Race:
     case TestComplaint::Kind::NoLeader:
     case TestComplaint::Kind::NoAgreement:

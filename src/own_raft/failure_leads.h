@@ -20,6 +20,8 @@ constexpr unsigned kVotes = 1U << 6U;   ///< it is about a RequestVote
 constexpr unsigned kAppends = 1U << 7U; ///< it is about another request
 constexpr unsigned kWeak = 1U << 8U;    ///< even so it is only a possible cause
 constexpr unsigned kDueVote = 1U << 9U; ///< it refuses a candidate whose log is up to date
+constexpr unsigned kNamed = 1U << 10U;  ///< as kAtServer, and the trouble has to name a server
+constexpr unsigned kNoHint = 1U << 11U;
 } // namespace tie
 
 /// A rule whose breach can cause some trouble.

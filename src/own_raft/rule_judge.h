@@ -62,6 +62,7 @@ private:
     // rules_state.cpp
     void restart(const JudgedStep &make);
     void checkRestart(const JudgedStep &make);
+    void checkUnseenTerm(const JudgedStep &make);
     [[nodiscard]] std::size_t firstUnsaved(const JudgedStep &make, std::size_t since) const;
     void checkState(const JudgedStep &section);
     void remember(const JudgedStep &section);

@@ -50,7 +50,7 @@ void RuleJudge::checkRestart(const JudgedStep &make)
     if (states.empty() || std::ranges::any_of(states, [&](const PastState &had) {
             return found.term >= had.term && keepsVote(had) && keepsLog(had, found);
         }))
-        return;
+        return checkUnseenTerm(make);
     const PastState &had = states.front();
     const std::string &who = make.who;
     std::string text;
@@ -82,6 +82,25 @@ void RuleJudge::checkRestart(const JudgedStep &make)
                 .arg(who)));
     }
     m_evidence.report(RuleId::Persistent, make.at, text, std::move(extras));
+}
+
+/// A lost term that no other server has seen breaks no rule, but a test may ask for it.
+void RuleJudge::checkUnseenTerm(const JudgedStep &make)
+{
+    const auto &[at, step, before, after, who] = make;
+    if (!m_evidence.hasFailed() || after.term >= before.term)
+        return;
+    const std::size_t entered = m_known[step.server].termStep;
+    m_evidence.report(
+        RuleId::Persistent, at,
+        phrase("Recording", "%1 restarts in term %2, and had been in term %3")
+            .arg(who, ruleText(after.term), ruleText(before.term)),
+        {.details = {m_evidence.detail(
+             entered, phrase("Recording", "%1 enters term %2; the recording does not show that "
+                                          "another server relies on it")
+                          .arg(who, ruleText(before.term)))},
+         .isCertain = false,
+         .place = m_evidence.step(entered).place});
 }
 
 /// If a server restarts with a state that it has had, returns the section that has changed this state.

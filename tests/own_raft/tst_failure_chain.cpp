@@ -335,6 +335,25 @@ private Q_SLOTS:
         VERIFY_HAS(run.chain(), "and had been in term 1\nA possible cause");
     }
 
+    static void hintsAtALostTermThatNobodyHasSeen()
+    {
+        const auto ended = [](bool hasFailed, const char *output) {
+            Script run;
+            run.elect(0, 1);
+            run.stand(1, 2);
+            run.line("kill", 1);
+            run.make(1, "'term':1,'vote':0");
+            run.end(hasFailed, output);
+            return run;
+        };
+        QCOMPARE(ended(false, "").found(), "");
+        const Script named = ended(true, "server 1 has term 1; want 2");
+        QCOMPARE(named.found(), "hint persistent");
+        VERIFY_HAS(named.chain(), "possibly because S1 restarts in term 1, and had been in term 2");
+        for (const char *other : {"wrong value", "server 1 apply out of order 3"})
+            QVERIFY(!ended(true, other).chain().contains("restarts"));
+    }
+
     static void acceptsAMarkerInAHeartbeat()
     {
         for (const char *marker : {"[[-1,'beat']]", "[[0,'']]", "[[1,'beat']]"}) {
