@@ -69,6 +69,16 @@ private Q_SLOTS:
             usual);
         addRow("boxes", "┌───┬───┐\n│ S1 │ 1 │ 1 │ 2 │\n├───┼───┤\n│ S2 │ 1 │ 3 │   │\n└───┘",
                usual);
+        addRow("bullets without names", "- 2 2 4\n- 2", "S1: 2 2 4;S2: 2");
+        addRow("bullets before pairs", "- 1/1 1/2 2/3\n- 1/1 3/2", usual);
+        addRow("a title like entries", "Lab 2A 2B\nS1: 1 1 2\nS2: 1 3", usual);
+        addRow("emphasis", "| S1 | 1 | _1_ | __2__ |\n| S2 | 1 | __3__ |", usual);
+        addRow("indexes by a remark", "| 2 | 2 | 3 |\n  1   2   3  <- index", "S1: 2 2 3");
+        addRow("later indexes by a remark", "2 4\n2 3 (indexes)", "S1: 2 2 4");
+        addRow("commands with spaces", "S1: [1:put a 1] [1:add 2]\nS2: [1:put a 1]",
+               "S1: 1:put_a_1 1:add_2;S2: 1:put_a_1");
+        addRow("commands with numbers", "S1: [1:add 1] [1:add 2]", "S1: 1:add_1 1:add_2");
+        addRow("one command in a list", "S1: [1:x 2]", "S1: 1:x 2");
         addRow("bullets", "- S1: 1 1 2\n* S2: **1** **3**", usual);
         addRow("numbered list", "1. 1 1 2\n2. 1 3", usual);
         addRow("numbered rows", "1 | 1 1\n2 | 1 1\n3 | 1", "S1: 1 1;S2: 1 1;S3: 1");
@@ -168,6 +178,11 @@ private Q_SLOTS:
                "Line 1: “(terms: 1,1,2)” may be a log");
         addRow("a log under a label", "meta: 1 1 2\ndata: 1 1", "Line 2");
         addRow("one entry under a title", "S1: 1 1\n\ncluster-b: 1", "Line 3");
+        addRow("a dash for an entry", "1 1\n- 1", "Line 2: the entries before");
+        addRow("a jump in remarked indexes", "1 1 2\n1 2 5 <- index", "Line 2");
+        addRow("a space in a command", "S1: 1:put a 1:put b", "without spaces");
+        addRow("no colon before a command", "A: [2p] [4r]\nB: [2p]", "Line 1: “2p”");
+        addRow("no colon and no name", "2p 4r\n2p", "Line 1");
         addRow("nothing", "hello", "No log");
         addRow("typo", "S1: 1 2\nS2: 1 o 2", "Line 2: “o”");
         addRow("typo first", "S1: 1 2\nS2: l 2", "Line 2: “l”");

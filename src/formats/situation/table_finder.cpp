@@ -15,6 +15,7 @@ Span plainCopy(QString text)
 {
     static const auto markup = wordPattern(
         uR"(\r(?=\n)|(?<!\\)(?:\*\*|[`$]|&\w+sp;)|\x{FEFF}|\\hline|\\\\(?=\s|$)|</?(?:br|b|p|pre|code)\s*/?>)"_s);
+    static const auto emphasis = wordPattern(uR"((?<![^\s|,\[(])(_{1,3})(\d[^\s|_]*)\1(?!\w))"_s);
     static const auto bar = wordPattern(uR"([│┃║]|(?<!\\)&)"_s);
     static const auto lineEnd = wordPattern(uR"([\r\x{2028}])"_s);
     for (qsizetype i = 0; i < text.size(); ++i) {
@@ -29,8 +30,35 @@ Span plainCopy(QString text)
     }
     Span all{0, text};
     all.erase(markup);
+    for (const QRegularExpressionMatch &match : emphasis.globalMatch(QString(all.text))) {
+        all.erase(all.part(match, 1));
+        all.erase({match.capturedEnd(2), match.captured(1)});
+    }
     all.text.replace(u'\f', u' ').replace(bar, u"|"_s).replace(lineEnd, u"\n"_s);
     return all;
+}
+
+/// Where one line has "[1:put a] [1:get b]", each pair of brackets holds one command in all lines.
+void joinCommandWords(QString &text)
+{
+    static const auto entry =
+        wordPattern(uR"([\[(]\h*+t?\d++\h*+:\h*+(\p{L}(?:\h*+[^\s\[\](){}:,;|])*+)\h*+[\])])"_s);
+    static const auto entries = wordPattern(entry.pattern() + uR"([\h,]*+)"_s + entry.pattern());
+    if (!text.contains(entries))
+        return;
+    for (const QRegularExpressionMatch &match : entry.globalMatch(QString(text)))
+        text.replace(match.capturedStart(1), match.capturedLength(1),
+                     match.captured(1).replace(u' ', u'_'));
+}
+
+/// A dash before a number is a missing entry. Where every log begins with one, it is a bullet.
+void eraseDashBullets(Span &text)
+{
+    static const auto dash = wordPattern(uR"((?m)^\h*+-(?=\h++\d))"_s);
+    static const auto log = wordPattern(dash.pattern() + uR"(\h++[^\s,]++[\h,]++\d)"_s);
+    static const auto undashed = wordPattern(uR"((?m)^\h*+\d)"_s);
+    if (text.text.contains(log) && !text.text.contains(undashed))
+        text.erase(dash);
 }
 
 /// Returns the names of a line such as "cluster 3" or "cluster a b c seed=2".
@@ -125,13 +153,15 @@ Rowness rownessOf(const TableLine &line)
         uR"(|^(?:server|node)[,;])"_s);
     const bool isUsual = isUsualName(line.name);
     if (line.head.text.contains(title) || isOtherNumbers(line)
+        || (!line.hasHead() && !indexRemarkOf(line.source).text.isEmpty())
         || (line.isWordy && !(isUsual && line.hasColon)))
         return Rowness::No;
     if (line.stray()) { // a row, so that the word is named in the error
         const bool isMeant = line.items.front().isEntry()
                                  ? isUsual || (line.hasColon && line.hasHead())
                                  : isUsual && line.hasColon && !line.isWordy
-                                       && (line.name.size() > 1 || line.entries() > 0);
+                                       && (line.name.size() > 1 || line.entries() > 0
+                                           || line.items.front().lacksColon());
         return !isMeant                         ? Rowness::No
                : isUsual || line.name.isEmpty() ? Rowness::Firm
                                                 : Rowness::Loose;
@@ -207,6 +237,10 @@ public:
                     add(m_heading ? splitRow(part, *m_heading) : splitLine(part), line.isApart);
         }
         sortOut();
+        for (const Line &line : std::as_const(m_found))
+            if (m_table.rows.isEmpty() && !m_table.doubt && !line.words.isWordy
+                && !line.words.items.isEmpty() && line.words.items.front().lacksColon())
+                m_table.rows << line.words; // so that the error names the word
         return std::move(m_table);
     }
 
@@ -246,6 +280,8 @@ private:
         static const auto pairs = wordPattern(pair.pattern() + uR"(\h+)"_s + pair.pattern());
         if (text.text.contains(pairs))
             text.text.replace(pair, uR"(\1/\2)"_s);
+        joinCommandWords(text.text);
+        eraseDashBullets(text);
         bool isApart = false;
         for (const QRegularExpressionMatch &match : line.globalMatch(text.text)) {
             Span words = text.part(match);
@@ -285,7 +321,8 @@ private:
                      && !(end - 1)->words.name.isEmpty() && !line->words.source.text[0].isDigit()
                      && indexes >= std::max<qsizetype>(first->words.entries(), 2)))
                 line->heading.reset();
-            else if (isBelow && !m_heading && !line->heading->hasServers())
+            else if ((isBelow || line + 1 == m_lines.end()) && !m_heading
+                     && !line->heading->hasServers())
                 m_heading = line->heading;
         }
     }

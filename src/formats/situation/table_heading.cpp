@@ -234,12 +234,15 @@ bool Heading::hasNumbers() const
 std::optional<Heading> headingOf(Span line)
 {
     static const auto brackets = wordPattern(uR"([\[\]]|:(?=\d)|\s\(\D*\)\s*$)"_s);
+    const Span label = indexRemarkOf(line);
+    line.erase(label);
     if (!line.text.contains(u'|'))
         line.erase(remarkOf(line));
     line.erase(brackets);
     for (const QChar separator :
          {QChar(u'|'), QChar(u'\t'), QChar(u','), QChar(u';'), kWideSpace, QChar(u' ')})
         if (auto heading = headingWith(line, separator)) {
+            heading->isCertain = heading->isCertain || !label.text.isEmpty();
             heading->lineAt = line.at;
             return heading;
         }

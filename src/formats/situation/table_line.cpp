@@ -234,6 +234,12 @@ void Span::erase(const QRegularExpression &pattern)
         erase(part(match));
 }
 
+bool LogItem::lacksColon() const
+{
+    static const auto joined = wordPattern(uR"(^\d+\p{L}(?!\p{L}))"_s);
+    return kind == Kind::Word && fields.front().text.contains(joined);
+}
+
 qsizetype TableLine::entries() const
 {
     return std::ranges::count_if(items, &LogItem::isEntry);
@@ -318,6 +324,14 @@ Span remarkOf(const Span &line)
     static const auto remark = wordPattern(
         uR"([^\s|]\s*\K(?:(?<=\s)(?://|/\*|\*/|#(?!\d)|<[-=]|[←✓✔✗✘]|(?:--|[-=]+>|→)\s*(?=\p{L}{2})))"
         uR"((?![^(\[{]*[)\]}])|(?<=[\d\])])\.\s+(?=(?:\(\w\) )?\p{L}{2})).*$)"_s);
+    const QRegularExpressionMatch match = remark.match(line.text);
+    return match.hasMatch() ? line.part(match) : Span{line.end()};
+}
+
+Span indexRemarkOf(const Span &line)
+{
+    static const auto remark = wordPattern(
+        uR"((?:<[-=]++|←|//|#|--|\()\s*+(?:log ?)?(?:ind(?:ex|exes|ices)|idx|索引|下标)\)?\s*$)"_s);
     const QRegularExpressionMatch match = remark.match(line.text);
     return match.hasMatch() ? line.part(match) : Span{line.end()};
 }

@@ -45,6 +45,8 @@ struct LogItem {
     QChar bracket = {};
 
     [[nodiscard]] bool isEntry() const { return kind < Kind::Gap; }
+    /// True for a word such as "2p", which may be a term and its command.
+    [[nodiscard]] bool lacksColon() const;
     [[nodiscard]] qsizetype at() const { return fields.front().at; }
 };
 
@@ -85,6 +87,9 @@ struct TableLine {
 
 /// Returns the remark at the end of a line, from its sign on: "<- stale", "// slow".
 [[nodiscard]] Span remarkOf(const Span &line);
+/// Returns a remark at the end of a line that calls its numbers indexes: "<- index", "(indexes)".
+/// Its text is empty if the line has no such remark.
+[[nodiscard]] Span indexRemarkOf(const Span &line);
 [[nodiscard]] TableLine splitLine(const Span &line);
 
 } // namespace flotilla::situation

@@ -97,7 +97,7 @@ private:
             Cell cell;
             uint index = next;
             if (auto problem = readEntry(item, cell, index))
-                return problem;
+                return commandMisfit(row, item).value_or(*problem);
             if (index > kHighestIndex || (start && index < next))
                 return misfit(item.fields.back(), tr("the indexes do not count up at “%1”. "
                                                      "Write only the terms."));
@@ -122,6 +122,21 @@ private:
             m_start = start;
             next = index + 1;
         }
+        return std::nullopt;
+    }
+
+    /// Explains an unreadable item of a row, if it may be part of a command.
+    static std::optional<Misfit> commandMisfit(const TableLine &row, const LogItem &item)
+    {
+        static const auto commandWord = wordPattern(uR"(^(?:\w+|=|←)$)"_s);
+        const Span &word = item.fields.front();
+        if (item.lacksColon())
+            return misfit(word, tr("“%1” is not a term. Put a colon between a term and its "
+                                   "command, as in 2:x."));
+        if (item.kind == Kind::Word && word.text.contains(commandWord)
+            && row.items.value(&item - row.items.data() - 1).kind == Kind::Command)
+            return misfit(word, tr("“%1” is not a term. If it is part of a command, write the "
+                                   "command without spaces, as in 1:put_x_1."));
         return std::nullopt;
     }
 
