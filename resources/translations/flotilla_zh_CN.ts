@@ -9955,6 +9955,10 @@ The next leader may put another command at that index, and S1 could not take its
         <source>the term of a reply</source>
         <translation>回复的任期</translation>
     </message>
+    <message>
+        <source>%1 enters term %2; the recording does not show that another server relies on it</source>
+        <translation>%1 进入任期 %2；记录中没有其他服务器依赖该任期的迹象</translation>
+    </message>
 </context>
 <context>
     <name>RepairCase</name>
@@ -10166,6 +10170,14 @@ The next leader may put another command at that index, and S1 could not take its
     <message>
         <source>The table begins at index %1. The entries before it are taken to be of term %2.</source>
         <translation>这张表从索引 %1 开始。之前的条目按任期 %2 处理。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a term. Put a colon between a term and its command, as in 2:x.</source>
+        <translation>“%1”不是任期。请在任期和命令之间加冒号，例如 2:x。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a term. If it is part of a command, write the command without spaces, as in 1:put_x_1.</source>
+        <translation>“%1”不是任期。如果它是命令的一部分，请把命令写成不含空格的形式，例如 1:put_x_1。</translation>
     </message>
 </context>
 <context>
