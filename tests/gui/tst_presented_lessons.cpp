@@ -290,9 +290,7 @@ private:
     }
     QString caption()
     {
-        // The history of lesson 15 knows of a fifth server, and so names the followers.
-        return QString::fromStdString(shown().news.title + '|' + shown().news.detail)
-            .replace(QStringLiteral("S1, S2 and S4 store"), QStringLiteral("The followers store"));
+        return QString::fromStdString(shown().news.title + '|' + shown().news.detail);
     }
     /// Returns the page, or the caption between two pages.
     QString slide()
