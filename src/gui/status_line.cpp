@@ -7,6 +7,7 @@
 #include "gui/widgets/reader_name.h"
 #include "gui/words.h"
 
+#include <QApplication>
 #include <QDir>
 #include <QEvent>
 #include <QFormLayout>
@@ -50,6 +51,10 @@ StatusLine::StatusLine(const SessionLink *session, const Appearance *appearance,
     m_violation->setTextFormat(Qt::PlainText); // commands stand in it
     m_violation->hide();
     makeFacts();
+    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *before) {
+        if (before == m_check)
+            setReaderName(m_check, m_check->text());
+    });
     connect(session, &SessionLink::textsChanged, this, &StatusLine::show);
     connect(appearance, &Appearance::changed, this, [this, session] { show(session->shown()); });
     m_violation->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -164,7 +169,8 @@ void StatusLine::showCheck(const Snapshot &snapshot)
                 ? tr("1 event checked")
                 : tr("%1 events checked")
                       .arg(QLocale().toString(static_cast<qulonglong>(report.turnsCompared))));
-    setReaderName(m_check, m_check->text());
+    if (!m_check->hasFocus() || (isChecked && !report.equal)) // or each count would be spoken
+        setReaderName(m_check, m_check->text());
 }
 
 void StatusLine::showViolation(const std::vector<Violation> &violations)

@@ -1,6 +1,5 @@
 #include "gui/canvas/canvas_accessible.h"
 
-#include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/canvas/figure_accessible.h"
 
@@ -31,38 +30,10 @@ std::uint64_t keyOf(const Hit &what)
                       what);
 }
 
-/// What was announced last.
-class AnnouncementAccessible : public QAccessibleObject {
-public:
-    explicit AnnouncementAccessible(CanvasAnnouncer *announcer) : QAccessibleObject(announcer) {}
-
-    [[nodiscard]] QAccessibleInterface *parent() const override
-    {
-        return QAccessible::queryAccessibleInterface(object()->parent());
-    }
-    [[nodiscard]] QAccessibleInterface *child(int) const override { return nullptr; }
-    [[nodiscard]] int childCount() const override { return 0; }
-    [[nodiscard]] int indexOfChild(const QAccessibleInterface *) const override { return -1; }
-    [[nodiscard]] QString text(QAccessible::Text kind) const override
-    {
-        return kind == QAccessible::Name ? static_cast<CanvasAnnouncer *>(object())->words()
-                                         : QString();
-    }
-    [[nodiscard]] QAccessible::Role role() const override { return QAccessible::Notification; }
-    [[nodiscard]] QAccessible::State state() const override
-    {
-        QAccessible::State state;
-        state.readOnly = true;
-        return state;
-    }
-};
-
 QAccessibleInterface *make(const QString &, QObject *object)
 {
     if (auto *canvas = qobject_cast<ClusterCanvas *>(object))
         return new CanvasAccessible(canvas);
-    if (auto *announcer = qobject_cast<CanvasAnnouncer *>(object))
-        return new AnnouncementAccessible(announcer);
     return nullptr;
 }
 
@@ -94,9 +65,12 @@ ClusterCanvas *CanvasAccessible::canvas() const
     return static_cast<ClusterCanvas *>(object());
 }
 
-QAccessibleInterface *CanvasAccessible::announcement() const
+/// The widget's description is the help on keys, which a reader would say at each return of the focus.
+QString CanvasAccessible::text(QAccessible::Text kind) const
 {
-    return QAccessible::queryAccessibleInterface(canvas()->announcer());
+    if (kind == QAccessible::Description)
+        return {};
+    return QAccessibleWidget::text(kind == QAccessible::Help ? QAccessible::Description : kind);
 }
 
 std::vector<Hit> CanvasAccessible::things() const
@@ -164,8 +138,7 @@ void CanvasAccessible::forgetGone()
 
 int CanvasAccessible::childCount() const
 {
-    return static_cast<int>(things().size()) + QAccessibleWidget::childCount()
-           + (announcement() ? 1 : 0);
+    return static_cast<int>(things().size()) + QAccessibleWidget::childCount();
 }
 
 QAccessibleInterface *CanvasAccessible::child(int index) const
@@ -176,10 +149,7 @@ QAccessibleInterface *CanvasAccessible::child(int index) const
         return nullptr;
     if (index < figures)
         return figure(all[static_cast<std::size_t>(index)]);
-    const int widgets = QAccessibleWidget::childCount();
-    if (index < figures + widgets)
-        return QAccessibleWidget::child(index - figures);
-    return index == figures + widgets ? announcement() : nullptr;
+    return QAccessibleWidget::child(index - figures);
 }
 
 int CanvasAccessible::indexOfChild(const QAccessibleInterface *child) const
@@ -190,8 +160,6 @@ int CanvasAccessible::indexOfChild(const QAccessibleInterface *child) const
         const auto found = std::find(all.begin(), all.end(), figure->what());
         return found == all.end() ? -1 : static_cast<int>(found - all.begin());
     }
-    if (child && child == announcement())
-        return figures + QAccessibleWidget::childCount();
     const int widget = QAccessibleWidget::indexOfChild(child);
     return widget < 0 ? -1 : figures + widget;
 }

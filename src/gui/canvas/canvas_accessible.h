@@ -11,8 +11,7 @@ namespace flotilla {
 class ClusterCanvas;
 
 /// The picture for who reads screens: a child for every server, client, link (one for both of its
-/// directions) and message in flight, in this order, then the widgets that stand in it, then what was
-/// announced last.
+/// directions) and message in flight, in this order, then the widgets that stand in it.
 class CanvasAccessible : public QAccessibleWidget {
 public:
     explicit CanvasAccessible(ClusterCanvas *canvas);
@@ -27,6 +26,7 @@ public:
     /// Frees those of what the picture has no longer, and tells so.
     void forgetGone();
 
+    [[nodiscard]] QString text(QAccessible::Text kind) const override;
     [[nodiscard]] int childCount() const override;
     [[nodiscard]] QAccessibleInterface *child(int index) const override;
     [[nodiscard]] int indexOfChild(const QAccessibleInterface *child) const override;
@@ -38,7 +38,6 @@ protected:
 
 private:
     [[nodiscard]] ClusterCanvas *canvas() const;
-    [[nodiscard]] QAccessibleInterface *announcement() const;
     [[nodiscard]] std::vector<Hit> things() const;
 
     mutable std::map<std::uint64_t, QAccessible::Id> m_figures;

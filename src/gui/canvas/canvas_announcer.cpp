@@ -3,8 +3,10 @@
 #include "explain/message_words.h"
 #include "gui/canvas/canvas_accessible.h"
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/widgets/speech.h"
 
 #include <chrono>
+#include <utility>
 
 namespace flotilla {
 
@@ -45,6 +47,9 @@ void CanvasAnnouncer::tellFocus()
         QAccessible::isActive() && m_canvas->hasFocus() ? CanvasAccessible::of(m_canvas) : nullptr;
     if (canvas)
         send(focused == Hit() ? canvas : canvas->figure(focused), QAccessible::Focus);
+    const QString help = m_canvas->accessibleDescription();
+    if (m_canvas->hasFocus() && m_canvas->isNavigated() && std::exchange(m_help, help) != help)
+        announce(help);
 }
 
 void CanvasAnnouncer::tell()
@@ -107,11 +112,7 @@ void CanvasAnnouncer::tellMessages(const ClusterView &now) const
 void CanvasAnnouncer::announce(const QString &words)
 {
     m_words = words;
-    // Readers take up a notification that appears; what it says is its name.
-    QAccessibleInterface *said = QAccessible::queryAccessibleInterface(this);
-    send(said, QAccessible::NameChanged);
-    send(said, QAccessible::ObjectShow);
-    send(said, QAccessible::Alert);
+    flotilla::announce(m_canvas, words);
 }
 
 } // namespace flotilla

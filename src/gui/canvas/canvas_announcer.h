@@ -26,7 +26,7 @@ public:
     void lookAt();
     /// What the focus is on has changed.
     void tellFocus();
-    /// Lets a screen reader say these words now.
+    /// Lets a screen reader say these words.
     void announce(const QString &words);
     /// What was announced last.
     [[nodiscard]] const QString &words() const { return m_words; }
@@ -44,6 +44,7 @@ private:
     std::shared_ptr<const ClusterView> m_told; ///< the moment that was told last; null: none
     Hit m_focused;
     QString m_words;
+    QString m_help; ///< on keys; announced when the first keyboard navigation begins
     std::string m_title; ///< of the last headline that was announced
     std::string m_detail;
     QDeadlineTimer m_nextHeadline;

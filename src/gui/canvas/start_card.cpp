@@ -3,10 +3,13 @@
 #include "gui/commands.h"
 #include "gui/widgets/key_button.h"
 #include "gui/widgets/set_up.h"
+#include "gui/widgets/speech.h"
 #include "session/session_link.h"
 
 #include <QLabel>
 #include <QPushButton>
+
+#include <utility>
 
 namespace flotilla {
 
@@ -20,6 +23,7 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     setObjectName(QStringLiteral("startCard"));
     m_title->setObjectName(QStringLiteral("startTitle"));
     m_title->setWordWrap(true);
+    makeTabStop(m_title);
     m_real->setObjectName(QStringLiteral("realLabel"));
     m_real->setWordWrap(true);
     m_slow->setObjectName(QStringLiteral("slowLabel"));
@@ -44,12 +48,18 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     column->addWidget(m_ask);
     connect(m_ask, &QPushButton::clicked, search, &QAction::trigger);
     connect(learn, &QPushButton::clicked, this, &StartCard::lessonRequested);
-    connect(session, &SessionLink::switched, this, [this](const Snapshot &live, bool isOtherRun) {
-        m_isReal = live.real.hasAllRows();
-        m_real->setVisible(m_isReal && !m_title->isHidden());
-        if (isOtherRun)
-            setVisible(live.view && !live.isLesson() && live.turns == 0 && live.can.repeats);
-    });
+    connect(
+        session, &SessionLink::switched, this, [=, this](const Snapshot &live, bool isOtherRun) {
+            m_isReal = live.real.hasAllRows();
+            m_real->setVisible(m_isReal && !m_title->isHidden());
+            if (isOtherRun)
+                setVisible(live.view && !live.isLesson() && live.turns == 0 && live.can.repeats);
+            m_title->setAccessibleName(spokenTogether(
+                {m_title->text(), m_isReal ? m_real->text() : QString(), m_slow->text()}));
+            if (isVisible() && !std::exchange(m_isAnnounced, true))
+                announce(this, spokenTogether({m_title->accessibleName(), begin->accessibleName(),
+                                               learn->text(), m_ask->text()}));
+        });
     connect(session, &SessionLink::frameChanged, this, [this](const Snapshot &shown) {
         if (shown.playing || shown.past || (shown.view && shown.view->now > Instant{}))
             hide();

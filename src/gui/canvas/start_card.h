@@ -28,6 +28,7 @@ private:
     QLabel *m_real;
     QLabel *m_slow;
     bool m_isReal = false;
+    bool m_isAnnounced = false;
     QPushButton *m_ask = nullptr;
 };
 

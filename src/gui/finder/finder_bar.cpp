@@ -1,6 +1,7 @@
 #include "gui/finder/finder_bar.h"
 
 #include "gui/widgets/reader_name.h"
+#include "gui/widgets/speech.h"
 #include "ui_finder_bar.h"
 
 #include <QActionGroup>
@@ -21,6 +22,7 @@ FinderBar::FinderBar(QWidget *parent)
       m_faults(new QActionGroup(this))
 {
     m_ui->setupUi(this);
+    makeTabStop(m_ui->wordsLabel);
     fillMenu();
     connect(m_ui->cancelButton, &QPushButton::clicked, this, [this] {
         hide();
@@ -93,6 +95,8 @@ void FinderBar::tell(State state, const QString &text)
     m_ui->wordsLabel->setText(text);
     m_ui->wordsLabel->setAccessibleName(text);
     const bool works = state == State::Looking || state == State::Shortening;
+    if (!works)
+        announce(this, text);
     setMoveVisible(false);
     m_ui->progressBar->setVisible(works);
     m_ui->cancelButton->setVisible(works);

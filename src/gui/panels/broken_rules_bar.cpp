@@ -4,6 +4,7 @@
 #include "explain/rule_words.h"
 #include "gui/widgets/reader_name.h"
 #include "gui/widgets/set_up.h"
+#include "gui/widgets/speech.h"
 #include "model/check/broken_rules.h"
 
 #include <QLabel>
@@ -16,6 +17,7 @@ BrokenRulesBar::BrokenRulesBar(const SessionLink *session, const Commands *comma
     : QFrame(parent), m_text(new QLabel(this)), m_buttons(new QWidget(this))
 {
     setUpPlainLabel(m_text, "brokenRules");
+    makeTabStop(m_text);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(12, 6, 8, 8);
     column->addWidget(m_text);
@@ -44,6 +46,8 @@ void BrokenRulesBar::show(const Snapshot &snapshot)
     if (isCached)
         text = names.isEmpty() ? tr("This is not Raft: servers reply before their state is on the disk.")
                                : tr("%1 Servers also reply before their state is on the disk.").arg(text);
+    if ((!broken.empty() || isCached) && text != m_text->text())
+        announce(this, text);
     m_text->setText(text);
     setReaderName(m_text, text);
     m_buttons->setHidden(snapshot.isLesson()); // they would lead away from it

@@ -9,6 +9,7 @@
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/empty_note.h"
 #include "gui/widgets/set_up.h"
+#include "gui/widgets/speech.h"
 #include "gui/words.h"
 
 #include <QAction>
@@ -21,6 +22,18 @@
 #include <utility>
 
 namespace flotilla {
+
+namespace {
+
+QString spokenAnswer(const WhyAnswer &answer)
+{
+    QStringList texts{answer.title};
+    for (const WhyLine &line : answer.lines)
+        texts << line.text;
+    return spokenTogether(texts);
+}
+
+} // namespace
 
 WhyPanel::WhyPanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *parent)
     : Panel(link, selection, commands, parent), m_causes(new QWidget(this)),
@@ -37,6 +50,7 @@ WhyPanel::WhyPanel(SessionLink *link, Selection *selection, Commands *commands, 
     whole->addWidget(m_inspector);
     auto *column = columnIn(m_causes);
     setUpPlainLabel(m_title, "whyTitle");
+    makeTabStop(m_title);
     setUpPlainLabel(m_remedyTitle, "remedyTitle");
     m_title->hide();
     m_remedyTitle->hide();
@@ -263,13 +277,16 @@ void WhyPanel::answer()
     const Term before = std::exchange(m_entryTerm, term);
     if (!m_isAsked && before != Term{} && term != before && !shown().past)
         m_question = {};
-    if (std::exchange(m_isAsked, false))
+    const bool isAsked = std::exchange(m_isAsked, false);
+    if (isAsked)
         m_askedPlace = placeNow();
     m_answeredAt = shown().moment();
     m_askedAt = shown().view->now;
     WhyAnswer found = followsStep() ? answerOfStep(shown()) : answerWhy(shown(), m_question);
     if (!followsStep() || found.title != m_answer.title || found.lines != m_answer.lines)
         show(std::move(found));
+    if (isAsked)
+        announce(this, spokenAnswer(m_answer));
     offerLuck();
 }
 

@@ -1,5 +1,6 @@
 #include "gui/time/until_bar.h"
 
+#include "gui/widgets/speech.h"
 #include "ui_until_bar.h"
 
 #include <QKeyEvent>
@@ -65,6 +66,7 @@ QList<std::pair<QString, QString>> examples(const ClusterView &view)
 UntilBar::UntilBar(QWidget *parent) : QFrame(parent), m_ui(std::make_unique<Ui::UntilBar>())
 {
     m_ui->setupUi(this);
+    makeTabStop(m_ui->wordsLabel);
     m_ui->conditionBox->setCompleter(nullptr); // it would take the longer word at Enter
     connect(m_ui->conditionBox->lineEdit(), &QLineEdit::returnPressed, this, &UntilBar::ask);
     connect(m_ui->conditionBox, &QComboBox::currentTextChanged, this, &UntilBar::showHint);
@@ -148,6 +150,8 @@ void UntilBar::showProgress(const QString &text, double share)
 
 void UntilBar::tell(const QString &text, bool isProblem, bool works)
 {
+    if (!works && text != m_ui->wordsLabel->text())
+        announce(this, text);
     m_ui->wordsLabel->setText(text);
     m_ui->wordsLabel->setAccessibleName(text);
     m_ui->progressBar->setVisible(works);

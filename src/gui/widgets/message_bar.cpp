@@ -1,5 +1,7 @@
 #include "gui/widgets/message_bar.h"
 
+#include "gui/widgets/speech.h"
+
 #include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -23,6 +25,7 @@ MessageBar::MessageBar(QWidget *parent)
     m_text->setWordWrap(true);
     m_text->setTextFormat(Qt::PlainText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    makeTabStop(m_text);
     auto *dismiss = new QToolButton(this);
     dismiss->setText(QStringLiteral("✕"));
     dismiss->setObjectName(QStringLiteral("closeButton"));
@@ -48,6 +51,8 @@ MessageBar::MessageBar(QWidget *parent)
 void MessageBar::tell(Tone tone, const QString &text, const QString &actionText,
                       std::function<void()> action)
 {
+    if (isHidden() || text != m_text->text())
+        announce(this, spokenTogether({text, actionText}));
     m_tone = tone;
     m_isOver = {};
     setProperty("problem", tone == Tone::Problem);

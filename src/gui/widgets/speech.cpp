@@ -1,0 +1,117 @@
+#include "gui/widgets/speech.h"
+
+#include <QAccessibleWidget>
+#include <QFocusEvent>
+#include <QLabel>
+#include <QScrollArea>
+#include <QStyle>
+
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+/// A hidden child whose name is its parent's last announcement. Each source has its own, since a
+/// screen reader asks for the name some time after the event.
+class Announcement : public QWidget {
+public:
+    explicit Announcement(QWidget *source) : QWidget(source) { hide(); }
+
+    void add(const QString &words)
+    {
+        if (m_waiting.isEmpty())
+            QMetaObject::invokeMethod(this, &Announcement::say, Qt::QueuedConnection);
+        if (!m_waiting.contains(words))
+            m_waiting << words;
+    }
+
+private:
+    void say()
+    {
+        const QStringList words = std::exchange(m_waiting, {});
+        if (!parentWidget()->isVisible())
+            return;
+        setAccessibleName(spokenTogether(words));
+        // Orca ignores an alert, but says a notification that appears.
+        for (const QAccessible::Event what : {QAccessible::ObjectShow, QAccessible::Alert}) {
+            QAccessibleEvent event(this, what);
+            QAccessible::updateAccessibility(&event);
+        }
+    }
+
+    QStringList m_waiting;
+};
+
+QAccessibleInterface *accessibleAnnouncement(const QString & /*className*/, QObject *object)
+{
+    auto *said = dynamic_cast<Announcement *>(object);
+    return said != nullptr ? new QAccessibleWidget(said, QAccessible::Notification) : nullptr;
+}
+
+/// Highlights a label and scrolls to it when Tab reaches it. A click, to select text, does neither.
+class TabStopMark : public QObject {
+public:
+    explicit TabStopMark(QWidget *label) : QObject(label) { label->installEventFilter(this); }
+
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (event->type() != QEvent::FocusIn)
+            return false;
+        const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
+        if (reason == Qt::ActiveWindowFocusReason || reason == Qt::PopupFocusReason)
+            return false;
+        auto *label = static_cast<QWidget *>(watched);
+        const bool isReached = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason;
+        label->setProperty("reached", isReached);
+        label->style()->polish(label);
+        for (QWidget *above = label; isReached && above != nullptr; above = above->parentWidget())
+            if (auto *area = qobject_cast<QScrollArea *>(above))
+                area->ensureWidgetVisible(label, 0, 0);
+        return false;
+    }
+};
+
+template <typename Child>
+Child *ensureChildOf(QWidget *parent)
+{
+    for (QObject *child : parent->children())
+        if (auto *found = dynamic_cast<Child *>(child))
+            return found;
+    return new Child(parent);
+}
+
+} // namespace
+
+void announce(QWidget *source, const QString &words)
+{
+    QAccessible::installFactory(accessibleAnnouncement); // Qt ignores a repetition
+    if (!words.isEmpty())
+        ensureChildOf<Announcement>(source)->add(words);
+}
+
+QString spokenTogether(const QStringList &texts)
+{
+    QString all;
+    for (const QString &text : texts) {
+        if (!all.isEmpty() && !text.isEmpty())
+            all += all.back().isLetterOrNumber() ? QStringLiteral(". ") : QStringLiteral(" ");
+        all += text.simplified();
+    }
+    return all;
+}
+
+void makeTabStop(QLabel *label)
+{
+    const bool takesClicks = (label->focusPolicy() & Qt::ClickFocus) != 0;
+    label->setFocusPolicy(takesClicks ? Qt::StrongFocus : Qt::TabFocus);
+    ensureChildOf<TabStopMark>(label);
+}
+
+void chainTabStops(const QList<QWidget *> &widgets)
+{
+    for (qsizetype i = 1; i < widgets.size(); ++i)
+        QWidget::setTabOrder(widgets[i - 1], widgets[i]);
+}
+
+} // namespace flotilla
