@@ -9,6 +9,7 @@
 #include "gui/keys/key_texts.h"
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/plain_tip.h"
+#include "gui/widgets/speech.h"
 #include "practice/progress.h"
 #include "practice/puzzle_words.h"
 #include "ui_puzzle_pane.h"
@@ -34,6 +35,7 @@ PuzzlePane::PuzzlePane(practice::Puzzle puzzle, const QString &onward, ClusterCa
     : Exercise(canvas), m_ui(std::make_unique<Ui::PuzzlePane>()), m_game(std::move(puzzle))
 {
     m_ui->setupUi(this);
+    makeTabStop(m_ui->exerciseText);
     KeyBindings::follow(this, [this, tip = m_ui->undoButton->toolTip()] {
         m_ui->undoButton->setToolTip(withKeys(tip));
     });
@@ -80,6 +82,8 @@ void PuzzlePane::setHints(practice::Hints hints, int taken)
 void PuzzlePane::begin()
 {
     Q_EMIT trailChanged(tr("Puzzle"));
+    announce(this, spokenTogether(
+                       {m_game.puzzle().title, m_game.puzzle().text, m_ui->limitsLabel->text()}));
     showPosition(); // the task asks for the view
     CanvasTask task;
     task.prompt = tr("Click a server or a waiting message to make a move");
@@ -245,7 +249,7 @@ void PuzzlePane::listMoves()
         button->deleteLater();
     }
     QWidget *before = m_ui->verdictCard->button();
-    setTabOrder(&canvas(), before);
+    chainTabStops({&canvas(), m_ui->exerciseText, m_ui->verdictCard->label(), before});
     for (const practice::PuzzleMove &one : m_game.possibleMoves()) {
         auto *button = new AnswerButton(one.label, false, this);
         button->setCheckable(false);

@@ -3,6 +3,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/keys/keyboard.h"
 #include "gui/practice/answer_form.h"
+#include "gui/widgets/speech.h"
 #include "picture/stage/log_table.h"
 #include "practice/answer.h"
 #include "ui_quiz_pane.h"
@@ -34,12 +35,23 @@ QString factLines(const practice::Question &question)
     return lines.join(u'\n');
 }
 
+QString spokenQuestion(const practice::Question &question)
+{
+    QStringList texts{question.title, question.headline, question.detail, question.text};
+    texts << question.facts;
+    for (const practice::Part &part : question.parts)
+        texts << part.prompt;
+    texts.removeDuplicates();
+    return spokenTogether(texts);
+}
+
 } // namespace
 
 QuizPane::QuizPane(std::unique_ptr<practice::Quiz> quiz, ClusterCanvas *canvas)
     : Exercise(canvas), m_ui(std::make_unique<Ui::QuizPane>()), m_quiz(std::move(quiz))
 {
     m_ui->setupUi(this);
+    makeTabStop(m_ui->exerciseText);
     connect(m_ui->leadButton, &QPushButton::clicked, this, &QuizPane::lead);
     connect(m_ui->skipButton, &QPushButton::clicked, this, &QuizPane::skip);
     connect(new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_Return), this), &QShortcut::activated,
@@ -78,6 +90,7 @@ void QuizPane::turnTo(std::size_t place)
     delete std::exchange(m_form, nullptr);
     delete std::exchange(m_review, nullptr);
     m_ui->verdictCard->hide();
+    m_ui->exerciseText->setAccessibleName({});
     m_ui->quizArea->verticalScrollBar()->setValue(0);
     if (place == m_quiz->size())
         return showReview();
@@ -118,16 +131,15 @@ void QuizPane::ask(practice::Question question)
     showQuestion(question);
     m_ui->exerciseText->setText(
         QStringList{question.text, factLines(question)}.join(u'\n').trimmed());
+    m_ui->exerciseText->setAccessibleName(spokenQuestion(question));
+    announce(this, m_ui->exerciseText->accessibleName());
     m_form = new AnswerForm(std::move(question), this);
     m_ui->partsColumn->addWidget(m_form);
     m_form->show();
     connect(m_form, &AnswerForm::changed, this, [this] { enter(Phase::Asking); });
-    QWidget *before = &canvas();
-    QList<QWidget *> chain = m_form->buttons();
-    chain << m_ui->verdictCard->button() << m_ui->leadButton << m_ui->skipButton
-          << m_ui->logsButton;
-    for (QWidget *next : std::as_const(chain))
-        setTabOrder(std::exchange(before, next), next);
+    chainTabStops(QList<QWidget *>{&canvas(), m_ui->exerciseText}
+                  << m_form->buttons() << m_ui->verdictCard->label() << m_ui->verdictCard->button()
+                  << m_ui->leadButton << m_ui->skipButton << m_ui->logsButton);
     canvas().chooseNothing();
     canvas().setFocus(Qt::OtherFocusReason);
     enter(Phase::Asking);
@@ -203,6 +215,7 @@ void QuizPane::showReview()
                                      .arg(m_tries.size() - missed.size())
                                      .arg(m_tries.size()));
     m_ui->exerciseText->setText(tr("Choose a question to see it again, with its answer."));
+    announce(this, spokenTogether({m_ui->exerciseTitle->text(), m_ui->exerciseText->text()}));
     m_review = new RoundReview(m_tries, this);
     m_ui->partsColumn->addWidget(m_review);
     m_review->show();

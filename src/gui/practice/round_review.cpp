@@ -2,6 +2,7 @@
 
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/set_up.h"
+#include "gui/widgets/speech.h"
 #include "practice/answer.h"
 
 namespace flotilla {
@@ -36,7 +37,7 @@ void RoundReview::open(std::size_t place, const VerdictCard::Words &words)
         m_rows[row]->setChecked(row == place);
     layout()->removeWidget(m_card);
     static_cast<QBoxLayout *>(layout())->insertWidget(static_cast<int>(place) + 1, m_card);
-    setTabOrder(m_rows[place], m_card->button());
+    chainTabStops({m_rows[place], m_card->label(), m_card->button()});
     m_card->tell(words);
 }
 

@@ -1,8 +1,8 @@
 #include "gui/practice/verdict_card.h"
 
+#include "gui/widgets/speech.h"
 #include "ui_verdict_card.h"
 
-#include <QAccessible>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QStyle>
@@ -16,6 +16,7 @@ VerdictCard::VerdictCard(QWidget *parent)
     : QFrame(parent), m_ui(std::make_unique<Ui::VerdictCard>())
 {
     m_ui->setupUi(this);
+    makeTabStop(m_ui->verdictTitle);
     connect(m_ui->watchButton, &QPushButton::clicked, this, &VerdictCard::buttonClicked);
     hide();
 }
@@ -25,6 +26,11 @@ VerdictCard::~VerdictCard() = default;
 QWidget *VerdictCard::button() const
 {
     return m_ui->watchButton;
+}
+
+QWidget *VerdictCard::label() const
+{
+    return m_ui->verdictTitle;
 }
 
 void VerdictCard::tell(const Words &words)
@@ -45,9 +51,8 @@ void VerdictCard::tell(const Words &words)
     m_ui->verdictNudge->setText(words.nudge);
     m_ui->verdictNudge->setVisible(!words.nudge.isEmpty());
     show();
-    setAccessibleName(QStringList{words.title, words.reason, words.nudge}.join(u' ').trimmed());
-    QAccessibleEvent alert(this, QAccessible::Alert);
-    QAccessible::updateAccessibility(&alert);
+    m_ui->verdictTitle->setAccessibleName(spokenTogether({words.title, words.reason, words.nudge}));
+    announce(this, m_ui->verdictTitle->accessibleName());
     // The layouts above need a few rounds of events to make room.
     constexpr int kLayoutMillis = 40;
     QTimer::singleShot(kLayoutMillis, this, &VerdictCard::scrollIntoSight);

@@ -30,6 +30,8 @@ public:
     /// Shows the card, scrolls to it, and announces it to screen readers.
     void tell(const Words &words);
     [[nodiscard]] QWidget *button() const;
+    /// Returns the tab stop at which a screen reader says the whole card.
+    [[nodiscard]] QWidget *label() const;
 
 Q_SIGNALS:
     void buttonClicked();
