@@ -8,6 +8,8 @@ the program's accessible tree, acts on it, and ends all that it has started. Nee
 
 import ctypes
 import os
+import pathlib
+import re
 import shutil
 import signal
 import subprocess
@@ -18,6 +20,8 @@ import time
 DEADLINE = 60  # seconds for any one condition, on a machine that is busy with other tests
 PR_SET_CHILD_SUBREAPER = 36
 SKIPPED = 77
+TAB, ENTER, HOME, DOWN, SPACE = 0xFF09, 0xFF0D, 0xFF50, 0xFF54, 0x20  # key symbols of X11
+LESSONS = pathlib.Path(__file__).resolve().parents[2] / "resources" / "lessons"
 
 
 class Failure(Exception):
@@ -134,14 +138,18 @@ class Desk:
         self.listener = Atspi.EventListener.new(self.hear)
         self.listener.register("object:property-change:accessible-name")
         self.listener.register("object:property-change:accessible-description")
+        self.listener.register("object:state-changed:showing")
         self.program = subprocess.Popen([program])
         self.application = self.until("the program is on the bus", self.find_application)
         self.canvas = self.until("there is a picture", self.find_canvas)
 
     def hear(self, event):
         try:
-            if event.source.get_role() == self.atspi.Role.NOTIFICATION:
+            is_notification = event.source.get_role() == self.atspi.Role.NOTIFICATION
+            is_showing = event.type.endswith("showing")
+            if is_notification and is_showing and event.detail1:  # Orca speaks at this event
                 self.said.append(event.source.get_name())
+            if is_notification or is_showing:
                 return
             is_name = event.type.endswith("name")
             text = event.source.get_name() if is_name else event.source.get_description()
@@ -224,6 +232,21 @@ class Desk:
                 return
         raise Failure(f"{accessible.get_name()} has no action {action}")
 
+    def press(self, *keys):
+        for key in keys:
+            self.atspi.generate_keyboard_event(key, None, self.atspi.KeySynthType.SYM)
+
+    def awaits_focus(self, *roles):
+        self.until(f"the focus is on a {roles[0].value_nick}", lambda: any(
+            one.get_role() in roles and one.get_state_set().contains(self.atspi.StateType.FOCUSED)
+            for one in self.walk(self.application)))
+
+    def times_said(self, words):
+        return "\n".join(self.said).count(words)
+
+    def hears(self, words):
+        self.until(f"said: {words}", lambda: self.times_said(words))
+
     def message(self):
         return next(((name, child) for name, child in self.children(self.canvas)
                      if child.get_role() == self.atspi.Role.LIST_ITEM
@@ -291,6 +314,47 @@ def lesson(desk):
                lambda: name not in dict(desk.children(desk.canvas)))
 
 
+def open_list(desk, item):
+    desk.said.clear()
+    desk.act(desk.find(desk.atspi.Role.MENU_ITEM, item), "Press")
+    desk.awaits_focus(desk.atspi.Role.LIST)
+
+
+def hear_lesson(desk, number):
+    """Reads a lesson by keyboard, with the first answer to each question."""
+    script = next(LESSONS.glob(f"{number:02}-*")).read_text(encoding="utf-8")
+    texts = re.findall(r'^(say|ask|try) "(.*?)"', script.replace("\\n\\n", " "), re.MULTILINE)
+    reasons = re.findall(r'because="(.*?)"', script)
+    open_list(desk, "All lessons")
+    desk.press(HOME, *[DOWN] * (number - 1), ENTER)
+    for place, (kind, text) in enumerate(texts):
+        if kind == "say" and place > 0:
+            desk.press(SPACE)
+        desk.hears(text)
+        if kind == "ask":
+            # Qt offers keys to the screen reader first, so a shortcut such as Space can overtake them.
+            desk.press(TAB)
+            desk.awaits_focus(desk.atspi.Role.CHECK_BOX, desk.atspi.Role.TOGGLE_BUTTON)
+            desk.press(ENTER)
+            desk.awaits_focus(desk.atspi.Role.PUSH_BUTTON)
+    check(all(desk.times_said(text) == 1 for text in [text for _, text in texts] + reasons),
+          "each page, question, task and verdict is said once", desk.said)
+
+
+def hear_question(desk):
+    open_list(desk, "Questions")
+    desk.press(ENTER)
+    desk.hears("?")
+    desk.said.clear()
+    desk.press(ord("1"))
+    desk.awaits_focus(desk.atspi.Role.PUSH_BUTTON)
+    desk.press(ENTER)
+    verdict = desk.until("the verdict is said", lambda: desk.said)[0]
+    label = desk.find(desk.atspi.Role.LABEL, verdict)
+    check(label and label.get_state_set().contains(desk.atspi.StateType.FOCUSABLE),
+          "the verdict can have the focus", verdict)
+
+
 def start_manager():
     """The screen may not let it in at once; without it no window has the focus."""
     sign = os.path.join(os.environ["HOME"], "managed")
@@ -310,6 +374,12 @@ def inside(program):
     try:
         desk = Desk(program)
         lesson(desk)
+        pace = next(one for one in desk.walk(desk.application)
+                    if one.get_role() == desk.atspi.Role.SLIDER)
+        pace.set_current_value(pace.get_maximum_value())
+        hear_lesson(desk, 1)
+        hear_lesson(desk, 4)
+        hear_question(desk)
     finally:
         if desk:
             desk.program.terminate()

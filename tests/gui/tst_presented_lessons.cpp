@@ -211,7 +211,8 @@ private Q_SLOTS:
         QCOMPARE(focusName(), QStringLiteral("nextButton"));
         LiteralUser::pressKey(QStringLiteral("Space"));
         QVERIFY(awaitsPage(2));
-        QCOMPARE(focusName(), QStringLiteral("answerButton"));
+        QCOMPARE(focusName(), QStringLiteral("questionBox"));
+        LiteralUser::pressKey(QStringLiteral("Tab"));
         LiteralUser::pressKey(QStringLiteral("Space"));
         QTRY_COMPARE(focusName(), QStringLiteral("helpButton"));
         LiteralUser::pressKey(QStringLiteral("Space"));

@@ -4,6 +4,7 @@
 #include "gui/canvas/cut_tool.h"
 #include "gui/keys/key_bindings.h"
 #include "gui/keys/typing.h"
+#include "gui/panels/prediction_box.h"
 #include "gui/time/tape_view.h"
 
 #include <QAbstractButton>
@@ -12,6 +13,7 @@
 #include <QApplication>
 #include <QComboBox>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenuBar>
 #include <QScrollArea>
@@ -70,13 +72,15 @@ bool takesSpace(const QWidget *widget)
            || (view != nullptr && view->currentIndex().data(Qt::CheckStateRole).isValid());
 }
 
-/// True for the stage outside of its keyboard navigation, and for the timeline. The window gets
+/// True for the stage outside of its keyboard navigation, the timeline and texts. The window gets
 /// the keys after a panel with the focus was disabled, as for a new branch.
 bool ignoresEnter(const QWidget *widget)
 {
     const auto *stage = qobject_cast<const ClusterCanvas *>(widget);
-    return stage != nullptr ? !stage->isNavigated()
-                            : widget->isWindow() || isWidgetOf<TapeView, QScrollArea>(widget);
+    return stage != nullptr
+               ? !stage->isNavigated()
+               : widget->isWindow()
+                     || isWidgetOf<TapeView, QScrollArea, QLabel, PredictionBox>(widget);
 }
 
 } // namespace
@@ -153,6 +157,8 @@ bool KeyRouter::movesWithin(int key, const QWidget *focus) const
                    && !KeyBindings().isOfUser(key);
         if (const auto *button = qobject_cast<const QAbstractButton *>(focus)) // answers and tabs
             return focus == m_byKeyboard && button->isCheckable();
+        if (isWidgetOf<PredictionBox>(focus))
+            return focus == m_byKeyboard && key == Qt::Key_Down;
         if (const auto *area = qobject_cast<const QScrollArea *>(focus))
             return (isSideways(key) ? area->horizontalScrollBar() : area->verticalScrollBar())
                 ->isVisible();

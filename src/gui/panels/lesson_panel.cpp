@@ -8,6 +8,7 @@
 #include "gui/panels/predictions.h"
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/plain_tip.h"
+#include "gui/widgets/speech.h"
 #include "gui/words.h"
 #include "ui_lesson_panel.h"
 
@@ -102,7 +103,12 @@ LessonPanel::LessonPanel(SessionLink *link, Selection *selection, Commands *comm
     m_luck = new LuckView(link, this);
     m_luck->hideVerdict();
     m_ui->pageColumn->insertWidget(m_ui->pageColumn->indexOf(m_ui->textLabel) + 1, m_luck);
-    m_predictions = new Predictions(m_ui->pageColumn, m_ui->nextButton);
+    m_predictions = new Predictions(m_ui->pageColumn);
+    makeTabStop(m_ui->textLabel);
+    makeTabStop(m_ui->taskLabel);
+    chainTabStops(m_predictions->tabStopsAround(m_ui->textLabel)
+                  << m_ui->taskLabel << m_help << m_ui->lookButton << m_ui->nextButton
+                  << m_ui->backButton << m_ui->allButton);
     commands->when(CommandId::LessonAnswer, this, [this] { m_predictions->focusNextAnswer(); });
     connect(m_predictions, &Predictions::answered, this, &LessonPanel::showPage);
     connect(m_predictions, &Predictions::judged, this,
@@ -213,6 +219,8 @@ void LessonPanel::setTheme(const Theme &theme)
 void LessonPanel::beginRun()
 {
     m_cue.reset();
+    if (m_isOtherRun)
+        m_announced.clear();
     m_led = {};
     m_looks.clear();
     selection().light({});
@@ -285,6 +293,7 @@ void LessonPanel::showPage()
         m_ui->textLabel->setText(html);
         m_ui->textLabel->setTextInteractionFlags(
             text.contains(u"https://") ? Qt::TextBrowserInteraction : Qt::TextSelectableByMouse);
+        makeTabStop(m_ui->textLabel);
         m_ui->pageArea->verticalScrollBar()->setValue(0);
     }
     m_ui->placeLabel->setText(tr("%1 of %2").arg(page + 1).arg(m_telling->pageCount));
@@ -293,12 +302,31 @@ void LessonPanel::showPage()
     m_ui->backButton->setEnabled(leadsBack);
     showTask();
     leadFocus(hadFocus);
+    // The panel may be brought up first, and then it holds a task back until the question is answered.
+    QMetaObject::invokeMethod(this, &LessonPanel::announcePage, Qt::QueuedConnection);
     pointAt(holds ? looksOf(m_telling->pages[page]) : QStringList());
     const LessonState::Page &current = m_telling->pages[page];
     if (!current.looks.contains(u"luck") || !shown().can.repeats)
         m_luck->forget();
     else if (const auto wait = holds ? waitForLeader(shown().timeline, current.moment) : std::nullopt)
         m_luck->ask(*wait);
+}
+
+void LessonPanel::announcePage()
+{
+    if (!isOpen() || isAside() || (isBetweenPages() && !isAstray()))
+        return;
+    const std::size_t page = pageNow();
+    QStringList parts = m_predictions->wordsAround(
+        spokenTogether({page == 0 ? m_ui->titleLabel->text() : QString(),
+                        tr("Page %1 of %2").arg(page + 1).arg(m_telling->pageCount),
+                        m_ui->textLabel->accessibleName()}));
+    if (!m_ui->taskBox->isHidden())
+        parts << spokenTogether({m_ui->taskCaption->text(), m_ui->taskLabel->text()});
+    for (const QString &part : std::as_const(parts))
+        if (!m_announced.contains(part))
+            announce(m_ui->foot, part);
+    m_announced = parts;
 }
 
 bool LessonPanel::hasMoreBelow() const

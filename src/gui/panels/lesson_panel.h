@@ -134,6 +134,8 @@ private:
     void noteTurn(std::size_t page);
     void showShelf();
     void showPage();
+    /// Announces the parts of the page that are new, once the run has reached it.
+    void announcePage();
     /// Gives the focus to the next thing to do, if that is new. hadFocus: before the page changed.
     void leadFocus(bool hadFocus);
     void showQuestion();
@@ -154,6 +156,7 @@ private:
     bool m_isRecovering = false; ///< the next run is the same lesson, so predictions stay
     std::pair<std::size_t, const QWidget *> m_led = {}; ///< the page and widget of leadFocus()
     QString m_wayBack;
+    QStringList m_announced;    ///< the parts of the page, as of announcePage()
     QStringList m_looks;        ///< what is pointed at
     CommandId m_lookedPanel = CommandId::ShowLessons; ///< the panel among them
 };

@@ -206,11 +206,11 @@ bool LessonPanel::hasOwnFocus() const
 /// For a user with a mouse, it only keeps the focus from wandering off a button that has gone.
 void LessonPanel::leadFocus(bool hadFocus)
 {
-    QWidget *target = m_predictions->isWaiting() && isVisible() ? m_predictions->firstAnswer()
+    QWidget *target = m_predictions->isWaiting() && isVisible() ? m_predictions->box()
                       : next() == Next::Nothing                 ? static_cast<QWidget *>(m_help)
                                                                 : m_ui->nextButton;
     const std::pair<std::size_t, const QWidget *> led(pageNow(), target);
-    if (isAside() || target == nullptr || std::exchange(m_led, led) == led)
+    if (isAside() || std::exchange(m_led, led) == led)
         return;
     const auto *field = qobject_cast<QLineEdit *>(window()->focusWidget());
     const bool isBusy = (field != nullptr && !field->text().isEmpty()) || !isVisible();

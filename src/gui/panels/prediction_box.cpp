@@ -2,9 +2,10 @@
 
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/set_up.h"
+#include "gui/widgets/speech.h"
 
-#include <QAccessible>
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QScrollArea>
 #include <QStyle>
@@ -25,21 +26,15 @@ QLabel *addWrappedLabel(QLayout *to, const char *name)
     return label;
 }
 
-void announceCard(QWidget *card, const QString &words)
-{
-    card->setAccessibleName(words);
-    QAccessibleEvent alert(card, QAccessible::Alert);
-    QAccessible::updateAccessibility(&alert);
-}
-
 } // namespace
 
-PredictionBox::PredictionBox(QWidget *next, QWidget *parent)
-    : QFrame(parent), m_next(next), m_grid(new QGridLayout)
+PredictionBox::PredictionBox(QWidget *parent) : QFrame(parent), m_grid(new QGridLayout)
 {
     setObjectName(QStringLiteral("questionBox"));
+    setAccessibleName(tr("Your prediction"));
+    setFocusPolicy(Qt::TabFocus);
     auto *column = columnIn(this, {12, 8, 12, 12}, 4);
-    addWrappedLabel(column, "questionCaption")->setText(tr("Your prediction"));
+    addWrappedLabel(column, "questionCaption")->setText(accessibleName());
     m_question = addWrappedLabel(column, "questionLabel");
     m_grid->setContentsMargins(0, 4, 0, 0);
     m_grid->setSpacing(5);
@@ -64,10 +59,22 @@ void PredictionBox::ask(const QString &question, const QStringList &options, boo
                 [this, place] { Q_EMIT answered(static_cast<std::size_t>(place)); });
         m_grid->addWidget(button, place / perRow, place % perRow);
         m_buttons.append(button);
-        setTabOrder(place == 0 ? m_next->previousInFocusChain() : before, button);
+        setTabOrder(before, button);
         before = button;
     }
-    announceCard(this, question);
+}
+
+QString PredictionBox::words() const
+{
+    return isHidden() ? QString() : spokenTogether(QStringList{m_question->text()} + m_options);
+}
+
+void PredictionBox::keyPressEvent(QKeyEvent *event)
+{
+    if (hasFocus() && event->key() == Qt::Key_Down)
+        focusNextAnswer();
+    else
+        QFrame::keyPressEvent(event);
 }
 
 void PredictionBox::showAnswer(std::optional<std::size_t> option, bool mayChange)
@@ -100,6 +107,17 @@ PredictionVerdict::PredictionVerdict(QWidget *parent) : QFrame(parent)
     m_asked->hide();
     m_caption = addWrappedLabel(column, "predictionCaption");
     m_reason = addWrappedLabel(column, "predictionReason");
+    makeTabStop(m_caption);
+}
+
+QWidget *PredictionVerdict::label() const
+{
+    return m_caption;
+}
+
+QString PredictionVerdict::words() const
+{
+    return isHidden() ? QString() : m_caption->accessibleName();
 }
 
 void PredictionVerdict::setQuestion(const QString &question)
@@ -122,7 +140,7 @@ void PredictionVerdict::tell(Tone tone, const QString &caption, const QString &r
         style()->polish(part);
     }
     show();
-    announceCard(this, caption + u'\n' + reason);
+    m_caption->setAccessibleName(spokenTogether({m_asked->text(), caption, reason}));
 }
 
 } // namespace flotilla

@@ -13,13 +13,13 @@ class QLabel;
 
 namespace flotilla {
 
-/// A lesson's question, with a button for each answer.
+/// A lesson's question, with a button for each answer. The box takes the focus first, since an
+/// answer with the focus would look chosen.
 class PredictionBox : public QFrame {
     Q_OBJECT
 
 public:
-    /// next: follows the answers in the order of the Tab key.
-    PredictionBox(QWidget *next, QWidget *parent);
+    explicit PredictionBox(QWidget *parent);
 
     /// Sets the question. areShort: the options are single words, which share a row.
     void ask(const QString &question, const QStringList &options, bool areShort);
@@ -27,12 +27,16 @@ public:
     void showAnswer(std::optional<std::size_t> option, bool mayChange);
     /// Moves the focus to the first answer, or from one answer to the next.
     void focusNextAnswer();
+    /// Returns the question and its options for a screen reader; "" while the box is hidden.
+    [[nodiscard]] QString words() const;
 
 Q_SIGNALS:
     void answered(std::size_t option);
 
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
 private:
-    QWidget *m_next;
     QLabel *m_question;
     QGridLayout *m_grid;
     QStringList m_options;
@@ -48,10 +52,14 @@ public:
 
     explicit PredictionVerdict(QWidget *parent);
 
-    /// Shows the card, and lets screen readers say it if it is new.
     /// Names the question above the verdict; "" for none.
     void setQuestion(const QString &question);
+    /// Shows the card.
     void tell(Tone tone, const QString &caption, const QString &reason);
+    /// Returns the whole card for a screen reader; "" while it is hidden.
+    [[nodiscard]] QString words() const;
+    /// Returns the tab stop at which a screen reader says words().
+    [[nodiscard]] QWidget *label() const;
 
 private:
     QLabel *m_caption;

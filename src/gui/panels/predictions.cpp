@@ -3,7 +3,6 @@
 #include "gui/files/lesson_shelf.h"
 #include "gui/panels/prediction_box.h"
 
-#include <QAbstractButton>
 #include <QBoxLayout>
 
 #include <algorithm>
@@ -25,9 +24,9 @@ QStringList optionWordsOf(const LessonState::Question &question)
 
 } // namespace
 
-Predictions::Predictions(QBoxLayout *page, QWidget *next)
+Predictions::Predictions(QBoxLayout *page)
     : QObject(page), m_verdictBefore(new PredictionVerdict(page->parentWidget())),
-      m_box(new PredictionBox(next, page->parentWidget())),
+      m_box(new PredictionBox(page->parentWidget())),
       m_lastVerdict(new PredictionVerdict(page->parentWidget()))
 {
     page->insertWidget(1, m_verdictBefore);
@@ -80,10 +79,20 @@ void Predictions::showVerdict(PredictionVerdict *card, std::optional<std::size_t
     const bool isRight = option && std::ranges::count(*question.right, *option) > 0;
     // Above a new question, "The answer: No" would read as the answer to that.
     const bool isAboveNext = *page != m_page && m_lesson->pages[m_page].question;
-    card->setQuestion(isAboveNext ? tr("On the page before: %1").arg(lessonText(question.text))
-                                  : QString());
+    const bool fitsNext =
+        isAboveNext && optionWordsOf(*m_lesson->pages[m_page].question).contains(answer);
+    const QString asked = lessonText(question.text);
+    card->setQuestion(isAboveNext && !fitsNext ? tr("On the page before: %1").arg(asked)
+                                               : QString());
     using Tone = PredictionVerdict::Tone;
-    if (right.isEmpty())
+    const QString recap = tr("%1 %2. %3", "question, answer, reason").arg(asked, answer, reason);
+    if (fitsNext && !option)
+        card->tell(Tone::Neutral, tr("The previous question"), recap);
+    else if (fitsNext && isRight)
+        card->tell(Tone::Right, tr("✓ Your last answer was right"), recap);
+    else if (fitsNext)
+        card->tell(Tone::Wrong, tr("✗ Your last answer was wrong"), recap);
+    else if (right.isEmpty())
         card->tell(Tone::Neutral, tr("The answer: no server"), reason);
     else if (!option)
         card->tell(Tone::Neutral, tr("The answer: %1").arg(answer), reason);
@@ -139,9 +148,19 @@ void Predictions::answer(std::optional<std::size_t> option)
     Q_EMIT answered();
 }
 
-QWidget *Predictions::firstAnswer() const
+QWidget *Predictions::box() const
 {
-    return m_box->findChild<QAbstractButton *>();
+    return m_box;
+}
+
+QList<QWidget *> Predictions::tabStopsAround(QWidget *text) const
+{
+    return {m_verdictBefore->label(), text, m_box, m_lastVerdict->label()};
+}
+
+QStringList Predictions::wordsAround(const QString &text) const
+{
+    return {m_verdictBefore->words(), text, m_box->words(), m_lastVerdict->words()};
 }
 
 void Predictions::focusNextAnswer()

@@ -25,7 +25,7 @@ class Predictions : public QObject {
 public:
     /// page: the column of a page's title and text. The verdict goes between them, the question
     /// below.
-    Predictions(QBoxLayout *page, QWidget *next);
+    explicit Predictions(QBoxLayout *page);
 
     /// Forgets all answers, for a lesson that has been opened.
     void forget();
@@ -42,8 +42,12 @@ public:
     /// Sets the answer to the open question; nothing skips it.
     void answer(std::optional<std::size_t> option);
     void focusNextAnswer();
-    /// Returns the button of the first answer; nullptr if there is none.
-    [[nodiscard]] QWidget *firstAnswer() const;
+    /// Returns the card of the question.
+    [[nodiscard]] QWidget *box() const;
+    /// Returns the cards and the page's text in reading order.
+    [[nodiscard]] QList<QWidget *> tabStopsAround(QWidget *text) const;
+    /// Returns their words in that order; "" for a hidden card.
+    [[nodiscard]] QStringList wordsAround(const QString &text) const;
 
 Q_SIGNALS:
     /// Emitted when the reader has answered or skipped.
