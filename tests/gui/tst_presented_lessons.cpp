@@ -5,6 +5,7 @@
 #include "gui/widgets/fitted_area.h"
 
 #include <QFile>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QStandardPaths>
@@ -69,6 +70,31 @@ private Q_SLOTS:
         std::ranges::reverse(back);
         QCOMPARE(firstDifference(back, slides), QString());
         QCOMPARE(firstDifference(present(Qt::Key_PageDown, lesson().pageCount), slides), QString());
+    }
+
+    /// The Send button gives way to large type. The notice of a violation is in the menu bar.
+    static void noPageNamesAControlThatIsHidden()
+    {
+        static const QRegularExpression hidden(
+            QStringLiteral("“Send”|red notice|(File|Cluster|Time|View|Learn|Help) > "));
+        QStringList found;
+        for (const ShelfLesson &one : shelfLessons()) {
+            QFile file(one.file);
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            found << QString::fromUtf8(file.readAll()).split(u'\n').filter(hidden);
+        }
+        QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
+    }
+
+    void theLeasePageHasTheOrderOfItsCaptions()
+    {
+        QVERIFY(open(13, 6));
+        command(CommandId::Present).setChecked(true);
+        QVERIFY(m_user->isReady());
+        const QString captions = present(Qt::Key_PageDown, 7).join(u' ');
+        QVERIFY(captions.section(QStringLiteral("S2 is elected"), 1).contains(u"S1 steps down"));
+        static const QRegularExpression order(QStringLiteral("expired.*S2 elected.*stepped down"));
+        QVERIFY(lesson().pages.back().text.contains(order));
     }
 
     void figure8TellsItsPointAgainAfterBack()

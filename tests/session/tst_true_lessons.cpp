@@ -110,7 +110,7 @@ const std::vector<PageClaim> kPageClaims{
     {13, "its value of x is still 1", "S1 state=Leader lastApplied=3; ledger 5 \"put x 2\""},
     {13, "S1 answered with 1", ">Linearizability is violated"},
     {13, "S1 has a lease", ">S1 leads term"},
-    {13, "its lease expired", "not S1 state=Leader"},
+    {13, "Only then was S2 elected", "not S1 state=Leader; S2 state=Leader"},
     {14, "logs of S1 and S2", "S1 lastApplied=5; S2 lastLogIndex=5; S3 lastLogIndex=1"},
     {14, "is folded", "S1 snapshot=5 firstIndex=6 lastApplied=5"},
     {14, "S3 was cut off", ">It gets no replies from S3"},

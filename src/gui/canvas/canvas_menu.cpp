@@ -21,7 +21,8 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
     };
     static constexpr std::initializer_list<CommandId> kCluster = {
         SubmitSomething, CrashLeader,  CutAllPower, BringAllBack, Partition,  HealAll,
-        AlignTimers,     SpreadTimers, AddClient,   ZoomToFit,    ExportFilm, CopyPicture,
+        AlignTimers,     SpreadTimers, AddServer,   AddClient,    ZoomToFit,  ExportFilm,
+        CopyPicture,
     };
     return std::visit(Overload{
                           [](std::monostate) { return kCluster; },
