@@ -2293,10 +2293,6 @@ Raft 的作者起初试过给服务器排优先级，但每种方案都会带来
         <translation>日志修复</translation>
     </message>
     <message>
-        <source>Send a command to the leader: type y=1 and click “Send”.</source>
-        <translation>向领导者发送一条命令：输入 y=1，点击“发送”。</translation>
-    </message>
-    <message>
         <source>Why a majority isn&apos;t enough</source>
         <translation>为什么多数派还不够</translation>
     </message>
@@ -2323,10 +2319,6 @@ The entry “three” waits for this.</source>
         <translation>所以 Raft 规定：领导者只能靠统计副本数来提交本任期的条目。这样的条目一旦复制到多数派，日志较旧的服务器就无法当选。它提交时，之前的条目也一并提交。
 
 “three”正在等这样一个条目。</translation>
-    </message>
-    <message>
-        <source>Send S5 a command, which becomes an entry of its own term: type five and click “Send”.</source>
-        <translation>向 S5 发送一条命令，它会成为本任期的条目：输入 five，点击“发送”。</translation>
     </message>
     <message>
         <source>One entry of term 5 is on a majority, so all three entries are committed.
@@ -2737,10 +2729,6 @@ There is a cheaper way. It is switched on now.</source>
         <translation>S1、S2 和 S3 组成集群，所以两台服务器就是多数派。现在第四台服务器要加入，客户端照常工作。</translation>
     </message>
     <message>
-        <source>Add a server: choose “Cluster &gt; Add a server”.</source>
-        <translation>添加服务器：选择“集群 &gt; 添加服务器”。</translation>
-    </message>
-    <message>
         <source>The next entry names only the new voters. Now S4 votes too, and three of four servers are a majority.</source>
         <translation>下一个条目只列出新的投票者。现在 S4 也投票了，四台服务器中的三台是多数派。</translation>
     </message>
@@ -2935,10 +2923,6 @@ The followers do not know yet that the entry is committed. The bar in each row s
         <translation>现在客户端收到回复：完成。Raft 绝不会丢失已确认的命令。
 
 跟随者还不知道条目已提交。每行的竖线是 commitIndex，表示这台服务器知道已提交到哪里。下一次心跳会推进这些竖线。</translation>
-    </message>
-    <message>
-        <source>Send a command of your own: type y=7 and click “Send”.</source>
-        <translation>发送一条你自己的命令：输入 y=7，点击“发送”。</translation>
     </message>
     <message>
         <source>The crashed server is hollow. It has lost its memory, and with it its values. Its disk still has its term, its vote and its log.
@@ -5469,14 +5453,6 @@ Leave out the heartbeat to see what it is for.</source>
         <translation>S1 的链路已断开。另外两台服务器选出了新领导者，它已把 x 设为 2。S1 毫不知情，仍以为自己是领导者，它的 x 还是 1。</translation>
     </message>
     <message>
-        <source>No majority answered S1 any more, so its lease expired. Only after that can another server be elected and change x. S1 has stepped down, so its ring is an election timer again.
-
-This needs clocks that run equally fast. If the clock of a server jumps, a lease may outlive its leader.</source>
-        <translation>不再有多数派回复 S1，所以它的租约到期了。只有在那之后，别的服务器才可能当选并修改 x。S1 已经退位，所以它的圆环又是选举计时器了。
-
-这要求各台服务器的时钟走得一样快。如果某台服务器的时钟跳变，租约可能比领导者的任期更长。</translation>
-    </message>
-    <message>
         <source>S1 sent its snapshot in several parts. With the last part, S3 has the same values as the others, without having seen the entries.</source>
         <translation>S1 把快照分块发送。收到最后一块后，S3 的值就和其他服务器一样了，尽管它从未见过那些条目。</translation>
     </message>
@@ -5593,18 +5569,6 @@ Click a bar to watch one of its runs.</source>
 点击一根柱子，观看其中的一次运行。</translation>
     </message>
     <message>
-        <source>The rule is enabled again, and S1 was made the leader. The red notice is about the earlier read.
-
-There is a third way, without any message. Followers now refuse to vote for the minimum election timeout after a heartbeat. If a majority answers one, S1 has a lease for that long, counted from when it sent the heartbeat. It answers reads at once, as it has just done for both clients.
-
-The black ring around S1 shows what is left of the lease. Each heartbeat that a majority answers renews it.</source>
-        <translation>规则已重新启用，S1 被重新推为领导者。红色提示说的是先前那次读取。
-
-还有第三种办法，不需要任何消息。现在，跟随者收到心跳后，在最短选举超时之内拒绝投票。如果多数派回复了一次心跳，S1 就持有这么长的租约，从它发出心跳时算起。它可以立即回复读请求，刚才对两个客户端就是这样做的。
-
-S1 周围的黑色圆环表示租约还剩多久。每次得到多数派回复的心跳都会续约。</translation>
-    </message>
-    <message>
         <source>S3 was cut off all the time and needs the entries that S1 has deleted. They are still in leader_logs.db, but that is only a record for you. No server reads it.</source>
         <translation>S3 一直处于断开状态，它需要 S1 已经删除的那些条目。leader_logs.db 里还有它们，但那只是给你看的记录，没有服务器会读它。</translation>
     </message>
@@ -5615,6 +5579,42 @@ The next leader may put another command at that index, and S1 could not take its
         <translation>S1 的快照里有条目 6，而其他服务器都没有它。快照总是画成实心的，但这个条目并未提交。
 
 下一个领导者可能在那个索引放入另一条命令，而 S1 无法撤回自己的。所以 Flotilla 现在就报告违反了“状态机安全性”。</translation>
+    </message>
+    <message>
+        <source>Send a command of your own: type y=7 and press {key:Return}.</source>
+        <translation>发送一条你自己的命令：输入 y=7，按 {key:Return}。</translation>
+    </message>
+    <message>
+        <source>Send a command to the leader: type y=1 and press {key:Return}.</source>
+        <translation>向领导者发送一条命令：输入 y=1，按 {key:Return}。</translation>
+    </message>
+    <message>
+        <source>Send S5 a command, which becomes an entry of its own term: type five and press {key:Return}.</source>
+        <translation>向 S5 发送一条命令，它会成为本任期的条目：输入 five，按 {key:Return}。</translation>
+    </message>
+    <message>
+        <source>The rule is enabled again, and S1 was made the leader. The earlier read still counts as a violation.
+
+There is a third way, without any message. Followers now refuse to vote for the minimum election timeout after a heartbeat. If a majority answers one, S1 has a lease for that long, counted from when it sent the heartbeat. It answers reads at once, as it has just done for both clients.
+
+The black ring around S1 shows what is left of the lease. Each heartbeat that a majority answers renews it.</source>
+        <translation>规则已重新启用，S1 被重新推为领导者。先前那次读取仍记为一次违反。
+
+还有第三种办法，不需要任何消息。现在，跟随者收到心跳后，在最短选举超时之内拒绝投票。如果多数派回复了一次心跳，S1 就持有这么长的租约，从它发出心跳时算起。它可以立即回复读请求，刚才对两个客户端就是这样做的。
+
+S1 周围的黑色圆环表示租约还剩多久。每次得到多数派回复的心跳都会续约。</translation>
+    </message>
+    <message>
+        <source>First the lease of S1 expired, since no majority renewed it. Only then was S2 elected, which can change x. S1 still took itself for the leader, but could answer no reads without a lease. Now it has stepped down, so its ring is an election timer again.
+
+This needs clocks that run equally fast. If the clock of a server jumps, a lease may outlive its leader.</source>
+        <translation>没有多数派为 S1 续约，所以它的租约先到期了。在那之后 S2 才当选，并且可以修改 x。S1 当时仍以为自己是领导者，但没有租约就不能回复读请求。现在它已经退位，所以它的圆环又是选举计时器了。
+
+这要求各台服务器的时钟走得一样快。如果某台服务器的时钟跳变，租约可能比领导者的任期更长。</translation>
+    </message>
+    <message>
+        <source>Add a server: right-click the background and choose “Add a server”.</source>
+        <translation>添加服务器：右键点击空白处，选择“添加服务器”。</translation>
     </message>
 </context>
 <context>
@@ -16726,6 +16726,10 @@ Double-click: continue this branch</source>
         <source>This page was written for another state of the servers.</source>
         <translation>这一页是为服务器的另一种状态写的。</translation>
     </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>第 %1 页，共 %2 页</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::LinkCommands</name>
@@ -18140,6 +18144,23 @@ Double-click: continue this branch</source>
     <message>
         <source>On the page before: %1</source>
         <translation>上一页的问题：%1</translation>
+    </message>
+    <message>
+        <source>%1 %2. %3</source>
+        <comment>question, answer, reason</comment>
+        <translation>%1%2。%3</translation>
+    </message>
+    <message>
+        <source>The previous question</source>
+        <translation>上一题</translation>
+    </message>
+    <message>
+        <source>✓ Your last answer was right</source>
+        <translation>✓ 上一题你答对了</translation>
+    </message>
+    <message>
+        <source>✗ Your last answer was wrong</source>
+        <translation>✗ 上一题你答错了</translation>
     </message>
 </context>
 <context>
