@@ -60,7 +60,6 @@ void takeLeadership(RecordedStep &early, const RecordedStep &section, std::size_
 
 const RecordedStep *sectionAround(const RaftRecording &recording, std::size_t call)
 {
-    using Kind = RecordedStep::Kind;
     const RecordedStep &sent = recording.steps[call];
     const RequestAddress address = addressOf(sent.to, sent.request);
     std::int64_t active = sent.micros;
@@ -68,13 +67,14 @@ const RecordedStep *sectionAround(const RaftRecording &recording, std::size_t ca
     for (int seen = 0; next != RecordedStep::kNone && seen < kMostStepsInSection; ++seen) {
         const RecordedStep &step = recording.steps[next];
         next = step.nextOwn;
-        if (step.kind == Kind::Alive)
+        if (step.kind == RecordedStep::Kind::Alive)
             continue;
-        const bool hasWaited = step.kind == Kind::Back || step.kind == Kind::Held || step.endsHold;
+        const bool hasWaited = step.kind == RecordedStep::Kind::Back
+                               || step.kind == RecordedStep::Kind::Held || step.endsHold;
         const bool isNextRound =
-            step.kind == Kind::Call && addressOf(step.to, step.request) == address;
-        if (step.kind == Kind::Kill || step.kind == Kind::Make || isNextRound
-            || (!hasWaited && step.micros - active > kSectionPauseMicros))
+            step.kind == RecordedStep::Kind::Call && addressOf(step.to, step.request) == address;
+        if (step.kind == RecordedStep::Kind::Kill || step.kind == RecordedStep::Kind::Make
+            || isNextRound || (!hasWaited && step.micros - active > kSectionPauseMicros))
             return nullptr;
         if (step.isSection() && (step.term || step.role || step.log || step.commit))
             return &step;

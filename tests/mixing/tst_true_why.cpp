@@ -327,7 +327,7 @@ const Claims<About> &claims()
              const ServerView &server = t.server(m.captured(2));
              // The same event may replace that entry by a snapshot.
              const Log log = server.log.isForgotten(at)
-                                 ? t.timeline->at(t.moment - 1).server(server.id)->log
+                                 ? t.timeline->at(t.moment - 1).servers.at(server.id.value).log
                                  : server.log;
              return log.termAt(at).value == m.captured(3).toUInt();
          }},
