@@ -104,7 +104,13 @@ void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const T
     std::ranges::move(drawSets(drawing, room), std::back_inserter(labels));
     for (const Label &label : labels)
         above.push_back(label.box);
-    const std::vector<Label> ports = placePorts(drawing, room);
+    std::vector<Label> ports = placePorts(drawing, room);
+    for (const MessagePlace &one : places) // a command's text matters more than a port
+        if (const Message &message = *view.inFlight[one.index].message;
+            message.from.isClient() || message.to.isClient())
+            std::erase_if(ports, [&one](const Label &port) {
+                return one.figure.touches(TurnedBox::of(port.box));
+            });
     for (const Label &port : ports)
         above.push_back(port.box);
 

@@ -154,14 +154,15 @@ private Q_SLOTS:
         QVERIFY(withText > 100);
     }
 
-    void noPortGivesWayToAMessage()
+    void aPortStaysInPlaceAndHidesNoCommand()
     {
         StageRun run(5, 3);
         StageContent content;
         content.marks.real.ports = {41001, 41002, 41003, 41004, 41005};
         QList<QRectF> first;
+        int hidden = 0;
         for (std::size_t millis = 0; millis < 400; ++millis) {
-            if (millis % 25 == 0)
+            if (millis % 25 == 1)
                 run.act(act::Submit{Names::clientId(millis / 25 % 3), "hello world",
                                     Names::serverId(millis / 25 % 5)});
             run.run(1);
@@ -171,8 +172,15 @@ private Q_SLOTS:
                     ports << ink.box;
             if (millis == 0)
                 first = ports;
-            QCOMPARE(ports, first);
+            for (const QRectF &port : std::as_const(ports))
+                QVERIFY(first.contains(port));
+            const auto isOfClient = [](const MessageView &flying) {
+                return flying.message->from.isClient() || flying.message->to.isClient();
+            };
+            QVERIFY(ports == first || std::ranges::any_of(run.view().inFlight, isOfClient));
+            hidden += ports == first ? 0 : 1;
         }
+        QVERIFY(hidden > 0);
         QCOMPARE(first.size(), 5);
     }
 
