@@ -362,6 +362,7 @@ class Witness:
             answer = "alreadyVoted"
         else:
             answer = "logBehind" if is_behind and "upToDate" not in off else "granted"
+        is_enough = answer == "granted" and self.cluster.is_majority(candidate, self.given[term][candidate] | {node})
         self.note(
             "vote",
             node,
@@ -370,6 +371,7 @@ class Witness:
             term=term,
             preVote=request["preVote"],
             answer=answer,
+            endsRounds=lambda fact: is_enough or "endsRounds" not in fact,
             lastLogIndex=was["lastLogIndex"],
             lastLogTerm=was["lastLogTerm"],
             currentTerm=was["currentTerm"],

@@ -80,15 +80,26 @@ News DeedTeller::say(const fact::Read &read) const
                                    : phrase("News", "It must first commit an entry of its term.")};
 }
 
+/// Advice comes last, since it ends with a line to type.
 News DeedTeller::say(const fact::Answered &answered) const
+{
+    News news = resultOf(answered);
+    const auto *sent = m_step.find<fact::Sent>();
+    const std::string next =
+        sent ? phrase("News", "It sends %1 next.").arg(commandNoun(sent->command)) : std::string();
+    const std::string advice =
+        answered.result == fact::Answered::Kind::Done ? adviceOn(answered.command) : std::string();
+    news.detail = advice.empty() ? followedBy(news.detail, next) : followedBy(next, advice);
+    return news;
+}
+
+News DeedTeller::resultOf(const fact::Answered &answered) const
 {
     using Kind = fact::Answered::Kind;
     const std::string command = commandNoun(answered.command);
     const std::string title = phrase("News", "%1 gets the answer to %2.").arg(doer(), command);
     switch (answered.result) {
     case Kind::Done:
-        if (std::string advice = adviceOn(answered.command); !advice.empty())
-            return {title, std::move(advice)};
         if (answered.took == Duration{})
             return {title};
         return {title, phrase("News", "That took %1.").arg(durationWords(answered.took))};

@@ -144,6 +144,9 @@ std::string DeedTeller::grantWords(NodeId candidate) const
 {
     if (std::string lost = lostVoteWords(); !lost.empty())
         return lost;
+    if (const auto &first = std::get<fact::Voted>(m_facts.front()->body); first.endsRounds)
+        return phrase("News", "With the earlier votes of term %1, that is a majority.")
+            .arg(numeral(first.term));
     const StoryFact *refusal = refusalOf(candidate);
     if (refusal != nullptr && votersOf(candidate, true).contains(refusal->who))
         refusal = nullptr;
@@ -280,11 +283,15 @@ News DeedTeller::withSequel(News steppingDown) const
                         reasonOf(*deleted));
         }
         if (const auto *refused = one.as<fact::Refused>())
-            return tell(phrase("News", "%1 steps down. Its log does not match that of %2."),
-                        name(refused->leader));
-        if (one.as<fact::Stored>() || one.as<fact::CaughtUp>())
+            return tell(phrase("News", "%1 steps down, since %2 has a higher term."),
+                        name(refused->leader),
+                        followedBy(phrase("News", "It refuses the message."), reasonOf(*refused)));
+        if (const auto *stored = one.as<fact::Stored>())
             return tell(phrase("News", "%1 steps down and stores %2."),
-                        phrase("News", "new entries"));
+                        diskEntriesWords(stored->from, stored->entry.index));
+        if (const auto *caughtUp = one.as<fact::CaughtUp>())
+            return tell(phrase("News", "%1 steps down and stores %2."),
+                        diskEntriesWords(caughtUp->from, caughtUp->to));
         const auto *vote = one.as<fact::Voted>();
         if (vote == nullptr)
             continue;
@@ -292,7 +299,7 @@ News DeedTeller::withSequel(News steppingDown) const
             return tell(phrase("News", "%1 steps down, since %2 has a higher term."),
                         name(vote->candidate), refusalWords(one));
         return tell(phrase("News", "%1 steps down and votes for %2."), name(vote->candidate),
-                    lostVoteWords());
+                    followedBy(steppingDown.detail, lostVoteWords()));
     }
     return steppingDown;
 }

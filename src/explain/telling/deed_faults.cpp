@@ -228,7 +228,7 @@ News DeedTeller::say(const fact::Stalled &stall) const
     const auto counted = [&](std::string detail) {
         if (m_step.rounds < 2)
             return detail;
-        return followedBy(detail, (countsOthers ? phrase("News", "%1 more tries among them.")
+        return followedBy(detail, (countsOthers ? phrase("News", "They have tried %1 more times.")
                                                 : phrase("News", "%1 more tries so far."))
                                       .arg(numeral(m_step.rounds)));
     };

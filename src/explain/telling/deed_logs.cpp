@@ -105,7 +105,7 @@ std::string DeedTeller::reasonOf(const fact::Committed &commit) const
         return phrase("News", "%1 are enough, even with %2 down.").arg(count, names(commit.down));
     if (m_step.find<fact::Appended>() != nullptr) // after the joint configuration
         return followedBy(phrase("News", "%1 confirmed it.").arg(count),
-                          phrase("News", "The new one follows."));
+                          phrase("News", "%1 appends the new one.").arg(doer()));
     const bool isWritten = commit.isInLedger && !m_how.isLedgerBehind && teaches();
     return followedBy(phrase("News", "%1 confirmed it.").arg(count),
                       isWritten ? phrase("News", "It is in leader_logs.db.") : std::string());
@@ -161,17 +161,22 @@ News DeedTeller::say(const fact::Rejected &rejected) const
             phrase("News", "Term %1 has begun.").arg(numeral(rejected.currentTerm))};
 }
 
+std::string DeedTeller::reasonOf(const fact::Refused &refused)
+{
+    const Phrase why = refused.ownTerm == Term{}
+                           ? phrase("News", "Entry %1 is missing there.")
+                           : phrase("News", "Entry %1 has term %2 there, not %3.");
+    return why.arg(numeral(refused.prevLogIndex), numeral(refused.ownTerm),
+                   numeral(refused.prevLogTerm));
+}
+
 News DeedTeller::say(const fact::Refused &refused) const
 {
     const Phrase what = refused.isHeartbeat && m_isOurs ? phrase("News", "a heartbeat from %1")
                                                         : phrase("News", "a message from %1");
-    const Phrase why = refused.ownTerm == Term{}
-                           ? phrase("News", "Entry %1 is missing there.")
-                           : phrase("News", "Entry %1 has term %2 there, not %3.");
     return {byNumber(phrase("News", "%1 refuses %2."), phrase("News", "%1 refuse %2."))
                 .arg(followers(), what.arg(name(refused.leader))),
-            why.arg(numeral(refused.prevLogIndex), numeral(refused.ownTerm),
-                    numeral(refused.prevLogTerm))};
+            reasonOf(refused)};
 }
 
 News DeedTeller::say(const fact::WentBack &back) const

@@ -72,9 +72,6 @@ News DeedTeller::tell() const
 {
     const StoryFact &last = *m_facts.back();
     News news = std::visit([this](const auto &body) { return this->say(body); }, last.body);
-    if (const auto *next = m_step.find<fact::Sent>(); next && last.as<fact::Answered>())
-        news.detail = followedBy(
-            news.detail, phrase("News", "It sends %1 next.").arg(commandNoun(next->command)));
     const auto *outlived = m_step.find<fact::Outlived>();
     if (last.depth == StoryFact::Depth::Title && !last.as<fact::Acted>()
         && !last.as<fact::Violated>())

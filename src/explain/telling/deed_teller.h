@@ -89,6 +89,7 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Stored &stored) const;
     [[nodiscard]] std::string reasonOf(const fact::Committed &commit) const;
     [[nodiscard]] std::string reasonOf(const fact::Deleted &deleted) const;
+    [[nodiscard]] static std::string reasonOf(const fact::Refused &refused);
     [[nodiscard]] std::string votersWords(const fact::Committed &commit) const;
     [[nodiscard]] std::string storeTitle(const std::string &what) const;
 
@@ -98,6 +99,7 @@ private:
     [[nodiscard]] News say(const fact::Repeated &repeated) const;
     [[nodiscard]] News say(const fact::Read &read) const;
     [[nodiscard]] News say(const fact::Answered &answered) const;
+    [[nodiscard]] News resultOf(const fact::Answered &answered) const;
     [[nodiscard]] std::string reasonOf(const fact::Sent &sent) const;
 
     // deed_faults.cpp

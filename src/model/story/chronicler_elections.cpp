@@ -356,21 +356,22 @@ void Chronicler::takeVote(const Change &change, const RequestVote &request)
     const DiskRef &disk = change.server.disk;
     const NodeId votedFor =
         was.currentTerm == message.term ? was.votedFor.value_or(NodeId{}) : NodeId{};
-    const fact::Voted vote{
-        .candidate = message.from,
-        .term = message.term,
-        .isPreVote = request.preVote,
-        .answer = *answer,
-        .isByTheRules = verdictOnVote(message, was, change.server.log) == verdict,
-        .isSavedFirst = showsAll() && !off.contains(Rule::PersistVote)
-                        && !off.contains(Rule::PersistTerm) && !off.contains(Rule::SaveFirst)
-                        && !(disk && disk->options.hasCache()),
-        .currentTerm = was.currentTerm,
-        .votedFor = votedFor,
-        .lastLogIndex = was.lastLogIndex,
-        .lastLogTerm = was.lastLogTerm,
-        .candidateLogIndex = request.lastLogIndex,
-        .candidateLogTerm = request.lastLogTerm};
+    fact::Voted vote{.candidate = message.from,
+                     .term = message.term,
+                     .isPreVote = request.preVote,
+                     .answer = *answer,
+                     .isByTheRules = verdictOnVote(message, was, change.server.log) == verdict,
+                     .isSavedFirst = showsAll() && !off.contains(Rule::PersistVote)
+                                     && !off.contains(Rule::PersistTerm)
+                                     && !off.contains(Rule::SaveFirst)
+                                     && !(disk && disk->options.hasCache()),
+                     .currentTerm = was.currentTerm,
+                     .votedFor = votedFor,
+                     .lastLogIndex = was.lastLogIndex,
+                     .lastLogTerm = was.lastLogTerm,
+                     .candidateLogIndex = request.lastLogIndex,
+                     .candidateLogTerm = request.lastLogTerm};
+    vote.endsRounds = memory().elections.areFolded() && endsFailedRounds(id, vote);
     const ServerView &candidate = server(message.from);
     const Term term = candidate.status.currentTerm;
     const bool isAwaited =
@@ -381,7 +382,7 @@ void Chronicler::takeVote(const Change &change, const RequestVote &request)
         && candidate.status.role == (request.preVote ? Role::PreCandidate : Role::Candidate)
         && message.term == (request.preVote ? term.next() : term);
     const bool isTold = isAwaited && reachesMajority(candidate.id)
-                        && (!memory().elections.areFolded() || endsFailedRounds(id, vote));
+                        && (!memory().elections.areFolded() || vote.endsRounds);
     add(id, vote, isTold || m_turn.isForged);
     const std::size_t place = m_facts.size() - 1;
     checkVote(id, vote);

@@ -111,6 +111,7 @@ struct Voted {
     Term lastLogTerm = {};
     Index candidateLogIndex = {};
     Term candidateLogTerm = {};
+    bool endsRounds = false; ///< it completes a majority whose earlier votes were folded
 
     static void fields(auto &it, auto &&visit)
     {
@@ -126,6 +127,7 @@ struct Voted {
         visit("lastLogTerm", it.lastLogTerm);
         visit("candidateLogIndex", it.candidateLogIndex);
         visit("candidateLogTerm", it.candidateLogTerm);
+        visit("endsRounds", it.endsRounds);
     }
 };
 
