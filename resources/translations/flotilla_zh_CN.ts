@@ -5613,8 +5613,8 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
 这要求各台服务器的时钟走得一样快。如果某台服务器的时钟跳变，租约可能比领导者的任期更长。</translation>
     </message>
     <message>
-        <source>Add a server: right-click the background and choose “Add a server”.</source>
-        <translation>添加服务器：右键点击空白处，选择“添加服务器”。</translation>
+        <source>Now right-click the background and choose “Add a server”.</source>
+        <translation>现在右键点击空白处，选择“添加服务器”。</translation>
     </message>
 </context>
 <context>
@@ -7244,10 +7244,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>%1 退位，并删除 %2。</translation>
     </message>
     <message>
-        <source>%1 steps down. Its log does not match that of %2.</source>
-        <translation>%1 退位。它的日志与 %2 的不匹配。</translation>
-    </message>
-    <message>
         <source>%1 steps down and stores %2.</source>
         <translation>%1 退位，并存储%2。</translation>
     </message>
@@ -7262,10 +7258,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>%1 is no voter now, and steps down.</source>
         <translation>%1 不再是投票者，于是退位。</translation>
-    </message>
-    <message>
-        <source>The new one follows.</source>
-        <translation>接下来是新配置。</translation>
     </message>
     <message>
         <source>%1 steps down for %2 of term %3, and deletes %4.</source>
@@ -7298,10 +7290,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>That ends the election of %1.</source>
         <translation>%1 的选举就此结束。</translation>
-    </message>
-    <message>
-        <source>%1 more tries among them.</source>
-        <translation>它们又尝试了 %1 次。</translation>
     </message>
     <message>
         <source>No candidate has won yet.</source>
@@ -7338,6 +7326,22 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>the entry for the learners %1</source>
         <translation>添加学习者 %1 的条目</translation>
+    </message>
+    <message>
+        <source>With the earlier votes of term %1, that is a majority.</source>
+        <translation>加上任期 %1 中先前的选票，已是多数派。</translation>
+    </message>
+    <message>
+        <source>It refuses the message.</source>
+        <translation>它拒绝了这条消息。</translation>
+    </message>
+    <message>
+        <source>They have tried %1 more times.</source>
+        <translation>它们又尝试了 %1 次。</translation>
+    </message>
+    <message>
+        <source>%1 appends the new one.</source>
+        <translation>%1 追加新配置。</translation>
     </message>
 </context>
 <context>
@@ -18146,21 +18150,20 @@ Double-click: continue this branch</source>
         <translation>上一页的问题：%1</translation>
     </message>
     <message>
-        <source>%1 %2. %3</source>
-        <comment>question, answer, reason</comment>
-        <translation>%1%2。%3</translation>
-    </message>
-    <message>
-        <source>The previous question</source>
-        <translation>上一题</translation>
-    </message>
-    <message>
         <source>✓ Your last answer was right</source>
         <translation>✓ 上一题你答对了</translation>
     </message>
     <message>
         <source>✗ Your last answer was wrong</source>
         <translation>✗ 上一题你答错了</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+    <message>
+        <source>The previous answer</source>
+        <translation>上一题的答案</translation>
     </message>
 </context>
 <context>

@@ -105,7 +105,7 @@ private Q_SLOTS:
     void aQuestionSuggestsNoAnswer_data()
     {
         QTest::addColumn<QByteArray>("key");
-        for (const char *key : {"Tab", "Down", "Alt+Down"})
+        for (const char *key : {"Tab", "Down", "Right", "Space", "Return", "Alt+Down"})
             QTest::newRow(key) << QByteArray(key);
     }
     void aQuestionSuggestsNoAnswer()
@@ -120,8 +120,8 @@ private Q_SLOTS:
     void aVerdictDoesNotSeemToAnswerTheNextQuestion()
     {
         QVERIFY(open(8, 2) && skipsTo(3));
-        QCOMPARE(m_user->textOf("predictionCaption"), QStringLiteral("The previous question"));
-        QVERIFY(m_user->textOf("predictionReason").contains(u"Will S1 commit it? No. This is"));
+        QCOMPARE(m_user->textOf("predictionCaption"), QStringLiteral("The previous answer"));
+        QVERIFY(m_user->textOf("predictionReason").startsWith(u"No. This is"));
     }
 
 protected:

@@ -64,11 +64,11 @@ bool writesCharacter(const QKeyEvent &key)
            && key.text().at(0).isPrint();
 }
 
-/// True for a button, and for a switch in a list.
+/// True for a button, a question, and a switch in a list.
 bool takesSpace(const QWidget *widget)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(widget);
-    return isWidgetOf<QAbstractButton>(widget)
+    return isWidgetOf<QAbstractButton, PredictionBox>(widget)
            || (view != nullptr && view->currentIndex().data(Qt::CheckStateRole).isValid());
 }
 
@@ -157,12 +157,10 @@ bool KeyRouter::movesWithin(int key, const QWidget *focus) const
                    && !KeyBindings().isOfUser(key);
         if (const auto *button = qobject_cast<const QAbstractButton *>(focus)) // answers and tabs
             return focus == m_byKeyboard && button->isCheckable();
-        if (isWidgetOf<PredictionBox>(focus))
-            return focus == m_byKeyboard && key == Qt::Key_Down;
         if (const auto *area = qobject_cast<const QScrollArea *>(focus))
             return (isSideways(key) ? area->horizontalScrollBar() : area->verticalScrollBar())
                 ->isVisible();
-        if (isWidgetOf<CutTool, QMenuBar>(focus)
+        if (isWidgetOf<CutTool, QMenuBar, PredictionBox>(focus)
             || (isWidgetOf<TapeView>(focus) && focus == m_byKeyboard))
             return true;
     }

@@ -71,7 +71,10 @@ QString PredictionBox::words() const
 
 void PredictionBox::keyPressEvent(QKeyEvent *event)
 {
-    if (hasFocus() && event->key() == Qt::Key_Down)
+    const int key = event->key();
+    const bool isArrow = key >= Qt::Key_Left && key <= Qt::Key_Down;
+    if (hasFocus()
+        && (isArrow || key == Qt::Key_Space || key == Qt::Key_Return || key == Qt::Key_Enter))
         focusNextAnswer();
     else
         QFrame::keyPressEvent(event);

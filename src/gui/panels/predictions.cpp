@@ -82,12 +82,11 @@ void Predictions::showVerdict(PredictionVerdict *card, std::optional<std::size_t
     const bool fitsNext =
         isAboveNext && optionWordsOf(*m_lesson->pages[m_page].question).contains(answer);
     const QString asked = lessonText(question.text);
-    card->setQuestion(isAboveNext && !fitsNext ? tr("On the page before: %1").arg(asked)
-                                               : QString());
+    card->setQuestion(isAboveNext ? tr("On the page before: %1").arg(asked) : QString());
     using Tone = PredictionVerdict::Tone;
-    const QString recap = tr("%1 %2. %3", "question, answer, reason").arg(asked, answer, reason);
+    const QString recap = tr("%1. %2").arg(answer, reason);
     if (fitsNext && !option)
-        card->tell(Tone::Neutral, tr("The previous question"), recap);
+        card->tell(Tone::Neutral, tr("The previous answer"), recap);
     else if (fitsNext && isRight)
         card->tell(Tone::Right, tr("✓ Your last answer was right"), recap);
     else if (fitsNext)
