@@ -6,7 +6,7 @@ set -euo pipefail
 # Painting is shared out by Qt's own pool of threads, and between the window and the conductor its own queue
 # carries the values: the thread sanitizer sees neither's locks.
 threaded='^(servers|formats|session|cli)/'
-parts=(asan tsan determinism swarm mixing sentences power snapshot fuzz disk kill9 history clients serve recorders questions monkeys past close elsewhere newest etcd windows web)
+parts=(asan tsan determinism swarm mixing sentences power snapshot fuzz disk kill9 history clients serve recorders questions monkeys past close elsewhere newest etcd arm windows web)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 release=$root/build/release
@@ -103,6 +103,10 @@ for part in "$@"; do
     newest)
         build_release flotilla-cli
         bash "$root/tests/soak/newest.sh" "$release/bin/flotilla-cli" || failed+=("$part")
+        ;;
+    arm)
+        build_release flotilla-cli
+        bash "$root/tests/soak/arm.sh" "$release/bin/flotilla-cli" || failed+=("$part")
         ;;
     windows)
         build_release flotilla-cli

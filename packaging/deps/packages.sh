@@ -49,6 +49,8 @@ soak sqlite3 sqlite3
 soak xdotool xdotool
 soak xauth xauth
 soak wine wine
+soak aarch64-linux-gnu-g++ g++-aarch64-linux-gnu
+soak qemu-aarch64 qemu-user
 soak tclsh tcl
 soak dpkg-source dpkg-dev
 soak makensis nsis
