@@ -7,8 +7,8 @@
 #include "sim/pure_engine.h"
 
 #include <QSignalSpy>
-#include <QTcpSocket>
 #include <QTest>
+#include <QTimer>
 
 #include <functional>
 
@@ -118,11 +118,16 @@ private Q_SLOTS:
         client.submit("x");
 
         auto *silence = client.findChild<AwakeTimeout *>();
-        const QSignalSpy arrived(client.findChild<QTcpSocket *>(), &QTcpSocket::readyRead);
-        for (qsizetype beat = 1; beat <= 10; ++beat) {
+        int arrived = 0;
+        connect(client.findChild<PeerLink *>(), &PeerLink::frameArrived, &client,
+                [&arrived](const Frame &frame) {
+                    if (std::get<ClientReply>(frame.message->body).outcome != Outcome::Redirect)
+                        ++arrived;
+                });
+        for (int beat = 1; beat <= 10; ++beat) {
             letPass(*silence, 2);
             (*ports)->tellOfPause();
-            QTRY_COMPARE(arrived.size(), beat);
+            QTRY_COMPARE(arrived, beat);
         }
         QCOMPARE(failed.size(), 0);
 
@@ -132,6 +137,33 @@ private Q_SLOTS:
         };
         QTRY_VERIFY(isAnswered());
         QCOMPARE(failed.size(), 0);
+    }
+
+    /// Each try gets a caption in the window, so needless ones would stop its time.
+    void clientsInSlowMotionTryAgainOnlyWhenItIsDue()
+    {
+        PureEngine engine(clusterOf(5));
+        QVERIFY(engine.start() && engine.act(act::Crash{S1}) && engine.act(act::Crash{S2}));
+        auto ports = ClientPorts::open(0, engine);
+        QVERIFY(ports);
+        engine.addSink(ports->get());
+        OutsideClient client((*ports)->portOf(S1));
+        QSignalSpy answered(&client, &OutsideClient::answered);
+        QVERIFY(QSignalSpy(&client, &OutsideClient::joined).wait(30'000));
+        client.submit("x");
+
+        QTimer slowMotion;
+        connect(&slowMotion, &QTimer::timeout, this, [&] {
+            (*ports)->handOver(engine);
+            QVERIFY(engine.run(engine.now() + Duration::millis(1)));
+        });
+        slowMotion.start(10);
+        QVERIFY(QTest::qWaitFor([&] { return engine.now() >= Instant{} + Duration::millis(200); },
+                                30'000));
+        QVERIFY(client.findChildren<PeerLink *>().size()
+                <= 2); // a stall of this thread can cost one try
+        slowMotion.start(3);
+        QVERIFY(!answered.isEmpty() || answered.wait(30'000));
     }
 };
 

@@ -18,6 +18,8 @@ constexpr int kLastPort = 65535;
 constexpr std::chrono::seconds kBetweenTries{1};
 /// A client gives up after 30 s without a message (OutsideClient).
 constexpr std::chrono::seconds kBeat{10};
+/// Several of these fit into a client's timeout.
+constexpr int kPaceMillis = 100;
 /// Of commands in one session: whatever a program says, its client's numbers can be recorded.
 constexpr std::uint64_t kMostOps = std::uint64_t{1} << 32;
 
@@ -45,6 +47,8 @@ ClientPorts::ClientPorts()
 {
     connect(&m_beat, &QTimer::timeout, this, &ClientPorts::tellOfPause);
     m_beat.start(kBeat);
+    connect(&m_paceTimer, &QTimer::timeout, this, &ClientPorts::measurePace);
+    m_paceTimer.start(kPaceMillis);
 }
 
 Result<std::unique_ptr<ClientPorts>> ClientPorts::open(quint16 first, const Engine &engine)
@@ -213,6 +217,7 @@ void ClientPorts::follow(const Engine &branch)
 {
     for (std::size_t i = 0; i < m_places.size(); ++i) {
         Place &place = m_places[i];
+        place.retryAt = {};
         if (place.client == NodeId{})
             continue;
         place.client = branch.names().find(nameOf(Names::clientId(i))).value_or(NodeId{});
@@ -225,7 +230,7 @@ void ClientPorts::follow(const Engine &branch)
 
 void ClientPorts::handOver(Engine &engine)
 {
-    m_hasTimePassed = true;
+    m_now = engine.now();
     m_names = engine.names();
     for (const ServerView &server : engine.servers()) {
         std::optional<QDeadlineTimer> &triesAgain = m_triesAgain[server.id.value];
@@ -256,6 +261,7 @@ void ClientPorts::carryOut(NodeId who, const Request &request, Engine &engine)
     if (std::exchange(place.client, *client) != *client)
         place.before = engine.lastOpOf(*client);
     place.open = request.command->op;
+    place.retryAt = m_now + kClientPatience;
     // What a server can't take now it does not answer either; the program asks again.
     (void)engine.act(
         act::Inject{{*client,
@@ -298,7 +304,7 @@ void ClientPorts::take(const Event &event, const Names &)
 /// By a reply to command 0, which no client has sent.
 void ClientPorts::tellOfPause()
 {
-    if (std::exchange(m_hasTimePassed, false))
+    if (m_now - std::exchange(m_nowAtBeat, m_now) >= kClientPatience)
         return;
     for (std::size_t i = 0; i < m_places.size(); ++i)
         for (const PeerLink *link : m_places[i].links)
@@ -306,13 +312,38 @@ void ClientPorts::tellOfPause()
                 answer(Names::clientId(i), link->self(), {});
 }
 
+void ClientPorts::measurePace()
+{
+    const bool isSlow = m_now - std::exchange(m_nowAtPace, m_now) < Duration::millis(kPaceMillis / 4);
+    m_isSlow = std::exchange(m_wasSlow, isSlow) && isSlow;
+    for (const Place &place : m_places)
+        postponeRetry(place);
+}
+
+/// A program's timeout counts real time. In slow motion, it would expire many times before any reply.
+void ClientPorts::postponeRetry(const Place &place) const
+{
+    const bool isEarly = place.asked || (place.open != 0 && m_now < place.retryAt);
+    if (!m_isSlow || !isEarly)
+        return;
+    for (PeerLink *link : place.links)
+        if (link)
+            return sendReply(link, {0, Outcome::Redirect, {}, std::nullopt});
+}
+
 void ClientPorts::answer(NodeId who, NodeId server, ClientReply reply)
 {
     Place &place = placeOf(who);
-    if (reply.op == place.open && reply.outcome != Outcome::Redirect)
+    const bool isRedirect = reply.outcome == Outcome::Redirect;
+    const bool lacksLeader = reply.op == place.open && isRedirect && !reply.leader;
+    if (reply.op == place.open && !isRedirect)
         place.open = 0;
     if (PeerLink *const link = place.links[server.value])
         sendReply(link, std::move(reply));
+    if (lacksLeader) { // the program's pause can end before the next measurePace()
+        place.retryAt = m_now + kClientPause;
+        postponeRetry(place);
+    }
 }
 
 } // namespace flotilla

@@ -42,8 +42,8 @@ public:
     void follow(const Engine &branch);
     /// Shuts all doors, until something is handed over again.
     void close();
-    /// Asks the clients to wait, if nothing was handed over since the last call: while the run is paused no
-    /// server answers them. Called every few seconds.
+    /// Asks the clients not to give up, if hardly any virtual time has passed since the last call. Called every
+    /// few seconds.
     void tellOfPause();
 
     void begin(const TraceHeader &) override {}
@@ -70,6 +70,7 @@ private:
         NodeId client;                ///< who stands for it in the run; none yet
         std::uint64_t before = 0;     ///< commands that this client had sent before
         std::uint64_t open = 0;       ///< its command that has no answer; 0: there is none
+        Instant retryAt;              ///< when a client within the run would send it again
     };
 
     [[nodiscard]] Result<Done> listen(NodeId server);
@@ -82,6 +83,8 @@ private:
     void carryOut(NodeId who, const Request &request, Engine &engine);
     [[nodiscard]] Result<NodeId> clientFor(NodeId who, const Request &request, Engine &engine);
     void answer(NodeId who, NodeId server, ClientReply reply);
+    void measurePace();
+    void postponeRetry(const Place &place) const;
     [[nodiscard]] Place &placeOf(NodeId who) { return m_places[who.clientPlace()]; }
 
     quint16 m_first = 0;
@@ -91,7 +94,12 @@ private:
     std::array<std::optional<QDeadlineTimer>, kMaxServers> m_triesAgain;
     std::array<Place, kMaxClients> m_places; ///< by the number of the program's end
     QTimer m_beat;
-    bool m_hasTimePassed = false; ///< since the last beat
+    QTimer m_paceTimer;
+    Instant m_now; ///< of the last handOver()
+    Instant m_nowAtBeat;
+    Instant m_nowAtPace;
+    bool m_wasSlow = false; ///< at the last measurePace()
+    bool m_isSlow = false;  ///< twice in a row, so it is no single stall of this thread
 };
 
 } // namespace flotilla

@@ -13,6 +13,8 @@ namespace {
 /// A cluster that sends nothing for so long is gone. One that is paused says so more often
 /// (ClientPorts).
 constexpr std::chrono::seconds kSilence{30};
+/// Outlasts a slow save, during which the cluster sends nothing.
+constexpr std::chrono::seconds kPostponement{2};
 
 } // namespace
 
@@ -68,6 +70,13 @@ void OutsideClient::take(PeerLink *link, const MessagePtr &message)
     const auto *reply = std::get_if<ClientReply>(&message->body);
     if (!reply)
         return;
+    if (reply->op == 0 && reply->outcome == Outcome::Redirect) { // ClientPorts::postponeRetry
+        if (m_session != 0 && m_timer.isActive()) {
+            m_postponed.setRemainingTime(kPostponement);
+            m_timer.start(kPostponement);
+        }
+        return;
+    }
     m_silence.restart();
     m_refusing = {};
     if (m_session == 0)
@@ -175,8 +184,8 @@ void OutsideClient::step(ClientInput input)
     if (const Instant due = m_client->nextTimer(); due.isNever())
         m_timer.stop();
     else
-        m_timer.start(
-            std::chrono::milliseconds(std::max<std::int64_t>(0, (due - now()).micros / 1000 + 1)));
+        m_timer.start(std::chrono::milliseconds(
+            std::max<std::int64_t>(m_postponed.remainingTime(), (due - now()).micros / 1000 + 1)));
     for (const Note &note : effects.notes)
         if (const auto *answer = std::get_if<NoteReturned>(&note.body))
             Q_EMIT answered(*answer);

@@ -7,6 +7,7 @@
 #include "servers/link/awake_timeout.h"
 #include "servers/link/peer_link.h"
 
+#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QObject>
 #include <QString>
@@ -68,6 +69,7 @@ private:
     std::array<PeerLink *, kMaxServers> m_links{}; ///< children; null: there is none
     QElapsedTimer m_clock;
     QTimer m_timer;         ///< the client's next step
+    QDeadlineTimer m_postponed; ///< the cluster has asked for no further try until then
     AwakeTimeout m_silence; ///< of the whole cluster, while something is asked of it
 };
 
