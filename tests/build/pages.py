@@ -7,6 +7,7 @@ Usage: pages.py FLOTILLA_CLI BUILD [PAGE ..]; with pages, only the examples of t
 import json
 import os
 import re
+import select
 import shlex
 import signal
 import subprocess
@@ -69,6 +70,11 @@ def values_of(text: str) -> list[Any]:
     return values
 
 
+def gist_of(line: str) -> str:
+    """Returns the first sentence of a line without its numbers, which depend on when the reader types."""
+    return re.sub(r"\d+", "0", " ".join(line.split())).partition(". ")[0].rstrip(".")
+
+
 class Reader:
     """Runs the examples of one page in a folder of their own, like a reader who types them one after the other."""
 
@@ -76,6 +82,7 @@ class Reader:
         self.folder = folder
         self.output = ""
         self.servers: list[subprocess.Popen[bytes]] = []
+        self.terminals: list[int] = []
         programs = folder / "build" / "quick" / "bin"
         programs.mkdir(parents=True)
         (programs / "flotilla-cli").symlink_to(cli)
@@ -101,6 +108,10 @@ class Reader:
             return self._run(["flotilla-cli", "run", "--engine", "pure", name], example)
         if example.language == "sh" and "background" in example.marks:
             return self._start(example)
+        if example.language == "sh" and "terminal" in example.marks:
+            return self._start_at_terminal(example)
+        if example.language == "text" and "typed" in example.marks:
+            return self._type(example)
         if example.language == "sh":
             return self._run(["bash", "-euo", "pipefail", "-c", example.text], example)
         if example.language == "json":
@@ -119,6 +130,8 @@ class Reader:
             except subprocess.TimeoutExpired:
                 server.kill()
                 server.wait()
+        for end in self.terminals:
+            os.close(end)
 
     def _run(self, command: list[str], example: Example) -> str:
         expected = int(example.marks.get("exit", "0"))
@@ -146,6 +159,38 @@ class Reader:
                 break
             time.sleep(0.1)
         return f"is not ready: {log.read_text(encoding='utf-8')}"
+
+    def _start_at_terminal(self, example: Example) -> str:
+        """Starts serve at a pseudo-terminal, and waits for its first commit."""
+        keys, terminal = os.openpty()
+        self.terminals += [terminal, keys]
+        self.servers.append(subprocess.Popen(["bash", "-c", f"exec {example.text}"], cwd=self.folder, env=self.environment,
+                                             stdin=terminal, stdout=terminal, stderr=terminal, start_new_session=True))
+        return self._await_lines(["0.0 ms The no-op is committed."])
+
+    def _type(self, example: Example) -> str:
+        """Types the first line of an example, and waits for its other lines or for its exit code."""
+        typed, *answer = example.text.splitlines()
+        os.write(self.terminals[-1], f"{typed}\n".encode())
+        if "exit" not in example.marks:
+            return self._await_lines(answer)
+        deadline = time.monotonic() + SECONDS_AN_EXAMPLE
+        while (code := self.servers[-1].poll()) is None and time.monotonic() < deadline:
+            self._read_terminal()
+        return "" if code == int(example.marks["exit"]) else f"ends with {code}, not with {example.marks['exit']}"
+
+    def _await_lines(self, lines: list[str]) -> str:
+        deadline = time.monotonic() + SECONDS_AN_EXAMPLE
+        screen = ""
+        while not set(map(gist_of, lines)) <= set(map(gist_of, screen.splitlines())):
+            if time.monotonic() > deadline or self.servers[-1].poll() is not None:
+                return f"is not in the terminal, which has\n{screen}{self._read_terminal()}"
+            screen += self._read_terminal()
+        return ""
+
+    def _read_terminal(self) -> str:
+        keys = self.terminals[-1]
+        return os.read(keys, 65536).decode(errors="replace") if select.select([keys], [], [], 0.1)[0] else ""
 
     def _json_complaint(self, example: Example) -> str:
         try:

@@ -67,9 +67,20 @@ click() {
     settle
 }
 
+# number X,Y ..: marks these places of the last picture with 1, 2 and so on.
+number() {
+    local place x y count=0
+    for place; do
+        x=${place%,*} y=${place#*,} count=$((count + 1))
+        mogrify -fill '#0b63ce' -stroke white -strokewidth 2 -draw "circle $x,$y $((x + 18)),$y" \
+            -fill white -stroke none -font "$(fc-match -f '%{file}' Inter:bold)" -pointsize 24 -gravity center \
+            -draw "text $((x - 640)),$((y - 390)) '$count'" "$work/last.png"
+    done
+}
+
 stage() {
-    draw tutorial 167ms; keep tutorial-election
-    draw tutorial 290ms; keep tutorial-command
+    draw tutorial 171ms; keep tutorial-election
+    draw tutorial 293ms; keep tutorial-command
     draw tutorial 819ms; keep tutorial-crash
     draw tutorial 1566ms; keep tutorial-catching-up
     draw tutorial 2000ms; keep tutorial-partition
@@ -113,6 +124,7 @@ window() {
     click 1245 745; click 1097 52
     for _ in {1..4}; do click 192 50; done
     keep window
+    click 1028 52; number 425,50 795,50 335,108 85,215 640,200 650,732 1100,560; keep window-parts
     click 470 502; keep tutorial-file 364x250+916+30
     open scenes/tutorial.flotilla
     click 1245 745
