@@ -117,6 +117,16 @@ private Q_SLOTS:
         QVERIFY(!hasGround(QStringLiteral("A scenario")));
     }
 
+    void setsAnOutputApartFromItsCommand()
+    {
+        follow(QStringLiteral("databases.md"));
+        const auto gapAbove = [this](const QString &words) {
+            return text()->document()->find(words).blockFormat().topMargin();
+        };
+        QVERIFY(gapAbove(QStringLiteral("4|second message")) > 0);
+        QCOMPARE(gapAbove(QStringLiteral("5|third message")), 0.0);
+    }
+
     /// The heads of all tables look the same, whatever is before the table.
     void hasOneLineInTheHeadsOfTables()
     {

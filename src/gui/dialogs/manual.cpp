@@ -41,6 +41,14 @@ bool isCode(const QTextBlock &block)
     return block.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage);
 }
 
+/// True for a further line of the same example. A command and its output differ in their language.
+bool continuesCode(const QTextBlock &block)
+{
+    const QTextBlock before = block.previous();
+    return before.blockFormat().property(QTextFormat::BlockCodeLanguage)
+           == block.blockFormat().property(QTextFormat::BlockCodeLanguage);
+}
+
 /// Returns the name by which links point to a heading: "Exit codes" is "exit-codes".
 QString anchorOf(const QString &heading)
 {
@@ -64,7 +72,7 @@ void formatBlocks(QTextDocument &document, const QPalette &palette, qreal em)
         QTextBlockFormat format = block.blockFormat();
         format.setTopMargin(em * (format.headingLevel() > 0 ? 1.3 : 0.6));
         if (isCode(block)) {
-            format.setTopMargin(isCode(block.previous()) ? 0 : em * 0.6);
+            format.setTopMargin(continuesCode(block) ? 0 : em * 0.6);
             format.setBackground(palette.alternateBase());
             format.setLeftMargin(em);
             format.setNonBreakableLines(true);
