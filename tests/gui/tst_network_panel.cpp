@@ -4,6 +4,7 @@
 #include <QComboBox>
 #include <QDoubleSpinBox>
 #include <QLabel>
+#include <QLineEdit>
 #include <QTest>
 
 using namespace flotilla;
@@ -124,6 +125,17 @@ private Q_SLOTS:
             QTest::keyClick(box, Qt::Key_Up);
         QTRY_COMPARE(m_actions.size(), std::size_t{1});
         QCOMPARE(only<act::Net>()->change.dup, std::optional(0.15));
+    }
+
+    void takesANumberThatIsTypedBehindTheUnit()
+    {
+        auto *box = m_panel->findChild<QDoubleSpinBox *>(QStringLiteral("lossBox"));
+        box->setFocus();
+        for (const auto &[keys, value] : {std::pair("20\r", 20.0), std::pair("\b5\r", 25.0)}) {
+            box->findChild<QLineEdit *>()->end(false);
+            QTest::keyClicks(box, QLatin1StringView(keys));
+            QCOMPARE(box->value(), value);
+        }
     }
 
     /// What is being typed stays while the run goes on and others change the network.

@@ -1,5 +1,7 @@
 #include "gui/widgets/figure_box.h"
 
+#include <QKeyEvent>
+#include <QLineEdit>
 #include <QWheelEvent>
 
 #include <algorithm>
@@ -84,6 +86,20 @@ QSize FigureBox::minimumSizeHint() const
     const int spared = metrics.horizontalAdvance(textFromValue(maximum()) + suffix())
                        - metrics.horizontalAdvance(QStringLiteral("1000") + suffix());
     return QDoubleSpinBox::minimumSizeHint() - QSize(std::max(0, spared), 0);
+}
+
+void FigureBox::keyPressEvent(QKeyEvent *event)
+{
+    const QString typed = event->text();
+    const auto numberEnd = static_cast<int>(text().size() - suffix().size());
+    if (text().endsWith(suffix()) && lineEdit()->cursorPosition() > numberEnd
+        && !lineEdit()->hasSelectedText()) {
+        if (event->key() == Qt::Key_Backspace)
+            lineEdit()->setCursorPosition(numberEnd);
+        else if (!typed.isEmpty() && (typed[0].isDigit() || isSign(typed[0])))
+            selectAll();
+    }
+    QDoubleSpinBox::keyPressEvent(event);
 }
 
 void FigureBox::wheelEvent(QWheelEvent *event)

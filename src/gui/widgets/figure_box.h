@@ -27,6 +27,8 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 protected:
+    /// A click on the empty part puts the cursor behind the unit, where Qt ignores all typing.
+    void keyPressEvent(QKeyEvent *event) override;
     /// Only who has the focus turns it: else it would be turned while its panel is scrolled.
     void wheelEvent(QWheelEvent *event) override;
 };
