@@ -7343,6 +7343,14 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <source>%1 appends the new one.</source>
         <translation>%1 追加新配置。</translation>
     </message>
+    <message>
+        <source>%1 steps down for a higher term, but gives %2 no vote.</source>
+        <translation>%1 因更高的任期而退位，但不给 %2 投票。</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2 and catches up with %3.</source>
+        <translation>%1 删除 %2，并追上了 %3。</translation>
+    </message>
 </context>
 <context>
     <name>Notations</name>
@@ -8149,10 +8157,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>无法写入</translation>
     </message>
     <message>
-        <source>closed</source>
-        <translation>已关闭</translation>
-    </message>
-    <message>
         <source>%1 voters in their logs</source>
         <translation>按其日志中的投票者：%1</translation>
     </message>
@@ -8167,6 +8171,10 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>%1 running: no majority</source>
         <translation>%1 在运行：不是多数派</translation>
+    </message>
+    <message>
+        <source>port closed</source>
+        <translation>端口已关闭</translation>
     </message>
 </context>
 <context>
@@ -16156,10 +16164,6 @@ Double-click: continue this branch</source>
         <translation>图 8 (d)：已在多数派上的条目丢失</translation>
     </message>
     <message>
-        <source>Figure 8 (e): that entry is committed</source>
-        <translation>图 8 (e)：该条目被提交</translation>
-    </message>
-    <message>
         <source>Across a continent, with one server down</source>
         <translation>跨越大陆，一台服务器宕机</translation>
     </message>
@@ -16170,6 +16174,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Walkthrough of Raft</source>
         <translation>Raft 全程演示</translation>
+    </message>
+    <message>
+        <source>Figure 8 (e): an entry on a majority is committed</source>
+        <translation>图 8 (e)：多数派上的条目被提交</translation>
     </message>
 </context>
 <context>

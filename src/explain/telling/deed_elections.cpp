@@ -2,6 +2,8 @@
 #include "explain/telling/deed_teller.h"
 #include "model/durations.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
 /// Says why the last election of a candidate of this step has failed; "" if that is not known.
@@ -274,13 +276,19 @@ News DeedTeller::withSequel(News steppingDown) const
         if (!one.isTold())
             continue;
         if (const auto *deleted = one.as<fact::Deleted>()) {
+            const bool isLevel = std::ranges::any_of(m_step.facts, [&one](const StoryFact &other) {
+                return other.who == one.who && other.isTold() && other.as<fact::CaughtUp>();
+            });
+            const std::string reason = reasonOf(*deleted);
+            const std::string detail = followedBy(
+                reason.empty() ? steppingDown.detail : reason,
+                isLevel ? phrase("News", "%1 has caught up.").arg(doer()) : std::string());
             if (deleted->safeCopy != Index{}) // that reason names neither the leader nor its term
                 return {phrase("News", "%1 steps down for %2 of term %3, and deletes %4.")
                             .arg(doer(), name(deleted->leader),
                                  numeral(m_step.find<fact::Yielded>()->newTerm), nounOf(*deleted)),
-                        reasonOf(*deleted)};
-            return tell(phrase("News", "%1 steps down and deletes %2."), nounOf(*deleted),
-                        reasonOf(*deleted));
+                        detail};
+            return tell(phrase("News", "%1 steps down and deletes %2."), nounOf(*deleted), detail);
         }
         if (const auto *refused = one.as<fact::Refused>())
             return tell(phrase("News", "%1 steps down, since %2 has a higher term."),
@@ -296,7 +304,7 @@ News DeedTeller::withSequel(News steppingDown) const
         if (vote == nullptr)
             continue;
         if (vote->answer != fact::Voted::Answer::Granted)
-            return tell(phrase("News", "%1 steps down, since %2 has a higher term."),
+            return tell(phrase("News", "%1 steps down for a higher term, but gives %2 no vote."),
                         name(vote->candidate), refusalWords(one));
         return tell(phrase("News", "%1 steps down and votes for %2."), name(vote->candidate),
                     followedBy(steppingDown.detail, lostVoteWords()));

@@ -209,6 +209,11 @@ News DeedTeller::say(const fact::Deleted &deleted) const
     for (const StoryFact &one : m_step.facts)
         if (one.isTold() && one.as<fact::CaughtUp>())
             level.insert(one.who);
+    if (level == m_doers && isOne() && deleted.safeCopy != Index{} && deleted.leader.isServer())
+        return {
+            phrase("News", "%1 deletes %2 and catches up with %3.") // the reason names no leader
+                .arg(doer(), nounOf(deleted), name(deleted.leader)),
+            reasonOf(deleted)};
     const Phrase title =
         level == m_doers
             ? byNumber(phrase("News", "%1 deletes %2 and catches up."),
