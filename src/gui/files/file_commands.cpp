@@ -118,7 +118,7 @@ QMenu *FileCommands::builtInScenarios()
         {"lossy", tr("A network that drops messages")},
         {"figure-7", tr("Figure 7: logs are repaired")},
         {"figure-8-d", tr("Figure 8 (d): an entry on a majority is lost")},
-        {"figure-8-e", tr("Figure 8 (e): that entry is committed")},
+        {"figure-8-e", tr("Figure 8 (e): an entry on a majority is committed")},
         {"wan-one-down", tr("Across a continent, with one server down")},
         {"wan-two-down", tr("Across a continent, with two servers down")}};
     for (const auto &[name, title] : scenarios) {

@@ -20,7 +20,7 @@ std::vector<Label> placePorts(const Drawing &drawing, Room &room)
     const qreal clear = layout.discRadius * 1.17 + 3; // of a selection and the outline of a set
     for (std::size_t i = 0; i < ports.size(); ++i) {
         const QString text =
-            ports[i] == 0 ? Text::tr("closed") : QStringLiteral(":%1").arg(ports[i]);
+            ports[i] == 0 ? Text::tr("port closed") : QStringLiteral(":%1").arg(ports[i]);
         const QPointF centre = layout.servers[i].centre;
         const qreal out = centre.x() < middle.x() - 1 ? -1 : 1;
         const qreal down = centre.y() > middle.y() + 1 ? 1 : -1;

@@ -6,7 +6,7 @@
 
 namespace flotilla {
 
-/// Returns ":41207" or "closed" beside each server, as far as there is room, and takes that room.
+/// Returns ":41207" or "port closed" beside each server, as far as there is room, and takes it.
 [[nodiscard]] std::vector<Label> placePorts(const Drawing &drawing, Room &room);
 /// Draws them on paper, since the outline of a set may pass there.
 void drawPorts(const Drawing &drawing, const std::vector<Label> &ports);
