@@ -130,8 +130,8 @@ private Q_SLOTS:
     void takesANumberThatIsTypedBehindTheUnit()
     {
         auto *box = m_panel->findChild<QDoubleSpinBox *>(QStringLiteral("lossBox"));
-        box->setFocus();
         for (const auto &[keys, value] : {std::pair("20\r", 20.0), std::pair("\b5\r", 25.0)}) {
+            box->setFocus();
             box->findChild<QLineEdit *>()->end(false);
             QTest::keyClicks(box, QLatin1StringView(keys));
             QCOMPARE(box->value(), value);
