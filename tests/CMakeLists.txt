@@ -95,7 +95,8 @@ if(FLOTILLA_TESTS_TOGETHER) # build/together.h explains it
     target_compile_options(flotilla-tests PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
     target_link_libraries(flotilla-tests PRIVATE flotilla_mixing ${window_libraries})
     if(NOT MSVC) # A test's own code takes longer to optimise than to run.
-        target_compile_options(flotilla-tests PRIVATE -O0)
+        # MinGW gives each inline function its own sections, and binutils 2.40 allows their names 10 MB per object file.
+        target_compile_options(flotilla-tests PRIVATE $<IF:$<BOOL:${MINGW}>,-O1,-O0>)
         # The linker keeps the first copy of an inline function, which should be the engine's optimised one.
         target_sources(flotilla-tests PRIVATE $<TARGET_OBJECTS:flotilla_engine>)
     endif()
