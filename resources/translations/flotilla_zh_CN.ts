@@ -7336,8 +7336,8 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>它拒绝了这条消息。</translation>
     </message>
     <message>
-        <source>They have tried %1 more times.</source>
-        <translation>它们又尝试了 %1 次。</translation>
+        <source>%1 alone cannot elect a leader.</source>
+        <translation>仅凭 %1 无法选出领导者。</translation>
     </message>
     <message>
         <source>%1 appends the new one.</source>

@@ -224,13 +224,11 @@ News DeedTeller::say(const fact::Network &network) const
 News DeedTeller::say(const fact::Stalled &stall) const
 {
     using Cause = fact::Stalled::Cause;
-    const bool countsOthers = stall.cause == Cause::Alone && stall.candidates != stall.contacts;
-    const auto counted = [&](std::string detail) {
+    const auto counted = [this](std::string detail) {
         if (m_step.rounds < 2)
             return detail;
-        return followedBy(detail, (countsOthers ? phrase("News", "They have tried %1 more times.")
-                                                : phrase("News", "%1 more tries so far."))
-                                      .arg(numeral(m_step.rounds)));
+        return followedBy(detail,
+                          phrase("News", "%1 more tries so far.").arg(numeral(m_step.rounds)));
     };
     // Each sentence stays true while the round that has just begun succeeds.
     const std::string open = phrase("News", "No candidate has won yet.");
@@ -241,9 +239,12 @@ News DeedTeller::say(const fact::Stalled &stall) const
     const std::string waits = phrase("News", "%1 waits for a majority.").arg(command);
     const std::string asks = phrase("News", "%1 keeps sending %2.").arg(doer(), command);
     switch (stall.cause) {
-    case Cause::Alone:
-        return {tries, counted(phrase("News", "%1 voters are too few.")
-                                   .arg(countWords(stall.quorum, stall.contacts)))};
+    case Cause::Alone: // the step counts the tries of all contacts, also of those that begin later
+        return {stall.candidates == stall.contacts
+                    ? tries
+                    : phrase("News", "%1 alone cannot elect a leader.").arg(names(stall.contacts)),
+                counted(phrase("News", "%1 voters are too few.")
+                            .arg(countWords(stall.quorum, stall.contacts)))};
     case Cause::Led:
         return {tries, counted(phrase("News", "But %1 still leads.").arg(name(stall.leader)))};
     case Cause::Split:
