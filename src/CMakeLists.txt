@@ -34,6 +34,8 @@ if(FLOTILLA_SANITIZE)
     target_compile_options(flotilla_settings INTERFACE
         -fsanitize=${FLOTILLA_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
     target_link_options(flotilla_settings INTERFACE -fsanitize=${FLOTILLA_SANITIZE})
+    # The sanitizers see neither an empty optional nor an index between the size and the capacity of a vector.
+    target_compile_definitions(flotilla_settings INTERFACE _GLIBCXX_ASSERTIONS)
 endif()
 
 # A thread has 512 KB of stack on macOS. Sanitizers enlarge every frame, and a test's own code runs on the main thread.
