@@ -1,15 +1,19 @@
 #include "model/branch_point.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
 RunPlace placeOf(const Timeline &timeline, std::size_t actions, const BranchPoint &point)
 {
-    RunPlace place{actions, point.at, 0};
+    const Instant at = timeline.moment(point.moment).at;
+    const Instant latest = point.moment + 1 < timeline.end() ? timeline.moment(point.moment + 1).at
+                                                             : timeline.frontier();
+    RunPlace place{actions, std::max(at, std::min(point.at, latest)), 0};
     // Counted from the end, since a very long run's beginning may be gone.
     timeline.forEachMarked(point.moment + 1, timeline.end(), Mark::Act,
                            [&](const Moment &) { --place.actions; });
-    const Instant at = timeline.moment(point.moment).at;
-    if (at < point.at)
+    if (at < place.at)
         return place;
     std::uint64_t first = point.moment;
     while (first > timeline.first() && timeline.moment(first - 1).at == at)

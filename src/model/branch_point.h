@@ -19,6 +19,7 @@ struct BranchPoint {
 
 /// That point by what had been done and had happened by then. A message that was lost right before it
 /// is under way still: losing it goes with the turn that follows. actions: done in the whole run.
+/// A time outside the moment's span is moved into it, since the run has never been at such a point.
 [[nodiscard]] RunPlace placeOf(const Timeline &timeline, std::size_t actions,
                                const BranchPoint &point);
 

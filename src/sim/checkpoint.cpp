@@ -67,6 +67,8 @@ Result<Done> runTo(Engine &engine, Instant at, std::uint64_t turnsFirst)
 
 Result<Done> replayTo(Engine &engine, const Recording &recording, const RunPlace &place)
 {
+    FLOTILLA_INVARIANT(place.actions <= recording.size(),
+                       "a place that the recorded run has reached");
     for (std::size_t i = engine.recording().size(); i < place.actions; ++i) {
         const RecordedAction &next = recording[i];
         if (auto done = runTo(engine, next.at, next.turnsFirst); !done)

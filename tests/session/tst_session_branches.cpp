@@ -194,6 +194,29 @@ private Q_SLOTS:
         isLikeThePureEngine(watched, m_setup);
     }
 
+    /// Such a point comes from another branch. The history must get no action that the run lacks.
+    void aBranchBeginsWithinTheTimeOfItsMoment()
+    {
+        Watched watched;
+        watched.session.open(plainRun(m_setup));
+        livesAWhile(watched);
+        const Instant late = standOf(watched).place.at;
+        watched.session.branchAt({0, {}}, act::Crash{S1});
+        watched.session.act(act::Crash{S2});
+        watched.session.branchAt({1, late}, act::Crash{S3});
+        QCOMPARE(standOf(watched).place, (RunPlace{2, {}, 0}));
+        isLikeThePureEngine(watched, m_setup);
+        watched.session.branchAt({0, {}}, act::Crash{S2});
+        QCOMPARE(standOf(watched).place, (RunPlace{1, {}, 0}));
+
+        watched.session.goToBranch(1);
+        const Timeline first = standOf(watched).timeline;
+        watched.session.branchAt({first.end() - 1, {}}, act::Crash{S2});
+        QCOMPARE(standOf(watched).place.at, first.moment(first.end() - 1).at);
+        isLikeThePureEngine(watched, m_setup);
+        QCOMPARE(watched.refused, QStringList());
+    }
+
     void tellsItsFeedAnew()
     {
         Watched watched;
