@@ -401,6 +401,7 @@ void Session::update()
     if (next == Next::Update)
         return offerSnapshot();
     m_isShown = m_isStale = false;
+    ++m_switches;
     Snapshot first = snapshot();
     if (isUndo && run.undone.back().hasEndedBranch)
         first.undoneAt = run.undone.back().point;
@@ -457,6 +458,7 @@ Snapshot Session::snapshot()
     }
     if (!run.undone.empty())
         now.undoneAct = run.undone.back().action;
+    now.switches = m_switches;
     now.branches = run.branches.facts();
     for (const SessionRun::Mark &mark : run.marks)
         now.marks.push_back(mark.checkpoint->timeline.frontier());

@@ -94,7 +94,10 @@ public:
     void redo();
     /// Starts a branch with an action at a point of the history. The script does not continue there.
     /// plays: time runs on after the action.
-    void branchAt(const BranchPoint &point, const Action &action, bool plays = false);
+    /// switches: of the snapshot that had the point. If that history has been replaced since, the action
+    /// goes to the live run, which a quicker window would have shown.
+    void branchAt(const BranchPoint &point, const Action &action, bool plays = false,
+                  std::optional<std::uint64_t> switches = {});
     /// Emits checkpointTaken() with the current state.
     void takeCheckpoint();
     /// Emits rerunsPrepared() for a wait of the current branch.
@@ -217,8 +220,9 @@ private:
     bool m_isStepping = false;        ///< until the end of one step
     std::optional<ActiveStop> m_stop; ///< only while it is playing
     Next m_next = Next::Update;
-    bool m_isShown = true;  ///< the window has shown all snapshots
-    bool m_isStale = false; ///< the run has changed since the last one
+    std::uint64_t m_switches = 0; ///< as of Snapshot
+    bool m_isShown = true;        ///< the window has shown all snapshots
+    bool m_isStale = false;       ///< the run has changed since the last one
 };
 
 } // namespace flotilla

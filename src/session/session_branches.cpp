@@ -179,11 +179,17 @@ void Session::redo()
     });
 }
 
-void Session::branchAt(const BranchPoint &point, const Action &action, bool plays)
+void Session::branchAt(const BranchPoint &point, const Action &action, bool plays,
+                       std::optional<std::uint64_t> switches)
 {
-    withRun([this, point, action, plays](SessionRun &run) {
+    withRun([this, point, action, plays, switches](SessionRun &run) {
         if (!run.can().takes(act::Crash{})) // the back end says why
             return act(action);
+        if (switches && *switches != m_switches) { // act() would come after the rest of its click
+            run.isClickRefused = false;
+            run.actions.emplace_back(action, false);
+            return applyActions(run);
+        }
         run.isClickRefused = true;
         if (!run.can().repeats)
             return refuseHistory(run);
@@ -192,11 +198,12 @@ void Session::branchAt(const BranchPoint &point, const Action &action, bool play
         const Timeline timeline = run.backend->timeline();
         if (point.moment < timeline.first() || point.moment >= timeline.end())
             return; // of an earlier run
-        const auto there = checkpointOf(run, placeOf(timeline, engine.recording().size(), point));
+        const RunPlace place = placeOf(timeline, engine.recording().size(), point);
+        const auto there = checkpointOf(run, place);
         if (const auto tried = there ? tryOut(action, *there->backend->engine) : there.error();
             !tried)
             return refuse(tried.error());
-        if (!beginBranch(run, *there, branchFor(action, engine, point.at)))
+        if (!beginBranch(run, *there, branchFor(action, engine, place.at)))
             return;
         run.isClickRefused = false;
         run.actions.emplace_back(action, false);

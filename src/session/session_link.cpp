@@ -10,7 +10,7 @@ void SessionLink::act(const Action &action)
         m_shown.past && m_live.aheadFrom && m_shown.past->number >= m_live.aheadFrom->moment;
     if (m_shown.past && !followsStep)
         Q_EMIT branchRequested({m_shown.past->number, m_shown.view->now}, action,
-                               m_shown.playing && !m_shown.isStepping);
+                               m_shown.playing && !m_shown.isStepping, m_shown.switches);
     else
         Q_EMIT actionRequested(action);
 }

@@ -71,7 +71,7 @@ Q_SIGNALS:
     void undoRequested();
     void redoRequested();
     void branchRequested(const flotilla::BranchPoint &point, const flotilla::Action &action,
-                         bool plays);
+                         bool plays, quint64 switches);
     void checkpointRequested();
     void rerunsRequested(const flotilla::Wait &wait);
     void playBranchRequested(const flotilla::ScriptedBranch &branch);

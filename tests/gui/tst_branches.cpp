@@ -99,6 +99,31 @@ private Q_SLOTS:
         QVERIFY(view().servers[0].up);
     }
 
+    /// No event is handled between the actions, so the window still shows the first branch.
+    void actionsThatOutrunANewBranchJoinIt_data()
+    {
+        QTest::addColumn<int>("moment");
+        QTest::newRow("at the same time") << 0;
+        QTest::newRow("at a moment that the new branch has too") << 1;
+        QTest::newRow("beyond the end of the new branch") << 9;
+    }
+    void actionsThatOutrunANewBranchJoinIt()
+    {
+        QFETCH(int, moment);
+        SessionLink &link = m_window->session();
+        action(CommandId::ToBeginning)->trigger();
+        link.actAll({act::Crash{Names::serverId(0)}, act::Crash{Names::serverId(1)}});
+        m_window->cursor().lookAtMoment(static_cast<quint64>(moment));
+        QVERIFY(link.shown().past);
+        link.actAll({act::Restart{{Names::serverId(0)}}, act::Crash{Names::serverId(2)}});
+        QTRY_COMPARE(link.live().acts, std::size_t(4));
+        QCOMPARE(link.live().branches->all.size(), std::size_t(2));
+        QCOMPARE(link.live().view->now, Instant());
+        QCOMPARE(link.live().lastAct, QStringLiteral("restart S1"));
+        action(CommandId::UndoAct)->trigger();
+        QTRY_COMPARE(link.live().acts, std::size_t(2));
+    }
+
     void anActionInThePastKeepsPlayGoingAndUndoReturnsToIt()
     {
         action(CommandId::ToBeginning)->trigger();
