@@ -7272,8 +7272,8 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>%1 删除 %2，并追上了日志。</translation>
     </message>
     <message>
-        <source>It sends %1 next.</source>
-        <translation>接着它发送 %1。</translation>
+        <source>It sends %1 to %2.</source>
+        <translation>它向 %2 发送 %1。</translation>
     </message>
     <message>
         <source>In term %1, %2 did not vote for it.</source>

@@ -86,7 +86,8 @@ News DeedTeller::say(const fact::Answered &answered) const
     News news = resultOf(answered);
     const auto *sent = m_step.find<fact::Sent>();
     const std::string next =
-        sent ? phrase("News", "It sends %1 next.").arg(commandNoun(sent->command)) : std::string();
+        sent ? phrase("News", "It sends %1 to %2.").arg(commandNoun(sent->command), name(sent->to))
+             : std::string();
     const std::string advice =
         answered.result == fact::Answered::Kind::Done ? adviceOn(answered.command) : std::string();
     news.detail = advice.empty() ? followedBy(news.detail, next) : followedBy(next, advice);

@@ -201,8 +201,11 @@ News DeedTeller::say(const fact::Voted &last) const
     if (last.isPreVote)
         return {phrase("News", "%1 would vote for %2.").arg(subject, name(candidate)),
                 std::move(reason)};
+    // A fold has hidden this election, and the reason of a lost vote names no term.
+    const bool isTermUntold = std::get<fact::Voted>(m_facts.front()->body).endsRounds
+                              && m_step.find<fact::VoteLost>() != nullptr;
     const std::string whom =
-        reason.empty() && m_step.find<fact::Breach>() == nullptr
+        (reason.empty() || isTermUntold) && m_step.find<fact::Breach>() == nullptr
             ? phrase("News", "%1 in term %2").arg(name(candidate), numeral(last.term))
             : name(candidate);
     const Phrase title =
