@@ -150,7 +150,10 @@ private Q_SLOTS:
         ETCD_EVENTUALLY(!run.server(leaving.value).voter
                         || run.ask(kFourth, "cluster/member/remove", named).isOk());
         ETCD_EVENTUALLY(!run.server(leaving.value).up);
-        QVERIFY(run.says("has ended: the member has been permanently removed"));
+        // etcd panics if it is asked for its status after it has applied its own removal.
+        QVERIFY2(run.says("has ended: the member has been permanently removed")
+                     || run.says("has ended: failed to find local ID in cluster members"),
+                 qPrintable(run.said.join(u'\n')));
         QCOMPARE(run.differenceAtRest(), QString());
         run.ends();
     }
