@@ -273,22 +273,26 @@ private Q_SLOTS:
     /// A reader that finds no lock takes itself for the last one, and deletes the write-ahead log.
     void theFileDialogLeavesTheLocks()
     {
-#ifndef Q_OS_LINUX
-        QSKIP("the locks are read from /proc");
+#ifdef Q_OS_WIN
+        QSKIP("closing a file takes away no other lock on Windows");
 #endif
-        const auto locks = [] {
-            const QByteArray own = ' ' + QByteArray::number(QCoreApplication::applicationPid());
-            return bytesOf(QStringLiteral("/proc/locks")).count("READ" + own + ' ');
-        };
+        const QString python = QStandardPaths::findExecutable(QStringLiteral("python3"));
+        if (python.isEmpty())
+            QSKIP("python3 is not installed");
         open(QStringLiteral("flag"), folder());
-        const qsizetype before = locks();
-        QVERIFY(before > 0);
         m_window->commands()[CommandId::OpenFile]->trigger();
         auto *dialog = m_window->findChild<QFileDialog *>();
         const auto *files = dialog->findChild<QFileSystemModel *>();
         dialog->setDirectory(folder());
         QTRY_VERIFY(files->rowCount(files->index(folder())) >= 2);
-        QTRY_VERIFY(locks() >= before);
+
+        const QString ledger = live().ledgerFile;
+        const QString reader = QStringLiteral("import sqlite3, sys\n"
+                                              "ledger = sqlite3.connect(sys.argv[1], timeout=30)\n"
+                                              "ledger.execute('SELECT * FROM commits').fetchall()\n"
+                                              "ledger.close()");
+        QCOMPARE(QProcess::execute(python, {QStringLiteral("-c"), reader, ledger}), 0);
+        QVERIFY(QFile::exists(ledger + QStringLiteral("-wal")));
     }
 
     void aDamagedRecordIsMovedWithItsBookmarks()
