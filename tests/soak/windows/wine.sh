@@ -8,10 +8,13 @@ export WINEDLLOVERRIDES="mscoree,mshtml=" # without them wine would ask to downl
 for name in $(compgen -e QT_); do
     export "WINE$name=${!name}" # wine drops variables that begin with QT_
 done
+# Debian's wine fails to start a program whose heap the kernel happens to put at an address that Windows reserves.
+wine=(setarch --addr-no-randomize wine)
+setarch --addr-no-randomize true 2>/dev/null || wine=(wine) # a container may not allow it
 if [ ! -p /dev/stderr ]; then
-    exec wine "$@"
+    exec "${wine[@]}" "$@"
 fi
 # wine leaves programs in the background with this standard error, and the reader of a pipe would wait for them.
 errors=$(mktemp)
 trap 'cat "$errors" >&2; rm "$errors"' EXIT
-wine "$@" 2>"$errors"
+"${wine[@]}" "$@" 2>"$errors"
