@@ -150,14 +150,14 @@ void RunNotices::showBranch(const Snapshot &next)
         return m_bar->withdrawOffer();
     if (m_bar->isVisible() && m_bar->text() == m_advice && before->find(now.current) == nullptr)
         return; // the advice on the branch's first command matters more
-    const QString time = clockWords(next.view->now);
-    const QString title = branchTitle(*now.find(now.current));
+    const BranchFacts &branch = *now.find(now.current);
+    const QString title = branchTitle(branch);
     m_bar->tell(MessageBar::Tone::Offer,
                 before->find(now.current) != nullptr
-                    ? tr("Branch “%1” continues at %2 s.").arg(title, time)
+                    ? tr("Branch “%1” continues at %2 s.").arg(title, clockWords(next.view->now))
                     : tr("A new branch starts at %1 s: %2. The other branches are kept in the "
                          "panel “Branches”.")
-                          .arg(time, title));
+                          .arg(clockWords(branch.parting), title));
 }
 
 } // namespace flotilla

@@ -403,8 +403,8 @@ void Session::update()
     m_isShown = m_isStale = false;
     ++m_switches;
     Snapshot first = snapshot();
-    if (isUndo && run.undone.back().hasEndedBranch)
-        first.undoneAt = run.undone.back().point;
+    if (isUndo)
+        first.undoneAt = run.undoneAt();
     if (next == Next::Opened)
         Q_EMIT opened(first);
     else

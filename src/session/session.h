@@ -95,7 +95,7 @@ public:
     /// Starts a branch with an action at a point of the history. The script does not continue there.
     /// plays: time runs on after the action.
     /// switches: of the snapshot that had the point. If that history has been replaced since, the action
-    /// goes to the live run, which a quicker window would have shown.
+    /// goes to what a quicker window would have shown: Snapshot::undoneAt, or else the live run.
     void branchAt(const BranchPoint &point, const Action &action, bool plays = false,
                   std::optional<std::uint64_t> switches = {});
     /// Emits checkpointTaken() with the current state.

@@ -185,7 +185,9 @@ void Session::branchAt(const BranchPoint &point, const Action &action, bool play
     withRun([this, point, action, plays, switches](SessionRun &run) {
         if (!run.can().takes(act::Crash{})) // the back end says why
             return act(action);
-        if (switches && *switches != m_switches) { // act() would come after the rest of its click
+        const std::optional<BranchPoint> shown =
+            switches && *switches != m_switches ? run.undoneAt() : point;
+        if (!shown) { // act() would come after the rest of its click
             run.isClickRefused = false;
             run.actions.emplace_back(action, false);
             return applyActions(run);
@@ -196,9 +198,9 @@ void Session::branchAt(const BranchPoint &point, const Action &action, bool play
         setPlaying(false);
         const Engine &engine = *run.backend->engine();
         const Timeline timeline = run.backend->timeline();
-        if (point.moment < timeline.first() || point.moment >= timeline.end())
+        if (shown->moment < timeline.first() || shown->moment >= timeline.end())
             return; // of an earlier run
-        const RunPlace place = placeOf(timeline, engine.recording().size(), point);
+        const RunPlace place = placeOf(timeline, engine.recording().size(), *shown);
         const auto there = checkpointOf(run, place);
         if (const auto tried = there ? tryOut(action, *there->backend->engine) : there.error();
             !tried)

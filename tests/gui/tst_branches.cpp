@@ -5,6 +5,7 @@
 #include "gui/time/bookmarks.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
+#include "gui/words.h"
 #include "session/session_thread.h"
 
 #include <QLineEdit>
@@ -124,6 +125,23 @@ private Q_SLOTS:
         QTRY_COMPARE(link.live().acts, std::size_t(2));
     }
 
+    /// That Undo shows the history, so the action does not belong at the live end.
+    void anActionThatOutrunsTheUndoOfABranchStartsWhereItWas()
+    {
+        SessionLink &link = m_window->session();
+        action(CommandId::ToBeginning)->trigger();
+        link.act(act::Crash{Names::serverId(0)});
+        QTRY_VERIFY(!view().servers[0].up);
+        action(CommandId::ToBeginning)->trigger();
+        QVERIFY(link.shown().past);
+        action(CommandId::UndoAct)->trigger();
+        link.actAll({act::Crash{Names::serverId(1)}, act::Crash{Names::serverId(2)}});
+        QTRY_VERIFY(!link.live().view->servers[2].up);
+        QCOMPARE(link.live().view->now, Instant());
+        QCOMPARE(link.live().branches->all.size(), std::size_t(2));
+        QVERIFY(link.live().view->servers[0].up && !link.live().view->servers[1].up);
+    }
+
     void anActionInThePastKeepsPlayGoingAndUndoReturnsToIt()
     {
         action(CommandId::ToBeginning)->trigger();
@@ -141,6 +159,9 @@ private Q_SLOTS:
         QCOMPARE(m_window->shown().news.title, std::string("Undone: crash S1."));
         action(CommandId::RedoAct)->trigger();
         QTRY_VERIFY(view().now > at && !view().servers[0].up);
+        const QString said = m_window->findChild<MessageBar *>()->text();
+        QVERIFY2(said.contains(QStringLiteral("starts at %1 s").arg(clockWords(at))),
+                 qPrintable(said));
     }
 
     /// The branch before has another action at the same time, which is not shown yet.
