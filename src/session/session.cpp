@@ -402,9 +402,10 @@ void Session::update()
         return offerSnapshot();
     m_isShown = m_isStale = false;
     ++m_switches;
+    m_undoneAt =
+        isUndo && run.undone.back().hasEndedBranch ? run.undone.back().point : std::nullopt;
     Snapshot first = snapshot();
-    if (isUndo)
-        first.undoneAt = run.undoneAt();
+    first.undoneAt = m_undoneAt;
     if (next == Next::Opened)
         Q_EMIT opened(first);
     else

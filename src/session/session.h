@@ -220,9 +220,10 @@ private:
     bool m_isStepping = false;        ///< until the end of one step
     std::optional<ActiveStop> m_stop; ///< only while it is playing
     Next m_next = Next::Update;
-    std::uint64_t m_switches = 0; ///< as of Snapshot
-    bool m_isShown = true;        ///< the window has shown all snapshots
-    bool m_isStale = false;       ///< the run has changed since the last one
+    std::uint64_t m_switches = 0;          ///< as of Snapshot
+    std::optional<BranchPoint> m_undoneAt; ///< as of the first snapshot after the last switch
+    bool m_isShown = true;                 ///< the window has shown all snapshots
+    bool m_isStale = false;                ///< the run has changed since the last one
 };
 
 } // namespace flotilla

@@ -186,7 +186,7 @@ void Session::branchAt(const BranchPoint &point, const Action &action, bool play
         if (!run.can().takes(act::Crash{})) // the back end says why
             return act(action);
         const std::optional<BranchPoint> shown =
-            switches && *switches != m_switches ? run.undoneAt() : point;
+            switches && *switches != m_switches ? m_undoneAt : point;
         if (!shown) { // act() would come after the rest of its click
             run.isClickRefused = false;
             run.actions.emplace_back(action, false);

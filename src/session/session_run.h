@@ -68,11 +68,6 @@ struct SessionRun {
     {
         return !can().isRealTime() && backend->phase() == Backend::Phase::Busy;
     }
-    /// Returns where the branch began that the last Undo has removed, if it has removed one.
-    [[nodiscard]] std::optional<BranchPoint> undoneAt() const
-    {
-        return !undone.empty() && undone.back().hasEndedBranch ? undone.back().point : std::nullopt;
-    }
     /// True once a lesson has shown a page.
     [[nodiscard]] bool hasPages()
     {

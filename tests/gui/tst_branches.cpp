@@ -142,6 +142,30 @@ private Q_SLOTS:
         QVERIFY(link.live().view->servers[0].up && !link.live().view->servers[1].up);
     }
 
+    /// Redo shows the live end, even if the Undo of a branch is still to be redone.
+    void anActionThatOutrunsARedoGoesToTheLiveEnd()
+    {
+        SessionLink &link = m_window->session();
+        const Instant end = view().now;
+        link.act(act::Crash{Names::serverId(0)});
+        QTRY_VERIFY(!view().servers[0].up);
+        action(CommandId::ToBeginning)->trigger();
+        link.act(act::Crash{Names::serverId(1)});
+        QTRY_VERIFY(!view().servers[1].up);
+        action(CommandId::UndoAct)->trigger();
+        QTRY_COMPARE(link.live().undoneAct, QStringLiteral("crash S2"));
+        action(CommandId::UndoAct)->trigger();
+        QTRY_COMPARE(link.live().undoneAct, QStringLiteral("crash S1"));
+        action(CommandId::ToBeginning)->trigger();
+        QVERIFY(link.shown().past);
+        action(CommandId::RedoAct)->trigger();
+        link.act(act::Crash{Names::serverId(2)});
+        QTRY_VERIFY(!link.live().view->servers[2].up);
+        QCOMPARE(link.live().branches->all.size(), std::size_t(1));
+        QCOMPARE(link.live().view->now, end);
+        QVERIFY(!link.live().view->servers[0].up);
+    }
+
     void anActionInThePastKeepsPlayGoingAndUndoReturnsToIt()
     {
         action(CommandId::ToBeginning)->trigger();
