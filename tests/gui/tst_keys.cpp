@@ -103,7 +103,7 @@ private Q_SLOTS:
                 for (const QKeySequence &key : KeyBindings::usual(spec.command))
                     if (!key.isEmpty() && key[0].key() < Qt::Key_Escape
                         && !key[0].keyboardModifiers().testFlag(Qt::ControlModifier))
-                        bare += QChar(key[0].key());
+                        bare += QChar(static_cast<char16_t>(key[0].key()));
             QCOMPARE(bare, QStringLiteral(" .,><"));
         }
     }
