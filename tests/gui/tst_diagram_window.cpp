@@ -178,6 +178,7 @@ private:
         Snapshot made;
         made.view = std::make_shared<const ClusterView>(m_run->view());
         made.timeline = m_run->timeline();
+        made.branches = std::make_shared<const Branches>(Branches{1, {BranchFacts{}}});
         return made;
     }
     /// Returns an arrow in the middle that no other one crosses at its centre.
