@@ -20,6 +20,7 @@ set(FLOTILLA_PROFILE "" CACHE STRING "Step of GCC's profile-guided optimisation:
 set(FLOTILLA_SANITIZE "" CACHE STRING "Sanitizers for every target: \"address,undefined\" or \"thread\"")
 
 include(CTest)
+include(packaging/cmake/defaults.cmake)
 include(packaging/cmake/glob.cmake)
 include(packaging/cmake/jobs.cmake)
 
@@ -55,6 +56,10 @@ if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     if(CMAKE_HOST_UNIX)
         list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER /bin/sh "${CMAKE_SOURCE_DIR}/packaging/cmake/cached.sh")
     endif()
+endif()
+if(CMAKE_UNITY_BUILD AND CMAKE_GENERATOR MATCHES "Makefiles")
+    list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_COMMAND}" -DJOBS=${jobs} "-DLOCKS=${CMAKE_BINARY_DIR}/CMakeFiles/jobs"
+        -P "${CMAKE_SOURCE_DIR}/packaging/cmake/job_pool.cmake" --)
 endif()
 
 # With CMAKE_UNITY_BUILD, a target is one unit, unless src/CMakeLists.txt divides it by folder.

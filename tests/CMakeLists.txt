@@ -7,6 +7,7 @@ endif()
 
 option(FLOTILLA_TESTS_TOGETHER "All tests are one program, flotilla-tests, which builds in a fraction of the time"
     ${CMAKE_UNITY_BUILD})
+option(FLOTILLA_ALL_TESTS "ctest also has the long tests and the checks of the sources, as in every preset" OFF)
 set(FLOTILLA_TESTS "." CACHE STRING "Regular expression: only the Qt Tests whose FOLDER/tst_NAME matches are built")
 
 set(seconds_a_test 300)
@@ -129,6 +130,9 @@ set(long_tests "_simulated$|_plain_loop$|^tst_(mixing|monkey|open_folder)$")
 
 # flotilla_test(NAME FOLDER "COMMAND" [VARIABLE=value ..])
 function(flotilla_test name folder command)
+    if(name MATCHES "${long_tests}" AND NOT FLOTILLA_ALL_TESTS)
+        return()
+    endif()
     if(small_stacks)
         list(POP_FRONT command target)
         list(PREPEND command ${small_stacks} "$<TARGET_FILE:${target}>")
@@ -162,7 +166,9 @@ foreach(source IN LISTS tests)
             "${command};runsAreRight;runsWithDisksAreRight;runsWithHazardsAreJudgedRight" FLOTILLA_SEEDS=1..15)
     endif()
     if(name STREQUAL "tst_open_folder") # it opens each released folder in each way
-        set_tests_properties(${folder}/${name} PROPERTIES TIMEOUT 900)
+        if(FLOTILLA_ALL_TESTS)
+            set_tests_properties(${folder}/${name} PROPERTIES TIMEOUT 900)
+        endif()
         flotilla_test(${name}_briefly ${folder} "${command}" FLOTILLA_RELEASED=ef630f61)
     endif()
     # What the window does with a run, it does with simulated servers too.
@@ -205,27 +211,35 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
     endif()
     set_tests_properties(gui/atspi PROPERTIES LABELS gui TIMEOUT 300)
 
-    # Checks for contributors, which only `ctest --preset lint` runs. They need a finished build.
-    set(scripts "${CMAKE_CURRENT_SOURCE_DIR}/build")
-    add_test(NAME build/added_files COMMAND "${SYSTEM_PYTHON}" "${scripts}/added_files.py" "${CMAKE_BINARY_DIR}")
-    add_test(NAME build/alone COMMAND "${SYSTEM_PYTHON}" "${scripts}/alone.py" "${CMAKE_BINARY_DIR}")
-    add_test(NAME build/windows COMMAND "${SYSTEM_PYTHON}" "${scripts}/windows.py" "${CMAKE_BINARY_DIR}")
-    add_test(NAME build/macos COMMAND "${SYSTEM_PYTHON}" "${scripts}/macos.py" "${CMAKE_BINARY_DIR}")
-    add_test(NAME build/scripts COMMAND bash "${scripts}/scripts.sh")
-    add_test(NAME packaging/powershell
-        COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/powershell.py")
-    set_tests_properties(build/added_files build/alone build/windows build/macos build/scripts packaging/powershell PROPERTIES
-        LABELS lint TIMEOUT 2400)
+    if(FLOTILLA_ALL_TESTS) # Checks for contributors, which only `ctest --preset lint` runs. They need a finished build.
+        set(scripts "${CMAKE_CURRENT_SOURCE_DIR}/build")
+        add_test(NAME build/added_files COMMAND "${SYSTEM_PYTHON}" "${scripts}/added_files.py" "${CMAKE_BINARY_DIR}")
+        add_test(NAME build/alone COMMAND "${SYSTEM_PYTHON}" "${scripts}/alone.py" "${CMAKE_BINARY_DIR}")
+        add_test(NAME build/windows COMMAND "${SYSTEM_PYTHON}" "${scripts}/windows.py" "${CMAKE_BINARY_DIR}")
+        add_test(NAME build/macos COMMAND "${SYSTEM_PYTHON}" "${scripts}/macos.py" "${CMAKE_BINARY_DIR}")
+        add_test(NAME build/scripts COMMAND bash "${scripts}/scripts.sh")
+        add_test(NAME packaging/powershell
+            COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/powershell.py")
+        set_tests_properties(build/added_files build/alone build/windows build/macos build/scripts packaging/powershell
+            PROPERTIES LABELS lint TIMEOUT 2400)
+    endif()
 
     add_test(NAME packaging/deps COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/deps.py")
     add_test(NAME packaging/commands
         COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/commands.py")
     add_test(NAME packaging/jobs COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/jobs.py")
+    set(ninja "${CMAKE_MAKE_PROGRAM}")
+    if(NOT CMAKE_GENERATOR MATCHES "Ninja")
+        set(ninja ninja)
+    endif()
     add_test(NAME packaging/configure
         COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/configure.py" "${CMAKE_COMMAND}"
-            "${CMAKE_MAKE_PROGRAM}" "${CMAKE_CXX_COMPILER}" "${Qt6_DIR}")
-    set_tests_properties(packaging/deps packaging/commands packaging/jobs packaging/configure PROPERTIES
-        LABELS packaging TIMEOUT 300)
+            "${ninja}" "${CMAKE_CXX_COMPILER}" "${Qt6_DIR}")
+    add_test(NAME packaging/plain_cmake
+        COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/packaging/plain_cmake.py" "${CMAKE_COMMAND}"
+            "${CMAKE_GENERATOR}" "${CMAKE_MAKE_PROGRAM}" "${CMAKE_CXX_COMPILER}" "${Qt6_DIR}")
+    set_tests_properties(packaging/deps packaging/commands packaging/jobs packaging/configure packaging/plain_cmake
+        PROPERTIES LABELS packaging TIMEOUT 300)
 
     # Runs every command and example of the documentation, and follows every link.
     add_test(NAME build/pages COMMAND ${small_stacks} "${SYSTEM_PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/build/pages.py"
@@ -296,10 +310,29 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     set_tests_properties(build/metadata PROPERTIES LABELS build TIMEOUT 120)
 endif()
 
+if(builds_programs_first AND FLOTILLA_TESTS_TOGETHER)
+    add_custom_target(programs) # Ninja lets a compiler wait for such a target, but not for a program
+    add_dependencies(programs flotilla flotilla-cli)
+    get_property(test_targets DIRECTORY PROPERTY BUILDSYSTEM_TARGETS)
+    list(REMOVE_ITEM test_targets programs)
+    foreach(target IN LISTS test_targets)
+        add_dependencies(${target} programs)
+    endforeach()
+endif()
+
 # A script that lacks a program says so, and exits with 77. A Qt Test exits with the number of its failures.
 get_property(script_tests DIRECTORY PROPERTY TESTS)
 list(FILTER script_tests EXCLUDE REGEX "/tst_")
 set_tests_properties(${script_tests} PROPERTIES SKIP_RETURN_CODE 77)
+
+# For ctest alone, as build/ctest.sh does it: tests leave the user's home alone, and find what deps.sh has unpacked.
+if(UNIX AND NOT FLOTILLA_ALL_TESTS)
+    set(home "${CMAKE_CURRENT_BINARY_DIR}/home")
+    file(MAKE_DIRECTORY "${home}")
+    get_property(all_tests DIRECTORY PROPERTY TESTS)
+    set_property(TEST ${all_tests} APPEND PROPERTY ENVIRONMENT_MODIFICATION
+        "HOME=set:${home}" "PATH=path_list_append:${CMAKE_SOURCE_DIR}/build/unpacked/usr/bin")
+endif()
 
 # All tests see the same fonts, whatever else the machine has.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" OR (WIN32 AND NOT CMAKE_CROSSCOMPILING))

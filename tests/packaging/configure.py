@@ -13,6 +13,7 @@ from pathlib import Path
 from stand_ins import ROOT
 
 CMAKE, NINJA, COMPILER, QT = sys.argv[1:]
+NINJA = shutil.which(NINJA) or ""
 
 # CMake accepts it, but the compiler finds no headers.
 UNFIT_QT = '''foreach(module Network Sql Svg Widgets)
@@ -88,4 +89,7 @@ class Configure(unittest.TestCase):
 
 
 if __name__ == "__main__":
+    if not NINJA:
+        print("Ninja is not installed.")
+        sys.exit(77)
     unittest.main(argv=sys.argv[:1])

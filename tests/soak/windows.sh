@@ -20,7 +20,7 @@ build=$folder/flotilla
 
 build_flotilla() { # target ..
     cmake -S "$root" -B "$build" -G Ninja --toolchain "$tools/toolchain.cmake" -DCMAKE_BUILD_TYPE=Release \
-        -DCMAKE_UNITY_BUILD=ON "-DCMAKE_CXX_FLAGS_RELEASE=-O2 -DNDEBUG" \
+        -DCMAKE_UNITY_BUILD=ON -DFLOTILLA_ALL_TESTS=ON "-DCMAKE_CXX_FLAGS_RELEASE=-O2 -DNDEBUG" \
         -DWINDEPLOYQT_EXECUTABLE="$tools/deploy.sh"
     cmake --build "$build" --target "$@"
 }
