@@ -14,11 +14,17 @@ struct EtcdMark : BackendCheckpoint {
     QString name;
 };
 
-/// The window suggests commands such as x=1, which mean a put.
+/// The window suggests commands such as x=1, which mean a put. etcd stores no plain text, and its
+/// keys are often paths, so only an address is no key here.
 Action forKeyValueStore(const Action &action)
 {
     const auto *submit = std::get_if<act::Submit>(&action);
-    return submit ? act::Submit{submit->client, typedCommand(submit->text), submit->at} : action;
+    if (!submit)
+        return action;
+    const auto call = assignmentIn(submit->text);
+    const bool isKey = call && call->key.find("://") == std::string::npos;
+    return act::Submit{submit->client, isKey ? callText(*call) : typedCall(submit->text),
+                       submit->at};
 }
 
 Result<EtcdOptions> optionsOf(const RunSource &source)

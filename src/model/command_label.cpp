@@ -45,6 +45,44 @@ std::optional<std::vector<std::string>> typedWords(std::string_view text)
     return words;
 }
 
+/// True for the characters of a plain key. Beyond ASCII, it leaves out the blocks of signs.
+bool isPlainCharacter(char32_t c)
+{
+    constexpr std::array<std::pair<char32_t, char32_t>, 13> kRanges{{{'-', '.'},
+                                                                     {'0', '9'},
+                                                                     {'A', 'Z'},
+                                                                     {'_', '_'},
+                                                                     {'a', 'z'},
+                                                                     {0xC0, 0xD6},
+                                                                     {0xD8, 0xF6},
+                                                                     {0xF8, 0x1FFF},
+                                                                     {0x3040, 0xD7FF},
+                                                                     {0xF900, 0xFDFF},
+                                                                     {0xFF21, 0xFF3A},
+                                                                     {0xFF41, 0xFF5A},
+                                                                     {0x20000, 0x3FFFF}}};
+    return std::ranges::any_of(kRanges,
+                               [c](auto range) { return c >= range.first && c <= range.second; });
+}
+
+bool isPlainKey(std::string_view key)
+{
+    if (key.starts_with('-')) // an option, such as --port=7001
+        return false;
+    while (!key.empty()) {
+        const std::size_t length = utf8Length(key);
+        if (length == 0)
+            return false;
+        char32_t c = static_cast<unsigned char>(key[0]) & (length == 1 ? 0x7FU : 0x7FU >> length);
+        for (const char byte : key.substr(1, length - 1))
+            c = c << 6U | (static_cast<unsigned char>(byte) & 0x3FU);
+        if (!isPlainCharacter(c))
+            return false;
+        key.remove_prefix(length);
+    }
+    return true;
+}
+
 std::string labelOf(const Call &call)
 {
     if (call.kind == Call::Kind::Put)
@@ -93,19 +131,26 @@ std::string shownCommand(std::string_view command, std::size_t characters)
                                                : '"' + beginningOf(command, characters) + '"';
 }
 
-std::string typedCommand(std::string_view text)
+std::optional<Call> assignmentIn(std::string_view text)
 {
     const std::size_t sign = text.find('=');
-    if (sign == std::string_view::npos || callIn(text))
-        return typedCall(text);
+    if (sign == std::string_view::npos)
+        return std::nullopt;
     const bool appends = sign > 0 && text[sign - 1] == '+';
     const std::string_view key = withoutOuterSpaces(text.substr(0, appends ? sign - 1 : sign));
     if (key.empty() || key.find(' ') != std::string_view::npos)
-        return typedCall(text);
-    return callText({appends ? Call::Kind::Append : Call::Kind::Put,
-                     std::string(key),
-                     std::string(withoutOuterSpaces(text.substr(sign + 1))),
-                     {}});
+        return std::nullopt;
+    return Call{appends ? Call::Kind::Append : Call::Kind::Put,
+                std::string(key),
+                std::string(withoutOuterSpaces(text.substr(sign + 1))),
+                {}};
+}
+
+std::string typedCommand(std::string_view text)
+{
+    const auto call = assignmentIn(text);
+    const bool compares = call && text.substr(text.find('=')).starts_with("==");
+    return call && !compares && isPlainKey(call->key) ? callText(*call) : typedCall(text);
 }
 
 std::string typedCall(std::string_view text)

@@ -17,8 +17,12 @@ namespace flotilla {
 [[nodiscard]] std::string shownCommand(std::string_view command, std::size_t characters);
 
 /// Returns the command that typed text stands for: `put x 1` for `x=1`, `append x a` for `x+=a`.
-/// Other text is as of typedCall().
+/// The key has to be plain: letters and digits of any script, `_`, `-` and `.`. So an address or a
+/// formula stays text. Other text is as of typedCall().
 [[nodiscard]] std::string typedCommand(std::string_view text);
+
+/// Returns the put or append that `KEY=VALUE` or `KEY+=VALUE` says, with any key that has no space.
+[[nodiscard]] std::optional<Call> assignmentIn(std::string_view text);
 
 /// Returns a call with the quotes and spaces that the key-value store needs: `put p "/var/lib"` for
 /// `put p /var/lib`. Other text is unchanged.

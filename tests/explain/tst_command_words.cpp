@@ -16,9 +16,23 @@ private Q_SLOTS:
         QCOMPARE(shownCommand("get x", 20), std::string("get x"));
         QCOMPARE(shownCommand("x=2", 20), std::string("\"x=2\""));
         QCOMPARE(shownCommand("hello world", 5), std::string("\"hello…\""));
-        QVERIFY(!shownCommand(typedCommand("\"x=2\""), 20).starts_with('"'));
+        QVERIFY(!shownCommand(callText({Call::Kind::Put, "\"x", "2", {}}), 20).starts_with('"'));
         QCOMPARE(commandWords(makeCommand("put x 2")), std::string("x=2"));
         QCOMPARE(commandWords(makeCommand("x=2")), std::string("\"x=2\""));
+    }
+
+    void onlyAPlainKeyMakesAPut()
+    {
+        QCOMPARE(typedCommand("x=1"), std::string("put x 1"));
+        QCOMPARE(typedCommand("db.max-size_2 += a=b"), std::string("append db.max-size_2 \"a=b\""));
+        QCOMPARE(typedCommand("名字=张三"), std::string("put \"名字\" \"张三\""));
+        QCOMPARE(typedCommand("größe=3"), std::string("put \"größe\" 3"));
+        for (const std::string text :
+             {"https://example.org/?q=1", "example.org/page=2", R"({"a":"b=c"})", "2+2=4", "a==b",
+              "aGVsbG8hIQ==", "--port=7001", "你好，x=1", "🙂=happy", "\"x=2\"", "<a href=x>"}) {
+            QCOMPARE(typedCommand(text), text);
+            QCOMPARE(spellingAdvice(text), std::string());
+        }
     }
 
     void theAdviceIsACallThatWorks_data()
