@@ -20643,6 +20643,22 @@ Here is a short run of three servers that always decide as you did.</source>
 <context>
     <name>main</name>
     <message>
+        <source>the run in %1 continues with its own servers, despite --nodes</source>
+        <translation>%1 中的运行沿用它原有的服务器，--nodes 不起作用</translation>
+    </message>
+    <message>
+        <source>--nodes is for a new cluster; leave it out with a file and with --continue</source>
+        <translation>--nodes 用于新集群；打开文件或使用 --continue 时请去掉它</translation>
+    </message>
+    <message>
+        <source>--nodes must be a number from 1 to 15, not &quot;%1&quot;</source>
+        <translation>--nodes 必须是 1 到 15 之间的数字，而不是“%1”</translation>
+    </message>
+    <message>
+        <source>Start a new cluster of so many servers, 1 to 15.</source>
+        <translation>启动一个有这么多台服务器的新集群，1 到 15 台。</translation>
+    </message>
+    <message>
         <source>Shows the Raft consensus algorithm on real threads, sockets and files.</source>
         <translation>在真实的线程、套接字和文件上展示 Raft 共识算法。</translation>
     </message>

@@ -64,6 +64,30 @@ QString pathOrLink(const QString &argument)
                                                                 : argument;
 }
 
+/// Returns the value of --nodes, or ends the program if it does not fit the other arguments.
+std::size_t serverCountIn(const QString &value, const MainWindow::Begin &begin)
+{
+    const std::size_t count = value.toUInt();
+    if (count < 1 || count > kMaxServers)
+        endOnBadUsage(
+            QCoreApplication::translate("main", "--nodes must be a number from 1 to 15, not \"%1\"")
+                .arg(value));
+    if (!begin.file.isEmpty() || begin.continues)
+        endOnBadUsage(QCoreApplication::translate(
+            "main", "--nodes is for a new cluster; leave it out with a file and with --continue"));
+    // So the command that has begun a run also continues it.
+    const auto stored =
+        begin.dataFolder.isEmpty() ? std::nullopt : RunDirectory(begin.dataFolder).storedSetup();
+    if (stored && stored->setup.servers.size() != count)
+        say(stderr,
+            "flotilla: "
+                + QCoreApplication::translate(
+                      "main", "the run in %1 continues with its own servers, despite --nodes")
+                      .arg(begin.dataFolder)
+                      .toStdString());
+    return count;
+}
+
 Arguments readArguments(const QApplication &app)
 {
     QCommandLineParser parser;
@@ -76,6 +100,10 @@ Arguments readArguments(const QApplication &app)
         QCoreApplication::translate(
             "main", "Store the run in this folder, or continue the run that is stored there."),
         QStringLiteral("DIR"));
+    const QCommandLineOption nodes(
+        QStringLiteral("nodes"),
+        QCoreApplication::translate("main", "Start a new cluster of so many servers, 1 to 15."),
+        QStringLiteral("N"));
     const QCommandLineOption resume(
         QStringLiteral("resume"),
         QCoreApplication::translate("main",
@@ -98,8 +126,8 @@ Arguments readArguments(const QApplication &app)
     QCommandLineOption measureEtcd(QStringLiteral("measure-etcd"));
     for (QCommandLineOption *option : {&page, &font, &keys, &firstFrame, &measure, &measureEtcd})
         option->setFlags(QCommandLineOption::HiddenFromHelp);
-    parser.addOptions(
-        {data, resume, simulated, continues, page, font, keys, firstFrame, measure, measureEtcd});
+    parser.addOptions({nodes, data, resume, simulated, continues, page, font, keys, firstFrame,
+                       measure, measureEtcd});
     parser.addPositionalArgument(
         QStringLiteral("FILE"),
         QCoreApplication::translate("main", "A scenario, a run's folder, a trace or a link to open."),
@@ -126,6 +154,8 @@ Arguments readArguments(const QApplication &app)
     arguments.begin.resume = parser.isSet(resume);
     arguments.begin.simulated = arguments.begin.simulated || parser.isSet(simulated);
     arguments.begin.continues = parser.isSet(continues);
+    if (parser.isSet(nodes))
+        arguments.begin.servers = serverCountIn(parser.value(nodes), arguments.begin);
     arguments.begin.page = parser.value(page);
     arguments.fonts = parser.values(font);
     arguments.quitAfterFirstFrame = parser.isSet(firstFrame);

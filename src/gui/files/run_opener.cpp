@@ -136,7 +136,7 @@ void RunOpener::openFirst()
         return;
     if (m_begin.continues && last)
         return openPast(*last);
-    LoadedRun plain = loadSetup(plainSetup(5, kUsualSeed));
+    LoadedRun plain = loadSetup(plainSetup(m_begin.servers, kUsualSeed));
     if (!lesson.isEmpty())
         plain.notice = {MessageBar::Tone::Offer,
                         tr("Your lesson is kept at page %1.").arg(lessonPage(lesson)),

@@ -38,6 +38,7 @@ public:
         bool simulated = !kHasRealServers; ///< all runs of this window, as in ClusterOptions
         bool continues = false; ///< without a file: open the last run or lesson where it was left
         QString page = {};      ///< address of the web page that links lead to
+        std::size_t servers = 5; ///< of the plain cluster
     };
     RunOpener(SessionLink *session, RunBook book, Begin begin, QObject *parent);
 
