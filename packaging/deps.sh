@@ -168,7 +168,7 @@ fetch_build_tools() {
     local -a packages=("cmake>=$cmake_least" ninja)
     if lacks qt || lacks compiler || lacks opengl; then
         size="about 350 MB, 2 GB on disk"
-        packages+=("qt6-main>=$qt_least" libzip font-ttf-dejavu)
+        packages+=("qt6-main>=$qt_least" libzip libedit font-ttf-dejavu)
         # That Qt needs a newer standard library than most systems have.
         [ "$(uname -s)" = Darwin ] || packages+=(cxx-compiler binutils libgl-devel)
     fi

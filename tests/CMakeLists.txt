@@ -254,6 +254,8 @@ if(UNIX AND TARGET flotilla) # --version is answered where there is no screen
         PASS_REGULAR_EXPRESSION "Flotilla ${PROJECT_VERSION}\n$")
     add_test(NAME app/help_all COMMAND flotilla --help-all)
     set_tests_properties(app/help_all PROPERTIES LABELS app TIMEOUT 60 PASS_REGULAR_EXPRESSION "--platform")
+    add_test(NAME app/nodes COMMAND flotilla -platform offscreen --nodes 16)
+    set_tests_properties(app/nodes PROPERTIES LABELS app TIMEOUT 60 PASS_REGULAR_EXPRESSION "--nodes must be a number")
     add_test(NAME app/options_in_link COMMAND flotilla -- flotilla://open/ -platform nothing)
     set_tests_properties(app/options_in_link PROPERTIES LABELS app TIMEOUT 60
         PASS_REGULAR_EXPRESSION "^flotilla: unexpected argument \"-platform\"")
@@ -285,6 +287,9 @@ if(SYSTEM_PYTHON AND TARGET flotilla-cli)
     add_test(NAME cli/first_task COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/cli/first_task.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(cli/first_task PROPERTIES LABELS cli TIMEOUT 300)
+    add_test(NAME cli/habits COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
+        "${CMAKE_CURRENT_SOURCE_DIR}/cli/habits.py" "$<TARGET_FILE:flotilla-cli>")
+    set_tests_properties(cli/habits PROPERTIES LABELS cli TIMEOUT 300)
     flotilla_test_program(remote_window gui session/remote_window.cpp)
     add_test(NAME session/one_history COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/session/one_history.py" "$<TARGET_FILE:remote_window>"

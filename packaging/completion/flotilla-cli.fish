@@ -44,6 +44,7 @@ for option in data trace
 end
 complete -c flotilla-cli -n $serve -l resume
 complete -c flotilla-cli -n $serve -l story
+complete -c flotilla-cli -n $serve -l json
 
 set -l render '__fish_seen_subcommand_from render'
 for option in at from to size scale pace fps seed

@@ -22,7 +22,9 @@ wayland qt qt6-wayland
 extra ccache ccache
 extra fonts fonts-dejavu-core
 extra zip.h libzip-dev
+extra histedit.h libedit-dev
 pack zip.h libzip-dev
+pack histedit.h libedit-dev
 pack dpkg-shlibdeps dpkg-dev
 pack file file
 tests python3 python3
@@ -81,7 +83,9 @@ extra ccache ccache
 extra fonts dejavu-sans-fonts
 extra fonts dejavu-sans-mono-fonts
 extra zip.h libzip-devel
+extra histedit.h libedit-devel
 pack zip.h libzip-devel
+pack histedit.h libedit-devel
 tests python3 python3
 tests go golang
 tests ps procps-ng
@@ -116,7 +120,9 @@ wayland qt qt6-wayland
 extra ccache ccache
 extra fonts ttf-dejavu
 extra zip.h libzip
+extra histedit.h libedit
 pack zip.h libzip
+pack histedit.h libedit
 tests qt qt6-declarative
 tests python3 python
 tests go go

@@ -1,5 +1,8 @@
-#include "app/cli_verbs.h"
+#include "app/cli_client_advice.h"
+#include "app/cli_input.h"
+#include "app/cli_tables.h"
 #include "app/cli_verb.h"
+#include "app/cli_verbs.h"
 #include "app/terminal.h"
 #include "core/key_value.h"
 #include "explain/message_words.h"
@@ -10,8 +13,7 @@
 
 #include <QEventLoop>
 #include <QTextStream>
-
-#include <iostream>
+#include <QThread>
 
 namespace flotilla {
 
@@ -23,8 +25,9 @@ QString help()
         "Examples, while flotilla-cli serve takes clients at 127.0.0.1:7001:\n"
         "  flotilla-cli client 127.0.0.1:7001 hello\n"
         "  flotilla-cli client 127.0.0.1:7001 \"put x 1\"\n"
-        "  flotilla-cli client 127.0.0.1:7001 \"get x\"\n\n"
-        "Usage: flotilla-cli client HOST:PORT [\"TEXT\"|-]\n\n"
+        "  flotilla-cli client 127.0.0.1:7001 \"get x\"\n"
+        "  flotilla-cli client 127.0.0.1:7001 < messages.txt\n\n"
+        "Usage: flotilla-cli client [HOST:]PORT [\"TEXT\"|-]\n\n"
         "Sends commands to a cluster that flotilla-cli serve runs on this machine, and prints the\n"
         "results. The command is TEXT, or each line of standard input. Use the port of any "
         "server:\n"
@@ -37,22 +40,12 @@ QString help()
         "replies.\n");
 }
 
+constexpr const char *kMajorityAdvice = "In serve, type status, and then restart all or heal.";
+
 int refuse(const QString &text)
 {
     complain(text.toStdString() + " (see flotilla-cli client --help)");
     return 2;
-}
-
-/// Returns a whole value as a JSON string that does nothing to a terminal.
-std::string wholeValue(std::string_view value)
-{
-    std::string text;
-    for (const char c : value) {
-        if (c == '"' || c == '\\')
-            text += '\\';
-        text += c;
-    }
-    return '"' + plainText(text) + '"';
 }
 
 /// Its commands one by one, and what became of them.
@@ -69,6 +62,10 @@ public:
         QObject::connect(&m_client, &OutsideClient::clusterLost, &m_loop, [this](int seconds) {
             complain("the cluster at " + m_where.toStdString() + " is gone; waiting up to "
                      + std::to_string(seconds) + " s for it to start again");
+        });
+        QObject::connect(&m_client, &OutsideClient::majorityLost, &m_loop, [this] {
+            complain("no majority of the servers is up and connected, so "
+                     + commandWords(m_open.value_or("")) + " waits. " + kMajorityAdvice);
         });
         QObject::connect(&m_client, &OutsideClient::answered, &m_loop,
                          [this](const NoteReturned &answer) {
@@ -121,7 +118,10 @@ public:
         if (m_open)
             err << "Whether " << QString::fromStdString(commandWords(*m_open))
                 << " was applied is unknown. ";
-        err << "Check that flotilla-cli serve is running with this port.";
+        if (m_client.lacksMajority())
+            err << "No majority of the servers was up and connected. " << kMajorityAdvice;
+        else
+            err << "Check that flotilla-cli serve is running with this port.";
         if (!m_hasJoined)
             err << " The ports on the window's stage are for servers only. To open ports for "
                    "clients, search for \"Accept external clients\" in Help > Ask or find.";
@@ -149,11 +149,17 @@ private:
             out << ", redirected by "
                 << QString::fromStdString(m_client.nameOf(*status.redirectedFrom));
         out << (std::exchange(m_isNewSession, false) ? ", in a new session)\n" : ")\n");
+        out.flush();
+        if (answer.outcome != Outcome::Ok)
+            return;
+        if (const std::string advice = m_advice.adviceFor(answer.command->text); !advice.empty())
+            complain(commandWords(answer.command->text) + " was stored as text. " + advice);
     }
 
     QString m_where;
     QEventLoop m_loop;
     OutsideClient m_client;
+    ClientAdvice m_advice;
     std::optional<std::string> m_open; ///< sent, and not answered yet
     std::optional<QString> m_failure;
     bool m_hasJoined = false;
@@ -162,21 +168,51 @@ private:
     bool m_isNewSession = false; ///< and that has not been said yet
 };
 
+void sendInputLines(ClientSession &session)
+{
+    std::string line;
+    const auto sendLine = [&] {
+        if (readsUneditedLines() && !faultOfUnedited(line).empty())
+            complain(
+                "warning: the line has a cursor key or was cut by the terminal, and is sent so");
+        if (!line.empty())
+            session.send(std::exchange(line, {}));
+    };
+    while (!session.isOver()) {
+        const std::optional<std::string> bytes = readInput();
+        if (bytes && bytes->empty())
+            return sendLine();
+        if (!bytes)
+            QThread::msleep(50);
+        for (const char c : bytes.value_or(""))
+            if (c == '\n')
+                sendLine();
+            else
+                line += c;
+    }
+}
+
 } // namespace
 
-int runClient(const QStringList &arguments)
+int runClient(const QStringList &given)
 {
-    if (asksForHelp(arguments)) {
+    if (asksForHelp(given)) {
         QTextStream(stdout) << help();
         return 0;
     }
+    QStringList arguments = given;
+    if (arguments.value(0) == u"--port" || arguments.value(0) == u"-p") // as serve has it
+        arguments.removeFirst();
+    else if (arguments.value(0).startsWith(u"--port="))
+        arguments[0] = arguments[0].section(u'=', 1);
     if (arguments.isEmpty())
         return refuse(QStringLiteral(
             "no cluster given; add the address of one of its servers, for example 127.0.0.1:7001"));
     if (arguments.size() > 2)
         return refuse(QStringLiteral("unexpected argument \"%1\"; put the command in quotes")
                           .arg(arguments[2]));
-    const QString where = arguments[0];
+    const bool isPort = arguments[0].toUInt() > 0;
+    const QString where = isPort ? QStringLiteral("127.0.0.1:") + arguments[0] : arguments[0];
     const auto port = portOnThisMachine(where);
     if (!port)
         return refuse(QString::fromStdString(port.error().message));
@@ -189,9 +225,7 @@ int runClient(const QStringList &arguments)
         session.send(text.toStdString());
         return session.end();
     }
-    for (std::string line; !session.isOver() && std::getline(std::cin, line);)
-        if (!line.empty())
-            session.send(line);
+    sendInputLines(session);
     return session.end();
 }
 

@@ -80,4 +80,13 @@ void BackgroundPrinter::print(const std::string &line)
     m_queue->changed.notify_all();
 }
 
+void BackgroundPrinter::draw(std::string_view bytes)
+{
+    const std::lock_guard lock(m_queue->mutex);
+    if (m_queue->lines.empty())
+        m_queue->lines.emplace_back();
+    m_queue->lines.back() += bytes;
+    m_queue->changed.notify_all();
+}
+
 } // namespace flotilla

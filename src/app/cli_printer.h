@@ -3,6 +3,7 @@
 #include <cstdio>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <thread>
 
 namespace flotilla {
@@ -19,6 +20,8 @@ public:
 
     /// Prints one line, as say() does.
     void print(const std::string &line);
+    /// Writes bytes as they are, behind the lines so far.
+    void draw(std::string_view bytes);
 
 private:
     struct Queue;

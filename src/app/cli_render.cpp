@@ -7,6 +7,7 @@
 #include "picture/diagram/mermaid.h"
 #include "picture/film.h"
 #include "picture/picture_export.h"
+#include "servers/data_folder/run_directory.h"
 #include "session/backend/run_source.h"
 #include "session/backend/trace_file.h"
 #include "session/player/runner.h"
@@ -73,7 +74,8 @@ CliVerb renderVerb(const RenderChoices &choices)
             "Exit code: 0 success, 1 an expectation of the scenario failed, 2 wrong usage or an "
             "error in the file,\n"
             "3 a safety property was violated, 4 the output cannot be written."));
-    render.takesFile(QStringLiteral("A scenario (.flotilla) or a trace (.ndjson)."));
+    render.takesFile(QStringLiteral(
+        "A scenario (.flotilla), a trace (.ndjson), or the folder of a stored run."));
     return render;
 }
 
@@ -199,6 +201,9 @@ Result<RenderOptions> readOptions(const CliVerb &render, const RenderChoices &ch
     if (render.files().size() != 1)
         return usage(QStringLiteral("give one file: a scenario or a trace"));
     options.file = render.files().constFirst();
+    if (const QString record = RunDirectory(options.file).journalFile();
+        QFileInfo(options.file).isDir() && QFileInfo::exists(record))
+        options.file = record;
     options.out = render.value(choices.out);
     if (options.out.isEmpty())
         return usage(QStringLiteral("no output given; add --out FILE"));

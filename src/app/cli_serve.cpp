@@ -1,30 +1,20 @@
 #include "app/cli_verbs.h"
 
-#include "app/cli_printer.h"
 #include "app/cli_run.h"
-#include "app/cli_serve_words.h"
-#include "app/cli_story.h"
+#include "app/cli_serve_dialogue.h"
 #include "app/cli_verb.h"
 #include "app/terminal.h"
-#include "model/story/run_story.h"
 #include "servers/cluster/folder_history.h"
 #include "servers/data_folder/run_directory.h"
 #include "session/drive.h"
 
 #include <QCoreApplication>
-#include <QSocketNotifier>
+#include <QScopeGuard>
 #include <QTimer>
 
 #include <algorithm>
 #include <atomic>
 #include <csignal>
-
-#ifdef Q_OS_UNIX
-#include <unistd.h>
-#else
-#include <io.h>
-#include <thread>
-#endif
 
 namespace flotilla {
 
@@ -32,9 +22,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// How often it looks whether it was interrupted, and for new steps of the story.
-constexpr auto kInterruptPoll = 20ms;
-constexpr double kMostSpeed = 1000;
+/// How often it looks for an interruption, the end of a wait, and new steps of the story.
+constexpr auto kServePoll = 10ms;
 
 struct ServeChoices {
     QCommandLineOption nodes = cliOption(
@@ -59,10 +48,13 @@ struct ServeChoices {
         cliOption("trace", "Write a trace to this file, one JSON object per line.", "OUT.ndjson");
     QCommandLineOption story = cliOption(
         "story", "Tell the story on standard error. At a terminal, it is told without this option.");
+    QCommandLineOption json =
+        cliOption("json", "Answer in JSON at a terminal too, without a prompt, and continue after "
+                          "the end of the input.");
 
     [[nodiscard]] QList<QCommandLineOption> all() const
     {
-        return {nodes, port, speed, data, resume, seed, trace, story};
+        return {nodes, port, speed, data, resume, seed, trace, story, json};
     }
 };
 
@@ -108,10 +100,10 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
     if (!ok)
         return serve.mustBe(choices.port, "a number from 1 to 65535");
     wanted.speed = serve.value(choices.speed).toDouble(&ok);
-    if (!ok || !(wanted.speed > 0 && wanted.speed <= kMostSpeed))
+    if (!ok || !(wanted.speed > 0 && wanted.speed <= kMostServeSpeed))
         return serve.mustBe(
             choices.speed,
-            QStringLiteral("a number greater than 0 and at most %1").arg(kMostSpeed));
+            QStringLiteral("a number greater than 0 and at most %1").arg(kMostServeSpeed));
     const auto seed = serve.seedIn(choices.seed);
     if (!seed)
         return seed.error();
@@ -134,7 +126,7 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
     wanted.cluster.guessesServers = wanted.cluster.resume && !directory.memberList()
                                     && (!wanted.stored || wanted.stored->isGuess);
     wanted.cluster.oracle = false;
-    wanted.isForPerson = isAtTerminal();
+    wanted.isForPerson = isAtTerminal() && !serve.isSet(choices.json);
     wanted.tellsStory = wanted.isForPerson || serve.isSet(choices.story);
     wanted.traceFile = *trace;
     if (wanted.traceFile == u"-")
@@ -143,125 +135,7 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
     return wanted;
 }
 
-using TakeLine = std::function<void(const QByteArray &)>;
-
-/// Splits a stream of bytes into lines. An empty one, without a line end, follows the last.
-class LineSplitter {
-public:
-    explicit LineSplitter(TakeLine take) : m_take(std::move(take)) {}
-
-    /// Adds what was read; no bytes mean the end of the stream.
-    void add(std::string_view bytes)
-    {
-        for (const char c : bytes) {
-            if (m_line.size() <= kMaxDriveLine)
-                m_line += c;
-            if (c == '\n')
-                m_take(std::exchange(m_line, {}));
-        }
-        if (bytes.empty() && !m_line.isEmpty()) // the last line may lack its end
-            m_take(std::exchange(m_line, {}));
-        if (bytes.empty())
-            m_take({});
-    }
-
-private:
-    TakeLine m_take;
-    QByteArray m_line;
-};
-
-/// Calls with each line of standard input as it comes; an event loop has to run.
-class InputLines {
-public:
-#ifdef Q_OS_UNIX
-    explicit InputLines(TakeLine take)
-        : m_splitter(std::move(take)), m_notifier(STDIN_FILENO, QSocketNotifier::Read)
-    {
-        QObject::connect(&m_notifier, &QSocketNotifier::activated, [this] {
-            std::array<char, 4096> bytes{};
-            const auto count = ::read(STDIN_FILENO, bytes.data(), bytes.size());
-            m_notifier.setEnabled(count > 0);
-            m_splitter.add({bytes.data(), static_cast<std::size_t>(std::max<long>(count, 0))});
-        });
-    }
-
-private:
-    LineSplitter m_splitter;
-    QSocketNotifier m_notifier;
-#else
-    /// A console is no socket, so a thread reads it. It does not use std::cin: the C library locks a stream while it
-    /// waits for input, and Microsoft's waits for that lock when the program ends.
-    explicit InputLines(TakeLine take) : m_take(std::make_shared<TakeLine>(std::move(take)))
-    {
-        const std::weak_ptr<TakeLine> wanted = m_take;
-        LineSplitter splitter([wanted](const QByteArray &line) {
-            QMetaObject::invokeMethod(QCoreApplication::instance(), [wanted, line] {
-                if (const auto known = wanted.lock())
-                    (*known)(line);
-            });
-        });
-        std::thread([splitter]() mutable {
-            std::array<char, 4096> bytes{};
-            for (int count = 1; count > 0;) {
-                count = _read(_fileno(stdin), bytes.data(), static_cast<unsigned>(bytes.size()));
-                splitter.add({bytes.data(), static_cast<std::size_t>(std::max(count, 0))});
-            }
-        }).detach();
-    }
-
-private:
-    std::shared_ptr<TakeLine> m_take;
-#endif
-};
-
 std::atomic<bool> interrupted = false;
-
-/// What `serve` prints: sentences for a person, or JSON for a program.
-class ServeOutput {
-public:
-    explicit ServeOutput(const WantedService &wanted)
-    {
-        if (wanted.tellsStory)
-            m_errors.emplace(stderr);
-        if (wanted.isForPerson)
-            m_terminal.emplace(stdout);
-    }
-
-    /// Prints on standard output, at once.
-    void tell(const PrintedLines &lines)
-    {
-        for (const std::string &line : lines)
-            if (m_terminal)
-                m_terminal->print(line);
-            else
-                std::puts(line.c_str());
-        std::fflush(stdout);
-    }
-    /// isEvident: a person sees the result anyway.
-    void answer(const std::string &json, bool isEvident)
-    {
-        const PrintedLines lines = m_terminal ? answerForPerson(json) : PrintedLines{json};
-        tell(lines.empty() && !isEvident ? PrintedLines{"ok"} : lines);
-    }
-    void tellProblem(std::string_view why)
-    {
-        if (m_errors)
-            m_errors->print("flotilla-cli: " + std::string(why));
-        else
-            complain(why);
-    }
-    void tellStory(Backend &backend, bool isLast)
-    {
-        if (auto &printer = m_terminal ? m_terminal : m_errors)
-            for (const std::string &line : m_story.newLines(backend, isLast))
-                printer->print(line);
-    }
-
-private:
-    std::optional<BackgroundPrinter> m_errors;   ///< only with a story
-    std::optional<BackgroundPrinter> m_terminal; ///< only for a person
-    LiveStory m_story;
-};
 
 QString clusterLine(const WantedService &wanted)
 {
@@ -284,7 +158,7 @@ QString clusterLine(const WantedService &wanted)
 /// Plays the cluster at the wall clock's pace, with the lines of standard input, until it ends.
 Result<int> runService(const WantedService &wanted)
 {
-    ServeOutput output(wanted);
+    ServeStreams output(wanted.isForPerson, wanted.tellsStory);
     CliSession cli([&output](std::string_view why) { output.tellProblem(why); });
     Session &session = cli.session();
     if (const auto added =
@@ -300,9 +174,10 @@ Result<int> runService(const WantedService &wanted)
         source.journalFolder = wanted.cluster.dataFolder;
         return source;
     });
-    auto begun = drive.begin(clusterLine(wanted), [&](const QString &line) {
-        return takeServeWord(line, session, drive);
-    });
+    ServeDialogue dialogue(session, drive, output, [] { return interrupted.load(); });
+    session.addSink(&dialogue);
+    const auto closing = qScopeGuard([&] { session.close(); }); // before its sink is gone
+    auto begun = drive.begin(clusterLine(wanted));
     if (begun)
         begun = session.backend()->handle(request::TakeClients{true, wanted.port});
     if (!begun)
@@ -329,34 +204,40 @@ Result<int> runService(const WantedService &wanted)
         failure = Error{why.toStdString(), Fault::Environment};
         end();
     });
-    QObject::connect(&poll, &QTimer::timeout, [&] {
-        if (interrupted)
-            session.post(end);
-        else if (wanted.tellsStory)
-            session.post([&] { output.tellStory(backend, false); });
-    });
-    const auto answer = [&](const QByteArray &line) {
-        if (line.isEmpty() && wanted.isForPerson) // a program's cluster runs on without input
-            end();
-        if (line.isEmpty() || isOver)
-            return;
-        const auto steps = [&] { return backend.timeline().story().stepCount(); };
-        const std::size_t before = steps();
-        if (const std::string text = drive.answer(line); !text.empty())
-            output.answer(text, steps() > before || drive.ended());
-        if (drive.ended())
-            end();
+    const auto whenIdle = [&](std::function<void()> work) {
+        session.post([&, work = std::move(work)] {
+            if (isOver)
+                return;
+            work();
+            if (interrupted)
+                dialogue.stopWaiting();
+            if (interrupted || drive.ended())
+                end();
+        });
     };
-    // Queued, so that all lines of one read are taken before the next read.
-    const InputLines input([&](const QByteArray &line) {
-        QMetaObject::invokeMethod(
-            &poll, [&, line] { session.post([&, line] { answer(line); }); }, Qt::QueuedConnection);
+    QObject::connect(&poll, &QTimer::timeout, [&, isDue = std::make_shared<bool>(false)] {
+        if (!std::exchange(*isDue, true))
+            whenIdle([&, isDue] {
+                *isDue = false;
+                output.tellStory(backend, false);
+                dialogue.look();
+            });
     });
-    poll.start(kInterruptPoll);
-    session.setSpeed(wanted.speed);
-    session.play();
+    dialogue.begin(wanted.speed);
+    output.input().start([&](const InputBatch &batch) {
+        const auto take = [&, batch] {
+            dialogue.take(batch);
+            if (!drive.ended())
+                output.input().readOn();
+        };
+        QMetaObject::invokeMethod(
+            &poll, [&, take] { whenIdle(take); }, Qt::QueuedConnection);
+    });
+    poll.start(kServePoll);
     QCoreApplication::exec();
     poll.stop();
+    isOver = true;
+    output.closeInput();
     if (failure)
         return *failure;
     output.tellStory(backend, true);
@@ -379,6 +260,7 @@ int runServe(const QStringList &arguments)
                        "\"crash leader\" from standard input.\n"
                        "At a terminal, it tells what happens. Elsewhere, it answers each line "
                        "with a line of JSON.\n"
+                       "Piped or pasted lines wait for their answers, and for an election.\n"
                        "It ends at \"quit\" or \"end\", or when it is interrupted (Ctrl+C).\n"
                        "Exit code: 0 success, 2 wrong usage, 3 a safety property was violated, "
                        "4 disk or network error."));

@@ -1,6 +1,7 @@
 #include "app/cli_serve_words.h"
 
-#include "formats/scenario/guessed_line.h"
+#include "model/text/plain_text.h"
+#include "model/working_leader.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -33,52 +34,8 @@ PrintedLines allLinesToTry(const Names &names)
                                "  restart " + server + "      restart it",
                                "  isolate leader  cut the links of the leader",
                                "  heal            restore all links",
+                               "  speed 1/50      slow time down; speed 1 is real time",
                                "\"flotilla-cli run --help\" lists the other scenario commands."});
-    return lines;
-}
-
-Result<ActionResult> executeAction(Session &session, Action action)
-{
-    return session.execute({0, {}, line::Do{std::move(action)}});
-}
-
-/// Returns the first client that is not another program. It is added only now, so that its name is
-/// free for those who add their own.
-Result<NodeId> ownClientOf(Session &session)
-{
-    const Engine &engine = *session.backend()->engine();
-    for (const ClientView &client : engine.clients())
-        if (!engine.isOutside(client.id))
-            return client.id;
-    std::string name = "C1";
-    for (int number = 2; engine.names().find(name); ++number)
-        name = "C" + std::to_string(number);
-    const auto added = executeAction(session, act::AddClient{name, {}, false, kUsualClient});
-    return added ? Result<NodeId>(*engine.names().find(name)) : added.error();
-}
-
-Result<PrintedLines> sendTyped(const TypedLine &typed, Session &session)
-{
-    const Names &names = session.backend()->engine()->names();
-    TypedLine named = typed; // as in: send C1 "hello"
-    const auto sender = names.find(named.takeClient(names).toStdString());
-    const bool hasSender = sender && !typed.isCall() && named.rest.startsWith(u'"');
-    const std::string command = (hasSender ? named : typed).command();
-    if (command.empty())
-        return Error{"the message is missing. Write: send hello", Fault::BadInput};
-    if (command.size() > kMaxCommandBytes)
-        return Error{"a message can have at most " + std::to_string(kMaxCommandBytes)
-                         + " bytes; shorten it",
-                     Fault::BadInput};
-    const auto client = hasSender ? Result<NodeId>(*sender) : ownClientOf(session);
-    if (!client)
-        return client.error();
-    PrintedLines lines;
-    if (const ClientView &view = session.backend()->engine()->clients()[client->clientPlace()];
-        !view.status.done())
-        lines.push_back(unansweredWords(view) + ", so this message waits.");
-    if (const auto sent = executeAction(session, act::Submit{*client, command, {}}); !sent)
-        return sent.error();
     return lines;
 }
 
@@ -97,22 +54,54 @@ PrintedLines serveGreeting(const QString &ledgerFile, bool isKept)
     return lines;
 }
 
-Drive::Said takeServeWord(const QString &line, Session &session, Drive &drive)
+Result<PrintedLines> shownLines(ServeLine::Show what, Backend &backend)
 {
-    const TypedLine typed(line);
-    Backend &backend = *session.backend();
-    if (typed.verb == u"send" || typed.isCall())
-        return sendTyped(typed, session);
-    if (typed.verb == u"status")
-        return statusTable(backend.state());
-    if (typed.verb == u"commits")
-        return commitsTable(ledgerFileOf(backend));
-    if (typed.verb == u"help" || typed.verb == u"?")
+    if (what == ServeLine::Show::Help)
         return allLinesToTry(backend.state().names);
-    if ((typed.verb != u"quit" && typed.verb != u"exit") || !typed.rest.isEmpty())
-        return std::nullopt;
-    (void)drive.finish();
-    return PrintedLines();
+    if (what == ServeLine::Show::Commits)
+        return commitsTable(ledgerFileOf(backend));
+    PrintedLines lines = statusTable(backend.state());
+    if (std::string obstacle = obstacleWords(*backend.engine()); !obstacle.empty())
+        lines.push_back(std::move(obstacle));
+    return lines;
+}
+
+std::string obstacleWords(const Engine &engine)
+{
+    const std::vector<ServerView> &servers = engine.servers();
+    if (engine.links().isManual())
+        return "Messages are delivered only by hand. Type: net auto";
+    if (canHaveLeader(servers, engine.links(), engine.options()))
+        return {};
+    std::vector<std::string> cures;
+    if (!std::ranges::all_of(servers, &ServerView::up))
+        cures.emplace_back("restart all");
+    for (const ServerView &server : servers)
+        if (server.up && server.paused)
+            cures.push_back("resume " + server.name);
+    const auto isCut = [&](const ServerView &one) {
+        return std::ranges::any_of(servers, [&](const ServerView &other) {
+            return one.id != other.id && !engine.links().isUp(one.id, other.id);
+        });
+    };
+    if (std::ranges::any_of(servers, isCut))
+        cures.emplace_back("heal");
+    return "No majority of the servers is up and connected."
+           + (cures.empty() ? "" : " Type: " + joinedWords(cures, ", then "));
+}
+
+void appendAnswer(std::string &json, const what::Return &answer, const what::Ledger &row)
+{
+    JsonWriter fields(json);
+    if (!answer.command)
+        return;
+    if (row.entry.command && row.entry.command->op == answer.command->op)
+        fields.field("index", row.index.value).field("term", row.entry.term.value);
+    const auto call = callIn(answer.command->text);
+    if (answer.outcome != Outcome::Ok)
+        fields.field("result", outcomeName(answer.outcome));
+    else if (call)
+        fields.field(call->kind == Call::Kind::Get ? "value" : "result", answer.value);
 }
 
 PrintedLines answerForPerson(const std::string &json)

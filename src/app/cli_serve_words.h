@@ -1,14 +1,18 @@
 #pragma once
 
+#include "app/cli_serve_line.h"
 #include "app/cli_tables.h"
-#include "session/drive.h"
 
 namespace flotilla {
 
 /// Returns what `serve` says first to a person.
 [[nodiscard]] PrintedLines serveGreeting(const QString &ledgerFile, bool isKept);
-/// Carries out a line that only `serve` has: send, status, commits, help or quit.
-[[nodiscard]] Drive::Said takeServeWord(const QString &line, Session &session, Drive &drive);
+/// Returns the answer to status, commits or help.
+[[nodiscard]] Result<PrintedLines> shownLines(ServeLine::Show what, Backend &backend);
+/// Returns why waiting can bring neither a leader nor a commit, with the line to type; "" if it can.
+[[nodiscard]] std::string obstacleWords(const Engine &engine);
+/// Adds the fields that say what a message has become. row: the last one of its client.
+void appendAnswer(std::string &json, const what::Return &answer, const what::Ledger &row);
 /// Returns an answer of Drive for a person; nothing if it only says that all went well.
 [[nodiscard]] PrintedLines answerForPerson(const std::string &json);
 

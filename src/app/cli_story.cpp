@@ -41,12 +41,17 @@ PrintedLines LiveStory::newLines(Backend &backend, bool isLast)
     PrintedLines lines;
     for (; m_told < story.stepCount(); ++m_told) {
         const StoryStep step = story.step(m_told);
-        if (!isLast && m_told + 1 == story.stepCount()
-            && timeline.frontier() - step.last().at < kStepLinger)
+        const bool isOpen =
+            m_told + 1 == story.stepCount() && timeline.frontier() - step.last().at < kStepLinger;
+        if (isOpen && !isLast)
             break;
         const Telling how{.isLedgerBehind = !backend.realParts().hasAllRows(),
                           .isScriptYours = true};
-        lines.push_back(stepLine(step, newsOf(step, timeline, how)));
+        const std::string line = stepLine(step, newsOf(step, timeline, how));
+        if (line != std::exchange(m_earlyLine, isOpen ? line : std::string()))
+            lines.push_back(line);
+        if (isOpen)
+            break;
     }
     return lines;
 }

@@ -2,6 +2,7 @@
 
 #include "explain/message_words.h"
 #include "model/text/plain_text.h"
+#include "model/working_leader.h"
 #include "servers/data_folder/run_directory.h"
 #include "servers/sqlite/ledger_file.h"
 
@@ -34,12 +35,16 @@ PrintedLines withTable(PrintedLines lines, const TableCells &rows)
     return lines;
 }
 
-std::string stateCell(const ServerView &server)
+std::string stateCell(const ServerView &server, const ClusterState &state)
 {
     if (!server.up)
         return "down";
+    const NodeSet unreached = state.links ? runningAmong(state.servers)
+                                                - contactsOf(server.id, state.servers, *state.links)
+                                          : NodeSet();
     return std::string(roleName(server.status.role)) + (server.paused ? ", paused" : "")
-           + (server.voter ? "" : ", no voter");
+           + (server.voter ? "" : ", no voter")
+           + (unreached.empty() ? "" : ", cut off from " + listWords(unreached, state.names));
 }
 
 std::string commandCell(const Entry &entry)
@@ -56,7 +61,7 @@ PrintedLines statusTable(const ClusterState &state)
 {
     TableCells rows{{"server", "state", "term", "last entry", "commitIndex"}};
     for (const ServerView &server : state.servers)
-        rows.push_back({server.name, stateCell(server), server.termText(),
+        rows.push_back({server.name, stateCell(server, state), server.termText(),
                         std::to_string(server.log.lastIndex().value),
                         server.up ? std::to_string(server.status.commitIndex.value) : "-"});
     PrintedLines lines = withTable({}, rows);
@@ -116,9 +121,24 @@ QString ledgerFileOf(Backend &backend)
     return report.ledgerFile;
 }
 
+std::string wholeValue(std::string_view value)
+{
+    std::string text;
+    for (const char c : value) {
+        if (c == '"' || c == '\\')
+            text += '\\';
+        text += c;
+    }
+    return '"' + plainText(text) + '"';
+}
+
 std::string unansweredWords(const ClientView &client)
 {
-    return client.name + " has no answer to " + commandPhrase(client.command) + " yet";
+    const std::size_t count = client.status.unanswered();
+    const std::string first = commandPhrase(client.command);
+    return client.name + " has no answer to "
+           + (count > 1 ? std::to_string(count) + " messages yet (the first is " + first + ')'
+                        : first + " yet");
 }
 
 } // namespace flotilla

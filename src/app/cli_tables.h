@@ -18,7 +18,9 @@ using PrintedLines = std::vector<std::string>;
 [[nodiscard]] Result<PrintedLines> commitsTable(const QString &ledgerFile);
 /// Returns the path of a run's leader_logs.db; "" if it has none.
 [[nodiscard]] QString ledgerFileOf(Backend &backend);
-/// Returns `C1 has no answer to "hello" yet`.
+/// Returns a whole value as a JSON string that does nothing to a terminal.
+[[nodiscard]] std::string wholeValue(std::string_view value);
+/// Returns `C1 has no answer to "hello" yet`, with the number of messages behind that one.
 [[nodiscard]] std::string unansweredWords(const ClientView &client);
 
 } // namespace flotilla

@@ -72,7 +72,16 @@ Result<Done> CliVerb::read(const QStringList &arguments)
         QStringList known;
         for (const QCommandLineOption &option : m_options)
             known.append(QStringLiteral("--") + option.names().constFirst());
+        // A single letter is the short form that other programs have for the option.
         const QString name = QStringLiteral("--") + unknown.constFirst();
+        if (unknown.constFirst().size() == 1) {
+            const QStringList meant = known.filter(name);
+            return wrong(
+                QStringLiteral("unknown option %1.%2")
+                    .arg(name.mid(1), meant.size() == 1
+                                          ? QStringLiteral(" Did you mean \"%1\"?").arg(meant[0])
+                                          : suggestion({}, meant.isEmpty() ? known : meant)));
+        }
         return wrong(QStringLiteral("unknown option %1.%2").arg(name, suggestion(name, known)));
     }
     if (!parsed)

@@ -40,14 +40,16 @@ struct Verb {
     int (*run)(const QStringList &arguments);
 };
 
+/// So many come first, and stand apart in the help.
+constexpr std::size_t kMainVerbs = 4;
 constexpr Verb kVerbs[] = {
-    {"run FILE", "run a scenario and check its expectations",
-     [](const QStringList &rest) { return runOrDrive(QStringLiteral("run"), rest); }},
-    {"drive", "read scenario commands from standard input, answer in JSON",
-     [](const QStringList &rest) { return runOrDrive(QStringLiteral("drive"), rest); }},
     {"serve", "run a cluster in real time, for you and for external clients", runServe},
     {"client", "send commands to a cluster that \"serve\" runs", runClient},
+    {"run FILE", "run a scenario and check its expectations",
+     [](const QStringList &rest) { return runOrDrive(QStringLiteral("run"), rest); }},
     {"render FILE", "draw a scenario or a trace, as a picture or an animation", runRender},
+    {"drive", "read scenario commands from standard input, answer in JSON",
+     [](const QStringList &rest) { return runOrDrive(QStringLiteral("drive"), rest); }},
     {"check FILE", "check a trace, or recordings of your own Raft", runCheck},
     {"explore", "search for a run that violates a safety property", runExplore},
     {"recorder", "write the file that lets your own Raft record itself", runRecorder},
@@ -71,7 +73,8 @@ void printVerbs()
               "Usage: flotilla-cli COMMAND [options]\n\n"
               "Runs clusters of real Raft servers in virtual time, without a window.\n");
     for (const Verb &verb : kVerbs)
-        std::printf("  %-11s %s\n", verb.usage, verb.about);
+        std::printf("%s  %-11s %s\n", &verb == &kVerbs[kMainVerbs] ? "\nFurther commands:\n" : "",
+                    verb.usage, verb.about);
     std::puts("\n  --help      show this help; after a command: show its options\n"
               "  --version   show the version");
 }

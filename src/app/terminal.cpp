@@ -1,8 +1,10 @@
 #include "app/terminal.h"
 
+#include "core/types.h"
 #include "model/text/plain_text.h"
 
 #include <QByteArray>
+#include <QString>
 
 #include <atomic>
 #include <cerrno>
@@ -17,6 +19,7 @@
 #else
 #include <algorithm>
 #include <sys/resource.h>
+#include <termios.h>
 #include <unistd.h>
 #endif
 
@@ -36,7 +39,7 @@ void keepSignal(int number)
 
 void showProgress(std::string_view what, std::size_t done, std::size_t all)
 {
-    if (isatty(fileno(stderr)) == 0)
+    if (!isTerminal(stderr))
         return;
     std::string line =
         std::to_string(done) + " of " + std::to_string(all) + ' ' + std::string(what);
@@ -104,10 +107,57 @@ bool isAtTerminal()
     return GetConsoleMode(GetStdHandle(STD_INPUT_HANDLE), &mode) != 0
            && GetConsoleMode(GetStdHandle(STD_OUTPUT_HANDLE), &mode) != 0;
 #else
-    const pid_t foreground = tcgetpgrp(STDIN_FILENO);
-    return isatty(STDIN_FILENO) != 0 && isatty(STDOUT_FILENO) != 0
-           && (foreground < 0 || foreground == getpgrp());
+    return isTerminal(stdin) && isTerminal(stdout) && isInForeground();
 #endif
+}
+
+bool isTerminal(std::FILE *stream)
+{
+    return isatty(fileno(stream)) != 0;
+}
+
+bool isInForeground()
+{
+#ifdef Q_OS_WIN
+    return true;
+#else
+    const pid_t foreground = tcgetpgrp(STDIN_FILENO);
+    return foreground <= 0 || foreground == getpgrp();
+#endif
+}
+
+bool readsUneditedLines()
+{
+#ifdef Q_OS_WIN // a console edits lines itself
+    return false;
+#else
+    termios modes{};
+    return tcgetattr(STDIN_FILENO, &modes) == 0 && (modes.c_lflag & ICANON) != 0;
+#endif
+}
+
+std::optional<std::string> readInput()
+{
+#ifdef Q_OS_WIN // through read(), Windows 10 gives a NUL for each letter that is not ASCII
+    const HANDLE console = GetStdHandle(STD_INPUT_HANDLE);
+    if (DWORD mode = 0; GetConsoleMode(console, &mode) != 0) {
+        // The console takes no longer line than this, and gives it whole.
+        std::wstring line(2 * kMaxCommandBytes, L'\0');
+        DWORD length = 0;
+        SetLastError(0);
+        ReadConsoleW(console, line.data(), static_cast<DWORD>(line.size()), &length, nullptr);
+        if (length == 0 && GetLastError() == ERROR_OPERATION_ABORTED) // Ctrl+C
+            return std::nullopt;
+        line.resize(line.starts_with(L'\x1a') ? 0 : length); // Ctrl+Z ends the input
+        return QString::fromStdWString(line).toStdString();
+    }
+#endif
+    std::string bytes(4096, '\0');
+    const auto count = read(0, bytes.data(), static_cast<unsigned>(bytes.size()));
+    if (count < 0 && (errno == EINTR || errno == EAGAIN || !isInForeground()))
+        return std::nullopt;
+    bytes.resize(count > 0 ? static_cast<std::size_t>(count) : 0);
+    return bytes;
 }
 
 void joinTerminal()

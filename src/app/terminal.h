@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstdio>
+#include <optional>
+#include <string>
 #include <string_view>
 
 namespace flotilla {
@@ -13,6 +15,14 @@ void complain(std::string_view why);
 void writeUnbuffered(int descriptor, std::string_view bytes);
 /// True if standard input and output are a terminal, and this is not one of its background jobs.
 [[nodiscard]] bool isAtTerminal();
+[[nodiscard]] bool isTerminal(std::FILE *stream);
+/// False while this is a background job of the terminal at standard input. A signal handler may call it.
+[[nodiscard]] bool isInForeground();
+/// True if standard input is a terminal that collects lines itself, and knows no cursor keys.
+[[nodiscard]] bool readsUneditedLines();
+/// Waits for the next bytes of standard input; those of a Windows console come as UTF-8. Returns "" at its end, and
+/// nothing if it cannot be read just now. It takes no lock of the C library, for which the program's end would wait.
+[[nodiscard]] std::optional<std::string> readInput();
 /// Shows "3 of 40 runs" on one line of standard error, if that is a terminal. The last call clears it.
 void showProgress(std::string_view what, std::size_t done, std::size_t all);
 

@@ -24,6 +24,8 @@ struct ClientStatus {
     Outcome lastOutcome = Outcome::Ok; ///< of the last command that has ended
 
     [[nodiscard]] bool done() const { return !open && waiting == 0; }
+    /// Returns the number of commands without an answer.
+    [[nodiscard]] std::size_t unanswered() const { return waiting + (open ? 1 : 0); }
     bool operator==(const ClientStatus &) const = default;
 };
 

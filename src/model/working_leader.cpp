@@ -1,5 +1,7 @@
 #include "model/working_leader.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
 namespace {
@@ -96,6 +98,18 @@ const ServerView *workingLeaderAmong(const std::vector<ServerView> &servers, con
 {
     return leaderOfMajority(servers, links, options, [options](const ServerView &server) {
         return canAct(server, options);
+    });
+}
+
+bool canHaveLeader(const std::vector<ServerView> &servers, const LinkTable &links,
+                   ServerOptions options)
+{
+    return std::ranges::any_of(servers, [&](const ServerView &server) {
+        const Configuration members = configurationOf(server, servers);
+        const auto tallies = talliesOf(members, contactsOf(server.id, servers, links),
+                                       optionsIn(options, server.id).broken);
+        return isRunning(server) && (server.leads() || members.allVoters().contains(server.id))
+               && weakestOf(tallies).missing() == 0;
     });
 }
 

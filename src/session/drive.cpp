@@ -12,39 +12,62 @@ namespace flotilla {
 
 std::string Drive::answer(const QByteArray &bytes)
 {
-    const QByteArray text = m_input.decode(bytes);
-    if (m_input.isUtf8())
-        return answerLine(text);
-    // The byte of LF stands in other characters of UTF-16 too: its lines end elsewhere.
-    m_rest += text;
     std::string answers;
-    for (qsizetype end = m_rest.indexOf('\n'); end >= 0; end = m_rest.indexOf('\n')) {
-        const std::string one = answerLine(m_rest.first(end));
-        m_rest.remove(0, end + 1);
+    for (const QByteArray &line : linesIn(bytes)) {
+        const std::string one = answerLine(line);
         answers += (answers.empty() || one.empty() ? "" : "\n") + one;
     }
     return answers;
 }
 
-std::string Drive::answerLine(QByteArrayView raw)
+QList<QByteArray> Drive::linesIn(const QByteArray &bytes)
+{
+    const QByteArray text = m_input.decode(bytes);
+    if (m_input.isUtf8())
+        return {text};
+    // The byte of LF stands in other characters of UTF-16 too: its lines end elsewhere.
+    QList<QByteArray> lines = (m_rest + text).split('\n');
+    m_rest = lines.takeLast();
+    return lines;
+}
+
+std::string Drive::answerLine(QByteArrayView line)
+{
+    const auto text = textOf(line);
+    return text ? answerText(*text) : refuse(text.error());
+}
+
+Result<QString> Drive::textOf(QByteArrayView line)
 {
     ++m_number;
-    if (raw.endsWith('\n'))
-        raw.chop(1);
-    if (raw.endsWith('\r'))
-        raw.chop(1);
-    const std::string where = "stdin:" + std::to_string(m_number) + ":1: ";
-    if (raw.size() > kMaxDriveLine)
-        return refuse({where + "the line is too long: a line has at most "
-                           + std::to_string(kMaxDriveLine) + " bytes",
-                       Fault::BadInput});
+    if (line.endsWith('\n'))
+        line.chop(1);
+    if (line.endsWith('\r'))
+        line.chop(1);
+    if (line.size() > kMaxDriveLine)
+        return errorHere(
+            QStringLiteral("the line is too long: a line has at most %1 bytes").arg(kMaxDriveLine));
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-    const QString text = decoder.decode(raw);
+    const QString text = decoder.decode(line);
     if (decoder.hasError())
-        return refuse({where + "this line is not UTF-8; send UTF-8", Fault::BadInput});
+        return errorHere(QStringLiteral("this line is not UTF-8; send UTF-8"));
+    return text;
+}
 
-    if (const Said said = m_ownWords ? m_ownWords(text) : std::nullopt)
-        return *said ? replyWith(**said) : reply(said->error().message);
+Error Drive::errorHere(const QString &text) const
+{
+    return errorAt(QStringLiteral("stdin"), m_number, 1, text);
+}
+
+Result<std::optional<Statement>> Drive::preview(const QString &text) const
+{
+    Parser parser = m_parser;
+    parser.setNames(m_run->state().names);
+    return parser.read(text, m_number);
+}
+
+std::string Drive::answerText(const QString &text, const std::function<bool()> &isInterrupted)
+{
     if (m_run)
         m_parser.setNames(m_run->state().names); // others may have added some
     const Names before = m_parser.names();
@@ -53,7 +76,7 @@ std::string Drive::answerLine(QByteArrayView raw)
         return refuse(statement.error());
     if (!*statement)
         return {};
-    const std::string answered = play(**statement);
+    const std::string answered = play(**statement, isInterrupted);
     const bool isCreation =
         m_run && m_parser.names() != before && m_parser.names() != m_run->state().names;
     if (isCreation)
@@ -87,9 +110,9 @@ Result<std::optional<Statement>> Drive::read(const QString &text)
     return asWritten;
 }
 
-Result<Done> Drive::begin(const QString &setUpLine, OwnWords ownWords)
+Result<Done> Drive::begin(const QString &setUpLine)
 {
-    m_ownWords = std::move(ownWords);
+    m_namesLeader = true;
     const auto statement = read(setUpLine);
     if (!statement)
         return statement.error();
@@ -97,7 +120,7 @@ Result<Done> Drive::begin(const QString &setUpLine, OwnWords ownWords)
     return start();
 }
 
-std::string Drive::play(const Statement &statement)
+std::string Drive::play(const Statement &statement, const std::function<bool()> &isInterrupted)
 {
     if (statement.is<line::End>()) {
         const std::string refused = finish();
@@ -114,11 +137,11 @@ std::string Drive::play(const Statement &statement)
     }
     if (const auto started = start(); !started)
         return refuse(started.error());
-    const auto *action = m_ownWords ? statement.as<line::Do>() : nullptr;
+    const auto *action = m_namesLeader ? statement.as<line::Do>() : nullptr;
     const ServerView *meant =
         action && action->leader ? findLeader(m_run->state(), *action->leader) : nullptr;
     const std::string meantName = meant ? meant->name : std::string();
-    const auto played = m_session.execute(statement);
+    const auto played = m_session.execute(statement, isInterrupted);
     if (!played)
         return refuse(played.error());
     const auto *asked = statement.as<line::Query>();
@@ -207,6 +230,7 @@ std::string Drive::reply(std::optional<std::string> error,
 {
     if (const std::string unsafe = newViolations(); !unsafe.empty())
         error = error ? *error + "; " + unsafe : unsafe;
+    m_hasRefused = error.has_value();
     std::string out;
     JsonWriter json(out);
     json.object([&] {
@@ -220,7 +244,8 @@ std::string Drive::reply(std::optional<std::string> error,
     return out;
 }
 
-std::string Drive::replyWith(const std::vector<std::string> &lines)
+std::string Drive::replyWith(const std::vector<std::string> &lines,
+                             const std::function<void(std::string &)> &writeMore)
 {
     return reply(std::nullopt, [&](std::string &out) {
         JsonWriter json(out);
@@ -228,6 +253,8 @@ std::string Drive::replyWith(const std::vector<std::string> &lines)
             for (const std::string &line : lines)
                 json.value(line);
         });
+        if (writeMore)
+            writeMore(out);
     });
 }
 

@@ -28,9 +28,6 @@ class Drive {
 public:
     /// Returns the run for a script that has only a setup.
     using SourceMaker = std::function<RunSource(Script)>;
-    /// The lines that answer a command of the caller's own; nothing if it has no such command.
-    using Said = std::optional<Result<std::vector<std::string>>>;
-    using OwnWords = std::function<Said(const QString &line)>;
 
     Drive(Session &session, SourceMaker makeSource)
         : m_parser(QStringLiteral("stdin")), m_session(session), m_makeSource(std::move(makeSource))
@@ -40,11 +37,33 @@ public:
     /// Takes a line with its end, in UTF-8 or UTF-16. Returns the answer without its line end; "" for a
     /// blank line, a comment, and a line that is not whole yet.
     [[nodiscard]] std::string answer(const QByteArray &line);
-    /// Says how the run begins, before the first line, and begins it. From then on, ownWords gets
-    /// each line first, and the answer to an action on `leader` names that server.
-    [[nodiscard]] Result<Done> begin(const QString &setUpLine, OwnWords ownWords = {});
+    /// Says how the run begins, before the first line, and begins it. From then on, the answer to an
+    /// action on `leader` names that server.
+    [[nodiscard]] Result<Done> begin(const QString &setUpLine);
     /// The end of the dialogue: a run that was only set up is started, so that its trace begins.
     [[nodiscard]] std::string finish();
+
+    // The steps of answer(), for a caller that has commands of its own.
+
+    /// Returns the lines that these bytes complete, in UTF-8.
+    [[nodiscard]] QList<QByteArray> linesIn(const QByteArray &bytes);
+    /// Counts one of these lines, and returns its text.
+    [[nodiscard]] Result<QString> textOf(QByteArrayView line);
+    /// Returns what a text would say in the run that has begun; nothing if it is blank.
+    [[nodiscard]] Result<std::optional<Statement>> preview(const QString &text) const;
+    /// isInterrupted: as of Session::execute().
+    [[nodiscard]] std::string answerText(const QString &text,
+                                         const std::function<bool()> &isInterrupted = {});
+    /// Returns an error that begins with the place of the current line.
+    [[nodiscard]] Error errorHere(const QString &text) const;
+    /// writeMore: adds the fields that follow "ok", "t" and "error".
+    [[nodiscard]] std::string reply(std::optional<std::string> error = {},
+                                    const std::function<void(std::string &)> &writeMore = {});
+    /// Returns an answer with the key `lines`.
+    [[nodiscard]] std::string replyWith(const std::vector<std::string> &lines,
+                                        const std::function<void(std::string &)> &writeMore = {});
+    /// True if the last answer has an error.
+    [[nodiscard]] bool hasRefused() const { return m_hasRefused; }
 
     [[nodiscard]] bool ended() const { return m_ended; }
     /// 0; 3 where a safety property was violated, 4 where the environment broke.
@@ -53,11 +72,7 @@ public:
 private:
     std::string answerLine(QByteArrayView line);
     std::string refuse(const Error &error);
-    /// writeMore: adds the fields that follow "ok", "t" and "error".
-    std::string reply(std::optional<std::string> error = {},
-                      const std::function<void(std::string &)> &writeMore = {});
-    std::string replyWith(const std::vector<std::string> &lines);
-    std::string play(const Statement &statement);
+    std::string play(const Statement &statement, const std::function<bool()> &isInterrupted);
     [[nodiscard]] Result<std::optional<Statement>> read(const QString &text);
     Result<Done> start();
     /// wanted: one server; nothing: all.
@@ -71,13 +86,14 @@ private:
     Parser m_parser;
     Session &m_session;
     SourceMaker m_makeSource;
-    OwnWords m_ownWords;
-    const Backend *m_run = nullptr; ///< null until the run has started
+    const Backend *m_run = nullptr;   ///< null until the run has started
     std::vector<Statement> m_waiting; ///< what is to be done when the engine has started
     QStringList m_setUp;              ///< the lines that were read until then
     int m_number = 0;
     std::size_t m_violationsSeen = 0;
     std::size_t m_gapsSeen = 0;
+    bool m_namesLeader = false;
+    bool m_hasRefused = false;
     bool m_broken = false;
     bool m_ended = false;
 };

@@ -19,6 +19,8 @@ constexpr std::chrono::milliseconds kWindowFrame{16};
 constexpr std::chrono::milliseconds kServiceFrame{5};
 /// How often a script looks at a back end in real time.
 constexpr std::chrono::milliseconds kScriptPoll{2};
+/// So much virtual time passes between two looks for an interruption.
+constexpr Duration kInterruptibleSlice = Duration::millis(100);
 
 /// Returns the actions of a stored run, all of which can be undone.
 std::vector<UserAction> undoable(std::size_t count)
@@ -255,15 +257,28 @@ ScriptResult Session::finishScript()
     return {Ending::Broken, done};
 }
 
-Result<ActionResult> Session::execute(const Statement &statement)
+Result<ActionResult> Session::execute(const Statement &statement,
+                                      const std::function<bool()> &isInterrupted)
 {
     Backend &backend = *m_run->backend;
     if (!m_isPlaying)
         backend.maintain();
     m_run->player.begin(statement, backend);
-    std::uint64_t events = kAllEvents;
-    const auto played = m_run->player.go(backend, Instant::never(), events);
-    return played ? Result<ActionResult>(m_run->player.result()) : played.error();
+    while (true) {
+        const Engine *engine = backend.engine();
+        const auto next = isInterrupted && engine ? engine->upcoming() : std::nullopt;
+        const Instant until = next
+                                  ? std::max(next->key.instant, engine->now()) + kInterruptibleSlice
+                                  : Instant::never();
+        std::uint64_t events = kAllEvents;
+        const auto played = m_run->player.go(backend, until, events);
+        if (!played)
+            return played.error();
+        if (*played || until.isNever() || backend.phase() == Backend::Phase::Busy)
+            return m_run->player.result();
+        if (isInterrupted())
+            return Error{"the line was interrupted before its end", Fault::Refused};
+    }
 }
 
 void Session::act(const Action &action)

@@ -45,8 +45,10 @@ public:
     Result<Done> start(const RunSource &source);
     /// Plays the run's script to its end, as fast as possible.
     [[nodiscard]] ScriptResult finishScript();
-    /// Plays one line of a scenario in virtual time.
-    Result<ActionResult> execute(const Statement &statement);
+    /// Plays one line of a scenario in virtual time. isInterrupted: is asked now and then, and ends the line
+    /// with an error.
+    Result<ActionResult> execute(const Statement &statement,
+                                 const std::function<bool()> &isInterrupted = {});
     /// Returns nullptr if there is no run, or while it is starting.
     [[nodiscard]] Backend *backend() const;
 

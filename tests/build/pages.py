@@ -72,6 +72,7 @@ def values_of(text: str) -> list[Any]:
 
 def gist_of(line: str) -> str:
     """Returns the first sentence of a line without its numbers, which depend on when the reader types."""
+    line = line.rpartition("\x1b[J")[2]  # what is erased, such as a prompt
     return re.sub(r"\d+", "0", " ".join(line.split())).partition(". ")[0].rstrip(".")
 
 

@@ -80,7 +80,7 @@ class Debian(System):
         (self.bin / "cmake").unlink()
         self.assertEqual(self.deps(), 0, self.said)
         self.assert_said_in_order("will be installed: cmake", "Password:")
-        self.assertEqual(self.installed(), ["cmake", "ccache", "fonts-dejavu-core", "libzip-dev"])
+        self.assertEqual(self.installed(), ["cmake", "ccache", "fonts-dejavu-core", "libzip-dev", "libedit-dev"])
 
     def test_a_system_without_lists_of_packages_is_not_too_old(self) -> None:
         self.stand_in(self.bin / "apt-cache", '[ "$2" != g++ ] || echo "dpkg:\n  Candidate: 1.21.23"')

@@ -3,6 +3,7 @@
 #include "formats/scenario/lexer.h"
 #include "model/action.h"
 #include "model/command_label.h"
+#include "model/text/plain_text.h"
 
 #include <QRegularExpression>
 #include <QStringList>
@@ -32,29 +33,49 @@ QString submitAdvice(TypedLine typed, const Names &names)
                : QStringLiteral("Write: submit %1 %2").arg(client, text);
 }
 
-/// Returns the lines that may be meant, the nearest first. The last one fits every cluster.
-QStringList linesMeantBy(const TypedLine &typed)
+/// Returns the text of a line that is one text in quotes.
+std::optional<QString> textInQuotes(const QString &line)
 {
-    const auto isOneOf = [&](const char *words) {
-        return QString::fromLatin1(words).split(u' ').contains(typed.verb);
-    };
-    const QString rest = typed.rest.startsWith(u"for ") ? typed.rest.mid(4) : typed.rest;
-    const QString crash = QStringLiteral("crash ");
-    const QString restart = QStringLiteral("restart ");
-    const QString run = QStringLiteral("run ");
-    if (isOneOf("kill stop") && rest == u"all")
-        return {QStringLiteral("powerfail all")};
-    if (isOneOf("kill stop"))
-        return {crash + rest, crash + rest.toUpper(), QStringLiteral("crash leader")};
-    if (isOneOf("start revive recover")) // a server that is down is no leader
-        return {restart + (rest == u"leader" ? QString() : rest), restart + rest.toUpper(),
-                QStringLiteral("restart all")};
-    if (isOneOf("wait sleep"))
-        return {run + (rest.toDouble() > 0 ? rest + u's' : rest),
-                QStringLiteral("run until ") + rest, QStringLiteral("run 1s")};
-    if (isOneOf("quit exit"))
-        return {QStringLiteral("end")};
+    const auto split = splitLine(line);
+    const auto *words = std::get_if<std::vector<Word>>(&split);
+    if (!words || words->size() != 1 || !words->front().isText() || words->front().raw != line)
+        return std::nullopt;
+    return words->front().values[0].text;
+}
+
+/// Returns the name of the server that a word means; "" if there is none.
+QString serverMeantBy(const QString &word, const Names &names)
+{
+    static const QRegularExpression numbered(QStringLiteral(R"(^(?:s|n|node|server)?[-_ ]?(\d+)$)"),
+                                             QRegularExpression::CaseInsensitiveOption);
+    const auto number = numbered.match(word);
+    const QString usual = number.hasMatch() ? u'S' + number.captured(1) : word;
+    QStringList servers;
+    for (const std::string &name : names.servers)
+        servers << QString::fromStdString(name);
+    if (names.find(word.toStdString()))
+        return word;
+    for (const QString &wanted : {word, usual})
+        for (const QString &server : servers)
+            if (server.compare(wanted, Qt::CaseInsensitive) == 0)
+                return server;
     return {};
+}
+
+/// Returns the servers of a line such as `kill -9 node 1, 2`.
+QStringList targetsOf(const TypedLine &typed, const Names &names)
+{
+    static const QRegularExpression between(QStringLiteral(R"([\s,]+)"));
+    const QString rest = withServerNames(u' ' + typed.rest.section(u'#', 0, 0), names);
+    QStringList targets;
+    for (const QString &word : rest.split(between, Qt::SkipEmptyParts)) {
+        const QString lower = word.toLower();
+        if (names.find(word.toStdString()))
+            targets << word;
+        else if (lower != u"the" && lower != u"and" && word != u"-9")
+            targets << (lower == u"leader" || lower == u"all" ? lower : word);
+    }
+    return targets;
 }
 
 } // namespace
@@ -73,10 +94,17 @@ std::string TypedLine::command() const
 {
     if (callKindNamed(verb.toStdString()))
         return typedCall(verb.toStdString() + ' ' + rest.toStdString());
-    const auto split = splitLine(rest);
-    const auto *words = std::get_if<std::vector<Word>>(&split);
-    const bool isQuoted = words && words->size() == 1 && words->front().isText();
-    return typedCommand((isQuoted ? words->front().values[0].text : rest).toStdString());
+    return typedCommand(textInQuotes(rest).value_or(rest).toStdString());
+}
+
+bool TypedLine::isQuoted() const
+{
+    return textInQuotes(rest).has_value();
+}
+
+bool TypedLine::isOneOf(const char *verbs) const
+{
+    return QString::fromLatin1(verbs).split(u' ').contains(verb);
 }
 
 QString TypedLine::takeClient(const Names &names)
@@ -88,8 +116,50 @@ QString TypedLine::takeClient(const Names &names)
     return name;
 }
 
-QString adviceForGuess(const QString &line, const Names &names,
-                       const std::function<bool(const QString &)> &isGood)
+QString withServerNames(const QString &line, const Names &names)
+{
+    static const QRegularExpression word(
+        QStringLiteral(R"((?<=[\s{,])(?:(?:node|server) \d+|[\w-]+)(?=[\s},]|$))"),
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
+    QString named;
+    qsizetype copied = 0;
+    for (const auto &match : word.globalMatch(line.section(u'"', 0, 0)))
+        if (const QString server = serverMeantBy(match.captured(), names); !server.isEmpty()) {
+            named += line.mid(copied, match.capturedStart() - copied) + server;
+            copied = match.capturedEnd();
+        }
+    return named + line.mid(copied);
+}
+
+QStringList linesMeantBy(const TypedLine &typed, const Names &names, const IsGoodLine &isGood)
+{
+    if (typed.isOneOf("kill stop crash")) {
+        QStringList lines = targetsOf(typed, names);
+        if (lines == QStringList{QStringLiteral("all")})
+            return {QStringLiteral("powerfail all")};
+        for (QString &line : lines)
+            line.prepend(u"crash ");
+        return lines;
+    }
+    if (typed.isOneOf("start revive recover restart")) {
+        const QString targets = targetsOf(typed, names).join(u' ');
+        if (!targets.isEmpty() || typed.verb != u"restart")
+            return {QStringLiteral("restart %1")
+                        .arg(targets.isEmpty() ? u"all" : QStringView(targets))};
+    }
+    if (typed.isOneOf("wait sleep")) {
+        const QString rest = typed.rest.startsWith(u"for ") ? typed.rest.mid(4) : typed.rest;
+        const QString time = rest.isEmpty() ? QStringLiteral("1") : rest;
+        for (const QString &line : {QStringLiteral("run ") + time
+                                        + (time.toDouble() > 0 ? QStringLiteral("s") : QString()),
+                                    QStringLiteral("run until ") + rest})
+            if (isGood(line))
+                return {line};
+    }
+    return {};
+}
+
+QString adviceForGuess(const QString &line, const Names &names, const IsGoodLine &isGood)
 {
     TypedLine typed(line);
     if (typed.verb == u"submit") {
@@ -102,11 +172,23 @@ QString adviceForGuess(const QString &line, const Names &names,
     const QString unknown = QStringLiteral("\"%1\" is not a command. ").arg(firstWordOfLine(line));
     if (typed.verb == u"send" || typed.isCall())
         return unknown + submitAdvice(typed, names);
-    const QStringList meant = linesMeantBy(typed);
-    if (meant.isEmpty())
+    if (typed.isOneOf("crash restart")) // the parser knows best what is wrong with these
         return {};
-    return unknown + QStringLiteral("Write: ")
-           + *std::find_if(meant.begin(), meant.end() - 1, isGood);
+    const QString write = unknown + QStringLiteral("Write: ");
+    const QStringList meant = linesMeantBy(typed, names, isGood);
+    if (meant == QStringList{QStringLiteral("restart leader")}) // a server that is down is none
+        return write + QStringLiteral("restart all");
+    if (!meant.isEmpty() && std::ranges::all_of(meant, isGood))
+        return write + meant.join(QStringLiteral(", and in the next line: "));
+    if (!meant.isEmpty())
+        return write + firstWordOfLine(meant.front()) + QStringLiteral(" SERVER")
+               + QString::fromStdString(
+                   names.servers.empty() ? "" : ", with one of " + joinedWords(names.servers));
+    if (typed.isOneOf("kill stop"))
+        return write + QStringLiteral("crash leader");
+    if (typed.isOneOf("wait sleep"))
+        return write + QStringLiteral("run TIME, with a time such as 50ms or 2s");
+    return typed.isOneOf("quit exit") ? write + QStringLiteral("end") : QString();
 }
 
 } // namespace flotilla

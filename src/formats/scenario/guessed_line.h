@@ -2,7 +2,7 @@
 
 #include "model/names.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <functional>
 #include <string>
@@ -18,6 +18,10 @@ struct TypedLine {
     [[nodiscard]] std::string command() const;
     /// True if the whole line is a command of the key-value store, such as `put x 1`.
     [[nodiscard]] bool isCall() const;
+    /// True if the rest is one text in quotes, and nothing else.
+    [[nodiscard]] bool isQuoted() const;
+    /// verbs: separated by spaces.
+    [[nodiscard]] bool isOneOf(const char *verbs) const;
     /// Removes a client's name from the beginning of the rest, and returns it; "" if there is none.
     QString takeClient(const Names &names);
 
@@ -25,9 +29,18 @@ struct TypedLine {
     QString rest;
 };
 
+/// True for a line that the parser accepts at that place.
+using IsGoodLine = std::function<bool(const QString &)>;
+
+/// Returns a line with `S2` in place of `2`, `s2` and `node2`, up to its first text in quotes.
+[[nodiscard]] QString withServerNames(const QString &line, const Names &names);
+/// Returns the lines that do what a guessed one asks for, such as `crash S1` and `crash S2` for
+/// `kill 1 2`; none if it is no known guess. A server that is unknown stays as it is written.
+[[nodiscard]] QStringList linesMeantBy(const TypedLine &typed, const Names &names,
+                                       const IsGoodLine &isGood);
 /// Returns the error for a refused line that people guess, such as `kill S1`, with the line to
-/// write. Returns "" for any other. isGood: true for a line that the parser accepts here.
+/// write. Returns "" for any other.
 [[nodiscard]] QString adviceForGuess(const QString &line, const Names &names,
-                                     const std::function<bool(const QString &)> &isGood);
+                                     const IsGoodLine &isGood);
 
 } // namespace flotilla

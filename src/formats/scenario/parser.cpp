@@ -67,7 +67,9 @@ Result<std::optional<Statement>> Parser::read(const QString &text, int number)
         return std::optional<Statement>(); // it is blank
     if (!reading) {
         takeBack();
-        const auto isGood = [this](const QString &other) { return Parser(*this).read(other, 1).ok(); };
+        const auto isGood = [this](const QString &other) {
+            return Parser(*this).read(other, 1).ok();
+        };
         const QString advice =
             text.size() <= kLongestTidied ? adviceForGuess(text, m_names, isGood) : QString();
         return errorAt(m_fileName, number, m_complaint->column,
@@ -106,10 +108,7 @@ Parser::Reading Parser::readStatement()
         return verb.isPlain() && name == QLatin1StringView(v.name);
     });
     if (known == verbs().end()) {
-        QStringList names;
-        for (const Verb &v : verbs())
-            names.append(QLatin1StringView(v.name));
-        const QString near = nearestWord(verb.raw, names);
+        const QString near = nearestWord(verb.raw, commandNames());
         return complain(verb.column,
                         near.isEmpty()
                             ? QStringLiteral("%1 is not a command: begin the line with a command "

@@ -42,6 +42,7 @@ public:
 
     /// Returns the syntax and purpose of every command.
     [[nodiscard]] static QString help();
+    [[nodiscard]] static QStringList commandNames();
     /// Returns the names of the options of `set`, the rules included.
     [[nodiscard]] static QStringList optionNames();
 

@@ -136,6 +136,14 @@ const std::vector<Parser::Verb> &Parser::verbs()
     return all;
 }
 
+QStringList Parser::commandNames()
+{
+    QStringList names;
+    for (const Verb &verb : verbs())
+        names.append(QLatin1StringView(verb.name));
+    return names;
+}
+
 QString Parser::help()
 {
     QString text;

@@ -2,6 +2,7 @@
 #include "formats/input/text_input.h"
 #include "formats/scenario/parser.h"
 
+#include <QDir>
 #include <QFile>
 #include <QStringDecoder>
 
@@ -87,6 +88,13 @@ Result<Script> loadScript(const QString &fileName)
     const bool isRecord = bytes.startsWith(QByteArrayView(kRecordHeading));
     if (isRecord)
         bytes += file.readAll();
+    if (const QDir builtIn(QStringLiteral(":/flotilla/scenarios"));
+        !isOpen && fileName.startsWith(u":/") && builtIn.exists())
+        return Error{
+            QStringLiteral("%1: no such scenario is built in. %2 has: %3")
+                .arg(fileName, builtIn.path(), builtIn.entryList().join(QStringLiteral(", ")))
+                .toStdString(),
+            Fault::BadInput};
     if (!isOpen || file.error() != QFileDevice::NoError)
         return Error{
             QStringLiteral(

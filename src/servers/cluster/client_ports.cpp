@@ -1,6 +1,7 @@
 #include "servers/cluster/client_ports.h"
 
 #include "model/text/plain_text.h"
+#include "model/working_leader.h"
 
 #include <QRandomGenerator>
 
@@ -18,6 +19,8 @@ constexpr int kLastPort = 65535;
 constexpr std::chrono::seconds kBetweenTries{1};
 /// A client gives up after 30 s without a message (OutsideClient).
 constexpr std::chrono::seconds kBeat{10};
+/// A shorter lack of a majority is not worth a message to a client.
+constexpr std::chrono::seconds kUnexplained{2};
 /// Several of these fit into a client's timeout.
 constexpr int kPaceMillis = 100;
 /// Of commands in one session: whatever a program says, its client's numbers can be recorded.
@@ -232,6 +235,7 @@ void ClientPorts::handOver(Engine &engine)
 {
     m_now = engine.now();
     m_names = engine.names();
+    m_running = runningAmong(engine.servers());
     for (const ServerView &server : engine.servers()) {
         std::optional<QDeadlineTimer> &triesAgain = m_triesAgain[server.id.value];
         if (!m_listeners[server.id.value] && (!triesAgain || triesAgain->hasExpired())) {
@@ -248,7 +252,21 @@ void ClientPorts::handOver(Engine &engine)
             tellServers(Names::clientId(i), 0);
         if (const auto request = std::exchange(m_places[i].asked, std::nullopt))
             carryOut(Names::clientId(i), *request, engine);
+        tellOfMajority(Names::clientId(i), engine);
     }
+}
+
+/// By a reply to command 0: Fail when the majority is lacking, Unknown when it is back.
+void ClientPorts::tellOfMajority(NodeId who, const Engine &engine)
+{
+    Place &place = placeOf(who);
+    if (place.open == 0 || !place.explained.hasExpired())
+        return;
+    const auto link =
+        std::ranges::find_if(place.links, [](PeerLink *one) { return one != nullptr; });
+    const bool lacks = !canHaveLeader(engine.servers(), engine.links(), engine.options());
+    if (link != place.links.end() && std::exchange(place.knowsOfNoMajority, lacks) != lacks)
+        sendReply(*link, {0, lacks ? Outcome::Fail : Outcome::Unknown, {}, std::nullopt});
 }
 
 void ClientPorts::carryOut(NodeId who, const Request &request, Engine &engine)
@@ -260,7 +278,11 @@ void ClientPorts::carryOut(NodeId who, const Request &request, Engine &engine)
                       {request.command->op, Outcome::Fail, client.error().message, std::nullopt});
     if (std::exchange(place.client, *client) != *client)
         place.before = engine.lastOpOf(*client);
-    place.open = request.command->op;
+    if (std::exchange(place.open, request.command->op) != request.command->op) {
+        place.explained.setRemainingTime(kUnexplained);
+        place.knowsOfNoMajority = false;
+    }
+    place.server = request.server;
     place.retryAt = m_now + kClientPatience;
     // What a server can't take now it does not answer either; the program asks again.
     (void)engine.act(
@@ -323,7 +345,10 @@ void ClientPorts::measurePace()
 /// A program's timeout counts real time. In slow motion, it would expire many times before any reply.
 void ClientPorts::postponeRetry(const Place &place) const
 {
-    const bool isEarly = place.asked || (place.open != 0 && m_now < place.retryAt);
+    // No reply comes from a server that is down, so the program may as well try one that runs.
+    const bool isInVain =
+        !m_running.empty() && place.open != 0 && !m_running.contains(place.server);
+    const bool isEarly = place.asked || (place.open != 0 && m_now < place.retryAt && !isInVain);
     if (!m_isSlow || !isEarly)
         return;
     for (PeerLink *link : place.links)

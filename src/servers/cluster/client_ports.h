@@ -71,6 +71,9 @@ private:
         std::uint64_t before = 0;     ///< commands that this client had sent before
         std::uint64_t open = 0;       ///< its command that has no answer; 0: there is none
         Instant retryAt;              ///< when a client within the run would send it again
+        NodeId server;                ///< that it has asked last
+        QDeadlineTimer explained;     ///< from then on, it is told why its open command waits
+        bool knowsOfNoMajority = false;
     };
 
     [[nodiscard]] Result<Done> listen(NodeId server);
@@ -83,6 +86,7 @@ private:
     void carryOut(NodeId who, const Request &request, Engine &engine);
     [[nodiscard]] Result<NodeId> clientFor(NodeId who, const Request &request, Engine &engine);
     void answer(NodeId who, NodeId server, ClientReply reply);
+    void tellOfMajority(NodeId who, const Engine &engine);
     void measurePace();
     void postponeRetry(const Place &place) const;
     [[nodiscard]] Place &placeOf(NodeId who) { return m_places[who.clientPlace()]; }
@@ -96,6 +100,7 @@ private:
     QTimer m_beat;
     QTimer m_paceTimer;
     Instant m_now; ///< of the last handOver()
+    NodeSet m_running; ///< at that time
     Instant m_nowAtBeat;
     Instant m_nowAtPace;
     bool m_wasSlow = false; ///< at the last measurePace()

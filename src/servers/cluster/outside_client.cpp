@@ -61,8 +61,10 @@ void OutsideClient::takeBreak(NodeId server, const QString &why)
     if (m_session == 0 || m_refusing.contains(server))
         return;
     m_refusing.insert(server);
-    if (m_refusing.size() == m_names.servers.size())
+    if (m_refusing.size() == m_names.servers.size()) {
+        m_lacksMajority = false;
         Q_EMIT clusterLost(static_cast<int>(kSilence.count()));
+    }
 }
 
 void OutsideClient::take(PeerLink *link, const MessagePtr &message)
@@ -75,6 +77,13 @@ void OutsideClient::take(PeerLink *link, const MessagePtr &message)
             m_postponed.setRemainingTime(kPostponement);
             m_timer.start(kPostponement);
         }
+        return;
+    }
+    if (reply->op == 0 && reply->outcome != Outcome::Ok && m_session != 0) {
+        // ClientPorts::tellOfMajority
+        const bool lacks = reply->outcome == Outcome::Fail && status().open;
+        if (!std::exchange(m_lacksMajority, lacks) && lacks)
+            Q_EMIT majorityLost();
         return;
     }
     m_silence.restart();
@@ -164,6 +173,7 @@ void OutsideClient::submit(const std::string &text)
         if (link && !link->catchUp())
             link = nullptr;
     m_copies = 0;
+    m_lacksMajority = false;
     if (m_session != 0)
         return step(Submit{text, std::nullopt});
     m_waiting = text;

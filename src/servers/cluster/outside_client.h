@@ -31,6 +31,8 @@ public:
     void submit(const std::string &text);
     [[nodiscard]] const ClientStatus &status() const { return m_client->status(); }
     [[nodiscard]] const std::string &nameOf(NodeId server) const { return m_names.of(server); }
+    /// True if that is the last thing that the cluster has said about the open command.
+    [[nodiscard]] bool lacksMajority() const { return m_lacksMajority; }
 
 Q_SIGNALS:
     /// Emitted when a session begins, also in place of one that the cluster has ended.
@@ -39,6 +41,8 @@ Q_SIGNALS:
     void answered(const flotilla::NoteReturned &answer);
     /// Emitted when the port of every server has refused a connection. It keeps trying for so long.
     void clusterLost(int seconds);
+    /// Emitted when the open command waits, because no majority of the servers is up and connected.
+    void majorityLost();
     /// It can't go on; in words for the user.
     void failed(const QString &why);
     /// Emitted instead of joined() if the cluster has no room for another client.
@@ -58,19 +62,20 @@ private:
     [[nodiscard]] Instant now() const { return {m_clock.nsecsElapsed() / 1000}; }
 
     quint16 m_givenPort;
-    quint16 m_firstPort = 0;     ///< of the first server
-    std::uint32_t m_session = 0; ///< 0 while it has none
+    quint16 m_firstPort = 0;              ///< of the first server
+    std::uint32_t m_session = 0;          ///< 0 while it has none
     std::optional<std::string> m_waiting; ///< the command that waits for a new session
     int m_copies = 0;                     ///< of the open command, that may have arrived
     NodeSet m_refusing;                   ///< servers whose ports have, since the last message
+    bool m_lacksMajority = false;
     NodeId m_self;
     Names m_names;
     std::optional<Client> m_client;                ///< of the latest session
     std::array<PeerLink *, kMaxServers> m_links{}; ///< children; null: there is none
     QElapsedTimer m_clock;
-    QTimer m_timer;         ///< the client's next step
+    QTimer m_timer;             ///< the client's next step
     QDeadlineTimer m_postponed; ///< the cluster has asked for no further try until then
-    AwakeTimeout m_silence; ///< of the whole cluster, while something is asked of it
+    AwakeTimeout m_silence;     ///< of the whole cluster, while something is asked of it
 };
 
 } // namespace flotilla

@@ -189,6 +189,14 @@ Result<Done> BuiltInBackend::takeClients(const request::TakeClients &request)
             Q_EMIT logged(why);
         });
         connect(m_ports.get(), &ClientPorts::strangerMet, this, &BuiltInBackend::reportStranger);
+        connect(m_ports.get(), &ClientPorts::strangerMet, this,
+                [this](NodeId server, const QString &why) {
+                    if (!m_source.isInteractive && m_servers) // the window has it among its events
+                        Q_EMIT logged(
+                            QStringLiteral("%1 has closed a connection: %2. To send a "
+                                           "message, use flotilla-cli client")
+                                .arg(QString::fromStdString(engine()->names().of(server)), why));
+                });
     }
     m_takesClients = request.isOpen;
     if (m_takesClients)

@@ -1,0 +1,40 @@
+#include "app/cli_client_advice.h"
+
+#include <QRegularExpression>
+
+#include <array>
+
+namespace flotilla {
+
+std::string ClientAdvice::adviceFor(const std::string &text)
+{
+    struct Guess {
+        QRegularExpression form;
+        const char *advice;
+    };
+    const auto whole = [](const char *pattern) {
+        return QRegularExpression(QRegularExpression::anchoredPattern(QString::fromLatin1(pattern)),
+                                  QRegularExpression::CaseInsensitiveOption);
+    };
+    static const std::array<Guess, 5> kGuesses{{
+        {whole(R"((crash|kill|stop|start|restart|isolate|heal|pause|resume|powerfail|timeout))"
+               R"(( (the )?(leader|all|(s|n|node ?|server ?)?\d+))+|status|commits|logs|heal)"),
+         "A client cannot control or inspect the servers. Type that line into flotilla-cli serve, "
+         "or use the window."},
+        {whole(R"((del|delete|rm|remove|unset) \S+)"),
+         R"(The store cannot delete a key. To empty its value, write: put KEY "")"},
+        {whole(R"(--?[a-z][\w-]*(=\S*)?|help)"),
+         "The client takes no options. See flotilla-cli client --help; for answers in JSON, pipe "
+         "your lines into flotilla-cli serve."},
+        {whole("quit|exit"), "To leave, end the input with Ctrl+D, or with Ctrl+Z on Windows."},
+        {whole(R"(send (\S+|".*"))"),
+         R"(The client sends each whole line, so leave out the word "send".)"},
+    }};
+    const QString line = QString::fromStdString(text).simplified();
+    for (const Guess &guess : kGuesses)
+        if (guess.form.match(line).hasMatch())
+            return m_given.insert(guess.advice).second ? guess.advice : "";
+    return {};
+}
+
+} // namespace flotilla

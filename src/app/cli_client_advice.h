@@ -1,0 +1,19 @@
+#pragma once
+
+#include <set>
+#include <string>
+
+namespace flotilla {
+
+/// Recognises the texts of `flotilla-cli client` that are meant as something else, such as `crash leader`.
+class ClientAdvice {
+public:
+    /// Returns what to do instead of storing a text. Returns "" for an ordinary message, and if
+    /// that advice has been given before.
+    [[nodiscard]] std::string adviceFor(const std::string &text);
+
+private:
+    std::set<std::string> m_given;
+};
+
+} // namespace flotilla

@@ -1,0 +1,39 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace flotilla {
+
+/// The lines that have come from standard input at once.
+struct InputBatch {
+    std::vector<std::string> lines; ///< with their ends; of a line that is too long, its beginning
+    bool isFollowed = false;        ///< more input is there already, as in the middle of a paste
+    bool isUnedited = false;        ///< it comes from a terminal without a line editor
+    bool isLast = false;            ///< the input has ended
+};
+
+/// Hands over standard input as it comes. The next batch may wait for readOn().
+class InputSource {
+public:
+    /// Called in any thread.
+    using Take = std::function<void(InputBatch)>;
+
+    virtual ~InputSource() = default;
+
+    virtual void start(Take take) = 0;
+    /// To be called once for each batch, when its lines have been taken.
+    virtual void readOn() = 0;
+};
+
+/// Returns standard input as the system delivers it. It needs an event loop.
+[[nodiscard]] std::unique_ptr<InputSource> plainInput();
+
+/// Returns why a line from a terminal without a line editor is not what its author has seen; "" if
+/// it is.
+[[nodiscard]] std::string faultOfUnedited(std::string_view line);
+
+} // namespace flotilla

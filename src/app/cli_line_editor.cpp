@@ -1,0 +1,418 @@
+#include "app/cli_line_editor.h"
+
+#if !defined(_WIN32) && defined(FLOTILLA_LIBEDIT) && __has_include(<histedit.h>)
+
+#include "app/cli_raw_terminal.h"
+#include "model/text/plain_text.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <climits>
+#include <clocale>
+#include <cstdlib>
+#include <cwchar>
+#include <deque>
+#include <mutex>
+#include <optional>
+#include <utility>
+
+#include <fcntl.h>
+#include <histedit.h>
+#include <poll.h>
+#include <sys/ioctl.h>
+#include <termios.h>
+#include <unistd.h>
+#if __has_include(<xlocale.h>)
+#include <xlocale.h>
+#endif
+
+namespace flotilla {
+
+namespace {
+
+constexpr std::wstring_view kPrompt = L"> ";
+constexpr int kHistoryLines = 1000;
+/// The bytes of one key come within so many milliseconds.
+constexpr int kKeyMillis = 250;
+/// How often it looks whether the shell has given the terminal back.
+constexpr int kClaimMillis = 200;
+/// A byte that is no UTF-8 is edited as this number plus the byte, which is no character.
+constexpr wchar_t kStrayByte = 0xDC00;
+
+/// libedit would insert the end of any other sequence that begins with ESC [ or ESC O.
+constexpr std::array<std::pair<const wchar_t *, const wchar_t *>, 25> kBindings{{
+    {L"\033[A", L"ed-prev-history"},
+    {L"\033OA", L"ed-prev-history"},
+    {L"\033[B", L"ed-next-history"},
+    {L"\033OB", L"ed-next-history"},
+    {L"\033[C", L"ed-next-char"},
+    {L"\033OC", L"ed-next-char"},
+    {L"\033[D", L"ed-prev-char"},
+    {L"\033OD", L"ed-prev-char"},
+    {L"\033[H", L"ed-move-to-beg"},
+    {L"\033OH", L"ed-move-to-beg"},
+    {L"\033[1~", L"ed-move-to-beg"},
+    {L"\033[7~", L"ed-move-to-beg"},
+    {L"\033[F", L"ed-move-to-end"},
+    {L"\033OF", L"ed-move-to-end"},
+    {L"\033[4~", L"ed-move-to-end"},
+    {L"\033[8~", L"ed-move-to-end"},
+    {L"\033[1;5C", L"em-next-word"},
+    {L"\033[1;3C", L"em-next-word"},
+    {L"\033[1;5D", L"ed-prev-word"},
+    {L"\033[1;3D", L"ed-prev-word"},
+    {L"\033[3~", L"ed-delete-next-char"},
+    {L"^W", L"ed-delete-prev-word"},
+    {L"^R", L"em-inc-search-prev"},
+    {L"^U", L"vi-kill-line-prev"},
+    {L"^I", L"ed-insert"},
+}};
+
+/// Returns the next byte of standard input; nothing if none comes in time.
+std::optional<char> byteWithin(int millis)
+{
+    pollfd input{STDIN_FILENO, POLLIN, 0};
+    char byte = 0;
+    if (poll(&input, 1, millis) <= 0 || read(STDIN_FILENO, &byte, 1) != 1)
+        return std::nullopt;
+    return byte;
+}
+
+/// Reads what follows ESC. Returns the whole key; nothing for Esc itself, and for an unbound one.
+std::wstring escapeKey()
+{
+    constexpr std::size_t kLongest = 32;
+    std::wstring key = L"\033";
+    const auto isOpen = [&] {
+        const bool isSequence = key.size() > 1 && (key[1] == L'[' || key[1] == L'O');
+        return key.size() == 1 || (isSequence && (key.size() == 2 || key.back() < L'@'));
+    };
+    while (isOpen()) {
+        const auto byte = key.size() < kLongest ? byteWithin(kKeyMillis) : std::nullopt;
+        if (!byte)
+            return {};
+        key += static_cast<wchar_t>(static_cast<unsigned char>(*byte));
+    }
+    const bool isBound = std::ranges::any_of(kBindings, [&](auto one) { return key == one.first; });
+    return key.size() == 2 || isBound ? key : std::wstring();
+}
+
+/// Reads the rest of the key that begins with a byte.
+std::wstring keyAfter(char first)
+{
+    if (first == '\033')
+        return escapeKey();
+    const auto lead = static_cast<unsigned char>(first);
+    const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : lead >= 0xC0 ? 2 : 1;
+    std::string bytes(1, first);
+    while (bytes.size() < length && static_cast<unsigned char>(bytes.back()) >= 0x80) {
+        const auto byte = byteWithin(kKeyMillis);
+        if (!byte)
+            break;
+        bytes += *byte;
+    }
+    std::wstring key(1, L'\0');
+    std::mbstate_t state{};
+    if (utf8Length(bytes) == bytes.size()) {
+        std::mbrtowc(key.data(), bytes.data(), bytes.size(), &state);
+        return key;
+    }
+    key.clear();
+    for (const char c : bytes) {
+        const auto byte = static_cast<unsigned char>(c);
+        key += static_cast<wchar_t>(byte < 0x80 ? byte : kStrayByte + byte);
+    }
+    return key;
+}
+
+std::string bytesOf(std::wstring_view line)
+{
+    std::string bytes;
+    for (const wchar_t c : line) {
+        std::array<char, MB_LEN_MAX> part{};
+        std::mbstate_t state{};
+        if (c >= kStrayByte && c <= kStrayByte + 0xFF)
+            bytes += static_cast<char>(c - kStrayByte);
+        else if (const std::size_t count = std::wcrtomb(part.data(), c, &state);
+                 count <= part.size())
+            bytes.append(part.data(), count);
+    }
+    return bytes;
+}
+
+/// Returns how many rows the cursor is below the prompt, as libedit draws the text before it.
+int rowsAbove(std::wstring_view text, int columns)
+{
+    int rows = 0;
+    auto column = static_cast<int>(kPrompt.size());
+    for (const wchar_t c : text) {
+        int width = wcwidth(c);
+        if (c == L'\t')
+            width = 8 - column % 8;
+        else if (width < 0) // ^A, \201 or \U+DCE9
+            width = c < 0x80 ? 2 : c <= 0xFF ? 4 : c <= 0xFFFF ? 7 : 8;
+        else if (column + width > columns)
+            column = columns;
+        column += width;
+        rows += column / columns;
+        column %= columns;
+    }
+    return rows;
+}
+
+/// libedit waits for its keys, so it has a thread, which also prints the lines above the prompt.
+///
+/// It gets a pseudo-terminal of its own in place of the real one, and writes into memory. On the
+/// real one it would switch the modes after each line, which cuts a paste, and Ctrl+S would stop it.
+class LibeditEditor final : public LineEditor {
+public:
+    explicit LibeditEditor(BackgroundPrinter &screen)
+        : m_screen(screen), m_master(posix_openpt(O_RDWR | O_NOCTTY)),
+          m_drawn(open_memstream(&m_drawnBytes, &m_drawnSize))
+    {
+        for (const char *name : {"C.UTF-8", "en_US.UTF-8"})
+            if (m_locale == locale_t{})
+                m_locale = newlocale(LC_CTYPE_MASK, name, locale_t{});
+        if (m_master >= 0 && grantpt(m_master) == 0 && unlockpt(m_master) == 0)
+            m_standIn = ::open(ptsname(m_master), O_RDWR | O_NOCTTY);
+        termios modes{};
+        if (m_locale != locale_t{} && m_drawn != nullptr && pipe(m_wakeUp.data()) == 0
+            && fcntl(m_wakeUp[1], F_SETFL, O_NONBLOCK) == 0 && tcgetattr(STDIN_FILENO, &modes) == 0
+            && tcsetattr(m_standIn, TCSANOW, &modes) == 0)
+            m_terminal.emplace();
+    }
+    ~LibeditEditor() override
+    {
+        change([this] { m_isClosing = true; });
+        if (m_thread.joinable())
+            m_thread.join();
+        m_terminal.reset();
+        for (const std::string &line : m_lines)
+            m_screen.print(line);
+        for (const int descriptor : {m_master, m_standIn, m_wakeUp[0], m_wakeUp[1]})
+            if (descriptor >= 0)
+                close(descriptor);
+        if (m_drawn != nullptr)
+            std::fclose(m_drawn);
+        std::free(m_drawnBytes);
+        if (m_locale != locale_t{})
+            freelocale(m_locale);
+    }
+    LibeditEditor(const LibeditEditor &) = delete;
+    LibeditEditor &operator=(const LibeditEditor &) = delete;
+
+    [[nodiscard]] bool isReady() const { return m_terminal.has_value(); }
+    void start(Take take) override
+    {
+        m_thread = std::thread([this, take = std::move(take)] { editLines(take); });
+    }
+    void readOn() override
+    {
+        change([this] { --m_untaken; });
+    }
+    void print(const std::string &line) override
+    {
+        change([&] { m_lines.push_back(line); });
+    }
+
+private:
+    enum class Awaited { Key, Taking, Closing };
+
+    void change(const std::function<void()> &shared)
+    {
+        const std::lock_guard lock(m_mutex);
+        shared();
+        if (m_wakeUp[1] >= 0 && ::write(m_wakeUp[1], "", 1) < 0)
+            return; // the pipe is full, so the thread wakes anyway
+    }
+
+    void editLines(const Take &take)
+    {
+        uselocale(m_locale);
+        HistoryW *const history = history_winit();
+        setUp(history);
+        for (bool hasEnded = false; !hasEnded;) {
+            printLines();
+            copySize();
+            m_hasPrompt = true;
+            int count = 0;
+            const wchar_t *const line = el_wgets(m_editor, &count);
+            InputBatch batch;
+            hasEnded = batch.isLast = line == nullptr || count <= 0;
+            if (hasEnded) {
+                erasePrompt();
+            } else {
+                std::wstring text(line, static_cast<std::size_t>(count));
+                batch.lines.push_back(bytesOf(text));
+                text.pop_back();
+                if (HistEventW event{}; !text.empty())
+                    history_w(history, &event, H_ENTER, text.c_str());
+            }
+            m_hasPrompt = false;
+            // The next line of a paste appears when this one has its answer, as in a shell.
+            pollfd input{STDIN_FILENO, POLLIN, 0};
+            const bool isFollowed = batch.isFollowed = !hasEnded && poll(&input, 1, 0) > 0;
+            change([this] { ++m_untaken; });
+            take(std::move(batch));
+            if (isFollowed && !await(Awaited::Taking))
+                break;
+        }
+        (void)await(Awaited::Closing);
+        el_end(m_editor);
+        history_wend(history);
+        uselocale(LC_GLOBAL_LOCALE);
+    }
+
+    void setUp(HistoryW *history)
+    {
+        HistEventW event{};
+        history_w(history, &event, H_SETSIZE, kHistoryLines);
+        history_w(history, &event, H_SETUNIQUE, 1);
+        m_editor =
+            el_init_fd("flotilla-cli", stdin, m_drawn, m_drawn, m_standIn, m_standIn, m_standIn);
+        el_wset(m_editor, EL_CLIENTDATA, this);
+        el_wset(m_editor, EL_EDITOR, L"emacs");
+        el_wset(m_editor, EL_HIST, history_w, history);
+        el_wset(m_editor, EL_PROMPT, &prompt);
+        el_wset(m_editor, EL_GETCFN, &nextKey);
+        for (const auto &[key, command] : kBindings)
+            el_wset(m_editor, EL_BIND, key, command, nullptr);
+        std::fseek(m_drawn, 0, SEEK_SET); // drops its warning about an unknown terminal
+    }
+
+    static const wchar_t *prompt(EditLine *) { return kPrompt.data(); }
+
+    static int nextKey(EditLine *editor, wchar_t *key)
+    {
+        void *data = nullptr;
+        el_wget(editor, EL_CLIENTDATA, &data);
+        auto &self = *static_cast<LibeditEditor *>(data);
+        while (self.m_keys.empty()) {
+            if (!self.await(Awaited::Key))
+                return 0;
+            char byte = 0;
+            const auto count = read(STDIN_FILENO, &byte, 1);
+            if (count == 1)
+                self.m_keys = keyAfter(byte);
+            else if (count == 0
+                     || (errno != EINTR && errno != EAGAIN
+                         && self.m_terminal->claim() != RawTerminal::State::Lent))
+                return 0;
+        }
+        *key = self.m_keys.front();
+        self.m_keys.erase(0, 1);
+        return 1;
+    }
+
+    /// Prints lines meanwhile. Returns false if the editor is closed first.
+    bool await(Awaited awaited)
+    {
+        while (true) {
+            const RawTerminal::State state = m_terminal->claim();
+            const bool mayRead = awaited == Awaited::Key && state != RawTerminal::State::Lent;
+            m_hasPrompt = m_hasPrompt && state == RawTerminal::State::Ours;
+            printLines();
+            if (mayRead && !std::exchange(m_hasPrompt, true)) {
+                copySize();
+                el_resize(m_editor);
+                el_wset(m_editor, EL_REFRESH);
+            }
+            showDrawn();
+            if (const std::lock_guard lock(m_mutex); m_isClosing)
+                return false;
+            else if (awaited == Awaited::Taking && m_untaken == 0)
+                return true;
+            std::array<pollfd, 2> ends{{{m_wakeUp[0], POLLIN, 0}, {STDIN_FILENO, POLLIN, 0}}};
+            std::array<char, 256> wakeUps{};
+            if (poll(ends.data(), mayRead ? 2 : 1, kClaimMillis) <= 0
+                || (ends[0].revents != 0 && read(m_wakeUp[0], wakeUps.data(), wakeUps.size()) < 0))
+                continue;
+            if (ends[1].revents != 0)
+                return true;
+        }
+    }
+
+    void printLines()
+    {
+        std::unique_lock lock(m_mutex);
+        const std::deque<std::string> lines = std::exchange(m_lines, {});
+        lock.unlock();
+        if (!lines.empty())
+            erasePrompt();
+        for (const std::string &line : lines)
+            m_screen.print(line);
+    }
+
+    void erasePrompt()
+    {
+        showDrawn();
+        if (!std::exchange(m_hasPrompt, false))
+            return;
+        const LineInfoW *const line = el_wline(m_editor);
+        const int rows = rowsAbove({line->buffer, line->cursor}, m_columns);
+        m_screen.draw((rows > 0 ? "\033[" + std::to_string(rows) + "A" : "") + "\r\033[J");
+    }
+
+    void showDrawn()
+    {
+        std::fflush(m_drawn);
+        if (const long size = std::ftell(m_drawn); size > 0)
+            m_screen.draw({m_drawnBytes, static_cast<std::size_t>(size)});
+        std::fseek(m_drawn, 0, SEEK_SET);
+    }
+
+    void copySize()
+    {
+        winsize size{};
+        if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col < 2 || size.ws_row == 0)
+            size = {24, 80, 0, 0};
+        ioctl(m_standIn, TIOCSWINSZ, &size);
+        m_columns = size.ws_col;
+    }
+
+    BackgroundPrinter &m_screen;
+    int m_master;
+    int m_standIn = -1;
+    std::array<int, 2> m_wakeUp{-1, -1};
+    char *m_drawnBytes = nullptr;
+    std::size_t m_drawnSize = 0;
+    std::FILE *m_drawn; ///< what libedit has written since showDrawn()
+    locale_t m_locale{};
+    std::optional<RawTerminal> m_terminal;
+    std::thread m_thread;
+
+    // Of that thread alone.
+    EditLine *m_editor = nullptr;
+    std::wstring m_keys; ///< read, and not given to libedit yet
+    int m_columns = 80;
+    bool m_hasPrompt = false; ///< on the screen, with the text behind it
+
+    std::mutex m_mutex; ///< of the following
+    std::deque<std::string> m_lines;
+    int m_untaken = 0; ///< batches
+    bool m_isClosing = false;
+};
+
+} // namespace
+
+std::unique_ptr<LineEditor> LineEditor::open(BackgroundPrinter &screen)
+{
+    if (const char *kind = std::getenv("TERM"); kind != nullptr && kind == std::string_view("dumb"))
+        return nullptr;
+    auto editor = std::make_unique<LibeditEditor>(screen);
+    if (!editor->isReady())
+        return nullptr;
+    return editor;
+}
+
+} // namespace flotilla
+
+#else
+
+std::unique_ptr<flotilla::LineEditor> flotilla::LineEditor::open(BackgroundPrinter &)
+{
+    return nullptr;
+}
+
+#endif

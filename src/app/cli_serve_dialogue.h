@@ -1,0 +1,81 @@
+#pragma once
+
+#include "app/cli_serve_streams.h"
+#include "app/cli_serve_words.h"
+
+#include <QElapsedTimer>
+
+#include <functional>
+#include <map>
+#include <optional>
+
+namespace flotilla {
+
+/// Carries out the lines of `serve`, so that piped and pasted ones do what they do when typed slowly.
+///
+/// A line may wait: for the answer to its message, or for an election. If the next line is there
+/// already, virtual time skips ahead, as in `run until`. Otherwise it passes at its speed, and a line
+/// that a person types meanwhile ends the wait. Call all functions while the back end is idle.
+class ServeDialogue final : public TraceSink {
+public:
+    ServeDialogue(Session &session, Drive &drive, ServeStreams &streams,
+                  std::function<bool()> isInterrupted);
+
+    /// Lets time run, after the run has begun. speed: as of Session::setSpeed().
+    void begin(double speed);
+    void take(const InputBatch &batch);
+    [[nodiscard]] bool isWaiting() const { return m_wait.has_value(); }
+    /// Ends the current wait if it is over. To be called regularly while there is one.
+    void look();
+    /// Answers the line that waits, since the program ends.
+    void stopWaiting();
+
+    void begin(const TraceHeader &) override {}
+    void take(const Event &event, const Names &names) override;
+
+private:
+    /// Gets why it has given up; "" if it has not, or if a person needs no reason.
+    using AfterWait = std::function<void(const std::string &why)>;
+    struct Wait {
+        std::function<bool()> isMet;
+        AfterWait then;
+        Instant until;
+        QElapsedTimer lasted = {};
+    };
+    /// A client through which `send` has sent messages.
+    struct Sender {
+        std::uint64_t answersDue = 0; ///< ClientStatus::answered after the last of them
+        what::Return lastAnswer = {};
+        what::Ledger lastRow = {};
+    };
+
+    void carryOut(const QString &line);
+    void send(const ServeLine::Send &message);
+    void answerSend(NodeId client, const std::string &why);
+    void show(const ServeLine::Show &what);
+    void play(const ServeLine::Play &lines);
+    void quit();
+    void answer(const std::string &json, bool isEvident);
+
+    void wait(std::function<bool()> isMet, AfterWait then);
+    /// Runs virtual time until the wait is over.
+    void hurry();
+    void endWait(const std::string &why);
+    [[nodiscard]] bool isAnswered(NodeId client) const;
+    [[nodiscard]] bool areAllAnswered() const;
+    [[nodiscard]] const ServerView *connectedLeader() const;
+    [[nodiscard]] const Engine &engine() const { return *m_session.backend()->engine(); }
+
+    Session &m_session;
+    Drive &m_drive;
+    ServeStreams &m_streams;
+    std::function<bool()> m_isInterrupted;
+    double m_speed = 1;
+    std::optional<Wait> m_wait;
+    std::map<NodeId, Sender> m_senders;
+    QElapsedTimer m_sinceLine;
+    bool m_isPasted = false;   ///< the current line has come right behind the one before it
+    bool m_isFollowed = false; ///< and the next one is there already
+};
+
+} // namespace flotilla

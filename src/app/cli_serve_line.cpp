@@ -1,0 +1,151 @@
+#include "app/cli_serve_line.h"
+
+#include "formats/scenario/guessed_line.h"
+#include "formats/scenario/nearest.h"
+#include "model/command_label.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+ServeLine refusedLine(const QString &why)
+{
+    return {Error{why.toStdString(), Fault::BadInput}};
+}
+
+ServeLine sendLine(std::optional<NodeId> client, std::string command)
+{
+    if (command.empty())
+        return refusedLine(QStringLiteral("the message is missing. Write: send hello"));
+    if (command.size() > kMaxCommandBytes)
+        return refusedLine(QStringLiteral("a message can have at most %1 bytes; shorten it")
+                               .arg(kMaxCommandBytes));
+    return {ServeLine::Send{client, std::move(command)}};
+}
+
+ServeLine readSend(const TypedLine &typed, const Names &names)
+{
+    TypedLine named = typed; // as in: send C1 "hello"
+    const auto client = names.find(named.takeClient(names).toStdString());
+    return client && named.isQuoted() ? sendLine(client, named.command())
+                                      : sendLine({}, typed.command());
+}
+
+ServeLine readCall(const TypedLine &typed, Call::Kind kind)
+{
+    if (typed.isCall())
+        return sendLine({}, typed.command());
+    const QString key = typed.rest.simplified().section(u' ', 0, 0);
+    const QString value = typed.rest.mid(key.size()).trimmed();
+    const std::string assigned = typedCommand(typed.rest.toStdString());
+    if (kind == Call::Kind::Put && callIn(assigned) && callIn(assigned)->kind == kind)
+        return sendLine({}, assigned); // put x=1
+    if ((kind == Call::Kind::Put || kind == Call::Kind::Append) && !value.isEmpty()
+        && !key.contains(u'"'))
+        return sendLine({}, callText({kind, key.toStdString(), value.toStdString(), {}}));
+    return refusedLine(
+        QStringLiteral("this line does not fit the form \"%1\". To store it as text, begin it with "
+                       "\"send\"")
+            .arg(QString::fromStdString(callText({kind, "KEY", "VALUE", "EXPECTED"}))));
+}
+
+/// Returns nothing for a line that is none of serve's own.
+std::optional<ServeLine> readOwnWord(const QString &line, const Names &names)
+{
+    const TypedLine typed(line);
+    if (typed.verb == u"send")
+        return readSend(typed, names);
+    if (const auto kind = callKindNamed(typed.verb.toStdString()))
+        return readCall(typed, *kind);
+    if (typed.verb == u"status")
+        return ServeLine{ServeLine::Show::Status};
+    if (typed.verb == u"commits" || (typed.isOneOf("logs log") && typed.rest.isEmpty()))
+        return ServeLine{ServeLine::Show::Commits};
+    if (typed.isOneOf("logs log"))
+        return refusedLine(QStringLiteral("\"%1\" alone shows leader_logs.db. For the log of one "
+                                          "server, write: query SERVER")
+                               .arg(typed.verb));
+    if (typed.isOneOf("help ?"))
+        return ServeLine{ServeLine::Show::Help};
+    if (typed.isOneOf("quit exit"))
+        return typed.rest.isEmpty()
+                   ? ServeLine{ServeLine::Quit{}}
+                   : refusedLine(QStringLiteral("to leave, write \"%1\" alone").arg(typed.verb));
+    if (typed.isOneOf("kill stop") && typed.rest.isEmpty())
+        return refusedLine(
+            QStringLiteral("a server is missing. Write \"%1 leader\" or \"%1 %2\", or "
+                           "\"quit\" to leave")
+                .arg(typed.verb, QString::fromStdString(names.servers.front())));
+    if (std::string call = typedCommand(line.trimmed().toStdString()); callIn(call))
+        return sendLine({}, std::move(call)); // x=1
+    return std::nullopt;
+}
+
+ServeLine readPlayed(const QStringList &texts, const Drive &drive)
+{
+    ServeLine::Play play{texts};
+    for (const QString &text : texts) {
+        const auto read = drive.preview(text);
+        if (!read)
+            return {ServeLine::Play{{text}}}; // for its error, before any other is carried out
+        if (!*read)
+            continue;
+        const Statement &statement = **read;
+        if (statement.is<line::End>())
+            return {ServeLine::Quit{true}};
+        if (const auto *pace = statement.as<line::Speed>())
+            return {ServeLine::Pace{std::min(pace->speed, kMostServeSpeed)}};
+        const auto *act = statement.as<line::Do>();
+        if (act == nullptr || !act->leader || act->leader->term
+            || std::holds_alternative<act::Restart>(act->action))
+            continue;
+        // A leader that is cut off is being replaced. Other actions may be meant for just that one.
+        play.needs = std::holds_alternative<act::Crash>(act->action)
+                         ? ServeLine::Needs::ConnectedLeader
+                         : ServeLine::Needs::AnyLeader;
+    }
+    return {play};
+}
+
+ServeLine unknownLine(const QString &line, const Drive &drive)
+{
+    const QStringList known =
+        QStringLiteral("send put get append cas status commits logs help quit exit kill stop start")
+            .split(u' ')
+        + Parser::commandNames();
+    const QString word = line.simplified().section(u' ', 0, 0);
+    const QString near = nearestWord(word, known);
+    const QString advice =
+        near.isEmpty() || near == word.toLower()
+            ? QStringLiteral("To send this line as a message, begin it with \"send\"")
+            : QStringLiteral("Did you mean \"%1\"?").arg(near);
+    return {drive.errorHere(QStringLiteral("%1 is not a command. %2").arg(told(word), advice))};
+}
+
+} // namespace
+
+ServeLine readServeLine(const QString &line, const Names &names, const Drive &drive)
+{
+    const TypedLine typed(line);
+    const bool isCommand = Parser::commandNames().contains(typed.verb);
+    if (auto own = readOwnWord(line, names))
+        return *std::move(own);
+    const auto isGood = [&](const QString &text) { return drive.preview(text).ok(); };
+    if (isGood(line))
+        return readPlayed({line}, drive);
+    if (const QStringList meant = linesMeantBy(typed, names, isGood); !meant.isEmpty())
+        return readPlayed(meant, drive);
+    // With an equals sign, it may be an option of the scenario's `set`.
+    if (const auto call = line.contains(u'=') ? std::nullopt : callMeantBy(line.toStdString());
+        call && typed.rest.count(u' ') < 2 && !names.find(call->key))
+        return refusedLine(QStringLiteral("the store has put and get. Write: ")
+                           + QString::fromStdString(callText(*call)));
+    if (!isCommand)
+        return unknownLine(line, drive);
+    const QString named = withServerNames(line, names);
+    return readPlayed({isGood(named) ? named : line}, drive);
+}
+
+} // namespace flotilla

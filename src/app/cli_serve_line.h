@@ -1,0 +1,40 @@
+#pragma once
+
+#include "session/drive.h"
+
+#include <cstdint>
+#include <optional>
+#include <variant>
+
+namespace flotilla {
+
+/// The highest speed of `serve`, in virtual time per real time.
+inline constexpr double kMostServeSpeed = 1000;
+
+/// What a line of `serve` asks for.
+struct ServeLine {
+    struct Send {
+        std::optional<NodeId> client; ///< if the line names one
+        std::string command;
+    };
+    enum class Show : std::uint8_t { Status, Commits, Help };
+    enum class Needs : std::uint8_t { Nothing, AnyLeader, ConnectedLeader };
+    /// Lines of the scenario language, which get one answer. They may be wrong.
+    struct Play {
+        QStringList texts;
+        Needs needs = Needs::Nothing;
+    };
+    struct Pace {
+        double speed = 1;
+    };
+    struct Quit {
+        bool isScenarioLine = false; ///< `end`, whose answer has no key `lines`
+    };
+
+    std::variant<Send, Show, Play, Pace, Quit, Error> what;
+};
+
+/// Reads a line as its author means it, such as `kill 2` for `crash S2`. It changes nothing.
+[[nodiscard]] ServeLine readServeLine(const QString &line, const Names &names, const Drive &drive);
+
+} // namespace flotilla

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "app/cli_line_editor.h"
+#include "app/cli_story.h"
+
+#include <optional>
+
+namespace flotilla {
+
+/// The standard streams of `serve`: sentences and a prompt for a person, or JSON for a program.
+class ServeStreams {
+public:
+    /// tellsStory: a program gets the story too, on standard error.
+    ServeStreams(bool isForPerson, bool tellsStory);
+
+    [[nodiscard]] bool isForPerson() const { return m_terminal.has_value(); }
+    [[nodiscard]] InputSource &input() { return m_editor ? *m_editor : *m_plainInput; }
+    /// Reads no more, and leaves the terminal as it was.
+    void closeInput();
+
+    /// Prints on standard output, at once.
+    void tell(const PrintedLines &lines);
+    /// Prints an answer of Drive. isEvident: a person sees the result anyway.
+    void answer(const std::string &json, bool isEvident);
+    void tellProblem(std::string_view why);
+    /// Prints the new steps. isLast: as of LiveStory.
+    void tellStory(Backend &backend, bool isLast);
+
+private:
+    std::optional<BackgroundPrinter> m_errors;   ///< only with a story
+    std::optional<BackgroundPrinter> m_terminal; ///< only for a person
+    std::unique_ptr<LineEditor> m_editor;        ///< null if m_plainInput reads
+    std::unique_ptr<InputSource> m_plainInput;
+    LiveStory m_story;
+};
+
+} // namespace flotilla
