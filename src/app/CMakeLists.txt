@@ -40,7 +40,8 @@ elseif(UNIX AND NOT EMSCRIPTEN)
     message(STATUS "libedit is missing: flotilla-cli serve will have no cursor keys and no history")
 endif()
 # termios.h defines macros such as `ECHO`.
-set_source_files_properties(cli_line_editor.cpp cli_raw_terminal.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(cli_key_reader.cpp cli_line_editor.cpp cli_raw_terminal.cpp
+    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 qt_add_executable(flotilla WIN32 ${window_sources} bench_workload.cpp)
 target_compile_definitions(flotilla PRIVATE FLOTILLA_HOMEPAGE="${FLOTILLA_HOMEPAGE}")

@@ -2,13 +2,11 @@
 
 #if !defined(_WIN32) && defined(FLOTILLA_LIBEDIT) && __has_include(<histedit.h>)
 
+#include "app/cli_key_reader.h"
 #include "app/cli_raw_terminal.h"
-#include "model/text/plain_text.h"
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
-#include <climits>
 #include <clocale>
 #include <cstdlib>
 #include <cwchar>
@@ -33,12 +31,8 @@ namespace {
 
 constexpr std::wstring_view kPrompt = L"> ";
 constexpr int kHistoryLines = 1000;
-/// The bytes of one key come within so many milliseconds.
-constexpr int kKeyMillis = 250;
 /// How often it looks whether the shell has given the terminal back.
 constexpr int kClaimMillis = 200;
-/// A byte that is no UTF-8 is edited as this number plus the byte, which is no character.
-constexpr wchar_t kStrayByte = 0xDC00;
 
 /// libedit would insert the end of any other sequence that begins with ESC [ or ESC O.
 constexpr std::array<std::pair<const wchar_t *, const wchar_t *>, 25> kBindings{{
@@ -69,76 +63,9 @@ constexpr std::array<std::pair<const wchar_t *, const wchar_t *>, 25> kBindings{
     {L"^I", L"ed-insert"},
 }};
 
-/// Returns the next byte of standard input; nothing if none comes in time.
-std::optional<char> byteWithin(int millis)
+bool isBound(const std::wstring &key)
 {
-    pollfd input{STDIN_FILENO, POLLIN, 0};
-    char byte = 0;
-    if (poll(&input, 1, millis) <= 0 || read(STDIN_FILENO, &byte, 1) != 1)
-        return std::nullopt;
-    return byte;
-}
-
-/// Reads what follows ESC. Returns the whole key; nothing for Esc itself, and for an unbound one.
-std::wstring escapeKey()
-{
-    constexpr std::size_t kLongest = 32;
-    std::wstring key = L"\033";
-    const auto isOpen = [&] {
-        const bool isSequence = key.size() > 1 && (key[1] == L'[' || key[1] == L'O');
-        return key.size() == 1 || (isSequence && (key.size() == 2 || key.back() < L'@'));
-    };
-    while (isOpen()) {
-        const auto byte = key.size() < kLongest ? byteWithin(kKeyMillis) : std::nullopt;
-        if (!byte)
-            return {};
-        key += static_cast<wchar_t>(static_cast<unsigned char>(*byte));
-    }
-    const bool isBound = std::ranges::any_of(kBindings, [&](auto one) { return key == one.first; });
-    return key.size() == 2 || isBound ? key : std::wstring();
-}
-
-/// Reads the rest of the key that begins with a byte.
-std::wstring keyAfter(char first)
-{
-    if (first == '\033')
-        return escapeKey();
-    const auto lead = static_cast<unsigned char>(first);
-    const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : lead >= 0xC0 ? 2 : 1;
-    std::string bytes(1, first);
-    while (bytes.size() < length && static_cast<unsigned char>(bytes.back()) >= 0x80) {
-        const auto byte = byteWithin(kKeyMillis);
-        if (!byte)
-            break;
-        bytes += *byte;
-    }
-    std::wstring key(1, L'\0');
-    std::mbstate_t state{};
-    if (utf8Length(bytes) == bytes.size()) {
-        std::mbrtowc(key.data(), bytes.data(), bytes.size(), &state);
-        return key;
-    }
-    key.clear();
-    for (const char c : bytes) {
-        const auto byte = static_cast<unsigned char>(c);
-        key += static_cast<wchar_t>(byte < 0x80 ? byte : kStrayByte + byte);
-    }
-    return key;
-}
-
-std::string bytesOf(std::wstring_view line)
-{
-    std::string bytes;
-    for (const wchar_t c : line) {
-        std::array<char, MB_LEN_MAX> part{};
-        std::mbstate_t state{};
-        if (c >= kStrayByte && c <= kStrayByte + 0xFF)
-            bytes += static_cast<char>(c - kStrayByte);
-        else if (const std::size_t count = std::wcrtomb(part.data(), c, &state);
-                 count <= part.size())
-            bytes.append(part.data(), count);
-    }
-    return bytes;
+    return std::ranges::any_of(kBindings, [&](const auto &one) { return key == one.first; });
 }
 
 /// Returns how many rows the cursor is below the prompt, as libedit draws the text before it.
@@ -190,6 +117,9 @@ public:
         m_terminal.reset();
         for (const std::string &line : m_lines)
             m_screen.print(line);
+        if (const std::size_t count = m_reader.waitingLines(); count > 0)
+            m_screen.print("Further lines that were not carried out: " + std::to_string(count)
+                           + '.');
         for (const int descriptor : {m_master, m_standIn, m_wakeUp[0], m_wakeUp[1]})
             if (descriptor >= 0)
                 close(descriptor);
@@ -244,15 +174,15 @@ private:
                 erasePrompt();
             } else {
                 std::wstring text(line, static_cast<std::size_t>(count));
-                batch.lines.push_back(bytesOf(text));
+                batch.lines.push_back(KeyReader::bytesOf(text));
                 text.pop_back();
                 if (HistEventW event{}; !text.empty())
                     history_w(history, &event, H_ENTER, text.c_str());
             }
             m_hasPrompt = false;
             // The next line of a paste appears when this one has its answer, as in a shell.
-            pollfd input{STDIN_FILENO, POLLIN, 0};
-            const bool isFollowed = batch.isFollowed = !hasEnded && poll(&input, 1, 0) > 0;
+            m_reader.readAhead();
+            const bool isFollowed = batch.isFollowed = !hasEnded && m_reader.hasKey();
             change([this] { ++m_untaken; });
             take(std::move(batch));
             if (isFollowed && !await(Awaited::Taking))
@@ -289,16 +219,9 @@ private:
         el_wget(editor, EL_CLIENTDATA, &data);
         auto &self = *static_cast<LibeditEditor *>(data);
         while (self.m_keys.empty()) {
-            if (!self.await(Awaited::Key))
+            if (!self.await(Awaited::Key) || self.m_reader.hasEnded())
                 return 0;
-            char byte = 0;
-            const auto count = read(STDIN_FILENO, &byte, 1);
-            if (count == 1)
-                self.m_keys = keyAfter(byte);
-            else if (count == 0
-                     || (errno != EINTR && errno != EAGAIN
-                         && self.m_terminal->claim() != RawTerminal::State::Lent))
-                return 0;
+            self.m_keys = self.m_reader.takeKey();
         }
         *key = self.m_keys.front();
         self.m_keys.erase(0, 1);
@@ -323,13 +246,16 @@ private:
                 return false;
             else if (awaited == Awaited::Taking && m_untaken == 0)
                 return true;
+            if (mayRead && (m_reader.hasKey() || m_reader.hasEnded()))
+                return true;
+            const bool listens = state != RawTerminal::State::Lent && m_reader.wantsMore();
             std::array<pollfd, 2> ends{{{m_wakeUp[0], POLLIN, 0}, {STDIN_FILENO, POLLIN, 0}}};
             std::array<char, 256> wakeUps{};
-            if (poll(ends.data(), mayRead ? 2 : 1, kClaimMillis) <= 0
+            if (poll(ends.data(), listens ? 2 : 1, kClaimMillis) <= 0
                 || (ends[0].revents != 0 && read(m_wakeUp[0], wakeUps.data(), wakeUps.size()) < 0))
                 continue;
             if (ends[1].revents != 0)
-                return true;
+                m_reader.readAhead();
         }
     }
 
@@ -384,6 +310,7 @@ private:
 
     // Of that thread alone.
     EditLine *m_editor = nullptr;
+    KeyReader m_reader{isBound};
     std::wstring m_keys; ///< read, and not given to libedit yet
     int m_columns = 80;
     bool m_hasPrompt = false; ///< on the screen, with the text behind it

@@ -23,7 +23,7 @@ void enterRaw()
 {
     termios modes = usualModes;
     modes.c_lflag &= ~static_cast<tcflag_t>(ICANON | ECHO | IEXTEN);
-    modes.c_cc[VMIN] = 1;
+    modes.c_cc[VMIN] = 0; // so that no read() waits
     modes.c_cc[VTIME] = 0;
     isRaw = true;
     tcsetattr(STDIN_FILENO, TCSANOW, &modes);

@@ -37,16 +37,13 @@ ServeLine readCall(const TypedLine &typed, Call::Kind kind)
 {
     if (typed.isCall())
         return sendLine({}, typed.command());
-    const QString key = typed.rest.simplified().section(u' ', 0, 0);
-    const QString value = typed.rest.mid(key.size()).trimmed();
-    const std::string assigned = typedCommand(typed.rest.toStdString());
-    if (kind == Call::Kind::Put && callIn(assigned) && callIn(assigned)->kind == kind)
-        return sendLine({}, assigned); // put x=1
-    if ((kind == Call::Kind::Put || kind == Call::Kind::Append) && !value.isEmpty()
-        && !key.contains(u'"'))
-        return sendLine({}, callText({kind, key.toStdString(), value.toStdString(), {}}));
+    if (const auto call = callMeantBy((typed.verb + u' ' + typed.rest).toStdString());
+        call && (kind == Call::Kind::Put || kind == Call::Kind::Append)
+        && typed.rest.contains(QString::fromStdString(call->value)) && !call->key.starts_with('"'))
+        return sendLine({}, callText(*call)); // put x=1, put dish pea soup
     return refusedLine(
-        QStringLiteral("this line does not fit the form \"%1\". To store it as text, begin it with "
+        QStringLiteral("this line does not fit the form \"%1\", with quotes around a long value. "
+                       "To store it as text, begin it with "
                        "\"send\"")
             .arg(QString::fromStdString(callText({kind, "KEY", "VALUE", "EXPECTED"}))));
 }
@@ -135,8 +132,16 @@ ServeLine readServeLine(const QString &line, const Names &names, const Drive &dr
     const auto isGood = [&](const QString &text) { return drive.preview(text).ok(); };
     if (isGood(line))
         return readPlayed({line}, drive);
-    if (const QStringList meant = linesMeantBy(typed, names, isGood); !meant.isEmpty())
-        return readPlayed(meant, drive);
+    if (const QStringList meant = linesMeantBy(typed, names, isGood); !meant.isEmpty()) {
+        const bool namesNoServer =
+            !isCommand && std::ranges::none_of(meant, isGood)
+            && std::ranges::none_of(typed.rest, [](QChar c) { return c.isDigit(); });
+        return namesNoServer ? refusedLine(
+                   QStringLiteral("\"%1\" needs a server, such as %2. To send this "
+                                  "line as a message, begin it with \"send\"")
+                       .arg(typed.verb, QString::fromStdString(names.servers.front())))
+                             : readPlayed(meant, drive);
+    }
     // With an equals sign, it may be an option of the scenario's `set`.
     if (const auto call = line.contains(u'=') ? std::nullopt : callMeantBy(line.toStdString());
         call && typed.rest.count(u' ') < 2 && !names.find(call->key))

@@ -76,7 +76,7 @@ std::string Drive::answerText(const QString &text, const std::function<bool()> &
         return refuse(statement.error());
     if (!*statement)
         return {};
-    const std::string answered = play(**statement, isInterrupted);
+    std::string answered = play(**statement, isInterrupted);
     const bool isCreation =
         m_run && m_parser.names() != before && m_parser.names() != m_run->state().names;
     if (isCreation)
@@ -183,9 +183,8 @@ Result<Done> Drive::start()
 
 std::string Drive::finish()
 {
-    const std::string last =
-        m_rest.isEmpty() ? std::string() : answerLine(std::exchange(m_rest, {}));
-    if (std::exchange(m_ended, true) || m_run || !m_parser.names().servers.size())
+    std::string last = m_rest.isEmpty() ? std::string() : answerLine(std::exchange(m_rest, {}));
+    if (std::exchange(m_ended, true) || m_run || m_parser.names().servers.empty())
         return last;
     const auto started = start();
     if (started)

@@ -296,6 +296,13 @@ class Editor(InFolder):
         self.write("f\r\x04")
         self.assertEqual((self.code(), stored()), (0, ["other", "half"]))
 
+    def test_ctrl_c_ends_a_long_paste_and_counts_its_rest(self) -> None:
+        self.write("".join(f"send line {number} of my file, with some padding\r" for number in range(5000)))
+        self.see("line 1 of my file.* is committed")
+        self.write("\x03")
+        self.assertEqual(self.code(), 0)
+        self.assertGreater(int(self.see(r"not carried out: (\d+)")), 1000)
+
     def test_lines_are_carried_out_while_ctrl_s_holds_the_output(self) -> None:
         self.write("\x13send a\rsend b\r")
         self.until(lambda: stored() == ["a", "b"])
@@ -317,7 +324,8 @@ class Client(InFolder):
         with subprocess.Popen([CLI, "client", address, "hello"], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
                               encoding="utf-8") as client:
             assert client.stderr
-            self.assertTrue(select.select([client.stderr], [], [], PATIENCE)[0] or client.kill())
+            if not select.select([client.stderr], [], [], PATIENCE)[0]:
+                client.kill()
             self.assertIn("no majority", client.stderr.readline())
             self.ask(program, "restart all")
         self.assertEqual((client.returncode, stored()), (0, ["hello"]))

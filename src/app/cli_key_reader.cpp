@@ -1,0 +1,131 @@
+#include "app/cli_key_reader.h"
+
+#ifndef _WIN32
+
+#include "model/text/plain_text.h"
+
+#include <array>
+#include <climits>
+#include <cwchar>
+
+#include <poll.h>
+#include <unistd.h>
+
+namespace flotilla {
+
+namespace {
+
+/// The bytes of one key come within so many milliseconds.
+constexpr int kKeyMillis = 250;
+constexpr std::size_t kMostWaiting = std::size_t{16} << 20U;
+/// A byte that is no UTF-8 is edited as this number plus the byte, which is no character.
+constexpr wchar_t kStrayByte = 0xDC00;
+
+} // namespace
+
+void KeyReader::readAhead(int millis)
+{
+    std::array<char, 4096> bytes{};
+    for (pollfd input{STDIN_FILENO, POLLIN, 0}; wantsMore() && poll(&input, 1, millis) > 0;
+         millis = 0) {
+        // After Ctrl+C, the bytes that poll() has seen are gone.
+        const auto count = read(STDIN_FILENO, bytes.data(), bytes.size());
+        if (count <= 0) {
+            m_hasEnded = (input.revents & (POLLHUP | POLLERR | POLLNVAL)) != 0;
+            return;
+        }
+        m_bytes.insert(m_bytes.end(), bytes.begin(), bytes.begin() + count);
+    }
+}
+
+bool KeyReader::wantsMore() const
+{
+    return !m_hasEnded && m_bytes.size() < kMostWaiting;
+}
+
+std::size_t KeyReader::waitingLines() const
+{
+    std::size_t lines = 0;
+    bool isEmpty = true;
+    for (const char byte : m_bytes) {
+        const bool isEnd = byte == '\n' || byte == '\r';
+        lines += isEnd && !isEmpty ? 1 : 0;
+        isEmpty = isEnd;
+    }
+    return lines;
+}
+
+std::optional<char> KeyReader::takeByte()
+{
+    if (m_bytes.empty())
+        readAhead(kKeyMillis);
+    if (m_bytes.empty())
+        return std::nullopt;
+    const char byte = m_bytes.front();
+    m_bytes.pop_front();
+    return byte;
+}
+
+std::wstring KeyReader::takeEscaped()
+{
+    constexpr std::size_t kLongest = 32;
+    std::wstring key = L"\033";
+    const auto isOpen = [&] {
+        const bool isSequence = key.size() > 1 && (key[1] == L'[' || key[1] == L'O');
+        return key.size() == 1 || (isSequence && (key.size() == 2 || key.back() < L'@'));
+    };
+    while (isOpen()) {
+        const auto byte = key.size() < kLongest ? takeByte() : std::nullopt;
+        if (!byte)
+            return {};
+        key += static_cast<wchar_t>(static_cast<unsigned char>(*byte));
+    }
+    return key.size() == 2 || m_isKnown(key) ? key : std::wstring();
+}
+
+std::wstring KeyReader::takeKey()
+{
+    const char first = takeByte().value_or('\033');
+    if (first == '\033')
+        return takeEscaped();
+    const auto lead = static_cast<unsigned char>(first);
+    const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : lead >= 0xC0 ? 2 : 1;
+    std::string bytes(1, first);
+    while (bytes.size() < length && static_cast<unsigned char>(bytes.back()) >= 0x80) {
+        const auto byte = takeByte();
+        if (!byte)
+            break;
+        bytes += *byte;
+    }
+    std::wstring key(1, L'\0');
+    std::mbstate_t state{};
+    if (utf8Length(bytes) == bytes.size()) {
+        std::mbrtowc(key.data(), bytes.data(), bytes.size(), &state);
+        return key;
+    }
+    key.clear();
+    for (const char c : bytes) {
+        const auto byte = static_cast<unsigned char>(c);
+        key += static_cast<wchar_t>(byte < 0x80 ? byte : kStrayByte + byte);
+    }
+    return key;
+}
+
+std::string KeyReader::bytesOf(std::wstring_view line)
+{
+    std::string bytes;
+    for (const wchar_t c : line) {
+        std::array<char, MB_LEN_MAX> part{};
+        std::mbstate_t state{};
+        if (c >= kStrayByte && c <= kStrayByte + 0xFF)
+            bytes += static_cast<char>(c - kStrayByte);
+        else if (const std::size_t count = std::wcrtomb(part.data(), c, &state);
+                 count <= part.size())
+            bytes.append(part.data(), count);
+    }
+    return bytes;
+}
+
+} // namespace flotilla
+
+#endif
