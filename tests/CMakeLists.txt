@@ -254,7 +254,8 @@ if(UNIX AND TARGET flotilla) # --version is answered where there is no screen
         PASS_REGULAR_EXPRESSION "Flotilla ${PROJECT_VERSION}\n$")
     add_test(NAME app/help_all COMMAND flotilla --help-all)
     set_tests_properties(app/help_all PROPERTIES LABELS app TIMEOUT 60 PASS_REGULAR_EXPRESSION "--platform")
-    add_test(NAME app/nodes COMMAND flotilla -platform offscreen --nodes 16)
+    add_test(NAME app/nodes COMMAND "${CMAKE_COMMAND}" -E env QT_QPA_PLATFORM=offscreen
+        "$<TARGET_FILE:flotilla>" --nodes 16)
     set_tests_properties(app/nodes PROPERTIES LABELS app TIMEOUT 60 PASS_REGULAR_EXPRESSION "--nodes must be a number")
     add_test(NAME app/options_in_link COMMAND flotilla -- flotilla://open/ -platform nothing)
     set_tests_properties(app/options_in_link PROPERTIES LABELS app TIMEOUT 60

@@ -143,7 +143,9 @@ private Q_SLOTS:
     void clientsInSlowMotionTryAgainOnlyWhenItIsDue()
     {
         PureEngine engine(clusterOf(5));
-        QVERIFY(engine.start() && engine.act(act::Crash{S1}) && engine.act(act::Crash{S2}));
+        QVERIFY(engine.start() && engine.act(act::Timeout{S1}));
+        QVERIFY(engine.run(Instant{} + Duration::millis(60)) && engine.servers().front().leads());
+        QVERIFY(engine.act(act::Isolate{S1})); // it takes the command, and never answers
         auto ports = ClientPorts::open(0, engine);
         QVERIFY(ports);
         engine.addSink(ports->get());
@@ -158,7 +160,7 @@ private Q_SLOTS:
             QVERIFY(engine.run(engine.now() + Duration::millis(1)));
         });
         slowMotion.start(10);
-        QVERIFY(QTest::qWaitFor([&] { return engine.now() >= Instant{} + Duration::millis(200); },
+        QVERIFY(QTest::qWaitFor([&] { return engine.now() >= Instant{} + Duration::millis(260); },
                                 30'000));
         QVERIFY(client.findChildren<PeerLink *>().size()
                 <= 2); // a stall of this thread can cost one try
