@@ -478,6 +478,10 @@
 <context>
     <name>Argument</name>
     <message>
+        <source>%1: entry %2 committed</source>
+        <translation>%1：条目 %2 已提交</translation>
+    </message>
+    <message>
         <source>%1 in term %2</source>
         <translation>%1（任期 %2）</translation>
     </message>
@@ -2957,10 +2961,10 @@ The panel “Break a rule” has more rules. Disable each of them and find out w
         <translation>再次隔离 S3：右键点击它，选择“隔离”。</translation>
     </message>
     <message>
-        <source>Every command adds an entry to the logs of S1 and S2. But only the values beside the logs count: that there were 3 apples once matters to nobody.
+        <source>Every command adds an entry to the logs of S1 and S2. But only the values beside the logs count: apples=3 matters to nobody, since apples=4 has replaced it.
 
 S1 can keep the values and delete the entries.</source>
-        <translation>每条命令都会给 S1 和 S2 的日志增加一个条目。但真正有用的只是日志旁边的值：没人关心苹果曾经有过 3 个。
+        <translation>每条命令都会给 S1 和 S2 的日志增加一个条目。但真正有用的只是日志旁边的值：apples=3 已被 apples=4 取代，没有人再关心它。
 
 S1 可以只保留值，删掉条目。</translation>
     </message>
@@ -7394,6 +7398,10 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
 <context>
     <name>Notice</name>
     <message>
+        <source>Undone: %1 commands.</source>
+        <translation>已撤销：%1 条命令。</translation>
+    </message>
+    <message>
         <source>Fast forward</source>
         <translation>快进</translation>
     </message>
@@ -7611,6 +7619,14 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
 </context>
 <context>
     <name>Picture</name>
+    <message>
+        <source>entry %1 was </source>
+        <translation>条目 %1 原为 </translation>
+    </message>
+    <message>
+        <source>overwritten: </source>
+        <translation>已覆盖：</translation>
+    </message>
     <message>
         <source>commit %1</source>
         <translation>已提交 %1</translation>
@@ -15208,6 +15224,10 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::ClusterCanvas</name>
     <message>
+        <source>Right-click for more</source>
+        <translation>右键点击查看更多</translation>
+    </message>
+    <message>
         <source>Click a server to crash it</source>
         <translation>点击服务器使其崩溃</translation>
     </message>
@@ -18939,6 +18959,14 @@ Here is a short run of three servers that always decide as you did.</source>
 <context>
     <name>flotilla::RowCopier</name>
     <message>
+        <source>Copy all rows, with their commands whole</source>
+        <translation>复制所有行，命令完整保留</translation>
+    </message>
+    <message>
+        <source>Copy &amp;all</source>
+        <translation>全部复制(&amp;A)</translation>
+    </message>
+    <message>
         <source>&amp;Copy</source>
         <translation>复制(&amp;C)</translation>
     </message>
@@ -20136,6 +20164,22 @@ Here is a short run of three servers that always decide as you did.</source>
 </context>
 <context>
     <name>flotilla::TransportBar</name>
+    <message>
+        <source>%1 commands: {key:Return} sends them in order.</source>
+        <translation>%1 条命令：按 {key:Return} 依次发送。</translation>
+    </message>
+    <message>
+        <source>The field takes %1 characters, so the end of the text is missing.</source>
+        <translation>输入框最多容纳 %1 个字符，所以文本的结尾没有放入。</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: a command has %1 bytes, and may have %2. Shorten it.</source>
+        <translation>没有发送：有一条命令长 %1 字节，最多只能有 %2 字节。请缩短它。</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: these are %1 commands, and at most %2 can be sent at once.</source>
+        <translation>没有发送：这里有 %1 条命令，一次最多只能发送 %2 条。</translation>
+    </message>
     <message>
         <source>Play or pause</source>
         <translation>播放或暂停</translation>

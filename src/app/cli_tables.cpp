@@ -52,7 +52,7 @@ std::string commandCell(const Entry &entry)
     constexpr std::size_t kMostCharacters = 60;
     if (entry.value().empty() && !entry.fromClient())
         return "(empty)";
-    return plainText(beginningOf(entry.value(), kMostCharacters));
+    return shortenedText(entry.value(), kMostCharacters);
 }
 
 } // namespace

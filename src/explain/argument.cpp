@@ -66,14 +66,40 @@ bool isYetToCome(const StoryFact &one, const ClusterView &view)
            && !view.client(one.who)->status.open;
 }
 
+bool isAppendedIn(const ClusterView &view, NodeId server, Index at)
+{
+    return view.server(server) != nullptr && view.server(server)->log.lastIndex() >= at;
+}
+
+/// While later entries wait, the label says which one is committed.
+Argument::Group newCommitGroup(const Majority &copies, const fact::Committed &commit,
+                               const ServerView &leader)
+{
+    if (commit.countsNoop)
+        return countedGroup(copies, phrase("Argument", "%1: no-op committed"));
+    if (leader.log.lastIndex() <= commit.index)
+        return committedGroup(copies);
+    return {
+        copies.servers, copies.term,
+        phrase("Argument", "%1: entry %2 committed")
+            .arg(talliesWords(talliesOf(copies.members, copies.servers)), numeral(commit.index))};
+}
+
 /// Returns the majority of the last decision, until a step begins that does not follow from it.
 std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Timeline &timeline)
 {
     std::vector<Argument::Group> groups;
+    bool hasNextCommand = false;
     timeline.story().forEachBackFrom(timeline.lastUpTo(view.now), [&](const StoryFact &one) {
         if (view.now - one.at >= kStepLinger)
             return false;
         const auto *appended = one.as<fact::Appended>();
+        // The next command is under way, even if one step tells it together with the last answer.
+        const bool isNextCommand = appended
+                                       ? appended->entry.type == fact::EntryName::Type::Command
+                                             && isAppendedIn(view, one.who, appended->entry.index)
+                                       : one.as<fact::Sent>() && !isYetToCome(one, view);
+        hasNextCommand = hasNextCommand || isNextCommand;
         // The commit of a change of members begins its next part.
         const bool follows =
             one.as<fact::Answered>() || one.as<fact::Violated>()
@@ -87,10 +113,10 @@ std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Timeli
         if (!majority || leader == nullptr || leader->status.currentTerm != majority->term
             || (commit ? leader->status.commitIndex < commit->index : !leader->leads()))
             return !commit || majority;
-        groups = {!commit ? wonGroup(*majority)
-                  : commit->countsNoop
-                      ? countedGroup(*majority, phrase("Argument", "%1: no-op committed"))
-                      : committedGroup(*majority)};
+        if (!commit)
+            groups = {wonGroup(*majority)};
+        else if (!hasNextCommand)
+            groups = {newCommitGroup(*majority, *commit, *leader)};
         return false;
     });
     return groups;

@@ -57,7 +57,7 @@ std::string commandNoun(const std::string &shown)
 
 std::string commandPhrase(std::string_view command)
 {
-    const std::string shown = shownCommand(command, 40);
+    const std::string shown = shownCommand(command);
     return shown.empty() ? commandWords(command) : commandNoun(shown);
 }
 
@@ -83,7 +83,7 @@ std::string entryNoun(const Entry &entry)
         return phrase("Words", "a change of members");
     if (!entry.command)
         return phrase("Words", "a no-op");
-    return commandNoun(shownCommand(entry.value(), 20));
+    return commandNoun(shownCommand(entry.value()));
 }
 
 std::string listWords(const std::vector<std::string> &items)

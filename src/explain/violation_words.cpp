@@ -164,7 +164,7 @@ std::string contradictingCalls(const Violation &violation)
                 + inMillis(call.from) + (call.to ? " to " + inMillis(*call.to) : " on") + " ms)";
     if (arguments.empty())
         return text;
-    return arguments[0] + " was " + commandWords(arguments[1]) + " before; " + text;
+    return arguments[0] + " was " + tracedCommand(arguments[1]) + " before; " + text;
 }
 
 /// Names the answer that came last, and the earlier call that it contradicts if there is one.
@@ -287,7 +287,7 @@ std::string violatedWords(const Violation &violation)
 
 std::string calledWords(const CalledSpan &call)
 {
-    return call.command + (call.answer ? " = " + commandWords(*call.answer) : ", no answer");
+    return call.command + (call.answer ? " = " + tracedCommand(*call.answer) : ", no answer");
 }
 
 std::string uncheckedWords(const Unchecked &gap)
@@ -296,7 +296,7 @@ std::string uncheckedWords(const Unchecked &gap)
     for (std::size_t i = 0; i < gap.subjects.size(); ++i)
         subjects += (i == 0 ? "" : ", ")
                     + (i == Unchecked::kMostNamed               ? "…"
-                       : gap.cause == Unchecked::Cause::Overlap ? commandWords(gap.subjects[i])
+                       : gap.cause == Unchecked::Cause::Overlap ? tracedCommand(gap.subjects[i])
                                                                 : gap.subjects[i]);
     switch (gap.cause) {
     case Unchecked::Cause::ChecksOff:

@@ -83,6 +83,16 @@ bool isPlainKey(std::string_view key)
     return true;
 }
 
+/// True for a key such as `user:1`, `/config/port` or `a[0]`, and false for an address.
+bool isKeyOfOtherStores(std::string key)
+{
+    const bool isAddress = key.find("//") != std::string::npos
+                           || (key.find('/') != std::string::npos && key.find('.') < key.find('/'));
+    const auto removed =
+        std::erase_if(key, [](char c) { return c == ':' || c == '/' || c == '[' || c == ']'; });
+    return removed > 0 && !isAddress && isPlainKey(key);
+}
+
 std::string labelOf(const Call &call)
 {
     if (call.kind == Call::Kind::Put)
@@ -107,6 +117,18 @@ std::optional<Call::Kind> kindMeantBy(std::string verb)
     return callKindNamed(verb);
 }
 
+/// True if the words behind a verb such as `put` or `read` are those of a sentence.
+bool isSentence(Call::Kind kind, const std::string &key, std::string_view rest)
+{
+    constexpr std::string_view kNoKeys =
+        " the an me us him her them it this that these those my your "
+        "our his their some all up out off on in to back down well ";
+    const auto words = rest.empty() ? 0 : 1 + std::ranges::count(rest, ' ');
+    const bool isNoKey =
+        kNoKeys.find(' ' + key + ' ') != std::string_view::npos || (key == "a" && words > 1);
+    return isNoKey || words > (kind == Call::Kind::Get ? 0 : 2);
+}
+
 /// Removes the first word from a text, and returns it.
 std::string takeFirstWord(std::string_view &text)
 {
@@ -126,9 +148,9 @@ std::string commandLabel(std::string_view command)
 std::string shownCommand(std::string_view command, std::size_t characters)
 {
     if (const auto call = callIn(command))
-        return beginningOf(call->key.starts_with('"') ? command : labelOf(*call), characters);
+        return shortenedText(call->key.starts_with('"') ? command : labelOf(*call), characters);
     return withoutOuterSpaces(command).empty() ? std::string()
-                                               : '"' + beginningOf(command, characters) + '"';
+                                               : '"' + shortenedText(command, characters) + '"';
 }
 
 std::optional<Call> assignmentIn(std::string_view text)
@@ -170,6 +192,8 @@ std::optional<Call> callMeantBy(std::string_view text)
     std::string_view rest = withoutOuterSpaces(text);
     if (auto typed = callIn(typedCommand(rest)))
         return typed;
+    if (auto call = assignmentIn(rest); call && isKeyOfOtherStores(call->key))
+        return call;
     const std::string first = takeFirstWord(rest);
     const auto kind = kindMeantBy(first);
     if (!kind) {
@@ -180,14 +204,17 @@ std::optional<Call> callMeantBy(std::string_view text)
     }
     if (auto respelt = callIn(typedCommand(rest)); respelt && *kind == Call::Kind::Put)
         return respelt; // set x=5
-    if (auto respelt = callIn(typedCall(callName(*kind) + (' ' + std::string(rest)))))
-        return respelt;
-    // Some words are missing, or there are too many.
+    auto respelt = callIn(typedCall(callName(*kind) + (' ' + std::string(rest))));
     const std::string key = rest.empty() ? "KEY" : takeFirstWord(rest);
-    if (*kind == Call::Kind::Cas)
-        return Call{*kind, key, "NEW", "OLD"};
     if (rest.starts_with("to "))
         takeFirstWord(rest);
+    if (isSentence(*kind, key, respelt ? std::string_view() : rest))
+        return std::nullopt;
+    if (respelt)
+        return respelt;
+    // Some words are missing, or there are too many.
+    if (*kind == Call::Kind::Cas)
+        return Call{*kind, key, "NEW", "OLD"};
     return Call{*kind, key, rest.empty() ? "VALUE" : std::string(rest), {}};
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/key_value.h"
+#include "model/text/plain_text.h"
 
 #include <cstddef>
 #include <optional>
@@ -12,9 +13,10 @@ namespace flotilla {
 /// Returns `x=1` for `put x 1`, and `x+=a` for `append x a`. Other commands are unchanged.
 [[nodiscard]] std::string commandLabel(std::string_view command);
 
-/// Returns the beginning of a command as people see it: the label of a call, or other text in
+/// Returns a command as people see it, as of shortenedText(): the label of a call, or other text in
 /// quotation marks, so that `"x=1"` differs from `x=1`. Empty if the command has only spaces.
-[[nodiscard]] std::string shownCommand(std::string_view command, std::size_t characters);
+[[nodiscard]] std::string shownCommand(std::string_view command,
+                                       std::size_t characters = kShownCharacters);
 
 /// Returns the command that typed text stands for: `put x 1` for `x=1`, `append x a` for `x+=a`.
 /// The key has to be plain: letters and digits of any script, `_`, `-` and `.`. So an address or a
@@ -29,7 +31,7 @@ namespace flotilla {
 [[nodiscard]] std::string typedCall(std::string_view text);
 
 /// Returns the call that a plain text reads like: `put x 5` for `set x 5` or `x=5`. Empty for a
-/// call, and for text such as `hello world`.
+/// call, and for text such as `hello world` or the sentence `put the kettle on please`.
 [[nodiscard]] std::optional<Call> callMeantBy(std::string_view text);
 
 } // namespace flotilla

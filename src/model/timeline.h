@@ -205,6 +205,11 @@ public:
     /// One of them by its place, below Moment::ledgerRows; and only its index.
     [[nodiscard]] LedgerRow ledgerRow(std::uint32_t place) const;
     [[nodiscard]] Index ledgerIndex(std::uint32_t place) const;
+    [[nodiscard]] std::size_t ledgerRowCount() const { return m_ledger.size(); }
+
+    /// The commands that clients have sent, in the order of their first sending.
+    [[nodiscard]] std::size_t commandCount() const { return m_commands.size(); }
+    [[nodiscard]] const CommandPtr &command(std::size_t place) const { return m_commands[place]; }
 
     /// Returns each server's options (the scenario command `set`) right after a moment.
     [[nodiscard]] const std::vector<RaftOptions> &options(std::uint64_t number) const;

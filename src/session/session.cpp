@@ -277,7 +277,7 @@ Result<ActionResult> Session::execute(const Statement &statement,
         if (*played || until.isNever() || backend.phase() == Backend::Phase::Busy)
             return m_run->player.result();
         if (isInterrupted())
-            return Error{"the line was interrupted before its end", Fault::Refused};
+            return Error{'"' + statement.text.toStdString() + "\" was interrupted", Fault::Refused};
     }
 }
 
@@ -410,7 +410,9 @@ void Session::update()
     run.checkPlan();
     const bool isUndo = std::exchange(run.undoneSeen, run.undone.size()) < run.undone.size();
     if (m_next == Next::Branched) {
-        run.setNotice(isUndo ? newsOfUndo(run.undone.back().action.toStdString()) : News());
+        run.setNotice(isUndo ? newsOfUndo(run.undone.back().action.toStdString(),
+                                          run.undone.back().furtherCommands)
+                             : News());
     }
     const Next next = std::exchange(m_next, Next::Update);
     if (next == Next::Update)
@@ -421,6 +423,11 @@ void Session::update()
         isUndo && run.undone.back().hasEndedBranch ? run.undone.back().point : std::nullopt;
     Snapshot first = snapshot();
     first.undoneAt = m_undoneAt;
+    if (m_undoneAt
+        && (m_undoneAt->at < run.now() || m_undoneAt->moment + 1 < first.timeline.end())) {
+        run.setNotice({}); // it is about that point of the history, and not about the live end
+        m_isStale = true;
+    }
     if (next == Next::Opened)
         Q_EMIT opened(first);
     else

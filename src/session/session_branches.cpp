@@ -137,6 +137,11 @@ void Session::undo()
             before->driver = *last.driver;
         const auto point =
             pointBefore(run.backend->timeline(), engine.recording().size() - last.place);
+        std::size_t commands = 0;
+        for (std::size_t i = last.place; i < engine.recording().size(); ++i)
+            if (engine.recording()[i].at == undone.at
+                && std::holds_alternative<act::Submit>(engine.recording()[i].action))
+                ++commands;
         auto left = switchTo(run, *before);
         if (!left)
             return;
@@ -150,7 +155,8 @@ void Session::undo()
             without.parting = undone.at;
             run.branches.change(without);
         }
-        run.undone.push_back({*std::move(left), here, line, endsBranch, point});
+        run.undone.push_back(
+            {*std::move(left), here, line, endsBranch, point, commands > 1 ? commands - 1 : 0});
         beginRun(run);
     });
 }

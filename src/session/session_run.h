@@ -31,6 +31,7 @@ struct SessionRun {
         QString action;              ///< in the scenario language
         bool hasEndedBranch = false; ///< the action had started the branch, which is gone with it
         std::optional<BranchPoint> point; ///< of the action; empty if the history has let it go
+        std::size_t furtherCommands = 0;  ///< that were sent together with it
     };
 
     EventCounter counter;

@@ -1,4 +1,5 @@
 #include "explain/message_words.h"
+#include "explain/telling/news.h"
 #include "model/command_label.h"
 
 #include <QTest>
@@ -12,13 +13,30 @@ class TestCommandWords : public QObject {
 private Q_SLOTS:
     void onlyACallHasNoQuotes()
     {
-        QCOMPARE(shownCommand("put x 2", 20), std::string("x=2"));
-        QCOMPARE(shownCommand("get x", 20), std::string("get x"));
-        QCOMPARE(shownCommand("x=2", 20), std::string("\"x=2\""));
-        QCOMPARE(shownCommand("hello world", 5), std::string("\"hello…\""));
-        QVERIFY(!shownCommand(callText({Call::Kind::Put, "\"x", "2", {}}), 20).starts_with('"'));
+        QCOMPARE(shownCommand("put x 2"), std::string("x=2"));
+        QCOMPARE(shownCommand("get x"), std::string("get x"));
+        QCOMPARE(shownCommand("x=2"), std::string("\"x=2\""));
+        QVERIFY(!shownCommand(callText({Call::Kind::Put, "\"x", "2", {}})).starts_with('"'));
         QCOMPARE(commandWords(makeCommand("put x 2")), std::string("x=2"));
         QCOMPARE(commandWords(makeCommand("x=2")), std::string("\"x=2\""));
+    }
+
+    void aLongMessageKeepsItsBeginningAndItsEnd()
+    {
+        const std::string forty = "Transfer 100 dollars from Carol to Alice";
+        QCOMPARE(shownCommand(forty), '"' + forty + '"');
+        QCOMPARE(shortenedText(forty + " today"),
+                 std::string("Transfer 100 dollars … to Alice today"));
+        QCOMPARE(shortenedText("一二三四五六七八九十🙂", 10),
+                 std::string("一二三四五…八九十🙂"));
+        QCOMPARE(tracedCommand(forty + " today"), '"' + forty + "…\"");
+    }
+
+    void aLongMessageTakesNoLongerToRead()
+    {
+        const std::string message = shownCommand("Transfer 100 dollars from Carol to Alice");
+        QVERIFY(readingSeconds(message + " is committed.", {}, {message})
+                <= readingSeconds("\"Transfer 100 dollars…\" is committed.", {}));
     }
 
     void onlyAPlainKeyMakesAPut()
@@ -46,12 +64,16 @@ private Q_SLOTS:
                                  "Put x 5", "put x=5", "let x = 5", "x <- 5", "x ← 5", " put x 5"})
             add(text, "put x 5");
         add("x+=a", "append x a");
+        add("user:1=bob", "put \"user:1\" bob");
         add("read x", "get x");
         add("get", "get KEY");
         add("put x", "put x VALUE");
         add("put p two words", "put p \"two words\"");
         add("cas x 1", "cas x NEW OLD");
-        for (const char *text : {"put x 5", "get x", "hello world", "v1", "pay 5", "a b=c", " "})
+        for (const char *text :
+             {"put x 5", "get x", "hello world", "v1", "pay 5", "a b=c", " ",
+              "put the kettle on please", "get well soon", "read the manual", "let me know",
+              "set the table", "write a short letter", "put milk back into the fridge"})
             add(text, "");
     }
 

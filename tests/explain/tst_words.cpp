@@ -304,7 +304,8 @@ private Q_SLOTS:
         QCOMPARE(shown("a\nb\x01 \"c\\"), u"\"a\\nb\\u0001 \"c\\\"");
         QCOMPARE(shown(std::string(40, 'a')), QStringLiteral("\"%1\"").arg(QString(40, u'a')));
         const QString umlauts(41, QChar(0xfc));
-        QCOMPARE(shown(umlauts.toStdString()), QStringLiteral("\"%1…\"").arg(umlauts.left(40)));
+        QCOMPARE(shown(umlauts.toStdString()),
+                 QStringLiteral("\"%1…%2\"").arg(umlauts.left(23), umlauts.left(16)));
     }
 };
 

@@ -125,7 +125,9 @@ private:
     /// Returns false if a text has not reached the field.
     bool giveInput()
     {
-        constexpr std::array kTexts{"x=1", "get x", "hello world", "crash", "b 2"};
+        constexpr std::array kTexts{
+            "x=1",   "get x", "hello world",
+            "crash", "b 2",   "put the kettle on, and see https://example.org/?q=tea"};
         constexpr std::array kKeys{"Up",  "Up",   "Down", "Left", "Right", "Space",
                                    "Esc", "Home", "End",  "PgUp", "PgDown"};
         const auto *field = qobject_cast<QLineEdit *>(m_user->part("submitEdit"));

@@ -11,6 +11,10 @@ std::string plainCommand(const std::string &number)
 {
     if (number.ends_with('1'))
         return "\"x=" + number + '"';
+    if (number.ends_with('3')) // they differ only at their ends
+        return "\"Deliver three parcels of books to the house number " + number + '"';
+    if (number.ends_with('4'))
+        return "\"会议改到第 " + number + " 号房间，请准时参加 🙂\"";
     return (number.ends_with('2') ? "\"set x " : "\"s") + number + '"';
 }
 

@@ -333,7 +333,7 @@ private Q_SLOTS:
     void aLongCommandIsStillCalledCommitted()
     {
         const QStringList labels = labelsOf(diagramOf(*takeOver(std::string(80, 'w'))));
-        QVERIFY2(!labels.filter(QStringLiteral("…\" committed")).isEmpty(),
+        QVERIFY2(!labels.filter(QStringLiteral("w\" committed")).isEmpty(),
                  qPrintable(labels.join(u'\n')));
     }
 

@@ -90,10 +90,11 @@ struct DrawnStage {
     std::vector<Ink> inks;
 };
 
-DrawnStage drawnStageOf(const ClusterView &view, const StageContent &content = {})
+DrawnStage drawnStageOf(const ClusterView &view, const StageContent &content = {},
+                        QSizeF size = {980, 640})
 {
     const Theme theme = Theme::light(pinnedFont());
-    const StageLayout layout = stageLayoutOf(view, QRectF(0, 0, 980, 640), theme);
+    const StageLayout layout = stageLayoutOf(view, QRectF({}, size), theme);
     InkSheet sheet;
     QPainter painter(&sheet);
     StagePainter(StagePainter::Medium::Vectors).paint(painter, view, theme, layout, content);
@@ -264,6 +265,25 @@ private Q_SLOTS:
         QCOMPARE(coveredText(stage.inks), QString());
         for (const Ink &ink : stage.inks) // nor does the mark of commitIndex pass behind it
             QVERIFY(ink.box.width() > 6 || !ink.box.intersects(word));
+    }
+
+    void inALowRowTheOverwrittenCommandCanBeRead()
+    {
+        StageRun run;
+        const NodeId first = run.leader();
+        run.act(act::Isolate{first});
+        run.act(act::Propose{first, "two"});
+        run.run(1000);
+        run.act(act::Heal{});
+        while (run.view().server(first)->status.commitIndex < Index{2})
+            run.run(1);
+        const Timeline timeline = run.timeline();
+        StageContent content;
+        content.headline = headlineOf(run.view(), {}, {}, &timeline);
+        const DrawnStage stage = drawnStageOf(run.view(), content, {564, 600});
+        QVERIFY(textInRow(stage, first, QStringLiteral("\"two\"")).height()
+                > textInRow(stage, first, QStringLiteral("no-op")).height() * 0.8);
+        QCOMPARE(coveredText(stage.inks), QString());
     }
 
     void noButtonCoversAWordOfTheDisk()

@@ -10,6 +10,7 @@ namespace {
 std::string adviceOn(const std::string &shown)
 {
     return shown.size() > 2 && shown.starts_with('"') && shown.ends_with('"')
+                   && shown.find("…") == std::string::npos // advice would repeat the ellipsis
                ? spellingAdvice(shown.substr(1, shown.size() - 2))
                : std::string();
 }

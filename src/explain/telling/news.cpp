@@ -75,8 +75,11 @@ News newsOfAction(const std::string &action)
     return {phrase("News", "You %1.").arg(briefActionWords(action))};
 }
 
-News newsOfUndo(const std::string &action)
+News newsOfUndo(const std::string &action, std::size_t furtherCommands)
 {
+    if (furtherCommands > 0)
+        return {phrase("Notice", "Undone: %1 commands.").arg(numeral(furtherCommands + 1)),
+                phrase("Notice", "The run is as it was before that action.")};
     constexpr std::size_t kLongestWithDetail = 56;
     News news{phrase("Notice", "Undone: %1.").arg(briefActionWords(action))};
     if (beginningOf(news.title, kLongestWithDetail) == news.title)
@@ -85,14 +88,24 @@ News newsOfUndo(const std::string &action)
 }
 
 /// The rate of subtitles is 17 characters a second. A Chinese character takes about as long as two.
-double readingSeconds(const std::string &title, const std::string &detail)
+double readingSeconds(const std::string &title, const std::string &detail,
+                      const std::vector<std::string> &known)
 {
+    constexpr std::size_t kRecognised = 21; // characters, with the opening quote
+    std::string text = title + detail;
+    for (const std::string &message : known) {
+        const std::string beginning = beginningOf(message, kRecognised);
+        for (auto at = text.find(message);
+             beginning.size() < message.size() && at != std::string::npos;
+             at = text.find(message, at + beginning.size()))
+            text.replace(at, message.size(), beginning);
+    }
     constexpr double kLatinPerSecond = 17;
     constexpr double kChinesePerSecond = 9;
     constexpr double kNoticing = 0.3;
     constexpr double kShortest = 1.5;
     double seconds = kNoticing;
-    for (const char letter : title + detail) {
+    for (const char letter : text) {
         const auto byte = static_cast<unsigned char>(letter);
         if (byte >= 0xe3) // in UTF-8, the first byte of a character from U+3000 on
             seconds += 1 / kChinesePerSecond;
@@ -100,6 +113,19 @@ double readingSeconds(const std::string &title, const std::string &detail)
             seconds += 1 / kLatinPerSecond;
     }
     return std::max(seconds, kShortest);
+}
+
+std::vector<std::string> messagesOf(const StoryStep &step)
+{
+    std::vector<std::string> messages;
+    const auto take = [&]<typename Field>(std::string_view name, const Field &field) {
+        if constexpr (std::is_same_v<Field, std::string>)
+            if (name == "command" || name == "value")
+                messages.push_back(field);
+    };
+    for (const StoryFact &one : step.facts)
+        std::visit([&]<typename Body>(const Body &body) { Body::fields(body, take); }, one.body);
+    return messages;
 }
 
 Headline withNews(Headline headline, const News &news)

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace flotilla {
 
@@ -42,10 +43,15 @@ struct Telling {
 [[nodiscard]] News newsOfFastForward(const std::string &what);
 /// Returns the caption of an action of the user. action: in the scenario language.
 [[nodiscard]] News newsOfAction(const std::string &action);
-[[nodiscard]] News newsOfUndo(const std::string &action);
+/// furtherCommands: that were sent with it, and are undone too.
+[[nodiscard]] News newsOfUndo(const std::string &action, std::size_t furtherCommands = 0);
 
-/// Returns the seconds that it takes to read two lines while watching the stage.
-[[nodiscard]] double readingSeconds(const std::string &title, const std::string &detail);
+/// Returns the seconds that it takes to read two lines while watching the stage. known: the
+/// messages in them, which people recognise by their beginning.
+[[nodiscard]] double readingSeconds(const std::string &title, const std::string &detail,
+                                    const std::vector<std::string> &known = {});
+/// Returns the commands and values of a step, as its caption has them.
+[[nodiscard]] std::vector<std::string> messagesOf(const StoryStep &step);
 
 /// Returns the headline of a state with these news in place of its texts. A violation stays, once
 /// its turn has come.

@@ -61,7 +61,8 @@ StepClock::Text StepClock::textOf(const Timeline &timeline, StoryStep step) cons
     // The headline of a violation may add its summary.
     const std::string detail =
         step.first().as<fact::Violated>() ? std::string(kLongestViolation, ' ') : news.detail;
-    return {steps, std::move(step), {}, readingSeconds(news.title, detail)};
+    const double seconds = readingSeconds(news.title, detail, messagesOf(step));
+    return {steps, std::move(step), {}, seconds};
 }
 
 void StepClock::show(Text text)
@@ -126,8 +127,14 @@ std::optional<StepClock::Text> StepClock::textAt(const Timeline &ahead, const St
     if (!tellsState || (!m_text.step && m_text.notice.title.empty()))
         return std::nullopt;
     const std::uint64_t moment = end.place.moment;
-    const Headline state = headlineOf(ahead.at(moment), ahead.options(moment), {}, &ahead);
-    return Text{end.place.steps, {}, {}, readingSeconds(state.title, state.detail)};
+    const ClusterView view = ahead.at(moment);
+    const Headline state = headlineOf(view, ahead.options(moment), {}, &ahead);
+    std::vector<std::string> known; // the headline may name an open entry
+    if (const ServerView *leader = view.leader())
+        for (const Index at : {leader->status.commitIndex.next(), leader->log.lastIndex()})
+            if (leader->log.has(at))
+                known.push_back(fact::shortLabel(leader->log.at(at).value()));
+    return Text{end.place.steps, {}, {}, readingSeconds(state.title, state.detail, known)};
 }
 
 StepEnd StepClock::withFastForwards(const Timeline &ahead, StoryPlace from, StepEnd end, Gait gait,

@@ -245,6 +245,28 @@ bool isTable(const QString &text)
            && std::ranges::any_of(table.rows, &TableLine::entries);
 }
 
+bool isSurelyTable(const QString &text)
+{
+    if (!isTable(text))
+        return false;
+    const FoundTable table = findTable(text);
+    const auto isLog = [&](const TableLine &row) {
+        // Commands begin with the same word again and again, and servers do not.
+        const bool isVerb = !row.name.isEmpty() && !row.hasColon
+                            && std::ranges::count(table.rows, row.name, &TableLine::name) > 1;
+        return row.stray() == nullptr && !isVerb && (row.hasColon || !row.isWordy);
+    };
+    const auto isLong = [&](const TableLine &row) {
+        return isLog(row) && row.entries() + row.values.size() > 1;
+    };
+    const auto isServers = [&](const TableLine &row) {
+        return isLog(row) && row.entries() > 0 && row.hasColon && isUsualName(row.name)
+               && !row.source.text.contains(u'=') && !row.source.text.contains(u"{\"");
+    };
+    return std::ranges::count_if(table.rows, isLong) * 3 >= table.rows.size()
+           || std::ranges::count_if(table.rows, isServers) > 1;
+}
+
 Result<QString> loadText(const QString &fileName)
 {
     constexpr qsizetype kMostBytes = 4 * kLongestText;

@@ -50,6 +50,8 @@ struct ReadWord {
 [[nodiscard]] Result<Reading> readSituation(const QString &text, QList<ReadWord> *words = nullptr);
 /// True if a text is meant as a table of logs, even if it cannot be read.
 [[nodiscard]] bool isTable(const QString &text);
+/// True if it has rows that no list of messages would have.
+[[nodiscard]] bool isSurelyTable(const QString &text);
 /// Returns the text of a file in any encoding, or of standard input for "-".
 [[nodiscard]] Result<QString> loadText(const QString &fileName);
 

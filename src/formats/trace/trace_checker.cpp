@@ -166,7 +166,7 @@ void TraceChecker::checkApplied(const ServerView &server, const what::Apply &app
     Index &last = m_applied[server.id.value];
     const auto report = [&](ViolationKind kind, std::vector<std::string> arguments) {
         arguments.insert(arguments.begin(),
-                         {server.name, commandWords(apply.entry.value()), numeral(apply.index)});
+                         {server.name, tracedCommand(apply.entry.value()), numeral(apply.index)});
         keep(Violation{"State Machine Safety", kind, std::move(arguments)});
     };
     if (apply.index != last.next())
@@ -177,7 +177,7 @@ void TraceChecker::checkApplied(const ServerView &server, const what::Apply &app
     const auto [known, isNew] = m_entries.try_emplace(apply.index, Applied{apply.entry, server.id});
     if (!isNew && !(known->second.entry == apply.entry))
         report(ViolationKind::AppliedOtherCommand,
-               {m_state.names().of(known->second.by), commandWords(known->second.entry.value())});
+               {m_state.names().of(known->second.by), tracedCommand(known->second.entry.value())});
 }
 
 } // namespace flotilla

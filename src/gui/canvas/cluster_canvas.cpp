@@ -198,6 +198,12 @@ void ClusterCanvas::pointInDiagram(std::optional<std::uint32_t> message, const Q
         update();
 }
 
+void ClusterCanvas::setNamedEntries(const std::vector<Index> &named)
+{
+    if (std::exchange(m_named, named) != named)
+        update();
+}
+
 void ClusterCanvas::setTermColumns(std::uint32_t columns)
 {
     if (std::exchange(m_options.termColumns, columns) != columns)
@@ -415,7 +421,7 @@ void ClusterCanvas::paintEvent(QPaintEvent *)
         return painter.fillRect(rect(), m_theme.paper);
     m_painter.paint(painter, *m_view, m_theme, m_stage,
                     {m_headline, m_isPast ? tr("history") : QString(), paintOptions(), m_anchor,
-                     m_camera.transform(), m_diagram.get(), m_pace});
+                     m_camera.transform(), m_diagram.get(), m_pace, m_named});
     paintFoot(painter);
     if (m_isPast) {
         painter.setPen(QPen(m_theme.accent, m_stage.em * 0.5));
@@ -476,7 +482,8 @@ void ClusterCanvas::paintFoot(QPainter &painter)
     else if (!told.isEmpty() && !m_menu && (isByKeyboard() || !(m_selection->pointed() == Hit())))
         acts = actWords(*m_view, m_selection->current(), isByKeyboard());
     else if (text.isEmpty() && hasBegun && !m_options.isPresented && m_stage.hasLogs)
-        acts = QStringList{tr("Click a server to crash it"), tr("Click an entry to ask about it")};
+        acts = QStringList{tr("Click a server to crash it"), tr("Click an entry to ask about it"),
+                           tr("Right-click for more")};
     m_foot.paint(painter, m_stage.foot.adjusted(0, 0, -m_aside, 0), m_theme, m_stage.em, text,
                  matters, acts);
 }

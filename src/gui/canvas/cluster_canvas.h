@@ -68,6 +68,8 @@ public:
     void setPresenting(bool isPresenting);
     /// Gives the logs room before the circle.
     void setForLogs() { m_options.isForLogs = true; }
+    /// As in LogColumns.
+    void setNamedEntries(const std::vector<Index> &named);
     /// As in LogTable.
     void setTermColumns(std::uint32_t columns);
     /// Leaves so many pixels at the right of the foot to a button.
@@ -133,6 +135,7 @@ public:
     void activate(const Hit &what);
     /// What can be done to it, or, of nothing, to the cluster; at: on the screen.
     void openMenu(const Hit &what, QPoint at);
+    void endSelectionWithMenu(const Hit &what);
 
 public Q_SLOTS:
     void zoomIn();
@@ -179,7 +182,7 @@ private:
     void markChanges(const ClusterView &next);
     void layOut();
     void lookAnew();
-    [[nodiscard]] LogColumns columns() const { return {m_stage.table, *m_view, m_anchor}; }
+    [[nodiscard]] LogColumns columns() const { return {m_stage.table, *m_view, m_anchor, m_named}; }
     void scrollLogsTo(std::optional<Index> newest);
     void paintDragged(QPainter &painter) const;
     void paintFoot(QPainter &painter);
@@ -212,6 +215,7 @@ private:
     QString m_pointedWords; ///< as in pointInDiagram()
     StageOptions m_options{{}, true};
     std::optional<Index> m_anchor; ///< as in LogColumns
+    std::vector<Index> m_named;    ///< likewise
     qreal m_scrolledPart = 0;      ///< of an entry, not scrolled yet
     GestureReader m_gestures;
     CanvasCamera m_camera;

@@ -8,7 +8,9 @@
 #include <QApplication>
 #include <QContextMenuEvent>
 #include <QKeyEvent>
+#include <QLineEdit>
 #include <QMouseEvent>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -225,6 +227,25 @@ void ClusterCanvas::openMenuByKey()
     openMenu(chosen, mapToGlobal(at.toPoint()));
 }
 
+/// A right click selects only for its menu, unless the command goes on with the selection.
+void ClusterCanvas::endSelectionWithMenu(const Hit &what)
+{
+    const auto keeps = std::make_shared<bool>(false);
+    connect(m_menu, &QMenu::triggered, this, [this, keeps](const QAction *action) {
+        using enum CommandId;
+        for (const CommandId command : {Why, Inspect, EditLink, RunToChosen})
+            *keeps = *keeps || action == (*m_commands)[command];
+    });
+    // The menu hides before its command is triggered.
+    connect(m_menu, &QMenu::aboutToHide, this, [this, keeps, what] {
+        QTimer::singleShot(0, this, [this, keeps, what] {
+            if (!*keeps && !m_isReached && m_selection->chosen() == what
+                && (!m_menu || !m_menu->isVisible()))
+                m_selection->choose({});
+        });
+    });
+}
+
 void ClusterCanvas::openMenu(const Hit &what, QPoint at)
 {
     if (!m_commands || m_menu)
@@ -249,6 +270,8 @@ void ClusterCanvas::openMenu(const Hit &what, QPoint at)
         m_commands->fill(m_menu->addMenu(tr("Disk")),
                          {SlowDisk, StallDisk, CacheDisk, CutPower, WipeFile, CutFile, DamageEntry});
     }
+    if (!m_isReached && what != Hit())
+        endSelectionWithMenu(what);
     m_menu->popup(at);
 }
 
@@ -389,6 +412,10 @@ void ClusterCanvas::focusInEvent(QFocusEvent *event)
 
 void ClusterCanvas::focusOutEvent(QFocusEvent *event)
 {
+    const bool isTyping = event->reason() == Qt::OtherFocusReason
+                          && qobject_cast<QLineEdit *>(QApplication::focusWidget()) != nullptr;
+    if (isTyping && m_isReached && m_commands) // the ring would stay as a selection
+        m_selection->choose({});
     if (event->reason() != Qt::PopupFocusReason && event->reason() != Qt::ActiveWindowFocusReason)
         m_keysLead = m_isReached = false;
     m_announcer->tellFocus();

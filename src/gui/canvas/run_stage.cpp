@@ -58,6 +58,8 @@ void RunStage::showFrame(const Snapshot &snapshot)
     m_narrator->setQuestion(snapshot.isLesson() ? m_lesson->openQuestion() : QString());
     m_canvas->setNext(snapshot.playing || snapshot.isLesson() ? QString() : snapshot.nextEvent);
     m_canvas->setLogsShown(!m_lesson->showsCircleAlone());
+    m_canvas->setNamedEntries(snapshot.view ? m_lesson->namedEntries(*snapshot.view)
+                                            : std::vector<Index>());
     m_canvas->setTermColumns(
         isDemonstration(snapshot) || m_lesson->showsTerms() ? kDemonstrationColumns : 0);
     if (!m_canvas->isVisibleTo(m_canvas->window())) // it paints nothing that it could report

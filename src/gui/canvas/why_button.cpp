@@ -69,10 +69,25 @@ void WhyButton::refresh()
     const ClusterView *view = m_session->shown().view.get();
     if (!isVisible() || !view)
         return;
-    if (termOfEntry(*view, m_about) != m_entryTerm) // that entry is gone, or another one by now
+    // The question outlasts the pointer's way to the button, but neither an action nor further steps.
+    const Snapshot &shown = m_session->shown();
+    const auto *message = std::get_if<MessageHit>(&m_about);
+    const bool isGone = message != nullptr && view->message(message->id) == nullptr;
+    const bool isHeld = underMouse() || (m_selection->asks() == m_about && !isGone);
+    if (isHeld)
+        notePlace();
+    const bool isOutdated =
+        shown.acts != m_acts || shown.news.steps > m_steps + 1 || shown.news.steps + 1 < m_steps;
+    if (isOutdated || termOfEntry(*view, m_about) != m_entryTerm) // or that entry is another by now
         forget();
     else if (stateOf(*view, m_about) != m_state)
         offerAbout(m_about);
+}
+
+void WhyButton::notePlace()
+{
+    m_acts = m_session->shown().acts;
+    m_steps = m_session->shown().news.steps;
 }
 
 void WhyButton::offerAbout(const WhyHit &about)
@@ -80,7 +95,8 @@ void WhyButton::offerAbout(const WhyHit &about)
     const QString title = answerWhy(m_session->shown(), about).title;
     if (!title.contains(u'?') && !title.contains(u'？'))
         return forget(); // there is nothing to ask: the title says so
-    m_about = about;
+    if (std::exchange(m_about, about) != about)
+        notePlace();
     m_state = stateOf(*m_session->shown().view, about);
     m_entryTerm = termOfEntry(*m_session->shown().view, about);
     m_question = title;

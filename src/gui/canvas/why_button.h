@@ -26,6 +26,7 @@ private:
     /// Asks again if the thing that the question is about has changed.
     void refresh();
     void offer();
+    void notePlace();
     void offerAbout(const WhyHit &about);
     void ask();
     void place();
@@ -34,10 +35,12 @@ private:
     Selection *m_selection;
     ClusterCanvas *m_canvas;
     WhyHit m_about;
-    QString m_question; ///< at full length
-    QString m_state;    ///< of the thing that it is about, as far as the question names it
-    Term m_entryTerm;   ///< as of termOfEntry(), at the same time
-    QTimer m_rest;      ///< the mouse passes over many things on its way to the button
+    QString m_question;       ///< at full length
+    QString m_state;          ///< of the thing that it is about, as far as the question names it
+    Term m_entryTerm;         ///< as of termOfEntry(), at the same time
+    std::uint64_t m_acts = 0; ///< of the run, when its subject was last pointed at or selected
+    std::size_t m_steps = 0;  ///< likewise
+    QTimer m_rest;            ///< the mouse passes over many things on its way to the button
 };
 
 } // namespace flotilla

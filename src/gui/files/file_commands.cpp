@@ -96,7 +96,10 @@ FileCommands::FileCommands(SessionLink *session, Commands *commands, RunOpener *
     when(CommandId::DivergedLogs, [this] {
         m_opener->openScenario(QStringLiteral(":/flotilla/scenarios/figure-7.flotilla"));
     });
-    when(CommandId::PreviousRun, [this] { m_opener->goBack(); });
+    when(CommandId::PreviousRun, [this] {
+        if (!m_commands->isDiverted(CommandId::PreviousRun))
+            m_opener->goBack();
+    });
     auto *menu = commands->topMenuOf(CommandId::PreviousRun);
     QMenu *runs = new PastRunsMenu(opener, window);
     for (QMenu *each : {m_recent->menu(), runs, builtInScenarios()})
@@ -146,8 +149,10 @@ void FileCommands::showSnapshot(const Snapshot &snapshot)
          {CommandId::SaveRun, CommandId::ExportPicture, CommandId::CopyPicture, CommandId::CopyMermaid,
           CommandId::ExportFilm})
         (*m_commands)[command]->setEnabled(snapshot.view != nullptr);
-    (*m_commands)[CommandId::PreviousRun]->setEnabled(m_opener->canGoBack());
-    (*m_commands)[CommandId::PreviousRun]->setText(m_opener->wayBack());
+    if (!m_commands->isDiverted(CommandId::PreviousRun)) {
+        (*m_commands)[CommandId::PreviousRun]->setEnabled(m_opener->canGoBack());
+        (*m_commands)[CommandId::PreviousRun]->setText(m_opener->wayBack());
+    }
     m_servers = snapshot.view ? snapshot.view->servers.size() : 0;
     m_timeline = snapshot.timeline;
     m_violations = snapshot.violations;

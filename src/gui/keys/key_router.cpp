@@ -3,6 +3,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/canvas/cut_tool.h"
 #include "gui/keys/key_bindings.h"
+#include "gui/keys/pasted_lines.h"
 #include "gui/keys/typing.h"
 #include "gui/panels/prediction_box.h"
 #include "gui/time/tape_view.h"
@@ -11,6 +12,7 @@
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QApplication>
+#include <QClipboard>
 #include <QComboBox>
 #include <QKeyEvent>
 #include <QLabel>
@@ -107,9 +109,13 @@ KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) 
         && (isPageKey(key.key()) || (key.key() == Qt::Key_Escape && !usesEscape)))
         return Route::Remote;
     if (key.matches(QKeySequence::Paste)) {
-        const bool isForField = (passesTextOn(focus) || isField(focus)) && Typing::canPaste()
-                                && !KeyBindings().isOfUser(key.keyCombination());
-        return isForField ? Route::Field : Route::Usual;
+        if ((!passesTextOn(focus) && !isField(focus))
+            || KeyBindings().isOfUser(key.keyCombination()))
+            return Route::Usual;
+        const Pasted pasted = kindOfPasted(QGuiApplication::clipboard()->text());
+        return pasted == Pasted::Commands || (pasted == Pasted::Logs && isField(focus))
+                   ? Route::Field
+                   : Route::Usual;
     }
     if (writesCharacter(key) && key.key() != Qt::Key_Space)
         return routeOfCharacter(key, focus);
@@ -132,7 +138,8 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
 {
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
     const bool hasText = hasField() && !m_field->edit()->text().isEmpty();
-    if (isField(focus) && !hasText && (key == Qt::Key_Space || isSideways(key)))
+    if (isField(focus) && !hasText
+        && (key == Qt::Key_Space || key == Qt::Key_End || isSideways(key)))
         return Route::Command;
     if (isField(focus))
         return isUpOrDown(key) ? Route::Field : Route::Usual;

@@ -1,7 +1,10 @@
 #include "gui/keys/typing.h"
 
-#include "formats/input/run_link.h"
 #include "gui/keys/key_router.h"
+#include "gui/keys/key_texts.h"
+#include "gui/keys/pasted_lines.h"
+#include "gui/widgets/plain_tip.h"
+#include "gui/widgets/speech.h"
 
 #include <QAction>
 #include <QClipboard>
@@ -9,7 +12,10 @@
 #include <QInputMethod>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QRegularExpression>
+#include <QToolTip>
 
+#include <algorithm>
 #include <utility>
 
 namespace flotilla {
@@ -21,6 +27,9 @@ constexpr bool kOffersInputMethod = false; // a phone would open its keyboard wi
 #else
 constexpr bool kOffersInputMethod = true;
 #endif
+
+/// Stands between two pasted lines.
+constexpr QStringView kLineEnd = u" ↵ ";
 
 /// Input methods for Chinese and Japanese turn the keys for Play and Step into wide signs.
 QAction *commandOfSign(const QString &sign, const KeyRouter &keys)
@@ -37,19 +46,43 @@ QAction *commandOfSign(const QString &sign, const KeyRouter &keys)
 Typing::Typing(QLineEdit *field, KeyRouter *keys) : QObject(field), m_field(field), m_keys(keys)
 {
     keys->setField(this);
+    connect(field, &QLineEdit::textEdited, this, &Typing::markLineEnds);
     QCoreApplication::instance()->installEventFilter(this);
 }
 
-bool Typing::canPaste()
+QStringList Typing::commands() const
 {
-    const QString line = QGuiApplication::clipboard()->text().trimmed();
-    return !line.isEmpty() && !line.contains(u'\n') && !line.contains(u'\r') && !isLink(line);
+    static const QRegularExpression lineEnd(QStringLiteral(" ?↵ ?"));
+    QString text = m_field->text();
+    if (m_hasLines && m_line == 0)
+        return filledLinesOf(text.replace(lineEnd, QStringLiteral("\n")));
+    return text.isEmpty() ? QStringList() : QStringList{text};
+}
+
+void Typing::markLineEnds()
+{
+    const QString text = m_field->text();
+    if (!text.contains(u'\n') && !text.contains(u'\r'))
+        return;
+    const QStringList lines = filledLinesOf(text);
+    m_field->setText(lines.join(kLineEnd));
+    if (lines.size() < 2)
+        return;
+    m_hasLines = true;
+    m_line = 0;
+    const QString offer =
+        withKeys(QCoreApplication::translate("flotilla::TransportBar",
+                                             "%1 commands: {key:Return} sends them in order."))
+            .arg(commands().size());
+    QToolTip::showText(m_field->mapToGlobal(QPoint(0, m_field->height() / 2)), plainTip(offer),
+                       m_field);
+    announce(m_field, offer);
 }
 
 void Typing::take(const QKeyEvent &key)
 {
     if (key.matches(QKeySequence::Paste)) {
-        write(QGuiApplication::clipboard()->text().remove(u'\n').remove(u'\r'));
+        write(filledLinesOf(QGuiApplication::clipboard()->text()).join(u'\n'));
     } else if (key.key() == Qt::Key_Up || key.key() == Qt::Key_Down) {
         recall(key.key() == Qt::Key_Up ? 1 : -1);
     } else if (key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter) {
@@ -82,13 +115,14 @@ void Typing::recall(int by)
     m_field->setText(m_lines[m_line]);
 }
 
-void Typing::finish(const QString &sent)
+void Typing::finish(const QStringList &sent)
 {
     constexpr qsizetype kMostLines = 500;
-    if (!sent.isEmpty() && sent != m_lines.value(1))
-        m_lines.insert(1, sent);
-    if (m_lines.size() > kMostLines)
-        m_lines.removeLast();
+    for (const QString &command : sent)
+        if (command != m_lines.value(1))
+            m_lines.insert(1, command);
+    m_lines.resize(std::min(m_lines.size(), kMostLines));
+    m_hasLines = false;
     m_line = 0;
     m_field->setText({}); // after clear(), Ctrl+Z would seem to take the command back
 }

@@ -13,20 +13,20 @@ namespace flotilla {
 class KeyRouter;
 
 /// Writes into the field for commands, wherever the focus is: the keys that the KeyRouter passes
-/// on, the text of input methods, a pasted line, and earlier commands.
+/// on, the text of input methods, pasted lines, and earlier commands.
 class Typing : public QObject {
 public:
     /// The field's child.
     Typing(QLineEdit *field, KeyRouter *keys);
 
     [[nodiscard]] const QLineEdit *edit() const { return m_field; }
-    /// True if the clipboard has one line that is no link.
-    [[nodiscard]] static bool canPaste();
+    /// Returns the commands in the field: its text, or each of the lines that were pasted.
+    [[nodiscard]] QStringList commands() const;
 
     /// Handles a character, Paste, Up, Down, Backspace or Enter.
     void take(const QKeyEvent &key);
-    /// Empties the field. sent: a command that Up is to recall, or "".
-    void finish(const QString &sent);
+    /// Empties the field. sent: the commands that Up is to recall.
+    void finish(const QStringList &sent);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -40,6 +40,8 @@ private:
     [[nodiscard]] bool standsIn(const QObject *receiver) const;
     /// Gives the field the focus, and inserts a text.
     void write(const QString &text);
+    /// Shows the ends of lines that have come into the field, however they came.
+    void markLineEnds();
     void recall(int by);
     void setTouched(bool isTouched);
 
@@ -47,6 +49,7 @@ private:
     const KeyRouter *m_keys;
     QStringList m_lines{QString()}; ///< the unsent text, and then the commands from the latest back
     qsizetype m_line = 0;           ///< the one in the field
+    bool m_hasLines = false;        ///< the unsent text has several
     bool m_isComposing = false;     ///< the field shows an input method's text, without the focus
     bool m_isTouched = false;       ///< a finger was used since the last key
 };

@@ -1,11 +1,11 @@
 #include "gui/panels/disk_panel.h"
 
+#include "gui/panels/disk_delegate.h"
 #include "gui/panels/disk_file.h"
 #include "gui/panels/disk_table.h"
 #include "gui/widgets/empty_note.h"
 #include "gui/widgets/plain_tip.h"
 #include "gui/widgets/row_copier.h"
-#include "gui/widgets/term_chip.h"
 #include "gui/words.h"
 #include "servers/data_folder/run_directory.h"
 #include "ui_disk_panel.h"
@@ -17,9 +17,7 @@
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QHash>
-#include <QPainter>
 #include <QScrollBar>
-#include <QStyledItemDelegate>
 #include <QUrl>
 
 #include <algorithm>
@@ -44,7 +42,7 @@ constexpr qreal kWidestColumn = 14;
 constexpr qreal kSpacious = 11;
 
 /// The least widths of columns in the size of type, by what the file calls them; numbers are shown whole,
-/// and the command gets the rest.
+/// and the command gets its room before the columns behind it.
 qreal usualWidth(const QString &column)
 {
     static const QHash<QStringView, qreal> widths{
@@ -70,43 +68,14 @@ QVariant opOf(const Entry &entry)
 
 } // namespace
 
-/// Draws a term of the table as a number on its colour.
-class TermDelegate : public QStyledItemDelegate {
-public:
-    using QStyledItemDelegate::QStyledItemDelegate;
-
-    void setTheme(const Theme &theme) { m_theme = theme; }
-    void paint(QPainter *painter, const QStyleOptionViewItem &option,
-               const QModelIndex &index) const override
-    {
-        QStyledItemDelegate::paint(painter, option, index);
-        const QVariant term = index.data(DiskTable::TermRole);
-        if (!term.isValid())
-            return;
-        painter->save();
-        paintTermChip(*painter, option.rect, Term{term.toULongLong()}, m_theme);
-        painter->restore();
-    }
-
-protected:
-    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
-    {
-        QStyledItemDelegate::initStyleOption(option, index);
-        if (index.data(DiskTable::TermRole).isValid())
-            option->text.clear(); // the chip tells it
-    }
-
-private:
-    Theme m_theme;
-};
-
 DiskPanel::DiskPanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *parent)
     : Panel(link, selection, commands, parent), m_ui(std::make_unique<Ui::DiskPanel>()),
-      m_table(new DiskTable(this)), m_delegate(new TermDelegate(this))
+      m_table(new DiskTable(this))
 {
     m_ui->setupUi(this);
     m_ui->pathLabel->setElideMode(Qt::ElideMiddle);
     m_ui->diskView->setModel(m_table);
+    m_delegate = new DiskDelegate(m_ui->diskView);
     m_ui->diskView->setItemDelegate(m_delegate);
     m_ui->diskView->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_ui->diskView->viewport()->installEventFilter(this);
@@ -130,7 +99,8 @@ DiskPanel::DiskPanel(SessionLink *link, Selection *selection, Commands *commands
                 fitColumns(); // the numbers have grown
             });
     m_ui->diskView->setContextMenuPolicy(Qt::ActionsContextMenu);
-    new RowCopier(m_ui->diskView);
+    auto *copier = new RowCopier(m_ui->diskView);
+    copier->setHeading([this] { return m_table->columns().join(u'\t'); });
     m_ui->pathButton->addActions({m_ui->openFolder, m_ui->copyPath});
     connect(m_ui->copyPath, &QAction::triggered, this,
             [this] { QGuiApplication::clipboard()->setText(m_ui->pathLabel->text()); });
@@ -411,7 +381,29 @@ bool DiskPanel::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Resize)
         fitColumns();
+    else if (event->type() == QEvent::Paint)
+        fitRows();
     return Panel::eventFilter(watched, event);
+}
+
+/// Only the rows in sight are measured, just before they are painted: there may be a million.
+void DiskPanel::fitRows()
+{
+    const auto command = static_cast<int>(m_table->columns().indexOf(QStringLiteral("command")));
+    QTableView *view = m_ui->diskView;
+    for (int row = std::max(view->rowAt(0), 0); command >= 0 && row < m_table->rowCount()
+                                                && view->rowViewportPosition(row) < view->height();
+         ++row)
+        view->setRowHeight(row, m_delegate->heightOf(m_table->index(row, command)));
+}
+
+int DiskPanel::commandWidth(int column) const
+{
+    constexpr int kMostMeasured = 50;
+    int width = 0;
+    for (int row = 0; row < std::min(m_table->rowCount(), kMostMeasured); ++row)
+        width = std::max(width, m_delegate->widthOf(m_table->index(row, column)));
+    return width;
 }
 
 void DiskPanel::fitColumns()
@@ -422,9 +414,10 @@ void DiskPanel::fitColumns()
     int rest = view->viewport()->width();
     bool isFull = false;
     for (int column = 0; column < columns.size(); ++column) {
-        const int needed = column == command ? 0 : view->sizeHintForColumn(column);
-        const int width = std::max(static_cast<int>(usualWidth(columns[column]) * m_em),
-                                   std::min(needed, static_cast<int>(kWidestColumn * m_em)));
+        const int needed = column == command ? std::min(commandWidth(command), rest)
+                                             : std::min(view->sizeHintForColumn(column),
+                                                        static_cast<int>(kWidestColumn * m_em));
+        const int width = std::max(static_cast<int>(usualWidth(columns[column]) * m_em), needed);
         m_ui->diskView->setColumnWidth(column, width);
         isFull = isFull || (column > command && width > rest);
         m_ui->diskView->setColumnHidden(column, isFull);

@@ -14,7 +14,7 @@ namespace flotilla {
 class DiskFile;
 class DiskTable;
 class EmptyNote;
-class TermDelegate;
+class DiskDelegate;
 namespace Ui {
 class DiskPanel;
 }
@@ -65,13 +65,16 @@ private:
     /// What the file says beside its table, in a line.
     [[nodiscard]] QString stateWords(DiskFile &look) const;
     void showProblem(const DiskFile &look);
+    /// Returns the width that the newest commands need for one line each.
+    [[nodiscard]] int commandWidth(int column) const;
     void fitColumns();
+    void fitRows();
     /// Lists the current row's fields that have no room in the table.
     void showRest();
 
     std::unique_ptr<Ui::DiskPanel> m_ui;
     DiskTable *m_table;
-    TermDelegate *m_delegate;
+    DiskDelegate *m_delegate = nullptr;
     EmptyNote *m_note;
     std::shared_ptr<const ClusterView> m_view;
     Timeline m_timeline;

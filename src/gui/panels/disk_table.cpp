@@ -15,8 +15,10 @@ namespace flotilla {
 
 namespace {
 
-/// Longer commands are shown up to here; the whole stands in the file.
-constexpr int kLongestText = 200;
+/// So many characters of a field are shown, unless its row is selected.
+constexpr int kLongestText = 100;
+/// So much is read of each end of a long field: characters of a text, bytes of a blob.
+constexpr int kReadOfEnd = 4 * kLongestText;
 
 const QString kIndex = QStringLiteral("log_index");
 const QString kCommand = QStringLiteral("command");
@@ -34,9 +36,7 @@ QString quoted(QString name)
 
 QString fieldText(const QVariant &field)
 {
-    return QString::fromStdString(plainText(field.toByteArray().toStdString()))
-        .left(kLongestText)
-        .simplified();
+    return QString::fromStdString(shortenedText(field.toByteArray().toStdString(), kLongestText));
 }
 
 } // namespace
@@ -68,6 +68,8 @@ QVariant DiskTable::data(const QModelIndex &index, int role) const
         return {};
     case Qt::DisplayRole:
         return words(index.column(), fields, m_last - index.row());
+    case WholeRole:
+        return wholeWords(index.column(), fields, m_last - index.row());
     case Qt::ToolTipRole:
         return plainTip(words(index.column(), fields, m_last - index.row()).toString());
     default:
@@ -89,6 +91,27 @@ QVariant DiskTable::words(int column, const QVariantList &row, qint64 index) con
     if (name == kCommittedAt)
         return clockWords(Instant{row[column].toLongLong()});
     return fieldText(row[column]);
+}
+
+QVariant DiskTable::wholeWords(int column, const QVariantList &row, qint64 index) const
+{
+    if (m_columns[column] != kCommand || row.isEmpty() || isNoop(row))
+        return words(column, row, index);
+    if (const QString *known = m_wholeCommands.object(index))
+        return *known;
+    QByteArray bytes = row[column].toByteArray();
+    if (!m_file.isEmpty() && bytes.size() >= qsizetype{2} * kReadOfEnd) {
+        DiskFile look(m_file);
+        const auto found = look.rows(
+            QStringLiteral("SELECT command FROM %1 WHERE log_index = ?").arg(quoted(m_table)),
+            {index});
+        if (found.isEmpty())
+            return words(column, row, index);
+        bytes = found.front().front().toByteArray();
+    }
+    const QString whole = QString::fromStdString(plainText(bytes.toStdString()));
+    m_wholeCommands.insert(index, new QString(whole));
+    return whole;
 }
 
 /// A leader's no-op and a change of members come from no client (§8).
@@ -137,6 +160,7 @@ void DiskTable::read(DiskFile &look, const QString &file, const QString &table)
     const qint64 lowest =
         last.isNull() ? 1 : std::max(first.toLongLong(), highest - (kMaxRows - 1));
     m_blocks.clear();
+    m_wholeCommands.clear();
     if (file != m_file || table != m_table || columns != m_columns || lowest != m_first) {
         m_file = file;
         m_table = table;
@@ -149,6 +173,7 @@ void DiskTable::read(DiskFile &look, const QString &file, const QString &table)
 void DiskTable::show(const QStringList &columns, qint64 first, qint64 last, RowOf rowOf)
 {
     m_blocks.clear();
+    m_wholeCommands.clear();
     m_rowOf = std::move(rowOf);
     if (!m_file.isEmpty() || columns != m_columns || first != m_first) {
         m_file.clear();
@@ -165,6 +190,7 @@ void DiskTable::clear()
     m_table.clear();
     m_rowOf = {};
     m_blocks.clear();
+    m_wholeCommands.clear();
     reset({}, 1, 0);
 }
 
@@ -216,10 +242,10 @@ DiskTable::Block *DiskTable::readBlock(qint64 number) const
 {
     QStringList fields;
     for (const QString &column : m_columns)
-        fields << QStringLiteral("CASE WHEN typeof(%1) IN ('text', 'blob') THEN substr(%1, 1, %2) "
-                                 "ELSE %1 END")
+        fields << QStringLiteral("CASE WHEN length(%1) > 2 * %2 THEN "
+                                 "CAST(substr(%1, 1, %2) || substr(%1, -%2) AS BLOB) ELSE %1 END")
                       .arg(quoted(column))
-                      .arg(kLongestText);
+                      .arg(kReadOfEnd);
     auto *block = new Block(kBlockRows);
     DiskFile look(m_file);
     // A file that can't be read just now leaves these rows empty until the next read() tells why.

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "gui/widgets/row_copier.h"
+
 #include <QAbstractTableModel>
 #include <QCache>
 #include <QString>
@@ -21,7 +23,8 @@ class DiskTable : public QAbstractTableModel {
 public:
     /// Most rows that are shown: the newest.
     static constexpr int kMaxRows = 1'000'000;
-    enum Role { TermRole = Qt::UserRole };
+    /// WholeRole: a field with all of its text. The others have the beginning and the end of a long one.
+    enum Role { TermRole = Qt::UserRole, WholeRole = RowCopier::kWholeRole };
 
     explicit DiskTable(QObject *parent = nullptr) : QAbstractTableModel(parent) {}
 
@@ -51,6 +54,7 @@ private:
     [[nodiscard]] const QVariantList &row(int row) const;
     [[nodiscard]] bool isNoop(const QVariantList &row) const;
     [[nodiscard]] QVariant words(int column, const QVariantList &row, qint64 index) const;
+    [[nodiscard]] QVariant wholeWords(int column, const QVariantList &row, qint64 index) const;
     void moveEnd(qint64 last);
     void reset(const QStringList &columns, qint64 first, qint64 last);
 
@@ -63,6 +67,7 @@ private:
     qint64 m_first = 1; ///< log_index of the lowest row; above m_last: there is none
     qint64 m_last = 0;
     mutable QCache<qint64, Block> m_blocks{kBlocks}; ///< by log_index / kBlockRows
+    mutable QCache<qint64, QString> m_wholeCommands{2}; ///< by log_index
 };
 
 } // namespace flotilla

@@ -80,7 +80,8 @@ bool FeedFilter::isOn() const
 
 bool FeedFilter::filterAcceptsRow(int row, const QModelIndex &) const
 {
-    const auto &line = static_cast<const FeedModel *>(sourceModel())->line(row);
+    const auto *model = static_cast<const FeedModel *>(sourceModel());
+    const auto &line = model->line(row);
     if (m_group != Group::Any && groupOf(line.kind) != m_group)
         return false;
     if (m_who && line.who != *m_who)
@@ -89,10 +90,11 @@ bool FeedFilter::filterAcceptsRow(int row, const QModelIndex &) const
         return true;
     if (!m_ascii.empty() && (contains(line.text, m_ascii) || contains(line.subject, m_ascii)))
         return true;
-    if (!m_ascii.empty() && m_ascii.find(' ') == std::string::npos)
+    if (!m_ascii.empty() && m_ascii.find(' ') == std::string::npos
+        && line.text.find("…") == std::string::npos)
         return false; // then it isn't where the two meet, either
-    return QString::fromStdString(line.subject + ' ' + line.text)
-        .contains(m_text, Qt::CaseInsensitive);
+    return model->wholeCommands().contains(QString::fromStdString(line.subject + ' ' + line.text),
+                                           m_text);
 }
 
 } // namespace flotilla

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "gui/panels/whole_commands.h"
 #include "model/feed_line.h"
 
 #include <QAbstractListModel>
@@ -40,6 +41,9 @@ public:
                                                         std::uint64_t last) const;
     /// True if no line from this event on has been let go.
     [[nodiscard]] bool hasAllFrom(std::uint64_t seq) const;
+    /// The commands that the lines and the captions of the run have shortened.
+    [[nodiscard]] WholeCommands &wholeCommands() { return m_wholeCommands; }
+    [[nodiscard]] const WholeCommands &wholeCommands() const { return m_wholeCommands; }
 
 private:
     using Lines = std::deque<FeedLine>;
@@ -48,6 +52,7 @@ private:
 
     Lines m_all; ///< newest first, as m_news
     Lines m_news;
+    WholeCommands m_wholeCommands;
     bool m_showsEverything = false;
     std::optional<std::uint64_t> m_seenUntil;
 };

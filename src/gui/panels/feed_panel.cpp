@@ -81,6 +81,10 @@ FeedPanel::FeedPanel(SessionLink *link, Selection *selection, Commands *commands
     connect(list, &QTableView::activated, this, &FeedPanel::goTo);
     list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     new RowCopier(list, {FeedModel::AtRole, FeedModel::SubjectRole, FeedModel::TextRole});
+    for (RowCopier *copier :
+         {list->findChild<RowCopier *>(), m_storyView->findChild<RowCopier *>()})
+        copier->setExpander(
+            [this](const QString &text) { return m_model->wholeCommands().expanded(text); });
     list->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(list, &QWidget::customContextMenuRequested, this, &FeedPanel::showMenu);
     connect(this, &Panel::resized, this, &FeedPanel::fitUpNext);
@@ -232,6 +236,7 @@ void FeedPanel::showAll()
 void FeedPanel::beginRun()
 {
     m_model->clear();
+    m_model->wholeCommands().clear();
     m_story->clear();
 }
 
@@ -239,6 +244,7 @@ void FeedPanel::showSnapshot(const Snapshot &snapshot)
 {
     if (snapshot.view)
         showEndpoints(*snapshot.view);
+    m_model->wholeCommands().follow(snapshot.timeline);
     m_model->append(snapshot.feed);
     if (listsEvents() && m_upNext->isHidden() == (m_model->rowCount() > 0))
         fitUpNext();

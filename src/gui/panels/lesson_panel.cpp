@@ -5,6 +5,7 @@
 #include "gui/files/run_loader.h"
 #include "gui/keys/key_bindings.h"
 #include "gui/panels/luck_view.h"
+#include "gui/panels/named_entries.h"
 #include "gui/panels/predictions.h"
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/plain_tip.h"
@@ -277,6 +278,7 @@ void LessonPanel::showPage()
     if (!isOpen()) {
         if (m_ui->stack->currentWidget() == m_ui->lesson)
             showShelf();
+        m_pageText.clear();
         return pointAt({});
     }
     m_ui->titleLabel->setText(lessonText(m_telling->title));
@@ -304,6 +306,7 @@ void LessonPanel::showPage()
     leadFocus(hadFocus);
     // The panel may be brought up first, and then it holds a task back until the question is answered.
     QMetaObject::invokeMethod(this, &LessonPanel::announcePage, Qt::QueuedConnection);
+    m_pageText = holds ? m_telling->pages[page].text : QString();
     pointAt(holds ? looksOf(m_telling->pages[page]) : QStringList());
     const LessonState::Page &current = m_telling->pages[page];
     if (!current.looks.contains(u"luck") || !shown().can.repeats)
@@ -437,6 +440,11 @@ Argument LessonPanel::argumentFor(const QString &look) const
         return argumentOfLeader(timeline, moment, leader->id);
     const Argument safety = argumentOfSafety(timeline, moment, at);
     return safety.isEmpty() ? argumentOfEntry(timeline, moment, leader->id, at) : safety;
+}
+
+std::vector<Index> LessonPanel::namedEntries(const ClusterView &view) const
+{
+    return m_pageText.isEmpty() ? std::vector<Index>() : entriesNamedBy(m_pageText, m_looks, view);
 }
 
 void LessonPanel::pointAt(const QStringList &looks)

@@ -66,6 +66,8 @@ public:
     [[nodiscard]] bool showsCircleAlone() const { return m_looks.contains(u"circle"); }
     /// True if the page is about the terms of entries, so that they are drawn large.
     [[nodiscard]] bool showsTerms() const { return m_looks.contains(u"terms"); }
+    /// Returns the entries that the page names.
+    [[nodiscard]] std::vector<Index> namedEntries(const ClusterView &view) const;
     /// Returns the question that the reader is to answer at the time that is shown; "" if there is none.
     [[nodiscard]] QString openQuestion() const;
     /// Returns what the stage does while a click on a server answers that question.
@@ -158,6 +160,7 @@ private:
     QString m_wayBack;
     QStringList m_announced;    ///< the parts of the page, as of announcePage()
     QStringList m_looks;        ///< what is pointed at
+    QString m_pageText; ///< as the file has it; "" unless the page is about the run that is shown
     CommandId m_lookedPanel = CommandId::ShowLessons; ///< the panel among them
 };
 

@@ -3,6 +3,7 @@
 #include "gui/panels/story_model.h"
 #include "gui/words.h"
 
+#include <QAbstractItemView>
 #include <QPainter>
 #include <QTextLayout>
 
@@ -136,6 +137,13 @@ void StoryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->save();
     painter->setClipRect(rect, Qt::IntersectClip);
     painter->setRenderHint(QPainter::Antialiasing);
+    // One selected row is only the place of the keys. Several are selected to be copied.
+    if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
+        view != nullptr && option.state.testFlag(QStyle::State_Selected)) {
+        const QItemSelection selected = view->selectionModel()->selection();
+        if (selected.size() > 1 || selected.front().height() > 1)
+            painter->fillRect(rect, translucent(m_theme.quiet, 0.18F));
+    }
     paintGround(*painter, rect, index);
     if (m_showsFocus && option.state.testFlag(QStyle::State_HasFocus)) {
         const qreal margin = em * kStoryMargin;

@@ -324,8 +324,8 @@ void StoryModel::searchFor(const QString &text)
 bool StoryModel::matches(const StoryStep &step) const
 {
     const News news = newsOfStep(step);
-    return QString::fromStdString(news.title + ' ' + news.detail)
-        .contains(m_text, Qt::CaseInsensitive);
+    return m_events->wholeCommands().contains(
+        QString::fromStdString(news.title + ' ' + news.detail), m_text);
 }
 
 void StoryModel::search()

@@ -26,7 +26,8 @@ StoryView::StoryView(StoryModel *model, QWidget *parent)
     setVerticalScrollMode(ScrollPerPixel);
     setEditTriggers(NoEditTriggers);
     setSelectionBehavior(SelectRows);
-    setSelectionMode(SingleSelection);
+    setSelectionMode(ExtendedSelection);
+    setContextMenuPolicy(Qt::ActionsContextMenu);
     setShowGrid(false);
     setTabKeyNavigation(false);
     horizontalHeader()->hide();
@@ -40,6 +41,8 @@ StoryView::StoryView(StoryModel *model, QWidget *parent)
     connect(model, &QAbstractItemModel::modelReset, this, [this] { m_follows = true; });
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &StoryView::noteScrolling);
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
+        if (selectionModel()->selectedRows().size() > 1)
+            return; // they are selected to be copied
         const StoryRow row = m_model->at(index.row());
         if (m_isArrowPressed && row.isStep())
             unfold(index, m_model->rowsBelow(row.step) == 0);

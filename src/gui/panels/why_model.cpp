@@ -44,6 +44,11 @@ QVariant WhyModel::data(const QModelIndex &index, int role) const
                                : line.text;
         return line.section.isEmpty() ? at : tr("%1 (%2)").arg(at, line.section);
     }
+    if (role == CopyRole)
+        return (line.kind == WhyLine::Kind::Holds   ? QStringLiteral("✓ ")
+                : line.kind == WhyLine::Kind::Fails ? QStringLiteral("✗ ")
+                                                    : QString())
+               + data(index, Qt::AccessibleTextRole).toString();
     if (role == Qt::ToolTipRole && line.kind == WhyLine::Kind::Step)
         return plainTip(tr("Click: go to this time"));
     return {};

@@ -11,6 +11,9 @@ class WhyModel : public QAbstractListModel {
     Q_OBJECT
 
 public:
+    /// A line as plain text, with the sign of a condition.
+    static constexpr int CopyRole = Qt::UserRole;
+
     using QAbstractListModel::QAbstractListModel;
 
     void show(const QList<WhyLine> &lines);

@@ -4,10 +4,12 @@
 #include "gui/keys/keyboard.h"
 #include "gui/panels/inspector_panel.h"
 #include "gui/panels/luck_view.h"
+#include "gui/panels/whole_commands.h"
 #include "gui/panels/why_delegate.h"
 #include "gui/panels/why_model.h"
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/empty_note.h"
+#include "gui/widgets/row_copier.h"
 #include "gui/widgets/set_up.h"
 #include "gui/widgets/speech.h"
 #include "gui/words.h"
@@ -120,6 +122,15 @@ void WhyPanel::setUpList()
                          "log entry or event, select it and choose “Why?” (%1).")
                           .arg(key.isEmpty() ? tr("in its context menu") : key));
     });
+    m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    auto *copier = new RowCopier(m_list, {WhyModel::CopyRole});
+    copier->setHeading([this] { return m_title->text(); });
+    copier->setExpander([this](const QString &text) {
+        WholeCommands commands;
+        commands.follow(shown().timeline);
+        return commands.expanded(text);
+    });
     connect(m_list, &QListView::clicked, this, &WhyPanel::goTo);
     connect(m_list, &QListView::activated, this, &WhyPanel::goTo);
 }
@@ -199,6 +210,7 @@ void WhyPanel::ask(const WhyHit &question)
 {
     m_question = question;
     m_isAsked = true;
+    m_acts = shown().acts;
     if (isBelowStage())
         m_inspector->fold();
     if (isVisible())
@@ -215,6 +227,10 @@ void WhyPanel::showSnapshot(const Snapshot &snapshot)
         if (!std::exchange(m_isAsked, true)) // the user's own question comes first
             m_question = EventHit{{}, first.at, first.seq};
     }
+    // Whoever acts has read the answer about a server, and wants to know what happens next.
+    if (std::exchange(m_acts, snapshot.acts) < snapshot.acts && !snapshot.past && !m_isAsked
+        && !m_answer.isOpen && std::holds_alternative<NodeId>(m_question))
+        m_question = {};
     if (snapshot.playing && !m_isAsked && !m_hadSelection && !m_answer.isOpen && !m_answer.story)
         m_question = {};
     // What is missing changes with each moment; how something came about does not.
@@ -336,7 +352,8 @@ void WhyPanel::offerRemedies()
 void WhyPanel::goTo(const QModelIndex &index)
 {
     const WhyLine line = m_model->line(index.row());
-    if (line.kind != WhyLine::Kind::Step)
+    const bool isCopied = m_list->selectionModel()->selectedRows().size() > 1;
+    if (line.kind != WhyLine::Kind::Step || isCopied)
         return;
     m_hadSelection = false; // the question stays
     selection().choose(line.who == NodeId{} ? Hit() : Hit(line.who));

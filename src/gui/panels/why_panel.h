@@ -78,6 +78,7 @@ private:
 
     WhyHit m_question;
     bool m_isAsked = false;         ///< and not answered yet
+    std::uint64_t m_acts = 0;       ///< of the last snapshot
     std::uint64_t m_answeredAt = 0; ///< the moment that the answer is about
     Instant m_askedAt;              ///< and its time
     Term m_entryTerm;               ///< then, of the entry that the question is about

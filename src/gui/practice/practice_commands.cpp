@@ -152,6 +152,7 @@ std::unique_ptr<Exercise> PracticeCommands::makeLogsPane(const std::optional<QSt
                 m_opener->open(run);
             });
     pane->takeFileCommands(*m_commands);
+    m_commands->divert(CommandId::PreviousRun, pane.get(), [this] { leave(); });
     return pane;
 }
 
@@ -242,7 +243,17 @@ void PracticeCommands::enter()
     m_turner->stop();
     m_wayBack->hide();
     m_room->setFocus(Qt::OtherFocusReason);
+    offerWayBack();
     Q_EMIT entered();
+}
+
+/// In the editor of logs, the way back leads to the run behind it.
+void PracticeCommands::offerWayBack()
+{
+    const bool isInEditor = m_commands->isDiverted(CommandId::PreviousRun);
+    QAction *back = (*m_commands)[CommandId::PreviousRun];
+    back->setEnabled(isInEditor || m_opener->canGoBack());
+    back->setText(isInEditor ? RunOpener::tr("Back to your run") : m_opener->wayBack());
 }
 
 void PracticeCommands::leave()
@@ -252,6 +263,7 @@ void PracticeCommands::leave()
     m_room->exercise()->endAnimation();
     m_pages->setCurrentIndex(0);
     m_pages->currentWidget()->setFocus(Qt::OtherFocusReason);
+    offerWayBack();
     m_wayBack->tell(MessageBar::Tone::Note, tr("Your exercise is kept."),
                     m_room->exercise()->wayBack(), [this] { enter(); });
 }

@@ -53,6 +53,7 @@ public:
     void editLogs(const ClusterView *run);
     /// Shows the run. An exercise is kept, and a notice leads back to it.
     void leave();
+    void offerWayBack();
 
 Q_SIGNALS:
     /// Emitted when an exercise takes the place of the run.

@@ -28,6 +28,9 @@ constexpr Instant kLatestUsual{999'999'999};
 /// Of the field for commands, in sizes of type; other parts give way to keep it.
 constexpr int kLeastField = 13;
 
+/// Each is an action, which is stored before the next one.
+constexpr qsizetype kMostPastedLines = 1000;
+
 /// Steps have no constant speed, so theirs is compared with the normal pace.
 QString paceWords(double speed, bool playsSteps)
 {
@@ -90,6 +93,11 @@ void TransportBar::follow(SessionLink *session, const Commands *commands,
     m_commands = commands;
     m_typing = new Typing(m_ui->submitEdit, commands->keys());
     m_ui->submitEdit->installEventFilter(this);
+    connect(m_ui->submitEdit, &QLineEdit::inputRejected, this, [this] {
+        Q_EMIT m_session->refused(
+            tr("The field takes %1 characters, so the end of the text is missing.")
+                .arg(m_ui->submitEdit->maxLength()));
+    });
     m_ui->stepButton->installEventFilter(this);
     m_ui->stepBackButton->installEventFilter(this);
     m_ui->playButton->setDefaultAction((*commands)[CommandId::PlayPause]);
@@ -206,13 +214,32 @@ void TransportBar::focusSubmit(std::optional<NodeId> server)
 
 void TransportBar::submit()
 {
-    const QString text = m_ui->submitEdit->text();
-    if (text.isEmpty() || !takesCommands(m_session->shown()))
+    const QStringList lines = m_typing->commands();
+    if (!takesCommands(m_session->shown()))
         return;
-    m_typing->finish(text);
-    const std::string command = typedCommand(text.toStdString());
-    m_session->actAll(
-        sendingActions(m_session->shown(), command, std::exchange(m_server, {}), m_client));
+    if (lines.isEmpty())
+        return m_ui->submitEdit->setFocus(Qt::OtherFocusReason);
+    if (lines.size() > kMostPastedLines)
+        return Q_EMIT m_session->refused(
+            tr("Nothing was sent: these are %1 commands, and at most %2 can be sent at once.")
+                .arg(lines.size())
+                .arg(kMostPastedLines));
+    std::vector<Action> actions;
+    for (const QString &line : lines) {
+        const std::string command = typedCommand(line.toStdString());
+        if (command.size() > kMaxCommandBytes)
+            return Q_EMIT m_session->refused(
+                tr("Nothing was sent: a command has %1 bytes, and may have %2. Shorten it.")
+                    .arg(command.size())
+                    .arg(kMaxCommandBytes));
+        const auto sending = sendingActions(m_session->shown(), command, m_server, m_client);
+        // Only the first command may have to add the client.
+        actions.insert(actions.end(), actions.empty() ? sending.begin() : sending.end() - 1,
+                       sending.end());
+    }
+    m_typing->finish(lines);
+    m_server.reset();
+    m_session->actAll(actions);
     showPrompt();
     Q_EMIT left();
 }

@@ -31,10 +31,17 @@ RowCopier::RowCopier(QAbstractItemView *view, QList<int> roles)
     copy->setShortcut(QKeySequence::Copy);
     copy->setShortcutContext(Qt::WidgetShortcut);
     view->addAction(copy);
-    connect(copy, &QAction::triggered, this, [this] {
-        if (const QString rows = text(); !rows.isEmpty())
+    auto *copyAll = new QAction(tr("Copy &all"), view);
+    copyAll->setObjectName(QStringLiteral("copyAllRows"));
+    copyAll->setToolTip(tr("Copy all rows, with their commands whole"));
+    view->addAction(copyAll);
+    const auto put = [](const QString &rows) {
+        if (!rows.isEmpty())
             QGuiApplication::clipboard()->setText(rows);
-    });
+    };
+    connect(copy, &QAction::triggered, this,
+            [this, put] { put(m_view->selectionModel()->hasSelection() ? text() : allText()); });
+    connect(copyAll, &QAction::triggered, this, [this, put] { put(allText()); });
 }
 
 QString RowCopier::text() const
@@ -42,15 +49,36 @@ QString RowCopier::text() const
     QModelIndexList rows = m_view->selectionModel()->selectedRows();
     std::sort(rows.begin(), rows.end());
     QString all;
-    for (const QModelIndex &row : std::as_const(rows)) {
-        QStringList cells;
-        for (const int role : m_roles)
-            cells << asCell(row.data(role).toString());
-        for (int column = 0; m_roles.isEmpty() && column < m_view->model()->columnCount(); ++column)
-            cells << asCell(row.siblingAtColumn(column).data().toString());
-        all += cells.join(u'\t') + u'\n';
-    }
+    for (const QModelIndex &row : std::as_const(rows))
+        all += lineOf(row);
     return all;
+}
+
+QString RowCopier::allText() const
+{
+    const QAbstractItemModel *model = m_view->model();
+    if (model->rowCount() == 0)
+        return {};
+    const QString heading = m_heading ? m_heading() : QString();
+    QString all = heading.isEmpty() ? QString() : (m_expand ? m_expand(heading) : heading) + u'\n';
+    for (int row = 0; row < model->rowCount(); ++row)
+        all += lineOf(model->index(row, 0));
+    return all;
+}
+
+QString RowCopier::lineOf(const QModelIndex &row) const
+{
+    QStringList cells;
+    for (const int role : m_roles)
+        cells << row.data(role).toString();
+    for (int column = 0; m_roles.isEmpty() && column < m_view->model()->columnCount(); ++column) {
+        const QModelIndex cell = row.siblingAtColumn(column);
+        const QVariant whole = cell.data(kWholeRole);
+        cells << (whole.isValid() ? whole : cell.data()).toString();
+    }
+    for (QString &cell : cells)
+        cell = asCell(m_expand ? m_expand(cell) : cell);
+    return cells.join(u'\t') + u'\n';
 }
 
 } // namespace flotilla

@@ -4,24 +4,42 @@
 #include <QObject>
 #include <QString>
 
+#include <functional>
+
 class QAbstractItemView;
+class QModelIndex;
 
 namespace flotilla {
 
-/// Copies the selected rows of a view: a line for each row, with tabs between its columns, as
-/// spreadsheets take them. It adds the command to the view's own actions.
+/// Copies the selected rows of a view, or all: a line for each row, with tabs between its columns, as
+/// spreadsheets take them. It adds the commands to the view's own actions.
 class RowCopier : public QObject {
     Q_OBJECT
 
 public:
+    /// A model that shows a part of a cell gives all of it for this role.
+    static constexpr int kWholeRole = Qt::UserRole + 100;
+
     /// roles: what the columns are, for a list that draws several things in one; empty: the columns of
     /// the model.
     explicit RowCopier(QAbstractItemView *view, QList<int> roles = {});
 
     /// The selected rows, from the top; "" if none is selected.
     [[nodiscard]] QString text() const;
+    /// Returns all rows, below the heading.
+    [[nodiscard]] QString allText() const;
+    void setHeading(std::function<QString()> heading) { m_heading = std::move(heading); }
+    /// Sets what makes the text of a cell whole.
+    void setExpander(std::function<QString(const QString &)> expand)
+    {
+        m_expand = std::move(expand);
+    }
 
 private:
+    [[nodiscard]] QString lineOf(const QModelIndex &row) const;
+
+    std::function<QString()> m_heading;
+    std::function<QString(const QString &)> m_expand;
     QAbstractItemView *m_view;
     QList<int> m_roles;
 };

@@ -259,7 +259,7 @@ std::optional<Violation> Linearizability::answered(NodeId client, const Command 
             return std::nullopt;
         return Violation{kProperty,
                          ViolationKind::AnsweredOutOfOrder,
-                         {clients[client.clientPlace()], commandWords(command.text), value,
+                         {clients[client.clientPlace()], tracedCommand(command.text), value,
                           std::to_string(open->after.value)}};
     }
     Key &key = m_keys[open->key];

@@ -116,7 +116,7 @@ void Chronicler::takeAnswer(NodeId client, const what::Return &answer)
         answered.result = Kind::Unconfirmed;
     } else if (call && call->kind == Call::Kind::Get) {
         answered.result = Kind::Read;
-        answered.value = shortText(answer.value);
+        answered.value = shortenedText(answer.value);
     } else if (call && call->kind == Call::Kind::Cas && answer.value == "no") {
         answered.result = Kind::NoEffect;
     }

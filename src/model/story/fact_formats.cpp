@@ -1,6 +1,7 @@
 #include "model/story/fact_formats.h"
 
 #include "model/text/json_writer.h"
+#include "model/text/plain_text.h"
 #include "model/timeline_codec.h"
 
 #include <array>
@@ -102,6 +103,15 @@ void makeBody(FactBody &body, std::size_t kind, std::index_sequence<kinds...>)
     ((kind == kinds ? void(body.emplace<kinds>()) : void()), ...);
 }
 
+/// Programs that read the facts compare the first 20 characters of a command or value.
+std::string beginningForJson(std::string_view shown, bool mayHaveQuotes)
+{
+    constexpr std::size_t kCharacters = 20;
+    return mayHaveQuotes && shown.size() > 1 && shown.starts_with('"')
+               ? '"' + beginningOf(shown.substr(1, shown.size() - 2), kCharacters) + '"'
+               : beginningOf(shown, kCharacters);
+}
+
 template <typename Value>
 bool isLeftOut(const Value &value)
 {
@@ -188,7 +198,10 @@ std::vector<StoryFact> unpackFacts(const std::vector<std::uint8_t> &bytes)
 
 void writeFact(JsonWriter &json, const StoryFact &fact, const Names &names)
 {
-    const auto write = [&](std::string_view key, const auto &value) {
+    const auto write = [&]<typename Value>(std::string_view key, const Value &value) {
+        if constexpr (std::is_same_v<Value, std::string>)
+            if (!value.empty() && (key == "command" || key == "value"))
+                return void(json.field(key, beginningForJson(value, key == "command")));
         if (!isLeftOut(value))
             writeFactValue(json.key(key), value, names);
     };

@@ -29,7 +29,7 @@ struct Quorum {
     }
 };
 
-/// Returns the beginning of a command as the stage shows it.
+/// Returns a command as sentences show it.
 [[nodiscard]] std::string shortLabel(std::string_view command);
 
 /// An entry, as far as a sentence needs it.

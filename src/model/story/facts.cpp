@@ -27,7 +27,7 @@ bool fact::Quorum::isMetBy(NodeSet some) const
 
 std::string fact::shortLabel(std::string_view command)
 {
-    return shownCommand(command, 20);
+    return shownCommand(command);
 }
 
 fact::EntryName fact::EntryName::of(const Log &log, Index at)

@@ -100,14 +100,40 @@ std::string beginningOf(std::string_view text, std::size_t characters)
     return plainText(text.substr(0, text.size() - rest.size())) + (rest.empty() ? "" : "…");
 }
 
-std::string commandWords(std::string_view command)
+std::string shortenedText(std::string_view text, std::size_t characters)
 {
-    return '"' + beginningOf(command, 40) + '"';
+    const auto bytesOfFirst = [text](std::size_t count) {
+        std::size_t bytes = 0;
+        for (; count > 0 && bytes < text.size(); --count)
+            bytes += std::max<std::size_t>(utf8Length(text.substr(bytes)), 1);
+        return bytes;
+    };
+    if (bytesOfFirst(characters) == text.size())
+        return plainText(text);
+    const std::size_t last = characters * 2 / 5;
+    std::size_t first = bytesOfFirst(characters - last - 1);
+    std::size_t end = text.size();
+    for (std::size_t count = 0; count < last && end > first; ++count)
+        for (int bytes = 0; bytes < 4 && end > first; ++bytes)
+            if ((static_cast<unsigned char>(text[--end]) & 0xC0U) != 0x80U)
+                break;
+    // A few characters are left out with the middle, if that keeps the words whole.
+    if (const auto space = text.rfind(' ', first - 1);
+        text[first] != ' ' && space < first && first - space <= 4)
+        first = space + 1;
+    if (const auto space = text.find(' ', end); text[end - 1] != ' ' && space - end < last / 2)
+        end = space;
+    return plainText(text.substr(0, first)) + "…" + plainText(text.substr(end));
 }
 
-std::string shortText(std::string_view text)
+std::string commandWords(std::string_view command)
 {
-    return beginningOf(text, 20);
+    return '"' + shortenedText(command) + '"';
+}
+
+std::string tracedCommand(std::string_view command)
+{
+    return '"' + beginningOf(command, 40) + '"';
 }
 
 std::string joinedWords(const std::vector<std::string> &texts, const char *separator)

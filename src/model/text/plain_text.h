@@ -24,14 +24,22 @@ namespace flotilla {
 /// Returns so many characters as plain text, and an ellipsis if there are more.
 [[nodiscard]] std::string beginningOf(std::string_view text, std::size_t characters);
 
-/// A command's text as it is shown: in quotes, control characters escaped, cut at 40 characters.
+/// So many characters of a message stand in a sentence.
+inline constexpr std::size_t kShownCharacters = 40;
+
+/// Returns a text as plain text. Of one with more characters, it returns so many: the beginning, an
+/// ellipsis, and the end, which often tells two messages apart.
+[[nodiscard]] std::string shortenedText(std::string_view text,
+                                        std::size_t characters = kShownCharacters);
+
+/// Returns a command's shortened text in quotes.
 [[nodiscard]] std::string commandWords(std::string_view command);
+/// Returns the beginning of a command in quotes, for the sentences of violations. Traces have these,
+/// so it must not change.
+[[nodiscard]] std::string tracedCommand(std::string_view command);
 
 /// Returns the texts with a separator between them.
 [[nodiscard]] std::string joinedWords(const std::vector<std::string> &texts,
                                       const char *separator = ", ");
-
-/// Returns the first 20 characters as plain text, and an ellipsis if there are more.
-[[nodiscard]] std::string shortText(std::string_view text);
 
 } // namespace flotilla

@@ -2,6 +2,7 @@
 
 #include "picture/legend.h"
 #include "picture/marks.h"
+#include "picture/stage/log_cell.h"
 #include "picture/stage/stage_words.h"
 #include "picture/text.h"
 
@@ -27,8 +28,9 @@ qreal progressOfSave(const Drawing &drawing, const DiskView &disk)
 struct RowWord {
     QString text;
     Lettering::Type type;
-    QRectF box;      ///< null if there is no room
-    qreal arrow = 0; ///< the width of the arrow that points back at its entries
+    QRectF box;          ///< null if there is no room
+    qreal arrow = 0;     ///< the width of the arrow that points back at its entries
+    QString struck = {}; ///< follows the text
 };
 
 /// Returns the place of a word behind an index, and behind the buttons that are there.
@@ -40,7 +42,7 @@ QRectF boxBehind(const Drawing &drawing, const LogTable &table, const LogColumns
     for (const QRectF &button : drawing.options.buttons)
         if (button.intersects(box))
             box.moveLeft(button.right() + gap);
-    return box.right() <= table.cellsRight ? box : QRectF();
+    return box.right() <= columns.right() ? box : QRectF();
 }
 
 /// True if the entry in this column has just replaced a lost one.
@@ -49,6 +51,34 @@ bool isReplaced(const LostEntries &lost, const ServerView &server, const LogColu
     const Index at = column.first;
     return server.up && at == column.last && at >= lost.first && lost.before.has(at)
            && server.log.has(at);
+}
+
+/// Half of a low row has no room for a text. So the overwritten commands are named behind the row,
+/// if they fit there.
+std::optional<RowWord> overwrittenBehindRow(const Drawing &drawing, const LogTable &table,
+                                            const LogColumns &columns, const LostEntries &lost,
+                                            const ServerView &server)
+{
+    constexpr std::uint32_t kMostNamed = 3;
+    const Index last = lost.before.lastIndex();
+    if (!server.up || isTallCell(table.cellHeight, table.type) || table.termColumns > 0
+        || last > server.log.lastIndex() || !lost.before.has(lost.first)
+        || last.value - lost.first.value >= kMostNamed || !columns.shows(lost.first))
+        return std::nullopt;
+    RowWord word{Text::tr("overwritten: "), {table.type * 0.92}, {}, table.type * 0.75};
+    if (last < server.log.lastIndex()) { // the arrow would point at a later entry
+        if (last != lost.first)
+            return std::nullopt;
+        word.text = Text::tr("entry %1 was ").arg(last.value);
+        word.arrow = 0;
+    }
+    for (Index at = lost.first; at <= last; at = at.next())
+        word.struck += QString(at == lost.first ? 0 : 1, u' ')
+                       + entryText(drawing.view, lost.before.at(at), at, lost.before);
+    const qreal width = word.arrow + drawing.lettering.width(word.text + word.struck, word.type);
+    word.box = boxBehind(drawing, table, columns, {server.id, server.log.lastIndex()},
+                         {width, table.cellHeight});
+    return word.box.isNull() ? std::nullopt : std::optional(word);
 }
 
 /// The word follows the last entry that is gone, at its height.
@@ -77,6 +107,14 @@ void drawRowWord(const Drawing &drawing, const RowWord &word, const QColor &colo
         drawArrowHead(drawing.painter, start, {-1, 0}, word.arrow * 0.7, colour);
     drawing.lettering.draw(start + QPointF(word.arrow, 0), word.text, word.type, colour,
                            Lettering::Anchor::Left);
+    if (word.struck.isEmpty())
+        return;
+    const QPointF end(word.box.right(), start.y());
+    drawing.lettering.draw(end, word.struck, word.type, drawing.theme.ink,
+                           Lettering::Anchor::Right);
+    drawing.painter.setPen(QPen(colour, drawing.line(1.2)));
+    drawing.painter.drawLine(end - QPointF(drawing.lettering.width(word.struck, word.type), 0),
+                             end);
 }
 
 QString placeWord(EntryPlace place)
@@ -201,7 +239,7 @@ void makeRoomForLoss(const Drawing &drawing, const LogTable &table, LogColumns &
                      const LostEntries &lost)
 {
     const ServerView *server = drawing.view.server(lost.server);
-    if (server == nullptr)
+    if (server == nullptr || overwrittenBehindRow(drawing, table, columns, lost, *server))
         return;
     const QRectF word = wordOfLoss(drawing, table, columns, lost, *server).box;
     for (const LogColumn &column : columns.all())
@@ -218,6 +256,8 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
     const Index last = lost.before.lastIndex();
     if (server == nullptr)
         return;
+    if (const auto word = overwrittenBehindRow(drawing, table, columns, lost, *server))
+        return drawRowWord(drawing, *word, drawing.theme.alarm);
     for (const LogColumn &column : columns.all()) {
         const Index at = column.first;
         QRectF box = columns.cell(lost.server, column);

@@ -11,14 +11,29 @@ namespace flotilla {
 
 namespace {
 
+/// Returns the beginning of a text with its last word, or else with its last letters.
+QString fittedWithEnd(Lettering &lettering, const QString &text, Lettering::Type type, qreal width)
+{
+    const qsizetype space = text.lastIndexOf(u' ');
+    const QString lastWord = text.mid(space);
+    const qreal rest = width - lettering.width(lastWord, type);
+    if (space < 0 || rest < width * 0.4 || lettering.width(text, type) <= width)
+        return lettering.fitted(text, type, width, Qt::ElideMiddle);
+    return lettering.fitted(text, type, rest) + lastWord;
+}
+
 /// Writes a text in the middle of a box, smaller or cut if it is too long.
 void writeInCell(Lettering &lettering, const QRectF &box, const QString &text, Lettering::Type type,
-                 const QColor &ink)
+                 const QColor &ink, bool keepsEnd = false)
 {
     const qreal least = std::max(7.0, type.pixels * 0.78);
     while (type.pixels - 1 >= least && lettering.width(text, type) > box.width())
         type.pixels -= 1;
-    lettering.draw(box.center(), lettering.fitted(text, type, box.width() + 1), type, ink);
+    const qreal room = box.width() + 1;
+    lettering.draw(box.center(),
+                   keepsEnd ? fittedWithEnd(lettering, text, type, room)
+                            : lettering.fitted(text, type, room),
+                   type, ink);
 }
 
 /// A part of a number would be another number, so a term is written whole or not at all.
@@ -48,8 +63,11 @@ QRectF drawSheetEdges(const Drawing &drawing, QRectF box, const LogCell &cell, q
 /// Draws a stripe for each earlier term of folded entries. Returns the room that is left.
 QRectF drawEarlierTerms(const Drawing &drawing, QRectF box, const LogCell &cell, qreal type)
 {
-    const qreal width = std::min(type * 1.1, (box.width() - type * 1.2)
-                                                 / static_cast<qreal>(cell.earlierTerms.size()));
+    const qreal own = drawing.lettering.width(QString::number(cell.term.value),
+                                              {std::max(7.0, type * 0.8), true});
+    const qreal width =
+        std::clamp((box.width() - own - type * 0.65) / static_cast<qreal>(cell.earlierTerms.size()),
+                   0.0, type * 1.1);
     for (const Term term : cell.earlierTerms) {
         const QRectF stripe(box.left(), box.top(), width, box.height());
         const QString number = QString::number(term.value);
@@ -104,13 +122,13 @@ void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal
     }
     if (isTall && !cell.text.isEmpty())
         termBox.setHeight(type * 1.4);
-    if (!cell.text.isEmpty())
+    if (!cell.text.isEmpty() && pad * 1.3 + termWidth < box.width())
         termBox = QRectF(box.left() + pad * 1.3, termBox.top(), termWidth, termBox.height());
     writeTerm(lettering, termBox, term, termType, ink);
     const QRectF rest = isTall ? box.adjusted(pad, type * 0.75, -pad, 0)
                                : box.adjusted(pad * 2.2 + termWidth, 0, -pad * 1.9, 0);
     if (!cell.text.isEmpty() && rest.width() > type)
-        writeInCell(lettering, rest, cell.text, {type}, ink);
+        writeInCell(lettering, rest, cell.text, {type}, ink, cell.keepsEnd);
 }
 
 } // namespace
@@ -118,7 +136,7 @@ void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal
 void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell, qreal type)
 {
     const int fill = drawing.options.hidesCommits ? 2 : int{cell.isCommitted};
-    std::size_t content = qHashMulti(0, cell.text, cell.isTermLarge);
+    std::size_t content = qHashMulti(0, cell.text, cell.isTermLarge, cell.keepsEnd);
     for (const Term term : cell.earlierTerms)
         content = qHashMulti(content, term.value);
     drawStamped(drawing,

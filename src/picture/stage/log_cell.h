@@ -16,6 +16,7 @@ struct LogCell {
     QString text;                        ///< "" in a narrow cell
     std::vector<Term> earlierTerms = {}; ///< of folded entries, the oldest first
     bool isTermLarge = false;
+    bool keepsEnd = false; ///< of a text that is too long, since another one begins alike
 };
 
 /// True if a cell has its term above its text, and not beside it.

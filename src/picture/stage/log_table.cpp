@@ -1,7 +1,6 @@
 #include "picture/stage/log_table.h"
 
-#include "picture/stage/log_cell.h"
-#include "picture/stage/stage_words.h"
+#include "picture/stage/log_room.h"
 
 #include <QtMath>
 
@@ -20,41 +19,6 @@ constexpr qreal kRoomyPitch = 2.3; ///< from here on, titles and the key get lin
 constexpr qreal kLargestPitch = 4.1;
 constexpr qreal kKeyHeight = 3.9;
 constexpr qreal kWideColumn = 4.2;
-constexpr qreal kNarrowColumn = 1.5;
-constexpr qreal kFoldedColumn = 3.3;
-constexpr qreal kWideShare = 0.6; ///< of the room, if old entries are folded
-constexpr qreal kTightColumn = 2.9;
-constexpr qreal kWidestColumn = 9;
-constexpr qreal kLetterWidth = 0.58;
-
-qreal termWidthOf(Term term)
-{
-    return kLetterWidth * static_cast<qreal>(QString::number(term.value).size());
-}
-
-/// The widths of a column, in pixels, at which its commands can be read.
-struct ColumnWish {
-    qreal least = 0; ///< in small type
-    qreal roomy = 0;
-};
-
-ColumnWish wishOf(const LogTable &table, const ClusterView &view, Index at)
-{
-    qreal text = 0;
-    qreal term = 0;
-    Term seen;
-    for (const ServerView &server : view.servers) {
-        if (!server.log.has(at) || server.log.termAt(at) == seen)
-            continue;
-        seen = server.log.termAt(at);
-        text = std::max(text, roughWidthOf(entryText(view, server.log.at(at), at, server.log)));
-        if (!isTallCell(table.cellHeight, table.type))
-            term = std::max(term, termWidthOf(seen) + 0.55);
-    }
-    const qreal least = std::clamp(text * 0.86 + term + 0.8, kTightColumn, kWidestColumn * 0.7);
-    const qreal roomy = std::clamp(text * 0.92 + term + 0.9, kWideColumn, kWidestColumn);
-    return {std::ceil(least * table.type), std::floor(roomy * table.type)};
-}
 
 } // namespace
 
@@ -110,108 +74,16 @@ qreal LogColumns::wideWidth(const LogTable &table)
     return qRound(table.type * kWideColumn);
 }
 
-LogColumns::LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor)
-    : m_table(table), m_gap(qRound(std::max(1.0, table.type * 0.24)))
+LogColumns::LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor,
+                       std::span<const Index> named)
+    : m_table(table), m_gap(qRound(std::max(1.0, table.type * 0.24))),
+      m_columns(divideLogRoom(table, view, anchor, named))
 {
-    using enum LogColumn::Kind;
-    const qreal narrow = qRound(
-        table.type * std::max(kNarrowColumn, termWidthOf(highestTermOf(view.servers)) + 0.5));
-    const qreal folded = qRound(table.type * kFoldedColumn);
-    const Index end = lastIndexOfTable(view);
-    const qreal whole = table.cellsRight - table.cellsLeft;
-
-    const qreal wide = wideWidth(table);
-    if (const std::uint32_t all = std::max(table.termColumns, end.value);
-        table.termColumns > 0 && all * narrow <= whole) {
-        for (Index at{1}; at.value <= all; at = at.next())
-            add(Wide, at, at, std::min(whole / all, wide * 1.15));
-        return;
+    qreal left = table.cellsLeft;
+    for (LogColumn &column : m_columns) {
+        column.width = std::max(column.width, m_gap + 1);
+        column.left = std::exchange(left, left + column.width);
     }
-
-    if (addRoomy(view, end, narrow))
-        return;
-    if (anchor && *anchor < end) {
-        addCrowded(view, *anchor, whole - folded, narrow);
-        add(Folded, anchor->next(), end, folded);
-        return;
-    }
-    addCrowded(view, end, whole - (table.grows ? narrow : 0), narrow);
-    if (table.grows || m_columns.empty())
-        add(Narrow, end.next(), end.next(), narrow);
-}
-
-bool LogColumns::addRoomy(const ClusterView &view, Index end, qreal narrow)
-{
-    using enum LogColumn::Kind;
-    qreal rest = m_table.cellsRight - m_table.cellsLeft;
-    const qreal wide = std::max(1.0, wideWidth(m_table));
-    const qreal usual =
-        std::clamp(std::floor(rest / std::max(1, qFloor(rest / wide))), 1.0, wide * 1.3);
-    Index at{1};
-    for (; at <= end && rest >= 0; at = at.next()) {
-        add(Wide, at, at, std::max(usual, wishOf(m_table, view, at).roomy));
-        rest -= m_columns.back().width;
-    }
-    if (rest < (m_table.grows ? narrow : 0)) {
-        m_columns.clear();
-        return false;
-    }
-    if (rest < usual && rest >= narrow)
-        add(Narrow, at, at, rest);
-    for (int free = qFloor(rest / usual); free > 0; --free, at = at.next())
-        add(Wide, at, at, usual);
-    return !m_columns.empty();
-}
-
-void LogColumns::addCrowded(const ClusterView &view, Index newest, qreal room, qreal narrow)
-{
-    using enum LogColumn::Kind;
-    std::vector<ColumnWish> wides; // from the newest entry back
-    const auto takeWides = [&](qreal spare, qreal paid) {
-        wides.clear();
-        for (Index at = newest; at != Index{}; at = at.previous()) {
-            const ColumnWish wish = wishOf(m_table, view, at);
-            spare -= std::max(wish.least - paid, 1.0);
-            if (spare < 0)
-                break;
-            wides.push_back(wish);
-        }
-    };
-    takeWides(room - newest.value * narrow, narrow);
-    bool folds = wides.size() < std::min(m_table.grows ? 3U : 1U, newest.value);
-    const qreal foldWidth = qRound(m_table.type * kFoldedColumn);
-    if (folds) {
-        std::vector<ColumnWish> unfolded = wides;
-        takeWides(std::min(room * kWideShare, room - foldWidth), 0);
-        folds = unfolded.empty() || wides.size() > unfolded.size(); // else it would gain no text
-        if (!folds)
-            wides = std::move(unfolded);
-    }
-    const qreal folded = folds ? foldWidth : 0;
-    if (folds && wides.empty())
-        wides.push_back({std::min(room - folded, wishOf(m_table, view, newest).least), 0});
-
-    qreal spare = room - folded;
-    for (const ColumnWish &wish : wides)
-        spare -= wish.least;
-    const std::uint32_t older = newest.value - static_cast<std::uint32_t>(wides.size());
-    const auto narrows =
-        std::min(older, static_cast<std::uint32_t>(std::max(0.0, spare / std::max(narrow, 1.0))));
-    spare -= narrows * narrow;
-    Index at{older - narrows};
-    if (at != Index{})
-        add(Folded, Index{1}, at, folded + std::exchange(spare, 0));
-    for (at = at.next(); at.value <= older; at = at.next())
-        add(Narrow, at, at, narrow);
-    for (auto wish = wides.rbegin(); wish != wides.rend(); ++wish, at = at.next())
-        add(Wide, at, at, wish->least + spare / static_cast<qreal>(wides.size()));
-}
-
-void LogColumns::add(LogColumn::Kind kind, Index first, Index last, qreal width)
-{
-    const qreal left =
-        m_columns.empty() ? m_table.cellsLeft : m_columns.back().left + m_columns.back().width;
-    m_columns.push_back({kind, first, last, left, std::max<qreal>(qFloor(width), m_gap + 1)});
 }
 
 const LogColumn *LogColumns::find(Index at) const
@@ -230,8 +102,17 @@ bool LogColumns::shows(Index at) const
 
 bool LogColumns::isFolded() const
 {
-    return m_columns.front().kind == LogColumn::Kind::Folded
-           || m_columns.back().kind == LogColumn::Kind::Folded;
+    return std::ranges::count(m_columns, LogColumn::Kind::Folded, &LogColumn::kind) > 0;
+}
+
+bool LogColumns::leavesValues() const
+{
+    return m_columns.back().left + m_columns.back().width <= m_table.cellsRight + 1;
+}
+
+qreal LogColumns::right() const
+{
+    return leavesValues() ? m_table.cellsRight : m_table.rect.right();
 }
 
 QRectF LogColumns::cell(NodeId server, const LogColumn &column) const

@@ -6,6 +6,7 @@
 #include <QRectF>
 
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace flotilla {
@@ -59,13 +60,13 @@ struct LogColumn {
     qreal width = 0;
 };
 
-/// The columns of a table, from left to right. As the logs grow, the free columns give way first,
-/// up to a narrow one. Then commands move closer, older entries become narrow, and the oldest are
-/// folded.
+/// The columns of a table, from left to right, with the widths of divideLogRoom().
 class LogColumns {
 public:
-    /// anchor: the newest index to show, if the user has scrolled back.
-    LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor = {});
+    /// anchor: the newest index to show, if the user has scrolled back. named: the entries that the
+    /// page of a lesson is about.
+    LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor = {},
+               std::span<const Index> named = {});
 
     /// Returns the width of a column that shows its commands.
     [[nodiscard]] static qreal wideWidth(const LogTable &table);
@@ -76,6 +77,10 @@ public:
     /// True if this index has a column of its own.
     [[nodiscard]] bool shows(Index at) const;
     [[nodiscard]] bool isFolded() const;
+    /// False if the columns have taken the room of the values.
+    [[nodiscard]] bool leavesValues() const;
+    /// Returns the x at which the room of the columns ends.
+    [[nodiscard]] qreal right() const;
     [[nodiscard]] QRectF cell(NodeId server, const LogColumn &column) const;
     /// Leaves a cell only its lower half.
     void lower(NodeId server, const LogColumn &column);
@@ -88,11 +93,6 @@ public:
     [[nodiscard]] QRectF rectOf(const ClusterView &view, EntryHit entry) const;
 
 private:
-    /// Returns false, and adds nothing, if some entry would be short of room.
-    bool addRoomy(const ClusterView &view, Index end, qreal narrow);
-    void addCrowded(const ClusterView &view, Index newest, qreal room, qreal narrow);
-    void add(LogColumn::Kind kind, Index first, Index last, qreal width);
-
     LogTable m_table;
     qreal m_gap = 0;
     std::vector<LogColumn> m_columns;

@@ -44,10 +44,10 @@ public:
             drawDiskLine(m_drawing, m_table, m_columns, server);
             if (std::ranges::count(losses, server.id, &LostEntries::server) == 0)
                 drawPlaceWord(m_drawing, m_table, m_columns, server);
-            if (m_table.hasLedger)
-                drawValues(server, values.of(m_view, server));
-            else
+            if (!m_table.hasLedger)
                 drawTimeout(server.id);
+            else if (m_columns.leavesValues())
+                drawValues(server, values.of(m_view, server));
         }
         for (const LostEntries &lost : losses)
             drawLostEntries(m_drawing, m_table, m_columns, lost);
@@ -106,14 +106,14 @@ private:
         if (m_table.titleY < m_table.indexY
             || m_drawing.lettering.width(logs, type) < m_table.cellsLeft - rect.left())
             write({rect.left(), m_table.titleY}, logs, type, m_theme.quiet, rect.width());
-        if (m_view.history.ledger.exists() && m_table.hasLedger)
+        if (m_view.history.ledger.exists() && m_table.hasLedger && m_columns.leavesValues())
             write({valuesLeft(), m_table.titleY}, Text::tr("Values"), {m_type, true}, m_theme.quiet,
                   rect.right() - valuesLeft() + m_em * 0.8);
         else if (!m_drawing.options.timeouts.isEmpty())
             write({valuesLeft(), m_table.indexY}, Text::tr("timeout"), {m_type * 0.88},
                   m_theme.quiet, rect.right() - valuesLeft() + m_em * 0.8);
         const Lettering::Type small{std::max(8.0, m_type * 0.88)};
-        qreal taken = m_table.cellsRight + m_type * 0.4; // from the right, where the newest are
+        qreal taken = m_columns.right() + m_type * 0.4; // from the right, where the newest are
         for (auto column = m_columns.all().rbegin(); column != m_columns.all().rend(); ++column) {
             QString text = indexRange(column->first, column->last);
             if (column->first != column->last
@@ -156,6 +156,20 @@ private:
               server.up ? m_theme.ink : m_theme.quiet, m_table.cellsLeft - left);
     }
 
+    /// True if another command in sight begins like this one, and ends otherwise.
+    [[nodiscard]] bool differsOnlyAtEnd(std::string_view command, const Log &log) const
+    {
+        constexpr std::size_t kBeginning = 12; // bytes
+        constexpr std::size_t kEnd = 6;
+        const auto isAlike = [&](const LogColumn &column) {
+            const std::string_view other =
+                log.has(column.first) ? log.at(column.first).value() : "";
+            return other.starts_with(command.substr(0, kBeginning))
+                   && !other.ends_with(command.substr(command.size() - kEnd));
+        };
+        return command.size() > kBeginning && std::ranges::any_of(m_columns.all(), isAlike);
+    }
+
     [[nodiscard]] LogCell cellOf(const LogColumn &column, const Entry &entry, Index at,
                                  const Log &log) const
     {
@@ -164,6 +178,7 @@ private:
         if (column.kind == LogColumn::Kind::Wide) {
             if (!cell.isTermLarge || !isToldByTerm(m_view, entry, at))
                 cell.text = entryText(m_view, entry, at, log);
+            cell.keepsEnd = differsOnlyAtEnd(entry.value(), log);
         } else if (column.first != column.last) {
             cell.shape = LogCell::Shape::Stack;
             cell.text =

@@ -33,7 +33,7 @@ QStringList stageFaults(const StageLayout &layout, const LogColumns &columns)
     const LogTable &table = layout.table;
     const LogColumn &last = columns.all().back();
     check(table.pitch >= kSmallestRow, "the rows of the logs are too low");
-    check(last.left + last.width <= table.cellsRight + 1, "the logs overlap the values");
+    check(last.left + last.width <= columns.right() + 1, "the logs are too wide");
     check(isInside(table.rect, layout.body), "the logs are clipped");
     check(!table.rect.intersects(circle.rect), "the logs overlap the circle");
     check(isInside(layout.body, layout.rect), "the stage is clipped");

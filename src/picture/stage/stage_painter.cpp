@@ -4,9 +4,31 @@
 #include "picture/stage/disk_marks.h"
 #include "picture/stage/stage_parts.h"
 
+#include <algorithm>
 #include <cmath>
 
 namespace flotilla {
+
+namespace {
+
+/// A title with a long message would shrink to the size of the detail. So it takes a second line,
+/// if the detail can do with one. Returns the size of its type.
+qreal shareHeadlineRoom(Lettering &&lettering, const StageLayout &layout, const QString &titleText,
+                        const QString &detailText, QRectF &title, QRectF &detail)
+{
+    constexpr qreal kLine = 1.36;
+    const qreal room = title.height() + detail.height() - layout.readingSize * kLine;
+    const qreal size = std::floor(std::min(layout.titleSize * 0.9, room / (2 * kLine)));
+    if (title.height() > layout.titleSize * 2 || size < layout.titleSize * 0.75
+        || lettering.width(titleText, {std::floor(layout.titleSize * 0.85), true}) <= title.width()
+        || lettering.width(detailText, {layout.readingSize}) + layout.readingSize > detail.width())
+        return layout.titleSize;
+    title.setHeight(2 * kLine * size);
+    detail.setTop(title.bottom());
+    return size;
+}
+
+} // namespace
 
 void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme &theme,
                          const StageLayout &layout, const StageContent &content)
@@ -45,7 +67,7 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
     painter.save();
     painter.setTransform(content.camera, true);
     if (layout.hasLogs) {
-        LogColumns columns(layout.table, view, content.anchor);
+        LogColumns columns(layout.table, view, content.anchor, content.named);
         for (const LostEntries &lost : content.headline.losses)
             makeRoomForLoss(drawing, layout.table, columns, lost);
         drawLogTable(drawing, layout.table, columns, m_values, content.headline.losses);
@@ -75,10 +97,13 @@ void StagePainter::paintHeadline(QPainter &painter, const Theme &theme, const St
                        - layout.em / 2);
     }
     const Headline &headline = content.headline;
-    m_title.set(QString::fromStdString(headline.title), theme.font(layout.titleSize, true),
-                title.size());
+    const QString titleText = QString::fromStdString(headline.title);
+    QRectF detail = layout.detail;
+    const qreal titleSize = shareHeadlineRoom(
+        Lettering(painter, theme), layout, titleText,
+        QString::fromStdString(headline.detail) + u' ' + content.pace, title, detail);
+    m_title.set(titleText, theme.font(titleSize, true), title.size());
     m_title.draw(painter, title.topLeft(), headline.isBroken ? theme.alarm : theme.ink);
-    const QRectF &detail = layout.detail;
     if (!content.pace.isEmpty()) {
         Lettering lettering(painter, theme);
         const Lettering::Type type{layout.readingSize, true};

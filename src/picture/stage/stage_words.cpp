@@ -63,7 +63,8 @@ QString answerText(const ClientAnswer &answer)
 
 QString commandText(std::string_view command)
 {
-    return QString::fromStdString(shownCommand(command, 80)).simplified();
+    constexpr std::size_t kMostCharacters = 120; // more than fit, so only the drawing shortens it
+    return QString::fromStdString(shownCommand(command, kMostCharacters)).simplified();
 }
 
 QString entryText(const ClusterView &view, const Entry &entry, Index at, const Log &log)

@@ -1,0 +1,42 @@
+#include "gui/keys/pasted_lines.h"
+
+#include "formats/input/run_link.h"
+#include "formats/situation/situation_text.h"
+#include "model/command_label.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace flotilla {
+
+Pasted kindOfPasted(const QString &text)
+{
+    const QStringList lines = filledLinesOf(text);
+    if (lines.isEmpty())
+        return Pasted::Nothing;
+    // Any other address is a message.
+    static const QRegularExpression own(
+        QStringLiteral(R"(^\s*flotilla://|#(.*&)?(lesson|scenario|run|logs)=)"));
+    if (isLink(text) && text.contains(own))
+        return Pasted::Link;
+    const auto isCall = [](const QString &line) {
+        const std::string typed = line.trimmed().toStdString();
+        const auto call = callIn(typed) ? callIn(typed) : callMeantBy(typed);
+        static const QRegularExpression log(QStringLiteral(R"(^[\[({]|^\d+[ ,]+\d)")); // S1 = 1 1 2
+        return call && !QString::fromStdString(call->value).contains(log);
+    };
+    const bool areCalls = std::ranges::count_if(lines, isCall) * 2 > lines.size();
+    return lines.size() > 1 && !areCalls && situation::isSurelyTable(text) ? Pasted::Logs
+                                                                           : Pasted::Commands;
+}
+
+QStringList filledLinesOf(const QString &text)
+{
+    static const QRegularExpression lineEnd(QStringLiteral(R"([\r\n\x{2028}\x{2029}]+)"));
+    QStringList lines = text.split(lineEnd);
+    lines.removeIf([](const QString &line) { return line.trimmed().isEmpty(); });
+    return lines;
+}
+
+} // namespace flotilla

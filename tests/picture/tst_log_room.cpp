@@ -1,0 +1,133 @@
+#include "explain/headline.h"
+#include "explain/telling/news.h"
+#include "picture/stage/stage_layout.h"
+#include "picture/stage_run.h"
+
+#include <QTest>
+
+#include <random>
+
+using namespace flotilla;
+
+/// The logs spend their room on what matters, and the outline of a commit ends with its subject.
+class TestLogRoom : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    static void commandsComeBeforeOldNoops()
+    {
+        for (const char *prefix : {"ab", "put x "}) {
+            StageRun run;
+            for (int i = 1; i <= 5; ++i) {
+                run.commit(prefix + std::to_string(i));
+                if (i > 1)
+                    changeLeader(run);
+            }
+            const ClusterView view = run.view();
+            const LogColumns columns(tableOf(view), view);
+            const Log &log = view.leader()->log;
+            QCOMPARE(log.lastIndex(), Index{10});
+            for (Index at{1}; log.has(at); at = at.next())
+                QVERIFY(!log.at(at).command || columns.find(at)->kind == LogColumn::Kind::Wide);
+            QCOMPARE(columns.leavesValues(), prefix[0] == 'p');
+        }
+    }
+
+    static void aNamedEntryIsShownHoweverOldItIs()
+    {
+        StageRun run;
+        for (int i = 0; i < 40; ++i) {
+            run.commit("message number " + std::to_string(i));
+            const ClusterView view = run.view();
+            const std::vector named{Index{2}};
+            const LogColumns columns(tableOf(view), view, {}, named);
+            QCOMPARE(columns.find(Index{2})->kind, LogColumn::Kind::Wide);
+            QCOMPARE(columns.find(view.leader()->log.lastIndex())->kind, LogColumn::Kind::Wide);
+        }
+    }
+
+    /// Also: the columns have each index once, fit the table, and hold still while no entry changes.
+    static void randomLogsFitEveryWidth()
+    {
+        for (unsigned seed = 1; seed <= 10; ++seed) {
+            std::mt19937 chance(seed);
+            StageRun run;
+            for (int move = 0; move < 30; ++move) {
+                if (chance() % 4 == 0)
+                    changeLeader(run);
+                else
+                    run.commit(std::string(1 + chance() % 50, 'a'));
+                const ClusterView view = run.view();
+                run.run(30);
+                const auto width = static_cast<qreal>(220 + chance() % 600);
+                const LogTable table =
+                    logTableOf(5, {0, 0, width, chance() % 2 ? 200. : 450.}, 13, 20);
+                const Index end = lastIndexOfTable(view);
+                const std::vector named{
+                    Index{1 + static_cast<std::uint32_t>(chance() % end.value)}};
+                const LogColumns columns(table, view, {}, named);
+                Index next{1};
+                for (const LogColumn &column : columns.all()) {
+                    QVERIFY(column.first == next && column.last >= column.first);
+                    next = column.last.next();
+                }
+                QVERIFY(columns.shows(end) && columns.shows(end.next()));
+                QVERIFY(columns.all().back().left + columns.all().back().width <= width + 1);
+                QCOMPARE(LogColumns(table, run.view(), {}, named).edgeAfter(end.previous()),
+                         columns.edgeAfter(end.previous()));
+            }
+        }
+    }
+
+    static void noOutlineSaysCommittedOfALaterEntry()
+    {
+        const int runs = std::max(10, qEnvironmentVariableIntValue("FLOTILLA_RUNS"));
+        int outlines = 0;
+        for (int seed = 1; seed <= runs; ++seed) {
+            std::mt19937 chance(static_cast<unsigned>(seed));
+            StageRun run(3 + chance() % 3, 2);
+            for (int i = 0; i < 8; ++i) {
+                run.act(act::Submit{Names::clientId(seed % 2 == 0 ? chance() % 2 : 0),
+                                    "message " + std::to_string(i),
+                                    {}});
+                run.run(static_cast<std::int64_t>(chance() % 3 * (chance() % 20)));
+            }
+            run.run(1000);
+            const Timeline timeline = run.timeline();
+            for (std::uint64_t moment = 1; moment < timeline.end(); ++moment) {
+                const ClusterView view = timeline.at(moment);
+                const Headline state = headlineOf(view, {}, {}, &timeline);
+                if (state.argument.groups.empty()
+                    || !state.argument.groups.front().label.ends_with(": committed"))
+                    continue;
+                ++outlines;
+                const Log &log = view.leader()->log;
+                QVERIFY2(log.lastIndex() == view.leader()->status.commitIndex,
+                         qPrintable(QStringLiteral("seed %1, moment %2").arg(seed).arg(moment)));
+                const std::string title = newsAt(timeline, moment, view.now).title;
+                QVERIFY2(title.find(" sends ") == std::string::npos, title.c_str());
+            }
+        }
+        QVERIFY(outlines > runs);
+    }
+
+private:
+    /// Returns the table of a window at 1366x768.
+    static LogTable tableOf(const ClusterView &view)
+    {
+        return stageLayoutOf(view, {0, 0, 1000, 597}, Theme::light(),
+                             {.wishes = {}, .hasFoot = true})
+            .table;
+    }
+
+    static void changeLeader(StageRun &run)
+    {
+        run.act(act::Crash{run.leader()});
+        run.run(1000);
+        run.act(act::Restart{});
+        run.run(300);
+    }
+};
+
+QTEST_MAIN(TestLogRoom)
+#include "tst_log_room.moc"
