@@ -66,10 +66,11 @@ std::vector<Passage> Past::endedIn(std::uint64_t number) const
     std::vector<Passage> ended;
     if (number == first())
         return ended;
-    m_timeline.forEachPassage(number, number + 1, [&](const Passage &passage) {
+    const auto take = [&](const Passage &passage) {
         if (passage.fate != Fate::UnderWay && passage.endMoment == number)
             ended.push_back(passage);
-    });
+    };
+    m_timeline.forEachPassage(number, number + 1, take, Timeline::Passages::Changed);
     return ended;
 }
 

@@ -7,16 +7,49 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <mutex>
 
 namespace flotilla {
 
 using namespace timeline;
 
+/// Makes the view of a buried message when somebody asks for it. Threads may share a view.
+class Timeline::Buried : public BuriedMessages {
+public:
+    Buried(std::shared_ptr<const Timeline> timeline, Flights flights, Counts counts)
+        : m_timeline(std::move(timeline)), m_counts(std::move(counts)), m_flights(std::move(flights))
+    {
+    }
+
+    [[nodiscard]] const Counts &counts() const override { return m_counts; }
+    [[nodiscard]] std::vector<std::uint32_t> idsInFlight() const override
+    {
+        const std::scoped_lock lock(m_mutex);
+        std::vector<std::uint32_t> ids;
+        m_flights.forEach([&ids](const FlightState &flight) { ids.push_back(flight.id); });
+        return ids;
+    }
+    [[nodiscard]] const MessageView *find(std::uint32_t id) const override
+    {
+        const std::scoped_lock lock(m_mutex);
+        const FlightState *flight = m_flights.find(id);
+        return flight ? &m_made.try_emplace(id, m_timeline->viewOf(*flight)).first->second : nullptr;
+    }
+
+private:
+    std::shared_ptr<const Timeline> m_timeline;
+    Counts m_counts;
+    mutable std::mutex m_mutex;
+    mutable Flights m_flights;
+    mutable std::map<std::uint32_t, MessageView> m_made;
+};
+
 /// Goes through one chunk, moment by moment.
 class Timeline::Reading {
 public:
     Reading(const Timeline &timeline, const TimelineChunk &chunk)
-        : m_timeline(timeline), m_chunk(chunk), m_in(chunk.bytes), m_state(readState(m_in))
+        : m_timeline(timeline), m_chunk(chunk), m_in(chunk.bytes),
+          m_state(readState(m_in, chunk.blocks))
     {
         m_moment.number = chunk.first;
     }
@@ -40,7 +73,6 @@ public:
     /// The number of the next one.
     [[nodiscard]] std::uint64_t next() const { return m_chunk.first + m_count; }
     [[nodiscard]] const State &state() const { return m_state; }
-    [[nodiscard]] MessagePtr messageOf(const FlightState &flight) const;
     /// Tells from now on what becomes of messages; lost ones may never have been under way.
     using Watch = std::function<void(const FlightState &, Fate)>;
     void watch(Watch watch) { m_watch = std::move(watch); }
@@ -58,11 +90,13 @@ private:
         if (m_watch)
             m_watch(flight, fate);
     }
-    [[nodiscard]] MessageBody bodyOf(const FlightState &flight) const;
-    [[nodiscard]] const Log &line(std::uint32_t number) const
+    [[nodiscard]] const std::shared_ptr<const Timeline> &shared() const
     {
-        return *(*m_timeline.m_logs)[number];
+        if (!m_shared)
+            m_shared = std::make_shared<const Timeline>(m_timeline);
+        return m_shared;
     }
+    [[nodiscard]] const Log &line(std::uint32_t number) const { return m_timeline.line(number); }
     [[nodiscard]] const CommandPtr &command(std::uint32_t number) const
     {
         return m_timeline.m_commands[number - 1];
@@ -205,7 +239,7 @@ void Timeline::Reading::readFlightsOfAction(const OpenCommands &open)
     m_state.lastId += m_in.small();
 }
 
-MessageBody Timeline::Reading::bodyOf(const FlightState &flight) const
+MessageBody Timeline::bodyOf(const FlightState &flight) const
 {
     switch (flight.kind) {
     case MessageKind::RequestVote:
@@ -225,7 +259,7 @@ MessageBody Timeline::Reading::bodyOf(const FlightState &flight) const
         return reply;
     }
     case MessageKind::ClientRequest:
-        return ClientRequest{command(flight.a)};
+        return ClientRequest{command(flight.a - 1)};
     case MessageKind::ClientReply: {
         ClientReply reply{flight.wide, static_cast<Outcome>(flight.bits & 3), {}, {}};
         if ((flight.bits & 4) != 0)
@@ -241,12 +275,19 @@ MessageBody Timeline::Reading::bodyOf(const FlightState &flight) const
     return RequestVoteReply{};
 }
 
-MessagePtr Timeline::Reading::messageOf(const FlightState &flight) const
+MessagePtr Timeline::messageOf(const FlightState &flight) const
 {
     if (flight.kind == MessageKind::Odd)
-        return m_timeline.m_oddMessages[flight.a];
+        return m_oddMessages[flight.a];
     return std::make_shared<const Message>(
         Message{flight.from, flight.to, flight.term, bodyOf(flight)});
+}
+
+MessageView Timeline::viewOf(const FlightState &flight) const
+{
+    const auto arrives = flight.arrives.isNever() ? std::nullopt : std::optional(flight.arrives);
+    return {flight.id,     messageOf(flight), flight.sent, arrives,
+            flight.doomed, flight.delay,      flight.flown};
 }
 
 ClusterView Timeline::Reading::view() const
@@ -275,17 +316,11 @@ ClusterView Timeline::Reading::view() const
                                 state.command == 0 ? std::string() : command(state.command)->text,
                                 state.timer.due.isNever() ? TimerView{} : state.timer});
     }
-    m_state.flights.forEach([&](const FlightState &flight) {
-        MessageView &message = view.inFlight.emplace_back();
-        message.id = flight.id;
-        message.message = messageOf(flight);
-        message.sent = flight.sent;
-        if (!flight.arrives.isNever())
-            message.arrives = flight.arrives;
-        message.doomed = flight.doomed;
-        message.delay = flight.delay;
-        message.flown = flight.flown;
+    auto buried = m_state.flights.forEachListed(m_state.now, [&](const FlightState &flight) {
+        view.inFlight.push_back(m_timeline.viewOf(flight));
     });
+    if (!buried.empty())
+        view.buried = std::make_shared<const Buried>(shared(), m_state.flights, std::move(buried));
     view.history = history();
     return view;
 }
@@ -317,18 +352,15 @@ ViewHistory Timeline::Reading::history() const
     const auto [committed, committedLine] = m_state.highestCommit();
     if (const Log &log = line(committedLine); committed != Index{} && !log.isForgotten(committed))
         history.committed = log.prefix(committed);
-    if (m_timeline.hasLedger()) {
-        if (!m_shared)
-            m_shared = std::make_shared<const Timeline>(m_timeline);
-        history.ledger = {m_shared, m_state.ledgerRows};
-    }
+    if (m_timeline.hasLedger())
+        history.ledger = {shared(), m_state.ledgerRows};
     history.answers.resize(m_state.clientCount);
     for (std::size_t i = 0; i < m_state.clientCount; ++i) {
         const ClientState &client = m_state.clients[i];
         history.queues.push_back(queueOf(i));
         if (client.lastCommand == 0)
             continue;
-        const MessagePtr message = messageOf(client.lastReply);
+        const MessagePtr message = m_timeline.messageOf(client.lastReply);
         const auto *reply = std::get_if<ClientReply>(&message->body);
         const CommandPtr &asked = command(client.lastCommand);
         if (reply && reply->outcome == Outcome::Ok && reply->op == asked->op)
@@ -350,6 +382,8 @@ TimelineChunk Timeline::upTo(std::uint64_t number, State &state) const
     TimelineChunk part;
     part.first = whole.first;
     part.begin = whole.begin;
+    part.blocks = whole.blocks;
+    part.blockBytes = whole.blockBytes;
     while (reading.next() <= number)
         part.marks |= reading.goOn().marks;
     part.count = static_cast<std::uint32_t>(number - whole.first + 1);
@@ -481,7 +515,8 @@ void Timeline::forEachMarked(std::uint64_t from, std::uint64_t to, Marks marks,
     }
 }
 
-void Timeline::forEachPassage(std::uint64_t from, std::uint64_t to, const VisitPassage &visit) const
+void Timeline::forEachPassage(std::uint64_t from, std::uint64_t to, const VisitPassage &visit,
+                              Passages which) const
 {
     std::map<std::uint32_t, Passage> passages;
     for (std::uint64_t at = std::max(from, m_first); at < std::min(to, m_end);) {
@@ -491,7 +526,7 @@ void Timeline::forEachPassage(std::uint64_t from, std::uint64_t to, const VisitP
             Passage &passage = passages[flight.id];
             if (!passage.message) {
                 passage.id = flight.id;
-                passage.message = reading.messageOf(flight);
+                passage.message = messageOf(flight);
                 passage.sent = flight.sent;
                 passage.sentMoment = at;
             }
@@ -502,7 +537,7 @@ void Timeline::forEachPassage(std::uint64_t from, std::uint64_t to, const VisitP
         };
         while (reading.next() < at)
             reading.goOn();
-        if (passages.empty())
+        if (passages.empty() && which == Passages::All)
             reading.state().flights.forEach(
                 [&](const FlightState &flight) { take(flight, Fate::UnderWay); });
         reading.watch(take);

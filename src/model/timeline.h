@@ -19,8 +19,10 @@ namespace flotilla {
 class RunStory;
 
 namespace timeline {
+struct FlightBlock;
+struct FlightState;
 struct State;
-}
+} // namespace timeline
 
 /// What a moment was, and what it brought about.
 enum class Mark : std::uint16_t {
@@ -133,10 +135,14 @@ struct TimelineChunk {
     Marks marks;   ///< that occur
     std::vector<std::uint8_t> bytes;
     std::vector<Marked> marked;
+    /// The messages in flight at its beginning that are not in the bytes.
+    std::vector<std::shared_ptr<const timeline::FlightBlock>> blocks;
+    std::size_t blockBytes = 0; ///< of those that no earlier chunk has
 
     [[nodiscard]] std::size_t size() const
     {
-        return sizeof(TimelineChunk) + bytes.capacity() + marked.capacity() * sizeof(Marked);
+        return sizeof(TimelineChunk) + bytes.capacity() + marked.capacity() * sizeof(Marked)
+               + blocks.capacity() * sizeof(blocks.front()) + blockBytes;
     }
 };
 
@@ -187,11 +193,13 @@ public:
     /// these marks, in order, its number, instant, marks, who and term. Not of Timer and Message.
     void forEachMarked(std::uint64_t from, std::uint64_t to, Marks marks, const Visit &visit) const;
 
+    enum class Passages { All, Changed };
     using VisitPassage = std::function<void(const Passage &)>;
     /// Every message that was under way at some time from right before moment `from` up to moment
     /// `to`, that one left out; as it stood by then, by id. What an action sent and brought to its end
-    /// by itself is not among them.
-    void forEachPassage(std::uint64_t from, std::uint64_t to, const VisitPassage &visit) const;
+    /// by itself is not among them. Passages::Changed leaves out those that none of the moments touches.
+    void forEachPassage(std::uint64_t from, std::uint64_t to, const VisitPassage &visit,
+                        Passages which = Passages::All) const;
     using VisitStanding = std::function<void(const Moment &, const Standing &)>;
     /// How each server stood right after moment `from`, and then, in order, each that stood otherwise
     /// after a later moment before `to`.
@@ -222,11 +230,16 @@ public:
 
 private:
     friend class TimelineRecorder;
+    class Buried;
     class Reading;
     using ChunkPtr = std::shared_ptr<const TimelineChunk>;
     /// Blocks are let go together.
     using Chunks = Series<ChunkPtr, 64>;
 
+    [[nodiscard]] const Log &line(std::uint32_t number) const { return *(*m_logs)[number]; }
+    [[nodiscard]] MessageBody bodyOf(const timeline::FlightState &flight) const;
+    [[nodiscard]] MessagePtr messageOf(const timeline::FlightState &flight) const;
+    [[nodiscard]] MessageView viewOf(const timeline::FlightState &flight) const;
     [[nodiscard]] const TimelineChunk &chunk(std::uint64_t place) const;
     /// The state right after a moment, and its chunk without what came later: what a recorder goes on
     /// from.

@@ -590,15 +590,17 @@ void writeState(ByteWriter &out, const State &state)
             writeFlight(out, client.lastReply, state.now);
     }
     std::uint64_t count = 0;
-    state.flights.forEach([&](const FlightState &) { ++count; });
+    state.flights.forEachLoose([&](const FlightState &) { ++count; });
     out.need(kMostBytesOfOne);
     out.number(count);
-    state.flights.forEach([&](const FlightState &flight) { writeFlight(out, flight, state.now); });
+    state.flights.forEachLoose(
+        [&](const FlightState &flight) { writeFlight(out, flight, state.now); });
 }
 
-State readState(ByteReader &in)
+State readState(ByteReader &in, const FlightBlocks &blocks)
 {
     State state;
+    state.flights = Flights(blocks);
     state.now.micros = static_cast<std::int64_t>(in.number());
     state.seq = in.number();
     state.lastId = in.small();

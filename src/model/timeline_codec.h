@@ -169,7 +169,8 @@ void writeInstant(ByteWriter &out, Instant instant, Instant now);
 void writeDisk(ByteWriter &out, const DiskRef &disk, Instant now);
 [[nodiscard]] DiskRef readDisk(ByteReader &in, Instant now);
 
+/// The blocks of its messages are not written.
 void writeState(ByteWriter &out, const State &state);
-[[nodiscard]] State readState(ByteReader &in);
+[[nodiscard]] State readState(ByteReader &in, const FlightBlocks &blocks);
 
 } // namespace flotilla::timeline

@@ -43,7 +43,8 @@ TimelineRecorder::TimelineRecorder(NodeSet voters, std::size_t mostBytes)
 void TimelineRecorder::openChunk()
 {
     m_out.goBackTo(0);
-    m_state.flights.settle();
+    m_chunk.blockBytes = m_state.flights.settle();
+    m_chunk.blocks = m_state.flights.blocks();
     m_chunk.count = 0;
     m_chunk.begin = m_state.now;
     m_chunk.marks = {};
@@ -554,7 +555,7 @@ bool TimelineRecorder::actedOnFlights(const RunFacts &facts, const OpenCommands 
 {
     bool changed = facts.lastId != m_state.lastId;
     auto now = facts.inFlight.begin();
-    m_state.flights.forEach([&](FlightState &flight) {
+    m_state.flights.forEach([&](const FlightState &flight) {
         while (now != facts.inFlight.end() && now->id < flight.id)
             ++now;
         m_out.need(kMostBytesOfFrame);
@@ -565,14 +566,14 @@ bool TimelineRecorder::actedOnFlights(const RunFacts &facts, const OpenCommands 
                 static_cast<std::uint8_t>(handled ? FlightChange::Handled : FlightChange::Lost));
             if (handled)
                 m_state.noteReply(flight, open);
-            Flights::remove(flight);
+            Flights::remove(*m_state.flights.find(flight.id));
             changed = true;
         } else if (const Instant due = now->arrives.value_or(Instant::never());
                    due != flight.arrives) {
             m_out.number(flight.id);
             m_out.byte(static_cast<std::uint8_t>(FlightChange::OtherArrival));
             writeInstant(m_out, due, facts.now);
-            flight.arriveAt(due, facts.now);
+            m_state.flights.find(flight.id)->arriveAt(due, facts.now);
             changed = true;
         }
     });

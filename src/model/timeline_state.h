@@ -2,6 +2,7 @@
 
 #include "core/client_status.h"
 #include "core/status.h"
+#include "model/timeline_flights.h"
 #include "model/view.h"
 
 #include <algorithm>
@@ -19,51 +20,6 @@ namespace flotilla::timeline {
 /// status.lastLogTerm is not kept up to date; the log has it.
 struct ServerState : ServerVariables {
     std::uint32_t line = 0; ///< of LogHistory
-};
-
-/// What a message says, without its entries and texts.
-enum class MessageKind : std::uint8_t {
-    RequestVote,
-    RequestVoteReply,
-    AppendEntries,
-    AppendEntriesReply,
-    ClientRequest,
-    ClientReply,
-    Odd, ///< one that no server would send, or not now: kept as it is
-    None
-};
-
-/// A message in flight.
-struct FlightState {
-    std::uint32_t id = 0; ///< 0: it is gone
-    NodeId from;
-    NodeId to;
-    MessageKind kind = MessageKind::None;
-    bool doomed = false;
-    std::uint8_t bits = 0; ///< granted, success, conflict, outcome …
-    Term term;
-    Instant sent;
-    Instant arrives = Instant::never(); ///< never: it waits until told to be delivered
-    std::uint64_t wide = 0;             ///< a term, or a client's number
-    std::uint64_t lease = 0;            ///< of an AppendEntries
-    std::uint32_t a = 0;
-    std::uint32_t b = 0;
-    std::uint32_t c = 0;
-    std::uint32_t d = 0;
-    Duration delay; ///< as in MessageView
-    Duration flown;
-
-    /// Changes its arrival, and keeps how far it has come. A held message is at its receiver.
-    void arriveAt(Instant due, Instant now)
-    {
-        if (!due.isNever() && arrives.isNever()) {
-            flown = due - sent;
-        } else if (!due.isNever() && due > arrives) {
-            flown = std::max(flown, now - (sent + delay));
-            delay = delay + (due - arrives);
-        }
-        arrives = due;
-    }
 };
 
 struct ClientState {
@@ -93,41 +49,6 @@ struct ClientState {
         lastCommand = open;
         lastReply = reply;
     }
-};
-
-/// The messages in flight, by id.
-class Flights {
-public:
-    /// Its id is higher than all before.
-    void add(const FlightState &flight);
-    /// Null where there is none of that id.
-    [[nodiscard]] FlightState *find(std::uint32_t id);
-    static void remove(FlightState &flight) { flight.id = 0; }
-    /// Forgets the ones that are gone.
-    void settle();
-
-    template <typename Visit>
-    void forEach(Visit &&visit) const
-    {
-        for (const auto *part : {&m_old, &m_recent})
-            for (const FlightState &flight : *part)
-                if (flight.id != 0)
-                    visit(flight);
-    }
-    template <typename Visit>
-    void forEach(Visit &&visit)
-    {
-        for (auto *part : {&m_old, &m_recent})
-            for (FlightState &flight : *part)
-                if (flight.id != 0)
-                    visit(flight);
-    }
-
-private:
-    std::vector<FlightState> m_old;   ///< by id
-    std::vector<std::uint32_t> m_ids; ///< of m_old, also of the ones that are gone
-    std::vector<FlightState> m_recent; ///< all ids from m_base on
-    std::uint32_t m_base = 1;
 };
 
 /// ClientState::command of each client.

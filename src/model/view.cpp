@@ -66,9 +66,17 @@ Configuration readMembers(std::vector<ServerView> &servers, NodeSet first)
 
 bool ClusterView::operator==(const ClusterView &other) const
 {
+    const auto isWithin = [](const ClusterView &one, const ClusterView &all) {
+        return std::ranges::all_of(one.inFlight, [&all](const MessageView &listed) {
+            const MessageView *found = all.message(listed.id);
+            return found != nullptr && *found == listed;
+        });
+    };
     return now == other.now && members == other.members && voters == other.voters
-           && servers == other.servers && clients == other.clients && inFlight == other.inFlight
-           && links == other.links;
+           && servers == other.servers && clients == other.clients && links == other.links
+           && inFlightCount() == other.inFlightCount()
+           && (buried || other.buried ? isWithin(*this, other) && isWithin(other, *this)
+                                      : inFlight == other.inFlight);
 }
 
 bool ClusterView::isMajority(NodeSet some) const
@@ -85,7 +93,23 @@ const ClientView *ClusterView::client(NodeId id) const
 const MessageView *ClusterView::message(std::uint32_t id) const
 {
     const auto found = std::ranges::lower_bound(inFlight, id, {}, &MessageView::id);
-    return found == inFlight.end() || found->id != id ? nullptr : &*found;
+    if (found != inFlight.end() && found->id == id)
+        return &*found;
+    return buried ? buried->find(id) : nullptr;
+}
+
+std::size_t ClusterView::buriedOn(NodeId from, NodeId to) const
+{
+    return buried && buried->counts().contains({from, to}) ? buried->counts().at({from, to}) : 0;
+}
+
+std::size_t ClusterView::inFlightCount() const
+{
+    std::size_t count = inFlight.size();
+    if (buried)
+        for (const auto &[link, some] : buried->counts())
+            count += some;
+    return count;
 }
 
 Reach ClusterView::reach(NodeId server) const

@@ -9,6 +9,8 @@
 #include "model/raft_facts.h"
 #include "model/view_history.h"
 
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -124,8 +126,26 @@ struct MessageView {
     Duration delay = {}; ///< by which actions have put off its arrival
     Duration flown = {}; ///< the part of its flight that was over by then
 
+    /// True if it is held, or has reached a receiver that does not handle it yet.
+    [[nodiscard]] bool waitsAt(Instant now) const { return !arrives || *arrives < now; }
     /// Compares all but delay and flown, whoever holds the message.
     bool operator==(const MessageView &other) const;
+};
+
+/// The waiting messages that a view only counts, so that its size does not grow with a queue. It
+/// lists the oldest and the newest messages, all that move, and the first of each sort on a link.
+class BuriedMessages {
+public:
+    static constexpr std::size_t kOldestListed = 128;
+    static constexpr std::size_t kNewestListed = 64;
+    using Counts = std::map<std::pair<NodeId, NodeId>, std::size_t>; ///< by sender and receiver
+
+    virtual ~BuriedMessages() = default;
+    [[nodiscard]] virtual const Counts &counts() const = 0;
+    /// Returns those of all messages, buried or not, in order.
+    [[nodiscard]] virtual std::vector<std::uint32_t> idsInFlight() const = 0;
+    /// Returns nullptr if no message with this id is in flight.
+    [[nodiscard]] virtual const MessageView *find(std::uint32_t id) const = 0;
 };
 
 struct ClientView {
@@ -162,9 +182,11 @@ struct ClusterView {
     NodeSet voters;        ///< all of them: in joint consensus the old and the new ones
     std::vector<ServerView> servers;
     std::vector<ClientView> clients;
-    std::vector<MessageView> inFlight; ///< by id
+    std::vector<MessageView> inFlight; ///< by id, without the buried ones
     LinkTable links;
     ViewHistory history;
+    /// Null if inFlight is complete, as it is unless the view comes from a Timeline.
+    std::shared_ptr<const BuriedMessages> buried = {};
 
     [[nodiscard]] const ServerView *server(NodeId id) const
     {
@@ -173,6 +195,9 @@ struct ClusterView {
     /// Like server(), these return nullptr if there is none with this id.
     [[nodiscard]] const ClientView *client(NodeId id) const;
     [[nodiscard]] const MessageView *message(std::uint32_t id) const;
+    [[nodiscard]] std::size_t buriedOn(NodeId from, NodeId to) const;
+    /// Returns the number of messages in flight, with the buried ones.
+    [[nodiscard]] std::size_t inFlightCount() const;
     [[nodiscard]] const ServerView *leader() const { return leaderAmong(servers); }
     /// Returns the answer to a client's last command; nullptr if it has none.
     [[nodiscard]] const ClientAnswer *lastAnswer(const ClientView &client) const

@@ -97,6 +97,61 @@ void putStack(MessagePlace &place, const Lane &lane, Room &room, const ClusterLa
     place.count = {};
 }
 
+/// The messages that wait on one link.
+struct MessageStack {
+    std::size_t count = 0;
+    std::size_t top = 0; ///< as MessagePlace::index
+    std::optional<MessagePlace> place;
+};
+
+/// A held stack shows the message that is next. At a server that does not handle them, a command
+/// matters more than the heartbeats before it.
+std::map<std::pair<NodeId, NodeId>, MessageStack> stacksOf(const ClusterView &view, Instant at)
+{
+    std::map<std::pair<NodeId, NodeId>, MessageStack> stacks;
+    for (std::size_t i = 0; i < view.inFlight.size(); ++i) {
+        const MessageView &flight = view.inFlight[i];
+        if (!flight.waitsAt(at))
+            continue;
+        const Message &message = *flight.message;
+        const auto *append = std::get_if<AppendEntries>(&message.body);
+        const bool hasCommand = message.from.isClient() || (append && !append->entries.empty());
+        MessageStack &stack = stacks[{message.from, message.to}];
+        if (stack.count++ == 0 || (flight.arrives && hasCommand))
+            stack.top = i;
+    }
+    for (auto &[link, stack] : stacks)
+        stack.count += view.buriedOn(link.first, link.second);
+    return stacks;
+}
+
+/// stacked: as in MessagePlace; 0 for a message that is in no stack.
+MessagePlace placeMessage(const ClusterLayout &layout, const ClusterView &view, Instant at,
+                          std::size_t index, std::size_t stacked, Room &room)
+{
+    const MessageView &flight = view.inFlight[index];
+    const NodeId from = flight.message->from;
+    const NodeId to = flight.message->to;
+    MessagePlace place;
+    place.index = index;
+    place.heading = headingOf(layout.centreOf(to) - layout.centreOf(from));
+    place.tag = EntryTag::of(layout, view, *flight.message);
+    place.hasText = from.isClient() || !place.tag.text.isEmpty();
+    const Lane lane = laneForTag(layout.laneOf(from, to), place, layout.message);
+    if (flight.arrives && stacked < 2) {
+        const Instant start = flight.sent + flight.delay; // it stands still for its delay
+        putAt(place,
+              messagePosition(lane, start, *flight.arrives, std::max(at, start + flight.flown)),
+              layout, from.isClient());
+    } else {
+        place.waits = true;
+        place.stacked = stacked;
+        putStack(place, lane, room, layout, from.isClient());
+    }
+    place.travelled = QLineF(lane.p1(), place.centre).length();
+    return place;
+}
+
 } // namespace
 
 TurnedBox TurnedBox::of(const QRectF &level)
@@ -213,38 +268,23 @@ std::vector<MessagePlace> placeMessages(const ClusterLayout &layout, const Clust
     std::vector<MessagePlace> places;
     places.reserve(view.inFlight.size());
     Room room(layout);
-    std::map<std::pair<NodeId, NodeId>, MessagePlace> stacks;
-    for (const MessageView &flight : view.inFlight)
-        if (!flight.arrives) {
-            const auto [stack, isNew] =
-                stacks.try_emplace({flight.message->from, flight.message->to});
-            stack->second.stacked += isNew ? 0 : 1;
-        }
+    auto stacks = stacksOf(view, at);
     for (std::size_t i = 0; i < view.inFlight.size(); ++i) {
         const MessageView &flight = view.inFlight[i];
         const NodeId from = flight.message->from;
         const NodeId to = flight.message->to;
         if (!layout.has(from) || !layout.has(to) || from == to)
             continue;
-        MessagePlace place = flight.arrives ? MessagePlace{} : stacks[{from, to}];
-        place.index = i;
-        place.heading = headingOf(layout.centreOf(to) - layout.centreOf(from));
-        place.tag = EntryTag::of(layout, view, *flight.message);
-        place.hasText = from.isClient() || !place.tag.text.isEmpty();
-        const Lane lane = laneForTag(layout.laneOf(from, to), place, layout.message);
-        if (flight.arrives) {
-            const Instant start = flight.sent + flight.delay; // it stands still for its delay
-            putAt(place,
-                  messagePosition(lane, start, *flight.arrives, std::max(at, start + flight.flown)),
-                  layout, from.isClient());
-        } else if (std::exchange(place.waits, true)) {
-            place.isBuried = true;
-        } else {
-            putStack(place, lane, room, layout, from.isClient());
-            stacks[{from, to}] = place;
+        if (!flight.waitsAt(at)) {
+            places.push_back(placeMessage(layout, view, at, i, 0, room));
+            continue;
         }
-        place.travelled = QLineF(lane.p1(), place.centre).length();
-        places.push_back(place);
+        MessageStack &stack = stacks[{from, to}];
+        if (!stack.place)
+            stack.place = placeMessage(layout, view, at, stack.top, stack.count, room);
+        MessagePlace &place = places.emplace_back(*stack.place);
+        place.index = i;
+        place.isBuried = i != stack.top;
     }
     return places;
 }

@@ -113,12 +113,12 @@ struct MessagePlace {
     QPointF centre;
     QPointF heading;         ///< unit vector
     qreal travelled = 0;     ///< from where it left its sender, in pixels
-    bool waits = false;      ///< held beside its receiver until told to be delivered
-    bool isBuried = false;   ///< under an older message of its stack
+    bool waits = false;      ///< in a stack beside its receiver: held, or not handled yet
+    bool isBuried = false;   ///< under another message of its stack
     bool hasText = false;    ///< a tag or a command
     std::size_t stacked = 1; ///< the number of messages in its stack
     TurnedBox figure;
-    EntryTag tag;
+    EntryTag tag; ///< of a buried message: that of the top one
     QRectF count; ///< the place for that number; null for a single message, or without room
 };
 

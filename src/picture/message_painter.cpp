@@ -471,6 +471,17 @@ void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
     };
     // A message that is marked comes to the top of its stack.
     std::erase_if(places, [&](const MessagePlace &one) { return one.isBuried && !markOf(one); });
+    for (MessagePlace &raised : std::vector(places)) {
+        if (!raised.isBuried)
+            continue;
+        const Message &message = *drawing.view.inFlight[raised.index].message;
+        raised.tag = EntryTag::of(drawing.layout, drawing.view, message);
+        raised.hasText = message.from.isClient() || !raised.tag.text.isEmpty();
+        std::erase_if(places, [&raised](const MessagePlace &one) {
+            return one.waits && one.centre == raised.centre;
+        });
+        places.push_back(raised);
+    }
     std::vector<TurnedBox> covers;
     for (const QRectF &box : above)
         if (!box.isNull())

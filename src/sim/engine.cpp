@@ -497,7 +497,7 @@ void Engine::letGoOfPast()
     }
 }
 
-ClusterView Engine::view() const
+ClusterView Engine::viewWith(std::vector<MessageView> messages) const
 {
     ClusterView view;
     view.now = m_run.now;
@@ -505,7 +505,7 @@ ClusterView Engine::view() const
     view.voters = voters();
     view.servers = m_run.servers;
     view.clients = m_run.clients;
-    view.inFlight = inFlight();
+    view.inFlight = std::move(messages);
     view.links = m_run.links;
     return view;
 }

@@ -120,7 +120,9 @@ public:
     /// Of those, how many were lost, and how many the network made a second time.
     [[nodiscard]] std::uint64_t lostCount() const { return m_run.lostCount; }
     [[nodiscard]] std::uint64_t duplicatedCount() const { return m_run.duplicated; }
-    [[nodiscard]] ClusterView view() const;
+    [[nodiscard]] ClusterView view() const { return viewWith(inFlight()); }
+    /// As view(), for a caller that has the messages already.
+    [[nodiscard]] ClusterView viewWith(std::vector<MessageView> messages) const;
     /// All that has happened, where it is kept; a value that other threads may read.
     [[nodiscard]] Timeline timeline() const;
     /// Safety properties that were seen not to hold.

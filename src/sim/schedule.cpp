@@ -347,11 +347,17 @@ std::vector<Schedule::Due> Schedule::preview(std::size_t count) const
     for (const NodeId id : m_endpoints)
         if (!m_timers[id.value].isNever() && !m_paused[id.value])
             due.push_back({EventKey{m_timers[id.value], id, EventKind::Timer, NodeId{}, 0, 0}, {}});
-    for (const Handle handle : inFlight())
-        if (const Flight &flight = this->flight(handle);
-            flight.due && !holdsFramesFor(flight.message->to))
-            due.push_back({keyOf(flight), handle});
+    const auto take = [&](const std::vector<Item> &items) {
+        for (const Item &item : items)
+            if (isCurrent(item) && !holdsFramesFor(item.key.endpoint))
+                due.push_back({item.key, item.handle});
+    };
+    take(m_heap);
+    for (const NodeId endpoint : m_released)
+        take(m_parked[endpoint.value]);
     std::sort(due.begin(), due.end(), [](const Due &a, const Due &b) { return a.key < b.key; });
+    const auto isSame = [](const Due &a, const Due &b) { return a.key == b.key; };
+    due.erase(std::unique(due.begin(), due.end(), isSame), due.end());
     if (due.size() > count)
         due.resize(count);
     return due;

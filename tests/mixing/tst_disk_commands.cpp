@@ -233,7 +233,7 @@ private Q_SLOTS:
     {
         const auto played =
             test::play(withLeader("disk S1 delay=30ms blocking=on\npropose S1 \"a\"\nrun 11ms\n"));
-        const std::vector<Coming> coming = comingOf(*played.engine, 2);
+        const std::vector<Coming> coming = comingOf(*played.engine, played.engine->view(), 2);
         QCOMPARE(coming.size(), std::size_t{2});
         QCOMPARE(coming[0].words, u"The save of S1 ends");
         QVERIFY(coming[1].words.startsWith(u"S1 receives a reply"));

@@ -78,11 +78,11 @@ inline QString difference(const ClusterView &a, const ClusterView &b)
     for (std::size_t i = 0; i < a.clients.size(); ++i)
         if (!(a.clients[i] == b.clients[i]))
             return QStringLiteral("client %1").arg(i);
-    if (a.inFlight.size() != b.inFlight.size())
-        return QStringLiteral("%1, %2 in flight").arg(a.inFlight.size()).arg(b.inFlight.size());
-    for (std::size_t i = 0; i < a.inFlight.size(); ++i)
-        if (!(a.inFlight[i] == b.inFlight[i]))
-            return QStringLiteral("message %1, %2").arg(a.inFlight[i].id).arg(b.inFlight[i].id);
+    if (a.inFlightCount() != b.inFlightCount())
+        return QStringLiteral("%1, %2 in flight").arg(a.inFlightCount()).arg(b.inFlightCount());
+    for (const MessageView &one : b.inFlight)
+        if (const MessageView *other = a.message(one.id); other == nullptr || !(*other == one))
+            return QStringLiteral("message %1").arg(one.id);
     return a == b ? QString() : QStringLiteral("something");
 }
 

@@ -171,7 +171,8 @@ void tellDirection(Inspection &facts, const ClusterView &view, NodeId from, Node
         view.inFlight.begin(), view.inFlight.end(), [from, to](const MessageView &message) {
             return message.message->from == from && message.message->to == to;
         });
-    facts.number(Phrases::tr("messages in flight"), flying);
+    facts.number(Phrases::tr("messages in flight"),
+                 static_cast<std::size_t>(flying) + view.buriedOn(from, to));
 }
 
 } // namespace

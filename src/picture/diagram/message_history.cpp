@@ -37,7 +37,7 @@ void MessageHistory::read(const Timeline &timeline, std::uint64_t from, std::uin
     timeline.forEachStanding(first, to, [&](const Moment &moment, const Standing &standing) {
         changes[moment.number - first].standings.push_back(standing);
     });
-    timeline.forEachPassage(first, to, [&](const Passage &passage) {
+    const auto takePassage = [&](const Passage &passage) {
         if (const auto known = m_arrows.find(passage.id); known != m_arrows.end()) {
             known->second.due = passage.due;
         } else {
@@ -45,7 +45,10 @@ void MessageHistory::read(const Timeline &timeline, std::uint64_t from, std::uin
         }
         if (passage.fate != Fate::UnderWay)
             changes[passage.endMoment - first].ended.push_back(passage);
-    });
+    };
+    timeline.forEachPassage(first, to, takePassage,
+                            first == m_from ? Timeline::Passages::All
+                                            : Timeline::Passages::Changed);
     for (const Changed &changed : changes)
         take(timeline, changed);
 }

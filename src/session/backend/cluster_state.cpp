@@ -51,8 +51,15 @@ ClusterState stateOf(const Timeline &timeline, const Moment &moment, const Clust
         state.violations = kUnnamed;
     state.firstVoters = timeline.firstVoters();
     state.links = &view.links;
-    state.inFlightCount = view.inFlight.size();
-    state.inFlight = [&view] { return view.inFlight; };
+    state.inFlightCount = view.inFlightCount();
+    state.inFlight = [&view] {
+        if (!view.buried)
+            return view.inFlight;
+        std::vector<MessageView> all;
+        for (const std::uint32_t id : view.buried->idsInFlight())
+            all.push_back(*view.message(id));
+        return all;
+    };
     state.ledgerText = [&timeline, number = moment.number](Index at) -> std::optional<std::string> {
         for (const LedgerRow &row : timeline.ledger(number))
             if (row.index == at)

@@ -101,9 +101,10 @@ std::optional<Coming> comingOfDisk(const ServerView &server, Instant at)
 }
 
 /// The messages for a blocked server are handled when its save has ended.
-void insertBlocked(std::vector<Coming> &all, const Engine &engine, std::size_t most)
+void insertBlocked(std::vector<Coming> &all, const Engine &engine,
+                   const std::vector<MessageView> &inFlight, std::size_t most)
 {
-    for (const MessageView &view : engine.inFlight()) {
+    for (const MessageView &view : inFlight) {
         const NodeId to = view.message->to;
         const ServerView *server = to.isServer() ? &engine.server(to) : nullptr;
         if (!server || !server->isBlocked() || server->paused || view.doomed || !view.arrives)
@@ -137,7 +138,7 @@ void appendWaiting(std::vector<Coming> &all, const std::vector<MessageView> &inF
 
 } // namespace
 
-std::vector<Coming> comingOf(const Engine &engine, std::size_t most)
+std::vector<Coming> comingOf(const Engine &engine, const ClusterView &view, std::size_t most)
 {
     const Names &names = engine.names();
     std::vector<Coming> all;
@@ -154,8 +155,8 @@ std::vector<Coming> comingOf(const Engine &engine, std::size_t most)
             all.push_back(timer(names, who, engine.server(who).status.role, at));
     }
     if (engine.usesDisks())
-        insertBlocked(all, engine, most);
-    appendWaiting(all, engine.inFlight(), engine.servers(), names, most);
+        insertBlocked(all, engine, view.inFlight, most);
+    appendWaiting(all, view.inFlight, engine.servers(), names, most);
     return all;
 }
 

@@ -34,8 +34,9 @@ struct Coming {
 };
 
 /// The first so many events that are scheduled, in order, and after them the first so many messages
-/// that wait for the user, in the order of sending.
-[[nodiscard]] std::vector<Coming> comingOf(const Engine &engine, std::size_t most);
+/// that wait for the user, in the order of sending. view: of the engine.
+[[nodiscard]] std::vector<Coming> comingOf(const Engine &engine, const ClusterView &view,
+                                           std::size_t most);
 /// What was to come at an instant that has passed. Of clients, whose timers no view has, only what
 /// they are sent.
 [[nodiscard]] std::vector<Coming> comingOf(const ClusterView &view, const Names &names,

@@ -220,12 +220,14 @@ void BuiltInBackend::report(BackendReport &report)
 {
     const Engine &servers = *engine();
     const LiveCluster &cluster = *m_servers->cluster;
-    ClusterView view = servers.view();
-    if (const Timeline &timeline = report.timeline; !timeline.isEmpty())
-        view.history = timeline.at(timeline.end() - 1).history;
+    const Timeline &timeline = report.timeline;
+    ClusterView last = timeline.isEmpty() ? servers.view() : timeline.at(timeline.end() - 1);
+    ClusterView view = servers.viewWith(std::move(last.inFlight));
+    view.buried = std::move(last.buried);
+    view.history = std::move(last.history);
     report.view = std::make_shared<const ClusterView>(std::move(view));
     report.feed = m_servers->feed.takeLines();
-    report.upNext = comingOf(servers, kMostUpNext);
+    report.upNext = comingOf(servers, *report.view, kMostUpNext);
     if (!report.upNext.empty() && report.upNext.front().waits == Coming::Waits::No)
         report.nextEvent = report.upNext.front().words;
     report.turns = servers.turns();
