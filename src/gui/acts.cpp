@@ -214,8 +214,8 @@ void Acts::connectCluster()
     });
     m_commands->when(CommandId::AlignTimers, this, [this] { act(act::Timers{true, {}}); });
     m_commands->when(CommandId::SpreadTimers, this, [this] { act(act::Timers{false, {}}); });
-    m_commands->when(CommandId::UndoAct, this, [this] { Q_EMIT m_session->undoRequested(); });
-    m_commands->when(CommandId::RedoAct, this, [this] { Q_EMIT m_session->redoRequested(); });
+    m_commands->when(CommandId::UndoAct, this, [this] { m_session->undo(); });
+    m_commands->when(CommandId::RedoAct, this, [this] { m_session->redo(); });
     m_commands->when(CommandId::TakeClients, this, [this](bool isOpen) {
         Q_EMIT m_session->backendRequested(request::TakeClients{isOpen});
     });

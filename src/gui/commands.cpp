@@ -64,6 +64,7 @@ Commands::Commands(QWidget *window) : QObject(window), m_keys(new KeyRouter(wind
         action->setMenuRole(QAction::NoRole); // macOS would guess a role from the text
         action->setIconVisibleInMenu(false); // it is drawn for the ground of a button
         action->setCheckable(spec.checkable);
+        action->setAutoRepeat(false);
         action->setShortcuts(KeyBindings::usual(spec.command));
         action->setToolTip(tipWithKeys(action));
         window->addAction(action);
@@ -78,7 +79,11 @@ Commands::Commands(QWidget *window) : QObject(window), m_keys(new KeyRouter(wind
     (*this)[CommandId::Quit]->setMenuRole(QAction::QuitRole);
     (*this)[CommandId::About]->setMenuRole(QAction::AboutRole);
     (*this)[CommandId::Preferences]->setMenuRole(QAction::PreferencesRole);
-    for (const CommandId repeated : {CommandId::NextStep, CommandId::PreviousStep, CommandId::Step})
+    using enum CommandId;
+    for (const CommandId repeated :
+         {NextStep, PreviousStep, Step, StepBack, RunToMessage, RunToElection, RunToCommit,
+          RunToChosen, BackToMessage, BackToElection, BackToCommit, BackToChosen, Slower, Faster,
+          UndoAct, RedoAct, BiggerType, SmallerType, ZoomIn, ZoomOut, LessonNext, LessonBack})
         (*this)[repeated]->setAutoRepeat(true);
     for (const Menu menu : {Menu::Theme, Menu::Terms}) {
         auto *group = new QActionGroup(this);

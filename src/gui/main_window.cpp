@@ -5,6 +5,7 @@
 #include "gui/etcd_commands.h"
 #include "gui/files/file_commands.h"
 #include "gui/help_commands.h"
+#include "gui/keys/input_queue.h"
 #include "gui/keys/key_router.h"
 #include "gui/panel_options.h"
 #include "gui/panels/lesson_panel.h"
@@ -65,6 +66,13 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     new EtcdCommands(m_session, m_commands, m_selection, m_opener, this);
     new HelpCommands(m_commands, m_opener, this);
     offerPanelOptions(m_side, m_commands, m_selection);
+    connect(new InputQueue(m_session, m_commands->keys(), this), &InputQueue::stepEndRequested, this,
+            [this] {
+                if (m_cursor->isPast())
+                    m_cursor->playStep();
+                else
+                    Q_EMIT m_session->stepEndRequested();
+            });
     m_appearance.restore();
     m_commands->restoreShortcuts();
     m_place = new WindowPlace(m_commands, m_side, m_ui->centre, this);
@@ -134,7 +142,10 @@ void MainWindow::showFailure(const QString &message)
 
 void MainWindow::switchTo(const Snapshot &live, bool isOtherRun)
 {
-    m_cursor->beginRun();
+    if (isOtherRun)
+        m_cursor->beginRun();
+    else
+        m_cursor->beginBranch();
     m_session->beginSwitch(live, isOtherRun);
     showSnapshot(live);
     if (isOtherRun && live.view) {

@@ -209,6 +209,14 @@ void MainWindow::makeFiles()
     connect(m_opener, &RunOpener::titled, this, showTitle);
     connect(m_ui->pages, &QStackedWidget::currentChanged, m_opener, showTitle);
     connect(m_opener, &RunOpener::told, m_messages, &MessageBar::tell);
+    connect(m_session, &SessionLink::openingProgressed, this,
+            [this, last = QString()](int percent) mutable {
+                const QString text = tr("Opening the run: %1 %").arg(percent);
+                if (std::exchange(last, text) == m_messages->text() && !m_messages->isHidden())
+                    return m_messages->reword(text);
+                m_messages->tell(MessageBar::Tone::Note, text);
+                m_messages->endWhen([this] { return !m_opener->isOpening(); });
+            });
     connect(m_opener, &RunOpener::begun, m_messages, &MessageBar::withdrawOffer);
     connect(m_opener, &RunOpener::ended, m_messages, &QWidget::hide);
     connect(m_opener, &RunOpener::ended, m_side->events(), &FeedPanel::showAll);

@@ -1,7 +1,6 @@
 #include "gui/member_commands.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 namespace flotilla {
@@ -13,7 +12,10 @@ MemberCommands::MemberCommands(SessionLink *session, Commands *commands, Selecti
     commands->when(CommandId::TransferLeadership, this, &MemberCommands::transfer);
     commands->when(CommandId::AddServer, this, &MemberCommands::add);
     commands->when(CommandId::RemoveServer, this, &MemberCommands::remove);
-    connect(session, &SessionLink::frameChanged, this, &MemberCommands::showFrame);
+    connect(session, &SessionLink::frameChanged, this, &MemberCommands::update);
+    connect(session, &SessionLink::frameChanged, this, &MemberCommands::joinWaiting);
+    connect(session, &SessionLink::caughtUp, this, &MemberCommands::joinWaiting);
+    connect(session, &SessionLink::aboutToSwitch, this, &MemberCommands::reopenJoins);
     connect(selection, &Selection::changed, this, &MemberCommands::update);
     update();
 }
@@ -24,25 +26,30 @@ bool MemberCommands::hasBegun() const
     return shown.turns > 0 || shown.can.isRealTime() || (view() && view()->now > Instant{});
 }
 
-void MemberCommands::showFrame(const Snapshot &snapshot)
+/// An Undo of nothing but the change itself leaves it undone.
+void MemberCommands::reopenJoins(const Snapshot &next, bool isOtherRun)
 {
-    update();
-    if (view() && !snapshot.past && !m_joins.empty())
-        joinWaiting();
+    if (isOtherRun)
+        m_joins.clear();
+    for (auto &[name, join] : m_joins)
+        join.isOpen = !join.actsBefore || (join.hasActed && next.acts < *join.actsBefore);
 }
 
 void MemberCommands::joinWaiting()
 {
+    const Snapshot &shown = m_session->shown();
+    if (!view() || shown.past || m_session->isBehind())
+        return;
     NodeSet joining;
-    for (auto one = m_joins.begin(); one != m_joins.end();) {
-        const auto server = std::ranges::find(view()->servers, one->first, &ServerView::name);
-        const bool isThere = server != view()->servers.end();
-        const bool wasThere = std::exchange(one->second, isThere);
-        const bool isOver =
-            isThere ? server->voter : wasThere; // it was undone, or its run has ended
-        if (isThere && !isOver)
-            joining.insert(server->id);
-        one = isOver ? m_joins.erase(one) : std::next(one);
+    for (const ServerView &server : view()->servers) {
+        const auto join = m_joins.find(server.name);
+        if (join == m_joins.end() || !join->second.isOpen)
+            continue;
+        const bool isRestartUndone = !server.up && !join->second.isCreated && shown.can.repeats;
+        if (server.voter || (isRestartUndone && shown.undoneAct.isEmpty()))
+            m_joins.erase(join);
+        else if (!isRestartUndone)
+            joining.insert(server.id);
     }
     const ServerView *by = leader();
     if (joining.empty() || !by || by->paused || by->changesMembers)
@@ -50,8 +57,14 @@ void MemberCommands::joinWaiting()
     const Term term = by->status.currentTerm;
     if (by->log.lastTerm() == term && by->log.termAt(by->status.commitIndex) != term)
         return; // it has to commit an entry of its term first
-    std::erase_if(m_joins, [](const auto &one) { return one.second; });
-    changeVoters(view()->members.voters | joining, std::exchange(m_hasActed, false));
+    bool endsClick = false;
+    joining.forEach([&](NodeId id) {
+        Join &join = m_joins[view()->server(id)->name];
+        join.isOpen = false;
+        join.actsBefore = shown.acts;
+        endsClick = endsClick || join.hasActed;
+    });
+    changeVoters(view()->members.voters | joining, endsClick);
 }
 
 const ServerView *MemberCommands::leader() const
@@ -100,8 +113,7 @@ void MemberCommands::add()
         return Q_EMIT resizeRequested(1);
     if (const ServerView *server = chosen(); server && !server->voter) {
         const NodeId id = server->id; // the view may be another after an action
-        m_joins[server->name] = true;
-        m_hasActed = !server->up;
+        m_joins[server->name] = {.hasActed = !server->up};
         if (!server->up)
             m_session->act(act::Restart{{id}});
         else
@@ -109,15 +121,15 @@ void MemberCommands::add()
         return;
     }
     const auto isTaken = [this](const std::string &name) {
-        return m_joins.contains(name)
+        const bool mayBeComing = m_session->isBehind() || !m_session->shown().can.repeats;
+        return (mayBeComing && m_joins.contains(name))
                || std::ranges::count(view()->servers, name, &ServerView::name) > 0;
     };
     std::size_t number = view()->servers.size() + 1;
     while (isTaken("S" + std::to_string(number)))
         ++number;
     const std::string name = "S" + std::to_string(number);
-    m_joins[name] = false;
-    m_hasActed = true;
+    m_joins[name] = {.isCreated = true, .hasActed = true};
     m_session->act(act::CreateServer{name, std::nullopt});
 }
 
@@ -128,6 +140,7 @@ void MemberCommands::remove()
         return Q_EMIT resizeRequested(-1);
     if (!server)
         return;
+    m_joins.erase(server->name);
     if (view()->members.learners.contains(server->id))
         return m_session->act(act::Learner{act::Learner::How::Remove, server->id});
     changeVoters(view()->members.voters - only(server->id), false);

@@ -7,6 +7,7 @@
 #include <QObject>
 
 #include <map>
+#include <optional>
 #include <string>
 
 namespace flotilla {
@@ -24,7 +25,16 @@ Q_SIGNALS:
     void resizeRequested(int by);
 
 private:
-    void showFrame(const Snapshot &snapshot);
+    /// The wish that a server becomes a voter as soon as a leader can do that. It outlasts an Undo,
+    /// since Redo and other branches bring the server back.
+    struct Join {
+        bool isCreated = false; ///< for this; otherwise the run had the server before
+        bool hasActed = false;  ///< it was created or restarted, so the change ends that click
+        bool isOpen = true;
+        std::optional<std::uint64_t> actsBefore = {}; ///< of the run, when a leader was asked
+    };
+
+    void reopenJoins(const Snapshot &next, bool isOtherRun);
     void update();
     void transfer();
     void add();
@@ -46,9 +56,7 @@ private:
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
-    bool m_hasActed = false; ///< a server that is to join was created or restarted for that
-    /// The servers that become voters as soon as a leader can do that. True: the run has it already.
-    std::map<std::string, bool> m_joins;
+    std::map<std::string, Join> m_joins; ///< by the server's name
 };
 
 } // namespace flotilla

@@ -188,6 +188,7 @@ void Session::connectTo(Backend *backend)
         session->update();
     });
     connect(backend, &Backend::logged, this, &Session::logged);
+    connect(backend, &Backend::openingProgressed, this, &Session::openingProgressed);
     connect(backend, &Backend::changed, this, [this, isCurrent] {
         if (isCurrent() && this->backend())
             observe(*m_run);
@@ -418,13 +419,11 @@ void Session::update()
     if (next == Next::Update)
         return offerSnapshot();
     m_isShown = m_isStale = false;
-    ++m_switches;
-    m_undoneAt =
-        isUndo && run.undone.back().hasEndedBranch ? run.undone.back().point : std::nullopt;
     Snapshot first = snapshot();
-    first.undoneAt = m_undoneAt;
-    if (m_undoneAt
-        && (m_undoneAt->at < run.now() || m_undoneAt->moment + 1 < first.timeline.end())) {
+    if (isUndo && run.undone.back().hasEndedBranch)
+        first.undoneAt = run.undone.back().point;
+    if (const auto &point = first.undoneAt;
+        point && (point->at < run.now() || point->moment + 1 < first.timeline.end())) {
         run.setNotice({}); // it is about that point of the history, and not about the live end
         m_isStale = true;
     }
@@ -440,6 +439,15 @@ void Session::shown()
         m_isShown = true;
         if (std::exchange(m_isStale, false) && backend())
             offerSnapshot();
+    });
+}
+
+void Session::answer()
+{
+    post([this] {
+        if (std::exchange(m_isStale, false) && backend())
+            Q_EMIT snapshotTaken(snapshot());
+        Q_EMIT answered();
     });
 }
 
@@ -481,7 +489,6 @@ Snapshot Session::snapshot()
     }
     if (!run.undone.empty())
         now.undoneAct = run.undone.back().action;
-    now.switches = m_switches;
     now.branches = run.branches.facts();
     for (const SessionRun::Mark &mark : run.marks)
         now.marks.push_back(mark.checkpoint->timeline.frontier());

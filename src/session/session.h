@@ -67,6 +67,8 @@ public:
     /// Plays one step of the story, and pauses. A call meanwhile finishes it at once.
     /// Without Capabilities::repeats, it runs until the cluster is quiet: see Snapshot::aheadFrom.
     void playStep();
+    /// Finishes the step that is playing, if there is one.
+    void finishStep();
     /// Sets the run's time per wall-clock time, from 1/1000 to infinity. Real time is at most 1.
     void setSpeed(double speed);
     /// As setSpeed(), for a speed that the user has not chosen. It does not change the pace of steps.
@@ -88,6 +90,8 @@ public:
     void request(const BackendRequest &request);
     /// Confirms that the window has shown the last snapshot.
     void shown();
+    /// Emits answered(), after a snapshot with the effects of all earlier requests.
+    void answer();
 
     /// Goes back to the time before the user's last action. A branch that it has started is removed; the
     /// branch before is live again, and Snapshot::undoneAt has that time.
@@ -96,10 +100,7 @@ public:
     void redo();
     /// Starts a branch with an action at a point of the history. The script does not continue there.
     /// plays: time runs on after the action.
-    /// switches: of the snapshot that had the point. If that history has been replaced since, the action
-    /// goes to what a quicker window would have shown: Snapshot::undoneAt, or else the live run.
-    void branchAt(const BranchPoint &point, const Action &action, bool plays = false,
-                  std::optional<std::uint64_t> switches = {});
+    void branchAt(const BranchPoint &point, const Action &action, bool plays = false);
     /// Emits checkpointTaken() with the current state.
     void takeCheckpoint();
     /// Emits rerunsPrepared() for a wait of the current branch.
@@ -128,8 +129,10 @@ Q_SIGNALS:
     void waitsForTask();
     /// Emitted if the run cannot start or continue.
     void failed(const QString &message);
+    void answered();
     void closed();
     // As in Backend:
+    void openingProgressed(int percent);
     void logged(const QString &line, bool isError);
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
     void printed(const QString &text);
@@ -222,10 +225,8 @@ private:
     bool m_isStepping = false;        ///< until the end of one step
     std::optional<ActiveStop> m_stop; ///< only while it is playing
     Next m_next = Next::Update;
-    std::uint64_t m_switches = 0;          ///< as of Snapshot
-    std::optional<BranchPoint> m_undoneAt; ///< as of the first snapshot after the last switch
-    bool m_isShown = true;                 ///< the window has shown all snapshots
-    bool m_isStale = false;                ///< the run has changed since the last one
+    bool m_isShown = true;  ///< the window has shown all snapshots
+    bool m_isStale = false; ///< the run has changed since the last one
 };
 
 } // namespace flotilla

@@ -181,32 +181,25 @@ void Session::redo()
             run.branches.change(branch);
         }
         run.undone.pop_back();
+        run.hasClickUndo = true; // the rest of that click may be yet to come
         beginRun(run);
     });
 }
 
-void Session::branchAt(const BranchPoint &point, const Action &action, bool plays,
-                       std::optional<std::uint64_t> switches)
+void Session::branchAt(const BranchPoint &point, const Action &action, bool plays)
 {
-    withRun([this, point, action, plays, switches](SessionRun &run) {
+    withRun([this, point, action, plays](SessionRun &run) {
         if (!run.can().takes(act::Crash{})) // the back end says why
             return act(action);
-        const std::optional<BranchPoint> shown =
-            switches && *switches != m_switches ? m_undoneAt : point;
-        if (!shown) { // act() would come after the rest of its click
-            run.isClickRefused = false;
-            run.actions.emplace_back(action, false);
-            return applyActions(run);
-        }
         run.isClickRefused = true;
         if (!run.can().repeats)
             return refuseHistory(run);
         setPlaying(false);
         const Engine &engine = *run.backend->engine();
         const Timeline timeline = run.backend->timeline();
-        if (shown->moment < timeline.first() || shown->moment >= timeline.end())
+        if (point.moment < timeline.first() || point.moment >= timeline.end())
             return; // of an earlier run
-        const RunPlace place = placeOf(timeline, engine.recording().size(), *shown);
+        const RunPlace place = placeOf(timeline, engine.recording().size(), point);
         const auto there = checkpointOf(run, place);
         if (const auto tried = there ? tryOut(action, *there->backend->engine) : there.error();
             !tried)

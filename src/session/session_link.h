@@ -10,7 +10,11 @@
 
 #include <QElapsedTimer>
 #include <QObject>
+#include <QTimer>
 
+#include <chrono>
+#include <deque>
+#include <functional>
 #include <vector>
 
 namespace flotilla {
@@ -24,7 +28,7 @@ class SessionLink : public QObject {
     Q_OBJECT
 
 public:
-    using QObject::QObject;
+    explicit SessionLink(QObject *parent = nullptr);
 
     /// Requests a user's action at the time that the window shows. In the history, it starts a branch.
     /// From Snapshot::aheadFrom on, it goes to the live run.
@@ -33,8 +37,20 @@ public:
     void actAlso(const Action &action);
     /// Requests the actions of one click.
     void actAll(const std::vector<Action> &actions);
+    void undo();
+    void redo();
     /// While another run is being opened, actions are dropped: they were meant for the old one.
-    void setOpening(bool isOpening) { m_isOpening = isOpening; }
+    void setOpening(bool isOpening);
+
+    /// To be called when the requests have been connected to a session.
+    void expectAnswers();
+    /// True from a request that changes the run until shown() has its effect. Input should wait then.
+    [[nodiscard]] bool isBehind() const { return m_patience.isActive(); }
+    /// Makes isBehind() true until the session has carried out all requests so far.
+    void awaitAnswer();
+    void takeAnswer();
+    /// Sets how long isBehind() stays true without an answer.
+    void setPatience(std::chrono::milliseconds patience) { m_patience.setInterval(patience); }
 
     /// Returns the last snapshot of the session, without its feed.
     [[nodiscard]] const Snapshot &live() const { return m_live; }
@@ -56,6 +72,8 @@ Q_SIGNALS:
     void choosingChanged(bool isChoosing);
     void stepRequested();
     void storyStepRequested();
+    void stepEndRequested();
+    void answerRequested();
     void speedRequested(double speed);
     void speedSuggested(double speed);
     void followRequested(bool follows);
@@ -71,7 +89,7 @@ Q_SIGNALS:
     void undoRequested();
     void redoRequested();
     void branchRequested(const flotilla::BranchPoint &point, const flotilla::Action &action,
-                         bool plays, quint64 switches);
+                         bool plays);
     void checkpointRequested();
     void rerunsRequested(const flotilla::Wait &wait);
     void playBranchRequested(const flotilla::ScriptedBranch &branch);
@@ -104,6 +122,9 @@ Q_SIGNALS:
     void printed(const QString &text);
     void saved(const QString &file);
     void recorded(const flotilla::RunRecord &run);
+    void openingProgressed(int percent);
+    /// Emitted when isBehind() has become false.
+    void caughtUp();
 
     // The shown run. Slots are called in the order in which the parts were made.
     /// Emitted before the first frame of another run or branch, and after an Undo: the history so far is void.
@@ -118,10 +139,23 @@ Q_SIGNALS:
     void textsChanged(const flotilla::Snapshot &shown);
 
 private:
+    /// A switch replaces the history that an action refers to. Screen readers and native menus act
+    /// without the input that the window holds back, so their requests wait here.
+    void afterSwitch(std::function<void()> request);
+    void requestClick(const std::vector<Action> &actions);
+    void requestJoined(const Action &action);
+    void catchUp();
+
     Snapshot m_live;
     Snapshot m_shown;
     QElapsedTimer m_sinceTexts;
     bool m_isOpening = false;
+    bool m_expectsAnswers = false;
+    bool m_isAsking = false;    ///< answerRequested() has no answer yet
+    bool m_asksAgain = false;   ///< a request has followed it
+    bool m_isSwitching = false; ///< one of these requests replaces the history
+    QTimer m_patience;
+    std::deque<std::function<void()>> m_afterSwitch;
 };
 
 } // namespace flotilla

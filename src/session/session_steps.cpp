@@ -37,6 +37,14 @@ void Session::playStep()
     });
 }
 
+void Session::finishStep()
+{
+    withRun([this](SessionRun &run) {
+        if (m_isStepping && run.can().repeats && !run.waitsForFiles())
+            advanceInSteps(run, std::numeric_limits<double>::infinity());
+    });
+}
+
 void Session::beginStep(SessionRun &run)
 {
     m_stop.reset();

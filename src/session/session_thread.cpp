@@ -26,6 +26,7 @@ SessionThread::SessionThread() : m_session(new Session)
 
 SessionThread::~SessionThread()
 {
+    m_thread.requestInterruption(); // ends the replay of a run that is being opened
     endThread(m_thread, [this](auto quit) {
         QObject::connect(m_session, &Session::closed, m_session, quit);
         QMetaObject::invokeMethod(m_session, &Session::close, Qt::QueuedConnection);
@@ -43,6 +44,8 @@ void SessionThread::serve(SessionLink &link)
     pass(&SessionLink::choosingChanged, &Session::setChoosing);
     pass(&SessionLink::stepRequested, &Session::step);
     pass(&SessionLink::storyStepRequested, &Session::playStep);
+    pass(&SessionLink::stepEndRequested, &Session::finishStep);
+    pass(&SessionLink::answerRequested, &Session::answer);
     pass(&SessionLink::speedRequested, &Session::setSpeed);
     pass(&SessionLink::speedSuggested, &Session::suggestSpeed);
     pass(&SessionLink::joinRequested, &Session::joinNextAction);
@@ -83,6 +86,9 @@ void SessionThread::serve(SessionLink &link)
     show(&Session::recorded, &SessionLink::recorded);
     show(&Session::checkpointTaken, &SessionLink::checkpointTaken);
     show(&Session::rerunsPrepared, &SessionLink::rerunsPrepared);
+    show(&Session::openingProgressed, &SessionLink::openingProgressed);
+    show(&Session::answered, &SessionLink::takeAnswer);
+    link.expectAnswers();
 }
 
 } // namespace flotilla

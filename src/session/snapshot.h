@@ -43,8 +43,6 @@ struct Snapshot : BackendReport {
     QString undoneAct; ///< what redo brings back, likewise
     /// In the first snapshot after an Undo that has removed a branch: where its action was.
     std::optional<BranchPoint> undoneAt;
-    /// Counts Session::opened() and branched(). A moment's number holds only while this stays the same.
-    std::uint64_t switches = 0;
     BranchesPtr branches;
     std::vector<Instant> marks; ///< with Capabilities::marks: times to go back to
 

@@ -3,6 +3,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
 #include "gui/files/run_loader.h"
+#include "gui/keys/input_queue.h"
 #include "gui/main_window.h"
 #include "gui/widget_faults.h"
 #include "session/session_thread.h"
@@ -76,18 +77,21 @@ public:
     {
         for (const QChar sign : text)
             QTest::keyClick(static_cast<QWidget *>(nullptr), sign.toLatin1());
+        awaitHeldInput();
     }
     /// key: as the window writes it, such as "Shift+E".
     static void pressKey(const QString &key)
     {
         const QKeyCombination both = QKeySequence(key, QKeySequence::NativeText)[0];
         QTest::keyClick(static_cast<QWidget *>(nullptr), both.key(), both.keyboardModifiers());
+        awaitHeldInput();
     }
 
     static void clickOn(QWidget *widget, QPoint at, Qt::MouseButton button = Qt::LeftButton)
     {
         QWidget *top = widget->window();
         QTest::mouseClick(top->windowHandle(), button, {}, widget->mapTo(top, at));
+        awaitHeldInput();
     }
     void click(const Hit &what, Qt::MouseButton button = Qt::LeftButton)
     {
@@ -97,6 +101,7 @@ public:
     {
         for (const QPoint at : {QPoint(5, 5), canvas().rectOf(what).center().toPoint()})
             QTest::mouseMove(m_window.windowHandle(), canvas().mapTo(&m_window, at));
+        awaitHeldInput();
     }
     /// Clicks the button with this text, as soon as there is one.
     [[nodiscard]] bool pressButton(const QString &text)
@@ -125,6 +130,18 @@ public:
     }
 
 private:
+    /// A window holds input back until its last request is answered.
+    static void awaitHeldInput()
+    {
+        const auto isDelivered = [](const QWidget *top) {
+            const auto *queue = top->findChild<InputQueue *>();
+            return queue == nullptr || queue->isEmpty();
+        };
+        QVERIFY(QTest::qWaitFor(
+            [&] { return std::ranges::all_of(QApplication::topLevelWidgets(), isDelivered); },
+            30'000));
+    }
+
     template <typename Menu>
     static bool clickItem(Menu *menu, const QString &name)
     {

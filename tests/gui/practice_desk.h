@@ -1,6 +1,7 @@
 #pragma once
 
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/keys/input_queue.h"
 #include "gui/main_window.h"
 #include "gui/practice/practice_commands.h"
 #include "gui/widget_faults.h"
@@ -89,6 +90,7 @@ public:
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
     {
         QTest::keyClick(m_window->windowHandle(), key, modifiers);
+        QTRY_VERIFY(m_window->findChild<InputQueue *>()->isEmpty());
     }
     /// Activates the row of a list that contains this text.
     void openRow(const QString &text, const char *list = "lessonsView")

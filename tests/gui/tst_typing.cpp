@@ -128,7 +128,7 @@ private Q_SLOTS:
         const QPoint step = m_user->part("stepButton")->mapTo(&m_user->window(), QPoint(12, 12));
         QTest::mouseClick(window, Qt::LeftButton, Qt::ShiftModifier, step);
         QTest::keyClick(window, Qt::Key_Period, Qt::ShiftModifier);
-        QCOMPARE(m_triggered.join(u' '), u"Step NextStep");
+        QTRY_COMPARE(m_triggered.join(u' '), u"Step NextStep");
     }
 
     void enterAppliesANumberAndEscapeDropsIt()

@@ -43,14 +43,10 @@ QString pastRunTitle(const PastRun &past)
                : QFileInfo(past.root).fileName();
 }
 
-/// Returns the run that a scenario is, if it has only actions and ends with the time that the run had reached.
+/// Returns the run that a scenario is, if it has only actions and their times.
 std::optional<RunRecord> savedRunIn(const Script &script)
 {
-    const bool endsInTime =
-        !script.statements.empty()
-        && (std::holds_alternative<line::At>(script.statements.back().what)
-            || std::holds_alternative<line::Step>(script.statements.back().what));
-    auto run = endsInTime ? recordOf(script) : Error{{}, Fault::BadInput};
+    auto run = recordOf(script);
     if (!run || run->end == RunPlace{})
         return std::nullopt;
     return *std::move(run);
@@ -72,18 +68,16 @@ Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::si
     if (script.hasPresets)
         run.whyUnreachable = situation::whyUnreachable(script.setup);
     const bool isBuiltIn = run.source.engine == kBuiltInEngine;
-    if (auto saved = isBuiltIn ? savedRunIn(script) : std::nullopt) {
-        const Instant at = std::min(look.value_or(saved->end.at), saved->end.at);
-        if (at < saved->end.at)
-            run.look = at;
-        run.setup = saved->begun;
-        run.source.run = RecordedRun{*std::move(saved)};
-        run.notice = {
-            MessageBar::Tone::Note,
-            RunLoader::tr("The run is open at %1, as it was saved. The timeline has all of it.")
-                .arg(clockText(at))};
-        return run;
-    }
+    run.whole = isBuiltIn ? savedRunIn(script) : std::nullopt;
+    if (run.whole && script.statements.back().is<line::At, line::Step>())
+        return atEnd(std::move(run), look);
+    if (run.whole && (look || run.whyUnreachable || run.whole->end.at == Instant{}))
+        run.whole.reset();
+    if (run.whole)
+        run.notice = {MessageBar::Tone::Offer,
+                      RunLoader::tr("The run is at its start. Play repeats it, up to %1.")
+                          .arg(clockText(run.whole->end.at)),
+                      RunLoader::tr("Go to its end")};
     if (run.whyUnreachable)
         run.notice = {MessageBar::Tone::Problem,
                       QString::fromStdString(situation::unreachableWarning(*run.whyUnreachable))};
@@ -142,6 +136,21 @@ Result<LoadedRun> loadLinked(const LinkedLogs &logs)
 }
 
 } // namespace
+
+LoadedRun atEnd(LoadedRun run, std::optional<Instant> look)
+{
+    RunRecord saved = *std::exchange(run.whole, std::nullopt);
+    const Instant at = std::min(look.value_or(saved.end.at), saved.end.at);
+    if (at < saved.end.at)
+        run.look = at;
+    run.setup = saved.begun;
+    run.source.run = RecordedRun{std::move(saved)};
+    run.notice = {
+        MessageBar::Tone::Note,
+        RunLoader::tr("The run is open at %1, as it was saved. The timeline has all of it.")
+            .arg(clockText(at))};
+    return run;
+}
 
 LoadedRun loadSetup(const RunSetup &setup)
 {

@@ -43,11 +43,15 @@ struct LoadedRun {
     bool isFound = false;                        ///< by a search, so it is not the user's own
     std::optional<QString> logs = {};            ///< likewise, if it is a table of logs
     std::optional<std::string> whyUnreachable = {}; ///< if Raft cannot reach its presets
+    std::optional<RunRecord> whole =
+        {}; ///< of a scenario that is only a record, and opens at its start
 };
 
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);
 /// Loads a scenario, a lesson or a saved run. firstPage: where the reader of a lesson begins, from 1.
 [[nodiscard]] Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage);
+/// Returns the run at the end of LoadedRun::whole, or at an earlier time to look at.
+[[nodiscard]] LoadedRun atEnd(LoadedRun run, std::optional<Instant> look = {});
 /// Loads the lesson, scenario or run that a link names.
 [[nodiscard]] Result<LoadedRun> loadLink(const QString &link);
 /// Loads a scenario with pages that practice has written. Its run is not stored.

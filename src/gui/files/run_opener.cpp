@@ -45,6 +45,10 @@ bool RunOpener::open(Result<LoadedRun> loaded)
         Q_EMIT logsLoaded(*loaded->logs);
         return true;
     }
+    if (loaded->whole) {
+        loaded->notice.action = [this, end = atEnd(*loaded)] { open(end); };
+        loaded->whole.reset();
+    }
     RunSource &source = loaded->source;
     note();
     if (loaded->storage == LoadedRun::Storage::NewFolder)

@@ -40,10 +40,12 @@ TimeCommands::TimeCommands(SessionLink *session, const Commands *commands,
     commands->when(CommandId::NextStep, this, [this] {
         if (runsAhead(m_session->live()))
             return;
-        if (m_cursor->isPast())
-            m_cursor->playStep();
-        else
-            Q_EMIT m_session->storyStepRequested();
+        if (!m_session->shown().isStepping)
+            m_cursor->noteStepStart();
+        if (!m_cursor->isPast())
+            return Q_EMIT m_session->storyStepRequested();
+        m_cursor->playStep();
+        m_session->awaitAnswer(); // so input that is already there waits, as for a live step
     });
     commands->when(CommandId::PreviousStep, this, [this] { m_cursor->toPreviousStep(); });
     connect(cursor, &TimeCursor::stepReachedPresent, this, [this] {

@@ -41,6 +41,12 @@ TimeCursor::TimeCursor(QObject *parent) : QObject(parent)
 
 void TimeCursor::beginRun()
 {
+    beginBranch();
+    m_trail = {};
+}
+
+void TimeCursor::beginBranch()
+{
     m_timer.stop();
     m_glideEnd.reset();
     m_past.reset();
@@ -257,15 +263,27 @@ void TimeCursor::showEvent(std::uint64_t number)
     show(number, m_timeline.moment(number).at, newsOfRoutine(m_timeline, number));
 }
 
+StoryPlace TimeCursor::place() const
+{
+    return {moment(), instant(), m_past ? m_clock.steps() : m_stepsOfPresent};
+}
+
+void TimeCursor::noteStepStart()
+{
+    if (!m_timeline.isEmpty() && !m_glideEnd)
+        m_trail.add(m_timeline, place());
+}
+
 void TimeCursor::toPreviousStep()
 {
     pause();
     if (m_timeline.isEmpty())
         return;
     m_glideEnd.reset();
-    const LessonCourse::Stop stop =
-        m_course.stopBefore({moment(), instant(), m_past ? m_clock.steps() : m_stepsOfPresent},
-                            m_past ? m_past->news.isFastForward : m_isPresentInFastForward, m_headsFor);
+    const bool tellsFastForward = m_past ? m_past->news.isFastForward : m_isPresentInFastForward;
+    LessonCourse::Stop stop = m_course.stopBefore(place(), tellsFastForward, m_headsFor);
+    if (const auto start = m_trail.lastBetween(m_timeline, stop.place, place()))
+        stop = {*start};
     const auto page = m_course.pageFrom(stop.place.point());
     if (stop.isPage || !(page || stop.fastForward))
         return jumpTo(stop.place);
@@ -432,12 +450,31 @@ bool TimeCursor::playsSteps() const
            || m_course.isInFastForward({moment(), instant()});
 }
 
+void TimeCursor::aim(double pace)
+{
+    const StoryPlace from = place();
+    const Gait gait = m_isStepping ? Gait::Step : Gait::Play;
+    StepClock usual = m_clock;
+    usual.aimWithin(m_timeline, from.moment, from.at, m_now, gait, 1 / pace,
+                    m_course.sceneTo(m_headsFor));
+    const auto start = m_isStepping ? m_trail.firstAfter(m_timeline, from) : std::nullopt;
+    if (!start || start->steps != from.steps || start->at >= usual.end()->place.at
+        || usual.end()->fastForward) {
+        m_clock = std::move(usual);
+        return;
+    }
+    StepEnd end = quietEnd(m_timeline, from, start->at);
+    end.place = *start;
+    if (stepShownAt(m_timeline, *start))
+        end.text = StepEnd::Text::Stays;
+    m_clock.aim(m_timeline, from.at, end, gait, 1 / pace);
+}
+
 void TimeCursor::advanceInSteps(double seconds)
 {
     const double pace = std::min(m_speed, 1.0) / kNormalSpeed;
     if (!m_clock.isUnderWay())
-        m_clock.aimWithin(m_timeline, moment(), instant(), m_now,
-                          m_isStepping ? Gait::Step : Gait::Play, 1 / pace, m_course.sceneTo(m_headsFor));
+        aim(pace);
     const auto violation = comingViolation();
     m_clock.pass(seconds * pace);
     if (m_headsFor && m_clock.hasArrived() && m_clock.end()->text == StepEnd::Text::TellsPage)

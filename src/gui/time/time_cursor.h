@@ -2,6 +2,7 @@
 
 #include "explain/telling/step_clock.h"
 #include "gui/time/lesson_course.h"
+#include "gui/time/step_trail.h"
 #include "session/snapshot.h"
 
 #include <QElapsedTimer>
@@ -27,6 +28,10 @@ public:
 
     /// Another run has begun: its present is shown.
     void beginRun();
+    /// Likewise for another branch of the same run, and after an Undo.
+    void beginBranch();
+    /// To be called when the user begins a Step, in the history or live.
+    void noteStepStart();
     /// The last that is known of the run.
     void setPresent(const Snapshot &present);
 
@@ -56,7 +61,7 @@ public Q_SLOTS:
     void pause();
     /// Plays to the end of the next step of the story. A call meanwhile finishes it at once.
     void playStep();
-    /// Shows the end of the step before.
+    /// Shows the end of the step before, or the start of a Step since then.
     void toPreviousStep();
 
 public:
@@ -99,6 +104,8 @@ private:
     void stopAt(StoryPlace violation);
     void advance();
     void advanceInSteps(double seconds);
+    void aim(double pace);
+    [[nodiscard]] StoryPlace place() const;
     void showEvent(std::uint64_t number);
     [[nodiscard]] bool playsSteps() const;
 
@@ -114,6 +121,7 @@ private:
     std::size_t m_stepsOfPresent = 0; ///< that it has told
     bool m_isPresentInFastForward = false;
     LessonCourse m_course;
+    StepTrail m_trail;
     std::optional<std::size_t> m_headsFor; ///< as of Snapshot
     QString m_traceFile;
     bool m_isRecording = false; ///< of a program in real time: messages take no time to speak of

@@ -58,8 +58,7 @@ void MessageBar::tell(Tone tone, const QString &text, const QString &actionText,
     setProperty("problem", tone == Tone::Problem);
     style()->unpolish(this);
     style()->polish(this);
-    m_text->setText(text);
-    m_text->setAccessibleName(text);
+    reword(text);
     m_button->setText(actionText);
     m_button->setVisible(!actionText.isEmpty());
     m_action = std::move(action);
@@ -68,6 +67,12 @@ void MessageBar::tell(Tone tone, const QString &text, const QString &actionText,
     else
         m_reading.start(kNoticeMillis + kMillisPerCharacter * static_cast<int>(text.size()));
     show();
+}
+
+void MessageBar::reword(const QString &text)
+{
+    m_text->setText(text);
+    m_text->setAccessibleName(text);
 }
 
 void MessageBar::endWhen(std::function<bool()> isOver)

@@ -23,6 +23,8 @@ public:
     /// Shows a text and, if actionText is not empty, a button that runs the action and closes the message.
     void tell(Tone tone, const QString &text, const QString &actionText = {},
               std::function<void()> action = {});
+    /// Changes the text of the current message, without announcing it again.
+    void reword(const QString &text);
     /// Lets the current message end as soon as check() finds that this returns true, and not by itself.
     void endWhen(std::function<bool()> isOver);
     void check();

@@ -100,6 +100,8 @@ public:
 
 Q_SIGNALS:
     void started();
+    /// Emitted now and then while start() replays a long run.
+    void openingProgressed(int percent);
     /// Emitted if the run cannot start or continue.
     void failed(const QString &message);
     /// Emitted after each event that happens in real time. The back end must not be changed in it, but for its speed.

@@ -3,11 +3,26 @@
 #include "model/time_text.h"
 #include "servers/cluster/folder_history.h"
 
+#include <QDeadlineTimer>
 #include <QDir>
+#include <QThread>
 
 #include <algorithm>
 
 namespace flotilla {
+
+namespace {
+
+/// A run that opens within this time needs no word about it.
+constexpr qint64 kQuietOpeningMillis = 300;
+constexpr qint64 kProgressMillis = 100;
+
+bool isQuitting()
+{
+    return QThread::currentThread()->isInterruptionRequested();
+}
+
+} // namespace
 
 /// Another program may have continued the folder meanwhile.
 Result<Done> BuiltInBackend::startSuspended(const BuiltInCheckpoint &checkpoint)
@@ -72,9 +87,19 @@ Result<Done> BuiltInBackend::startWithServerFiles()
 Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const RecordedRun &run)
 {
     std::optional<Deviation> deviation; // of the run, or else of one of its branches
+    const auto replays = static_cast<double>(run.branches.left.size() + 1);
+    double replaysDone = 0;
+    QDeadlineTimer nextReport(kQuietOpeningMillis);
+    const auto goesOn = [&](double share) {
+        if (!nextReport.hasExpired())
+            return true;
+        nextReport.setRemainingTime(kProgressMillis);
+        Q_EMIT openingProgressed(static_cast<int>((replaysDone + share) / replays * 100));
+        return !isQuitting();
+    };
     const auto replayed = [&](const Recording &actions,
                               const RunPlace &end) -> Result<BuiltInCheckpoint> {
-        auto played = replay(run.record.begun, actions, end, run.record.revision);
+        auto played = replay(run.record.begun, actions, end, run.record.revision, goesOn);
         if (!played)
             return played.error();
         // A correction is the cause of an omission that follows it.
@@ -106,7 +131,10 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
 
     m_storedBranches.facts = run.branches.facts;
     for (const auto &[id, branch] : run.branches.left) {
+        ++replaysDone;
         auto state = replayed(branch.actions, branch.end);
+        if (!state && isQuitting())
+            return state.error();
         if (!state) {
             m_storedBranches = {};
             Q_EMIT warned(QString::fromStdString(state.error().message));

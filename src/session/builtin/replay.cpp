@@ -17,26 +17,27 @@ class Replayer {
     Q_DECLARE_TR_FUNCTIONS(Replayer)
 
 public:
-    Replayer(const RunSetup &begun, Instant end, int revision)
+    Replayer(const RunSetup &begun, const RunPlace &end, int revision, ReplayGoesOn goesOn)
         : m_engine(begun),
-          m_watch(m_engine, revision), m_part{std::max(kParts, end.micros / kParts)}
+          m_watch(m_engine, revision), m_part{std::max(kParts, end.at.micros / kParts)}, m_end(end),
+          m_goesOn(std::move(goesOn))
     {
         m_engine.addSink(&m_feed);
         m_engine.addSink(&m_watch);
         m_engine.keepTimeline();
     }
 
-    Result<Replay> play(const Recording &actions, const RunPlace &place)
+    Result<Replay> play(const Recording &actions)
     {
         auto done = m_engine.start();
         keepCheckpoint();
-        for (std::size_t i = 0; done && i < place.actions; ++i) {
+        for (std::size_t i = 0; done && i < m_end.actions; ++i) {
             done = goTo(actions[i].at, actions[i].turnsFirst);
             if (done)
                 act(actions[i].action);
         }
         if (done)
-            done = goTo(place.at, place.turnsFirst);
+            done = goTo(m_end.at, m_end.turnsFirst);
         if (!done)
             return done.error();
         BuiltInCheckpoint &state = m_replay.state;
@@ -57,10 +58,20 @@ private:
             checkpoints.add(std::make_shared<const EngineCheckpoint>(m_engine.checkpoint()));
     }
 
+    [[nodiscard]] double shareDone() const
+    {
+        return static_cast<double>(m_engine.now().micros)
+               / static_cast<double>(m_end.at.micros + 1);
+    }
+
     /// Goes on to a time, and handles so many of its events.
     Result<Done> goTo(Instant at, std::uint64_t events)
     {
-        while (m_engine.now() < at) {
+        while (true) {
+            if (m_goesOn && !m_goesOn(shareDone()))
+                return Error{"the replay was interrupted", Fault::Refused};
+            if (m_engine.now() >= at)
+                break;
             keepCheckpoint();
             if (auto done = m_engine.run(std::min(at, m_engine.now() + m_part)); !done)
                 return done;
@@ -96,15 +107,17 @@ private:
     Feed m_feed;
     CorrectionWatch m_watch;
     Duration m_part;
+    RunPlace m_end;
+    ReplayGoesOn m_goesOn;
     Replay m_replay;
 };
 
 } // namespace
 
 Result<Replay> replay(const RunSetup &begun, const Recording &actions, const RunPlace &place,
-                      int revision)
+                      int revision, const ReplayGoesOn &goesOn)
 {
-    return Replayer(begun, place.at, revision).play(actions, place);
+    return Replayer(begun, place, revision, goesOn).play(actions);
 }
 
 } // namespace flotilla

@@ -3,6 +3,7 @@
 #include "session/builtin/builtin_checkpoint.h"
 #include "session/builtin/correction_watch.h"
 
+#include <functional>
 #include <optional>
 
 namespace flotilla {
@@ -14,10 +15,14 @@ struct Replay {
     std::optional<Deviation> correction; ///< as of CorrectionWatch
 };
 
+/// Is called with the share of a replay that is done. Returns false to end it with an error.
+using ReplayGoesOn = std::function<bool(double share)>;
+
 /// Replays a run up to one of its places, in one thread and as fast as it can. Actions that are
 /// refused are left out, so that the record of an earlier version always opens. revision: of the Raft that
 /// recorded it.
 [[nodiscard]] Result<Replay> replay(const RunSetup &begun, const Recording &actions,
-                                    const RunPlace &place, int revision = 1);
+                                    const RunPlace &place, int revision = 1,
+                                    const ReplayGoesOn &goesOn = {});
 
 } // namespace flotilla

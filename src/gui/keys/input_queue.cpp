@@ -1,0 +1,139 @@
+#include "gui/keys/input_queue.h"
+
+#include "gui/keys/key_router.h"
+#include "session/session_link.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QPointer>
+#include <QScopedValueRollback>
+#include <QWidget>
+#include <QWindow>
+
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+constexpr int kPartsOfStep = 2;
+
+} // namespace
+
+InputQueue::InputQueue(SessionLink *session, const KeyRouter *keys, QWidget *window)
+    : QObject(session), m_session(session), m_keys(keys), m_window(window)
+{
+    connect(&m_next, &QTimer::timeout, this, &InputQueue::deliverNext);
+    connect(session, &SessionLink::caughtUp, &m_next, qOverload<>(&QTimer::start));
+    QCoreApplication::instance()->installEventFilter(this);
+}
+
+/// Events are taken at the QWindow, before Qt looks for a command or a widget for them.
+bool InputQueue::eventFilter(QObject *watched, QEvent *event)
+{
+    if (m_delivered != nullptr)
+        return m_delivered->precedesDoubleClick && event->type() == QEvent::MouseButtonPress
+               && watched->isWidgetType();
+    if (m_held.empty() && !m_session->isBehind())
+        return false;
+    if (event->type() == QEvent::InputMethod)
+        return watched == m_window->focusWidget() && hold(*static_cast<QInputMethodEvent *>(event));
+    if (watched != m_window->windowHandle())
+        return false;
+    switch (event->type()) {
+    case QEvent::ShortcutOverride: // accepted, it is followed by a KeyPress
+        event->accept();
+        return true;
+    case QEvent::KeyPress:
+    case QEvent::KeyRelease:
+        return hold(*static_cast<QKeyEvent *>(event));
+    case QEvent::MouseButtonPress:
+    case QEvent::MouseButtonRelease:
+    case QEvent::MouseButtonDblClick:
+    case QEvent::MouseMove:
+        return hold(*static_cast<QMouseEvent *>(event));
+    default:
+        return false;
+    }
+}
+
+/// Qt looks for a command again when a program sends a KeyPress to a widget. It lacks the keyboard's
+/// layout then, and would take ">" for Shift and ">".
+bool InputQueue::hold(QKeyEvent &key)
+{
+    if (key.isAutoRepeat() && (!m_held.empty() || key.type() == QEvent::KeyRelease))
+        return true; // a held key must not go on after its release
+    Qt::KeyboardModifiers modifiers = key.modifiers();
+    const QKeyCombination unshifted(modifiers & ~Qt::ShiftModifier, Qt::Key(key.key()));
+    const bool isSign = key.key() > Qt::Key_Space && key.key() < Qt::Key_Escape
+                        && !QChar::isLetter(static_cast<char32_t>(key.key()));
+    if (isSign && m_keys->commandWith(key.keyCombination()) == nullptr
+        && m_keys->commandWith(unshifted) != nullptr)
+        modifiers = unshifted.keyboardModifiers();
+    m_held.push_back({[this, modifiers, type = key.type(), code = key.key(), text = key.text(),
+                       repeats = key.isAutoRepeat()] {
+                          QKeyEvent again(type, code, modifiers, text, repeats);
+                          QCoreApplication::sendEvent(keyReceiver(), &again);
+                      },
+                      key.type() == QEvent::KeyPress ? kPartsOfStep : 0});
+    return true;
+}
+
+bool InputQueue::hold(const QMouseEvent &mouse)
+{
+    const QEvent::Type type = mouse.type();
+    if (m_held.empty() && type == QEvent::MouseMove)
+        return false;
+    if (type == QEvent::MouseButtonDblClick && !m_held.empty())
+        m_held.back().precedesDoubleClick = true;
+    m_held.push_back({[this, type, at = mouse.position(), onScreen = mouse.globalPosition(),
+                       button = mouse.button(), buttons = mouse.buttons(),
+                       modifiers = mouse.modifiers(), device = QPointer(mouse.pointingDevice())] {
+                          QMouseEvent again(type, at, at, onScreen, button, buttons, modifiers,
+                                            device.isNull()
+                                                ? QPointingDevice::primaryPointingDevice()
+                                                : device.data());
+                          QCoreApplication::sendEvent(m_window->windowHandle(), &again);
+                      },
+                      type == QEvent::MouseButtonPress ? kPartsOfStep : 0});
+    return true;
+}
+
+bool InputQueue::hold(const QInputMethodEvent &input)
+{
+    if (m_held.empty())
+        return false;
+    m_held.push_back({[this, composed = input.preeditString(), attributes = input.attributes(),
+                       text = input.commitString(), from = input.replacementStart(),
+                       length = input.replacementLength()] {
+        QInputMethodEvent again(composed, attributes);
+        again.setCommitString(text, from, length);
+        QCoreApplication::sendEvent(keyReceiver(), &again);
+    }});
+    return true;
+}
+
+/// An earlier key may have opened a menu or a dialog.
+QWidget *InputQueue::keyReceiver() const
+{
+    QWidget *top = QApplication::activePopupWidget();
+    if (top == nullptr)
+        top = QApplication::activeModalWidget();
+    if (top == nullptr)
+        top = m_window;
+    return top->focusWidget() != nullptr ? top->focusWidget() : top;
+}
+
+void InputQueue::deliverNext()
+{
+    if (m_held.empty() || m_session->isBehind())
+        return m_next.stop();
+    if (m_session->shown().isStepping && m_held.front().stepsToEnd-- > 0)
+        return Q_EMIT stepEndRequested();
+    const Held next = std::move(m_held.front());
+    m_held.pop_front();
+    const QScopedValueRollback delivering(m_delivered, &next);
+    next.deliver();
+}
+
+} // namespace flotilla
