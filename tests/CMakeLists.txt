@@ -161,6 +161,9 @@ foreach(source IN LISTS tests)
     if(UNIX AND name STREQUAL "tst_cluster") # as on systems without GLib
         flotilla_test(${name}_plain_loop ${folder} "${command}" QT_NO_GLIB=1)
     endif()
+    if(name STREQUAL "tst_repaint")
+        flotilla_test(${name}_scaled ${folder} "${command}" QT_SCALE_FACTOR=1.5)
+    endif()
     if(name STREQUAL "tst_mixing")
         flotilla_test(${name}_briefly ${folder}
             "${command};runsAreRight;runsWithDisksAreRight;runsWithHazardsAreJudgedRight" FLOTILLA_SEEDS=1..15)

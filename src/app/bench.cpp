@@ -53,6 +53,7 @@ constexpr Part kParts[] = {{QLatin1StringView("pure"), bench::measurePure},
                            {QLatin1StringView("guard"), bench::measureGuard},
                            {QLatin1StringView("paint"), bench::measurePaint},
                            {QLatin1StringView("window"), bench::measureWindow},
+                           {QLatin1StringView("faults"), bench::measureFaults, false},
                            {QLatin1StringView("etcd"), bench::measureEtcd, false}};
 
 QStringList partNames()

@@ -71,6 +71,8 @@ Result<Done> measureGuard(Figures &figures);
 Result<Done> measurePaint(Figures &figures);
 /// The program with the window.
 Result<Done> measureWindow(Figures &figures);
+/// The window's frames after a fault has lasted for long.
+Result<Done> measureFaults(Figures &figures);
 Result<Done> measureEtcd(Figures &figures);
 
 } // namespace flotilla::bench

@@ -7,7 +7,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QJsonDocument>
-#include <QJsonObject>
+#include <QJsonValue>
 #include <QProcess>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -131,20 +131,39 @@ QByteArray largestCluster()
     return text + "\nclient C1\nclient C2\n";
 }
 
-/// What `flotilla --measure` says of it.
-Result<QJsonObject> measuredOn(const QString &display)
+/// Returns what the window prints for a scenario. option: such as --measure.
+Result<QJsonDocument> measuredOn(const QString &display, const QString &option, const QByteArray &text)
 {
     Program program(display);
-    const QString scenario = program.pathOf(QStringLiteral("largest.flotilla"));
+    const QString scenario = program.pathOf(QStringLiteral("measured.flotilla"));
     QFile file(scenario);
-    if (!file.open(QIODevice::WriteOnly) || file.write(largestCluster()) < 0)
+    if (!file.open(QIODevice::WriteOnly) || file.write(text) < 0)
         return Error{file.errorString().toStdString(), Fault::Environment};
     file.close();
-    const auto said = program.run({QStringLiteral("--measure"), scenario});
+    const auto said = program.run({option, scenario});
     if (!said)
         return said.error();
-    return QJsonDocument::fromJson(*said).object();
+    return QJsonDocument::fromJson(*said);
 }
+
+struct LastingFault {
+    const char *name;
+    const char *lines; ///< for five servers, of which S1 leads
+};
+constexpr LastingFault kLastingFaults[] = {
+    {"paused follower", "pause S3"},
+    {"paused leader", "pause S1"},
+    {"paused majority", "pause S1\npause S2\npause S3"},
+    {"crashed follower", "crash S3"},
+    {"crashed majority", "crash S1\ncrash S2\ncrash S3"},
+    {"leader without majority", "crash S2\ncrash S3\ncrash S4"},
+    {"partition", "partition {S1 S2 S3}"},
+    {"link cut one way", "link S1 S2 down oneway"},
+    {"lossy network", "net loss=0.4"},
+    {"slow network", "net delay=160ms"},
+    {"held messages", "net manual"},
+    {"stalled disks", "disk delay=600ms blocking=on"},
+};
 
 } // namespace
 
@@ -164,10 +183,10 @@ Result<Done> measureWindow(Figures &figures)
     const VirtualScreen screen;
     if (screen.display().isEmpty())
         return leaveOut("the window's frame rate", "that needs Xvfb");
-    const auto measured = measuredOn(screen.display());
+    const auto measured = measuredOn(screen.display(), QStringLiteral("--measure"), largestCluster());
     if (!measured)
         return measured.error();
-    const auto value = [&](const QString &key) { return measured->value(key).toDouble(); };
+    const auto value = [&](const QString &key) { return (*measured)[key].toDouble(); };
     const QString live = QStringLiteral("window without a GPU, 15 servers, autopilot on: %1");
     figures.push_back({live.arg(QStringLiteral("frames")),
                        QStringLiteral("frame rate with 15 servers and random faults, no GPU"),
@@ -186,6 +205,32 @@ Result<Done> measureWindow(Figures &figures)
                        QStringLiteral("load while paused"),
                        value(QStringLiteral("idleMillisPerSecond")), B::AtMost, 1,
                        QStringLiteral("ms of CPU a second")});
+    return Done{};
+}
+
+Result<Done> measureFaults(Figures &figures)
+{
+    const VirtualScreen screen;
+    if (kIsWindows || screen.display().isEmpty())
+        return Error{"this part needs Xvfb; install it, on Linux", Fault::Environment};
+    for (const LastingFault &fault : kLastingFaults) {
+        const auto millisAt = [&](const char *end) {
+            return measuredOn(screen.display(), QStringLiteral("--measure-play"),
+                              QByteArray("cluster 5\nclient C1\ntimeout S1\nat 1s\n") + fault.lines
+                                  + "\nsubmit C1 \"put x 1\"\nat " + end + '\n');
+        };
+        const auto early = millisAt("10s");
+        const auto late = early ? millisAt("901s") : early;
+        if (!late)
+            return late.error();
+        for (const int pace : {0, 1}) {
+            const QString name = QStringLiteral("%1, %2: frame after 900 s / 9 s")
+                                     .arg(QLatin1StringView(fault.name),
+                                          QLatin1StringView(pace == 0 ? "in steps" : "real time"));
+            figures.push_back({name, name, (*late)[pace].toDouble() / (*early)[pace].toDouble(),
+                               Figure::Bound::AtMost, 2, QStringLiteral("ratio")});
+        }
+    }
     return Done{};
 }
 

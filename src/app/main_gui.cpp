@@ -40,6 +40,7 @@ struct Arguments {
     // For the bench:
     bool quitAfterFirstFrame = false;
     bool measureEtcd = false;
+    bool measurePlay = false;
     bool measure = false;
 };
 
@@ -124,10 +125,11 @@ Arguments readArguments(const QApplication &app)
     QCommandLineOption firstFrame(QStringLiteral("quit-after-first-frame"));
     QCommandLineOption measure(QStringLiteral("measure"));
     QCommandLineOption measureEtcd(QStringLiteral("measure-etcd"));
-    for (QCommandLineOption *option : {&page, &font, &keys, &firstFrame, &measure, &measureEtcd})
+    QCommandLineOption play(QStringLiteral("measure-play"));
+    for (QCommandLineOption *option : {&page, &font, &keys, &firstFrame, &measure, &measureEtcd, &play})
         option->setFlags(QCommandLineOption::HiddenFromHelp);
     parser.addOptions({nodes, data, resume, simulated, continues, page, font, keys, firstFrame,
-                       measure, measureEtcd});
+                       measure, measureEtcd, play});
     parser.addPositionalArgument(
         QStringLiteral("FILE"),
         QCoreApplication::translate("main", "A scenario, a run's folder, a trace or a link to open."),
@@ -160,6 +162,7 @@ Arguments readArguments(const QApplication &app)
     arguments.fonts = parser.values(font);
     arguments.quitAfterFirstFrame = parser.isSet(firstFrame);
     arguments.measure = parser.isSet(measure);
+    arguments.measurePlay = parser.isSet(play);
     arguments.measureEtcd = parser.isSet(measureEtcd);
     return arguments;
 }
@@ -301,6 +304,8 @@ int main(int argc, char **argv)
                          Qt::QueuedConnection); // a frame is painted to its end
     if (arguments.measure)
         new WindowMeasure(window); // its child
+    if (arguments.measurePlay)
+        measurePlay(window);
     if (arguments.measureEtcd)
         measureWithEtcd(window);
 #ifdef Q_OS_WASM // the page is its frame

@@ -46,6 +46,10 @@ private:
     double m_scrubFrames = 0; ///< a second, in the best round
 };
 
+/// Plays the run in steps and in real time, prints the program's CPU time per frame for both as JSON,
+/// in milliseconds, and closes the window.
+void measurePlay(MainWindow &window);
+
 /// Writes to three etcd members for a minute, prints the numbers of writes and frames as JSON, and closes the window.
 void measureWithEtcd(MainWindow &window);
 

@@ -371,7 +371,18 @@ ViewHistory Timeline::Reading::history() const
 
 const TimelineChunk &Timeline::chunk(std::uint64_t place) const
 {
-    return place < m_chunks.size() ? *m_chunks[place] : *m_open;
+    return place < m_chunks.size() ? *m_chunks[place] : *m_open->chunk;
+}
+
+const std::vector<Moment> &Timeline::openMoments() const
+{
+    const std::scoped_lock lock(m_open->reading);
+    std::vector<Moment> &moments = m_open->moments;
+    if (moments.empty()) {
+        moments.reserve(m_open->chunk->count);
+        forEach(m_open->chunk->first, m_end, [&](const Moment &one) { moments.push_back(one); });
+    }
+    return moments;
 }
 
 TimelineChunk Timeline::upTo(std::uint64_t number, State &state) const
@@ -396,6 +407,8 @@ TimelineChunk Timeline::upTo(std::uint64_t number, State &state) const
 
 Moment Timeline::moment(std::uint64_t number) const
 {
+    if (m_open && number >= m_open->chunk->first)
+        return openMoments()[number - m_open->chunk->first];
     return Reading(*this, chunkOf(number)).goTo(number);
 }
 
@@ -416,6 +429,8 @@ ClusterView Timeline::at(Instant instant) const
 
 std::uint64_t Timeline::lastUpTo(Instant instant) const
 {
+    if (m_open && m_open->chunk->begin <= instant)
+        return std::prev(std::ranges::upper_bound(openMoments(), instant, {}, &Moment::at))->number;
     const auto hasBegun = [&](std::uint64_t place) { return chunk(place).begin <= instant; };
     const TimelineChunk &found = chunk(lastWhere(m_first / kChunk, (m_end - 1) / kChunk, hasBegun));
     Reading reading(*this, found);

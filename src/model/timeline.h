@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <vector>
 
@@ -235,11 +236,18 @@ private:
     using ChunkPtr = std::shared_ptr<const TimelineChunk>;
     /// Blocks are let go together.
     using Chunks = Series<ChunkPtr, 64>;
+    /// The chunk that still grows. Each frame asks for its moments, so they are read only once.
+    struct OpenChunk {
+        ChunkPtr chunk;
+        std::mutex reading;
+        std::vector<Moment> moments; ///< empty until they are needed
+    };
 
     [[nodiscard]] const Log &line(std::uint32_t number) const { return *(*m_logs)[number]; }
     [[nodiscard]] MessageBody bodyOf(const timeline::FlightState &flight) const;
     [[nodiscard]] MessagePtr messageOf(const timeline::FlightState &flight) const;
     [[nodiscard]] MessageView viewOf(const timeline::FlightState &flight) const;
+    [[nodiscard]] const std::vector<Moment> &openMoments() const;
     [[nodiscard]] const TimelineChunk &chunk(std::uint64_t place) const;
     /// The state right after a moment, and its chunk without what came later: what a recorder goes on
     /// from.
@@ -264,7 +272,7 @@ private:
     };
     Shared m_shared;
     Chunks::Published m_chunks;
-    ChunkPtr m_open; ///< the last one
+    std::shared_ptr<OpenChunk> m_open; ///< null if the last one is full
     LogHistory::Published m_logs;
     Series<CommandPtr>::Published m_commands;
     std::vector<QueuedFacts::Published> m_queued; ///< by client, up to the last that has any

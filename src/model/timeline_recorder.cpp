@@ -609,8 +609,10 @@ std::size_t TimelineRecorder::bytes() const
 Timeline TimelineRecorder::timeline(Instant now, std::shared_ptr<const RunStory> story)
 {
     const std::uint64_t end = moment();
-    if (m_chunk.count > 0 && (!m_openPublished || m_openPublished->count != m_chunk.count))
-        m_openPublished = chunkSoFar();
+    if (m_chunk.count > 0 && (!m_openPublished || m_openPublished->chunk->count != m_chunk.count)) {
+        m_openPublished = std::make_shared<Timeline::OpenChunk>();
+        m_openPublished->chunk = chunkSoFar();
+    }
     Timeline timeline;
     timeline.m_first = m_blocksGone * Timeline::Chunks::kBlockSize * Timeline::kChunk;
     timeline.m_end = end;

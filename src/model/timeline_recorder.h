@@ -127,7 +127,7 @@ private:
     Timeline::Chunks m_chunks;
     std::size_t m_chunkBytes = 0;
     std::size_t m_blocksGone = 0;
-    Timeline::ChunkPtr m_openPublished;
+    std::shared_ptr<Timeline::OpenChunk> m_openPublished;
 
     // The moment at hand.
     std::size_t m_head = 0;

@@ -37,6 +37,8 @@ struct ClientAnswer {
     CommandPtr command; ///< null if the last command has no answer
     std::string value;
     Duration took = {}; ///< since the command was first sent; 0 if that is unknown
+
+    bool operator==(const ClientAnswer &) const = default;
 };
 
 /// The commands that wait behind a client's open one.
@@ -46,6 +48,8 @@ struct ClientQueue {
     std::size_t count = 0;
     std::vector<CommandPtr>
         next; ///< the first of them, as far as the timeline has kept their texts
+
+    bool operator==(const ClientQueue &) const = default;
 };
 
 /// Facts about the run up to a view that its servers and clients may have forgotten. Only views from

@@ -53,6 +53,8 @@ void drawStamped(const Drawing &drawing, const Stamps::Look &look, const QRectF 
         draw(drawing);
         return;
     }
+    if (!drawing.options.exposes(box.adjusted(-2, -2, 2, 2)))
+        return;
     drawing.stamps->put(drawing.painter, look, box, [&](QPainter &painter) {
         Lettering lettering(painter, drawing.theme);
         draw({painter, drawing.view, drawing.at, drawing.theme, drawing.layout, drawing.options,
@@ -61,13 +63,14 @@ void drawStamped(const Drawing &drawing, const Stamps::Look &look, const QRectF 
 }
 
 void paintGround(QPainter &painter, const ClusterView &view, const Theme &theme,
-                 const ClusterLayout &layout)
+                 const ClusterLayout &layout, const PaintOptions &options)
 {
     painter.save();
     painter.fillRect(layout.rect, theme.paper);
     painter.setRenderHint(QPainter::Antialiasing);
     Lettering lettering(painter, theme);
     drawLinks({painter, view, view.now, theme, layout, PaintOptions{}, lettering});
+    drawSides({painter, view, view.now, theme, layout, options, lettering});
     painter.restore();
 }
 

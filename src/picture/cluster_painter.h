@@ -45,14 +45,21 @@ struct PaintOptions {
     QStringList timeouts;    ///< by server: those that a question gives, such as "150 ms"
     std::vector<QRectF> buttons; ///< that lie on the picture; its texts keep clear of them
     RealParts real;              ///< only on the screen, and only for the live run
+    /// The part that is painted again, in the layout's coordinates; empty: all. The caller clips.
+    QRegion exposed;
+
+    /// False if nothing within a box has to be drawn.
+    [[nodiscard]] bool exposes(const QRectF &box) const
+    {
+        return exposed.isEmpty() || exposed.intersects(box.toAlignedRect());
+    }
 };
 
-// The circle in two parts. The first changes only with the layout, the theme and the links, so it
-// can be kept as an image.
+// The circle in two parts. The first changes seldom, so it can be kept as an image.
 
-/// The paper and the links.
+/// The paper, the links and the sides of a partition.
 void paintGround(QPainter &painter, const ClusterView &view, const Theme &theme,
-                 const ClusterLayout &layout);
+                 const ClusterLayout &layout, const PaintOptions &options = {});
 /// Servers, clients, messages and all words. stamps: where their figures are kept for the next
 /// frame; null: all are drawn as vectors. signs: of the links, if they have been placed before.
 void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const Theme &theme,

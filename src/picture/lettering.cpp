@@ -127,7 +127,12 @@ void Lettering::draw(QPointF at, const QString &text, Type type, const QColor &c
 
 qreal Lettering::width(const QString &text, Type type)
 {
-    return laid(faceOf(m_theme, type), text).width;
+    return letteredWidth(m_theme, text, type);
+}
+
+qreal letteredWidth(const Theme &theme, const QString &text, Lettering::Type type)
+{
+    return laid(faceOf(theme, type), text).width;
 }
 
 QString Lettering::fitted(const QString &text, Type type, qreal width, Qt::TextElideMode where)

@@ -35,4 +35,7 @@ private:
     const Theme &m_theme;
 };
 
+/// As Lettering::width(), for a caller without a painter.
+[[nodiscard]] qreal letteredWidth(const Theme &theme, const QString &text, Lettering::Type type);
+
 } // namespace flotilla

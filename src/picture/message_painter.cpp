@@ -18,6 +18,7 @@ constexpr std::array<QPointF, 4> kLozenge{QPointF(-1.3, 0), QPointF(0, -1.05), Q
 constexpr qreal kHeartbeat = 0.58; ///< of an AppendEntries with entries
 constexpr qreal kAnswer = 0.86;
 constexpr qreal kPreVote = 0.72; ///< of a request for a vote, and of its answer
+constexpr qreal kTail = 3.4;     ///< the longest
 constexpr int kSheets = 4;       ///< of a snapshot
 
 /// How many sheets of a snapshot are there once this part has arrived.
@@ -163,7 +164,7 @@ public:
     void drawTail(qreal travelled)
     {
         const qreal size = this->size();
-        const qreal length = std::min(travelled, m_half * 3.4 * std::max(size, 0.75));
+        const qreal length = std::min(travelled, m_half * kTail * std::max(size, 0.75));
         if (length < 1)
             return;
         const bool client = m_message.from.isClient();
@@ -457,6 +458,18 @@ void drawFigure(const Drawing &drawing, const Message &message, QPointF centre, 
     MessagePainter painter(drawing, message, figure);
     painter.drawTail(tail);
     painter.draw();
+}
+
+QRectF inkedBoxOf(const ClusterLayout &layout, const MessagePlace &place)
+{
+    constexpr qreal kMark = 8; // the rim of one that is pointed at
+    const qreal half = layout.message.across;
+    const QSizeF body = QSizeF(place.figure.along, place.figure.across) * 2;
+    const QRectF figure =
+        boxAround(place.centre, QSizeF(3, 3) * half) | boxAround(place.figure.centre, body);
+    const qreal tail = half * kTail + (place.hasText ? (body.width() + body.height()) / 2 : half);
+    const QRectF end = boxAround(place.centre - place.heading * tail, QSizeF(half, half));
+    return figure.adjusted(-kMark, -kMark, kMark, kMark) | (place.waits ? place.count : end);
 }
 
 void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,

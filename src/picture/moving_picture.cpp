@@ -12,10 +12,10 @@ void MovingPicture::paint(QPainter &painter, QSize size, const ClusterView &view
     if (m_ground.size() != pixels || m_ground.devicePixelRatio() != ratio) {
         m_ground = QImage(pixels, QImage::Format_RGB32);
         m_ground.setDevicePixelRatio(ratio);
-        renewGround(view, layout, camera);
+        renewGround(view, layout, options, camera);
     } else if (m_camera != camera || m_links != view.links || m_layout != layout
-               || m_members != view.members) {
-        renewGround(view, layout, camera);
+               || m_members != view.members || m_sides != shownSides(view, options.argument)) {
+        renewGround(view, layout, options, camera);
     }
     // Filling is quicker than copying, and most of the ground is paper.
     painter.save();
@@ -42,8 +42,9 @@ void MovingPicture::dress(const Theme &theme)
 }
 
 void MovingPicture::renewGround(const ClusterView &view, const ClusterLayout &layout,
-                                const QTransform &camera)
+                                const PaintOptions &options, const QTransform &camera)
 {
+    m_sides = shownSides(view, options.argument);
     m_layout = layout;
     m_links = view.links;
     m_members = view.members;
@@ -52,7 +53,7 @@ void MovingPicture::renewGround(const ClusterView &view, const ClusterLayout &la
     m_ground.fill(m_theme.paper);
     QPainter painter(&m_ground);
     painter.setTransform(camera);
-    paintGround(painter, view, m_theme, layout);
+    paintGround(painter, view, m_theme, layout, options);
     m_inked = inkedPartOf(m_ground, m_theme.paper.rgb());
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "picture/cluster_painter.h"
+#include "picture/stage/stage_parts.h"
 #include "picture/stamps.h"
 
 #include <QImage>
@@ -22,7 +23,7 @@ public:
 private:
     void dress(const Theme &theme);
     void renewGround(const ClusterView &view, const ClusterLayout &layout,
-                     const QTransform &camera);
+                     const PaintOptions &options, const QTransform &camera);
 
     Stamps m_stamps;
     QImage m_ground; ///< the paper and the links; null: paint it anew
@@ -33,6 +34,7 @@ private:
     ClusterLayout m_layout;
     LinkTable m_links;
     Configuration m_members;
+    ShownSides m_sides;
     QTransform m_camera;
 };
 

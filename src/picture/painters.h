@@ -38,6 +38,9 @@ void drawLinkMarks(const Drawing &drawing);
 void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
                   const std::vector<QRectF> &above);
 
+/// Returns a box around all that drawMessages() may draw for one message.
+[[nodiscard]] QRectF inkedBoxOf(const ClusterLayout &layout, const MessagePlace &place);
+
 /// A message's figure at any place; half: half its width across its way.
 void drawFigure(const Drawing &drawing, const Message &message, QPointF centre, QPointF heading,
                 qreal half, qreal tail, bool doomed = false);

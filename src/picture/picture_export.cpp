@@ -102,7 +102,7 @@ void paintPicture(QPainter &painter, const Picture &picture)
     marks.argument = argumentOfState(*picture.view, nullptr);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(rect, picture.theme.paper);
-    paintGround(painter, *picture.view, picture.theme, layout);
+    paintGround(painter, *picture.view, picture.theme, layout, marks);
     paintMoving(painter, *picture.view, picture.view->now, picture.theme, layout, marks);
 }
 

@@ -81,6 +81,7 @@ struct TapePlace {
 
     [[nodiscard]] qreal x(Instant at) const;
     [[nodiscard]] Instant at(qreal x) const;
+    bool operator==(const TapePlace &) const = default;
 };
 
 struct TapeLook {
@@ -92,13 +93,27 @@ struct TapeLook {
     std::vector<Instant> bookmarks = {};
 };
 
+/// The words for one of Tape::terms().
+struct TapeLabel {
+    std::size_t term = 0; ///< its place among them
+    QString text;
+    qreal left = 0;
+    qreal width = 0;
+    bool isAbove = false; ///< otherwise it is on the band
+
+    bool operator==(const TapeLabel &) const = default;
+};
+[[nodiscard]] std::vector<TapeLabel> tapeLabels(const Tape &tape, const TapePlace &place,
+                                                const TapeLook &look, const Theme &theme);
+
 /// Says that the history begins later than the run, and when; "" if it is complete.
 [[nodiscard]] QString historyWords(const Tape &tape);
 
 /// How high a tape is.
 [[nodiscard]] qreal tapeHeight(const Theme &theme);
+/// exposed: the part that has to be painted; a null rectangle for all.
 void paintTape(QPainter &painter, const Tape &tape, const TapePlace &place, const TapeLook &look,
-               const Theme &theme);
+               const Theme &theme, const QRectF &exposed = {});
 /// The first sign of those that are drawn at a point; null: there is none.
 [[nodiscard]] const Tape::Sign *tapeSignAt(const Tape &tape, const TapePlace &place, QPointF point,
                                            const Theme &theme);

@@ -1,4 +1,5 @@
 #include "model/time_text.h"
+#include "picture/lettering.h"
 #include "picture/marks.h"
 #include "picture/tape.h"
 #include "picture/text.h"
@@ -66,7 +67,7 @@ void forEachDrawn(const Tape &tape, const TapePlace &place, qreal em, Visit visi
         // A sign just behind the cell's end would cover the one that is drawn.
         const auto isNear = [&] { return drawn && (sign->at - drawn->at).micros < cell * 3 / 4; };
         for (; sign != signs.end() && (sign->at < end || isNear()); ++sign) {
-            if (sign->marks == Mark::Commit)
+            if (sign->marks == Mark::Commit || (drawn && sign->marks == drawn->marks))
                 continue; // most of a long run are
             const auto has = [&sign](Mark mark) { return sign->marks.contains(mark); };
             if (const auto graver = std::find_if(kGrave.begin(), gravest, has); graver != gravest) {
@@ -79,6 +80,96 @@ void forEachDrawn(const Tape &tape, const TapePlace &place, qreal em, Visit visi
     }
 }
 
+/// Returns the range of a term on the band; nothing if it is out of sight.
+std::optional<QRectF> boxOfTerm(const Tape &tape, const Tape::Stretch &term, const TapePlace &place,
+                                qreal em)
+{
+    const QRectF band = rowsOf(place.rect, em).band;
+    const qreal from = std::max(band.left() - em, place.x(term.from));
+    const qreal to = std::min(band.right() + em, place.x(tape.endOf(term)));
+    if (to < band.left() - em || from > band.right() + em)
+        return std::nullopt;
+    return QRectF(from, band.top(), std::max(1.0, to - from), band.height());
+}
+
+/// Finds the words for one term after the other, and their places.
+class TapeLabeller {
+public:
+    TapeLabeller(const Tape &tape, const TapePlace &place, const TapeLook &look, const Theme &theme)
+        : m_tape(tape), m_place(place), m_theme(theme), m_em(theme.readingSize()),
+          m_knob(place.x(look.seen))
+    {
+        for (const std::vector<Instant> *marks : {&look.partings, &look.bookmarks})
+            for (const Instant at : *marks)
+                m_onBand.push_back(place.x(at));
+        std::sort(m_onBand.begin(), m_onBand.end());
+    }
+
+    std::optional<TapeLabel> labelOf(std::size_t term)
+    {
+        const Tape::Stretch &stretch = m_tape.terms()[term];
+        const bool isLed = stretch.leader.has_value();
+        const auto box = boxOfTerm(m_tape, stretch, m_place, m_em);
+        if (!box || (!isLed && !m_tape.hasLengths()))
+            return std::nullopt;
+        // What is written is seen as far as the box is.
+        const QRectF seen = box->intersected(m_place.rect).adjusted(m_em * 0.5, 0, -m_em * 0.3, 0);
+        if (seen.width() < m_em * 0.4 && (isLed || box->width() < 2))
+            return std::nullopt;
+        const QStringList choices = wordsFor(stretch);
+        qreal width = 0;
+        for (const QString &words : choices) {
+            width = letteredWidth(m_theme, words, {m_em * 0.85, isLed});
+            if (const qreal left = freeOnBand(seen.left(), width); left + width <= seen.right())
+                return TapeLabel{term, words, left, width};
+        }
+        // A short time without a leader has its length above it.
+        const qreal clear = m_em * kGap * 0.6; // of the playhead's knob
+        qreal left = std::max(box->center().x() - width / 2, m_place.rect.left());
+        if (left < m_knob + clear && m_knob - clear < left + width)
+            left = m_knob - clear - width >= std::max(m_freeAbove, m_place.rect.left())
+                       ? m_knob - clear - width
+                       : m_knob + clear;
+        if (isLed || left < m_freeAbove || m_tape.endOf(stretch) == stretch.from)
+            return std::nullopt;
+        m_freeAbove = left + width + m_em;
+        return TapeLabel{term, choices.back(), left, width, true};
+    }
+
+private:
+    /// Returns the longest first.
+    [[nodiscard]] QStringList wordsFor(const Tape::Stretch &stretch) const
+    {
+        if (!stretch.leader) {
+            const QString length = lengthWords(m_tape.endOf(stretch) - stretch.from);
+            return {Text::tr("%1 without a working leader").arg(length), length};
+        }
+        const QString number = QLocale::c().toString(qulonglong(stretch.term.value));
+        const QString name = QString::fromStdString(m_tape.names().of(*stretch.leader));
+        return {Text::tr("term %1 · %2 leads").arg(number, name),
+                QStringLiteral("%1 · %2").arg(number, name), number};
+    }
+
+    /// The first place from there on where so much is free of the signs that stand on the band.
+    [[nodiscard]] qreal freeOnBand(qreal left, qreal width) const
+    {
+        const qreal room = m_em * 0.85;
+        for (const qreal at : m_onBand) {
+            if (at + room > left && at - room < left + width)
+                left = at + room;
+        }
+        return left;
+    }
+
+    const Tape &m_tape;
+    const TapePlace &m_place;
+    const Theme &m_theme;
+    qreal m_em;
+    qreal m_knob;
+    qreal m_freeAbove = 0;       ///< where the next label above the band may begin
+    std::vector<qreal> m_onBand; ///< the signs that stand on it, from the left
+};
+
 /// Draws one tape.
 class TapePainter {
 public:
@@ -88,19 +179,17 @@ public:
     {
     }
 
-    void paint(const TapeLook &look)
+    void paint(const TapeLook &look, const QRectF &exposed)
     {
-        m_knob = x(look.seen);
+        m_exposed = exposed;
         m_painter.save();
         // Half a sign and half the playhead may stand over at the ends.
         m_painter.setClipRect(m_place.rect.adjusted(-m_em * 0.7, 0, m_em * 0.7, 0));
         m_painter.setRenderHint(QPainter::Antialiasing);
-        for (const std::vector<Instant> *marks : {&look.partings, &look.bookmarks})
-            for (const Instant at : *marks)
-                m_onBand.push_back(x(at));
-        std::sort(m_onBand.begin(), m_onBand.end());
         paintAxis();
         paintTerms();
+        for (const TapeLabel &label : tapeLabels(m_tape, m_place, look, m_theme))
+            paintLabel(label);
         paintCommits();
         forEachDrawn(m_tape, m_place, m_em,
                      [this](const Tape::Sign &sign, Mark mark) { paintSign(sign.at, mark); });
@@ -118,20 +207,19 @@ public:
 private:
     [[nodiscard]] qreal x(Instant at) const { return m_place.x(at); }
 
+    [[nodiscard]] bool isExposed(qreal left, qreal right) const
+    {
+        return m_exposed.isNull() || (right + m_em > m_exposed.left() && left - m_em < m_exposed.right());
+    }
+
     /// Only time with a leader has a colour. The time to come is an empty track.
     void paintTerms()
     {
         fillRange(m_rows.band, greyOf(0.05F));
-        const qreal left = m_place.rect.left() - m_em;
-        const qreal right = m_place.rect.right() + m_em;
-        for (const Tape::Stretch &term : m_tape.terms()) {
-            const qreal from = std::max(left, x(term.from));
-            const qreal to = std::min(right, x(m_tape.endOf(term)));
-            if (to < left || from > right)
-                continue;
-            paintTerm(term, QRectF(from, m_rows.band.top(), std::max(1.0, to - from),
-                                   m_rows.band.height()));
-        }
+        for (const Tape::Stretch &term : m_tape.terms())
+            if (const auto box = boxOfTerm(m_tape, term, m_place, m_em);
+                box && isExposed(box->left(), box->right()))
+                paintTerm(term, *box);
     }
 
     /// Returns the paper with a share of ink.
@@ -160,55 +248,21 @@ private:
         const auto outline = isLed ? m_theme.termOutline(stretch.term) : std::nullopt;
         fillRange(box, isLed ? m_theme.termColour(stretch.term) : greyOf(0.13F),
                   outline ? QPen(*outline, 1) : QPen(Qt::NoPen));
-        // What is written is seen as far as the box is.
-        const QRectF seen = box.intersected(m_place.rect).adjusted(m_em * 0.5, 0, -m_em * 0.3, 0);
-        if (seen.width() < m_em * 0.4 && (isLed || box.width() < 2))
-            return;
-        if (!isLed && !m_tape.hasLengths())
-            return;
-        m_painter.setPen(isLed ? m_theme.termInk(stretch.term) : m_theme.ink);
-        const QString number = QLocale::c().toString(qulonglong(stretch.term.value));
-        const QString length = lengthWords(m_tape.endOf(stretch) - stretch.from);
-        QStringList choices{Text::tr("%1 without a working leader").arg(length), length};
-        if (stretch.leader) {
-            const QString name = QString::fromStdString(m_tape.names().of(*stretch.leader));
-            choices = {Text::tr("term %1 · %2 leads").arg(number, name),
-                       QStringLiteral("%1 · %2").arg(number, name), number};
-        }
-        m_painter.setFont(m_theme.font(m_em * 0.85, isLed));
-        const QFontMetricsF metrics(m_painter.font());
-        for (const QString &words : choices) {
-            const qreal width = metrics.horizontalAdvance(words);
-            const qreal left = freeOnBand(seen.left(), width);
-            if (left + width > seen.right())
-                continue;
-            m_painter.drawText(QRectF(left, seen.top(), width + 1, seen.height()),
-                               Qt::AlignLeft | Qt::AlignVCenter, words);
-            return;
-        }
-        // A short time without a leader has its length above it.
-        const qreal width = metrics.horizontalAdvance(length);
-        const qreal clear = m_em * kGap * 0.6; // of the playhead's knob
-        qreal left = std::max(box.center().x() - width / 2, m_place.rect.left());
-        if (left < m_knob + clear && m_knob - clear < left + width)
-            left = m_knob - clear - width >= std::max(m_freeAbove, m_place.rect.left())
-                       ? m_knob - clear - width
-                       : m_knob + clear;
-        if (isLed || left < m_freeAbove || m_tape.endOf(stretch) == stretch.from)
-            return;
-        m_painter.drawText(QPointF(left, box.top() - 1), length);
-        m_freeAbove = left + width + m_em;
     }
 
-    /// The first place from there on where so much is free of the signs that stand on the band.
-    [[nodiscard]] qreal freeOnBand(qreal left, qreal width) const
+    void paintLabel(const TapeLabel &label)
     {
-        const qreal room = m_em * 0.85;
-        for (const qreal at : m_onBand) {
-            if (at + room > left && at - room < left + width)
-                left = at + room;
-        }
-        return left;
+        if (!isExposed(label.left, label.left + label.width))
+            return;
+        const Tape::Stretch &stretch = m_tape.terms()[label.term];
+        const QRectF &band = m_rows.band;
+        m_painter.setPen(stretch.leader ? m_theme.termInk(stretch.term) : m_theme.ink);
+        m_painter.setFont(m_theme.font(m_em * 0.85, stretch.leader.has_value()));
+        if (label.isAbove)
+            m_painter.drawText(QPointF(label.left, band.top() - 1), label.text);
+        else
+            m_painter.drawText(QRectF(label.left, band.top(), label.width + 1, band.height()),
+                               Qt::AlignLeft | Qt::AlignVCenter, label.text);
     }
 
     /// Where they stand close they become a bar: one for each pixel.
@@ -216,8 +270,14 @@ private:
     {
         const auto &signs = m_tape.signs();
         const QRectF &row = m_rows.commits;
-        auto sign = std::ranges::lower_bound(signs, m_place.from, {}, &Tape::Sign::at);
-        while (sign != signs.end() && sign->at <= m_place.to) {
+        Instant from = m_place.from;
+        Instant to = m_place.to;
+        if (!m_exposed.isNull()) {
+            from = std::max(from, m_place.at(m_exposed.left() - m_em));
+            to = std::min(to, m_place.at(m_exposed.right() + m_em));
+        }
+        auto sign = std::ranges::lower_bound(signs, from, {}, &Tape::Sign::at);
+        while (sign != signs.end() && sign->at <= to) {
             const auto here = sign++;
             if (!here->marks.contains(Mark::Commit))
                 continue;
@@ -231,6 +291,8 @@ private:
     void paintSign(Instant at, Mark mark)
     {
         const QPointF centre(x(at), m_rows.signs.center().y());
+        if (!isExposed(centre.x(), centre.x()))
+            return;
         const qreal half = m_em * 0.42;
         const QColor &ink = m_theme.ink;
         switch (mark) {
@@ -338,6 +400,9 @@ private:
         const QRectF &row = m_rows.axis;
         for (std::int64_t at = m_place.from.micros / by * by; at <= m_place.to.micros; at += by) {
             const qreal line = x(Instant{at});
+            const qreal inSight = std::max(line, m_place.rect.left());
+            if (!isExposed(inSight - wide, inSight + wide))
+                continue;
             m_painter.setPen(QPen(m_theme.thin, 1));
             m_painter.drawLine(QPointF(line, row.top() - m_em * 0.3), QPointF(line, row.top()));
             m_painter.setPen(m_theme.quiet);
@@ -419,9 +484,7 @@ private:
     const Theme &m_theme;
     qreal m_em;
     Rows m_rows;
-    qreal m_knob = 0;
-    qreal m_freeAbove = 0;       ///< where the next label above the band may begin
-    std::vector<qreal> m_onBand; ///< the signs that stand on it, from the left
+    QRectF m_exposed;
 };
 
 } // namespace
@@ -431,11 +494,22 @@ qreal tapeHeight(const Theme &theme)
     return theme.readingSize() * (kGap + kBand + kCommits + kSigns + kAxis);
 }
 
+std::vector<TapeLabel> tapeLabels(const Tape &tape, const TapePlace &place, const TapeLook &look,
+                                  const Theme &theme)
+{
+    std::vector<TapeLabel> labels;
+    TapeLabeller labeller(tape, place, look, theme);
+    for (std::size_t term = 0; term < tape.terms().size(); ++term)
+        if (auto label = labeller.labelOf(term))
+            labels.push_back(*std::move(label));
+    return labels;
+}
+
 void paintTape(QPainter &painter, const Tape &tape, const TapePlace &place, const TapeLook &look,
-               const Theme &theme)
+               const Theme &theme, const QRectF &exposed)
 {
     if (!tape.isEmpty() && place.rect.width() > 0 && place.from < place.to)
-        TapePainter(painter, tape, place, theme).paint(look);
+        TapePainter(painter, tape, place, theme).paint(look, exposed);
 }
 
 const Tape::Sign *tapeSignAt(const Tape &tape, const TapePlace &place, QPointF point,

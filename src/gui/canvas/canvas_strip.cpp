@@ -106,9 +106,9 @@ void markHit(PaintOptions &options, const Hit &what, bool isFocus)
         (isFocus ? options.focusedEntry : options.hoveredEntry) = {entry->server, entry->index};
 }
 
-void StageFoot::paint(QPainter &painter, const QRectF &rect, const Theme &theme, qreal em,
-                      const QString &text, bool textMatters, QStringList acts)
+void StageFoot::paint(QPainter &painter, const QRectF &rect, const Theme &theme, qreal em, Words words)
 {
+    auto &[text, textMatters, acts] = words;
     m_text.set(text, theme.font(em), rect.size());
     m_text.draw(painter, rect.topLeft(), textMatters ? theme.ink : theme.quiet);
     Lettering lettering(painter, theme);

@@ -22,9 +22,15 @@ void markHit(PaintOptions &options, const Hit &what, bool isFocus);
 /// The two lines of text at the foot of the stage.
 class StageFoot {
 public:
-    /// acts: what can be done, the most important first; those that fit are shown below the text.
-    void paint(QPainter &painter, const QRectF &rect, const Theme &theme, qreal em,
-               const QString &text, bool textMatters, QStringList acts);
+    struct Words {
+        QString text;
+        bool matters = false;
+        /// What can be done, the most important first; those that fit are shown below the text.
+        QStringList acts;
+
+        bool operator==(const Words &) const = default;
+    };
+    void paint(QPainter &painter, const QRectF &rect, const Theme &theme, qreal em, Words words);
 
 private:
     Paragraph m_text;

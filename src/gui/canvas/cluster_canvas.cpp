@@ -7,9 +7,11 @@
 #include "gui/keys/key_texts.h"
 #include "picture/diagram/diagram.h"
 #include "picture/stage/log_cell.h"
+#include "picture/stage/stage_changes.h"
 #include "picture/stage/stage_faults.h"
 
 #include <QApplication>
+#include <QPaintEvent>
 #include <QPainter>
 #include <QToolButton>
 
@@ -61,12 +63,13 @@ void ClusterCanvas::setView(std::shared_ptr<const ClusterView> view)
 {
     const bool sameParties = m_view && view && m_view->servers.size() == view->servers.size()
                              && m_view->clients.size() == view->clients.size();
+    const Changes marked = m_changed;
     if (sameParties)
         markChanges(*view);
     else
         m_changed = {};
     const bool keepsLayout = sameParties && haveSameLayout(*m_view, *view);
-    m_view = std::move(view);
+    const auto before = std::exchange(m_view, std::move(view));
     m_unpainted = m_view != nullptr;
     if (!sameParties)
         m_press.reset();
@@ -74,7 +77,31 @@ void ClusterCanvas::setView(std::shared_ptr<const ClusterView> view)
         layOut();
     keepPointing();
     m_announcer->lookAt();
-    update();
+    if (keepsLayout && marked == m_changed)
+        updateSince(*before);
+    else
+        update();
+}
+
+void ClusterCanvas::updateSince(const ClusterView &before)
+{
+    const auto isMessage = [](const Hit &what) { return std::holds_alternative<MessageHit>(what); };
+    const bool marksMessage = !m_selection->lit().messages.empty()
+                              || isMessage(m_selection->pointed()) || isMessage(m_selection->chosen());
+    const auto moved = m_diagram || marksMessage
+                           ? std::nullopt
+                           : movedBetween(before, *m_view, m_stage.circle, m_theme);
+    if (!moved)
+        return update();
+    QRegion region;
+    for (const QRectF &box : *moved)
+        region += m_camera.toWidget(box.adjusted(-1, -1, 1, 1)).toAlignedRect().adjusted(-2, -2, 2, 2);
+    if (footWords() != m_paintedFoot)
+        region += footRect();
+    if (region.intersects(visibleRegion()))
+        update(region);
+    else // viewPainted() is due in any case
+        update(QRect(0, height() / 2, 1, 1));
 }
 
 void ClusterCanvas::setPast(bool isPast)
@@ -107,8 +134,11 @@ void ClusterCanvas::markChanges(const ClusterView &next)
 
 void ClusterCanvas::setHeadline(const Headline &headline)
 {
-    if (std::exchange(m_headline, headline) != headline)
+    const Headline before = std::exchange(m_headline, headline);
+    if (before.argument != headline.argument || before.losses != headline.losses)
         update();
+    else if (before != headline)
+        update(m_stage.head().toAlignedRect());
 }
 
 void ClusterCanvas::setHidesOutcome(bool hides)
@@ -188,7 +218,8 @@ void ClusterCanvas::setDiagram(std::shared_ptr<const Diagram> diagram)
         pointInDiagram({}, {});
         lookAnew();
     }
-    update();
+    if (m_diagram)
+        update();
 }
 
 void ClusterCanvas::pointInDiagram(std::optional<std::uint32_t> message, const QString &words)
@@ -250,8 +281,7 @@ QRectF ClusterCanvas::ledgerTitleRect() const
     if (!m_view || m_diagram || !m_stage.hasLogs || !table.hasLedger || m_options.hidesCommits
         || m_real.files == RealParts::Files::None)
         return {};
-    const qreal width = QFontMetricsF(m_theme.font(table.type, true))
-                            .horizontalAdvance(QStringLiteral("leader_logs.db"));
+    const qreal width = letteredWidth(m_theme, QStringLiteral("leader_logs.db"), {table.type, true});
     return m_camera.toWidget(QRectF(table.rect.left() - 3, table.ledgerTitleY - table.type * 0.85,
                                     width + 6, table.type * 1.7));
 }
@@ -414,15 +444,28 @@ PaintOptions ClusterCanvas::paintOptions() const
     return options;
 }
 
-void ClusterCanvas::paintEvent(QPaintEvent *)
+void ClusterCanvas::paintEvent(QPaintEvent *event)
 {
     QPainter painter(this);
     if (!m_view)
         return painter.fillRect(rect(), m_theme.paper);
+    PaintOptions options = paintOptions();
+    const bool isWhole = event->region() == rect();
+    if (!isWhole)
+        for (const QRect &part : event->region())
+            options.exposed += onStage(part).toAlignedRect();
+    // Buttons take their places right before this event, and labels give way to them.
+    if (std::exchange(m_paintedButtons, options.buttons) != options.buttons && !isWhole)
+        update();
     m_painter.paint(painter, *m_view, m_theme, m_stage,
-                    {m_headline, m_isPast ? tr("history") : QString(), paintOptions(), m_anchor,
+                    {m_headline, m_isPast ? tr("history") : QString(), std::move(options), m_anchor,
                      m_camera.transform(), m_diagram.get(), m_pace, m_named});
-    paintFoot(painter);
+    if (event->region().intersects(footRect())) {
+        const StageFoot::Words words = footWords();
+        if ((QRegion(footRect()) - event->region()).isEmpty())
+            m_paintedFoot = words;
+        m_foot.paint(painter, m_stage.foot.adjusted(0, 0, -m_aside, 0), m_theme, m_stage.em, words);
+    }
     if (m_isPast) {
         painter.setPen(QPen(m_theme.accent, m_stage.em * 0.5));
         painter.setBrush(Qt::NoBrush);
@@ -451,8 +494,13 @@ void ClusterCanvas::paintDragged(QPainter &painter) const
         painter.drawRoundedRect(outline, 6, 6);
 }
 
+QRect ClusterCanvas::footRect() const
+{
+    return {QPoint(0, qRound(m_stage.foot.top() - m_stage.em / 2)), rect().bottomRight()};
+}
+
 /// Describes what is pointed at or selected. Otherwise it shows the next event, or what a click does.
-void ClusterCanvas::paintFoot(QPainter &painter)
+StageFoot::Words ClusterCanvas::footWords() const
 {
     const bool hasBegun = m_view->now > Instant{};
     const QString told = inspection();
@@ -484,8 +532,7 @@ void ClusterCanvas::paintFoot(QPainter &painter)
     else if (text.isEmpty() && hasBegun && !m_options.isPresented && m_stage.hasLogs)
         acts = QStringList{tr("Click a server to crash it"), tr("Click an entry to ask about it"),
                            tr("Right-click for more")};
-    m_foot.paint(painter, m_stage.foot.adjusted(0, 0, -m_aside, 0), m_theme, m_stage.em, text,
-                 matters, acts);
+    return {text, matters, acts};
 }
 
 void ClusterCanvas::resizeEvent(QResizeEvent *)

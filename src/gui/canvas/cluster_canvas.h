@@ -185,7 +185,10 @@ private:
     [[nodiscard]] LogColumns columns() const { return {m_stage.table, *m_view, m_anchor, m_named}; }
     void scrollLogsTo(std::optional<Index> newest);
     void paintDragged(QPainter &painter) const;
-    void paintFoot(QPainter &painter);
+    /// Schedules the painting of all that differs from the view before.
+    void updateSince(const ClusterView &before);
+    [[nodiscard]] StageFoot::Words footWords() const;
+    [[nodiscard]] QRect footRect() const;
     [[nodiscard]] PaintOptions paintOptions() const;
     /// Whether keys act on what is chosen, and show so.
     [[nodiscard]] bool isByKeyboard() const;
@@ -221,6 +224,8 @@ private:
     CanvasCamera m_camera;
     mutable StagePainter m_painter; ///< its caches change in const functions
     StageFoot m_foot;
+    StageFoot::Words m_paintedFoot;
+    std::vector<QRectF> m_paintedButtons; ///< as in PaintOptions
     bool m_unpainted = false; ///< a view was set that is not on the screen yet
     bool m_isPast = false;
     bool m_hidesOutcome = false;

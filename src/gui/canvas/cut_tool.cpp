@@ -162,7 +162,7 @@ void CutTool::paintEvent(QPaintEvent *)
     const StageLayout &stage = m_canvas->stage();
     painter.fillRect(stage.foot, m_theme.paper);
     StageFoot().paint(painter, stage.foot.adjusted(0, 0, -m_cancel->width() - stage.em, 0), m_theme,
-                      stage.em, text, true, {});
+                      stage.em, {text, true, {}});
 }
 
 void CutTool::mousePressEvent(QMouseEvent *event)

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 
 namespace flotilla {
 
@@ -37,6 +38,7 @@ std::int64_t rounded(std::int64_t micros)
 TapeView::TapeView(QWidget *parent) : QWidget(parent), m_theme(Theme::light())
 {
     setMouseTracking(true);
+    setAttribute(Qt::WA_OpaquePaintEvent);
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setCursor(Qt::SizeHorCursor);
@@ -62,11 +64,36 @@ void TapeView::setTheme(const Theme &theme)
 
 void TapeView::show(const Timeline &timeline, Instant seen, bool isPast)
 {
+    const auto outline = [this] {
+        return std::tuple(place(), m_isPast, m_tape.isEmpty(), m_tape.keptFrom(), m_tape.terms().size());
+    };
+    const auto outlineBefore = outline();
+    const std::vector<TapeLabel> labelsBefore = tapeLabels(m_tape, place(), look(), m_theme);
+    const Instant endBefore = m_tape.end();
+    const Instant seenBefore = std::exchange(m_seen, seen);
     m_tape.takeUp(timeline);
     m_isPast = isPast;
-    if (std::exchange(m_seen, seen) != seen && !m_drags)
+    if (seenBefore != seen && !m_drags)
         follow();
-    update();
+    if (outline() != outlineBefore || m_tape.end() < endBefore)
+        return update();
+    const TapePlace where = place();
+    updateBetween(where.x(seenBefore), where.x(seen));
+    updateBetween(where.x(endBefore), where.x(m_tape.end()));
+    const std::vector<TapeLabel> labels = tapeLabels(m_tape, where, look(), m_theme);
+    for (const auto &[some, others] : {std::tie(labels, labelsBefore), std::tie(labelsBefore, labels)})
+        for (const TapeLabel &label : some)
+            if (std::ranges::count(others, label) == 0)
+                updateBetween(label.left, label.left + label.width);
+}
+
+/// A new sign may replace a lesser one of its cell.
+void TapeView::updateBetween(qreal x, qreal otherX)
+{
+    const qreal em = m_theme.readingSize();
+    const QRectF strip(QPointF(std::min(x, otherX) - 2.2 * em, 0),
+                       QPointF(std::max(x, otherX) + em, height()));
+    update(strip.intersected(rect()).toAlignedRect());
 }
 
 void TapeView::setPartings(QList<Parting> partings)
@@ -124,17 +151,22 @@ QSize TapeView::minimumSizeHint() const
     return {100, sizeHint().height()};
 }
 
-void TapeView::paintEvent(QPaintEvent *)
+TapeLook TapeView::look() const
 {
-    QPainter painter(this);
-    painter.fillRect(rect(), m_theme.paper);
     TapeLook look{m_seen, m_isPast, hasFocus(), m_pointed, {}, {}};
     for (const Parting &parting : m_partings)
         look.partings.push_back(parting.at);
     for (const RunBookmark &mark : m_bookmarks)
         look.bookmarks.push_back(mark.at);
+    return look;
+}
+
+void TapeView::paintEvent(QPaintEvent *event)
+{
+    QPainter painter(this);
+    painter.fillRect(rect(), m_theme.paper);
     // The ends may be passed by signs and the playhead: half of one is cut off nowhere.
-    paintTape(painter, m_tape, place(), look, m_theme);
+    paintTape(painter, m_tape, place(), look(), m_theme, event->rect());
 }
 
 void TapeView::dragTo(qreal x)

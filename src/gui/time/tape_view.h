@@ -74,6 +74,9 @@ private:
     };
     /// All of the run, with room to grow.
     [[nodiscard]] Range whole() const;
+    [[nodiscard]] TapeLook look() const;
+    /// Schedules the painting of a strip, with the signs and rims that reach out of it.
+    void updateBetween(qreal x, qreal otherX);
     void zoom(qreal factor, Instant about);
     void pan(qreal share);
     /// What is looked at comes into sight.

@@ -129,6 +129,8 @@ void drawClientCard(const Drawing &drawing, const ClientView &client, const Clie
     const PaintOptions &options = drawing.options;
     const qreal em = drawing.layout.readingSize;
     const QRectF &box = place.box;
+    if (!options.exposes(box.adjusted(-em, -em, em, em)))
+        return;
     drawSelectionPlate(drawing, box.adjusted(-3, -3, 3, 3), options.hovered == client.id,
                        options.focused == client.id,
                        std::ranges::count(options.lit, client.id) > 0);

@@ -46,6 +46,9 @@ std::vector<Label> placePorts(const Drawing &drawing, Room &room)
 void drawPorts(const Drawing &drawing, const std::vector<Label> &ports)
 {
     for (const Label &port : ports) {
+        if (!drawing.options.exposes(
+                port.box.adjusted(-4, -port.type.pixels / 2, 4, port.type.pixels / 2)))
+            continue;
         drawing.painter.setPen(Qt::NoPen);
         drawing.painter.setBrush(drawing.theme.paper);
         drawing.painter.drawRoundedRect(port.box.adjusted(-1, -1, 1, 1), 3, 3);

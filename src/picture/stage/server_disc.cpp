@@ -100,6 +100,18 @@ QString discWord(const Drawing &drawing, const ServerView &server)
     return word == Text::tr("follower") ? QString() : word;
 }
 
+qreal ringWidthOf(const ClusterLayout &layout, const Theme &theme)
+{
+    return std::max(2 * theme.lineScale, layout.discRadius * 0.085);
+}
+
+/// The ring is the rest of the election timer. A leader's ring is its lease.
+std::optional<TimerView> timerOnRing(const ServerView &server)
+{
+    const TimerView &timer = server.leads() ? server.lease : server.timer;
+    return timer.due.isNever() || timer.due <= timer.set ? std::nullopt : std::optional(timer);
+}
+
 class DiscPainter {
 public:
     DiscPainter(const Drawing &drawing, const ServerView &server)
@@ -140,7 +152,7 @@ private:
     {
         return m_place.centre + QPointF(0, m_radius * down);
     }
-    [[nodiscard]] qreal ringWidth() const { return std::max(m_drawing.line(2), m_radius * 0.085); }
+    [[nodiscard]] qreal ringWidth() const { return ringWidthOf(m_drawing.layout, m_theme); }
     [[nodiscard]] qreal badgeRadius() const { return std::max(5.0, m_radius * 0.24); }
     [[nodiscard]] bool hasChanged() const
     {
@@ -252,16 +264,15 @@ private:
         });
     }
 
-    /// The ring is the rest of the election timer. A leader's ring is its lease.
     void drawTimer()
     {
-        const TimerView &timer = m_leads ? m_server.lease : m_server.timer;
-        if (timer.due.isNever() || timer.due <= timer.set)
+        const auto timer = timerOnRing(m_server);
+        if (!timer)
             return;
         QColor colour = m_leads ? m_theme.ink : m_theme.termEdge(m_term);
         if (m_server.paused)
             colour = mixed(m_theme.quiet, m_theme.thin, 0.5);
-        drawTimerRing(m_drawing, timer, square(m_radius - ringWidth() / 2), ringWidth(), colour);
+        drawTimerRing(m_drawing, *timer, square(m_radius - ringWidth() / 2), ringWidth(), colour);
     }
 
     [[nodiscard]] QPointF onRim(QPointF corner) const
@@ -332,6 +343,18 @@ QRectF signsOnRim(const Drawing &drawing, const ServerView &server)
     const qreal half = std::max(6.0, radius * 0.25);
     return boxAround(drawing.layout.centreOf(server.id) + QPointF(0.78, 0.78) * radius,
                      QSizeF(2, 2) * half);
+}
+
+QRectF changedPartOfRing(const ClusterLayout &layout, const Theme &theme, NodeId server,
+                         const ClusterView &before, const ClusterView &after)
+{
+    const auto timer = timerOnRing(*after.server(server));
+    const QSizeF disc = QSizeF(2, 2) * layout.discRadius;
+    if (timer != timerOnRing(*before.server(server)))
+        return boxAround(layout.centreOf(server), disc);
+    const qreal width = ringWidthOf(layout, theme);
+    const QRectF ring = boxAround(layout.centreOf(server), disc - QSizeF(width, width));
+    return timer ? changedPartOfArc(*timer, ring, width, before.now, after.now) : QRectF();
 }
 
 void drawServerDisc(const Drawing &drawing, const ServerView &server)

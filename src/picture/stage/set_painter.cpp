@@ -54,21 +54,23 @@ Argument::Group groupOfSide(const ClusterView &view, NodeSet side, bool &hasMajo
     return {side, {}, words.arg(count).toStdString()};
 }
 
-/// Returns the groups of the argument, or else the sides of a partition. These also replace the
-/// groups of joint consensus, which may last for long.
+QPainterPath shapeOfSide(const ClusterLayout &layout, NodeSet side)
+{
+    return shapeAround(layout, side, layout.discRadius * 1.2);
+}
+
+/// Returns the groups of the argument, or else the sides of a partition.
 std::vector<DrawnSet> setsOf(const Drawing &drawing)
 {
     const Argument &argument = drawing.options.argument;
     const qreal radius = drawing.layout.discRadius;
     std::vector<DrawnSet> sets;
-    const std::vector<NodeSet> sides = partitionOf(drawing.view);
-    if (!sides.empty()
-        && (argument.groups.empty() || (argument.isOfState && argument.groups.size() > 1))) {
+    if (const auto sides = shownSides(drawing.view, argument).sides; !sides.empty()) {
         for (const NodeSet side : sides) {
             DrawnSet &set = sets.emplace_back();
             set.isSide = true;
             set.group = groupOfSide(drawing.view, side, set.isBold);
-            set.shape = shapeAround(drawing.layout, side, radius * 1.2);
+            set.shape = shapeOfSide(drawing.layout, side);
             if (drawing.options.hidesReach
                 || (drawing.options.hidesOutcome && set.isBold && !drawing.view.isMajority(side)))
                 set.group.label.clear();
@@ -268,6 +270,8 @@ void drawPlatedLabel(const Drawing &drawing, const Label &label)
 {
     const QRectF &box = label.box;
     const qreal type = label.type.pixels;
+    if (!drawing.options.exposes(box.adjusted(-4, -4, 4, 4)))
+        return;
     const QStringList lines = label.text.split(u'\n');
     const qreal round = box.height() / 2 / static_cast<qreal>(lines.size());
     drawStamped(drawing,
@@ -318,6 +322,22 @@ bool showsContradictingSets(const Drawing &drawing)
     return drawing.options.argument.isBroken && drawing.options.argument.groups.size() > 1;
 }
 
+/// The sides also replace the groups of joint consensus, which may last for long.
+ShownSides shownSides(const ClusterView &view, const Argument &argument)
+{
+    if (!argument.groups.empty() && !(argument.isOfState && argument.groups.size() > 1))
+        return {};
+    std::vector<NodeSet> sides = partitionOf(view);
+    const bool hasEdges = !sides.empty() && !argument.groups.empty();
+    return {std::move(sides), hasEdges};
+}
+
+void drawSides(const Drawing &drawing)
+{
+    for (const NodeSet side : shownSides(drawing.view, drawing.options.argument).sides)
+        drawShapeOf(drawing, {side, {}, {}}, shapeOfSide(drawing.layout, side));
+}
+
 void drawWalls(const Drawing &drawing, const std::vector<Wall> &walls)
 {
     const qreal width = drawing.line(std::clamp(drawing.layout.discRadius * 0.09, 2.5, 5.0));
@@ -359,7 +379,8 @@ std::vector<Label> drawSets(const Drawing &drawing, Room &room)
     addNotes(true);
     const LabelPlacer placer(drawing, sets, room);
     for (const DrawnSet &set : sets) {
-        drawShapeOf(drawing, set.group, set.shape);
+        if (!set.isSide)
+            drawShapeOf(drawing, set.group, set.shape);
         if (!set.group.label.empty())
             add(labelOf(drawing, set, placer));
     }

@@ -38,6 +38,12 @@ struct StageLayout {
     bool hasLogs = true; ///< false: the table is neither drawn nor hit
     QRectF foot;
     QRectF viewSwitch; ///< two buttons beside the title, or one beside the foot
+
+    /// Returns the strip that contains the headline.
+    [[nodiscard]] QRectF head() const
+    {
+        return {rect.topLeft(), QPointF(rect.right(), (title | detail).bottom() + em / 2)};
+    }
 };
 
 [[nodiscard]] StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect,

@@ -21,20 +21,48 @@ void drawSelectionPlate(const Drawing &drawing, const QRectF &box, bool isPointe
     drawing.painter.drawRoundedRect(box, round, round);
 }
 
+namespace {
+
+constexpr int kRingDegree = 16; // in Qt's angles
+constexpr int kRingSector = 15 * kRingDegree;
+constexpr int kRingOverlap = 4 * kRingDegree; // hides the seam
+
+int angleLeftOf(const TimerView &timer, Instant at)
+{
+    return qRound(std::clamp(ratioOf(timer.due - at, timer.due - timer.set), 0.0, 1.0) * 360
+                  * kRingDegree);
+}
+
+} // namespace
+
+QRectF changedPartOfArc(const TimerView &timer, const QRectF &ring, qreal width, Instant before,
+                        Instant after)
+{
+    const int was = angleLeftOf(timer, before);
+    const int is = angleLeftOf(timer, after);
+    if (was == is)
+        return {};
+    const auto pointAt = [&ring](int angle) {
+        return ring.center()
+               + QLineF::fromPolar(ring.width() / 2, 90 - qreal(angle) / kRingDegree).p2();
+    };
+    const QRectF line =
+        was / kRingSector != is / kRingSector // it has another stamp
+            ? ring
+            : QRectF(pointAt(is - is % kRingSector - kRingOverlap), pointAt(std::max(was, is)))
+                  .normalized();
+    return line.adjusted(-width, -width, width, width);
+}
+
 /// Long arcs are slow to draw, so all but their moving end is a stamp.
 void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF &ring, qreal width,
                    const QColor &colour, const QColor &track)
 {
-    constexpr int kDegree = 16; // in Qt's angles
-    constexpr int kSector = 15 * kDegree;
-    constexpr int kOverlap = 4 * kDegree; // hides the seam
-    const qreal share =
-        std::clamp(ratioOf(timer.due - drawing.at, timer.due - timer.set), 0.0, 1.0);
-    const int angle = qRound(share * 360 * kDegree);
-    const int stamped = drawing.stamps != nullptr ? angle - angle % kSector : angle;
+    const int angle = angleLeftOf(timer, drawing.at);
+    const int stamped = drawing.stamps != nullptr ? angle - angle % kRingSector : angle;
     const auto drawArc = [&](QPainter &painter, int from, int to) {
         painter.setPen(QPen(colour, width, Qt::SolidLine, Qt::FlatCap));
-        painter.drawArc(ring, 90 * kDegree - from, from - to);
+        painter.drawArc(ring, 90 * kRingDegree - from, from - to);
     };
     drawStamped(drawing,
                 Stamps::look(Stamps::Figure::Ring, qRound(ring.width() * 64), qRound(width * 64),
@@ -47,7 +75,7 @@ void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF 
                     drawArc(on.painter, 0, stamped);
                 });
     if (angle > stamped)
-        drawArc(drawing.painter, std::max(0, stamped - kOverlap), angle);
+        drawArc(drawing.painter, std::max(0, stamped - kRingOverlap), angle);
 }
 
 void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool isCommitted)

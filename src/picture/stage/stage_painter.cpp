@@ -51,7 +51,7 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
                        content.camera);
     } else {
         painter.fillRect(layout.rect, theme.paper);
-        paintGround(painter, view, theme, layout.circle);
+        paintGround(painter, view, theme, layout.circle, marks);
         paintMoving(painter, view, view.now, theme, layout.circle, marks);
     }
     Lettering lettering(painter, theme);
@@ -66,7 +66,9 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
                           isPixels ? &m_circle.stamps() : nullptr};
     painter.save();
     painter.setTransform(content.camera, true);
-    if (layout.hasLogs) {
+    const qreal rim = layout.table.type; // for marks and plates
+    const QRectF table = (layout.table.rect | layout.table.key).adjusted(-rim, -rim, rim, rim);
+    if (layout.hasLogs && marks.exposes(table)) {
         LogColumns columns(layout.table, view, content.anchor, content.named);
         for (const LostEntries &lost : content.headline.losses)
             makeRoomForLoss(drawing, layout.table, columns, lost);
@@ -80,7 +82,8 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
         painter.fillRect(QRectF(QPointF(all.left(), layout.body.bottom()), all.bottomRight()),
                          theme.paper);
     }
-    paintHeadline(painter, theme, layout, content);
+    if (marks.exposes(content.camera.inverted().mapRect(layout.head())))
+        paintHeadline(painter, theme, layout, content);
     painter.restore();
 }
 

@@ -21,8 +21,17 @@ struct Label {
     int mark = 0;
 };
 
-/// Draws the shapes behind the servers: the argument's groups, or else the sides of a partition.
-/// Returns their labels and the argument's notes, as far as there is room, and takes that room.
+/// The sides of a partition, as they are drawn.
+struct ShownSides {
+    std::vector<NodeSet> sides; ///< empty while the argument's groups take their place
+    bool hasEdges = false;
+
+    bool operator==(const ShownSides &) const = default;
+};
+[[nodiscard]] ShownSides shownSides(const ClusterView &view, const Argument &argument);
+void drawSides(const Drawing &drawing);
+/// Draws the argument's groups behind the servers. Returns their labels or those of the sides, and
+/// the argument's notes, as far as there is room, and takes that room.
 [[nodiscard]] std::vector<Label> drawSets(const Drawing &drawing, Room &room);
 /// True if the stage explains a violation by two sets of servers. All else then recedes.
 [[nodiscard]] bool showsContradictingSets(const Drawing &drawing);
@@ -38,6 +47,10 @@ void drawLabels(const Drawing &drawing, const std::vector<Label> &labels);
 [[nodiscard]] QRectF signsOnRim(const Drawing &drawing, const ServerView &server);
 /// Draws a server as a disc with its name and term inside.
 void drawServerDisc(const Drawing &drawing, const ServerView &server);
+/// Returns the part of a server's ring that differs between two views; it may be a null rectangle.
+[[nodiscard]] QRectF changedPartOfRing(const ClusterLayout &layout, const Theme &theme,
+                                       NodeId server, const ClusterView &before,
+                                       const ClusterView &after);
 /// Draws a thin line to the server that a client has asked.
 void drawClientWay(const Drawing &drawing, const ClientView &client);
 /// Draws a client with its open command or its last answer.
@@ -53,6 +66,9 @@ void drawSelectionPlate(const Drawing &drawing, const QRectF &box, bool isPointe
 /// Draws the rest of a timer as an arc, clockwise from the top. track: the colour of the whole ring, if any.
 void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF &ring, qreal width,
                    const QColor &colour, const QColor &track = Qt::transparent);
+/// Returns the part of that arc that differs between two times; it may be a null rectangle.
+[[nodiscard]] QRectF changedPartOfArc(const TimerView &timer, const QRectF &ring, qreal width,
+                                      Instant before, Instant after);
 /// Draws an entry without text: solid if it is committed, dashed and tinted if not.
 void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool isCommitted);
 /// Draws the dot on a server or entry that is part of a student's answer, right or wrong.

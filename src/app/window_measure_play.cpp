@@ -1,0 +1,56 @@
+#include "app/bench_figures.h"
+#include "app/window_measure.h"
+#include "gui/main_window.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTextStream>
+
+namespace flotilla {
+
+namespace {
+
+constexpr int kWarmingFrames = 20;
+constexpr int kMeasuredFrames = 240;
+
+/// Plays in steps and then in real time.
+class PlayMeasure : public QObject {
+public:
+    explicit PlayMeasure(MainWindow &window) : QObject(&window), m_window(window)
+    {
+        connect(&window.session(), &SessionLink::snapshotShown, this, &PlayMeasure::countFrame,
+                Qt::QueuedConnection);
+    }
+
+private:
+    void countFrame()
+    {
+        if (++m_frames == 1)
+            Q_EMIT m_window.session().playRequested();
+        if (m_frames == kWarmingFrames)
+            m_cpuBefore = bench::cpuMillis();
+        if (m_frames != kWarmingFrames + kMeasuredFrames)
+            return;
+        m_millis.append((bench::cpuMillis() - m_cpuBefore) / kMeasuredFrames);
+        if (m_millis.size() == 1) {
+            m_frames = 0;
+            return Q_EMIT m_window.session().speedRequested(1);
+        }
+        QTextStream(stdout) << QJsonDocument(m_millis).toJson(QJsonDocument::Compact) << '\n';
+        m_window.close();
+    }
+
+    MainWindow &m_window;
+    int m_frames = 0;
+    double m_cpuBefore = 0;
+    QJsonArray m_millis;
+};
+
+} // namespace
+
+void measurePlay(MainWindow &window)
+{
+    new PlayMeasure(window); // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the window's child
+}
+
+} // namespace flotilla

@@ -1,0 +1,91 @@
+#include "picture/stage/stage_changes.h"
+
+#include "explain/comparisons.h"
+#include "picture/stage/stage_parts.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+/// With more boxes, their region takes longer than painting what lies between them.
+constexpr std::size_t kMostMovedBoxes = 48;
+
+/// A save in progress moves in the circle and in the logs.
+bool differsOnlyInTimers(const ServerView &one, ServerView other)
+{
+    other.timer = one.timer;
+    other.lease = one.lease;
+    return one == other && !(one.disk && one.disk->save);
+}
+
+bool haveSameHistory(const ViewHistory &one, const ViewHistory &other)
+{
+    return one.committed == other.committed && one.firstVoters == other.firstVoters
+           && one.ledger.exists() == other.ledger.exists()
+           && one.ledger.lastIndex() == other.ledger.lastIndex() && one.answers == other.answers
+           && one.queues == other.queues;
+}
+
+/// Messages in flight decide which entries are framed.
+bool compareSameEntries(const ClusterView &one, const ClusterView &other)
+{
+    const auto probesAlike = [&](const ServerView &server) {
+        return !server.leads() || probesOf(one, server) == probesOf(other, server);
+    };
+    return std::ranges::all_of(one.servers, probesAlike)
+           && entriesDecidingVotes(one) == entriesDecidingVotes(other);
+}
+
+/// Adds the boxes of the messages. Returns those of the stacks, to which labels give way.
+std::vector<QRectF> addMessageBoxes(std::vector<QRectF> &boxes, const ClusterView &view,
+                                    const ClusterLayout &layout)
+{
+    std::vector<QRectF> stacks;
+    for (const MessagePlace &place : placeMessages(layout, view, view.now)) {
+        if (place.isBuried)
+            continue;
+        const QRectF box = inkedBoxOf(layout, place);
+        if (place.waits) {
+            const TurnedBox &figure = place.figure;
+            stacks.insert(stacks.end(), {QRectF(figure.centre, QSizeF(figure.along, figure.across)),
+                                         place.count});
+        }
+        const Message &message = *view.inFlight[place.index].message;
+        const bool hidesPorts = message.from.isClient() || message.to.isClient();
+        const qreal port = hidesPorts ? std::max(10.0, layout.readingSize) : 0;
+        boxes.push_back(box.adjusted(-8 * port, -1.5 * port, 8 * port, 1.5 * port));
+    }
+    return stacks;
+}
+
+} // namespace
+
+std::optional<std::vector<QRectF>> movedBetween(const ClusterView &before, const ClusterView &after,
+                                                const ClusterLayout &layout, const Theme &theme)
+{
+    if (before.members != after.members || before.voters != after.voters
+        || before.clients != after.clients || before.links != after.links
+        || !std::ranges::equal(before.servers, after.servers, differsOnlyInTimers)
+        || !haveSameHistory(before.history, after.history) || !compareSameEntries(before, after))
+        return std::nullopt;
+    std::vector<QRectF> boxes;
+    if (addMessageBoxes(boxes, before, layout) != addMessageBoxes(boxes, after, layout))
+        return std::nullopt;
+    for (const ServerView &server : after.servers)
+        if (layout.has(server.id))
+            boxes.push_back(changedPartOfRing(layout, theme, server.id, before, after));
+    for (const ClientView &client : after.clients)
+        if (client.status.open && layout.has(client.id)) // it may count down
+            boxes.push_back(layout.clients[client.id.clientPlace()].box);
+    std::erase_if(boxes, [](const QRectF &box) { return box.isNull(); });
+    if (boxes.size() <= kMostMovedBoxes)
+        return boxes;
+    QRectF all;
+    for (const QRectF &box : boxes)
+        all |= box;
+    return std::vector{all};
+}
+
+} // namespace flotilla
