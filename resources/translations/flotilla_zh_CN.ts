@@ -2253,10 +2253,6 @@
         <translation>选票瓜分</translation>
     </message>
     <message>
-        <source>Let all election timers expire at the same time: right-click the background and choose “Let the timers expire together”.</source>
-        <translation>让所有选举计时器同时到期：右键点击空白处，选择“让计时器同时到期”。</translation>
-    </message>
-    <message>
         <source>Now there are four candidates. Each has voted for itself and asks the other three for their votes. A majority is three of four votes.</source>
         <translation>现在有四个候选者，各自投自己一票，再向另外三台请求投票。四票中要拿到三票才算多数派。</translation>
     </message>
@@ -5620,6 +5616,10 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <source>Now right-click the background and choose “Add a server”.</source>
         <translation>现在右键点击空白处，选择“添加服务器”。</translation>
     </message>
+    <message>
+        <source>Let all election timers expire at the same time: right-click the background and choose “Cause a split vote”.</source>
+        <translation>让所有选举计时器同时到期：右键点击空白处，选择“造成选票瓜分”。</translation>
+    </message>
 </context>
 <context>
     <name>LessonShelf</name>
@@ -7244,10 +7244,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>现已关闭：%1。</translation>
     </message>
     <message>
-        <source>%1 steps down and deletes %2.</source>
-        <translation>%1 退位，并删除 %2。</translation>
-    </message>
-    <message>
         <source>%1 steps down and stores %2.</source>
         <translation>%1 退位，并存储%2。</translation>
     </message>
@@ -7332,10 +7328,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>添加学习者 %1 的条目</translation>
     </message>
     <message>
-        <source>With the earlier votes of term %1, that is a majority.</source>
-        <translation>加上任期 %1 中先前的选票，已是多数派。</translation>
-    </message>
-    <message>
         <source>It refuses the message.</source>
         <translation>它拒绝了这条消息。</translation>
     </message>
@@ -7354,6 +7346,38 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>%1 deletes %2 and catches up with %3.</source>
         <translation>%1 删除 %2，并追上了 %3。</translation>
+    </message>
+    <message>
+        <source>%1 would each get votes in term %2.</source>
+        <translation>%1 在任期 %2 都会得到选票。</translation>
+    </message>
+    <message>
+        <source>%1 stays a learner.</source>
+        <translation>%1 仍是学习者。</translation>
+    </message>
+    <message>
+        <source>%1 stay learners.</source>
+        <translation>%1 仍是学习者。</translation>
+    </message>
+    <message>
+        <source>%1 steps down for the higher term %2, and deletes %3.</source>
+        <translation>%1 因更高的任期 %2 退位，并删除 %3。</translation>
+    </message>
+    <message>
+        <source>With that, a leader skips entries that Figure 2 would try one by one.</source>
+        <translation>领导者据此跳过图 2 会逐个尝试的条目。</translation>
+    </message>
+    <message>
+        <source>%1 has hinted that its term %2 begins at entry %3.</source>
+        <translation>%1 提示：它的任期 %2 从条目 %3 开始。</translation>
+    </message>
+    <message>
+        <source>%1 has hinted that its log is empty.</source>
+        <translation>%1 提示：它的日志是空的。</translation>
+    </message>
+    <message>
+        <source>%1 has hinted that its log ends at entry %2.</source>
+        <translation>%1 提示：它的日志止于条目 %2。</translation>
     </message>
 </context>
 <context>
@@ -10449,6 +10473,14 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
     </message>
+    <message>
+        <source>The run is at its start. Play repeats it, up to %1.</source>
+        <translation>运行位于起点。播放会重演它，直到 %1。</translation>
+    </message>
+    <message>
+        <source>Go to its end</source>
+        <translation>跳到末尾</translation>
+    </message>
 </context>
 <context>
     <name>SafetyWords</name>
@@ -11223,6 +11255,17 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>The numbers fall in most logs, so they may not all be terms.</source>
         <translation>多数日志中的数字有下降，它们可能不全是任期。</translation>
+    </message>
+</context>
+<context>
+    <name>SplitVote</name>
+    <message>
+        <source>The heartbeats of %1 restart all election timers. Crash %1 first, and then cause the split vote.</source>
+        <translation>%1 的心跳会重置所有选举计时器。请先让 %1 崩溃，再造成选票瓜分。</translation>
+    </message>
+    <message>
+        <source>%1 is collecting votes already. Step back to before its election, and then cause the split vote.</source>
+        <translation>%1 已在收集选票。请退回到它发起选举之前，再造成选票瓜分。</translation>
     </message>
 </context>
 <context>
@@ -13934,10 +13977,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>恢复所有断开的链路</translation>
     </message>
     <message>
-        <source>Let all election timers expire at the same time: this causes a split vote</source>
-        <translation>让所有选举计时器同时到期：这会造成选票瓜分</translation>
-    </message>
-    <message>
         <source>Let the election timers expire far apart: this makes an easy election</source>
         <translation>让选举计时器的到期时间相距很远：选举会很顺利</translation>
     </message>
@@ -14530,10 +14569,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>询问 Raft 的问题，或查找命令、课程和手册章节</translation>
     </message>
     <message>
-        <source>Let the timers expire to&amp;gether</source>
-        <translation>让计时器同时到期(&amp;G)</translation>
-    </message>
-    <message>
         <source>Let the &amp;timers expire far apart</source>
         <translation>让计时器错开到期(&amp;T)</translation>
     </message>
@@ -14652,6 +14687,14 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>Move the speed slider one position to the right</source>
         <translation>将速度滑块右移一格</translation>
+    </message>
+    <message>
+        <source>Cause a spl&amp;it vote</source>
+        <translation>造成选票瓜分(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Let all election timers expire at the same time, while no leader works</source>
+        <translation>在没有领导者工作时，让所有选举计时器同时到期</translation>
     </message>
 </context>
 <context>
@@ -16931,6 +16974,10 @@ Double-click: continue this branch</source>
         <source>The servers and the messages between them. Tab selects a server or client. Then arrow keys select another one, {key:PgDown} and {key:PgUp} a message in flight, {key:Ctrl+Left} and {key:Ctrl+Right} a link of the selected server, {key:Ctrl+Down} its other direction. {key:Return} crashes or restarts a server, delivers a message, cuts or heals a link; {key:Menu} opens a menu; Escape clears the selection.</source>
         <translation>服务器以及它们之间的消息。Tab 选择服务器或客户端。之后方向键选择另一个，{key:PgDown} 和 {key:PgUp} 选择途中的消息，{key:Ctrl+Left} 和 {key:Ctrl+Right} 选择所选服务器的链路，{key:Ctrl+Down} 选择它的另一方向。{key:Return} 让服务器崩溃或重启、送达消息、断开或修复链路；{key:Menu} 打开菜单；Esc 取消选择。</translation>
     </message>
+    <message>
+        <source>Opening the run: %1 %</source>
+        <translation>正在打开运行：%1 %</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Manual</name>
@@ -18072,6 +18119,10 @@ Double-click: continue this branch</source>
     <message>
         <source>A leader after %1: was that luck?</source>
         <translation>%1 后有了领导者：是运气吗？</translation>
+    </message>
+    <message>
+        <source>terms of entries</source>
+        <translation>各条目的任期</translation>
     </message>
 </context>
 <context>

@@ -6,6 +6,7 @@
 #include "gui/disk_commands.h"
 #include "gui/member_commands.h"
 #include "gui/sending.h"
+#include "gui/split_vote.h"
 #include "gui/words.h"
 #include "model/check/broken_rules.h"
 
@@ -212,7 +213,12 @@ void Acts::connectCluster()
         if (view())
             act(furtherClient(m_session->shown()));
     });
-    m_commands->when(CommandId::AlignTimers, this, [this] { act(act::Timers{true, {}}); });
+    m_commands->when(CommandId::AlignTimers, this, [this] {
+        if (const auto actions = splitVoteActions(m_session->shown()))
+            m_session->actAll(*actions);
+        else
+            Q_EMIT m_session->refused(QString::fromStdString(actions.error().message));
+    });
     m_commands->when(CommandId::SpreadTimers, this, [this] { act(act::Timers{false, {}}); });
     m_commands->when(CommandId::UndoAct, this, [this] { m_session->undo(); });
     m_commands->when(CommandId::RedoAct, this, [this] { m_session->redo(); });

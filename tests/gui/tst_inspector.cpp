@@ -132,7 +132,7 @@ private Q_SLOTS:
                                                                 {"prevLogIndex", "7"},
                                                                 {"prevLogTerm", "3"},
                                                                 {"leaderCommit", "6"},
-                                                                {"entries", "4,4"},
+                                                                {"terms of entries", "4,4"},
                                                                 {"index 8, term 4", "\"x=3\""},
                                                                 {"index 9, term 4", "no-op"},
                                                                 {"remaining", "5.0 ms"}};

@@ -89,9 +89,9 @@ private Q_SLOTS:
         KeyBindings::change(CommandId::HealAll, KeyBindings::usual(CommandId::CrashLeader).front());
         QCOMPARE(withKeys(QStringLiteral("{HealAll}, {CrashLeader}")),
                  QStringLiteral("⇧⌘X, “Crash the leader” (in the menu Cluster)"));
-        QCOMPARE(withKeys(QStringLiteral("{IsolateServer}, {AlignTimers}")),
+        QCOMPARE(withKeys(QStringLiteral("{IsolateServer}, {SpreadTimers}")),
                  QStringLiteral("“Isolate” (in its context menu), “Let the timers expire "
-                                "together” (Help > Ask or find)"));
+                                "far apart” (Help > Ask or find)"));
     }
 
     void onlyPlayAndStepHaveACharacterAsTheirKey()

@@ -81,6 +81,7 @@ class Witness:
         self.tried_in_vain: dict[str, int] = {}  # the term of a candidacy without a majority within reach
         self.tried_twice: set[str] = set()
         self.rounds = 0  # candidacies with one, since the last victory
+        self.mishaps: set[tuple[str, int]] = set()  # votes of a term were late or lost
         self.committed = 0
         self.folded = 0
         self.first_snapshot = max(one.get("snapshot", {}).get("lastIncludedIndex", 0) for one in header["init"])
@@ -342,7 +343,9 @@ class Witness:
         elif kind == "AppendEntriesReply" and sender in state.get("nextIndex", {}):
             old, new = was["nextIndex"][sender], state["nextIndex"][sender]
             if new < old:
-                self.note("goBack", node, True, follower=sender, from_=old, to=new)
+                hint = message if new < old - 1 else {}
+                hints = {"hintIndex": hint.get("conflictIndex"), "hintTerm": hint.get("conflictTerm")}
+                self.note("goBack", node, True, follower=sender, from_=old, to=new, **hints)
 
     def note_read(self, node: str, client: str, state: Json) -> None:
         committed = self.cluster.entry(state, state["commitIndex"])
@@ -362,7 +365,6 @@ class Witness:
             answer = "alreadyVoted"
         else:
             answer = "logBehind" if is_behind and "upToDate" not in off else "granted"
-        is_enough = answer == "granted" and self.cluster.is_majority(candidate, self.given[term][candidate] | {node})
         self.note(
             "vote",
             node,
@@ -371,7 +373,6 @@ class Witness:
             term=term,
             preVote=request["preVote"],
             answer=answer,
-            endsRounds=lambda fact: is_enough or "endsRounds" not in fact,
             lastLogIndex=was["lastLogIndex"],
             lastLogTerm=was["lastLogTerm"],
             currentTerm=was["currentTerm"],
@@ -446,6 +447,9 @@ class Witness:
             self.allow("stall", node, cause="led", leader=self.leader, candidates={node})
         elif self.rounds > 2 and not self.leader:
             self.allow("stall", node, cause="noWinner")
+            if any(self.lost[one, term - 1] for one in self.cluster.states) and not self.winners[term - 1]:
+                self.mishaps.add(("lost", term - 1))
+            self.allow("stall", node, cause=lambda fact: (fact["cause"], fact.get("term")) in self.mishaps)
             if was_split:
                 self.allow("stall", node, cause="split", term=term - 1)
 
@@ -474,6 +478,8 @@ class Witness:
             "late": (is_open and not cluster.is_majority(node, counted), set()),
         }
 
+        self.mishaps |= {(reason, term) for reason in ("late", "lost") if reasons[reason][0]}
+
         def is_reason(fact: Json) -> bool:
             holds, others = reasons.get(fact["reason"], (False, set()))
             return holds and set(fact.get("others", [])) <= others
@@ -492,6 +498,7 @@ class Witness:
         term = self.cluster.term(node)
         former, loss, since = self.vacancy or (None, "none", self.line["t"])
         waited = self.line["t"] - since
+        voters = {voter for group in self.cluster.config(node) for voter in group}
         self.winners[term].add(node)
         self.confirmed[node] = {}
         self.rounds = 0
@@ -502,6 +509,7 @@ class Witness:
             term=term,
             counted=set(self.received[node]),
             noop=False,
+            learners=lambda fact: not set(fact.get("learners", [])) & voters,
             former=lambda fact: fact.get("former", former) == former,
             loss=lambda fact: fact["loss"] in ("none", loss),
             waited=lambda fact: fact["waited"] == (waited if "former" in fact else 0),

@@ -146,9 +146,6 @@ std::string DeedTeller::grantWords(NodeId candidate) const
 {
     if (std::string lost = lostVoteWords(); !lost.empty())
         return lost;
-    if (const auto &first = std::get<fact::Voted>(m_facts.front()->body); first.endsRounds)
-        return phrase("News", "With the earlier votes of term %1, that is a majority.")
-            .arg(numeral(first.term));
     const StoryFact *refusal = refusalOf(candidate);
     if (refusal != nullptr && votersOf(candidate, true).contains(refusal->who))
         refusal = nullptr;
@@ -182,8 +179,12 @@ News DeedTeller::say(const fact::Voted &last) const
     NodeSet rivals = chosen;
     for (const StoryFact *each : m_facts)
         if (const auto &vote = std::get<fact::Voted>(each->body);
-            chosen.empty() && vote.answer == fact::Voted::Answer::AlreadyVoted)
+            chosen.empty() && !vote.isPreVote && vote.answer == fact::Voted::Answer::AlreadyVoted)
             rivals.insert(vote.candidate);
+    if (rivals.size() > 1 && last.isPreVote)
+        return {phrase("News", "%1 would each get votes in term %2.")
+                    .arg(names(rivals), numeral(last.term)),
+                rule(phrase("News", "That changes no term and no vote."))};
     if (rivals.size() > 1)
         return {phrase("News", "%1 compete for the votes of term %2.")
                     .arg(names(rivals), numeral(last.term))};
@@ -201,11 +202,8 @@ News DeedTeller::say(const fact::Voted &last) const
     if (last.isPreVote)
         return {phrase("News", "%1 would vote for %2.").arg(subject, name(candidate)),
                 std::move(reason)};
-    // A fold has hidden this election, and the reason of a lost vote names no term.
-    const bool isTermUntold = std::get<fact::Voted>(m_facts.front()->body).endsRounds
-                              && m_step.find<fact::VoteLost>() != nullptr;
     const std::string whom =
-        (reason.empty() || isTermUntold) && m_step.find<fact::Breach>() == nullptr
+        reason.empty() && m_step.find<fact::Breach>() == nullptr
             ? phrase("News", "%1 in term %2").arg(name(candidate), numeral(last.term))
             : name(candidate);
     const Phrase title =
@@ -234,8 +232,12 @@ std::string DeedTeller::reasonOf(const fact::Elected &elected) const
 
 News DeedTeller::say(const fact::Elected &elected) const
 {
+    const Phrase stay = elected.learners.size() == 1 ? phrase("News", "%1 stays a learner.")
+                                                     : phrase("News", "%1 stay learners.");
     return {phrase("News", "%1 is elected leader of term %2.").arg(doer(), numeral(elected.term)),
-            reasonOf(elected)};
+            elected.learners.empty()
+                ? reasonOf(elected)
+                : followedBy(reasonOf(elected), stay.arg(names(elected.learners)))};
 }
 
 std::string DeedTeller::reasonOf(const fact::Yielded &yielded) const
@@ -291,7 +293,10 @@ News DeedTeller::withSequel(News steppingDown) const
                             .arg(doer(), name(deleted->leader),
                                  numeral(m_step.find<fact::Yielded>()->newTerm), nounOf(*deleted)),
                         detail};
-            return tell(phrase("News", "%1 steps down and deletes %2."), nounOf(*deleted), detail);
+            return {
+                phrase("News", "%1 steps down for the higher term %2, and deletes %3.")
+                    .arg(doer(), numeral(m_step.find<fact::Yielded>()->newTerm), nounOf(*deleted)),
+                detail};
         }
         if (const auto *refused = one.as<fact::Refused>())
             return tell(phrase("News", "%1 steps down, since %2 has a higher term."),

@@ -251,6 +251,12 @@ News DeedTeller::say(const fact::Stalled &stall) const
         return {
             open,
             counted(phrase("News", "The votes of term %1 were split.").arg(numeral(stall.term)))};
+    case Cause::Late:
+        return {open, counted(phrase("News", "In term %1, too few votes came in time.")
+                                  .arg(numeral(stall.term)))};
+    case Cause::Lost:
+        return {open, counted(phrase("News", "In term %1, requests or votes were lost.")
+                                  .arg(numeral(stall.term)))};
     case Cause::NoWinner:
         return {open, counted({})};
     case Cause::TooFew:

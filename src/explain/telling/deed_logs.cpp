@@ -179,14 +179,29 @@ News DeedTeller::say(const fact::Refused &refused) const
             reasonOf(refused)};
 }
 
+std::string hintWords(const fact::WentBack &back, const Names &names)
+{
+    if (back.hintIndex == Index{})
+        return {};
+    const std::string &follower = names.of(back.follower);
+    if (back.hintTerm != Term{})
+        return phrase("News", "%1 has hinted that its term %2 begins at entry %3.")
+            .arg(follower, numeral(back.hintTerm), numeral(back.hintIndex));
+    if (back.hintIndex == Index{1})
+        return phrase("News", "%1 has hinted that its log is empty.").arg(follower);
+    return phrase("News", "%1 has hinted that its log ends at entry %2.")
+        .arg(follower, numeral(back.hintIndex.previous()));
+}
+
 News DeedTeller::say(const fact::WentBack &back) const
 {
+    const std::string hint = hintWords(back, m_names);
     NodeSet all;
     for (const StoryFact *each : m_facts)
         all.insert(std::get<fact::WentBack>(each->body).follower);
     return {phrase("News", "%1 goes back to entry %2 for %3.")
                 .arg(doer(), numeral(back.to), names(all)),
-            rule(phrase("News", "Its nextIndex was only a guess."))};
+            hint.empty() ? rule(phrase("News", "Its nextIndex was only a guess.")) : hint};
 }
 
 std::string DeedTeller::reasonOf(const fact::Deleted &deleted) const

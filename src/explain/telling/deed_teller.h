@@ -18,6 +18,9 @@ namespace flotilla {
 /// Returns "3 of 5" for these servers, or one such count for each set of voters.
 [[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
+/// Returns the sentence about a follower's hint; "" if the leader has used none.
+[[nodiscard]] std::string hintWords(const fact::WentBack &back, const Names &names);
+
 /// some: must not be empty.
 [[nodiscard]] NodeId firstServerOf(NodeSet some);
 

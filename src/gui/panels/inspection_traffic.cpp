@@ -194,7 +194,9 @@ Inspection inspectionOf(const Snapshot &snapshot, const MessageView &message)
     }
     for (const auto &[field, kind] : messageFields()) {
         if (const auto value = messageField(message.id, said, field, names))
-            facts.line(QString::fromUtf8(field.data(), static_cast<qsizetype>(field.size())),
+            facts.line(field == "entries" && !value->empty()
+                           ? Phrases::tr("terms of entries")
+                           : QString::fromUtf8(field.data(), static_cast<qsizetype>(field.size())),
                        value->empty() ? QString(QChar(0x2013))
                                       : QString::fromStdString(plainText(*value)),
                        isRefusal(said) && (field == "success" || field == "voteGranted"));

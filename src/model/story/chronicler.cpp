@@ -116,11 +116,12 @@ void Chronicler::addRound(NodeId who, fact::Stalled stall, bool isKnown)
 {
     constexpr std::uint32_t kMostUntold = 8;
     const StoryMemory::LastStep &step = memory().step;
-    const bool continues = StoryFact{0, m_now, who, {}, stall}.deed() == step.deed;
+    const bool isNews = memory().elections.isNews(stall.cause);
+    const bool continues = !isNews && StoryFact{0, m_now, who, {}, stall}.deed() == step.deed;
     const bool mayFollow = step.rounds == 0 || (who.isClient() && !(isKnown && step.isOfClient));
     const bool isDue = mayFollow && (!isKnown || step.untoldRounds >= kMostUntold);
     stall.rounds = continues ? step.rounds + 1 : 1;
-    if (continues || isDue)
+    if (continues || isDue || isNews)
         add(who, std::move(stall), !continues);
 }
 

@@ -174,7 +174,6 @@ private:
     [[nodiscard]] fact::Stood candidacyOf(const Change &change) const;
     [[nodiscard]] std::optional<fact::Stalled> repeatOf(const Change &change,
                                                         const fact::Stood &stood) const;
-    [[nodiscard]] bool endsFailedRounds(NodeId voter, const fact::Voted &vote) const;
     void takeVictory(const Change &change);
     void takeWait(NodeId winner, fact::Elected &elected) const;
     void takeYield(const Change &change);

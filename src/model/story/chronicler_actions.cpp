@@ -143,8 +143,13 @@ std::string Chronicler::changesOfAction() const
         return keepWhatChanges(action.change, before) ? actionText(action, m_scene.names)
                                                       : std::string();
     };
-    if (const auto *set = std::get_if<act::Set>(m_action.get()))
-        return textOf(*set, m_options);
+    if (const auto *set = std::get_if<act::Set>(m_action.get())) {
+        std::vector<RaftOptions> named;
+        for (const NodeId id : set->servers)
+            if (id.value < m_options.size())
+                named.push_back(m_options[id.value]);
+        return textOf(*set, named.empty() ? m_options : named);
+    }
     if (const auto *link = std::get_if<act::NetLink>(m_action.get()))
         return textOf(*link, std::vector{m_links.traits(link->from, link->to),
                                          m_links.traits(link->to, link->from)});

@@ -148,7 +148,8 @@ std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
             return std::nullopt;
         return fact::Stalled{Cause::Alone, {}, stood.contacts, stood.quorum, tried | only(id)};
     }
-    if (!memory().elections.with(id, stood).areFolded())
+    ElectionRounds rounds = memory().elections.with(id, stood);
+    if (!rounds.areFolded())
         return std::nullopt;
     if (workingLeader().isServer() && showsOutages(traits())) {
         if (change.was.role == Role::Follower || stood.cause == fact::Stood::Cause::PreVote)
@@ -158,19 +159,19 @@ std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
     }
     if (stood.followsSplit)
         return fact::Stalled{.cause = Cause::Split, .term = change.was.currentTerm};
-    return fact::Stalled{Cause::NoWinner};
-}
-
-/// True once a candidate has been given a majority, unless one was given in vain in the term before.
-bool Chronicler::endsFailedRounds(NodeId voter, const fact::Voted &vote) const
-{
-    if (vote.isPreVote || vote.answer != fact::Voted::Answer::Granted)
-        return false;
-    const fact::Quorum quorum = quorumOf(server(vote.candidate), server(vote.candidate).status);
-    const Ballot &before = memory().ballotOf(Term{vote.term.value - 1});
-    const auto hadMajority = [&](NodeId id) { return quorum.isMetBy(before.of(id).given); };
-    return quorum.isMetBy(memory().ballotOf(vote.term).of(vote.candidate).given | only(voter))
-           && (allServers().where(hadMajority) - before.winners).empty();
+    if (change.was.role == Role::Candidate && showsAll())
+        rounds.noteDefeat(defeatOf(change));
+    const Ballot &before = memory().ballotOf(change.was.currentTerm);
+    const auto hasLostMajority = [&](NodeId one) {
+        const Ballot::Candidacy &votes = before.of(one);
+        return stood.quorum.isMetBy(votes.given) && !stood.quorum.isMetBy(votes.given - votes.lost);
+    };
+    if (before.winners.empty() && !allServers().where(hasLostMajority).empty())
+        return fact::Stalled{.cause = Cause::Lost, .term = before.term};
+    if (rounds.mishap.term == Term{} || rounds.mishap.term.next() < change.was.currentTerm)
+        return fact::Stalled{Cause::NoWinner};
+    const bool isLate = rounds.mishap.reason == fact::NotElected::Reason::Late;
+    return fact::Stalled{.cause = isLate ? Cause::Late : Cause::Lost, .term = rounds.mishap.term};
 }
 
 /// A cut-off candidate is left out while the majority has something to decide.
@@ -307,6 +308,9 @@ void Chronicler::takeVictory(const Change &change)
     elected.isStranded =
         showsAll()
         && !elected.quorum.isMetBy(loyalContactsOf(change.server, m_scene.servers, m_scene.links));
+    if (const auto members = change.server.log.membersAt(change.is.lastLogIndex);
+        members && showsAll() && !members->configuration.isJoint())
+        elected.learners = members->configuration.learners;
     takeWait(id, elected);
     const bool hasBreach = pending<fact::Breach>() != nullptr;
     add(id, elected);
@@ -371,7 +375,6 @@ void Chronicler::takeVote(const Change &change, const RequestVote &request)
                      .lastLogTerm = was.lastLogTerm,
                      .candidateLogIndex = request.lastLogIndex,
                      .candidateLogTerm = request.lastLogTerm};
-    vote.endsRounds = memory().elections.areFolded() && endsFailedRounds(id, vote);
     const ServerView &candidate = server(message.from);
     const Term term = candidate.status.currentTerm;
     const bool isAwaited =
@@ -381,8 +384,8 @@ void Chronicler::takeVote(const Change &change, const RequestVote &request)
         && votedFor != candidate.id
         && candidate.status.role == (request.preVote ? Role::PreCandidate : Role::Candidate)
         && message.term == (request.preVote ? term.next() : term);
-    const bool isTold = isAwaited && reachesMajority(candidate.id)
-                        && (!memory().elections.areFolded() || vote.endsRounds);
+    const bool isTold =
+        isAwaited && reachesMajority(candidate.id) && !memory().elections.areFolded();
     add(id, vote, isTold || m_turn.isForged);
     const std::size_t place = m_facts.size() - 1;
     checkVote(id, vote);

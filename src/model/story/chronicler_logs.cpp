@@ -96,9 +96,13 @@ void Chronicler::takeOfLeader(const Change &change)
         takeCommit(change);
     if (const auto *reply = change.message<AppendEntriesReply>(); reply && !reply->success) {
         const std::size_t peer = change.sender().value;
-        if (is.nextIndex.at(peer) < was.nextIndex.at(peer))
-            add(change.server.id, fact::WentBack{change.sender(), was.nextIndex.at(peer),
-                                                 is.nextIndex.at(peer), is.matchIndex.at(peer)});
+        const Index from = was.nextIndex.at(peer);
+        const Index to = is.nextIndex.at(peer);
+        const Conflict hint =
+            showsAll() && to.next() < from ? reply->conflict.value_or(Conflict{}) : Conflict{};
+        if (to < from)
+            add(change.server.id, fact::WentBack{change.sender(), from, to, is.matchIndex.at(peer),
+                                                 hint.index, hint.term});
     }
 }
 

@@ -111,7 +111,6 @@ struct Voted {
     Term lastLogTerm = {};
     Index candidateLogIndex = {};
     Term candidateLogTerm = {};
-    bool endsRounds = false; ///< it completes a majority whose earlier votes were folded
 
     static void fields(auto &it, auto &&visit)
     {
@@ -127,7 +126,6 @@ struct Voted {
         visit("lastLogTerm", it.lastLogTerm);
         visit("candidateLogIndex", it.candidateLogIndex);
         visit("candidateLogTerm", it.candidateLogTerm);
-        visit("endsRounds", it.endsRounds);
     }
 };
 
@@ -144,6 +142,7 @@ struct Elected {
     NodeSet olderLeaders = {}; ///< they still act as leaders of earlier terms
     bool isSafe = false;       ///< Raft's assumptions have held so far
     bool isStranded = false;   ///< no majority within its reach accepts its term
+    NodeSet learners = {};     ///< of its configuration; a new leader promotes none of them
 
     static void fields(auto &it, auto &&visit)
     {
@@ -157,6 +156,7 @@ struct Elected {
         visit("olderLeaders", it.olderLeaders);
         visit("safe", it.isSafe);
         visit("stranded", it.isStranded);
+        visit("learners", it.learners);
     }
 };
 

@@ -173,11 +173,22 @@ struct Outlook {
 /// Elections, or the requests of a client, repeat without a result.
 struct Stalled {
     static constexpr const char *kName = "stall";
-    enum class Cause { Alone, Led, Split, NoWinner, TooFew, NoMajority, NoLeader, NoAnswer };
+    enum class Cause {
+        Alone,
+        Led,
+        Split,
+        Late,
+        Lost,
+        NoWinner,
+        TooFew,
+        NoMajority,
+        NoLeader,
+        NoAnswer
+    };
     friend constexpr auto namesOf(Cause)
     {
-        return std::array{"alone",  "led",        "split",    "noWinner",
-                          "tooFew", "noMajority", "noLeader", "noAnswer"};
+        return std::array{"alone",    "led",    "split",      "late",     "lost",
+                          "noWinner", "tooFew", "noMajority", "noLeader", "noAnswer"};
     }
 
     Cause cause = {};
@@ -186,7 +197,7 @@ struct Stalled {
     Quorum quorum = {};
     NodeSet candidates = {};  ///< Alone, Led: those that have tried
     NodeId leader = {};       ///< Led: the working one
-    Term term = {};           ///< Split: whose votes were split
+    Term term = {};           ///< Split, Late, Lost: in which that happened to the votes
     std::uint32_t rounds = 0; ///< since its step began
 
     static void fields(auto &it, auto &&visit)

@@ -229,6 +229,9 @@ struct WentBack {
     Index from = {};
     Index to = {};
     Index matchIndex = {};
+    // The refusal's Conflict, if it has let the leader skip entries; otherwise 0.
+    Index hintIndex = {};
+    Term hintTerm = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -236,6 +239,8 @@ struct WentBack {
         visit("from", it.from);
         visit("to", it.to);
         visit("matchIndex", it.matchIndex);
+        visit("hintIndex", it.hintIndex);
+        visit("hintTerm", it.hintTerm);
     }
 };
 

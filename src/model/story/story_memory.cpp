@@ -63,9 +63,27 @@ ElectionRounds ElectionRounds::with(NodeId candidate, const fact::Stood &stood) 
         return {1, stood.term, only(candidate)};
     if (stood.cause == Cause::PreVote) // its round has begun with the pre-vote
         return *this;
-    if (stood.term > term || candidates.contains(candidate))
-        return {count + 1, std::max(term, stood.term), only(candidate), isStalled};
-    return {count, term, candidates | only(candidate), isStalled};
+    ElectionRounds next = *this;
+    if (stood.term > term || candidates.contains(candidate)) {
+        ++next.count;
+        next.term = std::max(term, stood.term);
+        next.candidates = {};
+    }
+    next.candidates.insert(candidate);
+    return next;
+}
+
+void ElectionRounds::noteDefeat(const fact::NotElected &defeat)
+{
+    using Reason = fact::NotElected::Reason;
+    if (defeat.reason == Reason::Late || defeat.reason == Reason::Lost)
+        mishap = defeat;
+}
+
+bool ElectionRounds::isNews(fact::Stalled::Cause cause) const
+{
+    using Cause = fact::Stalled::Cause;
+    return (cause == Cause::Late && !isLatenessTold) || (cause == Cause::Lost && !isLossTold);
 }
 
 const Ballot &StoryMemory::ballotOf(Term term) const
@@ -162,6 +180,9 @@ void StoryMemory::rememberOfElections(const StoryFact &fact)
     const NodeId who = fact.who;
     if (const auto *stood = fact.as<fact::Stood>()) {
         rememberCandidacy(fact, *stood);
+    } else if (const auto *defeat = fact.as<fact::NotElected>()) {
+        if (elections.count > 1) // the first round follows something else
+            elections.noteDefeat(*defeat);
     } else if (const auto *vote = fact.as<fact::Voted>()) {
         rememberVote(who, *vote);
         elections.isStalled = elections.isStalled && !fact.isTold();
@@ -270,6 +291,8 @@ void StoryMemory::rememberAction(const StoryFact &fact, const fact::Acted &acted
 void StoryMemory::rememberStall(const StoryFact &fact, const fact::Stalled &stall)
 {
     step.rounds = stall.rounds;
+    elections.isLatenessTold |= stall.cause == fact::Stalled::Cause::Late;
+    elections.isLossTold |= stall.cause == fact::Stalled::Cause::Lost;
     if (fact.who.isClient())
         clients.at(fact.who.clientPlace()).isStalled = true;
     else if (stall.cause == fact::Stalled::Cause::Alone)

@@ -37,8 +37,15 @@ struct Ballot {
 struct ElectionRounds {
     std::uint32_t count = 0;
     Term term;
-    NodeSet candidates;     ///< of the last round
-    bool isStalled = false; ///< a step has said that they repeat
+    NodeSet candidates;           ///< of the last round
+    bool isStalled = false;       ///< a step has said that they repeat
+    fact::NotElected mishap = {}; ///< the last defeat by votes that were late or lost, if any
+    bool isLatenessTold = false;  ///< by a step that says that they repeat
+    bool isLossTold = false;      ///< likewise
+
+    void noteDefeat(const fact::NotElected &defeat);
+    /// True if a fold has a cause that no fold of these rounds has told.
+    [[nodiscard]] bool isNews(fact::Stalled::Cause cause) const;
 
     /// Returns the rounds as they are with one more candidate.
     [[nodiscard]] ElectionRounds with(NodeId candidate, const fact::Stood &stood) const;
