@@ -280,6 +280,15 @@ class NothingLost(unittest.TestCase):
                 self.assertEqual(resume().returncode, 0)
             self.assertEqual(commands_in("d/leader_logs.db"), ["first", "second"])
 
+    def test_a_released_ledger_with_a_log_continues_under_a_reader(self) -> None:
+        shutil.copytree(RELEASED / "9a375003/closed", "d")
+        with contextlib.closing(sqlite3.connect("d/leader_logs.db")) as tool:
+            cursor = tool.execute("SELECT * FROM commits")
+            cursor.fetchone()
+            done = resume('run until leader\npropose leader "more"\nrun 1s\n')
+            self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual(commands_in("d/leader_logs.db"), ["first", "second", "more"])
+
     def test_a_copy_of_an_open_folder_is_free(self) -> None:
         self.serve()
         shutil.copytree("d", "copy")
