@@ -47,9 +47,11 @@ bool areApart(const TurnedBox &one, const TurnedBox &other, QPointF axis, qreal 
     return std::abs(QPointF::dotProduct(other.centre - one.centre, axis)) >= half + shadow;
 }
 
-/// Puts a message, and the count of its stack behind it, at a point.
-void putAt(MessagePlace &place, QPointF centre, const ClusterLayout &layout, bool isCommand)
+/// Puts a message at a point. The count of its stack is behind it, or beside the lane if further
+/// messages travel there.
+void putAt(MessagePlace &place, QPointF centre, const ClusterLayout &layout, const MessageView &flight)
 {
+    const bool isCommand = flight.message->from.isClient();
     const MessageSizes &sizes = layout.message;
     place.centre = centre;
     place.figure = {centre, place.heading, sizes.along + 1.3, sizes.across + 1};
@@ -62,10 +64,10 @@ void putAt(MessagePlace &place, QPointF centre, const ClusterLayout &layout, boo
     const qreal height = std::clamp(sizes.across * 1.3, 12.0, 20.0);
     const qreal digits = std::floor(std::log10(static_cast<qreal>(place.stacked))) + 1;
     place.count.setSize({height * (1 + 0.5 * digits), height});
-    const qreal behind = isCommand ? reach(sizes.capsule, place.heading)
-                                   : std::max(sizes.along, reach(place.tag.size, place.heading));
-    place.count.moveCenter(centre
-                           - place.heading * (behind + reach(place.count.size(), place.heading)));
+    const QPointF way = flight.arrives ? rightOf(place.heading) : -place.heading;
+    const qreal rim =
+        isCommand ? reach(sizes.capsule, way) : std::max(sizes.along, reach(place.tag.size, way));
+    place.count.moveCenter(centre + way * (rim + reach(place.count.size(), way)));
 }
 
 /// Returns the part of a lane on which a message with a wide tag stays clear of both servers.
@@ -78,14 +80,14 @@ Lane laneForTag(const Lane &lane, const MessagePlace &place, const MessageSizes 
 
 /// Puts a stack at the first free place in its receiver's half: on its lane, else beside it.
 void putStack(MessagePlace &place, const Lane &lane, Room &room, const ClusterLayout &layout,
-              bool isCommand)
+              const MessageView &flight)
 {
     const qreal step = std::max(4.0, layout.message.across * 0.7);
     for (int line = 0; line < 24; ++line)
         for (int back = 0; back * step <= lane.length() * 0.45; ++back) {
             const QPointF centre =
                 lane.p2() + (rightOf(place.heading) * line - place.heading * back) * step;
-            putAt(place, centre, layout, isCommand);
+            putAt(place, centre, layout, flight);
             if (layout.rect.contains(centre) && room.isFree(place.figure, 1)
                 && (place.count.isNull() || room.fits(place.count))) {
                 room.take(place.figure);
@@ -93,7 +95,7 @@ void putStack(MessagePlace &place, const Lane &lane, Room &room, const ClusterLa
                 return;
             }
         }
-    putAt(place, lane.p2(), layout, isCommand);
+    putAt(place, lane.p2(), layout, flight);
     place.count = {};
 }
 
@@ -142,11 +144,11 @@ MessagePlace placeMessage(const ClusterLayout &layout, const ClusterView &view, 
         const Instant start = flight.sent + flight.delay; // it stands still for its delay
         putAt(place,
               messagePosition(lane, start, *flight.arrives, std::max(at, start + flight.flown)),
-              layout, from.isClient());
+              layout, flight);
     } else {
         place.waits = true;
         place.stacked = stacked;
-        putStack(place, lane, room, layout, from.isClient());
+        putStack(place, lane, room, layout, flight);
     }
     place.travelled = QLineF(lane.p1(), place.centre).length();
     return place;
