@@ -25,8 +25,13 @@ void MovingPicture::paint(QPainter &painter, QSize size, const ClusterView &view
                              .adjusted(1, 1, -1, -1);
     for (const QRect &around : QRegion(QRect(QPoint(), size)) - copied)
         painter.fillRect(around, theme.paper);
+    // At a scale of 1.5 a widget may begin at half a pixel. How Qt rounds that depends on the clip.
+    const QTransform toPixels = painter.deviceTransform();
+    const QTransform world = painter.worldTransform();
+    painter.setWorldTransform(toPixels.inverted() * world);
     if (!m_inked.isEmpty())
-        painter.drawImage(QPointF(m_inked.topLeft()) / ratio, m_ground, m_inked);
+        painter.drawImage(m_inked.translated(toPixels.map(QPoint())), m_ground, m_inked);
+    painter.setWorldTransform(world);
     painter.setTransform(camera, true);
     paintMoving(painter, view, view.now, theme, layout, options, &m_stamps, &m_signs);
     painter.restore();

@@ -20,7 +20,7 @@ namespace {
 /// Returns the box of the pixels that differ. Qt rounds a blended edge in more than one way.
 QRect differenceOf(const QImage &one, const QImage &other)
 {
-    constexpr int kRounding = 6; // of 255
+    constexpr int kRounding = 2; // of 255
     QRect box;
     for (int y = 0; y < one.height(); ++y) {
         const uchar *row = one.constScanLine(y);
