@@ -50,6 +50,7 @@ FigureBox::FigureBox(QWidget *parent) : QDoubleSpinBox(parent)
     setKeyboardTracking(false);
     setDecimals(3);
     setFocusPolicy(Qt::StrongFocus);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // or layouts ignore its minimum
 }
 
 Duration FigureBox::duration() const
@@ -85,7 +86,7 @@ QSize FigureBox::minimumSizeHint() const
     const QFontMetrics metrics = fontMetrics();
     const int spared = metrics.horizontalAdvance(textFromValue(maximum()) + suffix())
                        - metrics.horizontalAdvance(QStringLiteral("1000") + suffix());
-    return QDoubleSpinBox::minimumSizeHint() - QSize(std::max(0, spared), 0);
+    return sizeHint() - QSize(std::max(0, spared), 0);
 }
 
 void FigureBox::keyPressEvent(QKeyEvent *event)
