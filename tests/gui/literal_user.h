@@ -147,7 +147,11 @@ private:
     {
         for (QAction *item : menu->actions())
             if (item->isVisible() && Commands::nameOf(item) == name) {
-                QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(item).center());
+                const QPoint at = menu->actionGeometry(item).center();
+                if (menu->isWindow()) // or Qt 6.12 opens no context menu at the next right click
+                    QTest::mouseClick(menu->windowHandle(), Qt::LeftButton, {}, at);
+                else
+                    QTest::mouseClick(menu, Qt::LeftButton, {}, at);
                 return true;
             }
         return false;
