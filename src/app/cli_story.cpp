@@ -10,6 +10,21 @@
 
 namespace flotilla {
 
+namespace {
+
+/// Returns the step from its next crash, restart or pause on, so that "S1 crashes" is not followed
+/// by "S1 and S2 crash". Other steps stay whole.
+StoryStep withoutToldFaults(StoryStep step, std::size_t toldFacts)
+{
+    if (toldFacts < step.facts.size() && step.facts[toldFacts].as<fact::Health>() != nullptr
+        && step.facts[toldFacts].deed() == step.lead().deed())
+        step.facts.erase(step.facts.begin(),
+                         step.facts.begin() + static_cast<std::ptrdiff_t>(toldFacts));
+    return step;
+}
+
+} // namespace
+
 void printStory(const Timeline &timeline, bool isJson, Telling how, const StoryInserts &inserts)
 {
     auto next = inserts.begin();
@@ -47,9 +62,13 @@ PrintedLines LiveStory::newLines(Backend &backend, bool isLast)
             break;
         const Telling how{.isLedgerBehind = !backend.realParts().hasAllRows(),
                           .isScriptYours = true};
-        const std::string line = stepLine(step, newsOf(step, timeline, how));
+        const auto lineOf = [&](const StoryStep &part) {
+            return stepLine(part, newsOf(part, timeline, how));
+        };
+        const std::string line = lineOf(step);
+        const std::size_t told = std::exchange(m_earlyFacts, isOpen ? step.facts.size() : 0);
         if (line != std::exchange(m_earlyLine, isOpen ? line : std::string()))
-            lines.push_back(line);
+            lines.push_back(lineOf(withoutToldFaults(step, told)));
         if (isOpen)
             break;
     }

@@ -19,12 +19,13 @@ void printStory(const Timeline &timeline, bool isJson, Telling how,
 class LiveStory {
 public:
     /// Returns the lines of the steps that have ended since the last call. isLast: also the line of
-    /// a step that more servers could join. If they do, its new line follows later.
+    /// a step that more servers could join. If they do, a further line follows later.
     [[nodiscard]] PrintedLines newLines(Backend &backend, bool isLast);
 
 private:
     std::size_t m_told = 0;
-    std::string m_earlyLine; ///< of the step m_told, if that was told before its end
+    std::string m_earlyLine;      ///< of the step m_told, if that was told before its end
+    std::size_t m_earlyFacts = 0; ///< the facts of that step that have been told
     bool m_isOver = false;
 };
 

@@ -296,6 +296,13 @@ class Editor(InFolder):
         self.write("f\r\x04")
         self.assertEqual((self.code(), stored()), (0, ["other", "half"]))
 
+    def test_pasted_crashes_are_each_told_once(self) -> None:
+        self.see("no-op is committed")
+        self.write("crash S1\rcrash S2\rrestart S1\rrestart S2\rquit\r")
+        self.assertEqual(self.code(), 0)
+        told = re.findall(r"s +(S\d(?: and S\d)?)(?:, the leader,)? (crash|restart)", self.screen.decode())
+        self.assertEqual(told, [("S1", "crash"), ("S2", "crash"), ("S1", "restart"), ("S2", "restart")])
+
     def test_ctrl_c_ends_a_long_paste_and_counts_its_rest(self) -> None:
         self.write("".join(f"send line {number} of my file, with some padding\r" for number in range(5000)))
         self.see("line 1 of my file.* is committed")
