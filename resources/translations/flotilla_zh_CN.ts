@@ -11900,10 +11900,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>%1 被违反</translation>
     </message>
     <message>
-        <source>“%1” is violated</source>
-        <translation>“%1”被违反</translation>
-    </message>
-    <message>
         <source>%1 has led term %2 without entry %3, which is now committed in term %4</source>
         <translation>%1 曾领导任期 %2，但当时缺少现已在任期 %4 提交的条目 %3</translation>
     </message>
@@ -16207,6 +16203,10 @@ Double-click: continue this branch</source>
         <translation>Mermaid 图已复制到剪贴板。</translation>
     </message>
     <message>
+        <source>Another server takes over</source>
+        <translation>另一台服务器接任</translation>
+    </message>
+    <message>
         <source>A partition</source>
         <translation>网络分区</translation>
     </message>
@@ -16694,6 +16694,10 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::LessonPanel</name>
     <message>
+        <source>Chosen: %1</source>
+        <translation>已选：%1</translation>
+    </message>
+    <message>
         <source>Task</source>
         <translation>任务</translation>
     </message>
@@ -17081,6 +17085,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Paused: press Play or Step.</source>
         <translation>已暂停：请按“播放”或“单步”。</translation>
+    </message>
+    <message>
+        <source>Paused.</source>
+        <translation>已暂停。</translation>
     </message>
     <message>
         <source>Time waits while you choose.</source>

@@ -267,22 +267,25 @@ std::string propertyTitle(const std::string &property)
     return {};
 }
 
-std::string violatedWords(const Violation &violation)
+std::string propertySubject(const std::string &property)
 {
     constexpr std::ptrdiff_t kOfFigure3 = 5;
-    const std::string &property = violation.property;
-    if (violation.kind == ViolationKind::RuleBroken && violation.arguments.size() > 1)
-        return phrase("Violation", "This %1").arg(violation.arguments[1]); // "costs progress"
     const std::string title = propertyTitle(property);
     const bool isNoun =
         property == "Linearizability"
         || std::count(kSafetyProperties.begin(), kSafetyProperties.begin() + kOfFigure3, property)
                > 0;
-    if (title.empty())
-        return phrase("Violation", "the rule “%1” is violated").arg(property);
-    return (isNoun ? phrase("Violation", "%1 is violated")
-                   : phrase("Violation", "“%1” is violated"))
-        .arg(title);
+    return isNoun || title.empty() ? title : "“" + title + "”";
+}
+
+std::string violatedWords(const Violation &violation)
+{
+    if (violation.kind == ViolationKind::RuleBroken && violation.arguments.size() > 1)
+        return phrase("Violation", "This %1").arg(violation.arguments[1]); // "costs progress"
+    const std::string subject = propertySubject(violation.property);
+    return subject.empty()
+               ? phrase("Violation", "the rule “%1” is violated").arg(violation.property)
+               : phrase("Violation", "%1 is violated").arg(subject);
 }
 
 std::string calledWords(const CalledSpan &call)

@@ -13,6 +13,8 @@ namespace flotilla {
 [[nodiscard]] std::string violationWords(const Violation &violation);
 /// Returns the name that the window has for one of kSafetyProperties; "" for any other.
 [[nodiscard]] std::string propertyTitle(const std::string &property);
+/// Returns that name as the subject of a sentence: in quotes, unless it is a noun.
+[[nodiscard]] std::string propertySubject(const std::string &property);
 /// Returns "Election Safety is violated", or, of a recorded program, "the rule “…” is violated".
 [[nodiscard]] std::string violatedWords(const Violation &violation);
 /// Returns a call with its result: `get x = "3"`.

@@ -71,7 +71,7 @@ void Presentation::press(int key)
 {
     if (key == Qt::Key_Escape)
         return end();
-    const bool isNext = key == Qt::Key_PageDown;
+    const bool isNext = key == Qt::Key_PageDown || key == Qt::Key_Right;
     LessonPanel *lesson = m_side->lessons();
     if (!lesson->isOpen())
         return (*m_commands)[isNext ? CommandId::NextStep : CommandId::PreviousStep]->trigger();

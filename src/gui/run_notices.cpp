@@ -31,7 +31,10 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
     connect(session, &SessionLink::waitsForTask, this, [this] {
         m_bar->tell(MessageBar::Tone::Note,
                     tr("The lesson waits for you. Time continues when you do its task."));
-        m_bar->endWhen([this, clicks = m_clicks] { return m_clicks != clicks; });
+        const Snapshot &live = m_session->live();
+        m_bar->endWhen([this, acts = live.acts, lesson = live.lesson] {
+            return m_session->live().acts != acts || m_session->live().lesson != lesson;
+        });
     });
     connect(session, &SessionLink::printed, this, [this](const QString &measured) {
         if (m_session->live().can.repeats) // other back ends have the panel "Terminal"

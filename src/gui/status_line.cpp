@@ -18,8 +18,11 @@
 #include <QMenuBar>
 #include <QPainter>
 #include <QStatusBar>
+#include <QStyleOptionToolButton>
 #include <QToolButton>
 #include <QWidgetAction>
+
+#include <utility>
 
 namespace flotilla {
 
@@ -39,10 +42,42 @@ QIcon dot(const QColor &colour)
 
 } // namespace
 
+/// Shows a count without telling screen readers of each change, as QToolButton::setText() does.
+class StatusLine::CheckButton : public QToolButton {
+public:
+    using QToolButton::QToolButton;
+
+    /// isPassing: they will change again at once.
+    void setWords(const QString &words, bool isPassing)
+    {
+        if (std::exchange(m_words, words) != words)
+            update();
+        const QFontMetrics metrics = fontMetrics();
+        if (!isPassing || metrics.horizontalAdvance(words) != metrics.horizontalAdvance(text()))
+            setText(words);
+    }
+    /// Gives screen readers the words that are shown.
+    void renewName()
+    {
+        setText(m_words);
+        setReaderName(this, m_words);
+    }
+
+protected:
+    void initStyleOption(QStyleOptionToolButton *option) const override
+    {
+        QToolButton::initStyleOption(option);
+        option->text = m_words;
+    }
+
+private:
+    QString m_words;
+};
+
 StatusLine::StatusLine(const SessionLink *session, const Appearance *appearance,
                        QMainWindow *window)
     : QWidget(window->menuBar()), m_appearance(appearance), m_bar(window->menuBar()),
-      m_check(new QToolButton(this)), m_violation(new ElidedLabel(this))
+      m_check(new CheckButton(this)), m_violation(new ElidedLabel(this))
 {
     m_check->setObjectName(QStringLiteral("checkButton"));
     m_check->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -51,10 +86,11 @@ StatusLine::StatusLine(const SessionLink *session, const Appearance *appearance,
     m_violation->setTextFormat(Qt::PlainText); // commands stand in it
     m_violation->hide();
     makeFacts();
-    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *before) {
-        if (before == m_check)
-            setReaderName(m_check, m_check->text());
-    });
+    connect(qApp, &QApplication::focusChanged, this,
+            [this](const QWidget *before, const QWidget *now) {
+                if (before == m_check || now == m_check)
+                    m_check->renewName();
+            });
     connect(session, &SessionLink::textsChanged, this, &StatusLine::show);
     connect(appearance, &Appearance::changed, this, [this, session] { show(session->shown()); });
     m_violation->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -129,6 +165,25 @@ void StatusLine::show(const Snapshot &snapshot)
                                                                             : snapshot.traceFile));
 }
 
+QString StatusLine::checkWords(const Snapshot &snapshot)
+{
+    const DeterminismReport &report = snapshot.determinism;
+    if (!snapshot.traceFile.isEmpty())
+        return tr("A recording: no servers are running");
+    if (!snapshot.engineWords.isEmpty())
+        return snapshot.engineWords;
+    if (!snapshot.can.reference)
+        return tr("Simulated servers");
+    if (!report.equal)
+        return tr("Differs from the reference simulation: %1").arg(report.firstDifference);
+    if (report.turnsCompared == 0) // with events, a branch or a stored run continues
+        return snapshot.turns > 0 ? tr("New events will be checked") : tr("No events checked yet");
+    return report.turnsCompared == 1
+               ? tr("1 event checked")
+               : tr("%1 events checked")
+                     .arg(QLocale().toString(static_cast<qulonglong>(report.turnsCompared)));
+}
+
 void StatusLine::showCheck(const Snapshot &snapshot)
 {
     const DeterminismReport &report = snapshot.determinism;
@@ -150,25 +205,9 @@ void StatusLine::showCheck(const Snapshot &snapshot)
         m_check->setProperty("dot", colour);
         m_check->setIcon(dot(colour));
     }
-    if (isTrace)
-        m_check->setText(tr("A recording: no servers are running"));
-    else if (!snapshot.engineWords.isEmpty())
-        m_check->setText(snapshot.engineWords);
-    else if (!isChecked)
-        m_check->setText(tr("Simulated servers"));
-    else if (!report.equal)
-        m_check->setText(
-            tr("Differs from the reference simulation: %1").arg(report.firstDifference));
-    else if (report.turnsCompared == 0 && snapshot.turns > 0) // a branch or a stored run continues
-        m_check->setText(tr("New events will be checked"));
-    else if (report.turnsCompared == 0)
-        m_check->setText(tr("No events checked yet"));
-    else
-        m_check->setText(
-            report.turnsCompared == 1
-                ? tr("1 event checked")
-                : tr("%1 events checked")
-                      .arg(QLocale().toString(static_cast<qulonglong>(report.turnsCompared))));
+    const bool counts =
+        isChecked && snapshot.engineWords.isEmpty() && report.equal && report.turnsCompared > 1;
+    m_check->setWords(checkWords(snapshot), counts && snapshot.playing);
     if (!m_check->hasFocus() || (isChecked && !report.equal)) // or each count would be spoken
         setReaderName(m_check, m_check->text());
 }
@@ -180,11 +219,14 @@ void StatusLine::showViolation(const std::vector<Violation> &violations)
         return;
     const Violation &first = violations.front();
     const bool isFinding = first.kind == ViolationKind::RuleBroken;
+    const std::string subject = propertySubject(first.property);
     const auto with = [&](const QString &sentence) {
-        return (isFinding                               ? tr("At %2 s, %1: %3")
-                : propertyTitle(first.property).empty() ? tr("The rule “%1” was broken at %2 s: %3")
-                                                        : tr("%1 was violated at %2 s: %3"))
-            .arg(QString::fromStdString(isFinding ? first.arguments.back() : first.property),
+        return (isFinding         ? tr("At %2 s, %1: %3")
+                : subject.empty() ? tr("The rule “%1” was broken at %2 s: %3")
+                                  : tr("%1 was violated at %2 s: %3"))
+            .arg(QString::fromStdString(isFinding         ? first.arguments.back()
+                                        : subject.empty() ? first.property
+                                                          : subject),
                  clockWords(first.at), sentence);
     };
     const QString words = with(QString::fromStdString(violationWords(first)));

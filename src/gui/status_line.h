@@ -7,7 +7,6 @@
 class QLabel;
 class QMainWindow;
 class QMenuBar;
-class QToolButton;
 
 namespace flotilla {
 
@@ -28,14 +27,17 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    class CheckButton;
+
     void show(const Snapshot &snapshot);
     void makeFacts();
+    [[nodiscard]] static QString checkWords(const Snapshot &snapshot);
     void showCheck(const Snapshot &snapshot);
     void showViolation(const std::vector<Violation> &violations);
 
     const Appearance *m_appearance;
     QMenuBar *m_bar;
-    QToolButton *m_check; ///< what the reference simulation says; opens the facts
+    CheckButton *m_check; ///< what the reference simulation says; opens the facts
     ElidedLabel *m_violation;
     QLabel *m_hash = nullptr;
     QLabel *m_folder = nullptr;

@@ -365,6 +365,15 @@ private Q_SLOTS:
         QVERIFY(all.contains(QStringLiteral("two leaders in term 4")));
     }
 
+    void theStatusNamesAPropertyAsThePanelDoes()
+    {
+        Snapshot snapshot = threeServers();
+        snapshot.violations = {{"Monotonic Term", ViolationKind::Other, {"2 after 3"}}};
+        m_window->showSnapshot(snapshot);
+        QCOMPARE(find<QLabel>("violationLabel")->text(),
+                 QStringLiteral("“Terms never decrease” was violated at 0.000 s: 2 after 3"));
+    }
+
     void theDotIsRedBesideAViolation()
     {
         const auto dot = [this] {

@@ -3,6 +3,7 @@
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/elided_label.h"
 #include "gui/widgets/fitted_area.h"
+#include "gui/widgets/message_bar.h"
 
 #include <QFile>
 #include <QRegularExpression>
@@ -70,6 +71,29 @@ private Q_SLOTS:
         std::ranges::reverse(back);
         QCOMPARE(firstDifference(back, slides), QString());
         QCOMPARE(firstDifference(present(Qt::Key_PageDown, lesson().pageCount), slides), QString());
+    }
+
+    void rightAndLeftPresentAsThePageKeysDo_data()
+    {
+        QTest::addColumn<int>("number");
+        QTest::newRow("a question and a task") << 2;
+        QTest::newRow("a question of servers") << 7;
+    }
+    void rightAndLeftPresentAsThePageKeysDo()
+    {
+        QFETCH(int, number);
+        QList<QStringList> seen;
+        for (const auto &[on, back] : {std::pair(Qt::Key_PageDown, Qt::Key_PageUp),
+                                       std::pair(Qt::Key_Right, Qt::Key_Left)}) {
+            LiteralUser::pressKey(QStringLiteral("Esc")); // so a question gets the focus
+            QVERIFY(open(number, 1));
+            command(CommandId::Present).setChecked(true);
+            QVERIFY(m_user->isReady());
+            seen << present(on, 4);
+            seen.last() << present(back, 1);
+        }
+        QVERIFY(isAtPage(1));
+        QCOMPARE(firstDifference(seen.last(), seen.first()), QString());
     }
 
     /// The Send button gives way to large type. The notice of a violation is in the menu bar.
@@ -167,6 +191,59 @@ private Q_SLOTS:
         m_user->window().session().act(act::Deliver{});
         QTRY_VERIFY(lesson().strayedAt);
         QVERIFY(!lesson().pages[1].isDone);
+    }
+
+    void theNoticeThatALessonWaitsEndsWithTheTask()
+    {
+        const auto *bar = m_user->window().findChild<MessageBar *>();
+        QVERIFY(open(14, 1));
+        command(CommandId::PlayPause).trigger();
+        QTRY_VERIFY(bar->isVisible() && bar->text().startsWith(u"The lesson waits for you"));
+        LiteralUser::clickOn(m_user->part("helpButton"), {10, 10});
+        QVERIFY(awaitsPage(2));
+        QVERIFY(!bar->isVisible());
+    }
+
+    void aPredictionThatPlayPassesGetsItsAnswer()
+    {
+        QVERIFY(open(3, 1));
+        command(CommandId::PlayPause).trigger();
+        QVERIFY(awaitsPage(2));
+        QCOMPARE(m_user->textOf("predictionCaption"),
+                 QStringLiteral("The answer: When three servers have stored it"));
+        QVERIFY(open(3, 2)); // its reader has not seen the question
+        QCOMPARE(m_user->textOf("predictionCaption"), QString());
+    }
+
+    void theWhyButtonGivesNoPredictionAway()
+    {
+        QVERIFY(open(2, 2));
+        m_user->window().selection().choose(m_user->view().leader()->id);
+        QTRY_VERIFY(m_user->textOf("whyButton").contains(u"the leader of term 1"));
+        QStringList questions;
+        const QObject context;
+        connect(&m_user->window().session(), &SessionLink::frameChanged, &context, [&] {
+            if (m_user->canvas().headline().title == "What do you predict?")
+                questions << m_user->textOf("whyButton");
+        });
+        Q_EMIT m_user->window().session().helpRequested(false);
+        QVERIFY(awaitsPage(3));
+        QVERIFY(!questions.isEmpty());
+        QCOMPARE(questions.join(QString()), QString());
+    }
+
+    void enterPressesNextButSkipsNoSceneOfACommand()
+    {
+        LiteralUser::pressKey(QStringLiteral("Esc")); // the keyboard is in use
+        QVERIFY(open(3, 5));
+        QCOMPARE(focusName(), QStringLiteral("nextButton"));
+        LiteralUser::pressKey(QStringLiteral("Return"));
+        QVERIFY(awaitsPage(6) && setSpeed(0.001));
+        LiteralUser::type(QStringLiteral("y=7\r"));
+        QTRY_COMPARE(m_user->textOf("nextButton"), QStringLiteral("Skip ahead"));
+        QCOMPARE(focusName(), QStringLiteral("canvas"));
+        QVERIFY(setSpeed(kQuickPace) && awaitsPage(7));
+        QCOMPARE(focusName(), QStringLiteral("nextButton"));
     }
 
     void aTaskThatIsAskedForTwiceIsDoneOnce()

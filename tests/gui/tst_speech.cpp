@@ -1,5 +1,7 @@
 #include "gui/literal_user.h"
+#include "gui/practice/practice_commands.h"
 #include "gui/widgets/message_bar.h"
+#include "practice/quiz.h"
 
 #include <QAccessible>
 #include <QStandardPaths>
@@ -80,6 +82,55 @@ private Q_SLOTS:
         QCOMPARE(counter->accessibleName(), before);
         m_user->canvas().setFocus();
         QCOMPARE(counter->accessibleName(), m_user->textOf("checkButton"));
+    }
+
+    void theCounterIsRenamedWhenTimeStops()
+    {
+        const QWidget *counter = m_user->part("checkButton");
+        QSet<QString> names;
+        QSet<std::uint64_t> counts;
+        const QObject context;
+        connect(&m_user->window().session(), &SessionLink::textsChanged, &context, [&] {
+            names << counter->accessibleName() << m_user->textOf("checkButton");
+            counts << m_user->shown().determinism.turnsCompared;
+        });
+        Q_EMIT m_user->window().session().speedRequested(1);
+        trigger(CommandId::PlayPause);
+        QVERIFY(LiteralUser::awaits([&] { return counts.size() > 20; }));
+        QCOMPARE_LT(names.size(), 8); // one for each number of digits, and those of the start
+        trigger(CommandId::PlayPause);
+        QTRY_VERIFY(!m_user->shown().playing);
+        const auto count = static_cast<qulonglong>(m_user->shown().determinism.turnsCompared);
+        QTRY_COMPARE(counter->accessibleName(),
+                     QLocale().toString(count) + QStringLiteral(" events checked"));
+    }
+
+    void aPauseIsSaid()
+    {
+        for (const bool plays : {true, false}) {
+            QCOMPARE(timesSaid("Paused"), 0);
+            trigger(CommandId::PlayPause);
+            QTRY_COMPARE(m_user->shown().playing, plays);
+        }
+        QTRY_COMPARE(timesSaid("Paused."), 1);
+        m_user->click(NodeId{0});
+        QTRY_COMPARE(timesSaid("Paused: press Play or Step."), 1);
+    }
+
+    void theServersThatAreChosenAreSaid()
+    {
+        QVERIFY(open(7, 2));
+        m_user->click(NodeId{2});
+        QTRY_COMPARE(timesSaid("Chosen: d"), 1);
+
+        m_user->window().practice().openQuiz(
+            practice::makeRound(QStringLiteral("electable"), practice::Grade::Medium, 3));
+        auto *stage = qobject_cast<ClusterCanvas *>(m_user->part("practiceCanvas"));
+        QVERIFY(stage != nullptr);
+        for (const NodeId server : {NodeId{0}, NodeId{1}})
+            stage->activate(server);
+        QVERIFY(m_user->textOf("partChosen").contains(u"S2"));
+        QTRY_COMPARE(timesSaid(qPrintable(m_user->textOf("partChosen"))), 1);
     }
 
     void tabReadsAPageFromTheTop()

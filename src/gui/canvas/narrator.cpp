@@ -4,6 +4,7 @@
 #include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/files/run_loader.h"
+#include "gui/widgets/speech.h"
 #include "sim/situation/start_check.h"
 
 #include <algorithm>
@@ -91,7 +92,20 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
     if (!restsAtPage && m_question.isEmpty())
         m_canvas->announcer()->tellHeadline(m_headline,
                                             !snapshot.news.title.empty() || !snapshot.playing);
+    announcePause(snapshot, restsAtPage);
     tell();
+}
+
+/// A page of a lesson is announced itself.
+void Narrator::announcePause(const Snapshot &snapshot, bool restsAtPage)
+{
+    const bool played = std::exchange(m_plays, snapshot.playing && !snapshot.isStepping);
+    const bool rested =
+        std::exchange(m_restsAfterAction, !snapshot.playing && restsAfterAction(snapshot));
+    if (m_restsAfterAction && !rested)
+        announce(m_canvas, paceNoteOf(snapshot));
+    else if (played && !snapshot.playing && !restsAtPage)
+        announce(m_canvas, tr("Paused."));
 }
 
 void Narrator::setQuestion(const QString &question)

@@ -29,6 +29,7 @@ public:
 
 private:
     void tell();
+    void announcePause(const Snapshot &snapshot, bool restsAtPage);
 
     Selection *m_selection;
     ClusterCanvas *m_canvas;
@@ -36,6 +37,8 @@ private:
     Headline m_headline; ///< of the run
     QString m_question;
     bool m_keepsQuestion = false; ///< its scene has begun, and has no caption yet
+    bool m_plays = false;         ///< at the last frame; a step does not count
+    bool m_restsAfterAction = false;
 };
 
 } // namespace flotilla

@@ -27,7 +27,7 @@ RunStage::RunStage(SessionLink *session, Selection *selection, const RunOpener *
       m_narrator(new Narrator(selection, canvas))
 {
     new ViewSwitch(canvas);
-    new WhyButton(session, selection, canvas);
+    m_why = new WhyButton(session, selection, canvas);
     auto *repairs = new RepairButtons(canvas);
     connect(repairs, &RepairButtons::actionRequested, session, &SessionLink::act);
     connect(session, &SessionLink::frameChanged, repairs,
@@ -55,7 +55,9 @@ void RunStage::showFrame(const Snapshot &snapshot)
     m_canvas->setRealParts(real);
     m_canvas->setReadOnly(!snapshot.can.takes(act::Crash{}));
     m_narrator->show(snapshot, m_opener->whyUnreachable());
-    m_narrator->setQuestion(snapshot.isLesson() ? m_lesson->openQuestion() : QString());
+    const QString question = snapshot.isLesson() ? m_lesson->openQuestion() : QString();
+    m_narrator->setQuestion(question);
+    m_why->setHidesOutcome(!question.isEmpty());
     m_canvas->setNext(snapshot.playing || snapshot.isLesson() ? QString() : snapshot.nextEvent);
     m_canvas->setLogsShown(!m_lesson->showsCircleAlone());
     m_canvas->setNamedEntries(snapshot.view ? m_lesson->namedEntries(*snapshot.view)

@@ -11,6 +11,7 @@ class LessonPanel;
 class Narrator;
 class RunOpener;
 class Selection;
+class WhyButton;
 
 /// Shows the run on a canvas: the servers, the headline and the buttons on it.
 class RunStage : public QObject {
@@ -29,6 +30,7 @@ private:
     LessonPanel *m_lesson;
     ClusterCanvas *m_canvas;
     Narrator *m_narrator;
+    WhyButton *m_why = nullptr;
 };
 
 } // namespace flotilla

@@ -8,6 +8,7 @@
 #include <QEvent>
 
 #include <chrono>
+#include <utility>
 
 namespace flotilla {
 
@@ -49,6 +50,12 @@ WhyButton::WhyButton(const SessionLink *session, Selection *selection, ClusterCa
     hide();
 }
 
+void WhyButton::setHidesOutcome(bool hides)
+{
+    if (!std::exchange(m_hidesOutcome, hides) && hides)
+        forget();
+}
+
 void WhyButton::forget()
 {
     m_rest.stop();
@@ -59,6 +66,8 @@ void WhyButton::forget()
 
 void WhyButton::offer()
 {
+    if (m_hidesOutcome)
+        return;
     const WhyHit about = m_selection->asks();
     if (!std::holds_alternative<std::monostate>(about) && !underMouse() && m_session->shown().view)
         offerAbout(about); // else the last question stays

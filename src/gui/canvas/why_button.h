@@ -18,6 +18,9 @@ public:
     /// The canvas's child.
     WhyButton(const SessionLink *session, Selection *selection, ClusterCanvas *canvas);
 
+    /// While it is set, the button is hidden: its question could give a prediction away.
+    void setHidesOutcome(bool hides);
+
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
@@ -41,6 +44,7 @@ private:
     std::uint64_t m_acts = 0; ///< of the run, when its subject was last pointed at or selected
     std::size_t m_steps = 0;  ///< likewise
     QTimer m_rest;            ///< the mouse passes over many things on its way to the button
+    bool m_hidesOutcome = false;
 };
 
 } // namespace flotilla

@@ -6,7 +6,9 @@
 #include "gui/keys/pasted_lines.h"
 #include "gui/keys/typing.h"
 #include "gui/panels/prediction_box.h"
+#include "gui/practice/practice_room.h"
 #include "gui/time/tape_view.h"
+#include "gui/widgets/answer_button.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -85,6 +87,13 @@ bool ignoresEnter(const QWidget *widget)
                      || isWidgetOf<TapeView, QScrollArea, QLabel, PredictionBox>(widget);
 }
 
+bool isInPracticeRoom(const QWidget *widget)
+{
+    while (widget != nullptr && !isWidgetOf<PracticeRoom>(widget))
+        widget = widget->parentWidget();
+    return widget != nullptr;
+}
+
 } // namespace
 
 bool isTypedIn(const QWidget *widget)
@@ -104,9 +113,7 @@ KeyRouter::KeyRouter(QWidget *window) : QObject(window), m_window(window)
 KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) const
 {
     const bool isPlain = (key.modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier;
-    const bool usesEscape = isTypedIn(focus) || isWidgetOf<CutTool>(focus);
-    if (m_isPresenting && isPlain
-        && (isPageKey(key.key()) || (key.key() == Qt::Key_Escape && !usesEscape)))
+    if (m_isPresenting && isPlain && isOfRemote(key.key(), focus))
         return Route::Remote;
     if (key.matches(QKeySequence::Paste)) {
         if ((!passesTextOn(focus) && !isField(focus))
@@ -153,6 +160,20 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
         return Route::Usual;
     const bool isForText = key == Qt::Key_Backspace || (isEnter && ignoresEnter(focus));
     return isUpOrDown(key) || (hasText && isForText) ? Route::Field : Route::Usual;
+}
+
+/// Some remotes send Right and Left in place of the page keys.
+bool KeyRouter::isOfRemote(int key, const QWidget *focus) const
+{
+    if (key == Qt::Key_Escape)
+        return !isTypedIn(focus) && !isWidgetOf<CutTool>(focus);
+    if (!isSideways(key))
+        return isPageKey(key);
+    if (KeyBindings().isOfUser(key) || isInPracticeRoom(focus))
+        return false;
+    const Route usual = routeOfPlainKey(key, focus);
+    return usual == Route::Command || (usual == Route::Usual && !isTypedIn(focus))
+           || isWidgetOf<PredictionBox>(focus) || dynamic_cast<const AnswerButton *>(focus);
 }
 
 /// True if an arrow, a page key, Home or End moves something in the widget.

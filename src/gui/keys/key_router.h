@@ -39,7 +39,7 @@ public:
 Q_SIGNALS:
     /// Emitted after Enter or Esc in a number field. The stage is to get the focus.
     void numberLeft();
-    /// Emitted for Page Down, Page Up and Esc in a presentation.
+    /// Emitted for Page Down, Page Up, Right, Left and Esc in a presentation.
     void remotePressed(int key);
 
 protected:
@@ -58,6 +58,7 @@ private:
     [[nodiscard]] Route routeOf(const QKeyEvent &key, const QWidget *focus) const;
     [[nodiscard]] Route routeOfCharacter(const QKeyEvent &key, const QWidget *focus) const;
     [[nodiscard]] Route routeOfPlainKey(int key, const QWidget *focus) const;
+    [[nodiscard]] bool isOfRemote(int key, const QWidget *focus) const;
     [[nodiscard]] bool movesWithin(int key, const QWidget *focus) const;
     [[nodiscard]] bool hasField() const;
     [[nodiscard]] bool isField(const QWidget *widget) const;

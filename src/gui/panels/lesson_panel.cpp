@@ -13,7 +13,7 @@
 #include "gui/words.h"
 #include "ui_lesson_panel.h"
 
-#include <QEvent>
+#include <QKeyEvent>
 #include <QRegularExpression>
 #include <QScrollBar>
 #include <QStyle>
@@ -127,6 +127,8 @@ LessonPanel::LessonPanel(SessionLink *link, Selection *selection, Commands *comm
     connect(m_ui->lookButton, &QPushButton::clicked, this,
             [this] { Q_EMIT panelRequested(m_lookedPanel); });
     m_ui->lookButton->hide();
+    for (QPushButton *button : {m_ui->nextButton, m_ui->backButton, m_ui->lookButton})
+        button->installEventFilter(this);
     m_ui->footColumn->insertWidget(0, m_ui->taskBox);
     commands->when(CommandId::LessonRestart, this, [this] { Q_EMIT pageRequested(1); });
     connect(m_ui->nextButton, &QPushButton::clicked, (*commands)[CommandId::LessonNext],
@@ -175,6 +177,17 @@ bool LessonPanel::event(QEvent *event)
         leadFocus(false);
     }
     return Panel::event(event);
+}
+
+bool LessonPanel::eventFilter(QObject *watched, QEvent *event)
+{
+    auto *button = qobject_cast<QPushButton *>(watched);
+    const auto *key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event) : nullptr;
+    if (button == nullptr || key == nullptr || key->isAutoRepeat()
+        || (key->key() != Qt::Key_Return && key->key() != Qt::Key_Enter))
+        return Panel::eventFilter(watched, event);
+    button->click();
+    return true;
 }
 
 void LessonPanel::showShelf()
@@ -372,8 +385,11 @@ std::optional<CanvasTask> LessonPanel::stageTask() const
 bool LessonPanel::answerWith(const Hit &what)
 {
     const auto task = stageTask();
-    if (task && !task->pressWords(what).isEmpty())
-        m_predictions->answer(std::get<NodeId>(what).value);
+    if (task && !task->pressWords(what).isEmpty()) {
+        const NodeId server = std::get<NodeId>(what);
+        announce(m_ui->foot, tr("Chosen: %1").arg(nameOf(*shown().view, server)));
+        m_predictions->answer(server.value);
+    }
     return task.has_value();
 }
 

@@ -93,6 +93,8 @@ Q_SIGNALS:
 
 protected:
     bool event(QEvent *event) override;
+    /// Lets Enter press the buttons of the lesson. Qt does that only in a dialog.
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     /// What the button that leads on does now.

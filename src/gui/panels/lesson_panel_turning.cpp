@@ -210,7 +210,8 @@ void LessonPanel::leadFocus(bool hadFocus)
                       : next() == Next::Nothing                 ? static_cast<QWidget *>(m_help)
                                                                 : m_ui->nextButton;
     const std::pair<std::size_t, const QWidget *> led(pageNow(), target);
-    if (isAside() || std::exchange(m_led, led) == led)
+    // During a scene, a second Enter after a task's command would press "Skip ahead".
+    if (isAside() || (!hadFocus && isBetweenPages()) || std::exchange(m_led, led) == led)
         return;
     const auto *field = qobject_cast<QLineEdit *>(window()->focusWidget());
     const bool isBusy = (field != nullptr && !field->text().isEmpty()) || !isVisible();

@@ -39,6 +39,7 @@ Predictions::Predictions(QBoxLayout *page)
 void Predictions::forget()
 {
     m_answers.clear();
+    m_asked.clear();
     show(nullptr, 0, false);
 }
 
@@ -47,6 +48,10 @@ void Predictions::show(const LessonStatePtr &lesson, std::size_t page, bool mayA
     m_lesson = lesson;
     m_page = page;
     m_mayAnswer = mayAnswer;
+    if (open() != nullptr)
+        m_asked.insert(page);
+    if (lesson && page > 0 && m_asked.contains(page - 1))
+        m_answers.try_emplace(page - 1);
     const bool isLast = lesson && page + 1 == lesson->pageCount;
     showVerdict(m_verdictBefore, page > 0 ? std::optional(page - 1) : std::nullopt);
     showVerdict(m_lastVerdict, isLast ? std::optional(page) : std::nullopt);

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 
 class QBoxLayout;
 
@@ -19,6 +20,7 @@ class PredictionVerdict;
 /// The reader's answers to the questions of one lesson, and their cards on its pages.
 ///
 /// An answer can be changed until time goes on. It is judged when the reader gets to the next page.
+/// A question that the reader has passed with Play or Step counts as skipped.
 class Predictions : public QObject {
     Q_OBJECT
 
@@ -69,6 +71,7 @@ private:
     PredictionBox *m_box;
     PredictionVerdict *m_lastVerdict;        ///< of the last page, which no other follows
     std::map<std::size_t, Answer> m_answers; ///< by page
+    std::set<std::size_t> m_asked;           ///< the pages whose question has been open
     LessonStatePtr m_lesson;
     std::size_t m_page = 0;
     bool m_mayAnswer = false;

@@ -2,6 +2,7 @@
 
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/set_up.h"
+#include "gui/widgets/speech.h"
 #include "practice/answer.h"
 #include "practice/question_table.h"
 
@@ -147,8 +148,11 @@ void AnswerForm::choose(Choice choice)
     if (isChanged)
         m_emptyParts.erase(choice.part);
     showAnswer();
-    if (isChanged)
-        Q_EMIT changed();
+    if (!isChanged)
+        return;
+    if (const QLabel *chosen = m_chosen[choice.part]) // the focus is on the stage
+        announce(this, chosen->text());
+    Q_EMIT changed();
 }
 
 void AnswerForm::chooseNone(std::size_t part)
