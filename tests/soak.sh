@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The long tests; tests/README.md says what each part does.
+# The long tests; tests/soak/README.md says what each part does.
 # Usage: tests/soak.sh [PART ..]
 set -euo pipefail
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Checks the documentation: runs every command and example as it is written, follows every link, and compares it with
-the programs. tests/README.md describes how an example is marked.
+the programs. tests/build/README.md describes how an example is marked.
 
 Usage: pages.py FLOTILLA_CLI BUILD [PAGE ..]; with pages, only the examples of these."""
 
@@ -120,7 +120,7 @@ class Reader:
         if example.language == "text":
             missing = [line for line in example.text.splitlines() if line not in self.output.splitlines()]
             return f"is not in the output, which is\n{self.output}" if "output" in example.marks and missing else ""
-        return f'"{example.language}" is no kind of example; tests/README.md lists them'
+        return f'"{example.language}" is no kind of example; tests/build/README.md lists them'
 
     def leave(self) -> None:
         """Ends the servers that examples have started."""

@@ -9,7 +9,7 @@
 using namespace flotilla;
 using namespace flotilla::mixing;
 
-/// Random runs that mix everything the scenario language has. tests/README.md says how to run other
+/// Random runs that mix everything the scenario language has. README.md says how to run other
 /// seeds.
 class TestMixing : public QObject {
     Q_OBJECT
