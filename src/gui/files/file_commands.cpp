@@ -116,6 +116,7 @@ QMenu *FileCommands::builtInScenarios()
     menu->setObjectName(QStringLiteral("menuScenarios"));
     const std::pair<const char *, QString> scenarios[] = {
         {"walkthrough", tr("Walkthrough of Raft")},
+        {"take-over", tr("Another server takes over")},
         {"partition", tr("A partition")},
         {"split-vote", tr("A split vote")},
         {"lossy", tr("A network that drops messages")},
