@@ -7024,6 +7024,10 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>任期 %1 中，请求或选票丢失了。</translation>
     </message>
     <message>
+        <source>In term %1, a vote for %2 was lost.</source>
+        <translation>任期 %1 中，投给 %2 的一张选票丢失了。</translation>
+    </message>
+    <message>
         <source>In term %1, too few votes came in time.</source>
         <translation>任期 %1 中，及时到达的选票太少。</translation>
     </message>

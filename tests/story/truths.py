@@ -426,6 +426,25 @@ class Witness:
         is_contested = any("alreadyVoted" in why for why in refusals)
         return is_contested and not any(self.can_win(one, term) for one in rivals)
 
+    def is_deadlocked(self, term: int) -> bool:
+        """True if the votes of a term are shared so that the remaining ones can elect nobody."""
+        given, servers = self.given[term], self.cluster.states
+        free = set(servers) - set().union(*given.values())
+        return not self.winners[term] and not any(self.cluster.is_majority(one, given[one] | free) for one in servers)
+
+    def allow_mishaps(self, node: str, term: int) -> None:
+        """Late or lost votes are a fold's cause only if the votes of that term were not split anyway."""
+        split = {one for one in list(self.given) if one >= term - 2 and self.is_deadlocked(one)}
+
+        def is_cause(fold: Json) -> bool:
+            cause, failed = fold["cause"], fold.get("term", 0)
+            if failed in split:
+                return bool(cause == "split")
+            losers = fold.get("candidates", [])
+            return (cause, failed) in self.mishaps and all(self.lost[one, failed] for one in losers)
+
+        self.allow("stall", node, cause=is_cause)
+
     def note_round(self, node: str, term: int, was_split: bool) -> None:
         """A fold needs earlier tries that have failed."""
         contacts, is_retry = self.cluster.contacts(node), self.cluster.states[node]["state"] != "Follower"
@@ -449,7 +468,7 @@ class Witness:
             self.allow("stall", node, cause="noWinner")
             if any(self.lost[one, term - 1] for one in self.cluster.states) and not self.winners[term - 1]:
                 self.mishaps.add(("lost", term - 1))
-            self.allow("stall", node, cause=lambda fact: (fact["cause"], fact.get("term")) in self.mishaps)
+            self.allow_mishaps(node, term)
             if was_split:
                 self.allow("stall", node, cause="split", term=term - 1)
 

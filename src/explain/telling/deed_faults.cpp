@@ -255,8 +255,10 @@ News DeedTeller::say(const fact::Stalled &stall) const
         return {open, counted(phrase("News", "In term %1, too few votes came in time.")
                                   .arg(numeral(stall.term)))};
     case Cause::Lost:
-        return {open, counted(phrase("News", "In term %1, requests or votes were lost.")
-                                  .arg(numeral(stall.term)))};
+        return {open, counted((stall.candidates.empty()
+                                   ? phrase("News", "In term %1, requests or votes were lost.")
+                                   : phrase("News", "In term %1, a vote for %2 was lost."))
+                                  .arg(numeral(stall.term), names(stall.candidates)))};
     case Cause::NoWinner:
         return {open, counted({})};
     case Cause::TooFew:

@@ -166,10 +166,19 @@ std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
         const Ballot::Candidacy &votes = before.of(one);
         return stood.quorum.isMetBy(votes.given) && !stood.quorum.isMetBy(votes.given - votes.lost);
     };
-    if (before.winners.empty() && !allServers().where(hasLostMajority).empty())
-        return fact::Stalled{.cause = Cause::Lost, .term = before.term};
+    if (const NodeSet losers = allServers().where(hasLostMajority);
+        before.winners.empty() && !losers.empty())
+        return fact::Stalled{.cause = Cause::Lost, .candidates = losers, .term = before.term};
     if (rounds.mishap.term == Term{} || rounds.mishap.term.next() < change.was.currentTerm)
         return fact::Stalled{Cause::NoWinner};
+    // On a slow network, the votes can be split before any refusal shows it.
+    const Ballot &failed = memory().ballotOf(rounds.mishap.term);
+    const auto couldWin = [&](NodeId one) {
+        return quorumOf(server(one), server(one).status)
+            .isMetBy(failed.of(one).given | (allServers() - failed.voters()));
+    };
+    if (failed.winners.empty() && allServers().where(couldWin).empty())
+        return fact::Stalled{.cause = Cause::Split, .term = failed.term};
     const bool isLate = rounds.mishap.reason == fact::NotElected::Reason::Late;
     return fact::Stalled{.cause = isLate ? Cause::Late : Cause::Lost, .term = rounds.mishap.term};
 }

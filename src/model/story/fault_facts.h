@@ -195,7 +195,7 @@ struct Stalled {
     std::string command = {}; ///< of a client
     NodeSet contacts = {};    ///< of the candidate; for a client, the running servers
     Quorum quorum = {};
-    NodeSet candidates = {};  ///< Alone, Led: those that have tried
+    NodeSet candidates = {};  ///< Alone, Led: those that have tried; Lost: whom the vote was for
     NodeId leader = {};       ///< Led: the working one
     Term term = {};           ///< Split, Late, Lost: in which that happened to the votes
     std::uint32_t rounds = 0; ///< since its step began
