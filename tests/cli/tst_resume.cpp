@@ -232,6 +232,9 @@ private Q_SLOTS:
     /// Both begin with the whole state: more than a scenario, or another line of a trace, may have.
     void readsTheRecordAndTheTraceOfALargeState()
     {
+#ifdef __SANITIZE_THREAD__
+        QSKIP("The thread sanitizer needs minutes for these 64 MB");
+#endif
         const QTemporaryDir folder;
         const QString data = folder.filePath(QStringLiteral("data"));
         const QString trace = folder.filePath(QStringLiteral("trace.ndjson"));
