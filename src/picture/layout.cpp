@@ -107,7 +107,7 @@ struct MessageStack {
 };
 
 /// A held stack shows the message that is next. At a server that does not handle them, a command
-/// matters more than the heartbeats before it.
+/// or a higher term matters more than the messages before it.
 std::map<std::pair<NodeId, NodeId>, MessageStack> stacksOf(const ClusterView &view, Instant at)
 {
     std::map<std::pair<NodeId, NodeId>, MessageStack> stacks;
@@ -119,7 +119,8 @@ std::map<std::pair<NodeId, NodeId>, MessageStack> stacksOf(const ClusterView &vi
         const auto *append = std::get_if<AppendEntries>(&message.body);
         const bool hasCommand = message.from.isClient() || (append && !append->entries.empty());
         MessageStack &stack = stacks[{message.from, message.to}];
-        if (stack.count++ == 0 || (flight.arrives && hasCommand))
+        const bool hasHigherTerm = message.term > view.inFlight[stack.top].message->term;
+        if (stack.count++ == 0 || (flight.arrives && (hasCommand || hasHigherTerm)))
             stack.top = i;
     }
     for (auto &[link, stack] : stacks)

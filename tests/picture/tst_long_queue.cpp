@@ -48,6 +48,25 @@ private Q_SLOTS:
         QVERIFY(run.timeline().bytes() < bytes * 5);
     }
 
+    static void aPausedLeaderIsSeenToHaveAHigherTermWaiting()
+    {
+        Recorded run(clusterOf(3));
+        elect(run, S1);
+        perform(run, act::Pause{S1});
+        perform(run, act::Isolate{S3}); // so S2 asks for votes in vain
+        perform(run, act::Timeout{S2});
+        perform(run, act::Timeout{S2});
+        runFor(run, Duration::millis(40));
+        const ClusterView view = lastViewOf(run);
+        QList<std::uint64_t> tops;
+        for (const MessagePlace &one :
+             placeMessages(circleAloneIn(view, {0, 0, 800, 600}, Theme::light()), view, view.now))
+            if (const Message &message = *view.inFlight[one.index].message;
+                one.stacked > 1 && !one.isBuried && message.from == S2)
+                tops << message.term.value;
+        QCOMPARE(tops, QList<std::uint64_t>{3});
+    }
+
     static void theHistoryHasEveryMessage()
     {
         Recorded run(clusterOf(5, 1));
