@@ -17470,6 +17470,10 @@ Double-click: continue this branch</source>
         <translation>；%1 后到达</translation>
     </message>
     <message>
+        <source>; waits until %1 handles it</source>
+        <translation>；正在等待 %1 处理</translation>
+    </message>
+    <message>
         <source>%1: %2 in term %3; log up to %4, commitIndex %5</source>
         <translation>%1：任期 %3 的%2；日志到 %4，commitIndex %5</translation>
     </message>

@@ -209,6 +209,9 @@ QString inspectMessage(const ClusterView &view, const MessageView &message)
                      .arg(nameOf(view, message.message->to));
     if (!message.arrives)
         return words + Phrases::tr("; waits until you deliver it");
+    if (message.waitsAt(view.now))
+        return words
+               + Phrases::tr("; waits until %1 handles it").arg(nameOf(view, message.message->to));
     return words + Phrases::tr("; arrives in %1").arg(stretchWords(*message.arrives - view.now));
 }
 

@@ -232,6 +232,13 @@ private Q_SLOTS:
         QCOMPARE(questions.join(QString()), QString());
     }
 
+    void aMessageAtAPausedServerHasArrived()
+    {
+        QVERIFY(open(2, 3));
+        const QString words = m_user->canvas().wordsOf(MessageHit{m_user->view().inFlight[0].id});
+        QVERIFY2(words.endsWith(u"; waits until S2 handles it"), qPrintable(words));
+    }
+
     void enterPressesNextButSkipsNoSceneOfACommand()
     {
         LiteralUser::pressKey(QStringLiteral("Esc")); // the keyboard is in use
