@@ -345,8 +345,9 @@ def hear_question(desk):
     open_list(desk, "Questions")
     desk.press(ENTER)
     desk.hears("?")
-    desk.said.clear()
     desk.press(ord("1"))
+    desk.hears("Chosen: ")
+    desk.said.clear()
     desk.awaits_focus(desk.atspi.Role.PUSH_BUTTON)
     desk.press(ENTER)
     verdict = desk.until("the verdict is said", lambda: desk.said)[0]
