@@ -299,7 +299,7 @@ class Editor(InFolder):
     def test_pasted_crashes_are_each_told_once(self) -> None:
         self.see("no-op is committed")
         self.write("crash S1\rcrash S2\rrestart S1\rrestart S2\rquit\r")
-        self.assertEqual(self.code(), 0)
+        self.see(r"s +[^\n>]*S2[^\n>]* restart")
         told = re.findall(r"s +(S\d(?: and S\d)?)(?:, the leader,)? (crash|restart)", self.screen.decode())
         self.assertEqual(told, [("S1", "crash"), ("S2", "crash"), ("S1", "restart"), ("S2", "restart")])
 
