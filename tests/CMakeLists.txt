@@ -184,6 +184,13 @@ if(FLOTILLA_SANITIZE STREQUAL "thread") # it sees a race where there is one
     flotilla_test_program(race servers servers/race.cpp)
     flotilla_test(race_is_seen servers race)
     set_tests_properties(servers/race_is_seen PROPERTIES PASS_REGULAR_EXPRESSION "data race.*race.cpp")
+    # QNetworkAccessManager hands its data to a thread of its own through QtCore, unseen by the sanitizer.
+    foreach(test cli/tst_etcd_cli session/tst_backends)
+        if(TEST ${test})
+            set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION
+                "TSAN_OPTIONS=string_append::ignore_interceptors_accesses=1")
+        endif()
+    endforeach()
 endif()
 
 add_test(NAME build/layers COMMAND "${CMAKE_COMMAND}" "-DSOURCE_DIR=${CMAKE_SOURCE_DIR}"
