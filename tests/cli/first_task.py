@@ -66,7 +66,10 @@ class AtTerminal(InFolder):
 
     def type_offered(self, purpose: str) -> None:
         """Types the line that the program has offered for a purpose."""
-        os.write(self.keys, re.findall(rf"(?m)^  (\S.*?)  +{purpose}", self.screen)[0].encode() + b"\n")
+        shown = re.sub(r".*\x1b\[J", "", self.screen)  # the prompt can be drawn and erased before any line
+        offers = re.findall(rf"(?m)^  (\S.*?)  +{purpose}", shown)
+        self.assertTrue(offers, f"no line to {purpose} in: {self.screen[-3000:]!r}")
+        os.write(self.keys, offers[0].encode() + b"\n")
 
     def test_the_offered_lines_do_the_first_task(self) -> None:
         self.start(*re.findall(r"(?m)^  flotilla-cli (serve.*)", call(CLI, "--help").stdout)[0].split())

@@ -113,7 +113,8 @@ class InFolder(unittest.TestCase):
         self.until(is_written)
 
     def code(self) -> int:
-        self.until(lambda: self.program.poll() is not None)
+        """Waits until the program has ended and all its output is read. Returns its exit code."""
+        self.until(lambda: self.program.poll() is not None and not select.select([self.keys], [], [], 0)[0])
         return self.program.returncode
 
     def background(self, *options: str) -> tuple["subprocess.Popen[str]", str]:
