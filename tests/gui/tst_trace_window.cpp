@@ -221,6 +221,7 @@ private Q_SLOTS:
         Q_EMIT m_window->session().runToRequested({StopCondition::Kind::Commit, {}});
         QTRY_VERIFY_WITH_TIMEOUT(view()->leader(), 20'000);
         Q_EMIT m_window->session().pauseRequested();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().isBehind(), 20'000);
         const QString saved = m_folder.filePath(QStringLiteral("saved.ndjson"));
         action("SaveRun")->trigger();
         QTRY_VERIFY(m_window->findChild<QFileDialog *>());
