@@ -181,7 +181,7 @@ def practise(window: Window) -> None:
         window.wait("watchButton", "Play this move")
         window.browser.press(ENTER)
         window.wait("scoreLabel", condition=f"part.text.startsWith('Moves: {move + 1} ')")
-    window.wait("verdictTitle", "Solved with hints.")
+    window.wait("verdictTitle", condition="part.text.startsWith('Solved with hints.')")
 
 
 def open_link(window: Window) -> None:
