@@ -148,10 +148,14 @@ private:
         for (QAction *item : menu->actions())
             if (item->isVisible() && Commands::nameOf(item) == name) {
                 const QPoint at = menu->actionGeometry(item).center();
-                if (menu->isWindow()) // or Qt 6.12 opens no context menu at the next right click
-                    QTest::mouseClick(menu->windowHandle(), Qt::LeftButton, {}, at);
-                else
+                QWidget *top = menu->window();
+                if (menu == top) { // or Qt 6.12 opens no context menu at the next right click
+                    QTest::mouseClick(top->windowHandle(), Qt::LeftButton, {}, at);
+                } else {
+                    // A menu ignores clicks until the pointer has left the place where it opened.
+                    QTest::mouseMove(top->windowHandle(), menu->mapTo(top, at));
                     QTest::mouseClick(menu, Qt::LeftButton, {}, at);
+                }
                 return true;
             }
         return false;
