@@ -160,7 +160,8 @@ void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> ce
     QRect best;
     std::pair<bool, std::pair<int, int>> fewest;
     for (const QPointF &centre : centres) {
-        rect.moveCenter(centre.toPoint());
+        // QRect::moveCenter() is up to a pixel off, which can push a button onto its own server.
+        rect.moveTopLeft((centre - QPointF(rect.width(), rect.height()) / 2).toPoint());
         if (!m_canvas->pictureRect().contains(rect) || m_canvas->stage().table.rect.intersects(rect)
             || std::ranges::any_of(view.servers, covers)
             || std::ranges::any_of(view.clients, covers)
