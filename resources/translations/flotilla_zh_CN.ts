@@ -7024,8 +7024,16 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>任期 %1 中，请求或选票丢失了。</translation>
     </message>
     <message>
-        <source>In term %1, a vote for %2 was lost.</source>
-        <translation>任期 %1 中，投给 %2 的一张选票丢失了。</translation>
+        <source>In term %1, the vote of %3 for %2 was lost.</source>
+        <translation>任期 %1 中，%3 投给 %2 的选票丢失了。</translation>
+    </message>
+    <message>
+        <source>In term %1, the votes of %3 for %2 were lost.</source>
+        <translation>任期 %1 中，%3 投给 %2 的选票都丢失了。</translation>
+    </message>
+    <message>
+        <source>Each</source>
+        <translation>其中每一台</translation>
     </message>
     <message>
         <source>In term %1, too few votes came in time.</source>

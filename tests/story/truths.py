@@ -441,6 +441,10 @@ class Witness:
             if failed in split:
                 return bool(cause == "split")
             losers = fold.get("candidates", [])
+            if not set(fold.get("lost", [])) <= {
+                voter for one in losers for voter in self.lost[one, failed] & self.given[failed][one]
+            }:
+                return False
             return (cause, failed) in self.mishaps and all(self.lost[one, failed] for one in losers)
 
         self.allow("stall", node, cause=is_cause)

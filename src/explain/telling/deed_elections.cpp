@@ -216,18 +216,20 @@ std::string DeedTeller::reasonOf(const fact::Elected &elected) const
     if (elected.isStranded)
         return phrase("News", "But by now no majority follows it.");
     const bool isOnlyCutOff = elected.waited == Duration{} || elected.loss == LeaderLoss::Majority;
+    std::string reason;
     if (elected.olderLeaders.size() == 1 && isOnlyCutOff)
-        return phrase("News", "%1 still acts as leader of an older term.")
-            .arg(names(elected.olderLeaders));
-    if (elected.waited > Duration{})
-        return (elected.loss == LeaderLoss::Crash
-                    ? phrase("News", "That is %1 after the crash of %2.")
-                    : phrase("News", "No leader has worked for %1."))
-            .arg(durationWords(elected.waited), name(elected.former));
-    if (!isMajorityOf(elected.quorum.members(), elected.counted))
-        return {};
-    return phrase("News", "%1 votes are a majority.")
-        .arg(countWords(elected.quorum, elected.counted));
+        reason = phrase("News", "%1 still acts as leader of an older term.")
+                     .arg(names(elected.olderLeaders));
+    else if (elected.waited > Duration{})
+        reason =
+            (elected.loss == LeaderLoss::Crash ? phrase("News", "That is %1 after the crash of %2.")
+                                               : phrase("News", "No leader has worked for %1."))
+                .arg(durationWords(elected.waited), name(elected.former));
+    const bool needsCount = reason.empty() || elected.followsFold;
+    if (!needsCount || !isMajorityOf(elected.quorum.members(), elected.counted))
+        return reason;
+    return followedBy(reason, phrase("News", "%1 votes are a majority.")
+                                  .arg(countWords(elected.quorum, elected.counted)));
 }
 
 News DeedTeller::say(const fact::Elected &elected) const

@@ -255,10 +255,13 @@ News DeedTeller::say(const fact::Stalled &stall) const
         return {open, counted(phrase("News", "In term %1, too few votes came in time.")
                                   .arg(numeral(stall.term)))};
     case Cause::Lost:
-        return {open, counted((stall.candidates.empty()
-                                   ? phrase("News", "In term %1, requests or votes were lost.")
-                                   : phrase("News", "In term %1, a vote for %2 was lost."))
-                                  .arg(numeral(stall.term), names(stall.candidates)))};
+        return {
+            open,
+            counted((stall.lost.empty() ? phrase("News", "In term %1, requests or votes were lost.")
+                     : stall.lost.size() == 1
+                         ? phrase("News", "In term %1, the vote of %3 for %2 was lost.")
+                         : phrase("News", "In term %1, the votes of %3 for %2 were lost."))
+                        .arg(numeral(stall.term), names(stall.candidates), names(stall.lost)))};
     case Cause::NoWinner:
         return {open, counted({})};
     case Cause::TooFew:

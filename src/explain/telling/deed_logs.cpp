@@ -179,11 +179,10 @@ News DeedTeller::say(const fact::Refused &refused) const
             reasonOf(refused)};
 }
 
-std::string hintWords(const fact::WentBack &back, const Names &names)
+std::string hintWords(const fact::WentBack &back, const std::string &follower)
 {
     if (back.hintIndex == Index{})
         return {};
-    const std::string &follower = names.of(back.follower);
     if (back.hintTerm != Term{})
         return phrase("News", "%1 has hinted that its term %2 begins at entry %3.")
             .arg(follower, numeral(back.hintTerm), numeral(back.hintIndex));
@@ -195,10 +194,11 @@ std::string hintWords(const fact::WentBack &back, const Names &names)
 
 News DeedTeller::say(const fact::WentBack &back) const
 {
-    const std::string hint = hintWords(back, m_names);
     NodeSet all;
     for (const StoryFact *each : m_facts)
         all.insert(std::get<fact::WentBack>(each->body).follower);
+    const std::string hint =
+        hintWords(back, all.size() > 1 ? std::string(phrase("News", "Each")) : name(back.follower));
     return {phrase("News", "%1 goes back to entry %2 for %3.")
                 .arg(doer(), numeral(back.to), names(all)),
             hint.empty() ? rule(phrase("News", "Its nextIndex was only a guess.")) : hint};

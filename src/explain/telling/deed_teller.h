@@ -19,7 +19,7 @@ namespace flotilla {
 [[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
 /// Returns the sentence about a follower's hint; "" if the leader has used none.
-[[nodiscard]] std::string hintWords(const fact::WentBack &back, const Names &names);
+[[nodiscard]] std::string hintWords(const fact::WentBack &back, const std::string &follower);
 
 /// some: must not be empty.
 [[nodiscard]] NodeId firstServerOf(NodeSet some);

@@ -218,7 +218,7 @@ public:
         ask(phrase("News", "Why did %1 go back?").arg(m_who));
         check(false, phrase("News", "%1 has refused a message.").arg(m_names.of(it.follower)),
               "nextIndex " + numeral(it.from), "§5.3");
-        if (const std::string hint = hintWords(it, m_names); !hint.empty())
+        if (const std::string hint = hintWords(it, m_names.of(it.follower)); !hint.empty())
             check(true,
                   followedBy(hint, phrase("News", "With that, a leader skips entries that "
                                                   "Figure 2 would try one by one.")),

@@ -24,6 +24,16 @@ std::optional<fact::Voted::Answer> answerBy(Verdict verdict)
     return std::nullopt;
 }
 
+fact::Stalled lostVotesOf(NodeSet candidates, const Ballot &ballot)
+{
+    fact::Stalled stall{
+        .cause = fact::Stalled::Cause::Lost, .candidates = candidates, .term = ballot.term};
+    candidates.forEach([&](NodeId one) {
+        stall.lost = stall.lost | (ballot.of(one).given & ballot.of(one).lost);
+    });
+    return stall;
+}
+
 } // namespace
 
 bool Chronicler::reachesMajority(NodeId id) const
@@ -168,7 +178,7 @@ std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
     };
     if (const NodeSet losers = allServers().where(hasLostMajority);
         before.winners.empty() && !losers.empty())
-        return fact::Stalled{.cause = Cause::Lost, .candidates = losers, .term = before.term};
+        return lostVotesOf(losers, before);
     if (rounds.mishap.term == Term{} || rounds.mishap.term.next() < change.was.currentTerm)
         return fact::Stalled{Cause::NoWinner};
     // On a slow network, the votes can be split before any refusal shows it.
@@ -314,6 +324,7 @@ void Chronicler::takeVictory(const Change &change)
                    && server(other).status.currentTerm < elected.term;
         });
     elected.isSafe = isSafe();
+    elected.followsFold = memory().elections.areFolded();
     elected.isStranded =
         showsAll()
         && !elected.quorum.isMetBy(loyalContactsOf(change.server, m_scene.servers, m_scene.links));

@@ -143,6 +143,7 @@ struct Elected {
     bool isSafe = false;       ///< Raft's assumptions have held so far
     bool isStranded = false;   ///< no majority within its reach accepts its term
     NodeSet learners = {};     ///< of its configuration; a new leader promotes none of them
+    bool followsFold = false;  ///< elections have repeated, so no step has told its votes
 
     static void fields(auto &it, auto &&visit)
     {
@@ -157,6 +158,7 @@ struct Elected {
         visit("safe", it.isSafe);
         visit("stranded", it.isStranded);
         visit("learners", it.learners);
+        visit("followsFold", it.followsFold);
     }
 };
 

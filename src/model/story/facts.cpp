@@ -87,7 +87,10 @@ std::uint64_t StoryFact::deed() const
                  [&](const CaughtUp &it) {
                      return of(it.leader.value, it.from.value, it.to.value, it.isLevel);
                  },
-                 [&](const WentBack &it) { return of(who.value, it.from.value, it.to.value); },
+                 [&](const WentBack &it) {
+                     return of(who.value, it.from.value, it.to.value, it.hintTerm.value,
+                               it.hintIndex.value);
+                 },
                  [&](const Appended &it) { return of(who.value, at.micros, it.entry.type); },
                  [&](const Voted &it) { return of(it.term.value, it.isPreVote); },
                  [&](const Stood &it) {

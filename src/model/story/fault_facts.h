@@ -199,6 +199,7 @@ struct Stalled {
     NodeId leader = {};       ///< Led: the working one
     Term term = {};           ///< Split, Late, Lost: in which that happened to the votes
     std::uint32_t rounds = 0; ///< since its step began
+    NodeSet lost = {};        ///< Lost: the servers whose votes for `candidates` were dropped
 
     static void fields(auto &it, auto &&visit)
     {
@@ -210,6 +211,7 @@ struct Stalled {
         visit("leader", it.leader);
         visit("term", it.term);
         visit("rounds", it.rounds);
+        visit("lost", it.lost);
     }
 };
 
