@@ -22,7 +22,7 @@ std::vector<Label> countsOf(const Drawing &drawing, const std::vector<MessagePla
     for (const MessagePlace &place : places)
         if (!place.isBuried && !place.count.isNull() && room.fits(place.count))
             counts.push_back({place.count,
-                              QStringLiteral("×%1").arg(place.stacked),
+                              QStringLiteral("+%1").arg(place.stacked - 1),
                               {place.count.height() * 0.68, true},
                               drawing.theme.ink,
                               drawing.theme.quiet});
