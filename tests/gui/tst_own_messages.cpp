@@ -145,6 +145,16 @@ private Q_SLOTS:
         QTRY_VERIFY(m_user->part("whyButton") == nullptr);
     }
 
+    void theButtonWhyFollowsAQuickClick()
+    {
+        QVERIFY(commitWithChangesOfLeader({}));
+        m_user->pointAt(Names::serverId(0));
+        QTRY_VERIFY(m_user->textOf("whyButton").contains(u"S1"));
+        m_user->pointAt(Names::serverId(1));
+        m_user->click(Names::serverId(1));
+        QTRY_COMPARE(m_user->textOf("whyButton"), QStringLiteral("Why is S2 down?"));
+    }
+
     void typingEndsTheRingOfTheKeyboard()
     {
         for (int press = 0; press < 60 && !m_user->canvas().isNavigated(); ++press)

@@ -45,6 +45,7 @@ WhyButton::WhyButton(const SessionLink *session, Selection *selection, ClusterCa
     connect(selection, &Selection::changed, &m_rest, qOverload<>(&QTimer::start));
     connect(this, &QToolButton::clicked, this, &WhyButton::ask);
     connect(session, &SessionLink::aboutToSwitch, this, &WhyButton::forget);
+    connect(session, &SessionLink::aboutToSwitch, &m_rest, &QTimer::stop);
     connect(session, &SessionLink::textsChanged, this, &WhyButton::refresh);
     canvas->installEventFilter(this);
     hide();
@@ -58,7 +59,6 @@ void WhyButton::setHidesOutcome(bool hides)
 
 void WhyButton::forget()
 {
-    m_rest.stop();
     m_about = {};
     hide();
     m_canvas->setAside(0);
