@@ -73,7 +73,8 @@ void Presentation::press(int key)
         return end();
     const bool isNext = key == Qt::Key_PageDown || key == Qt::Key_Right;
     LessonPanel *lesson = m_side->lessons();
-    if (!lesson->isOpen())
+    const bool isArrow = key == Qt::Key_Right || key == Qt::Key_Left;
+    if (!lesson->isOpen() || (isArrow && !lesson->leadsOn(isNext)))
         return (*m_commands)[isNext ? CommandId::NextStep : CommandId::PreviousStep]->trigger();
     m_side->turnTo(CommandId::ShowLessons);
     if (isNext)

@@ -96,6 +96,46 @@ private Q_SLOTS:
         QCOMPARE(firstDifference(seen.last(), seen.first()), QString());
     }
 
+    void rightAndLeftStepOutsideOfTheLesson_data()
+    {
+        QTest::addColumn<int>("number");
+        QTest::addColumn<unsigned>("page");
+        QTest::addColumn<bool>("crashes");
+        QTest::newRow("the presenter's own crash") << 4 << 4U << true;
+        QTest::newRow("free play") << 4 << 6U << true;
+        QTest::newRow("after the last page") << 7 << 7U << false;
+    }
+    void rightAndLeftStepOutsideOfTheLesson()
+    {
+        QFETCH(int, number);
+        QFETCH(unsigned, page);
+        QFETCH(bool, crashes);
+        QVERIFY(open(number, page) && setSpeed(0.001));
+        command(CommandId::Present).setChecked(true);
+        QVERIFY(m_user->isReady());
+        if (crashes) {
+            m_user->click(m_user->view().leader()->id);
+            QTRY_VERIFY(lesson().strayedAt.has_value());
+            Q_EMIT m_user->window().session().pauseRequested();
+        } else {
+            const auto *area = qobject_cast<FittedArea *>(m_user->part("pageArea"));
+            area->verticalScrollBar()->triggerAction(QScrollBar::SliderToMaximum);
+        }
+        QVERIFY(setSpeed(kQuickPace));
+        const auto moves = [this](Qt::Key key) {
+            const Instant before = m_user->view().now;
+            QTest::keyClick(static_cast<QWidget *>(nullptr), key);
+            return LiteralUser::awaits([&] {
+                return !shown().playing && !shown().glidesTo && m_user->view().now != before;
+            });
+        };
+        QVERIFY(moves(Qt::Key_Right));
+        const Instant first = m_user->view().now;
+        QVERIFY(moves(Qt::Key_Right) && m_user->view().now > first);
+        QVERIFY(!crashes || lesson().strayedAt.has_value());
+        QVERIFY(moves(Qt::Key_Left) && m_user->view().now == first);
+    }
+
     /// The Send button gives way to large type. The notice of a violation is in the menu bar.
     static void noPageNamesAControlThatIsHidden()
     {

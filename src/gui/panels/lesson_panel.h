@@ -61,6 +61,9 @@ public:
     void presentNext();
     /// Goes back by one step or page, but not before the first page.
     void presentPrevious();
+    /// True if the lesson has something to present in that direction. False where the run has left it,
+    /// and beyond its last page.
+    [[nodiscard]] bool leadsOn(bool isForward) const;
 
     /// True if the page is about the circle alone.
     [[nodiscard]] bool showsCircleAlone() const { return m_looks.contains(u"circle"); }
@@ -121,6 +124,8 @@ private:
     [[nodiscard]] bool isAside() const;
     /// True if the page has to be scrolled to see its end, where the answers are.
     [[nodiscard]] bool hasMoreBelow() const;
+    /// True if a presenter has yet to scroll to the end of the page.
+    [[nodiscard]] bool hasRestToPresent() const;
     /// True if nothing happens between this page and the next one.
     [[nodiscard]] bool isNextAtOnce(std::size_t page) const;
     /// True if the time that is shown is not one that the page was written for.

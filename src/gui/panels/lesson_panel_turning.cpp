@@ -164,13 +164,28 @@ void LessonPanel::noteTurn(std::size_t page)
         keepProgress(*m_telling, !shown().can.isRealTime());
 }
 
+bool LessonPanel::hasRestToPresent() const
+{
+    const QScrollBar *bar = m_ui->pageArea->verticalScrollBar();
+    return bar->maximum() - bar->value() > fontMetrics().height() / 2 && !isBetweenPages();
+}
+
+bool LessonPanel::leadsOn(bool isForward) const
+{
+    const Next leads = next();
+    if (leads == Next::Return || leads == Next::Restart || isAstray())
+        return false;
+    if (leads != Next::NextLesson && leads != Next::Shelf)
+        return true;
+    return shown().moment() <= m_telling->pages.back().moment && (!isForward || hasRestToPresent());
+}
+
 void LessonPanel::presentNext()
 {
     if (isAside())
         return comeBack();
-    QScrollBar *bar = m_ui->pageArea->verticalScrollBar();
-    if (bar->maximum() - bar->value() > fontMetrics().height() / 2 && !isBetweenPages())
-        return bar->triggerAction(QScrollBar::SliderPageStepAdd);
+    if (hasRestToPresent())
+        return m_ui->pageArea->verticalScrollBar()->triggerAction(QScrollBar::SliderPageStepAdd);
     if (!skipQuestion())
         return;
     const Next leads = next();
