@@ -33,6 +33,35 @@ private Q_SLOTS:
         }
     }
 
+    static void shortCommandsDoNotDisplaceTheNewestMessage_data()
+    {
+        QTest::addColumn<bool>("hasNewLeader");
+        QTest::addColumn<int>("leastWidth");
+        QTest::newRow("the newest entry") << false << 260;
+        QTest::newRow("before a no-op") << true << 440;
+    }
+    static void shortCommandsDoNotDisplaceTheNewestMessage()
+    {
+        QFETCH(bool, hasNewLeader);
+        QFETCH(int, leastWidth);
+        for (std::uint32_t older = 1; older <= 16; ++older) {
+            StageRun run;
+            for (std::uint32_t i = 0; i < older; ++i)
+                run.commit("put x 1");
+            run.commit("Good morning, dear class");
+            if (hasNewLeader)
+                changeLeader(run);
+            const ClusterView view = run.view();
+            for (int width = leastWidth; width < 800; width += 5)
+                for (const qreal height : {200., 450.}) {
+                    const QRectF rect(0, 0, width, height);
+                    const LogColumns columns(logTableOf(5, rect, 13, 20), view);
+                    QVERIFY2(columns.find(Index{older + 2})->kind == LogColumn::Kind::Wide,
+                             qPrintable(QStringLiteral("%1 older, %2 px").arg(older).arg(width)));
+                }
+        }
+    }
+
     static void aNamedEntryIsShownHoweverOldItIs()
     {
         StageRun run;

@@ -63,6 +63,7 @@ struct ColumnWish {
     Rank rank = Rank::Noop;
     qreal least = 0; ///< in small type, and shortened
     qreal whole = 0;
+    bool isCommand = false;
 };
 
 class RoomDivider {
@@ -142,7 +143,7 @@ private:
                           : isCommand                 ? Rank::Command
                                                       : Rank::Noop;
         const qreal pixels = std::ceil(least * m_table.type);
-        return {at, rank, pixels, std::max(pixels, std::floor(whole * m_table.type))};
+        return {at, rank, pixels, std::max(pixels, std::floor(whole * m_table.type)), isCommand};
     }
 
     /// A page may name entries that have just been deleted, or a command.
@@ -287,6 +288,28 @@ private:
         }
     }
 
+    /// The text of the newest command counts for more than that of several older ones.
+    [[nodiscard]] bool isWorthFolding(const Plan &plain, const Plan &folded,
+                                      std::span<const ColumnWish> wishes, std::size_t wanted) const
+    {
+        Index latest;
+        for (const ColumnWish &wish : wishes)
+            if (wish.isCommand)
+                latest = std::max(latest, wish.at);
+        const auto isDisplacedIn = [latest](const Plan &plan) {
+            return !plan.wides.contains(latest)
+                   && std::ranges::any_of(plan.wides, [](const auto &one) {
+                          return one.second.rank == Rank::Command;
+                      });
+        };
+        if (m_table.grows && isDisplacedIn(plain) && folded.wides.contains(latest))
+            return true;
+        if (isDisplacedIn(folded) && plain.wides.contains(latest))
+            return false;
+        return plain.wides.size()
+               < std::min<std::size_t>({m_table.grows ? 3U : 1U, wanted, folded.wides.size()});
+    }
+
     void addCrowded(Index newest, qreal room)
     {
         if (newest == Index{})
@@ -295,10 +318,9 @@ private:
         const auto wanted = static_cast<std::size_t>(
             std::ranges::count_if(wishes, [](const auto &one) { return one.rank != Rank::Noop; }));
         Plan plan = unfoldedPlan(wishes, newest, room);
-        if (plan.wides.size() < std::min<std::size_t>(m_table.grows ? 3 : 1, wanted))
-            if (Plan folded = foldedPlan(wishes, newest, room);
-                folded.wides.size() > plan.wides.size())
-                plan = std::move(folded);
+        if (Plan folded = foldedPlan(wishes, newest, room);
+            isWorthFolding(plan, folded, wishes, wanted))
+            plan = std::move(folded);
         // Only what is cut needs more than small type.
         if (std::ranges::any_of(plan.wides, [&](const auto &one) {
                 return one.second.whole > one.second.least + m_table.type;
