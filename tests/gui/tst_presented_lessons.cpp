@@ -136,6 +136,19 @@ private Q_SLOTS:
         QVERIFY(moves(Qt::Key_Left) && m_user->view().now == first);
     }
 
+    void rightAndLeftChooseAmongAnswersOnceOneIsFramed()
+    {
+        QVERIFY(open(7, 2));
+        command(CommandId::Present).setChecked(true);
+        QVERIFY(m_user->isReady());
+        for (const char *key : {"Alt+Down", "Right", "Right", "Right", "Left"})
+            LiteralUser::pressKey(QLatin1StringView(key));
+        QCOMPARE(focusName(), QStringLiteral("answerButton"));
+        QCOMPARE(QApplication::focusWidget()->accessibleName(), QStringLiteral("d"));
+        LiteralUser::pressKey(QStringLiteral("Return"));
+        QCOMPARE(present(Qt::Key_Right, 3).last(), QStringLiteral("page 3"));
+    }
+
     /// The Send button gives way to large type. The notice of a violation is in the menu bar.
     static void noPageNamesAControlThatIsHidden()
     {

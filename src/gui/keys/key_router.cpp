@@ -8,7 +8,6 @@
 #include "gui/panels/prediction_box.h"
 #include "gui/practice/practice_room.h"
 #include "gui/time/tape_view.h"
-#include "gui/widgets/answer_button.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -173,7 +172,7 @@ bool KeyRouter::isOfRemote(int key, const QWidget *focus) const
         return false;
     const Route usual = routeOfPlainKey(key, focus);
     return usual == Route::Command || (usual == Route::Usual && !isTypedIn(focus))
-           || isWidgetOf<PredictionBox>(focus) || dynamic_cast<const AnswerButton *>(focus);
+           || isWidgetOf<PredictionBox>(focus);
 }
 
 /// True if an arrow, a page key, Home or End moves something in the widget.
