@@ -733,6 +733,149 @@
     </message>
 </context>
 <context>
+    <name>BranchWords</name>
+    <message>
+        <source>1 committed message</source>
+        <translation>1 条已提交的消息</translation>
+    </message>
+    <message>
+        <source>%1 committed messages</source>
+        <translation>%1 条已提交的消息</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1和 %2</translation>
+    </message>
+    <message>
+        <source>%1 stays behind in “%2”.</source>
+        <translation>%1留在“%2”中。</translation>
+    </message>
+    <message>
+        <source>%1 stay behind in “%2”.</source>
+        <translation>%1留在“%2”中。</translation>
+    </message>
+    <message>
+        <source>the leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>a candidate</source>
+        <translation>候选者</translation>
+    </message>
+    <message>
+        <source>a follower</source>
+        <translation>跟随者</translation>
+    </message>
+    <message>
+        <source>1 from before your last action</source>
+        <translation>1 个早于你的最后一个操作</translation>
+    </message>
+    <message>
+        <source>%1 from before your last action</source>
+        <translation>%1 个早于你的最后一个操作</translation>
+    </message>
+    <message>
+        <source>1 on a single message</source>
+        <translation>1 个针对单条消息</translation>
+    </message>
+    <message>
+        <source>%1 on single messages</source>
+        <translation>%1 个针对单条消息</translation>
+    </message>
+    <message>
+        <source>1 that would overwrite your change</source>
+        <translation>1 个会覆盖你的改动</translation>
+    </message>
+    <message>
+        <source>%1 that would overwrite your change</source>
+        <translation>%1 个会覆盖你的改动</translation>
+    </message>
+    <message>
+        <source>1 that no longer applies</source>
+        <translation>1 个不再适用</translation>
+    </message>
+    <message>
+        <source>%1 that no longer apply</source>
+        <translation>%1 个不再适用</translation>
+    </message>
+    <message>
+        <source>Skipped: %1.</source>
+        <translation>已跳过：%1。</translation>
+    </message>
+    <message>
+        <source>1 later action</source>
+        <translation>1 个后续操作</translation>
+    </message>
+    <message>
+        <source>%1 later actions</source>
+        <translation>%1 个后续操作</translation>
+    </message>
+    <message>
+        <source>A new branch starts at %1 s, and no committed message or later action stays behind.</source>
+        <translation>新分支从 %1 秒处开始，没有已提交的消息或后续操作留在原分支中。</translation>
+    </message>
+    <message>
+        <source>leader_logs.db shows this branch.</source>
+        <translation>leader_logs.db 显示的是当前分支。</translation>
+    </message>
+    <message>
+        <source>1 action</source>
+        <translation>1 个操作</translation>
+    </message>
+    <message>
+        <source>%1 actions</source>
+        <translation>%1 个操作</translation>
+    </message>
+    <message>
+        <source>You are back in “%1”, where the branch began.</source>
+        <translation>你已回到“%1”中分支开始的地方。</translation>
+    </message>
+    <message>
+        <source>That branch is kept.</source>
+        <translation>该分支已保留。</translation>
+    </message>
+    <message>
+        <source>No action could be repeated.</source>
+        <translation>没有可以重复的操作。</translation>
+    </message>
+    <message>
+        <source>1 later action is repeated, and is on the timeline.</source>
+        <translation>已重复 1 个后续操作，可在时间线上查看。</translation>
+    </message>
+    <message>
+        <source>%1 later actions are repeated, and are on the timeline.</source>
+        <translation>已重复 %1 个后续操作，可在时间线上查看。</translation>
+    </message>
+    <message>
+        <source>At %1 s, “%2” meets %3 as %4, not as %5.</source>
+        <translation>在 %1 秒执行“%2”时，%3 是%4，而不是%5。</translation>
+    </message>
+    <message>
+        <source>A role differs in 1 further action.</source>
+        <translation>另有 1 个操作涉及的角色不同。</translation>
+    </message>
+    <message>
+        <source>A role differs in %1 further actions.</source>
+        <translation>另有 %1 个操作涉及的角色不同。</translation>
+    </message>
+    <message>
+        <source>It has only the branch “%1”.</source>
+        <translation>其中只有分支“%1”。</translation>
+    </message>
+    <message>
+        <source>Other branches are not stored, and end with this run.</source>
+        <translation>其他分支没有保存，会随本次运行结束。</translation>
+    </message>
+    <message>
+        <source>All %1 branches are kept with their bookmarks in %2.</source>
+        <translation>全部 %1 个分支及其书签保留在 %2 中。</translation>
+    </message>
+    <message>
+        <source>It ends at %1, and lacks the rest of the scenario, which has not been played yet.</source>
+        <translation>它到 %1 为止，不含场景中尚未播放的部分。</translation>
+    </message>
+</context>
+<context>
     <name>CanBeLostCase</name>
     <message>
         <source>What can happen to entry %1 of %2?</source>
@@ -14193,10 +14336,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>为此时刻添加书签(&amp;K)…</translation>
     </message>
     <message>
-        <source>Put a flag with a caption on the timeline, or change the one that is there; it is saved with the run</source>
-        <translation>在时间线上添加带标题的书签，或修改已有的书签；书签随运行一起保存</translation>
-    </message>
-    <message>
         <source>Stop a run to an event or to a condition</source>
         <translation>停止运行到某个事件或条件</translation>
     </message>
@@ -14383,10 +14522,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>&amp;Learn</source>
         <translation>学习(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Return to your last run, as you left it</source>
-        <translation>回到你上一次的运行，保持你离开时的样子</translation>
     </message>
     <message>
         <source>Start a new server. It joins the cluster as soon as there is a leader</source>
@@ -14704,6 +14839,30 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <source>Let all election timers expire at the same time, while no leader works</source>
         <translation>在没有领导者工作时，让所有选举计时器同时到期</translation>
     </message>
+    <message>
+        <source>Return to your last run as you left it, or else to where this branch began</source>
+        <translation>回到你上一次运行离开时的状态；如果没有，则回到当前分支开始的地方</translation>
+    </message>
+    <message>
+        <source>Back to &amp;where the branch began</source>
+        <translation>回到分支开始的地方(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Return to the branch that this one started from, at that moment. Both are kept</source>
+        <translation>回到原分支中当前分支开始的时刻。两个分支都会保留</translation>
+    </message>
+    <message>
+        <source>&amp;Repeat my later actions</source>
+        <translation>重复我的后续操作(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Do in this branch what you did later in the branch that it started from</source>
+        <translation>在当前分支中重复你后来在原分支中做过的操作</translation>
+    </message>
+    <message>
+        <source>Give this moment a caption, a flag on the timeline and a stop for Step, or change its caption</source>
+        <translation>为这一时刻添加标题、时间线上的旗标和单步的停止点，或修改其标题</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AboutDialog</name>
@@ -14989,6 +15148,41 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>Caption of the bookmark at %1 (leave it empty to delete the bookmark)</source>
         <translation>%1 处书签的标题（留空则删除书签）</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::BranchGuide</name>
+    <message>
+        <source>Branch “%1” continues at %2 s.</source>
+        <translation>分支“%1”从 %2 秒处继续。</translation>
+    </message>
+    <message>
+        <source>A new branch starts at %1 s: %2. The other branches are kept in the panel “Branches”.</source>
+        <translation>新分支从 %1 秒处开始：%2。其他分支保留在“分支”面板中。</translation>
+    </message>
+    <message>
+        <source>Later bookmarks no longer fit this branch. Undo restores them.</source>
+        <translation>之后的书签不再适用于当前分支。撤销可以恢复它们。</translation>
+    </message>
+    <message>
+        <source>Return there</source>
+        <translation>回到那里</translation>
+    </message>
+    <message>
+        <source>Return to the branch before</source>
+        <translation>回到原分支</translation>
+    </message>
+    <message>
+        <source>go back in time and act there first</source>
+        <translation>请先回到较早的时刻并在那里操作</translation>
+    </message>
+    <message>
+        <source>a script is playing</source>
+        <translation>脚本正在播放</translation>
+    </message>
+    <message>
+        <source>none comes after this branch&apos;s last action</source>
+        <translation>没有晚于当前分支最后一个操作的操作</translation>
     </message>
 </context>
 <context>
@@ -15337,6 +15531,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Left and Right step</source>
         <translation>左右方向键单步</translation>
+    </message>
+    <message>
+        <source>Acting here starts a branch</source>
+        <translation>在此操作会开始新分支</translation>
     </message>
 </context>
 <context>
@@ -15702,6 +15900,14 @@ Double-click: continue this branch</source>
     <message>
         <source>Row %1: %2</source>
         <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>The branch “%1” has 1 row that this file lacks.</source>
+        <translation>分支“%1”有 1 行是此文件所没有的。</translation>
+    </message>
+    <message>
+        <source>The branch “%1” has %2 rows that this file lacks.</source>
+        <translation>分支“%1”有 %2 行是此文件所没有的。</translation>
     </message>
 </context>
 <context>
@@ -16253,6 +16459,14 @@ Double-click: continue this branch</source>
     <message>
         <source>Figure 8 (e): an entry on a majority is committed</source>
         <translation>图 8 (e)：多数派上的条目被提交</translation>
+    </message>
+    <message>
+        <source>An etcd run ends with the window, and cannot be continued. Save its trace to look at it again.</source>
+        <translation>etcd 运行会随窗口关闭而结束，无法继续。保存跟踪文件后可以再次查看。</translation>
+    </message>
+    <message>
+        <source>A trace has no bookmarks.</source>
+        <translation>跟踪文件不含书签。</translation>
     </message>
 </context>
 <context>
@@ -18148,6 +18362,10 @@ Double-click: continue this branch</source>
         <source>terms of entries</source>
         <translation>各条目的任期</translation>
     </message>
+    <message>
+        <source>Bookmark: %1</source>
+        <translation>书签：%1</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::PracticeCommands</name>
@@ -19123,14 +19341,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>外部客户端现在可以连接：flotilla-cli client 127.0.0.1:%1</translation>
     </message>
     <message>
-        <source>Branch “%1” continues at %2 s.</source>
-        <translation>分支“%1”从 %2 秒处继续。</translation>
-    </message>
-    <message>
-        <source>A new branch starts at %1 s: %2. The other branches are kept in the panel “Branches”.</source>
-        <translation>新分支从 %1 秒处开始：%2。其他分支保留在“分支”面板中。</translation>
-    </message>
-    <message>
         <source>The lesson waits for you. Time continues when you do its task.</source>
         <translation>课程在等你。完成它的任务后，时间才会继续。</translation>
     </message>
@@ -19232,6 +19442,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Back to &amp;your earlier run</source>
         <translation>回到你之前的运行(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Back to “%1”</source>
+        <translation>回到“%1”</translation>
     </message>
 </context>
 <context>
@@ -19408,6 +19622,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>the next page</source>
         <translation>下一页</translation>
+    </message>
+    <message>
+        <source>repeat your later actions</source>
+        <translation>重复你的后续操作</translation>
     </message>
 </context>
 <context>
@@ -20346,6 +20564,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>The run&apos;s time, compared with the clock on the wall</source>
         <translation>运行时间与真实时间之比</translation>
+    </message>
+    <message>
+        <source>Sending here starts a branch</source>
+        <translation>在此发送会开始新分支</translation>
     </message>
 </context>
 <context>

@@ -111,6 +111,8 @@ enum class CommandId {
     GoToBranch,
     RenameBranch,
     DeleteBranch,
+    BackToParent,
+    RepeatActions,
     Bookmark,
     KeepMark,
     BackToMark,

@@ -12,7 +12,9 @@
 #include "gui/possible_commands.h"
 #include "gui/presentation.h"
 #include "gui/run_notices.h"
+#include "gui/time/bookmarks.h"
 #include "gui/time/branch_bin.h"
+#include "gui/time/branch_guide.h"
 #include "gui/time/time_cursor.h"
 #include "gui/window_place.h"
 #include "ui_main_window.h"
@@ -32,7 +34,7 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
       m_selection(new Selection(this)), m_acts(new Acts(m_session, m_commands, m_selection, this)),
       m_opener(new RunOpener(m_session, std::move(book), std::move(begin), this)),
       m_cursor(new TimeCursor(this)), m_bin(new BranchBin(m_session)),
-      m_messages(new MessageBar(this))
+      m_bookmarks(new Bookmarks(m_session, this)), m_messages(new MessageBar(this))
 {
     m_ui->setupUi(this);
     m_messages->setObjectName(QStringLiteral("messageBar"));
@@ -58,11 +60,16 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     makeStage();
     makeTime();
     makeBranches();
+    makeBookmarks();
     makeFiles();
     makeLook();
     makePractice();
     m_ui->centre->addNotice(m_messages);
     new RunNotices(m_session, m_acts, m_messages);
+    auto *branchBar = new MessageBar(this);
+    branchBar->setObjectName(QStringLiteral("branchBar"));
+    m_ui->centre->addNotice(branchBar);
+    new BranchGuide(m_session, m_commands, branchBar);
     new EtcdCommands(m_session, m_commands, m_selection, m_opener, this);
     new HelpCommands(m_commands, m_opener, this);
     offerPanelOptions(m_side, m_commands, m_selection);
@@ -142,10 +149,12 @@ void MainWindow::showFailure(const QString &message)
 
 void MainWindow::switchTo(const Snapshot &live, bool isOtherRun)
 {
-    if (isOtherRun)
+    if (isOtherRun) {
         m_cursor->beginRun();
-    else
+    } else {
         m_cursor->beginBranch();
+        m_messages->withdrawOffer();
+    }
     m_session->beginSwitch(live, isOtherRun);
     showSnapshot(live);
     if (isOtherRun && live.view) {
@@ -153,9 +162,13 @@ void MainWindow::switchTo(const Snapshot &live, bool isOtherRun)
             m_cursor->toBeginning();
         if (const auto look = m_opener->look(live))
             m_cursor->lookAt(*look);
+        if (const auto start = m_opener->start())
+            m_cursor->lookAtPoint(*start, {});
     }
     if (live.undoneAt)
         m_cursor->lookAtPoint(*live.undoneAt, live.news);
+    if (live.arrival)
+        m_cursor->lookAtPoint(live.arrival->look, {});
     Q_EMIT m_session->switched(live, isOtherRun);
 }
 
@@ -172,6 +185,10 @@ void MainWindow::showAtCursor(const Snapshot &live)
 {
     Snapshot seen = m_cursor->asSeen(live);
     seen.branches = m_bin->without(seen.branches);
+    seen.bookmarks = m_bookmarks->shown();
+    seen.warnsOfBranch =
+        seen.past && seen.can.repeats && !seen.isLesson() && !on(CommandId::Present).isChecked();
+    m_cursor->setBookmarks(seen.bookmarks);
     m_session->show(std::move(seen));
 }
 

@@ -14,6 +14,7 @@
 namespace flotilla {
 
 class Acts;
+class Bookmarks;
 class BranchBin;
 class DiagramControl;
 class FileCommands;
@@ -69,6 +70,7 @@ private:
     void makeStage();
     void makeTime();
     void makeBranches();
+    void makeBookmarks();
     void makeFiles();
     void makeLook();
     void makePractice();
@@ -105,6 +107,7 @@ private:
     RunOpener *m_opener;
     TimeCursor *m_cursor;
     BranchBin *m_bin;
+    Bookmarks *m_bookmarks;
     MessageBar *m_messages;
     SidePanel *m_side = nullptr;
     DiagramControl *m_diagram = nullptr;

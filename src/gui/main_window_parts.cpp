@@ -31,7 +31,6 @@
 #include "gui/time/branch_bin.h"
 #include "gui/time/choice_watch.h"
 #include "gui/time/run_until.h"
-#include "gui/time/tape_view.h"
 #include "gui/time/time_commands.h"
 #include "gui/time/time_cursor.h"
 #include "gui/time/until_bar.h"
@@ -125,6 +124,7 @@ void MainWindow::makeTime()
     m_commands->when(CommandId::FindRun, this, [this] { m_finder->begin(); });
 
     connect(m_session, &SessionLink::instantRequested, m_cursor, &TimeCursor::lookAt);
+    connect(m_session, &SessionLink::pointRequested, m_cursor, &TimeCursor::showPoint);
     connect(m_session, &SessionLink::glideRequested, m_cursor, &TimeCursor::glideTo);
     connect(m_session, &SessionLink::lookRequested, m_cursor, &TimeCursor::lookAtEvent);
     connect(m_side->events(), &FeedPanel::stepRequested, m_cursor, &TimeCursor::lookAtStep);
@@ -160,28 +160,32 @@ void MainWindow::makeBranches()
     });
 }
 
+void MainWindow::makeBookmarks()
+{
+    connect(m_bookmarks, &Bookmarks::changed, this, [this] {
+        m_opener->note(m_bookmarks->all());
+        if (shown().view)
+            showAtCursor(m_session->live());
+    });
+    connect(m_session, &SessionLink::aboutToSwitch, m_bookmarks,
+            [this](const Snapshot &next, bool isOtherRun) {
+                if (isOtherRun && next.view)
+                    m_bookmarks->begin(m_opener->bookmarks());
+            });
+    m_commands->when(CommandId::Bookmark, this, [this] {
+        m_bookmarks->ask({m_cursor->moment(), m_cursor->instant()});
+    });
+    connect(m_ui->tapeBar, &TapeBar::bookmarkRequested, m_bookmarks, &Bookmarks::askAt);
+}
+
 void MainWindow::makeFiles()
 {
-    auto *bookmarks = new Bookmarks(this);
-    connect(bookmarks, &Bookmarks::changed, this, [this, bookmarks] {
-        m_ui->tapeBar->tape().setBookmarks(bookmarks->all());
-        m_opener->note(bookmarks->all());
-    });
-    connect(m_session, &SessionLink::aboutToSwitch, bookmarks,
-            [this, bookmarks](const Snapshot &next, bool isOtherRun) {
-                if (isOtherRun && next.view)
-                    bookmarks->begin(m_opener->bookmarks());
-            });
-    m_commands->when(CommandId::Bookmark, this,
-                     [this, bookmarks] { bookmarks->ask(m_cursor->instant()); });
-    connect(m_ui->tapeBar, &TapeBar::bookmarkRequested, bookmarks, &Bookmarks::ask);
-
+    m_opener->setWishesSource([this] { return m_ui->canvas->options().wishes; });
     m_files = new FileCommands(
         m_session, m_commands, m_opener, [this] { return picture(); }, this);
     connect(m_acts, &Acts::resizeRequested, m_files, &FileCommands::changeServerCount);
-    connect(m_files, &FileCommands::recordingRequested, this, [this, bookmarks] {
-        Q_EMIT m_session->backendRequested(request::Record{bookmarks->all()});
-    });
+    connect(m_files, &FileCommands::recordingRequested, this,
+            [this] { Q_EMIT m_session->backendRequested(request::Record{m_bookmarks->all()}); });
     connect(m_files, &FileCommands::told, this,
             [this](MessageBar::Tone tone, const QString &text) { m_messages->tell(tone, text); });
     m_commands->when(CommandId::CopyMermaid, this,
@@ -235,6 +239,8 @@ void MainWindow::makeLook()
         m_place->save();
         m_place->setHeld(isOn);
         m_ui->canvas->setPresenting(isOn);
+        if (shown().past)
+            showAtCursor(m_session->live());
         if (isOn)
             m_messages->tell(
                 MessageBar::Tone::Offer,

@@ -43,11 +43,6 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
     connect(session, &SessionLink::staysDown, this, &RunNotices::showDown);
     connect(session, &SessionLink::liveChanged, this, &RunNotices::showLive);
     connect(session, &SessionLink::frameChanged, bar, &MessageBar::check);
-    connect(session, &SessionLink::aboutToSwitch, this,
-            [this](const Snapshot &next, bool isOtherRun) {
-                if (!isOtherRun)
-                    showBranch(next);
-            });
     connect(session, &SessionLink::switched, this, [this](const Snapshot &, bool isOtherRun) {
         if (isOtherRun)
             m_saidAtStart = m_bar->isHidden() ? QStringList() : QStringList(m_bar->text());
@@ -79,12 +74,13 @@ void RunNotices::showLateness()
 void RunNotices::showAdvice(const Action &action)
 {
     const auto *submit = std::get_if<act::Submit>(&action);
-    m_advice = submit != nullptr && m_session->live().can.repeats // etcd refuses plain text
-                   ? QString::fromStdString(spellingAdvice(submit->text))
-                   : QString();
-    if (m_advice.isEmpty() || m_session->live().real.files == RealParts::Files::Locked)
+    const QString advice =
+        submit != nullptr && m_session->live().can.repeats // etcd refuses plain text
+            ? QString::fromStdString(spellingAdvice(submit->text))
+            : QString();
+    if (advice.isEmpty() || m_session->live().real.files == RealParts::Files::Locked)
         return;
-    m_bar->tell(MessageBar::Tone::Note, m_advice);
+    m_bar->tell(MessageBar::Tone::Note, advice);
     m_bar->endWhen([this, clicks = m_clicks] { return m_clicks != clicks; });
 }
 
@@ -142,25 +138,6 @@ void RunNotices::showLive(const Snapshot &live, const Snapshot &before)
                 tr("External clients can connect now: flotilla-cli client 127.0.0.1:%1")
                     .arg(live.clientPort));
     m_bar->endWhen([this] { return m_session->live().clientPort == 0; });
-}
-
-/// An Undo keeps the branch or removes it, and needs no notice.
-void RunNotices::showBranch(const Snapshot &next)
-{
-    const Branches *before = m_session->live().branches.get();
-    const Branches &now = *next.branches;
-    if (before == nullptr || before->current == now.current || now.find(before->current) == nullptr)
-        return m_bar->withdrawOffer();
-    if (m_bar->isVisible() && m_bar->text() == m_advice && before->find(now.current) == nullptr)
-        return; // the advice on the branch's first command matters more
-    const BranchFacts &branch = *now.find(now.current);
-    const QString title = branchTitle(branch);
-    m_bar->tell(MessageBar::Tone::Offer,
-                before->find(now.current) != nullptr
-                    ? tr("Branch “%1” continues at %2 s.").arg(title, clockWords(next.view->now))
-                    : tr("A new branch starts at %1 s: %2. The other branches are kept in the "
-                         "panel “Branches”.")
-                          .arg(clockWords(branch.parting), title));
 }
 
 } // namespace flotilla

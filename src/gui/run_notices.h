@@ -13,8 +13,8 @@ namespace flotilla {
 class Acts;
 class MessageBar;
 
-/// Tells the user of refusals, misspelt commands, servers that stay down, open ports and new
-/// branches, as long as they matter.
+/// Tells the user of refusals, misspelt commands, servers that stay down and open ports, as long
+/// as they matter.
 class RunNotices : public QObject {
     Q_OBJECT
 
@@ -31,13 +31,11 @@ private:
     void showRefusal(const QString &message);
     void showDown(NodeId server, const QString &name, const QString &why);
     void showLive(const Snapshot &live, const Snapshot &before);
-    void showBranch(const Snapshot &next);
 
     SessionLink *m_session;
     Acts *m_acts;
     MessageBar *m_bar;
     QElapsedTimer m_sinceClick;
-    QString m_advice; ///< on the last action; empty if it needs none
     int m_clicks = 0; ///< the actions and Undos that the user has requested
     /// The messages since the run has opened; nothing after its next event or a click.
     std::optional<QStringList> m_saidAtStart;

@@ -302,6 +302,17 @@ QString branchTitle(const BranchFacts &branch)
     return branch.isUndo ? Phrases::tr("without “%1”").arg(cause) : cause;
 }
 
+QString briefBranchTitle(const BranchFacts &branch)
+{
+    constexpr std::size_t kMost = 32;
+    return QString::fromStdString(shortenedText(branchTitle(branch).toStdString(), kMost));
+}
+
+QString bookmarkWords(const QString &caption)
+{
+    return Phrases::tr("Bookmark: %1").arg(caption);
+}
+
 QString luckQuestion(const Wait &wait)
 {
     if (!wait.end)

@@ -38,6 +38,9 @@ struct Phrases {
 [[nodiscard]] QString outcomeWords(const ClusterView &view, const ClientView &client);
 /// What a branch is called: its name, or what it began with.
 [[nodiscard]] QString branchTitle(const BranchFacts &branch);
+/// As branchTitle(), short enough for a sentence or a menu.
+[[nodiscard]] QString briefBranchTitle(const BranchFacts &branch);
+[[nodiscard]] QString bookmarkWords(const QString &caption);
 /// Returns "A leader after 187 ms: was that luck?" or the like.
 [[nodiscard]] QString luckQuestion(const Wait &wait);
 /// Returns a line of the scenario language in the user's words.

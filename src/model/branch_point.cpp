@@ -37,4 +37,17 @@ std::optional<BranchPoint> pointBefore(const Timeline &timeline, std::size_t fro
     return BranchPoint{*action - 1, timeline.moment(*action).at};
 }
 
+BranchPoint pointOf(const Timeline &timeline, std::size_t actions, const RunPlace &place)
+{
+    std::uint64_t low = timeline.lastUpTo(place.at - Duration{1});
+    for (std::uint64_t high = timeline.lastUpTo(place.at); low < high;) {
+        const std::uint64_t middle = high - (high - low) / 2;
+        if (placeOf(timeline, actions, {middle, place.at}) <= place)
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    return {low, place.at};
+}
+
 } // namespace flotilla

@@ -27,4 +27,8 @@ struct BranchPoint {
 /// does not reach back that far.
 [[nodiscard]] std::optional<BranchPoint> pointBefore(const Timeline &timeline, std::size_t fromEnd);
 
+/// Returns the point at which a run was at a place, as the inverse of placeOf().
+[[nodiscard]] BranchPoint pointOf(const Timeline &timeline, std::size_t actions,
+                                  const RunPlace &place);
+
 } // namespace flotilla

@@ -26,4 +26,21 @@ struct RunPlace {
     auto operator<=>(const RunPlace &) const = default;
 };
 
+/// Returns the last place at which a run had done so many actions. end: where the run is now.
+[[nodiscard]] inline RunPlace lastPlaceWith(std::size_t count, const Recording &actions,
+                                            const RunPlace &end)
+{
+    return count < actions.size() ? RunPlace{count, actions[count].at, actions[count].turnsFirst}
+                                  : end;
+}
+
+/// Returns the place before all events and actions of a time.
+[[nodiscard]] inline RunPlace firstPlaceAt(Instant at, const Recording &actions)
+{
+    RunPlace place{0, at, 0};
+    while (place.actions < actions.size() && actions[place.actions].at < at)
+        ++place.actions;
+    return place;
+}
+
 } // namespace flotilla

@@ -209,6 +209,8 @@ void Session::beginRun(SessionRun &run)
             run.branches = BranchTree(std::move(stored.facts), std::move(ends));
     }
     storeBranches(run);
+    run.gap.reset();
+    run.recorded.reset();
     run.aheadFrom.reset();
     run.violationsSeen = backend.state().violations.size();
     setPlaying(run.can().clock == Capabilities::Clock::Wall);
@@ -219,6 +221,10 @@ void Session::beginRun(SessionRun &run)
     run.setNotice(isNew ? introduction() : News());
     if (!plan || !plan->script)
         return;
+    if (run.isInteractive)
+        for (const RunBookmark &bookmark : bookmarksOf(*plan->script))
+            if (!bookmark.isOnlyFlag)
+                run.scriptStops.push_back(bookmark.at);
     run.driver = Driver(Runner(*std::move(plan->script), backend, plan->firstPage, m_listener));
     const Lesson *lesson = run.driver.lesson();
     const bool showsAll = lesson && run.can().clock == Capabilities::Clock::Finished;
@@ -420,6 +426,7 @@ void Session::update()
         return offerSnapshot();
     m_isShown = m_isStale = false;
     Snapshot first = snapshot();
+    first.arrival = std::exchange(run.arrival, std::nullopt);
     if (isUndo && run.undone.back().hasEndedBranch)
         first.undoneAt = run.undone.back().point;
     if (const auto &point = first.undoneAt;
@@ -482,11 +489,16 @@ Snapshot Session::snapshot()
         now.stopSince = m_stop->since;
     }
     now.autopilot = run.driver.autopilot();
-    if (!run.userActions.empty()) {
-        const Engine &engine = *run.backend->engine();
-        const Action &last = engine.recording()[run.userActions.back().place].action;
-        now.lastAct = QString::fromStdString(actionText(last, engine.names()));
+    now.hasUnplayedScript = run.driver.script() && run.driver.script()->hasUnplayedLines();
+    if (const Engine *engine = run.backend->engine()) {
+        if (!run.recorded || run.recorded->size() != engine->recording().size())
+            run.recorded = std::make_shared<const Recording>(engine->recording());
+        now.actions = run.recorded;
+        now.livePlace = engine->place();
     }
+    reportGap(run, now);
+    if (!run.userActions.empty())
+        now.lastAct = lastActOf(run);
     if (!run.undone.empty())
         now.undoneAct = run.undone.back().action;
     now.branches = run.branches.facts();

@@ -107,6 +107,11 @@ public:
     void prepareReruns(const Wait &wait);
     void playBranch(const ScriptedBranch &branch);
     void goToBranch(int id);
+    /// Goes to the parent of the branch. Snapshot::arrival has the point at which they parted.
+    void returnToParent();
+    /// Plays the branch again from its last action, with the later actions of its parent. One undo() takes
+    /// that back. shown: the point that the window is to stay at.
+    void repeatLaterActions(const BranchPoint &shown);
     /// Deletes a branch, and all that started from it.
     void removeBranch(int id);
     void nameBranch(int id, const QString &name);
@@ -127,6 +132,8 @@ Q_SIGNALS:
     void refused(const QString &message);
     /// Emitted instead of playing while a lesson needs an action of its reader.
     void waitsForTask();
+    /// Emitted if repeatLaterActions() has to skip every action, and so changes nothing.
+    void nothingRepeated(const flotilla::RepeatReport &report);
     /// Emitted if the run cannot start or continue.
     void failed(const QString &message);
     void answered();
@@ -211,6 +218,12 @@ private:
     bool beginBranch(SessionRun &run, const SessionCheckpoint &from, BranchFacts facts);
     void refuseHistory(const SessionRun &run);
     static void storeBranches(SessionRun &run);
+    bool enterBranch(SessionRun &run, int id);
+    /// Returns the line of the action that undo() takes back, or words for several.
+    [[nodiscard]] static QString lastActOf(const SessionRun &run);
+
+    // session_what_if.cpp
+    static void reportGap(SessionRun &run, Snapshot &now);
 
     std::vector<TraceSink *> m_sinks;
     Runner::Listener m_listener;

@@ -109,6 +109,16 @@ void Session::refuseHistory(const SessionRun &run)
                             "the live cluster."));
 }
 
+QString Session::lastActOf(const SessionRun &run)
+{
+    const UserAction &last = run.userActions.back();
+    if (last.beforeRepeat)
+        return tr("repeat your later actions");
+    const Engine &engine = *run.backend->engine();
+    return QString::fromStdString(
+        actionText(engine.recording()[last.place].action, engine.names()));
+}
+
 void Session::undo()
 {
     withRun([this](SessionRun &run) {
@@ -122,14 +132,15 @@ void Session::undo()
         const Engine &engine = *run.backend->engine();
         const UserAction last = run.userActions.back();
         const RecordedAction undone = engine.recording()[last.place];
-        const QString line = branchFor(undone.action, engine, undone.at).cause;
+        const QString line = lastActOf(run);
         const BranchFacts here = *run.branches.facts()->find(run.branches.current());
         const bool isInherited = here.parent != 0 && undone.at < here.parting;
-        const bool isCause = isCauseOf(here, engine, last.place);
+        const bool isCause = !last.beforeRepeat && isCauseOf(here, engine, last.place);
         const bool endsBranch = isCause && here.name.isEmpty()
                                 && run.branches.facts()->withChildren(here.id).size() == 1;
-        auto before = endsBranch
-                          ? *run.branches.left(here.parent)
+        auto before = endsBranch ? *run.branches.left(here.parent)
+                      : last.beforeRepeat
+                          ? *last.beforeRepeat
                           : checkpointOf(run, RunPlace{last.place, undone.at, undone.turnsFirst});
         if (!before)
             return refuse(before.error());
@@ -139,7 +150,7 @@ void Session::undo()
             pointBefore(run.backend->timeline(), engine.recording().size() - last.place);
         std::size_t commands = 0;
         for (std::size_t i = last.place; i < engine.recording().size(); ++i)
-            if (engine.recording()[i].at == undone.at
+            if (!last.beforeRepeat && engine.recording()[i].at == undone.at
                 && std::holds_alternative<act::Submit>(engine.recording()[i].action))
                 ++commands;
         auto left = switchTo(run, *before);
@@ -152,7 +163,7 @@ void Session::undo()
             BranchFacts without = here;
             without.cause = line;
             without.isUndo = true;
-            without.parting = undone.at;
+            without.parting = std::min(undone.at, run.now());
             run.branches.change(without);
         }
         run.undone.push_back(
@@ -287,19 +298,25 @@ void Session::playBranch(const ScriptedBranch &branch)
     });
 }
 
+bool Session::enterBranch(SessionRun &run, int id)
+{
+    auto left = switchTo(run, *run.branches.left(id));
+    if (!left)
+        return false;
+    run.branches.goTo(id, *std::move(left));
+    run.undone.clear();
+    beginRun(run);
+    return true;
+}
+
 void Session::goToBranch(int id)
 {
     withRun([this, id](SessionRun &run) {
-        const SessionCheckpoint *end = run.branches.left(id);
-        if (!end)
+        if (!run.branches.left(id))
             return;
         if (!run.can().repeats)
             return refuseHistory(run);
-        if (auto left = switchTo(run, *end)) {
-            run.branches.goTo(id, *std::move(left));
-            run.undone.clear();
-            beginRun(run);
-        }
+        enterBranch(run, id);
     });
 }
 

@@ -16,6 +16,8 @@ namespace flotilla {
 struct UserAction {
     std::size_t place = 0;                ///< in the engine's recording
     std::shared_ptr<const Driver> driver; ///< as it was before; null if there was none
+    /// Set if it has repeated the actions of the parent: the branch as it was before.
+    SessionCheckpointPtr beforeRepeat = {};
 };
 
 /// A state that a session can continue from.

@@ -34,6 +34,14 @@ void SessionLink::redo()
     afterSwitch([this] { Q_EMIT redoRequested(); });
 }
 
+void SessionLink::repeatLaterActions()
+{
+    afterSwitch([this] {
+        if (m_shown.view && m_shown.hasLaterActions)
+            Q_EMIT repeatRequested({m_shown.moment(), m_shown.view->now});
+    });
+}
+
 void SessionLink::afterSwitch(std::function<void()> request)
 {
     if (m_isSwitching)
@@ -90,6 +98,8 @@ void SessionLink::expectAnswers()
     awaits(&SessionLink::branchRequested, true);
     awaits(&SessionLink::playBranchRequested, true);
     awaits(&SessionLink::goToBranchRequested, true);
+    awaits(&SessionLink::parentRequested, true);
+    awaits(&SessionLink::repeatRequested, true);
     awaits(&SessionLink::goBackToMarkRequested, true);
 }
 

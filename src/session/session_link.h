@@ -39,6 +39,8 @@ public:
     void actAll(const std::vector<Action> &actions);
     void undo();
     void redo();
+    /// As in Session, for the point that the window shows.
+    void repeatLaterActions();
     /// While another run is being opened, actions are dropped: they were meant for the old one.
     void setOpening(bool isOpening);
 
@@ -94,6 +96,8 @@ Q_SIGNALS:
     void rerunsRequested(const flotilla::Wait &wait);
     void playBranchRequested(const flotilla::ScriptedBranch &branch);
     void goToBranchRequested(int id);
+    void parentRequested();
+    void repeatRequested(const flotilla::BranchPoint &shown);
     void removeBranchRequested(int id);
     void nameBranchRequested(int id, const QString &name);
     void keepMarkRequested();
@@ -101,6 +105,7 @@ Q_SIGNALS:
 
     // Requests to show the history, which the window answers:
     void instantRequested(flotilla::Instant at);
+    void pointRequested(const flotilla::BranchPoint &point);
     /// Asks for a short animation that ends at a moment, or later than that at a time.
     void glideRequested(quint64 moment, flotilla::Instant at);
     /// Asks for the step that an event of the trace belongs to.
@@ -117,6 +122,7 @@ Q_SIGNALS:
     void rerunsPrepared(const flotilla::SessionReruns &reruns);
     void refused(const QString &message);
     void waitsForTask();
+    void nothingRepeated(const flotilla::RepeatReport &report);
     void failed(const QString &message);
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
     void printed(const QString &text);

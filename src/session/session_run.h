@@ -5,9 +5,11 @@
 #include "explain/telling/step_clock.h"
 #include "model/branch_point.h"
 #include "session/backend/run_source.h"
+#include "session/branch_gap.h"
 #include "session/branch_tree.h"
 #include "session/forecast.h"
 #include "session/player/stop_condition.h"
+#include "session/snapshot.h"
 
 #include <QElapsedTimer>
 
@@ -57,6 +59,10 @@ struct SessionRun {
     std::vector<UserAction> userActions;
     std::vector<Undone> undone; ///< the latest last; empty after an action or in another branch
     BranchTree branches;
+    std::optional<BranchGap> gap;              ///< to the parent; empty until it is needed
+    std::optional<BranchArrival> arrival;      ///< for the next snapshot
+    std::shared_ptr<const Recording> recorded; ///< as of the last snapshot
+    std::vector<Instant> scriptStops;          ///< Step stops at these bookmarks of the script
     std::vector<Mark> marks;
     double realTimeSpeed = 1;
     std::size_t violationsSeen = 0;

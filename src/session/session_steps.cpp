@@ -87,9 +87,13 @@ void Session::planStep(SessionRun &run)
                              nextStepEnd(past, from, gait, rounds)
                                  .value_or(quietEnd(past, from, from.at + kBlindStep)),
                              gait, fastest);
-    const StepEnd end =
+    StepEnd end =
         run.forecast->endAfter(from, gait, rounds, run.clock.showsStep() || !run.hasPages());
     const Timeline &ahead = run.forecast->timeline();
+    if (m_isStepping && run.driver.script() != nullptr)
+        for (const Instant stop : run.scriptStops)
+            if (from.at + Duration{1} < stop && stop < end.place.at)
+                end = endByStop(ahead, from, end, {ahead.lastUpTo(stop), stop});
     run.clock.aim(ahead, from.at,
                   run.clock.withFastForwards(ahead, from, end, gait, run.forecast->fastForwards()),
                   gait, fastest);

@@ -65,6 +65,8 @@ void SessionThread::serve(SessionLink &link)
     pass(&SessionLink::rerunsRequested, &Session::prepareReruns);
     pass(&SessionLink::playBranchRequested, &Session::playBranch);
     pass(&SessionLink::goToBranchRequested, &Session::goToBranch);
+    pass(&SessionLink::parentRequested, &Session::returnToParent);
+    pass(&SessionLink::repeatRequested, &Session::repeatLaterActions);
     pass(&SessionLink::removeBranchRequested, &Session::removeBranch);
     pass(&SessionLink::nameBranchRequested, &Session::nameBranch);
     pass(&SessionLink::keepMarkRequested, &Session::keepMark);
@@ -79,6 +81,7 @@ void SessionThread::serve(SessionLink &link)
     show(&Session::reached, &SessionLink::reached);
     show(&Session::refused, &SessionLink::refused);
     show(&Session::waitsForTask, &SessionLink::waitsForTask);
+    show(&Session::nothingRepeated, &SessionLink::nothingRepeated);
     show(&Session::failed, &SessionLink::failed);
     show(&Session::staysDown, &SessionLink::staysDown);
     show(&Session::printed, &SessionLink::printed);

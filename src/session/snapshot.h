@@ -3,19 +3,49 @@
 #include <utility>
 
 #include "explain/telling/news.h"
+#include "explain/telling/step_ends.h"
+#include "formats/scenario/run_bookmark.h"
 #include "model/branch_point.h"
 #include "servers/data_folder/branches.h"
 #include "session/backend/backend_report.h"
 #include "session/player/autopilot.h"
 #include "session/player/lesson_state.h"
 #include "session/player/stop_condition.h"
+#include "session/what_if.h"
 
+#include <QList>
 #include <QString>
 
+#include <memory>
 #include <optional>
+#include <variant>
 #include <vector>
 
 namespace flotilla {
+
+/// A bookmark in the current branch.
+struct ShownBookmark {
+    RunBookmark mark;
+    /// Where it has its caption and its stop; empty if it is only a flag on the timeline.
+    std::optional<StoryPlace> place = {};
+
+    /// True if a point is that place, as exactly as a run can stop.
+    [[nodiscard]] bool isAt(const BranchPoint &point) const
+    {
+        return place && !isClearlyBefore(point, place->point())
+               && !isClearlyBefore(place->point(), point);
+    }
+    bool operator==(const ShownBookmark &) const = default;
+};
+/// In the order of the run.
+using ShownBookmarks = QList<ShownBookmark>;
+
+/// How the run has come to its branch, if that is not to be shown at its end.
+struct BranchArrival {
+    BranchPoint look;
+    /// From a child, of which this stays behind; or by repeating the actions of the parent.
+    std::variant<LeftBehind, RepeatReport> how;
+};
 
 /// Everything that the window shows of a run, at most once a frame.
 struct Snapshot : BackendReport {
@@ -44,7 +74,17 @@ struct Snapshot : BackendReport {
     /// In the first snapshot after an Undo that has removed a branch: where its action was.
     std::optional<BranchPoint> undoneAt;
     BranchesPtr branches;
-    std::vector<Instant> marks; ///< with Capabilities::marks: times to go back to
+    std::vector<Instant> marks;           ///< with Capabilities::marks: times to go back to
+    std::optional<BranchArrival> arrival; ///< only in the first snapshot after that
+    LeftBehind behind;                    ///< in the parent of the branch
+    bool hasLaterActions = false;         ///< in the parent, which can be repeated here
+    bool hasUnplayedScript = false;
+    std::shared_ptr<const Recording> actions; ///< null without Capabilities::repeats
+    RunPlace livePlace;                       ///< likewise
+
+    // The window adds these:
+    ShownBookmarks bookmarks;
+    bool warnsOfBranch = false; ///< the user is to be told that acting here starts a branch
 
     /// Returns the number of the moment that the view shows.
     [[nodiscard]] std::uint64_t moment() const { return past ? past->number : timeline.end() - 1; }

@@ -65,7 +65,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!action(CommandId::UndoAct)->isEnabled());
         QCOMPARE(rows(), 1);
         QCOMPARE(action(CommandId::RedoAct)->text(), QStringLiteral("Redo the actio&n: crash S3"));
-        const auto *notice = m_window->findChild<MessageBar *>();
+        const auto *notice = m_window->findChild<MessageBar *>(QStringLiteral("branchBar"));
         QVERIFY(!notice->isVisible());
         action(CommandId::RedoAct)->trigger();
         QTRY_VERIFY(!view().servers[2].up);
@@ -183,7 +183,7 @@ private Q_SLOTS:
         QCOMPARE(m_window->shown().news.title, std::string("Undone: crash S1."));
         action(CommandId::RedoAct)->trigger();
         QTRY_VERIFY(view().now > at && !view().servers[0].up);
-        const QString said = m_window->findChild<MessageBar *>()->text();
+        const QString said = m_window->findChild<MessageBar *>(QStringLiteral("branchBar"))->text();
         QVERIFY2(said.contains(QStringLiteral("starts at %1 s").arg(clockWords(at))),
                  qPrintable(said));
     }

@@ -181,7 +181,7 @@ private:
     void step()
     {
         const auto before = view();
-        press(Qt::Key_Greater);
+        press(Qt::Key_Right, Qt::ShiftModifier);
         QTRY_VERIFY_WITH_TIMEOUT(view() != before, 20'000);
     }
     bool isInFlight(std::uint32_t id)

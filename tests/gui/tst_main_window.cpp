@@ -236,7 +236,7 @@ private Q_SLOTS:
         QSignalSpy events(&m_window->session(), &SessionLink::stepRequested);
         QTest::keyClick(canvas(), Qt::Key_Period);
         QCOMPARE(steps.size(), 1);
-        QTest::keyClick(canvas(), Qt::Key_Greater);
+        QTest::keyClick(canvas(), Qt::Key_Right, Qt::ShiftModifier);
         QCOMPARE(steps.size(), 1);
         QCOMPARE(events.size(), 1);
     }

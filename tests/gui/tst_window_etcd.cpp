@@ -1,6 +1,7 @@
 #include "etcd/fake_member.h"
 #include "formats/scenario/parser.h"
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/files/file_commands.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
 #include "gui/time/time_cursor.h"
@@ -17,6 +18,7 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -79,6 +81,23 @@ private Q_SLOTS:
         QVERIFY(!m_window->opener().isOpening());
     }
 
+    void quittingAfterAnActionOffersToSaveTheTrace()
+    {
+        if (!start())
+            return;
+        auto *files = m_window->findChild<FileCommands *>();
+        QVERIFY(files->mayClose());
+        type("put milk 2");
+        EVENTUALLY(isCommitted("put milk 2"));
+        QVERIFY(!m_window->close());
+        m_window->findChild<QMessageBox *>()->button(QMessageBox::Save)->click();
+        const QString trace = m_folder.filePath(QStringLiteral("quit.ndjson"));
+        Q_EMIT m_window->findChild<QFileDialog *>()->fileSelected(trace);
+        EVENTUALLY(!m_window->isVisible());
+        const auto checked = checkTraceFile(trace);
+        QVERIFY(checked && checked->operations == 1);
+    }
+
     void explainsALostLeaderAndGoesBackToAMark()
     {
         if (!start())
@@ -105,6 +124,7 @@ private Q_SLOTS:
         EVENTUALLY(bar()->text().contains(u"Saved to"));
         const auto checked = checkTraceFile(trace);
         QVERIFY(checked && checked->proofs.empty() && checked->operations == 1);
+        QVERIFY(m_window->findChild<FileCommands *>()->mayClose());
         QVERIFY(!find<QLabel>("violationLabel")->isVisible());
 
         m_window->cursor().toBeginning();

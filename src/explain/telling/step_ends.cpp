@@ -192,6 +192,20 @@ std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from, Step
     return end;
 }
 
+StepEnd endByStop(const Timeline &timeline, StoryPlace from, const StepEnd &end,
+                  const BranchPoint &stop)
+{
+    if (end.fastForward || !isClearlyBefore(stop, end.place.point()))
+        return end;
+    if (auto cut = endBefore(timeline, from, end, stop))
+        return *std::move(cut);
+    StepEnd quiet = quietEnd(timeline, from, stop.at);
+    quiet.place.moment = stop.moment;
+    if (stepShownAt(timeline, quiet.place))
+        quiet.text = StepEnd::Text::Stays;
+    return quiet;
+}
+
 std::optional<StoryPlace> violationAfter(const Timeline &timeline, std::size_t steps)
 {
     const auto next = stepNumbered(timeline, steps);

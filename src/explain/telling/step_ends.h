@@ -17,6 +17,12 @@ namespace flotilla {
     return one.moment != other.moment ? one.moment < other.moment : one.at < other.at;
 }
 
+/// As operator<, but a live run may rest a microsecond after the end of its step.
+[[nodiscard]] inline bool isClearlyBefore(const BranchPoint &one, const BranchPoint &other)
+{
+    return BranchPoint{one.moment, one.at + Duration{1}} < other;
+}
+
 /// How far a run has been told. One moment may have several steps.
 struct StoryPlace {
     std::uint64_t moment = 0;
@@ -80,6 +86,9 @@ inline constexpr std::uint64_t kMostIdleMoments = 2000;
 /// Returns an end if it comes before a limit; a step that begins before the limit is cut off there.
 [[nodiscard]] std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from,
                                                StepEnd end, const BranchPoint &limit);
+/// Returns an end, or else the end at a stop if that comes first.
+[[nodiscard]] StepEnd endByStop(const Timeline &timeline, StoryPlace from, const StepEnd &end,
+                                const BranchPoint &stop);
 /// Returns where Play has to stop for the first violation that is not among so many steps.
 [[nodiscard]] std::optional<StoryPlace> violationAfter(const Timeline &timeline, std::size_t steps);
 /// Returns the last end of a step before a place, or else the first moment of the timeline.

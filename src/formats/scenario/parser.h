@@ -316,6 +316,7 @@ private:
         return given ? ended(What{*given}) : std::nullopt;
     }
     Reading readLook();
+    Reading readBookmark();
     Reading readSpeed();
     Reading readTry();
     Reading readAnswer();

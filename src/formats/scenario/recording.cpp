@@ -7,6 +7,7 @@
 #include "sim/engine.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <string>
 #include <variant>
@@ -157,24 +158,33 @@ Duration timeTakenBy(const Action &action)
     return advance && advance->servers.empty() ? advance->by : Duration{};
 }
 
+/// A bookmark without an anchor is written before the actions of its time.
+std::multimap<RunPlace, std::string> bookmarkLines(const Engine &engine,
+                                                   const std::vector<RunBookmark> &bookmarks)
+{
+    ActionDigests digests(engine.recording(), engine.names());
+    std::multimap<RunPlace, std::string> lines;
+    for (const RunBookmark &mark : bookmarks) {
+        const std::string line = "bookmark " + quoted(mark.caption.toStdString());
+        if (mark.anchor && digests.hasPassed(mark, engine.place()))
+            lines.emplace(mark.place(), line + " here\n");
+        else if (!mark.anchor && mark.at <= engine.now())
+            lines.emplace(firstPlaceAt(mark.at, engine.recording()), line + '\n');
+    }
+    return lines;
+}
+
 } // namespace
 
-std::vector<RunBookmark> bookmarksOf(const Script &script)
+RunPlace placeAfterLine(const Statement &statement, RunPlace before)
 {
-    std::vector<RunBookmark> found;
-    std::optional<Instant> at = Instant{};
-    for (const Statement &statement : script.statements) {
-        if (const auto *to = statement.as<line::At>())
-            at = to->instant;
-        else if (const auto *run = statement.as<line::Run>())
-            at = at && run->shortest == run->longest ? std::optional(*at + run->shortest)
-                                                     : std::nullopt;
-        else if (statement.is<line::RunUntil, line::Try>())
-            at.reset();
-        else if (const auto *mark = statement.as<line::Bookmark>(); mark && at)
-            found.push_back({*at, mark->text});
-    }
-    return found;
+    if (const auto *to = statement.as<line::At>(); to && to->instant != before.at)
+        return {before.actions, to->instant, 0};
+    if (const auto *step = statement.as<line::Step>())
+        return {before.actions, before.at, before.turnsFirst + step->turns};
+    if (const auto *act = statement.as<line::Do>())
+        return {before.actions + 1, before.at + timeTakenBy(act->action), 0};
+    return before;
 }
 
 std::string RecordedLines::done(const RecordedAction &recorded, const Names &names)
@@ -217,17 +227,14 @@ QString recordingOf(const RunSetup &begun, const Engine &engine,
 {
     std::string text = beginningOf(begun);
     RecordedLines lines;
-    auto next = bookmarks.begin();
-    const auto markUpTo = [&](Instant instant) {
-        for (; next != bookmarks.end() && next->at <= instant; ++next)
-            text += lines.passed(next->at, 0) + "bookmark " + quoted(next->caption.toStdString())
-                    + "\n";
-    };
-    for (const RecordedAction &recorded : engine.recording()) {
-        markUpTo(recorded.at);
-        text += lines.done(recorded, engine.names());
+    const auto marks = bookmarkLines(engine, bookmarks);
+    auto next = marks.begin();
+    for (std::size_t done = 0; done <= engine.recording().size(); ++done) {
+        for (; next != marks.end() && next->first.actions == done; ++next)
+            text += lines.passed(next->first.at, next->first.turnsFirst) + next->second;
+        if (done < engine.recording().size())
+            text += lines.done(engine.recording()[done], engine.names());
     }
-    markUpTo(engine.now());
     if (engine.now() > Instant{} || engine.turnsAtThisInstant() > 0)
         text += lines.passed(engine.now(), engine.turnsAtThisInstant());
     return QString::fromStdString(text);
@@ -238,24 +245,16 @@ Result<RunRecord> recordOf(const Script &recording)
     RunRecord run{recording.setup, {}, {}, {}};
     RunPlace &end = run.end;
     for (const Statement &statement : recording.statements) {
-        if (const auto *to = statement.as<line::At>()) {
-            if (to->instant != end.at)
-                end.turnsFirst = 0;
-            end.at = to->instant;
-        } else if (const auto *step = statement.as<line::Step>()) {
-            end.turnsFirst += step->turns;
-        } else if (const auto *act = statement.as<line::Do>(); act && !act->leader) {
+        if (const auto *act = statement.as<line::Do>(); act && !act->leader) {
             run.actions.push({end.at, end.turnsFirst, act->action});
-            end.turnsFirst = 0;
-            end.at = end.at + timeTakenBy(act->action);
-        } else if (!statement.is<line::Bookmark, line::SetUp>()) {
+        } else if (!statement.is<line::At, line::Step, line::Bookmark, line::SetUp>()) {
             return inputError(QStringLiteral("%1:%2: this is not a line of a recorded run: %3")
                                   .arg(recording.fileName)
                                   .arg(statement.number)
                                   .arg(statement.text));
         }
+        end = placeAfterLine(statement, end);
     }
-    end.actions = run.actions.size();
     return run;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/result.h"
+#include "formats/scenario/run_bookmark.h"
 #include "model/run_place.h"
 #include "model/setup.h"
 
@@ -14,15 +15,10 @@ namespace flotilla {
 
 class Engine;
 struct Script;
+struct Statement;
 
-/// An instant of a run that somebody wants to find again.
-struct RunBookmark {
-    Instant at;
-    QString caption;
-};
-
-/// Those whose instants a script tells; where it runs until something comes, nobody knows yet.
-[[nodiscard]] std::vector<RunBookmark> bookmarksOf(const Script &script);
+/// Returns where a recorded run is after one of its lines.
+[[nodiscard]] RunPlace placeAfterLine(const Statement &statement, RunPlace before);
 
 /// What happens in a run as lines of a scenario, one after another, each at its place among the events.
 class RecordedLines {
@@ -41,7 +37,7 @@ private:
 /// the events. Playing it gives the same trace.
 ///
 /// begun: the set-up that the engine was made with; an engine's own changes with the run.
-/// bookmarks: in the order of their instants.
+/// bookmarks: those of other branches are left out.
 [[nodiscard]] QString recordingOf(const RunSetup &begun, const Engine &engine,
                                   const std::vector<RunBookmark> &bookmarks = {});
 

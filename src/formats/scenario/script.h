@@ -162,6 +162,7 @@ struct Look {
 };
 struct Bookmark {
     QString text;
+    bool isHere = false; ///< it belongs to this line of a record, and not only to its time
 };
 struct Speed {
     double speed = 0; ///< virtual time a wall-clock time; infinity: as fast as it can
@@ -241,6 +242,7 @@ struct Script {
     bool hasPresets = false;
     std::vector<Statement> statements;
     line::UseEngine engine = {}; ///< without a name if the file has no such line
+    bool hasRecordHeading = false;
 };
 
 } // namespace flotilla

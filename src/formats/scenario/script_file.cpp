@@ -19,6 +19,7 @@ Result<Script> readLines(const QString &fileName, const QByteArray &text,
 {
     Script script;
     script.fileName = fileName;
+    script.hasRecordHeading = text.startsWith(QByteArrayView(kRecordHeading));
     const char lineEnd = lineEndOf(text);
     int number = 0;
     for (qsizetype start = 0; start < text.size();) {

@@ -104,6 +104,18 @@ void ClusterCanvas::updateSince(const ClusterView &before)
         update(QRect(0, height() / 2, 1, 1));
 }
 
+void ClusterCanvas::setWarnsOfBranch(bool warns)
+{
+    if (std::exchange(m_warnsOfBranch, warns) != warns)
+        update(footRect());
+}
+
+void ClusterCanvas::setWishes(const LayoutWishes &wishes)
+{
+    if (std::exchange(m_options.wishes, wishes) != wishes)
+        layOut();
+}
+
 void ClusterCanvas::setPast(bool isPast)
 {
     if (std::exchange(m_isPast, isPast) != isPast)
@@ -532,6 +544,8 @@ StageFoot::Words ClusterCanvas::footWords() const
     else if (text.isEmpty() && hasBegun && !m_options.isPresented && m_stage.hasLogs)
         acts = QStringList{tr("Click a server to crash it"), tr("Click an entry to ask about it"),
                            tr("Right-click for more")};
+    if (m_warnsOfBranch && !m_diagram)
+        acts.insert(told.isEmpty() || acts.isEmpty() ? 0 : 1, tr("Acting here starts a branch"));
     return {text, matters, acts};
 }
 

@@ -44,6 +44,10 @@ public:
     void setView(std::shared_ptr<const ClusterView> view);
     /// What is shown has passed: a frame around it says so.
     void setPast(bool isPast);
+    /// Lets the foot say that acting here starts a branch.
+    void setWarnsOfBranch(bool warns);
+    /// Puts servers and clients where they were dragged to.
+    void setWishes(const LayoutWishes &wishes);
     /// A trace is shown. No action on it is offered.
     void setReadOnly(bool isReadOnly);
     [[nodiscard]] bool isReadOnly() const { return m_isReadOnly; }
@@ -228,6 +232,7 @@ private:
     std::vector<QRectF> m_paintedButtons; ///< as in PaintOptions
     bool m_unpainted = false; ///< a view was set that is not on the screen yet
     bool m_isPast = false;
+    bool m_warnsOfBranch = false;
     bool m_hidesOutcome = false;
     bool m_isReadOnly = false;
     std::optional<CanvasTask> m_task;

@@ -5,6 +5,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/files/run_loader.h"
 #include "gui/widgets/speech.h"
+#include "gui/words.h"
 #include "sim/situation/start_check.h"
 
 #include <algorithm>
@@ -51,6 +52,22 @@ QString paceNoteOf(const Snapshot &snapshot)
     return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
 }
 
+/// Returns the bookmark at which time rests, or which Play has passed within the current step; else "".
+QString bookmarkNoteOf(const Snapshot &snapshot)
+{
+    QStringList captions;
+    for (const ShownBookmark &bookmark : snapshot.bookmarks) {
+        const BranchPoint here{snapshot.moment(), snapshot.view->now};
+        const bool isJustPassed = bookmark.place && !snapshot.isStepping && snapshot.playsSteps()
+                                  && !(here < bookmark.place->point())
+                                  && bookmark.place->steps == snapshot.news.steps
+                                  && here.at - bookmark.place->at < kStepLinger;
+        if (snapshot.playing ? isJustPassed : bookmark.isAt(here))
+            captions << bookmark.mark.caption;
+    }
+    return captions.isEmpty() ? QString() : bookmarkWords(captions.join(u" · "));
+}
+
 } // namespace
 
 Narrator::Narrator(Selection *selection, ClusterCanvas *canvas)
@@ -87,7 +104,15 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
     // The state would stand only for a moment before the first caption.
     m_keepsQuestion =
         !m_question.isEmpty() && snapshot.lesson && snapshot.playing && snapshot.news.title.empty();
-    m_canvas->setPace(paceNoteOf(snapshot));
+    QString pace = paceNoteOf(snapshot);
+    if (const QString bookmark = bookmarkNoteOf(snapshot); !bookmark.isEmpty()) {
+        if (snapshot.playing || m_headline.isBroken)
+            pace = snapshot.isChoosing ? pace : bookmark;
+        else
+            m_headline.detail =
+                std::exchange(m_headline.title, bookmark.toStdString()) + ' ' + m_headline.detail;
+    }
+    m_canvas->setPace(pace);
     m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendHint(*m_canvas));
     if (!restsAtPage && m_question.isEmpty())
         m_canvas->announcer()->tellHeadline(m_headline,

@@ -41,6 +41,7 @@ RunStage::RunStage(SessionLink *session, Selection *selection, const RunOpener *
                     return;
                 selection->choose({});
                 m_canvas->zoomToFit();
+                m_canvas->setWishes({m_opener->view().moved});
             });
     connect(session, &SessionLink::frameChanged, this, &RunStage::showFrame);
 }
@@ -49,6 +50,7 @@ void RunStage::showFrame(const Snapshot &snapshot)
 {
     m_canvas->setView(snapshot.view);
     m_canvas->setPast(snapshot.past.has_value());
+    m_canvas->setWarnsOfBranch(snapshot.warnsOfBranch);
     RealParts real = snapshot.real;
     if (snapshot.past) // the servers may have had other ones
         real.ports.clear();

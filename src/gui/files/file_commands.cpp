@@ -107,6 +107,7 @@ FileCommands::FileCommands(SessionLink *session, Commands *commands, RunOpener *
     m_recent->menu()->menuAction()->setVisible(m_chooser->hasDisk());
     (*commands)[CommandId::Quit]->setVisible(m_chooser->hasDisk()); // the browser has its own
     connect(session, &SessionLink::saved, this, &FileCommands::endSaving);
+    connect(session, &SessionLink::aboutToSwitch, this, [this] { m_savedMoments = 0; });
     qApp->installEventFilter(this);
 }
 
@@ -266,6 +267,7 @@ void FileCommands::openTrace(const QString &file)
 /// Only a run can be lived again.
 void FileCommands::saveRun()
 {
+    m_unsavedParts = m_opener->unsavedParts();
     if (m_isTrace)
         Q_EMIT told(MessageBar::Tone::Problem,
                     tr("A trace contains events but no actions, so it cannot be saved as a "
@@ -280,17 +282,31 @@ void FileCommands::saveRun()
                                  proposed(QStringLiteral("ndjson"))},
                                 [this](const QString &file, int) {
                                     Q_EMIT m_session->backendRequested(request::SaveTrace{file});
-                                });
+                                },
+                                [this] { m_closing = Closing::No; });
+}
+
+bool FileCommands::hasUnsavedActions() const
+{
+    const Snapshot &live = m_session->live();
+    if (live.can.clock != Capabilities::Clock::Slowed || live.isLesson() || live.timeline.isEmpty()
+        || m_opener->isOpening())
+        return false;
+    const auto last = live.timeline.previous(live.timeline.end(), Mark::Act);
+    return last && *last >= m_savedMoments;
 }
 
 bool FileCommands::mayClose()
 {
-    if (m_closing == Closing::Yes || !m_opener->isOnlyInMemory())
+    const bool needsTrace = hasUnsavedActions();
+    if (m_closing == Closing::Yes || (!needsTrace && !m_opener->isOnlyInMemory()))
         return true;
     auto *box =
         new QMessageBox(QMessageBox::Warning, tr("This run is not on the disk"),
-                        tr("The run is only in memory, because its files could not be "
-                           "written. If you close the window now, it is lost."),
+                        needsTrace ? tr("An etcd run ends with the window, and cannot be continued. "
+                                        "Save its trace to look at it again.")
+                                   : tr("The run is only in memory, because its files could not be "
+                                        "written. If you close the window now, it is lost."),
                         QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, m_window);
     box->setAttribute(Qt::WA_DeleteOnClose);
     connect(box, &QMessageBox::buttonClicked, this, [this, box](QAbstractButton *button) {
@@ -368,7 +384,11 @@ void FileCommands::save(const QString &name, const QString &scenario)
 void FileCommands::endSaving(const QString &file)
 {
     m_recent->note(file);
-    tellSaved(file);
+    m_savedMoments = m_session->live().timeline.end();
+    const bool lacksBookmarks = (!m_repeats || file.endsWith(u".ndjson", Qt::CaseInsensitive))
+                                && !m_session->shown().bookmarks.isEmpty();
+    tellSaved(file, lacksBookmarks ? m_unsavedParts + u' ' + tr("A trace has no bookmarks.")
+                                   : m_unsavedParts);
     if (m_closing != Closing::WhenSaved)
         return;
     m_closing = Closing::Yes;
@@ -522,11 +542,12 @@ void FileCommands::tellFailure(const Error &error)
     Q_EMIT told(MessageBar::Tone::Problem, QString::fromStdString(error.message));
 }
 
-void FileCommands::tellSaved(const QString &file)
+void FileCommands::tellSaved(const QString &file, const QString &lacks)
 {
     m_chooser->deliver(file);
     noteFolder(file);
-    Q_EMIT told(MessageBar::Tone::Note, tr("Saved to %1").arg(QDir::toNativeSeparators(file)));
+    const QString saved = tr("Saved to %1").arg(QDir::toNativeSeparators(file));
+    Q_EMIT told(MessageBar::Tone::Note, lacks.isEmpty() ? saved : saved + u'\n' + lacks.trimmed());
 }
 
 } // namespace flotilla

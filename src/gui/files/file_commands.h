@@ -88,7 +88,9 @@ private:
     [[nodiscard]] QString proposed(const QString &suffix) const;
     void noteFolder(const QString &file);
     void tellFailure(const Error &error);
-    void tellSaved(const QString &file);
+    void tellSaved(const QString &file, const QString &lacks = {});
+    /// True if the run can only be kept as a trace, and has an action that no saved trace has.
+    [[nodiscard]] bool hasUnsavedActions() const;
 
     SessionLink *m_session;
     Commands *m_commands;
@@ -103,8 +105,10 @@ private:
     std::vector<Violation> m_violations;
     std::size_t m_servers = 0; ///< 0: there is no run
     double m_speed = 0.02;
-    bool m_isTrace = false; ///< and no run is shown
-    bool m_repeats = true;  ///< as in Capabilities
+    bool m_isTrace = false;           ///< and no run is shown
+    bool m_repeats = true;            ///< as in Capabilities
+    QString m_unsavedParts;           ///< of the run that is being saved
+    std::uint64_t m_savedMoments = 0; ///< of the current branch, in its last trace
     enum class Closing { No, WhenSaved, Yes };
     Closing m_closing = Closing::No;
 };

@@ -79,7 +79,9 @@ void LinkCommands::copy(const LinkTarget &target)
     const QString use = m_page.isEmpty()
                             ? tr("It opens in the desktop program: paste it into the window.")
                             : tr("It opens in a browser or in the desktop program.");
-    Q_EMIT told(MessageBar::Tone::Note, copied + u'\n' + use);
+    const QString lacks =
+        std::holds_alternative<LinkedRun>(target) ? m_opener->unsavedParts() : QString();
+    Q_EMIT told(MessageBar::Tone::Note, (copied + u'\n' + use + u'\n' + lacks).trimmed());
 }
 
 void LinkCommands::askForLink()

@@ -52,6 +52,41 @@ std::optional<RunRecord> savedRunIn(const Script &script)
     return *std::move(run);
 }
 
+RunNotice noticeAtStart(Instant end)
+{
+    return {
+        MessageBar::Tone::Offer,
+        RunLoader::tr("The run is at its start. Play repeats it, up to %1.").arg(clockText(end)),
+        RunLoader::tr("Go to its end")};
+}
+
+RunNotice noticeOfUnreachable(const std::string &why)
+{
+    return {MessageBar::Tone::Problem, QString::fromStdString(situation::unreachableWarning(why))};
+}
+
+/// Loads LoadedRun::whole as history, and shows its start or the time of a link.
+LoadedRun asHistory(LoadedRun run, std::optional<Instant> look)
+{
+    const RunRecord saved = *run.whole;
+    run = atEnd(std::move(run), look);
+    if (!look) {
+        // A record has the setup of the network and of the disks as actions.
+        run.start = BranchPoint();
+        for (const auto &[at, turnsFirst, action] : saved.actions) {
+            if (at != Instant{} || turnsFirst > 0
+                || !(std::holds_alternative<act::Net>(action)
+                     || std::holds_alternative<act::Disk>(action)))
+                break;
+            ++run.start->moment;
+        }
+        run.notice = saved.end.at > Instant{} ? noticeAtStart(saved.end.at) : RunNotice();
+    }
+    if (run.whyUnreachable)
+        run.notice = noticeOfUnreachable(*run.whyUnreachable);
+    return run;
+}
+
 Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::size_t firstPage,
                              std::optional<Instant> look)
 {
@@ -71,16 +106,14 @@ Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::si
     run.whole = isBuiltIn ? savedRunIn(script) : std::nullopt;
     if (run.whole && script.statements.back().is<line::At, line::Step>())
         return atEnd(std::move(run), look);
+    if (run.whole && script.hasRecordHeading)
+        return asHistory(std::move(run), look);
     if (run.whole && (look || run.whyUnreachable || run.whole->end.at == Instant{}))
         run.whole.reset();
     if (run.whole)
-        run.notice = {MessageBar::Tone::Offer,
-                      RunLoader::tr("The run is at its start. Play repeats it, up to %1.")
-                          .arg(clockText(run.whole->end.at)),
-                      RunLoader::tr("Go to its end")};
+        run.notice = noticeAtStart(run.whole->end.at);
     if (run.whyUnreachable)
-        run.notice = {MessageBar::Tone::Problem,
-                      QString::fromStdString(situation::unreachableWarning(*run.whyUnreachable))};
+        run.notice = noticeOfUnreachable(*run.whyUnreachable);
     if (!isBuiltIn || isOnShelf(script.fileName))
         run.storage = LoadedRun::Storage::AsGiven;
     QSettings settings;
@@ -199,8 +232,11 @@ Result<LoadedRun> loadDemonstration(const QString &scenario)
 
 Result<LoadedRun> loadWritten(const QString &scenario, const QString &title)
 {
-    const auto script = parseScript(title, scenario.toUtf8());
-    return script ? loadParsed(*script, title, 1, Instant{1}) : script.error();
+    auto script = parseScript(title, scenario.toUtf8());
+    if (!script)
+        return script.error();
+    script->hasRecordHeading = false; // it has not been played yet
+    return loadParsed(*script, title, 1, Instant{1});
 }
 
 LoadedRun loadFound(const FoundRun &found, const QString &title)
@@ -259,6 +295,7 @@ LoadedRun loadPast(const PastRun &past)
     const RunDirectory directory(past.root);
     LoadedRun run = loadServerFiles(past);
     run.title = pastRunTitle(past);
+    run.view = directory.view();
     if (!directory.wasRecorded()) {
         run.notice = {MessageBar::Tone::Note,
                       RunLoader::tr("The servers continue with the data that they had saved. The "

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "gui/widgets/message_bar.h"
+#include "model/branch_point.h"
 #include "practice/puzzle.h"
 #include "servers/data_folder/run_directory.h"
 #include "session/backend/run_source.h"
@@ -45,6 +46,8 @@ struct LoadedRun {
     std::optional<std::string> whyUnreachable = {}; ///< if Raft cannot reach its presets
     std::optional<RunRecord> whole =
         {}; ///< of a scenario that is only a record, and opens at its start
+    std::optional<BranchPoint> start = {}; ///< of a saved run that is loaded whole, and shown there
+    StoredView view = {};
 };
 
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);

@@ -1,6 +1,8 @@
 #include "gui/files/run_opener.h"
 
 #include "gui/files/lesson_shelf.h"
+#include "gui/time/branch_words.h"
+#include "gui/words.h"
 #include "servers/data_folder/data_folder.h"
 
 #include <QDir>
@@ -27,6 +29,10 @@ bool isStoredIn(const LoadedRun &run, const QString &folder)
 RunOpener::RunOpener(SessionLink *session, RunBook book, Begin begin, QObject *parent)
     : QObject(parent), m_session(session), m_book(std::move(book)), m_begin(std::move(begin))
 {
+    connect(session, &SessionLink::speedRequested, this, [this](double speed) {
+        if (!m_snapshot.can.isRealTime())
+            m_speed = speed;
+    });
 }
 
 bool RunOpener::open(Result<LoadedRun> loaded)
@@ -49,6 +55,8 @@ bool RunOpener::open(Result<LoadedRun> loaded)
         loaded->notice.action = [this, end = atEnd(*loaded)] { open(end); };
         loaded->whole.reset();
     }
+    if (loaded->start && !loaded->notice.actionText.isEmpty())
+        loaded->notice.action = [this] { Q_EMIT m_session->instantRequested(Instant::never()); };
     RunSource &source = loaded->source;
     note();
     if (loaded->storage == LoadedRun::Storage::NewFolder)
@@ -186,6 +194,7 @@ void RunOpener::openAtPage(std::size_t page)
     plan->playTo = {};
     again.source.token.reset();
     again.look.reset();
+    again.view = {};
     if (!again.source.journalFolder.isEmpty())
         again.storage = LoadedRun::Storage::NewFolder;
     note();
@@ -242,6 +251,8 @@ bool RunOpener::keep()
     previous.run.source.run = KeptRun{};
     previous.run.storage = LoadedRun::Storage::AsGiven;
     previous.run.notice = {};
+    previous.run.start.reset();
+    previous.run.view = {std::nullopt, m_wishes().moved};
     const Timeline &all = m_snapshot.timeline;
     if (isTrace)
         previous.words = tr("The trace that was open before is kept.");
@@ -261,6 +272,9 @@ bool RunOpener::keep()
 
 QString RunOpener::wayBack() const
 {
+    if (!m_previous && !ownBranch() && parentBranch())
+        return tr("Back to “%1”")
+            .arg(briefBranchTitle(*parentBranch()).replace(u'&', QStringLiteral("&&")));
     if (!m_previous || ownBranch())
         return tr("Back to &your run");
     if (!m_previous->isOwn)
@@ -276,12 +290,20 @@ const BranchFacts *RunOpener::ownBranch() const
     return shown ? branches->find(shown->own) : nullptr;
 }
 
+const BranchFacts *RunOpener::parentBranch() const
+{
+    const bool canSwitch = m_state == State::Open && m_snapshot.branches && m_snapshot.can.repeats;
+    return canSwitch ? m_snapshot.branches->parent() : nullptr;
+}
+
 void RunOpener::goBack()
 {
     if (const BranchFacts *own = ownBranch())
         Q_EMIT m_session->goToBranchRequested(own->id);
-    else
+    else if (m_previous)
         openPrevious();
+    else if (parentBranch())
+        Q_EMIT m_session->parentRequested();
 }
 
 void RunOpener::openPrevious()
@@ -324,6 +346,8 @@ bool RunOpener::showOpened()
         m_run.bookmarks = directory().bookmarks();
     const auto failure = directory().create(m_run.setup);
     name(m_run.title);
+    if (m_run.view.speed)
+        Q_EMIT m_session->speedRequested(*m_run.view.speed);
     RunNotice notice = std::exchange(m_run.notice, {});
     if (m_previous && !notice.action && !std::holds_alternative<KeptRun>(m_run.source.run)) {
         notice.text += notice.text.isEmpty() ? m_previous->words : u' ' + m_previous->words;
@@ -378,6 +402,10 @@ void RunOpener::showSnapshot(const Snapshot &snapshot)
     if (begins) {
         m_isPlayed = true;
         noteOpenLesson(snapshot.lesson ? snapshot.lesson->file : QString());
+    }
+    const auto isAtStart = [this](const Snapshot &of) { return of.past && of.view->now == m_run.start->at; };
+    if (m_run.start ? isAtStart(before) && !isAtStart(snapshot) : begins) {
+        m_run.start.reset();
         Q_EMIT begun();
     }
     const bool stopped = before.playing && !snapshot.playing;
@@ -438,6 +466,12 @@ bool RunOpener::isOnDisk() const
            && m_snapshot.dataFolder.startsWith(QFileInfo(root).absoluteFilePath());
 }
 
+QString RunOpener::unsavedParts() const
+{
+    const bool isStored = isOnDisk() || m_begin.simulated;
+    return unsavedPartsWords(m_snapshot, isStored ? m_run.source.journalFolder : QString());
+}
+
 bool RunOpener::isOnlyInMemory() const
 {
     const bool isExample = !isOwn() && m_run.source.journalFolder.isEmpty();
@@ -448,7 +482,8 @@ bool RunOpener::isOnlyInMemory() const
 void RunOpener::note()
 {
     if (m_isPlayed && !isOpening() && m_snapshot.view && isOnDisk())
-        tellUnnoted(directory().setProgress(std::max(m_snapshot.view->now, Instant{1})));
+        tellUnnoted(directory().setProgress(std::max(m_snapshot.view->now, Instant{1}),
+                                            {m_speed, m_wishes().moved}));
 }
 
 void RunOpener::note(const std::vector<RunBookmark> &bookmarks)

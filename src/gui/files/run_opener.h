@@ -4,6 +4,7 @@
 
 #include "gui/files/run_book.h"
 #include "gui/files/run_loader.h"
+#include "picture/layout.h"
 #include "session/session_link.h"
 
 #include <QElapsedTimer>
@@ -74,11 +75,11 @@ public:
     bool openStored(const QString &path);
     /// Starts the current lesson again, and plays it up to a page, from 1.
     void openAtPage(std::size_t page);
-    /// Returns to the run that is kept.
+    /// Returns to the run that is kept, or else to where the current branch began.
     void goBack();
     /// Returns the words for that: "Back to your run", "Back to the lesson".
     [[nodiscard]] QString wayBack() const;
-    [[nodiscard]] bool canGoBack() const { return m_previous || ownBranch(); }
+    [[nodiscard]] bool canGoBack() const { return m_previous || parentBranch(); }
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] bool isOpening() const
@@ -97,6 +98,13 @@ public:
     }
     /// Returns the time to show of the run that has opened; empty for the usual one.
     [[nodiscard]] std::optional<Instant> look(const Snapshot &opened) const;
+    /// As in LoadedRun.
+    [[nodiscard]] const std::optional<BranchPoint> &start() const { return m_run.start; }
+    [[nodiscard]] const StoredView &view() const { return m_run.view; }
+    /// Sets the function that says where the user has dragged servers and clients.
+    void setWishesSource(std::function<LayoutWishes()> source) { m_wishes = std::move(source); }
+    /// As unsavedPartsWords(), for the current run.
+    [[nodiscard]] QString unsavedParts() const;
     /// True if something has happened in the run and nothing of it is on the disk. A lesson can be opened again
     /// at its page, and does not count.
     [[nodiscard]] bool isOnlyInMemory() const;
@@ -106,7 +114,7 @@ public:
     void showSnapshot(const Snapshot &snapshot);
     /// To be called when a run has failed. Returns true if it could not start, and so there is none.
     bool failed(const QString &message);
-    /// Stores how far the run has come, for the offer at the next start.
+    /// Stores how far the run has come and how it is shown, for the next start.
     void note();
     void note(const std::vector<RunBookmark> &bookmarks);
 
@@ -148,6 +156,7 @@ private:
     [[nodiscard]] bool isOwn() const;
     /// Returns the user's branch while one that Flotilla has made up is shown; otherwise nullptr.
     [[nodiscard]] const BranchFacts *ownBranch() const;
+    [[nodiscard]] const BranchFacts *parentBranch() const;
     void openPrevious();
     /// Sends the request that has waited for the last answer. Returns false if there is none.
     bool requestWaiting();
@@ -168,6 +177,8 @@ private:
     bool m_isUnnotedTold = false;
     bool m_isNamedFolderUsed = false; ///< Begin::dataFolder has been given to a run, or passed over
     QElapsedTimer m_sinceNoted;
+    std::function<LayoutWishes()> m_wishes = [] { return LayoutWishes(); };
+    std::optional<double> m_speed; ///< that the user has chosen
 };
 
 } // namespace flotilla

@@ -19,8 +19,10 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenuBar>
+#include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QTextEdit>
 
 namespace flotilla {
 
@@ -50,7 +52,7 @@ bool isPageKey(int key)
 bool movesTime(int key)
 {
     return key == Qt::Key_Space || key == Qt::Key_Period || key == Qt::Key_Comma
-           || key == Qt::Key_F5 || isPageKey(key) || isSideways(key);
+           || key == Qt::Key_F5 || key == Qt::Key_Shift || isPageKey(key) || isSideways(key);
 }
 
 /// True for a printable character; also with AltGr, which is Ctrl and Alt on Windows and Alt on macOS.
@@ -125,6 +127,12 @@ KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) 
     }
     if (writesCharacter(key) && key.key() != Qt::Key_Space)
         return routeOfCharacter(key, focus);
+    if (isSideways(key.key()) && (key.modifiers() & ~Qt::KeypadModifier) == Qt::ShiftModifier) {
+        if (isField(focus))
+            return routeOfPlainKey(key.key(), focus);
+        return isWidgetOf<QLineEdit, QTextEdit, QPlainTextEdit>(focus) ? Route::Focus
+                                                                       : Route::Usual;
+    }
     return isPlain ? routeOfPlainKey(key.key(), focus) : Route::Usual;
 }
 

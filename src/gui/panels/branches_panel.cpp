@@ -25,7 +25,7 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
                              QWidget *parent)
     : Panel(link, selection, commands, parent), m_model(new BranchesModel(this)),
       m_delegate(new RowDelegate(RowDelegate::Lines::Two, describeBranch, this)),
-      m_tree(new QTreeView(this)), m_hint(new QLabel(this))
+      m_tree(new QTreeView(this)), m_hint(new QLabel(this)), m_whatIf(new QWidget(this))
 {
     m_hint->setObjectName(QStringLiteral("branchesHint"));
     m_hint->setWordWrap(true);
@@ -52,6 +52,14 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
     auto *column = columnIn(this);
     column->addWidget(m_tree);
     column->addWidget(m_hint);
+    auto *buttons = columnIn(m_whatIf, {8, 0, 8, 8}, 6);
+    for (const CommandId command : {CommandId::RepeatActions, CommandId::BackToParent}) {
+        QToolButton *button = commandButton(this->commands()[command], m_whatIf);
+        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        buttons->addWidget(button);
+    }
+    column->addWidget(m_whatIf);
+    m_whatIf->hide();
 
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &BranchesPanel::updateCommands);
@@ -86,6 +94,7 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
     m_model->show(snapshot.branches, *session().live().view);
     if (!isNew)
         return;
+    m_whatIf->setVisible(snapshot.can.repeats && m_branches->parent());
     m_tree->expandAll();
     const QModelIndex same = m_model->indexOf(before);
     m_tree->setCurrentIndex(same.isValid() ? same : m_model->indexOf(m_branches->current));

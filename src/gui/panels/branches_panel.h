@@ -32,6 +32,7 @@ private:
     RowDelegate *m_delegate;
     QTreeView *m_tree;
     QLabel *m_hint;
+    QWidget *m_whatIf; ///< the buttons of a branch that has a parent
     BranchesPtr m_branches;
 };
 

@@ -126,6 +126,7 @@ void DiskPanel::beginRun()
     m_note->setText(tr("No run is open, so there are no files."));
     m_ui->fileBox->clear();
     m_ui->stateLabel->clear();
+    m_ui->parentLabel->hide();
     m_ui->pathLabel->clear();
     m_ui->head->setEnabled(false);
 }
@@ -145,6 +146,7 @@ void DiskPanel::showSnapshot(const Snapshot &snapshot)
     m_ledgerRows = snapshot.ledgerRows;
     m_real = snapshot.real;
     showFiles(snapshot);
+    showRowsOfParent();
     if (signNow() != m_read)
         readSoon();
 }
@@ -194,7 +196,21 @@ void DiskPanel::choose()
     m_table->clear();
     m_again.stop();
     m_busyTries = 0;
+    showRowsOfParent();
     read();
+}
+
+void DiskPanel::showRowsOfParent()
+{
+    const std::size_t rows = chosenServer() < 0 ? shown().behind.rows : 0;
+    m_ui->parentLabel->setVisible(rows > 0);
+    if (rows == 0)
+        return;
+    const QString parent = briefBranchTitle(*shown().branches->parent());
+    m_ui->parentLabel->setText(
+        rows == 1 ? tr("The branch “%1” has 1 row that this file lacks.").arg(parent)
+                  : tr("The branch “%1” has %2 rows that this file lacks.")
+                        .arg(parent, QString::number(rows)));
 }
 
 void DiskPanel::openFolder()

@@ -71,6 +71,7 @@ private:
     void fitRows();
     /// Lists the current row's fields that have no room in the table.
     void showRest();
+    void showRowsOfParent();
 
     std::unique_ptr<Ui::DiskPanel> m_ui;
     DiskTable *m_table;

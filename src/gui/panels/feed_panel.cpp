@@ -108,6 +108,8 @@ void FeedPanel::setUpStory()
     connect(m_story, &StoryModel::changed, this, &FeedPanel::showCount);
     connect(&session(), &SessionLink::textsChanged, this, &FeedPanel::showStory);
     connect(m_storyView, &StoryView::chosen, this, [this](const StoryRow &row) {
+        if (row.kind == StoryRow::Kind::Bookmark)
+            return Q_EMIT session().pointRequested({row.moment, row.at});
         if (!row.isStep())
             return goToEvent({row.who, row.at, row.seq});
         selection().choose({}); // "Why?" follows the step again

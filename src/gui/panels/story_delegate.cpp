@@ -50,6 +50,23 @@ qreal writeWrapped(QPainter *painter, const QString &text, const QFont &font, co
     return height;
 }
 
+bool hasOwnTime(const StoryRow &row)
+{
+    return row.isStep() || row.kind == StoryRow::Kind::Bookmark;
+}
+
+/// As on the timeline. pole: where a step has the colour of its term.
+void paintStoryFlag(QPainter &painter, const QRectF &pole, const Theme &theme)
+{
+    const qreal em = theme.readingSize();
+    painter.fillRect(QRectF(pole.topLeft(), QSizeF(em * 0.12, pole.height())), theme.ink);
+    const std::array corners{pole.topLeft(), pole.topLeft() + QPointF(em * 0.7, em * 0.35),
+                             pole.topLeft() + QPointF(0, em * 0.7)};
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(theme.ink);
+    painter.drawConvexPolygon(corners.data(), static_cast<int>(corners.size()));
+}
+
 } // namespace
 
 StoryDelegate::StoryDelegate(const StoryModel *model, QObject *parent)
@@ -82,9 +99,9 @@ int StoryDelegate::heightOf(int row, int width) const
 qreal StoryDelegate::write(QPainter *painter, const StoryRow &row, const QRectF &rect) const
 {
     const qreal em = m_theme.readingSize();
-    const qreal above = row.isStep() ? std::round(em * kStoryPadding) : 0;
+    const qreal above = hasOwnTime(row) ? std::round(em * kStoryPadding) : 0;
     QRectF room = rect.adjusted(barLeft(row) + em * (kStoryBar + 0.6), above, -arrowWidth(), 0);
-    if (!row.isStep())
+    if (!hasOwnTime(row))
         return writeWrapped(painter, row.title, smallFont(), m_theme.quiet,
                             room.adjusted(em * 0.6, 0, em, 0))
                + em * 0.35;
@@ -105,7 +122,8 @@ void StoryDelegate::paintGround(QPainter &painter, const QRectF &rect,
     const int first = m_model->currentRow();
     if (first < 0)
         return;
-    const int last = first + m_model->rowsBelow(m_model->at(first).step);
+    const StoryRow current = m_model->at(first);
+    const int last = first + (current.isStep() ? m_model->rowsBelow(current.step) : 0);
     if (index.row() < first || index.row() > last)
         return;
     const qreal margin = m_theme.readingSize() * kStoryMargin;
@@ -151,10 +169,10 @@ void StoryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(rect.adjusted(margin, 1, -margin, -1), margin, margin);
     }
-    if (m_model->isAhead(row.step))
+    if (m_model->isAhead(row))
         painter->setOpacity(kAheadOpacity);
     write(painter, row, rect);
-    if (row.isStep()) {
+    if (hasOwnTime(row)) {
         const qreal padding = std::round(em * kStoryPadding);
         const QFontMetricsF title(m_theme.font(em * 1.08));
         painter->setFont(smallFont());
@@ -162,12 +180,17 @@ void StoryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->drawText(QPointF(rect.left() + em * (kStoryMargin + kStoryPadding),
                                   rect.top() + padding + title.ascent()),
                           clockWords(row.at));
-        painter->fillRect(QRectF(std::round(rect.left() + barLeft(row)), rect.top() + padding,
-                                 std::round(em * kStoryBar), rect.height() - 2 * padding - 1),
-                          row.term == Term{} ? m_theme.thin : m_theme.termColour(row.term));
-        paintArrow(*painter,
-                   {rect.right() - arrowWidth() * 0.62, rect.top() + padding + title.height() / 2},
-                   m_model->rowsBelow(row.step) > 0);
+        const QRectF bar(std::round(rect.left() + barLeft(row)), rect.top() + padding,
+                         std::round(em * kStoryBar), rect.height() - 2 * padding - 1);
+        if (row.isStep()) {
+            painter->fillRect(bar,
+                              row.term == Term{} ? m_theme.thin : m_theme.termColour(row.term));
+            paintArrow(*painter,
+                       {rect.right() - arrowWidth() * 0.62, bar.top() + title.height() / 2},
+                       m_model->rowsBelow(row.step) > 0);
+        } else {
+            paintStoryFlag(*painter, bar, m_theme);
+        }
     }
     painter->restore();
 }

@@ -87,7 +87,7 @@ StoryModel::StoryModel(const FeedModel *events, QObject *parent)
 
 int StoryModel::rowCount(const QModelIndex &parent) const
 {
-    std::size_t rows = listed();
+    std::size_t rows = listed() + static_cast<std::size_t>(m_bookmarks.size());
     for (const auto &[step, events] : m_unfolded)
         rows += events.size();
     return parent.isValid() ? 0 : static_cast<int>(rows);
@@ -95,9 +95,59 @@ int StoryModel::rowCount(const QModelIndex &parent) const
 
 int StoryModel::rowOf(std::size_t step) const
 {
-    const auto match = std::ranges::lower_bound(m_matches, step);
-    if (step >= m_told || (hasText() && (match == m_matches.end() || *match != step)))
+    if (step >= m_told || (hasText() && !std::ranges::binary_search(m_matches, step)))
         return -1;
+    const auto isAbove = [step](const ShownBookmark &one) { return one.place->steps <= step; };
+    return rowsOfStepsBefore(step)
+           + static_cast<int>(std::count_if(m_bookmarks.begin(), m_bookmarks.end(), isAbove));
+}
+
+int StoryModel::rowOfBookmark(qsizetype number) const
+{
+    return rowsOfStepsBefore(m_bookmarks[number].place->steps) + static_cast<int>(number);
+}
+
+int StoryModel::currentRow() const
+{
+    for (qsizetype i = 0; i < m_bookmarks.size(); ++i)
+        if (m_bookmarks[i].isAt(m_point) && m_bookmarks[i].place->steps == m_seen)
+            return rowOfBookmark(i);
+    return m_seen > 0 ? rowOf(m_seen - 1) : -1;
+}
+
+bool StoryModel::isAhead(const StoryRow &row) const
+{
+    return row.kind == StoryRow::Kind::Bookmark ? isClearlyBefore(m_point, {row.moment, row.at})
+                                                : isAhead(row.step);
+}
+
+bool StoryModel::listBookmarks()
+{
+    ShownBookmarks wanted = m_allBookmarks;
+    wanted.removeIf([this](const ShownBookmark &one) {
+        return !one.place || one.place->steps > m_told
+               || !bookmarkWords(one.mark.caption).contains(m_text, Qt::CaseInsensitive);
+    });
+    if (wanted == m_bookmarks)
+        return false;
+    while (m_bookmarks != wanted.mid(0, m_bookmarks.size())) {
+        const int row = rowOfBookmark(m_bookmarks.size() - 1);
+        beginRemoveRows({}, row, row);
+        m_bookmarks.removeLast();
+        endRemoveRows();
+    }
+    for (qsizetype i = m_bookmarks.size(); i < wanted.size(); ++i) {
+        const int row = rowsOfStepsBefore(wanted[i].place->steps) + static_cast<int>(i);
+        beginInsertRows({}, row, row);
+        m_bookmarks.append(wanted[i]);
+        endInsertRows();
+    }
+    return true;
+}
+
+int StoryModel::rowsOfStepsBefore(std::size_t step) const
+{
+    const auto match = std::ranges::lower_bound(m_matches, step);
     std::size_t row = hasText() ? static_cast<std::size_t>(match - m_matches.begin()) : step;
     for (const auto &[above, events] : m_unfolded)
         row += above < step ? events.size() : 0;
@@ -107,6 +157,13 @@ int StoryModel::rowOf(std::size_t step) const
 StoryRow StoryModel::at(int row) const
 {
     int place = row;
+    for (qsizetype i = 0; i < m_bookmarks.size() && rowOfBookmark(i) <= row; ++i, --place)
+        if (const auto &[mark, where] = m_bookmarks[i]; rowOfBookmark(i) == row)
+            return {.kind = StoryRow::Kind::Bookmark,
+                    .step = where->steps,
+                    .at = where->at,
+                    .title = bookmarkWords(mark.caption),
+                    .moment = where->moment};
     for (const auto &[step, events] : m_unfolded) {
         const int below = row - rowOf(step);
         if (below <= 0)
@@ -194,6 +251,14 @@ void StoryModel::show(const Snapshot &snapshot, std::size_t told)
         m_told = told;
         endInsertRows();
     }
+    m_allBookmarks = snapshot.bookmarks;
+    hasChanged = listBookmarks() || hasChanged;
+    if (snapshot.view) {
+        const BranchPoint before = std::exchange(m_point, {snapshot.moment(), snapshot.view->now});
+        for (const ShownBookmark &one : std::as_const(m_bookmarks))
+            hasChanged = hasChanged || one.isAt(before) != one.isAt(m_point)
+                         || (before < one.place->point()) != (m_point < one.place->point());
+    }
     if (hasChanged)
         Q_EMIT changed();
 }
@@ -218,6 +283,8 @@ void StoryModel::clear()
     beginResetModel();
     m_timeline = {};
     m_told = m_seen = m_searched = 0;
+    m_allBookmarks.clear();
+    m_bookmarks.clear();
     m_captions.clear();
     m_unfolded.clear();
     m_matches.clear();
@@ -316,8 +383,10 @@ void StoryModel::searchFor(const QString &text)
     m_unfolded.clear();
     m_matches.clear();
     m_searched = 0;
+    m_bookmarks.clear();
     endResetModel();
     search();
+    listBookmarks();
     Q_EMIT changed();
 }
 

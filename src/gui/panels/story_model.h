@@ -15,9 +15,9 @@ namespace flotilla {
 
 class FeedModel;
 
-/// A step of the story with its caption, or one of its events.
+/// A step of the story with its caption, one of its events, or a bookmark.
 struct StoryRow {
-    enum class Kind { Step, Election, Violation, Event, Note };
+    enum class Kind { Step, Election, Violation, Event, Note, Bookmark };
 
     Kind kind = Kind::Step;
     std::size_t step = 0; ///< from 0
@@ -25,10 +25,11 @@ struct StoryRow {
     Term term = {};
     QString title = {};
     QString reason = {};
-    NodeId who = {};       ///< of an event
-    std::uint64_t seq = 0; ///< likewise
+    NodeId who = {};          ///< of an event
+    std::uint64_t seq = 0;    ///< likewise
+    std::uint64_t moment = 0; ///< of a bookmark
 
-    [[nodiscard]] bool isStep() const { return kind != Kind::Event && kind != Kind::Note; }
+    [[nodiscard]] bool isStep() const { return kind < Kind::Event; }
     bool operator==(const StoryRow &) const = default;
 };
 
@@ -51,8 +52,10 @@ public:
     /// Leaves out the reasons, which could answer the question of a lesson.
     void setHidesReasons(bool hides);
 
-    /// Returns the row of the current step; -1 if it is not listed.
-    [[nodiscard]] int currentRow() const { return m_seen > 0 ? rowOf(m_seen - 1) : -1; }
+    /// Returns the row of the bookmark that is shown, or else of the current step; -1 if it is not listed.
+    [[nodiscard]] int currentRow() const;
+    /// True if a row comes after the time that is shown.
+    [[nodiscard]] bool isAhead(const StoryRow &row) const;
     /// True if a step comes after the current one.
     [[nodiscard]] bool isAhead(std::size_t step) const { return step >= m_seen; }
     /// Returns the row of a step; -1 if it is not listed.
@@ -79,6 +82,11 @@ private:
     [[nodiscard]] News newsOfStep(const StoryStep &step) const;
     [[nodiscard]] std::vector<StoryRow> eventsOf(std::size_t step) const;
     [[nodiscard]] bool matches(const StoryStep &step) const;
+    /// Returns the number of rows of the steps before one, and of their events.
+    [[nodiscard]] int rowsOfStepsBefore(std::size_t step) const;
+    [[nodiscard]] int rowOfBookmark(qsizetype number) const;
+    /// Returns true if the rows have changed.
+    bool listBookmarks();
     bool renew(std::size_t step);
     void setEvents(std::size_t step, std::vector<StoryRow> events);
     void searchFor(const QString &text);
@@ -93,6 +101,10 @@ private:
     bool m_hidesReasons = false;
     mutable QCache<std::size_t, StoryRow> m_captions{512};
     std::map<std::size_t, std::vector<StoryRow>> m_unfolded; ///< by step; all of them are listed
+
+    ShownBookmarks m_allBookmarks;
+    ShownBookmarks m_bookmarks; ///< those that have a row
+    BranchPoint m_point;        ///< that is shown
 
     QString m_text;
     std::vector<std::size_t> m_matches; ///< ascending

@@ -158,6 +158,8 @@ void StoryView::choose(const QModelIndex &index)
 
 void StoryView::unfold(const QModelIndex &index, bool isUnfolded)
 {
+    if (m_model->at(index.row()).kind == StoryRow::Kind::Bookmark)
+        return;
     const std::size_t step = m_model->at(index.row()).step;
     const int row = m_model->rowOf(step);
     setCurrentIndex(m_model->index(row));

@@ -13,38 +13,125 @@ namespace {
 
 constexpr int kMostCharacters = 100;
 
+RunBookmark newBookmarkAt(const BranchPoint &point, const Snapshot &live)
+{
+    if (!live.actions) {
+        const auto branch = static_cast<std::uint64_t>(live.branches->current);
+        return {point.at, {}, RunBookmark::Anchor{0, point.moment, branch}};
+    }
+    RunPlace place = placeOf(live.timeline, live.actions->size(), point);
+    // No place lies within an action that moves the time.
+    place = std::min(place, lastPlaceWith(place.actions, *live.actions, live.livePlace));
+    return {place.at, {}, ActionDigests(*live.actions, live.timeline.names()).anchorAt(place)};
+}
+
+/// Returns nothing if the current branch has not passed the bookmark. One without an anchor is about the
+/// original run.
+std::optional<BranchPoint> pointOfBookmark(const RunBookmark &mark, const Snapshot &live,
+                                           std::optional<ActionDigests> &digests)
+{
+    if (mark.anchor && digests) {
+        if (!digests->hasPassed(mark, live.livePlace))
+            return std::nullopt;
+        return pointOf(live.timeline, live.actions->size(), mark.place());
+    }
+    if (mark.anchor) {
+        if (mark.at > live.branches->sharedUntil(static_cast<int>(mark.anchor->branch)))
+            return std::nullopt;
+        return BranchPoint{std::min(mark.anchor->turnsFirst, live.timeline.end() - 1), mark.at};
+    }
+    if (mark.isOnlyFlag || mark.at > live.view->now + Duration{1}
+        || mark.at >= live.branches->sharedUntil(live.branches->all.front().id))
+        return std::nullopt;
+    return BranchPoint{live.timeline.lastUpTo(mark.at), mark.at};
+}
+
 } // namespace
 
-Bookmarks::Bookmarks(QWidget *window) : QObject(window), m_window(window) {}
+Bookmarks::Bookmarks(SessionLink *session, QWidget *window)
+    : QObject(window), m_session(session), m_window(window)
+{
+    connect(session, &SessionLink::aboutToSwitch, this, [this] { m_isSwitching = true; });
+    connect(session, &SessionLink::liveChanged, this, &Bookmarks::follow);
+}
 
 void Bookmarks::begin(std::vector<RunBookmark> bookmarks)
 {
     m_all = std::move(bookmarks);
     std::ranges::stable_sort(m_all, {}, &RunBookmark::at);
+    locate();
     Q_EMIT changed();
 }
 
-void Bookmarks::ask(Instant at)
+void Bookmarks::follow(const Snapshot &live, const Snapshot &before)
 {
-    const auto there = std::ranges::find(m_all, at, &RunBookmark::at);
+    const auto isAffected = [&](const RunBookmark &mark) {
+        return before.view->now <= mark.at && mark.at <= live.view->now + Duration{1};
+    };
+    if (std::exchange(m_isSwitching, false) || !live.view || !before.view
+        || live.timeline.first() != before.timeline.first()
+        || std::ranges::any_of(m_all, isAffected))
+        locate();
+}
+
+void Bookmarks::locate()
+{
+    const Snapshot &live = m_session->live();
+    const Timeline &timeline = live.timeline;
+    m_shown.clear();
+    if (m_isSwitching || !live.view || timeline.isEmpty())
+        return;
+    std::optional<ActionDigests> digests;
+    if (live.actions)
+        digests.emplace(*live.actions, timeline.names());
+    for (const RunBookmark &mark : m_all) {
+        const auto point = pointOfBookmark(mark, live, digests);
+        if (point && point->moment >= timeline.first()
+            && point->at >= timeline.moment(timeline.first()).at)
+            m_shown.append({mark, placeAfter(timeline, point->moment, point->at)});
+        else if (point || !mark.anchor)
+            m_shown.append({mark});
+    }
+    std::stable_sort(m_shown.begin(), m_shown.end(), [](const auto &one, const auto &other) {
+        return std::pair(one.mark.at, one.place ? one.place->moment : 0)
+               < std::pair(other.mark.at, other.place ? other.place->moment : 0);
+    });
+}
+
+void Bookmarks::ask(const BranchPoint &point)
+{
+    for (const ShownBookmark &there : std::as_const(m_shown))
+        if (there.place ? there.isAt(point) : there.mark.at == point.at)
+            return edit(there.mark);
+    if (!m_session->live().timeline.isEmpty())
+        edit(newBookmarkAt(point, m_session->live()));
+}
+
+void Bookmarks::askAt(Instant at)
+{
+    for (const ShownBookmark &there : std::as_const(m_shown))
+        if (there.mark.at == at)
+            return edit(there.mark);
+    ask({m_session->live().timeline.lastUpTo(at), at});
+}
+
+void Bookmarks::edit(const RunBookmark &bookmark)
+{
     auto *dialog = new QInputDialog(m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Bookmark"));
     dialog->setLabelText(tr("Caption of the bookmark at %1 (leave it empty to delete the bookmark)")
-                             .arg(clockText(at)));
-    dialog->setTextValue(there != m_all.end() ? there->caption : QString());
-    connect(dialog, &QInputDialog::textValueSelected, this,
-            [this, at](const QString &caption) { set(at, caption); });
+                             .arg(clockText(bookmark.at)));
+    dialog->setTextValue(bookmark.caption);
+    connect(
+        dialog, &QInputDialog::textValueSelected, this, [this, bookmark](const QString &caption) {
+            std::vector<RunBookmark> all = m_all;
+            std::erase(all, bookmark);
+            if (const QString line = caption.simplified().left(kMostCharacters); !line.isEmpty())
+                all.emplace_back(bookmark).caption = line;
+            begin(std::move(all));
+        });
     dialog->open();
-}
-
-void Bookmarks::set(Instant at, const QString &caption)
-{
-    std::erase_if(m_all, [at](const RunBookmark &mark) { return mark.at == at; });
-    std::vector<RunBookmark> all = m_all;
-    if (const QString line = caption.simplified().left(kMostCharacters); !line.isEmpty())
-        all.push_back({at, line});
-    begin(std::move(all));
 }
 
 } // namespace flotilla

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "formats/scenario/recording.h"
+#include "session/session_link.h"
 
 #include <QObject>
 
@@ -10,28 +10,37 @@ class QWidget;
 
 namespace flotilla {
 
-/// The instants of the run at hand that have a flag on the tape.
+/// The bookmarks of a run, and which of them belong to the current branch.
 class Bookmarks : public QObject {
     Q_OBJECT
 
 public:
-    explicit Bookmarks(QWidget *window);
+    Bookmarks(SessionLink *session, QWidget *window);
 
-    /// Another run has begun, which brings these.
+    /// Replaces all bookmarks.
     void begin(std::vector<RunBookmark> bookmarks);
-    /// Asks for the caption of an instant; without one it has no bookmark.
-    void ask(Instant at);
-    /// In the order of their instants.
+    /// Asks for the caption of a point of the current branch. An empty one deletes its bookmark.
+    void ask(const BranchPoint &point);
+    /// Likewise for the bookmark at a time, or else for the last moment up to it.
+    void askAt(Instant at);
+    /// Returns those of all branches, in the order of their times.
     [[nodiscard]] const std::vector<RunBookmark> &all() const { return m_all; }
+    [[nodiscard]] const ShownBookmarks &shown() const { return m_shown; }
 
 Q_SIGNALS:
+    /// Emitted when all() has changed.
     void changed();
 
 private:
-    void set(Instant at, const QString &caption);
+    void edit(const RunBookmark &bookmark);
+    void follow(const Snapshot &live, const Snapshot &before);
+    void locate();
 
+    SessionLink *m_session;
     QWidget *m_window;
     std::vector<RunBookmark> m_all;
+    ShownBookmarks m_shown;
+    bool m_isSwitching = false; ///< the live snapshot is still of the last run or branch
 };
 
 } // namespace flotilla

@@ -4,16 +4,6 @@
 
 namespace flotilla {
 
-namespace {
-
-/// A live run may rest a microsecond after the end of its step.
-bool isClearlyBefore(StoryPlace one, StoryPlace other)
-{
-    return one.moment != other.moment ? one.moment < other.moment : one.at + Duration{1} < other.at;
-}
-
-} // namespace
-
 bool StepTrail::Start::isIn(const Timeline &timeline) const
 {
     const std::uint64_t next = place.moment + 1;
@@ -34,8 +24,8 @@ std::optional<StoryPlace> StepTrail::lastBetween(const Timeline &timeline, Story
                                                  StoryPlace to) const
 {
     const auto found = std::find_if(m_starts.rbegin(), m_starts.rend(), [&](const Start &one) {
-        return isClearlyBefore(from, one.place) && isClearlyBefore(one.place, to)
-               && one.isIn(timeline);
+        return isClearlyBefore(from.point(), one.place.point())
+               && isClearlyBefore(one.place.point(), to.point()) && one.isIn(timeline);
     });
     return found == m_starts.rend() ? std::nullopt : std::optional(found->place);
 }
@@ -43,7 +33,7 @@ std::optional<StoryPlace> StepTrail::lastBetween(const Timeline &timeline, Story
 std::optional<StoryPlace> StepTrail::firstAfter(const Timeline &timeline, StoryPlace place) const
 {
     const auto found = std::ranges::find_if(m_starts, [&](const Start &one) {
-        return isClearlyBefore(place, one.place) && one.isIn(timeline);
+        return isClearlyBefore(place.point(), one.place.point()) && one.isIn(timeline);
     });
     return found == m_starts.end() ? std::nullopt : std::optional(found->place);
 }

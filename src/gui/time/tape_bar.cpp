@@ -40,6 +40,7 @@ void TapeBar::follow(SessionLink *session, const Commands *commands)
     connect(session, &SessionLink::aboutToSwitch, this, &TapeBar::beginRun);
     connect(session, &SessionLink::frameChanged, this, &TapeBar::show);
     connect(m_tape, &TapeView::lookRequested, session, &SessionLink::instantRequested);
+    connect(m_tape, &TapeView::pointRequested, session, &SessionLink::pointRequested);
     connect(m_tape, &TapeView::branchRequested, session, &SessionLink::goToBranchRequested);
     connect(m_tape, &TapeView::stepRequested, this,
             [commands](int by) { (*commands)[by < 0 ? StepBack : Step]->trigger(); });
@@ -85,6 +86,7 @@ void TapeBar::show(const Snapshot &seen)
     if (!seen.view)
         return beginRun();
     m_tape->show(seen.timeline, seen.view->now, seen.past.has_value());
+    m_tape->setBookmarks(seen.bookmarks);
     if (seen.branches && m_branches != seen.branches)
         showBranches(seen.branches);
     const bool hasRoom = width() > fontInfo().pixelSize() * 40;

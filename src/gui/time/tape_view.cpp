@@ -102,25 +102,33 @@ void TapeView::setPartings(QList<Parting> partings)
     update();
 }
 
-void TapeView::setBookmarks(std::vector<RunBookmark> bookmarks)
+void TapeView::setBookmarks(const ShownBookmarks &bookmarks)
 {
-    m_bookmarks = std::move(bookmarks);
-    update();
+    if (std::exchange(m_bookmarks, bookmarks) != bookmarks)
+        update();
 }
 
-const RunBookmark *TapeView::bookmarkAt(QPointF point) const
+const ShownBookmark *TapeView::bookmarkAt(QPointF point) const
 {
     const TapePlace where = place();
-    for (const RunBookmark &mark : m_bookmarks)
-        if (std::abs(where.x(mark.at) - point.x()) < m_theme.readingSize() * 0.6)
-            return &mark;
-    return nullptr;
+    const ShownBookmark *nearest = nullptr;
+    qreal least = m_theme.readingSize() * 0.6;
+    for (const ShownBookmark &one : m_bookmarks) {
+        if (const qreal away = std::abs(where.x(one.mark.at) - point.x()); away < least) {
+            least = away;
+            nearest = &one;
+        }
+    }
+    return nearest;
 }
 
 const TapeView::Parting *TapeView::partingAt(QPointF point) const
 {
     const TapePlace where = place();
     if (point.y() > m_theme.readingSize() * 1.6) // below the band, signs of the run itself
+        return nullptr;
+    if (const ShownBookmark *flag = bookmarkAt(point);
+        flag && flag->place && point.x() > where.x(flag->mark.at) + 1) // its cloth covers the sign
         return nullptr;
     for (const Parting &parting : m_partings)
         if (std::abs(where.x(parting.at) - point.x()) < m_theme.readingSize() * 0.6)
@@ -156,8 +164,8 @@ TapeLook TapeView::look() const
     TapeLook look{m_seen, m_isPast, hasFocus(), m_pointed, {}, {}};
     for (const Parting &parting : m_partings)
         look.partings.push_back(parting.at);
-    for (const RunBookmark &mark : m_bookmarks)
-        look.bookmarks.push_back(mark.at);
+    for (const ShownBookmark &one : m_bookmarks)
+        look.bookmarks.push_back(one.mark.at);
     return look;
 }
 
@@ -183,15 +191,19 @@ void TapeView::mousePressEvent(QMouseEvent *event)
         return;
     }
     m_drags = true;
-    Q_EMIT lookRequested(timeAt(event->position()));
+    const ShownBookmark *flag = bookmarkAt(event->position());
+    if (flag && flag->place && !tapeSignAt(m_tape, place(), event->position(), m_theme))
+        Q_EMIT pointRequested(flag->place->point());
+    else
+        Q_EMIT lookRequested(timeAt(event->position()));
 }
 
 Instant TapeView::timeAt(QPointF point) const
 {
     if (const Tape::Sign *sign = tapeSignAt(m_tape, place(), point, m_theme))
         return sign->at;
-    if (const RunBookmark *mark = bookmarkAt(point))
-        return std::clamp(mark->at, m_tape.begin(), m_tape.end());
+    if (const ShownBookmark *flag = bookmarkAt(point))
+        return std::clamp(flag->mark.at, m_tape.begin(), m_tape.end());
     return std::clamp(place().at(point.x()), m_tape.keptFrom(), m_tape.end());
 }
 
@@ -288,8 +300,8 @@ QString TapeView::wordsAt(QPointF point) const
         tell(Mark::Leader, tr("%1 becomes leader"));
         tell(Mark::Commit, tr("an entry is committed"));
     }
-    if (const RunBookmark *mark = bookmarkAt(point))
-        words << tr("bookmark at %1: %2").arg(clockText(mark->at), mark->caption);
+    if (const ShownBookmark *flag = bookmarkAt(point))
+        words << tr("bookmark at %1: %2").arg(clockText(flag->mark.at), flag->mark.caption);
     if (const Parting *parting = partingAt(point))
         words << tr("Another branch starts at %1: %2. Click to switch to it.")
                      .arg(clockText(parting->at), parting->title);

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "formats/scenario/recording.h"
 #include "gui/gesture.h"
 #include "picture/tape.h"
+#include "session/snapshot.h"
 
 #include <QWidget>
 
@@ -32,7 +32,7 @@ public:
     };
     void setPartings(QList<Parting> partings);
 
-    void setBookmarks(std::vector<RunBookmark> bookmarks);
+    void setBookmarks(const ShownBookmarks &bookmarks);
 
     [[nodiscard]] const Tape &tape() const { return m_tape; }
     [[nodiscard]] Instant seen() const { return m_seen; }
@@ -54,6 +54,7 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void lookRequested(flotilla::Instant at);
+    void pointRequested(const flotilla::BranchPoint &point);
     void branchRequested(int branch);
     /// With the keyboard: one event back (-1) or forth (1).
     void stepRequested(int by);
@@ -82,7 +83,7 @@ private:
     /// What is looked at comes into sight.
     void follow();
     void dragTo(qreal x);
-    [[nodiscard]] const RunBookmark *bookmarkAt(QPointF point) const;
+    [[nodiscard]] const ShownBookmark *bookmarkAt(QPointF point) const;
     [[nodiscard]] const Parting *partingAt(QPointF point) const;
 
     Tape m_tape;
@@ -90,7 +91,7 @@ private:
     Instant m_seen;
     bool m_isPast = false;
     QList<Parting> m_partings;
-    std::vector<RunBookmark> m_bookmarks;
+    ShownBookmarks m_bookmarks;
     std::optional<Range> m_range; ///< none: the whole run
     std::optional<Range> m_held;  ///< while the mouse is here, what was the whole run as it came
     std::optional<Instant> m_pointed;

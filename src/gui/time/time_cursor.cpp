@@ -213,12 +213,13 @@ void TimeCursor::land()
 {
     const auto end = std::exchange(m_glideEnd, std::nullopt);
     if (end)
-        showPage({end->first, end->second});
+        showPoint({end->first, end->second});
 }
 
 /// Later moments of the same time stay ahead.
-void TimeCursor::showPage(const BranchPoint &point)
+void TimeCursor::showPoint(const BranchPoint &point)
 {
+    m_glideEnd.reset();
     if (point.at.isNever() || (point.moment + 1 >= m_timeline.end() && point.at >= m_now))
         toPresent();
     else
@@ -284,6 +285,10 @@ void TimeCursor::toPreviousStep()
     LessonCourse::Stop stop = m_course.stopBefore(place(), tellsFastForward, m_headsFor);
     if (const auto start = m_trail.lastBetween(m_timeline, stop.place, place()))
         stop = {*start};
+    for (const ShownBookmark &bookmark : std::as_const(m_bookmarks))
+        if (bookmark.place && isClearlyBefore(stop.place.point(), bookmark.place->point())
+            && isClearlyBefore(bookmark.place->point(), place().point()))
+            stop = {*bookmark.place};
     const auto page = m_course.pageFrom(stop.place.point());
     if (stop.isPage || !(page || stop.fastForward))
         return jumpTo(stop.place);
@@ -314,7 +319,7 @@ void TimeCursor::reachPage(std::size_t page)
     m_timer.stop();
     if (m_course.isLiveAt(page))
         return toPresent();
-    showPage(*m_course.sceneTo(page).page);
+    showPoint(*m_course.sceneTo(page).page);
 }
 
 void TimeCursor::playStep()
@@ -457,17 +462,22 @@ void TimeCursor::aim(double pace)
     StepClock usual = m_clock;
     usual.aimWithin(m_timeline, from.moment, from.at, m_now, gait, 1 / pace,
                     m_course.sceneTo(m_headsFor));
-    const auto start = m_isStepping ? m_trail.firstAfter(m_timeline, from) : std::nullopt;
-    if (!start || start->steps != from.steps || start->at >= usual.end()->place.at
-        || usual.end()->fastForward) {
-        m_clock = std::move(usual);
-        return;
+    StepEnd end = *usual.end();
+    if (const auto start = m_isStepping ? m_trail.firstAfter(m_timeline, from) : std::nullopt;
+        start && start->steps == from.steps && start->at < end.place.at)
+        end = endByStop(m_timeline, from, end, start->point());
+    m_aimsAtBookmark = false;
+    for (const ShownBookmark &bookmark : std::as_const(m_bookmarks)) {
+        if (m_isStepping && bookmark.place && isClearlyBefore(from.point(), bookmark.place->point())) {
+            end = endByStop(m_timeline, from, end, bookmark.place->point());
+            m_aimsAtBookmark = bookmark.isAt(end.place.point());
+            break;
+        }
     }
-    StepEnd end = quietEnd(m_timeline, from, start->at);
-    end.place = *start;
-    if (stepShownAt(m_timeline, *start))
-        end.text = StepEnd::Text::Stays;
-    m_clock.aim(m_timeline, from.at, end, gait, 1 / pace);
+    if (end.place == usual.end()->place)
+        m_clock = std::move(usual);
+    else
+        m_clock.aim(m_timeline, from.at, end, gait, 1 / pace);
 }
 
 void TimeCursor::advanceInSteps(double seconds)
@@ -494,7 +504,8 @@ void TimeCursor::advanceInSteps(double seconds)
     toPresent();
     if (!m_isStepping)
         Q_EMIT arrived();
-    else if (m_traceFile.isEmpty() && !hasNewStep && m_timeline.moment(number).at < now)
+    else if (m_traceFile.isEmpty() && !hasNewStep && !m_aimsAtBookmark
+             && m_timeline.moment(number).at < now)
         Q_EMIT stepReachedPresent();
 }
 

@@ -34,6 +34,8 @@ public:
     void noteStepStart();
     /// The last that is known of the run.
     void setPresent(const Snapshot &present);
+    /// Step and Step back stop at these.
+    void setBookmarks(const ShownBookmarks &bookmarks) { m_bookmarks = bookmarks; }
 
     [[nodiscard]] bool isPast() const { return m_past.has_value(); }
     /// What is shown: right after a moment, or on the way to the next.
@@ -67,6 +69,8 @@ public Q_SLOTS:
 public:
     /// Shows a point of the history with this headline, unless it is the present.
     void lookAtPoint(const BranchPoint &point, const News &news);
+    /// Shows a point of the history, or the present if it is that.
+    void showPoint(const BranchPoint &point);
     /// One step back to a moment with one of these marks, or any. False: there is none.
     bool stepBack(std::optional<Marks> marks = std::nullopt);
     /// The same forth; false: there is none in what was recorded, and the present is shown.
@@ -97,7 +101,6 @@ private:
     /// Shows a moment with the text that the clock has.
     void showAsTold(std::uint64_t number, Instant at);
     void land();
-    void showPage(const BranchPoint &point);
     void setOut();
     void reachPage(std::size_t page);
     [[nodiscard]] std::optional<StoryPlace> comingViolation() const;
@@ -122,6 +125,8 @@ private:
     bool m_isPresentInFastForward = false;
     LessonCourse m_course;
     StepTrail m_trail;
+    ShownBookmarks m_bookmarks;
+    bool m_aimsAtBookmark = false;
     std::optional<std::size_t> m_headsFor; ///< as of Snapshot
     QString m_traceFile;
     bool m_isRecording = false; ///< of a program in real time: messages take no time to speak of

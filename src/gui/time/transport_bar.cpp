@@ -255,7 +255,8 @@ void TransportBar::showPrompt()
     const ClusterView &view = *m_session->shown().view;
     const QString prompt = m_server && view.server(*m_server)
                                ? tr("Send a command to %1").arg(nameOf(view, *m_server))
-                               : tr("Send a command, such as x=1");
+                           : m_session->shown().warnsOfBranch ? tr("Sending here starts a branch")
+                                                              : tr("Send a command, such as x=1");
     const ClientView *client = sendingClient(m_session->shown(), m_client);
     m_ui->submitEdit->setPlaceholderText(client != nullptr && view.clients.size() > 1
                                              ? tr("%1: %2").arg(nameOf(view, client->id), prompt)

@@ -3,6 +3,7 @@
 #include "gui/widgets/speech.h"
 
 #include <QGridLayout>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QStyle>
@@ -20,7 +21,8 @@ constexpr int kMillisPerCharacter = 60;
 } // namespace
 
 MessageBar::MessageBar(QWidget *parent)
-    : QFrame(parent), m_text(new QLabel(this)), m_button(new QPushButton(this))
+    : QFrame(parent), m_text(new QLabel(this)), m_button(new QPushButton(this)),
+      m_buttons(new QHBoxLayout)
 {
     m_text->setWordWrap(true);
     m_text->setTextFormat(Qt::PlainText);
@@ -36,7 +38,8 @@ MessageBar::MessageBar(QWidget *parent)
     grid->setColumnStretch(0, 1);
     grid->addWidget(m_text, 0, 0);
     grid->addWidget(dismiss, 0, 1, Qt::AlignTop);
-    grid->addWidget(m_button, 1, 0, Qt::AlignLeft);
+    grid->addLayout(m_buttons, 1, 0, 1, 2, Qt::AlignLeft);
+    m_buttons->addWidget(m_button);
     connect(m_button, &QPushButton::clicked, this, &MessageBar::act);
     connect(dismiss, &QToolButton::clicked, this, &QWidget::hide);
     connect(&m_reading, &QTimer::timeout, this, [this] {
@@ -62,11 +65,42 @@ void MessageBar::tell(Tone tone, const QString &text, const QString &actionText,
     m_button->setText(actionText);
     m_button->setVisible(!actionText.isEmpty());
     m_action = std::move(action);
+    offerAlso(nullptr);
     if (tone == Tone::Problem || m_action)
         m_reading.stop();
     else
-        m_reading.start(kNoticeMillis + kMillisPerCharacter * static_cast<int>(text.size()));
+        fade();
     show();
+}
+
+void MessageBar::fade()
+{
+    m_reading.start(kNoticeMillis + kMillisPerCharacter * static_cast<int>(text().size()));
+}
+
+void MessageBar::offerAlso(QAction *command)
+{
+    if (command && !m_second) {
+        m_second = new QToolButton(this);
+        m_second->setFocusPolicy(Qt::TabFocus);
+        m_second->setMinimumWidth(1); // it must not widen the bar
+        m_buttons->addWidget(m_second);
+        setTabOrder(m_button, m_second);
+    }
+    if (std::exchange(m_command, command) != command && command)
+        m_second->setDefaultAction(command);
+    if (!m_second)
+        return;
+    const int needed =
+        m_button->sizeHint().width() + m_buttons->spacing() + m_second->sizeHint().width();
+    m_second->setVisible(command
+                         && needed <= rect().marginsRemoved(layout()->contentsMargins()).width());
+}
+
+void MessageBar::resizeEvent(QResizeEvent *event)
+{
+    QFrame::resizeEvent(event);
+    offerAlso(m_command);
 }
 
 void MessageBar::reword(const QString &text)

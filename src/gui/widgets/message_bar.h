@@ -5,8 +5,10 @@
 
 #include <functional>
 
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
+class QToolButton;
 
 namespace flotilla {
 
@@ -23,6 +25,11 @@ public:
     /// Shows a text and, if actionText is not empty, a button that runs the action and closes the message.
     void tell(Tone tone, const QString &text, const QString &actionText = {},
               std::function<void()> action = {});
+    /// Gives the current message a second button, where there is room for it; nullptr removes it.
+    void offerAlso(QAction *command);
+    /// Lets the current message go away when there was time to read it, even if it has a button.
+    void fade();
+    [[nodiscard]] bool isFading() const { return m_reading.isActive(); }
     /// Changes the text of the current message, without announcing it again.
     void reword(const QString &text);
     /// Lets the current message end as soon as check() finds that this returns true, and not by itself.
@@ -32,11 +39,17 @@ public:
     void withdrawOffer();
     [[nodiscard]] QString text() const;
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     void act();
 
     QLabel *m_text;
     QPushButton *m_button;
+    QToolButton *m_second = nullptr; ///< made when it is first needed
+    QAction *m_command = nullptr;    ///< of that
+    QHBoxLayout *m_buttons;
     std::function<void()> m_action;
     std::function<bool()> m_isOver;
     QTimer m_reading;

@@ -10,6 +10,20 @@ const BranchFacts *Branches::find(int id) const
     return found == all.end() ? nullptr : &*found;
 }
 
+Instant Branches::sharedUntil(int id) const
+{
+    Instant until = Instant::never();
+    const BranchFacts *one = find(current);
+    const BranchFacts *other = find(id);
+    while (one && other && one != other) {
+        const BranchFacts *&younger = one > other ? one : other;
+        until = std::min(until, younger->parting);
+        const BranchFacts *older = find(younger->parent);
+        younger = older && older < younger ? older : nullptr;
+    }
+    return one == other ? until : Instant{-1};
+}
+
 std::vector<int> Branches::withChildren(int id) const
 {
     std::vector<int> ids{id};

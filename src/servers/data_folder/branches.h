@@ -38,6 +38,10 @@ struct Branches {
     std::vector<BranchFacts> all; ///< a parent stands before its children
 
     [[nodiscard]] const BranchFacts *find(int id) const;
+    /// Returns the parent of the current branch; nullptr in the original run.
+    [[nodiscard]] const BranchFacts *parent() const { return find(find(current)->parent); }
+    /// Returns the time up to which another branch has the past of the current one.
+    [[nodiscard]] Instant sharedUntil(int id) const;
     /// It and all that parted from it, and from those.
     [[nodiscard]] std::vector<int> withChildren(int id) const;
     /// Those that part from the way that is lived now, or by which that has parted from another.

@@ -43,10 +43,6 @@ namespace run_ini {
 constexpr QLatin1StringView kSetup("setup");
 constexpr QLatin1StringView kTitle("title");
 constexpr QLatin1StringView kLiveFolder("branch");
-constexpr QLatin1StringView kEnd("lived");
-constexpr QLatin1StringView kBookmarks("bookmark");
-constexpr QLatin1StringView kAt("at");
-constexpr QLatin1StringView kCaption("caption");
 } // namespace run_ini
 
 /// Returns the part of a name that replaces the pattern's %1; empty if the name does not match.
@@ -292,25 +288,16 @@ std::optional<PastRun> RunDirectory::describe() const
                    live.path(),
                    std::move(stored->setup),
                    stored->isGuess && !played.isValid(),
-                   std::max({Instant{ini.value(run_ini::kEnd).toLongLong()},
-                             endOfJournalFile(journalFile()).value_or(Instant{}),
+                   std::max({progress(), endOfJournalFile(journalFile()).value_or(Instant{}),
                              Instant{hasCommitted ? 1 : 0}}),
                    ini.value(run_ini::kTitle).toString(),
                    played,
                    bookmarks()};
 }
 
-std::vector<RunBookmark> RunDirectory::bookmarks() const
+QString RunDirectory::runIniFile() const
 {
-    QSettings ini(filePath(stored_name::kRunIni), QSettings::IniFormat);
-    std::vector<RunBookmark> all;
-    const int count = ini.beginReadArray(run_ini::kBookmarks);
-    for (int i = 0; i < count; ++i) {
-        ini.setArrayIndex(i);
-        all.push_back({Instant{ini.value(run_ini::kAt).toLongLong()},
-                       ini.value(run_ini::kCaption).toString()});
-    }
-    return all;
+    return filePath(stored_name::kRunIni);
 }
 
 QDateTime RunDirectory::lastPlayed() const
@@ -344,33 +331,6 @@ std::optional<Error> RunDirectory::setTitle(const QString &title) const
         return std::nullopt;
     return editIni(filePath(stored_name::kRunIni),
                    [&](QSettings &ini) { ini.setValue(run_ini::kTitle, title); });
-}
-
-std::optional<Error> RunDirectory::setProgress(Instant end) const
-{
-    if (!lastPlayed().isValid())
-        return std::nullopt;
-    return editIni(filePath(stored_name::kRunIni), [&](QSettings &ini) {
-        ini.setValue(run_ini::kEnd, QVariant::fromValue(end.micros));
-    });
-}
-
-std::optional<Error> RunDirectory::setBookmarks(const std::vector<RunBookmark> &bookmarks) const
-{
-    if (!lastPlayed().isValid())
-        return std::nullopt;
-    return editIni(filePath(stored_name::kRunIni), [&](QSettings &ini) {
-        if (bookmarks.empty() && !ini.childGroups().contains(run_ini::kBookmarks))
-            return;
-        ini.remove(run_ini::kBookmarks);
-        ini.beginWriteArray(run_ini::kBookmarks);
-        for (int i = 0; const RunBookmark &bookmark : bookmarks) {
-            ini.setArrayIndex(i++);
-            ini.setValue(run_ini::kAt, QVariant::fromValue(bookmark.at.micros));
-            ini.setValue(run_ini::kCaption, bookmark.caption);
-        }
-        ini.endArray();
-    });
 }
 
 std::optional<MemberList> RunDirectory::memberList() const

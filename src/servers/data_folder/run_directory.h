@@ -11,6 +11,7 @@
 
 #include <QDateTime>
 #include <QDir>
+#include <QPointF>
 #include <QString>
 
 #include <functional>
@@ -39,6 +40,12 @@ struct PastRun {
     QString title;        ///< empty if it has none
     QDateTime lastPlayed; ///< invalid if the window has never opened it
     std::vector<RunBookmark> bookmarks;
+};
+
+/// How the user has left the window of a run.
+struct StoredView {
+    std::optional<double> speed = {};                   ///< empty if the user has chosen none
+    std::vector<std::pair<NodeId, QPointF>> moved = {}; ///< as of LayoutWishes
 };
 
 /// The content of a journal.
@@ -70,6 +77,7 @@ public:
     /// they have no names.
     [[nodiscard]] PastBranches readBranches() const;
     [[nodiscard]] std::vector<RunBookmark> bookmarks() const;
+    [[nodiscard]] StoredView view() const;
     /// True if a run was recorded here, even if only a part of its record is left.
     [[nodiscard]] bool wasRecorded() const { return !recordFiles().isEmpty(); }
     /// True if the directory has a recorded run of empty servers in which nothing has happened.
@@ -80,8 +88,8 @@ public:
     std::optional<Error> create(const RunSetup &setup) const;
     std::optional<Error> setTitle(const QString &title) const;
     std::optional<Error> setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
-    /// Stores the time that was reached.
-    std::optional<Error> setProgress(Instant end) const;
+    /// Stores the time that was reached, and the view.
+    std::optional<Error> setProgress(Instant end, const StoredView &view = {}) const;
     /// Returns when run.ini was last written; invalid if there is none.
     [[nodiscard]] QDateTime lastPlayed() const;
 
@@ -147,6 +155,8 @@ public:
 
 private:
     [[nodiscard]] QString filePath(const QString &name) const;
+    [[nodiscard]] Instant progress() const;
+    [[nodiscard]] QString runIniFile() const;
     [[nodiscard]] QString branchesFile() const;
     [[nodiscard]] static std::optional<Error> editIni(const QString &file,
                                                       const std::function<void(QSettings &)> &edit);

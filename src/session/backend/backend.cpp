@@ -26,4 +26,10 @@ Result<Done> Backend::restore(const BackendCheckpoint &)
     return Backend::checkpoint({}).error();
 }
 
+Result<BackendCheckpointPtr> Backend::simulate(const BackendCheckpoint &,
+                                               const std::function<bool(Engine &)> &)
+{
+    return Backend::checkpoint({});
+}
+
 } // namespace flotilla

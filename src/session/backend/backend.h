@@ -12,6 +12,7 @@
 #include <QObject>
 #include <QScopedValueRollback>
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -95,6 +96,10 @@ public:
     [[nodiscard]] virtual Result<BackendCheckpointPtr> checkpoint(std::optional<RunPlace> earlier);
     /// Continues from a checkpoint of this back end, with a new trace. The phase may be Starting afterwards.
     virtual Result<Done> restore(const BackendCheckpoint &checkpoint);
+    /// Returns the state that the reference simulation reaches from a checkpoint of this back end. The run
+    /// stays as it is. playNext: is called until it returns false.
+    [[nodiscard]] virtual Result<BackendCheckpointPtr>
+    simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext);
     /// Returns the branches that a stored run was opened with, once.
     [[nodiscard]] virtual StoredBranches takeStoredBranches() { return {}; }
 

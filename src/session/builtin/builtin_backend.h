@@ -49,6 +49,8 @@ public:
     Result<Done> handle(const BackendRequest &request) override;
     [[nodiscard]] Result<BackendCheckpointPtr> checkpoint(std::optional<RunPlace> earlier) override;
     Result<Done> restore(const BackendCheckpoint &checkpoint) override;
+    [[nodiscard]] Result<BackendCheckpointPtr>
+    simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext) override;
     [[nodiscard]] StoredBranches takeStoredBranches() override
     {
         return std::exchange(m_storedBranches, {});

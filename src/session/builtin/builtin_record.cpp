@@ -147,6 +147,18 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
     return continueFrom(*current);
 }
 
+Result<BackendCheckpointPtr> BuiltInBackend::simulate(const BackendCheckpoint &from,
+                                                      const std::function<bool(Engine &)> &playNext)
+{
+    auto state = playOn(static_cast<const BuiltInCheckpoint &>(from),
+                        [&](Engine &simulation) { return !isQuitting() && playNext(simulation); });
+    if (!state)
+        return state.error();
+    if (isQuitting())
+        return Error{"the simulation was interrupted", Fault::Refused};
+    return {std::make_shared<const BuiltInCheckpoint>(*std::move(state))};
+}
+
 /// Says that a run may take another course than its record, and keeps the files of a stored one.
 Result<Done> BuiltInBackend::keepDeviating(const Deviation &deviation, bool isOfEarlierRaft)
 {

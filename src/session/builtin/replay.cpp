@@ -12,6 +12,19 @@ namespace flotilla {
 
 namespace {
 
+void keepCheckpoint(PureEngine &engine, BuiltInCheckpoint &state)
+{
+    if (state.earlier.isDue(engine.turns()))
+        state.earlier.add(std::make_shared<const EngineCheckpoint>(engine.checkpoint()));
+}
+
+void keepEnd(PureEngine &engine, Feed &feed, BuiltInCheckpoint &state)
+{
+    state.timeline = engine.timeline();
+    state.engine = std::make_shared<const EngineCheckpoint>(engine.checkpoint());
+    state.feed = feed.takeLines();
+}
+
 /// One replay, with the timeline, event list and checkpoints that a live run continues from.
 class Replayer {
     Q_DECLARE_TR_FUNCTIONS(Replayer)
@@ -30,7 +43,7 @@ public:
     Result<Replay> play(const Recording &actions)
     {
         auto done = m_engine.start();
-        keepCheckpoint();
+        keepCheckpoint(m_engine, m_replay.state);
         for (std::size_t i = 0; done && i < m_end.actions; ++i) {
             done = goTo(actions[i].at, actions[i].turnsFirst);
             if (done)
@@ -40,23 +53,13 @@ public:
             done = goTo(m_end.at, m_end.turnsFirst);
         if (!done)
             return done.error();
-        BuiltInCheckpoint &state = m_replay.state;
-        state.timeline = m_engine.timeline();
-        state.engine = std::make_shared<const EngineCheckpoint>(m_engine.checkpoint());
-        state.feed = m_feed.takeLines();
+        keepEnd(m_engine, m_feed, m_replay.state);
         m_replay.correction = m_watch.deviation();
         return std::move(m_replay);
     }
 
 private:
     static constexpr std::int64_t kParts = 1000; ///< after each there may be a checkpoint
-
-    void keepCheckpoint()
-    {
-        Checkpoints &checkpoints = m_replay.state.earlier;
-        if (checkpoints.isDue(m_engine.turns()))
-            checkpoints.add(std::make_shared<const EngineCheckpoint>(m_engine.checkpoint()));
-    }
 
     [[nodiscard]] double shareDone() const
     {
@@ -72,7 +75,7 @@ private:
                 return Error{"the replay was interrupted", Fault::Refused};
             if (m_engine.now() >= at)
                 break;
-            keepCheckpoint();
+            keepCheckpoint(m_engine, m_replay.state);
             if (auto done = m_engine.run(std::min(at, m_engine.now() + m_part)); !done)
                 return done;
         }
@@ -118,6 +121,25 @@ Result<Replay> replay(const RunSetup &begun, const Recording &actions, const Run
                       int revision, const ReplayGoesOn &goesOn)
 {
     return Replayer(begun, place, revision, goesOn).play(actions);
+}
+
+Result<BuiltInCheckpoint> playOn(const BuiltInCheckpoint &from,
+                                 const std::function<bool(Engine &)> &playNext)
+{
+    Feed feed;
+    feed.tellAgain(from.feed);
+    PureEngine engine(*from.engine);
+    engine.addSink(&feed);
+    engine.keepTimeline(from.timeline);
+    if (const auto started = engine.start(); !started)
+        return started.error();
+    BuiltInCheckpoint state;
+    state.earlier = from.earlier.upTo(engine.place());
+    state.observations = from.observations.upTo(from.engine->state.seq);
+    while (playNext(engine))
+        keepCheckpoint(engine, state);
+    keepEnd(engine, feed, state);
+    return state;
 }
 
 } // namespace flotilla

@@ -25,4 +25,8 @@ using ReplayGoesOn = std::function<bool(double share)>;
                                     const RunPlace &place, int revision = 1,
                                     const ReplayGoesOn &goesOn = {});
 
+/// Continues a run in one thread until playNext returns false, and returns its state then.
+[[nodiscard]] Result<BuiltInCheckpoint> playOn(const BuiltInCheckpoint &from,
+                                               const std::function<bool(Engine &)> &playNext);
+
 } // namespace flotilla

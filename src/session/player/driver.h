@@ -57,6 +57,9 @@ public:
     /// Stops these members as soon as a configuration without them is committed. A removed server
     /// does not learn of its removal, so it would start elections for ever (dissertation, 4.2.3).
     void stopWhenRemoved(NodeSet servers, const ServerView &leader);
+    [[nodiscard]] bool awaitsRemoval() const { return !m_leaving.empty(); }
+    /// Stops those whose time has come. advance() does that after each event.
+    Result<Done> stopRemoved(Backend &backend);
 
 private:
     struct Stream {
@@ -68,7 +71,6 @@ private:
     Result<Done> applyDueAction(Backend &backend, std::uint64_t &events);
     /// As passEvents(), with a look after each event while a server is leaving.
     Result<Done> pass(Backend &backend, Instant until, std::uint64_t &events);
-    Result<Done> stopRemoved(Backend &backend);
 
     std::optional<Runner> m_script;
     Autopilot m_autopilot;

@@ -5,6 +5,7 @@
 #include "session/player/check.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace flotilla {
@@ -218,6 +219,13 @@ ScriptResult playScript(Script script, Engine &engine)
     std::uint64_t events = kAllEvents;
     auto done = runner.advance(backend, Instant::never(), events);
     return {runner.ending().value_or(Ending::Broken), std::move(done)};
+}
+
+bool Runner::hasUnplayedLines() const
+{
+    return std::ranges::any_of(
+        std::span(m_script->statements).subspan(std::min(m_next, m_script->statements.size())),
+        &Statement::is<line::Do, line::Run, line::RunUntil, line::Step, line::At, line::Try>);
 }
 
 } // namespace flotilla

@@ -58,6 +58,8 @@ public:
     /// True if the current line is a task with `answer` lines.
     [[nodiscard]] bool hasAnswers() const;
 
+    /// True if lines are left that would add to the run.
+    [[nodiscard]] bool hasUnplayedLines() const;
     /// Returns how the script ended; nothing while it is playing.
     [[nodiscard]] std::optional<Ending> ending() const { return m_ending; }
     [[nodiscard]] const Samples &measured() const { return m_player.measured(); }

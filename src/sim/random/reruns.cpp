@@ -109,6 +109,21 @@ private:
 
 } // namespace
 
+bool rerunNext(Engine &engine, std::span<const RecordedAction> &pending, Instant end,
+               const std::function<void(const RecordedAction &)> &act)
+{
+    const bool hasAction = !pending.empty() && pending.front().at <= end;
+    if (const Instant until = hasAction ? pending.front().at : end; engine.now() < until) {
+        if (const auto stepped = engine.step(until); stepped && *stepped)
+            return true;
+        if (!engine.run(until))
+            return false;
+    }
+    if (hasAction)
+        act(std::exchange(pending, pending.subspan(1)).front());
+    return hasAction;
+}
+
 std::vector<Action> RerunSettings::changesTo(const RerunSettings &other) const
 {
     const auto isUniform = [](const std::vector<RaftOptions> &all) {
@@ -160,21 +175,15 @@ std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &with, 
     (void)engine.act(act::Reseed{run + 1});
     for (const RecordedAction &timers : timersInForce(from->state))
         (void)engine.act(timers.action);
-    auto next = actions.begin();
+    const std::function act = [&](const RecordedAction &done) { (void)engine.act(done.action); };
     if (startsBeforeCause)
-        (void)engine.act(next++->action);
+        act(actions.front());
+    auto pending = std::span(actions).subspan(startsBeforeCause ? 1 : 0);
     const WaitWatch watch(engine, wait.client);
     const Instant end = wait.from + patience(with);
-    while (!watch.isOver()) {
-        if (isStopped && isStopped())
+    while (!watch.isOver())
+        if ((isStopped && isStopped()) || !rerunNext(engine, pending, end, act))
             return std::nullopt;
-        const Instant until = next == actions.end() ? end : std::min(next->at, end);
-        if (const auto stepped = engine.step(until); stepped && *stepped)
-            continue;
-        if (!engine.run(until) || until == end)
-            return std::nullopt;
-        (void)engine.act(next++->action);
-    }
     return watch.hasGivenUp() ? std::nullopt : std::optional(engine.now() - wait.from);
 }
 

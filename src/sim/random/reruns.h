@@ -7,12 +7,18 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <span>
 #include <vector>
 
 namespace flotilla {
 
 class Engine;
 struct EngineCheckpoint;
+
+/// Plays a run on with the actions of another one, which keep their times. It handles the next
+/// event, or else takes the first action off `pending` and passes it to `act`. Returns false at `end`.
+bool rerunNext(Engine &engine, std::span<const RecordedAction> &pending, Instant end,
+               const std::function<void(const RecordedAction &)> &act);
 
 /// The settings with which a wait is played again.
 struct RerunSettings {

@@ -1,0 +1,119 @@
+#include "gui/time/branch_guide.h"
+
+#include "gui/commands.h"
+#include "gui/time/branch_words.h"
+#include "gui/widgets/message_bar.h"
+#include "gui/words.h"
+
+namespace flotilla {
+
+BranchGuide::BranchGuide(SessionLink *session, Commands *commands, MessageBar *bar)
+    : QObject(bar), m_session(session), m_commands(commands), m_bar(bar)
+{
+    commands->when(CommandId::RepeatActions, session, &SessionLink::repeatLaterActions);
+    commands->when(CommandId::BackToParent, session, &SessionLink::parentRequested);
+    connect((*commands)[CommandId::Present], &QAction::toggled, bar, &QWidget::hide);
+    connect(session, &SessionLink::aboutToSwitch, this, &BranchGuide::showSwitch);
+    connect(session, &SessionLink::repeatRequested, this,
+            [this] { m_bookmarks = m_session->shown().bookmarks.size(); });
+    connect(session, &SessionLink::switched, this, &BranchGuide::showRepeat);
+    connect(session, &SessionLink::textsChanged, this, &BranchGuide::update);
+    connect(session, &SessionLink::nothingRepeated, this, [session](const RepeatReport &report) {
+        Q_EMIT session->refused(repeatWords(report));
+    });
+}
+
+void BranchGuide::showSwitch(const Snapshot &next, bool isOtherRun)
+{
+    const Snapshot &before = m_session->live();
+    if (isOtherRun || !before.branches
+        || next.branches->find(before.branches->current) == nullptr) { // an Undo has removed it
+        m_told = Told::Other;
+        m_bar->hide();
+    } else if (before.branches->current != next.branches->current) {
+        showOtherBranch(next, before);
+    } else if (next.arrival) {
+        m_told = Told::Repeat;
+    } else if (m_told == Told::Repeat && !m_bar->isHidden()
+               && next.behind.actions > before.behind.actions) { // it was undone
+        showNewBranch(next);
+    }
+}
+
+void BranchGuide::showOtherBranch(const Snapshot &next, const Snapshot &before)
+{
+    const BranchFacts &branch = *next.branches->find(next.branches->current);
+    m_told = Told::Other;
+    if (next.arrival)
+        m_bar->tell(MessageBar::Tone::Note,
+                    wayBackWords(branch, *next.branches->find(before.branches->current),
+                                 std::get<LeftBehind>(next.arrival->how)));
+    else if (before.branches->find(branch.id) != nullptr)
+        m_bar->tell(MessageBar::Tone::Note,
+                    tr("Branch “%1” continues at %2 s.")
+                        .arg(branchTitle(branch), clockWords(next.view->now)));
+    else if (next.can.repeats && branch.own == 0 && !before.isLesson())
+        showNewBranch(next);
+    else
+        m_bar->tell(MessageBar::Tone::Note,
+                    tr("A new branch starts at %1 s: %2. The other branches are kept in the "
+                       "panel “Branches”.")
+                        .arg(clockWords(branch.parting), branchTitle(branch)));
+}
+
+void BranchGuide::showRepeat(const Snapshot &live)
+{
+    const auto *report = live.arrival ? std::get_if<RepeatReport>(&live.arrival->how) : nullptr;
+    if (report == nullptr)
+        return;
+    QString words = repeatWords(*report);
+    if (m_session->shown().bookmarks.size() < m_bookmarks)
+        words += u'\n' + tr("Later bookmarks no longer fit this branch. Undo restores them.");
+    tellWithWayBack(words, live);
+}
+
+void BranchGuide::showNewBranch(const Snapshot &live)
+{
+    m_told = Told::NewBranch;
+    tellWithWayBack(newBranchWords(live), live);
+    if (live.behind.isEmpty())
+        m_bar->fade();
+}
+
+void BranchGuide::tellWithWayBack(const QString &text, const Snapshot &live)
+{
+    if ((*m_commands)[CommandId::Present]->isChecked()) {
+        m_told = Told::Other;
+        return m_bar->tell(MessageBar::Tone::Note, text);
+    }
+    const bool namesParent = m_told == Told::NewBranch && !live.behind.isEmpty();
+    const BranchFacts &parent = *live.branches->parent();
+    m_bar->tell(MessageBar::Tone::Note, text,
+                namesParent ? tr("Return there") : tr("Return to the branch before"),
+                [this, id = parent.id] { Q_EMIT m_session->goToBranchRequested(id); });
+}
+
+/// The branch may yet commit a message that was on its way when the branches parted.
+void BranchGuide::update()
+{
+    const Snapshot &live = m_session->live();
+    QString obstacle;
+    if (!live.branches || live.branches->parent() == nullptr)
+        obstacle = tr("go back in time and act there first");
+    m_commands->allow(CommandId::BackToParent, obstacle);
+    if (obstacle.isEmpty() && !live.hasLaterActions)
+        obstacle = live.hasUnplayedScript ? tr("a script is playing")
+                                          : tr("none comes after this branch's last action");
+    m_commands->allow(CommandId::RepeatActions, obstacle);
+    if (m_told != Told::NewBranch || m_bar->isHidden())
+        return;
+    m_bar->offerAlso(live.hasLaterActions ? (*m_commands)[CommandId::RepeatActions] : nullptr);
+    if (const QString words = newBranchWords(live); words != m_bar->text()) {
+        if (live.behind.isEmpty())
+            showNewBranch(live);
+        else
+            m_bar->reword(words);
+    }
+}
+
+} // namespace flotilla

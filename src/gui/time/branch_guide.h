@@ -1,0 +1,39 @@
+#pragma once
+
+#include "session/session_link.h"
+
+#include <QObject>
+
+namespace flotilla {
+
+class Commands;
+class MessageBar;
+
+/// Tells the user which branch they are in and what stays behind. It has the commands between a
+/// branch and its parent.
+class BranchGuide : public QObject {
+    Q_OBJECT
+
+public:
+    /// The bar's child. No other notice may use that bar, since its message has to stay.
+    BranchGuide(SessionLink *session, Commands *commands, MessageBar *bar);
+
+private:
+    void showSwitch(const Snapshot &next, bool isOtherRun);
+    void showOtherBranch(const Snapshot &next, const Snapshot &before);
+    void showRepeat(const Snapshot &live);
+    void showNewBranch(const Snapshot &live);
+    /// Shows a message with a button that leads to the end of the parent.
+    void tellWithWayBack(const QString &text, const Snapshot &live);
+    void update();
+
+    enum class Told { Other, NewBranch, Repeat };
+
+    SessionLink *m_session;
+    Commands *m_commands;
+    MessageBar *m_bar;
+    Told m_told = Told::Other;
+    qsizetype m_bookmarks = 0; ///< of the branch, when a repeat was requested
+};
+
+} // namespace flotilla

@@ -1,0 +1,137 @@
+#include "gui/time/branch_words.h"
+
+#include "explain/action_words.h"
+#include "gui/words.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+struct BranchWords {
+    Q_DECLARE_TR_FUNCTIONS(BranchWords)
+};
+
+/// Returns "" for 0.
+QString countedWords(std::size_t count, const QString &one, const QString &several)
+{
+    if (count == 0)
+        return {};
+    return count == 1 ? one : several.arg(count);
+}
+
+/// actions: the words for those.
+QString staysBehindWords(const LeftBehind &behind, const QString &actions, const BranchFacts &in)
+{
+    const QString messages = countedWords(behind.messages, BranchWords::tr("1 committed message"),
+                                          BranchWords::tr("%1 committed messages"));
+    const QString both = messages.isEmpty() || actions.isEmpty()
+                             ? messages + actions
+                             : BranchWords::tr("%1 and %2").arg(messages, actions);
+    return (behind.messages + behind.actions == 1 ? BranchWords::tr("%1 stays behind in “%2”.")
+                                                  : BranchWords::tr("%1 stay behind in “%2”."))
+        .arg(both, briefBranchTitle(in));
+}
+
+QString roleNounOf(Role role)
+{
+    if (role == Role::Leader)
+        return BranchWords::tr("the leader");
+    return seeksVotes(role) ? BranchWords::tr("a candidate") : BranchWords::tr("a follower");
+}
+
+QString skippedActionsWords(const RepeatReport &report)
+{
+    QStringList reasons{
+        countedWords(report.past, BranchWords::tr("1 from before your last action"),
+                     BranchWords::tr("%1 from before your last action")),
+        countedWords(report.onMessages, BranchWords::tr("1 on a single message"),
+                     BranchWords::tr("%1 on single messages")),
+        countedWords(report.overwriting, BranchWords::tr("1 that would overwrite your change"),
+                     BranchWords::tr("%1 that would overwrite your change")),
+        countedWords(report.inapplicable, BranchWords::tr("1 that no longer applies"),
+                     BranchWords::tr("%1 that no longer apply"))};
+    reasons.removeAll(QString());
+    return reasons.isEmpty() ? QString() : BranchWords::tr("Skipped: %1.").arg(reasons.join(u", "));
+}
+
+} // namespace
+
+QString newBranchWords(const Snapshot &live)
+{
+    const QString actions = countedWords(live.behind.actions, BranchWords::tr("1 later action"),
+                                         BranchWords::tr("%1 later actions"));
+    const Instant parting = live.branches->find(live.branches->current)->parting;
+    QStringList words{
+        live.behind.isEmpty()
+            ? BranchWords::tr("A new branch starts at %1 s, and no committed message or later "
+                              "action stays behind.")
+                  .arg(clockWords(parting))
+            : staysBehindWords(live.behind, actions, *live.branches->parent())};
+    if (live.filesProblem.isEmpty())
+        words << BranchWords::tr("leader_logs.db shows this branch.");
+    return words.join(u' ');
+}
+
+QString wayBackWords(const BranchFacts &parent, const BranchFacts &child, const LeftBehind &behind)
+{
+    const QString actions =
+        countedWords(behind.actions, BranchWords::tr("1 action"), BranchWords::tr("%1 actions"));
+    return BranchWords::tr("You are back in “%1”, where the branch began.")
+               .arg(briefBranchTitle(parent))
+           + u' ' + (behind.isEmpty() ? QString() : staysBehindWords(behind, actions, child) + u' ')
+           + BranchWords::tr("That branch is kept.");
+}
+
+QString repeatWords(const RepeatReport &report)
+{
+    constexpr std::size_t kMostNamed = 2;
+    QStringList lines{
+        report.repeated == 0
+            ? BranchWords::tr("No action could be repeated.")
+            : countedWords(
+                report.repeated,
+                BranchWords::tr("1 later action is repeated, and is on the timeline."),
+                BranchWords::tr("%1 later actions are repeated, and are on the timeline.")),
+        skippedActionsWords(report)};
+    const std::size_t named = std::min(report.otherRoles.size(), kMostNamed);
+    for (std::size_t i = 0; i < named; ++i) {
+        const RepeatReport::OtherRole &one = report.otherRoles[i];
+        lines << BranchWords::tr("At %1 s, “%2” meets %3 as %4, not as %5.")
+                     .arg(clockWords(one.at), QString::fromStdString(briefActionWords(one.action)),
+                          QString::fromStdString(one.server), roleNounOf(one.here),
+                          roleNounOf(one.there));
+    }
+    lines << countedWords(report.otherRoles.size() - named,
+                          BranchWords::tr("A role differs in 1 further action."),
+                          BranchWords::tr("A role differs in %1 further actions."));
+    lines.removeAll(QString());
+    return lines.join(u'\n');
+}
+
+QString unsavedPartsWords(const Snapshot &shown, const QString &folder)
+{
+    QStringList words;
+    if (shown.branches && shown.branches->all.size() > 1) {
+        const Branches &branches = *shown.branches;
+        words << BranchWords::tr("It has only the branch “%1”.")
+                     .arg(briefBranchTitle(*branches.find(branches.current)))
+              << (folder.isEmpty()
+                      ? BranchWords::tr("Other branches are not stored, and end with this run.")
+                      : BranchWords::tr("All %1 branches are kept with their bookmarks in %2.")
+                            .arg(QString::number(branches.all.size()),
+                                 QDir::toNativeSeparators(folder)));
+    }
+    if (shown.hasUnplayedScript)
+        words << BranchWords::tr("It ends at %1, and lacks the rest of the scenario, which has not "
+                                 "been played yet.")
+                     .arg(clockText(shown.timeline.frontier()));
+    return words.join(u' ');
+}
+
+} // namespace flotilla

@@ -1,0 +1,274 @@
+#include "formats/input/run_link.h"
+#include "formats/scenario/parser.h"
+#include "gui/panels/story_model.h"
+#include "gui/panels/story_view.h"
+#include "gui/side_panel.h"
+#include "gui/story_teller.h"
+#include "gui/time/tape_view.h"
+#include "gui/widgets/row_copier.h"
+#include "session/player/staged_run.h"
+
+#include <QStandardPaths>
+
+using namespace flotilla;
+using test::StoryTeller;
+
+namespace {
+
+constexpr const char *kErrands = "cluster 5 seed=12\nclient C1\n"
+                                 "at 500ms\nsubmit C1 \"Buy milk\"\n"
+                                 "at 800ms\nsubmit C1 \"Call the bank\"\n"
+                                 "at 1100ms\nsubmit C1 \"Pay rent\"\n"
+                                 "at 1300ms\ncrash S3\n";
+constexpr Instant kEarly{700'000};
+constexpr Instant kEnd{2'000'000};
+
+} // namespace
+
+/// Going back in time never looks like lost work.
+class TestWhatIf : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
+        QCoreApplication::setApplicationName(QStringLiteral("tst_what_if"));
+        QSettings().clear();
+        m_user = std::make_unique<StoryTeller>();
+        QVERIFY(m_user->isReady());
+    }
+    void cleanup() { m_user.reset(); }
+
+    void aBranchSaysWhatStaysBehindUntilItIsLeft()
+    {
+        lookBack();
+        QCOMPARE(prompt(), u"Sending here starts a branch");
+        StoryTeller::type(QStringLiteral("set x 5\r"));
+        m_user->rest();
+        const QString told = QStringLiteral("2 committed messages and 3 later actions stay behind "
+                                            "in “original run”. leader_logs.db shows this branch.");
+        QCOMPARE(m_user->notice(), told);
+        QVERIFY(!prompt().contains(u"branch") && !isFading());
+        m_user->playFor(Duration::millis(200));
+        m_user->save(QStringLiteral("branch.flotilla"));
+        QVERIFY(m_user->notice("messageBar").contains(u"It has only the branch"));
+        QVERIFY(m_user->notice("messageBar")
+                    .contains(QDir::toNativeSeparators(m_user->live().dataFolder)));
+        QCOMPARE(m_user->notice(), told);
+        m_user->window().side().choose(CommandId::ShowDisk);
+        QTRY_COMPARE(m_user->textOf("parentLabel"),
+                     u"The branch “original run” has 3 rows that this file lacks.");
+        QVERIFY(m_user->pressButton(QStringLiteral("Return there")));
+        m_user->rest();
+        QVERIFY(!m_user->shown().past && m_user->view().now == kEnd);
+        QVERIFY(m_user->part("parentLabel") == nullptr && isFading());
+    }
+
+    void aPresentationHasNoHintAndItsNoticeFades()
+    {
+        lookBack();
+        m_user->command(CommandId::Present);
+        QVERIFY(!prompt().contains(u"branch"));
+        m_user->act(act::Heal{});
+        QVERIFY(m_user->notice().contains(u"stay behind") && isFading());
+    }
+
+    void aLessonGetsNoHintAndNoCaption()
+    {
+        m_user->openText("cluster 3\nrun 1s\nbookmark \"Part 1\"\nrun 1s\nsay \"Look\"\nrun 1s\n");
+        m_user->window().cursor().lookAt(Instant{1'000'000});
+        QCOMPARE(m_user->captions(), QStringList{QStringLiteral("Part 1")});
+        QVERIFY(!m_user->shown().warnsOfBranch && !m_user->headline().contains(u"Part 1"));
+        m_user->act(act::Heal{});
+        QVERIFY(!m_user->notice().contains(u"behind") && isFading());
+    }
+
+    void theMovesOfShortestAreOnlyFlags()
+    {
+        search::StagedRun run;
+        run.setup = plainSetup(3, 1);
+        m_user->openText(scenarioOf(run, QStringLiteral("Found")).toUtf8()
+                         + "bookmark \"S1 wins\"\nrun 1s\n");
+        QCOMPARE(m_user->captions().size(), 1);
+        QVERIFY(!m_user->shown().bookmarks.front().place);
+    }
+
+    void anglesAreTextAndShiftMovesByOneEvent()
+    {
+        lookBack();
+        m_user->command(CommandId::ToPresent);
+        StoryTeller::type(QStringLiteral("<3 you\r> quoted\r"));
+        m_user->rest();
+        QCOMPARE(m_user->live().lastAct, u"submit C1 \"> quoted\"");
+        QCOMPARE(m_user->live().branches->all.size(), std::size_t(1));
+        const std::uint64_t last = m_user->shown().moment();
+        for (const char *focus : {"canvas", "submitEdit", "storyView"}) {
+            m_user->part(focus)->setFocus();
+            StoryTeller::pressKey(QStringLiteral("Shift+Left"));
+            QCOMPARE(m_user->shown().moment(), last - 1);
+            StoryTeller::pressKey(QStringLiteral("Shift+Right"));
+            QCOMPARE(m_user->shown().moment(), last);
+        }
+        StoryTeller::type(QStringLiteral("ab"));
+        StoryTeller::pressKey(QStringLiteral("Shift+Left"));
+        QCOMPARE(m_user->part("submitEdit")->property("selectedText").toString(), u"b");
+    }
+
+    void theWayBackEndsWhereTheWhatIfBegan()
+    {
+        lookBack();
+        const BranchPoint began = m_user->point();
+        StoryTeller::type(QStringLiteral("Water the plants\r"));
+        m_user->rest();
+        m_user->playFor(Duration::millis(200));
+        QVERIFY(m_user->choose(QStringLiteral("File > Back to “original run”")));
+        m_user->rest();
+        QVERIFY(m_user->point() == began && m_user->live().view->now == kEnd);
+        QVERIFY(m_user->notice().contains(u"1 committed message and 1 action stay behind"));
+        QCOMPARE(m_user->live().branches->all.size(), std::size_t(2));
+    }
+
+    void repeatingLeavesTheViewAndNamesAnotherRole()
+    {
+        lookBack();
+        m_user->act(act::Transfer{Names::serverId(2), Names::serverId(0)});
+        const BranchPoint here = m_user->point();
+        m_user->window().side().choose(CommandId::ShowBranches);
+        QVERIFY(m_user->pressButton(QStringLiteral("Repeat my later actions")));
+        m_user->rest();
+        QVERIFY(m_user->point() == here && m_user->live().view->now == kEnd);
+        QCOMPARE(m_user->notice(),
+                 u"3 later actions are repeated, and are on the timeline.\n"
+                 "At 1.300 s, “crash S3” meets S3 as a follower, not as the leader.");
+        m_user->command(CommandId::UndoAct);
+        QVERIFY(m_user->point() == here && !m_user->shown().past);
+        QCOMPARE(m_user->headline(), u"Undone: repeat your later actions.");
+        QVERIFY(m_user->notice().contains(u"3 later actions stay behind"));
+    }
+
+    void aBookmarkShowsTheMomentBeforeAnActionOfItsTime()
+    {
+        m_user->playFor(Duration::millis(500));
+        m_user->bookmark(QStringLiteral("All is <b>well</b>"));
+        const BranchPoint marked = m_user->point();
+        m_user->act(act::Isolate{Names::serverId(2)});
+        QVERIFY(!m_user->headline().contains(u"well"));
+        m_user->playFor(Duration::millis(500));
+        auto *tape = m_user->window().findChild<TapeView *>();
+        StoryTeller::clickOn(tape, {qRound(tape->place().x(marked.at)) + 2, 10});
+        QVERIFY(m_user->point() == marked);
+        QCOMPARE(m_user->headline(), u"Bookmark: All is <b>well</b>");
+
+        auto *list = m_user->window().findChild<StoryView *>();
+        const int row = m_user->window().findChild<StoryModel *>()->currentRow();
+        QVERIFY(list->findChild<RowCopier *>()->allText().split(u'\n')[row].endsWith(
+            m_user->headline()));
+        m_user->command(CommandId::ToPresent);
+        list->setCurrentIndex(list->model()->index(row, 0));
+        QTest::keyClick(list, Qt::Key_Return);
+        QVERIFY(m_user->point() == marked);
+        m_user->bookmark({});
+        QVERIFY(m_user->captions().isEmpty());
+    }
+
+    void stepStopsAtEachBookmarkInBothDirections()
+    {
+        lookBack();
+        QStringList marked;
+        for (const std::int64_t millis : {100, 541, 700, 720, 1300, 2000}) {
+            m_user->window().cursor().lookAt(Instant{millis * 1000});
+            m_user->bookmark(QString::number(millis));
+            marked << m_user->headline();
+        }
+        QStringList met;
+        for (; m_user->shown().moment() > 0 || m_user->view().now > Instant{};
+             m_user->window().cursor().toPreviousStep())
+            met.prepend(m_user->headline());
+        QCOMPARE(met.filter(QStringLiteral("Bookmark")), marked);
+        for (met.clear(); m_user->shown().past; met << m_user->headline())
+            m_user->step();
+        QCOMPARE(met.filter(QStringLiteral("Bookmark")), marked);
+    }
+
+    void aScenarioStopsAtItsBookmarkAndSavingSaysWhatIsLeftOut()
+    {
+        m_user->openText("cluster 3\nrun 433ms\nbookmark \"Calm\"\nrun 1s\ncrash leader\n");
+        while (m_user->view().now < Instant{432'999})
+            m_user->step();
+        QCOMPARE(m_user->headline(), u"Bookmark: Calm");
+        m_user->save(QStringLiteral("half.flotilla"));
+        QVERIFY(m_user->notice("messageBar").contains(u"lacks the rest of the scenario"));
+        m_user->playFor(Duration::seconds(2));
+        m_user->save(QStringLiteral("whole.flotilla"));
+        QVERIFY(m_user->notice("messageBar").endsWith(u"whole.flotilla"));
+    }
+
+    void aBookmarkWithoutAPlaceIsOnlyAFlagInAnotherBranch()
+    {
+        m_user->openText(QByteArray(kErrands) + "at 1500ms\nbookmark \"S3 is down\"\nat 2s\n");
+        QVERIFY(m_user->shown().bookmarks.front().place);
+        m_user->window().cursor().lookAt(kEarly);
+        m_user->act(act::Heal{});
+        m_user->playFor(Duration::seconds(1));
+        QCOMPARE(m_user->captions().size(), 1);
+        QVERIFY(!m_user->shown().bookmarks.front().place);
+    }
+
+    void aRecordThatEndsWithAnActionLoadsWhole()
+    {
+        const QByteArray record = QByteArray(kRecordHeading.data()) + '\n' + kErrands;
+        for (const QByteArray &text :
+             {record, QByteArray("\xef\xbb\xbf" + record).replace("\n", "\r\n")}) {
+            m_user->openText(text);
+            QVERIFY(m_user->point() == BranchPoint{} && m_user->live().acts == 4);
+            QVERIFY(m_user->pressButton(QStringLiteral("Go to its end")));
+            QVERIFY(!m_user->view().servers[2].up);
+        }
+        QVERIFY(m_user->window().opener().openLink(
+            *linkTo(LinkedRun{QString::fromUtf8(record), kEarly}, {})));
+        m_user->rest();
+        QVERIFY(m_user->view().now == kEarly && m_user->live().acts == 4);
+        m_user->openText(kErrands);
+        QVERIFY(!m_user->shown().past && m_user->live().acts == 0);
+    }
+
+    void aContinuedRunHasItsPositionsAndItsSpeed()
+    {
+        lookBack();
+        const LayoutWishes dragged{{{Names::serverId(1), QPointF(0.25, 0.5)}}};
+        m_user->canvas().setWishes(dragged);
+        m_user->command(CommandId::Faster);
+        QTRY_VERIFY(m_user->live().speed > kNormalSpeed);
+        const Snapshot before = m_user->live();
+        m_user->window().opener().openPlain(3, 1);
+        m_user->rest();
+        QVERIFY(m_user->canvas().options().wishes.moved.empty());
+        StoryTeller next;
+        QVERIFY(next.isReady() && next.window().opener().openStored(before.dataFolder)
+                && next.isReady());
+        QVERIFY(next.canvas().options().wishes == dragged);
+        QTRY_COMPARE(next.live().speed, before.speed);
+    }
+
+private:
+    void lookBack()
+    {
+        m_user->openText(QByteArray(kErrands) + "at 2s\n");
+        m_user->window().cursor().lookAt(kEarly);
+    }
+    [[nodiscard]] QString prompt() const
+    {
+        return m_user->part("submitEdit")->property("placeholderText").toString();
+    }
+    [[nodiscard]] bool isFading() const
+    {
+        return m_user->window().findChild<MessageBar *>(QStringLiteral("branchBar"))->isFading();
+    }
+
+    std::unique_ptr<StoryTeller> m_user;
+};
+
+QTEST_MAIN(TestWhatIf)
+#include "tst_what_if.moc"

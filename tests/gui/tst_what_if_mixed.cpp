@@ -1,0 +1,251 @@
+#include "formats/files/held_files.h"
+#include "gui/panels/disk_file.h"
+#include "gui/story_teller.h"
+
+#include <QRegularExpression>
+#include <QStandardPaths>
+
+#include <map>
+#include <random>
+
+using namespace flotilla;
+using test::StoryTeller;
+
+/// Seeded: going back, acting, bookmarks, the way back, repeating, Undo, saving and reopening.
+class TestWhatIfMixed : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
+        QCoreApplication::setApplicationName(QStringLiteral("tst_what_if_mixed"));
+        QSettings().clear();
+        m_user = std::make_unique<StoryTeller>();
+        QVERIFY(m_user->isReady());
+    }
+    void cleanup() { m_user.reset(); }
+
+    void nothingLooksLost_data()
+    {
+        QTest::addColumn<int>("seed");
+        for (int seed = 1; seed <= std::max(4, qEnvironmentVariableIntValue("FLOTILLA_SEQUENCES"));
+             ++seed)
+            QTest::addRow("%d", seed) << seed;
+    }
+    void nothingLooksLost()
+    {
+        QFETCH(int, seed);
+        m_random.seed(static_cast<unsigned>(seed));
+        m_marks.clear();
+        m_user->playFor(Duration::millis(400));
+        for (m_move = 0; m_move < 70 && !QTest::currentTestFailed(); ++m_move) {
+            makeMove();
+            checkBookmarks();
+        }
+        saveAndReopen();
+    }
+
+    void cleanupTestCase() const
+    {
+        qInfo("%d notices, %d repeats, %d files", m_notices, m_repeats, m_files);
+    }
+
+private:
+    struct Marked {
+        BranchPoint point;
+        std::string past;
+    };
+
+    void makeMove()
+    {
+        const Snapshot live = m_user->live();
+        const auto kind = m_random() % 30;
+        if (kind < 9) {
+            act();
+        } else if (kind < 14) {
+            m_user->playFor(Duration::millis(static_cast<std::int64_t>(20 + m_random() % 250)));
+        } else if (kind < 18) {
+            goBack();
+            if (kind < 16)
+                act();
+        } else if (kind < 21) {
+            bookmark();
+        } else if (kind < 24) {
+            repeat();
+        } else if (kind < 25) {
+            m_user->command(CommandId::BackToParent);
+            if (const BranchFacts *parent = live.branches->parent())
+                QCOMPARE(m_user->live().branches->current, parent->id);
+        } else if (kind < 27) {
+            m_user->command(CommandId::UndoAct);
+            checkBookmarks();
+            if (m_random() % 2 == 0)
+                m_user->command(CommandId::RedoAct);
+        } else if (kind < 28) {
+            Q_EMIT m_user->link().goToBranchRequested(
+                live.branches->all[m_random() % live.branches->all.size()].id);
+            m_user->rest();
+        } else if (kind < 29) {
+            continueFolder();
+        } else {
+            saveAndReopen();
+        }
+    }
+
+    void goBack()
+    {
+        const Snapshot &live = m_user->live();
+        TimeCursor &cursor = m_user->window().cursor();
+        if (m_random() % 2 == 0)
+            cursor.lookAt(
+                {live.view->now.micros * static_cast<std::int64_t>(40 + m_random() % 60) / 100});
+        else if (const auto point = pointBefore(live.timeline, 1 + m_random() % 3))
+            cursor.showPoint(*point);
+    }
+
+    /// Reads the file as another program would.
+    [[nodiscard]] QSet<QString> messagesOnDisk()
+    {
+        QSet<QString> all;
+        DiskFile file(m_user->live().ledgerFile);
+        for (const QVariantList &row : file.rows(QStringLiteral("SELECT command FROM commits")))
+            all << row.front().toString();
+        all.remove({});
+        return all;
+    }
+
+    [[nodiscard]] qsizetype toldCount(const QString &of) const
+    {
+        return QRegularExpression(QStringLiteral("(\\d+) ") + of)
+            .match(m_user->notice())
+            .captured(1)
+            .toInt();
+    }
+
+    void act()
+    {
+        const Snapshot before = m_user->shown();
+        const BranchPoint point = m_user->point();
+        const QSet<QString> committed = messagesOnDisk();
+        const ServerView server = before.view->servers[1 + m_random() % 2];
+        const bool sends = m_random() % 3 > 0;
+        if (sends)
+            StoryTeller::type(QStringLiteral("<3 Pay %1 euros to \"Bob\"\r").arg(m_move));
+        else
+            m_user->link().act(server.up ? Action(act::Crash{server.id})
+                                         : act::Restart{{server.id}});
+        m_user->rest();
+        if (!before.past || !sends) // the parent may have that very crash
+            return m_user->playFor(Duration::millis(m_random() % 2 == 0 ? 0 : 80));
+        ++m_notices;
+        QVERIFY(m_user->notice().contains(u"behind"));
+        QCOMPARE(toldCount(QStringLiteral("committed")), (committed - messagesOnDisk()).size());
+        QCOMPARE(toldCount(QStringLiteral("later")),
+                 static_cast<qsizetype>(before.acts + 1 - m_user->live().acts));
+        if (m_random() % 2 == 0) {
+            m_user->playFor(Duration::millis(100));
+            QCOMPARE(toldCount(QStringLiteral("committed")), (committed - messagesOnDisk()).size());
+        } else if (m_random() % 2 == 0) {
+            m_user->command(CommandId::BackToParent);
+            QVERIFY(m_user->point() == point);
+            QCOMPARE(messagesOnDisk(), committed);
+        }
+        if (m_random() % 2 == 0)
+            repeat();
+    }
+
+    void repeat()
+    {
+        const Snapshot before = m_user->shown();
+        m_user->command(CommandId::RepeatActions);
+        QCOMPARE(m_user->view().now, before.view->now);
+        if (m_user->live().acts == before.acts)
+            return;
+        ++m_repeats;
+        QCOMPARE(toldCount(QStringLiteral("later")),
+                 static_cast<qsizetype>(m_user->live().acts - before.acts));
+        if (m_random() % 3 > 0)
+            return;
+        m_user->command(CommandId::UndoAct);
+        QVERIFY(m_user->live().runHash == before.runHash && m_user->live().acts == before.acts);
+    }
+
+    /// Describes all that has led to a point of the current branch; "" if it has no such point.
+    [[nodiscard]] std::string pastOf(const BranchPoint &point)
+    {
+        const Snapshot &live = m_user->live();
+        const Timeline &timeline = live.timeline;
+        const std::uint64_t next = point.moment + 1;
+        if (next > timeline.end()
+            || point.at > (next < timeline.end() ? timeline.moment(next).at : live.view->now))
+            return {};
+        std::string past;
+        std::size_t actions = 0;
+        timeline.forEach(0, next, [&](const Moment &moment) {
+            past += std::to_string(moment.at.micros) + ' ';
+            if (moment.marks.contains(Mark::Act))
+                past += actionText((*live.actions)[actions++].action, timeline.names());
+        });
+        return past;
+    }
+
+    void bookmark()
+    {
+        if (m_user->headline().startsWith(u"Bookmark"))
+            return;
+        const QString caption = QStringLiteral("第 %1, \"so\" = 50 %").arg(m_move);
+        m_user->bookmark(caption);
+        QCOMPARE(m_user->headline(), QStringLiteral("Bookmark: ") + caption);
+        m_marks[caption] = {m_user->point(), pastOf(m_user->point())};
+    }
+
+    void checkBookmarks()
+    {
+        for (const auto &[caption, marked] : m_marks) {
+            const qsizetype number = m_user->captions().indexOf(caption);
+            QCOMPARE(number >= 0, pastOf(marked.point) == marked.past);
+            QVERIFY(number < 0 || m_user->shown().bookmarks[number].isAt(marked.point));
+        }
+    }
+
+    void continueFolder()
+    {
+        const Snapshot before = m_user->live();
+        m_user->window().opener().openPlain(1, 1);
+        m_user->rest();
+        QVERIFY(m_user->window().opener().openStored(before.dataFolder) && m_user->isReady());
+        QCOMPARE(m_user->live().runHash, before.runHash);
+        QCOMPARE(m_user->live().branches->all.size(), before.branches->all.size());
+    }
+
+    void saveAndReopen()
+    {
+        const Snapshot before = m_user->live();
+        const QStringList captions = m_user->captions();
+        const QString name = QStringLiteral("talk %1.%2").arg(++m_files);
+        m_user->save(name.arg(u"a.ndjson"));
+        m_user->save(name.arg(u"flotilla"));
+        QCOMPARE(m_user->notice("messageBar").contains(u"only the branch"),
+                 before.branches->all.size() > 1);
+        m_user->open(name.arg(u"flotilla"));
+        m_user->save(name.arg(u"b.ndjson"));
+        QCOMPARE(m_user->live().runHash, before.runHash);
+        QVERIFY(bytesOfFile(m_user->path(name.arg(u"a.ndjson")))
+                == bytesOfFile(m_user->path(name.arg(u"b.ndjson"))));
+        QCOMPARE(m_user->captions(), captions);
+        std::erase_if(m_marks, [&](const auto &mark) { return !captions.contains(mark.first); });
+    }
+
+    std::unique_ptr<StoryTeller> m_user;
+    std::mt19937 m_random;
+    std::map<QString, Marked> m_marks; ///< by caption
+    int m_move = 0;
+    int m_notices = 0;
+    int m_repeats = 0;
+    int m_files = 0;
+};
+
+QTEST_MAIN(TestWhatIfMixed)
+#include "tst_what_if_mixed.moc"

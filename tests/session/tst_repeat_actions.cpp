@@ -1,0 +1,190 @@
+#include "formats/scenario/parser.h"
+#include "session/player/faults.h"
+#include "session/watched.h"
+#include "sim/pure_engine.h"
+
+#include <QTest>
+
+#include <random>
+
+using namespace flotilla;
+
+namespace {
+
+/// A session on simulated servers, at the end of a recorded run.
+struct Repeating : test::Watched {
+    RepeatReport report;
+    BranchPoint look;
+
+    explicit Repeating(const RunRecord &record)
+    {
+        QObject::connect(&session, &Session::branched, [this](const Snapshot &first) {
+            if (!first.arrival)
+                return;
+            report = std::get<RepeatReport>(first.arrival->how);
+            look = first.arrival->look;
+        });
+        QObject::connect(&session, &Session::nothingRepeated,
+                         [this](const RepeatReport &told) { report = told; });
+        RunSource source{RecordedRun{record}};
+        source.options.simulated = true;
+        session.open(source);
+    }
+    [[nodiscard]] const Engine &engine() const { return *session.backend()->engine(); }
+    void changeAt(Instant at, const Action &change)
+    {
+        session.branchAt({engine().timeline().lastUpTo(at), at}, change);
+    }
+    void repeat() { session.repeatLaterActions({engine().timeline().end() - 1, engine().now()}); }
+    [[nodiscard]] std::string commits() const
+    {
+        std::string all;
+        for (const LedgerRow &row : engine().ledger().rows())
+            all += std::to_string(row.entry.term.value) + ' ' + std::string(row.entry.value()) + ' '
+                   + row.leader + ' ' + std::to_string(row.committedAt.micros) + '\n';
+        return all;
+    }
+};
+
+/// S3 is its first leader.
+RunRecord recordWith(const QByteArray &lines)
+{
+    const auto script = parseScript(QStringLiteral("t"), "cluster 5 seed=12\nclient C1\n" + lines);
+    if (!script)
+        qFatal("%s", script.error().message.c_str());
+    return *recordOf(*script);
+}
+
+Action actionOf(const QByteArray &line)
+{
+    return recordWith("at 1ms\n" + line).actions[0].action;
+}
+
+/// Faults and commands begin after 400 ms. They come between events, at their times, and in bursts.
+RunRecord randomRecord(std::uint64_t seed)
+{
+    const RunSetup setup = plainSetup(3 + seed % 3, seed);
+    PureEngine engine(setup);
+    std::mt19937_64 random(seed);
+    (void)engine.start();
+    (void)engine.run(Instant{400'001});
+    for (std::uint64_t i = 0; i < 30; ++i) {
+        if (const auto action = (random() % 3 == 0 ? drawFault : drawWork)(engine, seed, i))
+            (void)engine.act(*action);
+        if (random() % 2 == 0)
+            (void)engine.run(engine.now()
+                             + Duration{static_cast<std::int64_t>(random() % 300'000)});
+        for (auto events = random() % 3; events > 0; --events)
+            (void)engine.step();
+    }
+    return recordOf(setup, engine);
+}
+
+} // namespace
+
+/// "Repeat my later actions" tells the parent's story with one change, and says where it cannot.
+class TestRepeatActions : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aChangeWithoutEffectGivesTheCommitsOfTheParent()
+    {
+        const int seeds = std::max(100, qEnvironmentVariableIntValue("FLOTILLA_SEQUENCES"));
+        for (std::uint64_t seed = 1; seed <= static_cast<std::uint64_t>(seeds); ++seed) {
+            const RunRecord record = randomRecord(seed);
+            Repeating run(record);
+            const std::string parent = run.commits();
+            run.changeAt(Instant{static_cast<std::int64_t>(seed * 7919 % 400'000)}, act::Heal{});
+            const RunPlace before = run.engine().place();
+            run.repeat();
+            QVERIFY2(run.commits() == parent, QByteArray::number(qulonglong{seed}).constData());
+            QCOMPARE(run.report.repeated, record.actions.size());
+            QVERIFY(run.report.otherRoles.empty());
+            QVERIFY(run.last.behind == LeftBehind{} && !run.last.hasLaterActions);
+            QCOMPARE(run.look.at, before.at);
+            run.session.undo();
+            QVERIFY(run.engine().place() == before && run.last.branches->current == 2);
+            run.session.redo();
+            QCOMPARE(run.commits(), parent);
+        }
+    }
+
+    void saysWhereARoleDiffers()
+    {
+        Repeating run(recordWith("at 1s\ncrash S3\nat 1100ms\npause S5\nat 2s\n"));
+        run.changeAt(Instant{500'000}, actionOf("transfer S3 S1"));
+        run.repeat();
+        QVERIFY(!run.engine().servers()[2].up && run.engine().servers()[0].leads());
+        QCOMPARE(run.report.otherRoles.size(), std::size_t(1));
+        const RepeatReport::OtherRole &role = run.report.otherRoles.front();
+        QVERIFY(role.server == "S3" && role.there == Role::Leader && role.here == Role::Follower);
+        QCOMPARE(role.at, Instant{1'000'000});
+    }
+
+    void skipsAndCounts_data()
+    {
+        QTest::addColumn<QByteArray>("change");
+        QTest::addColumn<QByteArray>("later");
+        QTest::addColumn<QByteArray>("result");
+        const auto row = [](const char *change, const char *later, const char *result) {
+            QTest::addRow("%s, %s", change, later)
+                << QByteArray(change) << QByteArray(later) << QByteArray(result);
+        };
+        row("set heartbeat=20ms", "set S2 heartbeat=70ms", "overwriting");
+        row("set S1 heartbeat=20ms", "set S2 heartbeat=70ms", "repeated");
+        row("set heartbeat=20ms", "set preVote=on", "repeated");
+        row("set rule.persistVote=off", "set rule.persistVote=on", "overwriting");
+        row("net auto loss=0.1", "net auto loss=0.3", "overwriting");
+        row("net auto loss=0.1", "net auto dup=0.3", "repeated");
+        row("net S1 S2 loss=0.1", "net auto dup=0.3", "overwriting");
+        row("net S1 S2 loss=0.1", "net S2 S1 loss=0.3", "overwriting");
+        row("net S1 S2 loss=0.1", "net S2 S4 loss=0.3", "repeated");
+        row("disk S3 delay=1ms", "disk S3 delay=600ms", "overwriting");
+        row("set heartbeat=20ms", "disk S3 delay=600ms", "repeated");
+        row("heal", "drop id=150", "onMessages");
+        row("heal", "drop from=S3", "repeated");
+        row("crash S1", "crash S1", "inapplicable");
+        row("transfer S3 S1", "propose S3 \"Pay the rent\"", "inapplicable");
+        row("advance 600ms", "crash S1", "past");
+    }
+    void skipsAndCounts()
+    {
+        QFETCH(QByteArray, change);
+        QFETCH(QByteArray, later);
+        QFETCH(QByteArray, result);
+        Repeating run(recordWith("at 1s\n" + later + "\nat 2s\n"));
+        run.changeAt(Instant{500'000}, actionOf(change));
+        run.repeat();
+        QCOMPARE(run.report.repeated, std::size_t(result == "repeated"));
+        QCOMPARE(run.report.past, std::size_t(result == "past"));
+        QCOMPARE(run.report.onMessages, std::size_t(result == "onMessages"));
+        QCOMPARE(run.report.overwriting, std::size_t(result == "overwriting"));
+        QCOMPARE(run.report.inapplicable, std::size_t(result == "inapplicable"));
+        QCOMPARE(run.engine().recording().size(), 1 + run.report.repeated);
+    }
+
+    void beginsAtTheLastActionOfABranchThatHasPlayedOn()
+    {
+        Repeating run(recordWith("at 1s\nsubmit C1 \"Call the bank\"\nat 2s\n"));
+        run.changeAt(Instant{500'000}, act::Heal{});
+        QVERIFY(run.session.backend()->run(Instant{3'000'000}));
+        const std::uint64_t before = run.engine().runHash();
+        run.repeat();
+        QVERIFY(run.commits().find("Call the bank") != std::string::npos);
+        QCOMPARE(run.look.at, Instant{3'000'000});
+        run.session.undo();
+        QCOMPARE(run.engine().runHash(), before);
+    }
+
+    void stopsAServerThatTheChangeRemoves()
+    {
+        Repeating run(recordWith("at 1s\nsubmit C1 \"Call the bank\"\nat 2s\n"));
+        run.changeAt(Instant{500'000}, actionOf("reconfig S3 voters=S1,S2,S3,S4"));
+        run.repeat();
+        QVERIFY(!run.engine().servers()[4].up);
+        QCOMPARE(highestTermOf(run.engine().servers()), Term{1});
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRepeatActions)
+#include "tst_repeat_actions.moc"
