@@ -6,8 +6,10 @@
 #include "gui/story_teller.h"
 #include "gui/time/tape_view.h"
 #include "gui/widgets/row_copier.h"
+#include "released/released.h"
 #include "session/player/staged_run.h"
 
+#include <QCryptographicHash>
 #include <QStandardPaths>
 
 using namespace flotilla;
@@ -252,7 +254,45 @@ private Q_SLOTS:
         QTRY_COMPARE(next.live().speed, before.speed);
     }
 
+    /// The hashes are of the traces that c2a6be3a writes.
+    void releasedRunsOpenWithTheirBranchesAndBookmarks()
+    {
+        const QByteArray original =
+            "8b80c346953a51e3695e5a6558f951dd96e605d60141839059ee02be4a1bebd6";
+        const QByteArray branch =
+            "1a812f447a46ebeac966a1e78bebdff1824442a273aeb3a419c2c8982ca83545";
+        const QStringList captions{QStringLiteral("Everyone agrees"),
+                                   QStringLiteral("In the branch"), QStringLiteral("New leader")};
+        const QString stem = test::releasedRoot() + QStringLiteral("/c2a6be3a/what-if");
+        const test::ReleasedFolder folder(QStringLiteral("c2a6be3a"), QStringLiteral("what-if"));
+        RunOpener &opener = m_user->window().opener();
+        QVERIFY(opener.openStored(folder.path()) && m_user->isReady());
+        QCOMPARE(m_user->captions(), captions);
+        QCOMPARE(traceHash(QStringLiteral("folder.ndjson")), branch);
+        m_user->command(CommandId::PreviousRun);
+        QCOMPARE(m_user->view().now, Instant{1'057'115});
+        QCOMPARE(m_user->captions(), captions);
+        QVERIFY(!m_user->shown().bookmarks[1].place); // its caption is not about this branch
+        QCOMPARE(traceHash(QStringLiteral("parent.ndjson")), original);
+
+        QVERIFY(opener.openScenario(stem + QStringLiteral(".flotilla")) && m_user->isReady());
+        QCOMPARE(m_user->captions(), captions.first(2));
+        QCOMPARE(traceHash(QStringLiteral("file.ndjson")), branch);
+        const QString link =
+            QString::fromLatin1(test::bytesOf(stem + QStringLiteral("-link.txt")).trimmed());
+        QVERIFY(opener.openLink(link) && m_user->isReady());
+        QCOMPARE(m_user->captions(), captions.first(2));
+        QCOMPARE(traceHash(QStringLiteral("link.ndjson")), branch);
+    }
+
 private:
+    [[nodiscard]] QByteArray traceHash(const QString &name)
+    {
+        m_user->save(name);
+        return QCryptographicHash::hash(test::bytesOf(m_user->path(name)),
+                                        QCryptographicHash::Sha256)
+            .toHex();
+    }
     void lookBack()
     {
         m_user->openText(QByteArray(kErrands) + "at 2s\n");
