@@ -104,7 +104,7 @@ private Q_SLOTS:
                     if (!key.isEmpty() && key[0].key() < Qt::Key_Escape
                         && !key[0].keyboardModifiers().testFlag(Qt::ControlModifier))
                         bare += QChar(static_cast<char16_t>(key[0].key()));
-            QCOMPARE(bare, QStringLiteral(" .,><"));
+            QCOMPARE(bare, QStringLiteral(" .,"));
         }
     }
 

@@ -44,7 +44,7 @@ private Q_SLOTS:
         m_user->pointAt(m_user->view().leader()->id);
         std::vector<std::string> typed;
         for (char first = '!'; first <= '~'; ++first) {
-            if (QStringView(u".,<>").contains(QLatin1Char(first)))
+            if (QStringView(u".,").contains(QLatin1Char(first)))
                 continue;
             typed.push_back(first + std::string("ello, world."));
             QVERIFY(m_user->canvas().hasFocus());
@@ -67,7 +67,7 @@ private Q_SLOTS:
     void theKeyOfADisabledCommandBeginsNoText()
     {
         QVERIFY(!m_user->window().commands()[CommandId::PreviousStep]->isEnabled());
-        LiteralUser::type(QStringLiteral(",<"));
+        LiteralUser::type(QStringLiteral(","));
         QCOMPARE(field()->text(), QString());
     }
 

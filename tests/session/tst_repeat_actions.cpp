@@ -172,6 +172,7 @@ private Q_SLOTS:
         run.repeat();
         QVERIFY(run.commits().find("Call the bank") != std::string::npos);
         QCOMPARE(run.look.at, Instant{3'000'000});
+        QCOMPARE(run.engine().now(), run.look.at);
         run.session.undo();
         QCOMPARE(run.engine().runHash(), before);
     }

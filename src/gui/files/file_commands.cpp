@@ -65,6 +65,12 @@ QStringList droppedOn(const QMimeData &mime)
     return names;
 }
 
+/// A lesson can be opened again.
+bool needsTraceToBeKept(const Snapshot &live)
+{
+    return live.view && live.can.clock == Capabilities::Clock::Slowed && !live.isLesson();
+}
+
 } // namespace
 
 FileCommands::FileCommands(SessionLink *session, Commands *commands, RunOpener *opener,
@@ -107,7 +113,7 @@ FileCommands::FileCommands(SessionLink *session, Commands *commands, RunOpener *
     m_recent->menu()->menuAction()->setVisible(m_chooser->hasDisk());
     (*commands)[CommandId::Quit]->setVisible(m_chooser->hasDisk()); // the browser has its own
     connect(session, &SessionLink::saved, this, &FileCommands::endSaving);
-    connect(session, &SessionLink::aboutToSwitch, this, [this] { m_savedMoments = 0; });
+    watchUnsavedActions();
     qApp->installEventFilter(this);
 }
 
@@ -286,19 +292,27 @@ void FileCommands::saveRun()
                                 [this] { m_closing = Closing::No; });
 }
 
-bool FileCommands::hasUnsavedActions() const
+void FileCommands::watchUnsavedActions()
 {
-    const Snapshot &live = m_session->live();
-    if (live.can.clock != Capabilities::Clock::Slowed || live.isLesson() || live.timeline.isEmpty()
-        || m_opener->isOpening())
-        return false;
-    const auto last = live.timeline.previous(live.timeline.end(), Mark::Act);
-    return last && *last >= m_savedMoments;
+    const auto note = [this] {
+        m_hasUnsavedActions = m_hasUnsavedActions || needsTraceToBeKept(m_session->live());
+    };
+    connect(m_session, &SessionLink::actionRequested, this, note);
+    connect(m_session, &SessionLink::backendRequested, this, [note](const BackendRequest &asked) {
+        if (!std::holds_alternative<request::SaveTrace>(asked))
+            note();
+    });
+    connect(m_session, &SessionLink::saved, this, [this] { m_hasUnsavedActions = false; });
+    connect(m_session, &SessionLink::switched, this, [this](const Snapshot &live, bool isOtherRun) {
+        if (isOtherRun && needsTraceToBeKept(live) && live.turns == 0) // a new one
+            m_hasUnsavedActions = false;
+    });
 }
 
 bool FileCommands::mayClose()
 {
-    const bool needsTrace = hasUnsavedActions();
+    const bool needsTrace =
+        m_hasUnsavedActions && !m_opener->isOpening() && needsTraceToBeKept(m_session->live());
     if (m_closing == Closing::Yes || (!needsTrace && !m_opener->isOnlyInMemory()))
         return true;
     auto *box =
@@ -384,7 +398,6 @@ void FileCommands::save(const QString &name, const QString &scenario)
 void FileCommands::endSaving(const QString &file)
 {
     m_recent->note(file);
-    m_savedMoments = m_session->live().timeline.end();
     const bool lacksBookmarks = (!m_repeats || file.endsWith(u".ndjson", Qt::CaseInsensitive))
                                 && !m_session->shown().bookmarks.isEmpty();
     tellSaved(file, lacksBookmarks ? m_unsavedParts + u' ' + tr("A trace has no bookmarks.")

@@ -89,8 +89,7 @@ private:
     void noteFolder(const QString &file);
     void tellFailure(const Error &error);
     void tellSaved(const QString &file, const QString &lacks = {});
-    /// True if the run can only be kept as a trace, and has an action that no saved trace has.
-    [[nodiscard]] bool hasUnsavedActions() const;
+    void watchUnsavedActions();
 
     SessionLink *m_session;
     Commands *m_commands;
@@ -108,7 +107,7 @@ private:
     bool m_isTrace = false;           ///< and no run is shown
     bool m_repeats = true;            ///< as in Capabilities
     QString m_unsavedParts;           ///< of the run that is being saved
-    std::uint64_t m_savedMoments = 0; ///< of the current branch, in its last trace
+    bool m_hasUnsavedActions = false; ///< of the user, in a run that only a trace can keep
     enum class Closing { No, WhenSaved, Yes };
     Closing m_closing = Closing::No;
 };
