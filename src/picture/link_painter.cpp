@@ -137,7 +137,8 @@ void drawLinkMarks(const Drawing &drawing)
             return;
         const qreal lane = layout.message.across + 1.5;
         const QLineF line = layout.linkLine(link->from, link->to, lane);
-        drawing.painter.setPen(QPen(colour, width * drawing.theme.lineScale));
+        drawing.painter.setPen(
+            QPen(colour, width * drawing.theme.lineScale, Qt::SolidLine, Qt::RoundCap));
         drawing.painter.drawLine(line);
         drawArrowHead(drawing.painter, line.p2(), headingOf(line.p2() - line.p1()), 5 + 2 * width,
                       colour);

@@ -93,6 +93,7 @@ private Q_SLOTS:
         for (int seed = 1; seed <= std::max(3, qEnvironmentVariableIntValue("FLOTILLA_RUNS"));
              ++seed)
             QTest::addRow("seed %d", seed) << static_cast<quint64>(seed);
+        QTest::newRow("seed 20, with the arrow of a hovered link") << quint64{20};
     }
     void partsEqualTheWhole()
     {
