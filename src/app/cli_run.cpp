@@ -10,6 +10,7 @@
 #include "formats/input/file_kind.h"
 #include "formats/scenario/parser.h"
 #include "model/story/run_story.h"
+#include "model/text/plain_text.h"
 #include "model/time_text.h"
 #include "practice/puzzle.h"
 #include "session/backend/trace_file.h"
@@ -57,6 +58,7 @@ public:
     void begin(const TraceHeader &header) override { m_words.begin(header); }
     void take(const Event &event, const Names &names) override
     {
+        const SentenceRoom room(SentenceRoom::kTerminal);
         const auto line = m_words.describe(event, names);
         if (const auto *action = std::get_if<what::Act>(&event.body)) // as the scenario has it
             m_waiting.push_back({event.at, "you", action->text});

@@ -163,7 +163,8 @@ void ServeDialogue::answerSend(NodeId client, const std::string &why)
     const bool hasStory = !m_session.backend()->timeline().isEmpty();
     const std::string &value = sender.lastAnswer.value;
     if (hasAnswer && m_streams.isForPerson() && isRead(sender.lastAnswer.command)
-        && (!hasStory || shortenedText(value) != plainText(value)))
+        && (!hasStory
+            || shortenedText(plainText(value), SentenceRoom::kTerminal) != plainText(value)))
         lines.push_back("The whole value is " + wholeValue(value));
     answer(m_drive.replyWith(lines, writeAnswer), hasStory || !hasAnswer);
 }

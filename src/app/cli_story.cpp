@@ -4,6 +4,7 @@
 #include "explain/telling/news.h"
 #include "explain/telling/story_text.h"
 #include "model/story/run_story.h"
+#include "model/text/plain_text.h"
 
 #include <cstdio>
 #include <utility>
@@ -38,6 +39,7 @@ void printStory(const Timeline &timeline, bool isJson, Telling how, const StoryI
         say(stdout, start);
     timeline.story().forEachStep([&](const StoryStep &step) {
         insertUpTo(step.number);
+        const SentenceRoom room(isJson ? kShownCharacters : SentenceRoom::kTerminal);
         const News news = newsOf(step, timeline, how);
         if (isJson)
             std::puts(stepJson(step, news, timeline.names()).c_str());
@@ -63,6 +65,7 @@ PrintedLines LiveStory::newLines(Backend &backend, bool isLast)
         const Telling how{.isLedgerBehind = !backend.realParts().hasAllRows(),
                           .isScriptYours = true};
         const auto lineOf = [&](const StoryStep &part) {
+            const SentenceRoom room(SentenceRoom::kTerminal);
             return stepLine(part, newsOf(part, timeline, how));
         };
         const std::string line = lineOf(step);

@@ -50,20 +50,29 @@ std::string Words::countWords(NodeSet some) const
     return talliesWords(talliesOf(ownMembers(), some));
 }
 
-std::optional<FeedLine> Words::describe(const Event &event, const Names &names)
+Words::Line Words::sayOf(const Event &event)
 {
     static const Status none;
-    m_names = &names;
     m_node = event.node;
     m_now = event.status;
     m_before = m_node.isServer() ? &m_known[m_node.value].status : &none;
     Line said;
     if (!m_isEtcd || !sayOfEtcd(event, said))
         said = std::visit([this](const auto &what) { return say(what); }, event.body);
+    return said;
+}
 
+std::optional<FeedLine> Words::describe(const Event &event, const Names &names)
+{
+    m_names = &names;
+    const Line said = sayOf(event);
     std::optional<FeedLine> line;
     if (said) {
         line = FeedLine{event.seq, event.at, m_node, {}, said->kind, name(m_node), said->text};
+        if (hasEllipsis(said->text)) {
+            const SentenceRoom room(SentenceRoom::kWhole);
+            line->whole = std::make_shared<const std::string>(sayOf(event).value_or(*said).text);
+        }
         if (m_now)
             line->term = m_now->currentTerm;
         else if (m_node.isServer())

@@ -34,6 +34,7 @@ private:
     };
     using Line = std::optional<Said>;
 
+    Line sayOf(const Event &event);
     Line say(const what::Timeout &);
     Line say(const what::Send &send);
     Line say(const what::Receive &receive);

@@ -16,7 +16,7 @@ namespace flotilla {
 /// Returns a command as people see it, as of shortenedText(): the label of a call, or other text in
 /// quotation marks, so that `"x=1"` differs from `x=1`. Empty if the command has only spaces.
 [[nodiscard]] std::string shownCommand(std::string_view command,
-                                       std::size_t characters = kShownCharacters);
+                                       std::size_t characters = SentenceRoom::characters());
 
 /// Returns the command that typed text stands for: `put x 1` for `x=1`, `append x a` for `x+=a`.
 /// The key has to be plain: letters and digits of any script, `_`, `-` and `.`. So an address or a

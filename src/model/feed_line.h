@@ -2,6 +2,7 @@
 
 #include "core/types.h"
 
+#include <memory>
 #include <string>
 
 namespace flotilla {
@@ -31,7 +32,10 @@ struct FeedLine {
     std::string subject; ///< "S3", "C1", "you"
     std::string text;    ///< what follows the subject
     Index ledgerRow = {}; ///< the row of leader_logs.db that it tells of; else 0
+    std::shared_ptr<const std::string> whole = {}; ///< null if the text leaves nothing out
 
+    /// Returns the text with its commands and values in full.
+    [[nodiscard]] const std::string &wholeText() const { return whole ? *whole : text; }
     [[nodiscard]] bool isNews() const
     {
         return kind != FeedKind::Heartbeat && kind != FeedKind::Confirmation;

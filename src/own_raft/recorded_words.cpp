@@ -15,6 +15,8 @@ void RecordedWords::add(FeedLine line, const std::string &source)
 {
     if (!source.empty())
         line.text += " · " + source;
+    if (!source.empty() && line.whole)
+        line.whole = std::make_shared<const std::string>(*line.whole + " · " + source);
     m_feed.push_back(std::move(line));
     if (m_feed.size() >= 2 * ImportedTrace::kMostFeedLines)
         m_feed.erase(m_feed.begin(), m_feed.end() - std::ptrdiff_t{ImportedTrace::kMostFeedLines});
@@ -25,8 +27,10 @@ void RecordedWords::tell(const Event &event, const std::string &source, const st
     auto line = m_words.describe(event, m_names);
     if (!line)
         return;
-    if (!text.empty())
+    if (!text.empty()) {
         line->text = text;
+        line->whole.reset();
+    }
     add(*std::move(line), source);
 }
 

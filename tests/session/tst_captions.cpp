@@ -60,7 +60,7 @@ GoldenStory otherSteps(const Timeline &timeline)
         {{}, Acted{Acted::Kind::Drop, "drop all", false, 1}},
         {server, Health{Health::Change::Silence}},
         {server, Health{Health::Change::Reply}},
-        {Names::clientId(0), Answered{"x=1", Answered::Kind::Unconfirmed}}};
+        {Names::clientId(0), Answered{{"x=1"}, Answered::Kind::Unconfirmed}}};
     GoldenStory story{timeline, {}, {}};
     for (const auto &[who, body] : facts)
         story.steps.push_back({{{0, {}, who, StoryFact::Part::Opens, body}}});

@@ -53,6 +53,17 @@ def facts(steps: list[Json], kind: str) -> list[Json]:
 class Stories(unittest.TestCase):
     maxDiff = None
 
+    def test_a_terminal_has_eighty_characters_and_json_forty(self) -> None:
+        command = "Transfer from the savings account 900 dollars to the landlord before next Monday"
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "long.flotilla")
+            file.write_text(f'cluster 3\nclient C1\nat 1s\nsubmit C1 "{command}"\nat 2s\n', "utf-8")
+            for options in ([], ["--story"]):
+                told = run(file, "--engine", "pure", *options).stdout
+                self.assertIn(f'sends "{command}"', told)
+                self.assertNotIn("…", told)
+            self.assertIn("Transfer from the savin… next Monday", run(file, "--engine", "pure", "--story", "--json").stdout)
+
     def test_each_has_its_text_and_is_true(self) -> None:
         for name in NAMES:
             with self.subTest(name):

@@ -6,11 +6,11 @@ namespace flotilla {
 
 namespace {
 
-/// shown: as of fact::shortLabel().
+/// shown: as of shownCommand().
 std::string adviceOn(const std::string &shown)
 {
     return shown.size() > 2 && shown.starts_with('"') && shown.ends_with('"')
-                   && shown.find("…") == std::string::npos // advice would repeat the ellipsis
+                   && !hasEllipsis(shown) // advice would repeat the ellipsis
                ? spellingAdvice(shown.substr(1, shown.size() - 2))
                : std::string();
 }
@@ -44,7 +44,8 @@ News DeedTeller::say(const fact::Sent &sent) const
         sent.cause == fact::Sent::Cause::New || sent.cause == fact::Sent::Cause::Queued;
     const Phrase title = isFirst ? phrase("News", "%1 sends %2 to %3.")
                                  : phrase("News", "%1 sends %2 again, to %3.");
-    return {title.arg(doer(), commandNoun(sent.command), name(sent.to)), reasonOf(sent)};
+    return {title.arg(doer(), commandNoun(sent.command.asCommand()), name(sent.to)),
+            reasonOf(sent)};
 }
 
 News DeedTeller::say(const fact::Redirected &redirected) const
@@ -64,15 +65,15 @@ News DeedTeller::say(const fact::Redirected &redirected) const
 
 News DeedTeller::say(const fact::Repeated &repeated) const
 {
-    return {
-        phrase("News", "%1 does not append %2 again.").arg(doer(), commandNoun(repeated.command)),
-        phrase("News", "It knows the serial number.")};
+    return {phrase("News", "%1 does not append %2 again.")
+                .arg(doer(), commandNoun(repeated.command.asCommand())),
+            phrase("News", "It knows the serial number.")};
 }
 
 News DeedTeller::say(const fact::Read &read) const
 {
     using Way = fact::Read::Way;
-    const std::string command = commandNoun(read.command);
+    const std::string command = commandNoun(read.command.asCommand());
     if (read.way == Way::AtOnce)
         return {phrase("News", "%1 answers %2 at once.").arg(doer(), command),
                 phrase("News", "Its lease says that it still leads.")};
@@ -86,11 +87,12 @@ News DeedTeller::say(const fact::Answered &answered) const
 {
     News news = resultOf(answered);
     const auto *sent = m_step.find<fact::Sent>();
-    const std::string next =
-        sent ? phrase("News", "It sends %1 to %2.").arg(commandNoun(sent->command), name(sent->to))
-             : std::string();
-    const std::string advice =
-        answered.result == fact::Answered::Kind::Done ? adviceOn(answered.command) : std::string();
+    const std::string next = sent ? phrase("News", "It sends %1 to %2.")
+                                        .arg(commandNoun(sent->command.asCommand()), name(sent->to))
+                                  : std::string();
+    const std::string advice = answered.result == fact::Answered::Kind::Done
+                                   ? adviceOn(answered.command.text)
+                                   : std::string();
     news.detail = advice.empty() ? followedBy(news.detail, next) : followedBy(next, advice);
     return news;
 }
@@ -98,7 +100,7 @@ News DeedTeller::say(const fact::Answered &answered) const
 News DeedTeller::resultOf(const fact::Answered &answered) const
 {
     using Kind = fact::Answered::Kind;
-    const std::string command = commandNoun(answered.command);
+    const std::string command = commandNoun(answered.command.asCommand());
     const std::string title = phrase("News", "%1 gets the answer to %2.").arg(doer(), command);
     switch (answered.result) {
     case Kind::Done:
@@ -106,9 +108,11 @@ News DeedTeller::resultOf(const fact::Answered &answered) const
             return {title};
         return {title, phrase("News", "That took %1.").arg(durationWords(answered.took))};
     case Kind::Read:
-        return {title, answered.value.empty()
-                           ? phrase("News", "There is no value.")
-                           : phrase("News", "The value is %1.").arg(commandWords(answered.value))};
+        return {
+            title,
+            answered.value.text.empty()
+                ? phrase("News", "There is no value.")
+                : phrase("News", "The value is %1.").arg(commandWords(answered.value.asValue()))};
     case Kind::NoEffect:
         return {title, phrase("News", "The key had another value, and keeps it.")};
     case Kind::Unconfirmed:

@@ -235,7 +235,7 @@ News DeedTeller::say(const fact::Stalled &stall) const
     const std::string tries = (stall.candidates.size() == 1 ? phrase("News", "%1 keeps trying.")
                                                             : phrase("News", "%1 keep trying."))
                                   .arg(names(stall.candidates));
-    const std::string command = commandNoun(stall.command);
+    const std::string command = commandNoun(stall.command.asCommand());
     const std::string waits = phrase("News", "%1 waits for a majority.").arg(command);
     const std::string asks = phrase("News", "%1 keeps sending %2.").arg(doer(), command);
     switch (stall.cause) {

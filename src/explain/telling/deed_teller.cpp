@@ -12,7 +12,7 @@ std::string nounOf(const fact::EntryName &entry)
     using Type = fact::EntryName::Type;
     switch (entry.type) {
     case Type::Command:
-        return commandNoun(entry.command);
+        return commandNoun(entry.command.asCommand());
     case Type::Noop:
         return phrase("News", "the no-op");
     case Type::Joint:

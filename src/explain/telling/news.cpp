@@ -118,10 +118,9 @@ double readingSeconds(const std::string &title, const std::string &detail,
 std::vector<std::string> messagesOf(const StoryStep &step)
 {
     std::vector<std::string> messages;
-    const auto take = [&]<typename Field>(std::string_view name, const Field &field) {
-        if constexpr (std::is_same_v<Field, std::string>)
-            if (name == "command" || name == "value")
-                messages.push_back(field);
+    const auto take = [&]<typename Field>(const char *, [[maybe_unused]] const Field &field) {
+        if constexpr (std::is_same_v<Field, fact::Excerpt>)
+            messages.push_back(field.text);
     };
     for (const StoryFact &one : step.facts)
         std::visit([&]<typename Body>(const Body &body) { Body::fields(body, take); }, one.body);

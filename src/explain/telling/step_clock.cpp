@@ -1,5 +1,7 @@
 #include "explain/telling/step_clock.h"
 
+#include "model/command_label.h"
+
 #include <algorithm>
 #include <cmath>
 #include <utility>
@@ -133,7 +135,7 @@ std::optional<StepClock::Text> StepClock::textAt(const Timeline &ahead, const St
     if (const ServerView *leader = view.leader())
         for (const Index at : {leader->status.commitIndex.next(), leader->log.lastIndex()})
             if (leader->log.has(at))
-                known.push_back(fact::shortLabel(leader->log.at(at).value()));
+                known.push_back(shownCommand(leader->log.at(at).value()));
     return Text{end.place.steps, {}, {}, readingSeconds(state.title, state.detail, known)};
 }
 

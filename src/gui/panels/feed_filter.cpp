@@ -88,13 +88,12 @@ bool FeedFilter::filterAcceptsRow(int row, const QModelIndex &) const
         return false;
     if (m_text.isEmpty())
         return true;
-    if (!m_ascii.empty() && (contains(line.text, m_ascii) || contains(line.subject, m_ascii)))
+    const std::string &text = line.wholeText();
+    if (!m_ascii.empty() && (contains(text, m_ascii) || contains(line.subject, m_ascii)))
         return true;
-    if (!m_ascii.empty() && m_ascii.find(' ') == std::string::npos
-        && line.text.find("…") == std::string::npos)
+    if (!m_ascii.empty() && m_ascii.find(' ') == std::string::npos)
         return false; // then it isn't where the two meet, either
-    return model->wholeCommands().contains(QString::fromStdString(line.subject + ' ' + line.text),
-                                           m_text);
+    return QString::fromStdString(line.subject + ' ' + text).contains(m_text, Qt::CaseInsensitive);
 }
 
 } // namespace flotilla

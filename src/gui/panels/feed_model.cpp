@@ -36,6 +36,8 @@ QVariant FeedModel::data(const QModelIndex &index, int role) const
         return subject;
     case TextRole:
         return text;
+    case WholeTextRole:
+        return QString::fromStdString(line.wholeText());
     case TermRole:
         return QVariant::fromValue(line.term.value);
     case KindRole:

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "gui/panels/whole_commands.h"
 #include "model/feed_line.h"
 
 #include <QAbstractListModel>
@@ -18,7 +17,15 @@ class FeedModel : public QAbstractListModel {
 public:
     /// Most lines that are kept, of everything and of the news.
     static constexpr std::size_t kMaxLines = 10'000;
-    enum Role { AtRole = Qt::UserRole, SubjectRole, TextRole, TermRole, KindRole, AheadRole };
+    enum Role {
+        AtRole = Qt::UserRole,
+        SubjectRole,
+        TextRole,
+        WholeTextRole,
+        TermRole,
+        KindRole,
+        AheadRole
+    };
 
     using QAbstractListModel::QAbstractListModel;
 
@@ -41,9 +48,6 @@ public:
                                                         std::uint64_t last) const;
     /// True if no line from this event on has been let go.
     [[nodiscard]] bool hasAllFrom(std::uint64_t seq) const;
-    /// The commands that the lines and the captions of the run have shortened.
-    [[nodiscard]] WholeCommands &wholeCommands() { return m_wholeCommands; }
-    [[nodiscard]] const WholeCommands &wholeCommands() const { return m_wholeCommands; }
 
 private:
     using Lines = std::deque<FeedLine>;
@@ -52,7 +56,6 @@ private:
 
     Lines m_all; ///< newest first, as m_news
     Lines m_news;
-    WholeCommands m_wholeCommands;
     bool m_showsEverything = false;
     std::optional<std::uint64_t> m_seenUntil;
 };

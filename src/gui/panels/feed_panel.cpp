@@ -80,11 +80,7 @@ FeedPanel::FeedPanel(SessionLink *link, Selection *selection, Commands *commands
     connect(list, &QTableView::clicked, this, &FeedPanel::goTo);
     connect(list, &QTableView::activated, this, &FeedPanel::goTo);
     list->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    new RowCopier(list, {FeedModel::AtRole, FeedModel::SubjectRole, FeedModel::TextRole});
-    for (RowCopier *copier :
-         {list->findChild<RowCopier *>(), m_storyView->findChild<RowCopier *>()})
-        copier->setExpander(
-            [this](const QString &text) { return m_model->wholeCommands().expanded(text); });
+    new RowCopier(list, {FeedModel::AtRole, FeedModel::SubjectRole, FeedModel::WholeTextRole});
     list->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(list, &QWidget::customContextMenuRequested, this, &FeedPanel::showMenu);
     connect(this, &Panel::resized, this, &FeedPanel::fitUpNext);
@@ -238,7 +234,6 @@ void FeedPanel::showAll()
 void FeedPanel::beginRun()
 {
     m_model->clear();
-    m_model->wholeCommands().clear();
     m_story->clear();
 }
 
@@ -246,7 +241,6 @@ void FeedPanel::showSnapshot(const Snapshot &snapshot)
 {
     if (snapshot.view)
         showEndpoints(*snapshot.view);
-    m_model->wholeCommands().follow(snapshot.timeline);
     m_model->append(snapshot.feed);
     if (listsEvents() && m_upNext->isHidden() == (m_model->rowCount() > 0))
         fitUpNext();

@@ -1,8 +1,10 @@
 #include "gui/panels/story_model.h"
 
 #include "gui/panels/feed_model.h"
+#include "gui/widgets/row_copier.h"
 #include "gui/words.h"
 #include "model/story/run_story.h"
+#include "model/text/plain_text.h"
 
 #include <QElapsedTimer>
 
@@ -178,6 +180,8 @@ StoryRow StoryModel::at(int row) const
 
 QVariant StoryModel::data(const QModelIndex &index, int role) const
 {
+    if (role == RowCopier::kWholeRole && index.isValid() && index.row() < rowCount())
+        return copyOf(at(index.row()));
     if (!index.isValid() || index.row() >= rowCount()
         || (role != Qt::DisplayRole && role != Qt::AccessibleTextRole
             && role != Qt::AccessibleDescriptionRole))
@@ -360,7 +364,8 @@ std::vector<StoryRow> StoryModel::eventsOf(std::size_t step) const
         }
         rows.push_back({StoryRow::Kind::Event, step, line->at, line->term,
                         QString::fromStdString(line->subject + ' ' + line->text), QString(),
-                        line->who, line->seq});
+                        line->who, line->seq,
+                        QString::fromStdString(line->subject + ' ' + line->wholeText())});
     }
     if (!isRecorded || !m_events->hasAllFrom(from))
         rows.push_back(note(rows.empty() ? tr("Its events are no longer in memory.")
@@ -390,11 +395,27 @@ void StoryModel::searchFor(const QString &text)
     Q_EMIT changed();
 }
 
+QString StoryModel::wholeCaptionOf(const StoryStep &step) const
+{
+    const SentenceRoom room(SentenceRoom::kWhole);
+    News news = newsOfStep(step);
+    if (!m_hidesReasons && hasEllipsis(news.title + news.detail)) // it may be the headline's
+        news = newsOf(step, m_timeline, m_how);
+    return QString::fromStdString(news.title + ' ' + news.detail).trimmed();
+}
+
+/// Returns nothing for a row that is copied as it is shown.
+QVariant StoryModel::copyOf(const StoryRow &row) const
+{
+    const QString text =
+        row.isStep() ? wholeCaptionOf(m_timeline.story().step(row.step)) : row.whole;
+    return text.isEmpty() ? QVariant()
+                          : QStringLiteral("%1  %2").arg(clockWords(row.at), text).trimmed();
+}
+
 bool StoryModel::matches(const StoryStep &step) const
 {
-    const News news = newsOfStep(step);
-    return m_events->wholeCommands().contains(
-        QString::fromStdString(news.title + ' ' + news.detail), m_text);
+    return wholeCaptionOf(step).contains(m_text, Qt::CaseInsensitive);
 }
 
 void StoryModel::search()

@@ -27,6 +27,7 @@ struct StoryRow {
     QString reason = {};
     NodeId who = {};          ///< of an event
     std::uint64_t seq = 0;    ///< likewise
+    QString whole = {};       ///< the title of an event, with its commands in full
     std::uint64_t moment = 0; ///< of a bookmark
 
     [[nodiscard]] bool isStep() const { return kind < Kind::Event; }
@@ -81,6 +82,8 @@ private:
     [[nodiscard]] const StoryRow &captionOf(std::size_t step) const;
     [[nodiscard]] News newsOfStep(const StoryStep &step) const;
     [[nodiscard]] std::vector<StoryRow> eventsOf(std::size_t step) const;
+    [[nodiscard]] QString wholeCaptionOf(const StoryStep &step) const;
+    [[nodiscard]] QVariant copyOf(const StoryRow &row) const;
     [[nodiscard]] bool matches(const StoryStep &step) const;
     /// Returns the number of rows of the steps before one, and of their events.
     [[nodiscard]] int rowsOfStepsBefore(std::size_t step) const;

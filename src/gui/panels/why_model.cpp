@@ -2,6 +2,7 @@
 
 #include "gui/widgets/plain_tip.h"
 #include "gui/words.h"
+#include "model/text/plain_text.h"
 
 namespace flotilla {
 
@@ -12,6 +13,21 @@ void WhyModel::show(const QList<WhyLine> &lines)
     beginResetModel();
     m_lines = lines;
     endResetModel();
+}
+
+void WhyModel::setSource(std::function<WhyAnswer()> source)
+{
+    m_source = std::move(source);
+    m_whole.reset();
+}
+
+const WhyAnswer &WhyModel::whole() const
+{
+    if (!m_whole) {
+        const SentenceRoom room(SentenceRoom::kWhole);
+        m_whole = m_source ? m_source() : WhyAnswer();
+    }
+    return *m_whole;
 }
 
 bool WhyModel::goesOn(int row, std::size_t depth) const
@@ -35,20 +51,23 @@ QVariant WhyModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const WhyLine &line = m_lines[index.row()];
+    const bool isWhole = role == CopyRole && whole().lines.size() == m_lines.size();
+    const WhyLine &line = (isWhole ? whole().lines : m_lines)[index.row()];
     if (role == Qt::DisplayRole)
         return line.text;
-    if (role == Qt::AccessibleTextRole) {
+    const auto spoken = [&line] {
         const QString at = line.kind == WhyLine::Kind::Step
                                ? tr("%1, at %2").arg(line.text, clockWords(line.at))
                                : line.text;
         return line.section.isEmpty() ? at : tr("%1 (%2)").arg(at, line.section);
-    }
+    };
+    if (role == Qt::AccessibleTextRole)
+        return spoken();
     if (role == CopyRole)
         return (line.kind == WhyLine::Kind::Holds   ? QStringLiteral("✓ ")
                 : line.kind == WhyLine::Kind::Fails ? QStringLiteral("✗ ")
                                                     : QString())
-               + data(index, Qt::AccessibleTextRole).toString();
+               + spoken();
     if (role == Qt::ToolTipRole && line.kind == WhyLine::Kind::Step)
         return plainTip(tr("Click: go to this time"));
     return {};

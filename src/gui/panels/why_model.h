@@ -4,6 +4,9 @@
 
 #include <QAbstractListModel>
 
+#include <functional>
+#include <optional>
+
 namespace flotilla {
 
 /// The lines of an answer.
@@ -11,12 +14,16 @@ class WhyModel : public QAbstractListModel {
     Q_OBJECT
 
 public:
-    /// A line as plain text, with the sign of a condition.
+    /// A line as plain text, with the sign of a condition and its commands in full.
     static constexpr int CopyRole = Qt::UserRole;
 
     using QAbstractListModel::QAbstractListModel;
 
     void show(const QList<WhyLine> &lines);
+    /// Sets the function that words the shown answer again, for a copy.
+    void setSource(std::function<WhyAnswer()> source);
+    /// Returns the answer with its commands in full; it is empty without a source.
+    [[nodiscard]] const WhyAnswer &whole() const;
     [[nodiscard]] const WhyLine &line(int row) const { return m_lines[row]; }
     /// Whether another step of that depth, of the same cause, comes further down.
     [[nodiscard]] bool goesOn(int row, std::size_t depth) const;
@@ -26,6 +33,8 @@ public:
 
 private:
     QList<WhyLine> m_lines;
+    std::function<WhyAnswer()> m_source;
+    mutable std::optional<WhyAnswer> m_whole;
 };
 
 } // namespace flotilla

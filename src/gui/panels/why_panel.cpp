@@ -4,7 +4,6 @@
 #include "gui/keys/keyboard.h"
 #include "gui/panels/inspector_panel.h"
 #include "gui/panels/luck_view.h"
-#include "gui/panels/whole_commands.h"
 #include "gui/panels/why_delegate.h"
 #include "gui/panels/why_model.h"
 #include "gui/widgets/answer_button.h"
@@ -125,12 +124,7 @@ void WhyPanel::setUpList()
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
     auto *copier = new RowCopier(m_list, {WhyModel::CopyRole});
-    copier->setHeading([this] { return m_title->text(); });
-    copier->setExpander([this](const QString &text) {
-        WholeCommands commands;
-        commands.follow(shown().timeline);
-        return commands.expanded(text);
-    });
+    copier->setHeading([this] { return titleOf(m_model->whole()); });
     connect(m_list, &QListView::clicked, this, &WhyPanel::goTo);
     connect(m_list, &QListView::activated, this, &WhyPanel::goTo);
 }
@@ -203,6 +197,7 @@ void WhyPanel::beginRun()
     m_question = {};
     m_isAsked = false;
     m_violationsTold = 0;
+    m_model->setSource({});
     show({});
 }
 
@@ -268,11 +263,15 @@ void WhyPanel::light()
 }
 
 /// The question is about the moment at which it was asked.
+QString WhyPanel::titleOf(const WhyAnswer &answer) const
+{
+    const bool isNow = answer.title.isEmpty() || shown().moment() == m_answeredAt;
+    return isNow ? answer.title : tr("%1 (at %2 s)").arg(answer.title, clockWords(m_askedAt));
+}
+
 void WhyPanel::showTitle()
 {
-    const bool isNow = m_answer.title.isEmpty() || shown().moment() == m_answeredAt;
-    m_title->setText(isNow ? m_answer.title
-                           : tr("%1 (at %2 s)").arg(m_answer.title, clockWords(m_askedAt)));
+    m_title->setText(titleOf(m_answer));
     m_title->setVisible(!m_answer.title.isEmpty());
 }
 
@@ -298,7 +297,11 @@ void WhyPanel::answer()
         m_askedPlace = placeNow();
     m_answeredAt = shown().moment();
     m_askedAt = shown().view->now;
-    WhyAnswer found = followsStep() ? answerOfStep(shown()) : answerWhy(shown(), m_question);
+    auto source = [snapshot = shown(), question = m_question, isOfStep = followsStep()] {
+        return isOfStep ? answerOfStep(snapshot) : answerWhy(snapshot, question);
+    };
+    WhyAnswer found = source();
+    m_model->setSource(std::move(source));
     if (!followsStep() || found.title != m_answer.title || found.lines != m_answer.lines)
         show(std::move(found));
     if (isAsked)

@@ -52,6 +52,7 @@ private:
     void answer();
     [[nodiscard]] bool followsStep() const { return m_question == WhyHit(); }
     void followSelection();
+    [[nodiscard]] QString titleOf(const WhyAnswer &answer) const;
     void showTitle();
     [[nodiscard]] Place placeNow() const;
     [[nodiscard]] Lit litNow() const;

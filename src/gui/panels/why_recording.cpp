@@ -1,6 +1,7 @@
 #include "gui/panels/why_answer.h"
 #include "model/diagnosis.h"
 #include "model/past.h"
+#include "model/text/plain_text.h"
 
 #include <QCoreApplication>
 
@@ -77,13 +78,15 @@ private:
         if (!who.isServer())
             return;
         m_answer.lit.endpoints = {who};
+        const bool isWhole = SentenceRoom::characters() == SentenceRoom::kWhole;
         QList<WhyLine> &lines = m_answer.lines;
         const auto &news = m_diagnosis->news;
         for (auto end = std::ranges::upper_bound(news, seq, {}, &FeedLine::seq);
              end != news.begin() && lines.size() < kMostRecordedSteps;)
             if (const FeedLine &line = *--end; line.who == who)
                 lines.append({WhyLine::Kind::Step,
-                              QString::fromStdString(line.subject + ' ' + line.text),
+                              QString::fromStdString(line.subject + ' '
+                                                     + (isWhole ? line.wholeText() : line.text)),
                               {},
                               who,
                               line.at,

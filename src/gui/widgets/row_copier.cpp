@@ -60,7 +60,7 @@ QString RowCopier::allText() const
     if (model->rowCount() == 0)
         return {};
     const QString heading = m_heading ? m_heading() : QString();
-    QString all = heading.isEmpty() ? QString() : (m_expand ? m_expand(heading) : heading) + u'\n';
+    QString all = heading.isEmpty() ? QString() : heading + u'\n';
     for (int row = 0; row < model->rowCount(); ++row)
         all += lineOf(model->index(row, 0));
     return all;
@@ -77,7 +77,7 @@ QString RowCopier::lineOf(const QModelIndex &row) const
         cells << (whole.isValid() ? whole : cell.data()).toString();
     }
     for (QString &cell : cells)
-        cell = asCell(m_expand ? m_expand(cell) : cell);
+        cell = asCell(cell);
     return cells.join(u'\t') + u'\n';
 }
 

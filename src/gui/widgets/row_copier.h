@@ -29,17 +29,11 @@ public:
     /// Returns all rows, below the heading.
     [[nodiscard]] QString allText() const;
     void setHeading(std::function<QString()> heading) { m_heading = std::move(heading); }
-    /// Sets what makes the text of a cell whole.
-    void setExpander(std::function<QString(const QString &)> expand)
-    {
-        m_expand = std::move(expand);
-    }
 
 private:
     [[nodiscard]] QString lineOf(const QModelIndex &row) const;
 
     std::function<QString()> m_heading;
-    std::function<QString(const QString &)> m_expand;
     QAbstractItemView *m_view;
     QList<int> m_roles;
 };

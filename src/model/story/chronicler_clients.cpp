@@ -1,6 +1,5 @@
 #include "core/key_value.h"
 #include "model/story/chronicler.h"
-#include "model/text/plain_text.h"
 #include "model/working_leader.h"
 
 #include <algorithm>
@@ -36,7 +35,7 @@ void Chronicler::takeOfClient(const Event &event)
     KnownClient &known = m_clients.at(id.clientPlace());
     if (const auto *invoke = std::get_if<what::Invoke>(&event.body)) {
         known.opened = m_now;
-        add(id, fact::Sent{.command = fact::shortLabel(invoke->command->text),
+        add(id, fact::Sent{.command = fact::Excerpt::ofCommand(invoke->command),
                            .to = m_scene.clients[id.clientPlace()].status.server,
                            .cause = pending<fact::Answered>() ? Cause::Queued : Cause::New,
                            .isRoutine = isOfAutopilot()});
@@ -69,7 +68,7 @@ void Chronicler::takeRequest(const Message &message)
     }
     if (request == nullptr || !request->command || named == message.to)
         return;
-    fact::Sent sent{fact::shortLabel(request->command->text), message.to,
+    fact::Sent sent{fact::Excerpt::ofCommand(request->command), message.to,
                     hasPaused ? Cause::NoLeader : Cause::Silence,
                     obstacleOn(message.from, message.to), before};
     if (named.isServer()) {
@@ -110,13 +109,13 @@ void Chronicler::takeAnswer(NodeId client, const what::Return &answer)
     const std::string_view text = answer.command ? answer.command->text : std::string_view();
     const auto call = callIn(text);
     const Instant opened = m_clients.at(client.clientPlace()).opened;
-    fact::Answered answered{.command = fact::shortLabel(text),
+    fact::Answered answered{.command = fact::Excerpt::ofCommand(answer.command),
                             .took = opened.isNever() ? Duration{} : m_now - opened};
     if (answer.outcome != Outcome::Ok) {
         answered.result = Kind::Unconfirmed;
     } else if (call && call->kind == Call::Kind::Get) {
         answered.result = Kind::Read;
-        answered.value = shortenedText(answer.value);
+        answered.value = fact::Excerpt::ofValue(answer.value);
     } else if (call && call->kind == Call::Kind::Cas && answer.value == "no") {
         answered.result = Kind::NoEffect;
     }
@@ -163,7 +162,7 @@ void Chronicler::takeUnappended(const Message &message)
     const ClientRounds &rounds = memory().clients.at(asker->id.clientPlace());
     if (rounds.wasRepeated || rounds.isStalled)
         return;
-    const std::string label = fact::shortLabel(command->text);
+    const auto label = fact::Excerpt::ofCommand(command);
     const auto call = callIn(command->text);
     if (!call || call->kind != Call::Kind::Get
         || earlierCopyIn(leader.log, leader.log.lastIndex(), *command) != Index{})

@@ -18,7 +18,7 @@ struct Sent {
     enum class Obstacle { None, Down, Paused, Cut };
     friend constexpr auto namesOf(Obstacle) { return std::array{"none", "down", "paused", "cut"}; }
 
-    std::string command = {};
+    Excerpt command = {};
     NodeId to = {};
     Cause cause = {};
     Obstacle obstacle = {};
@@ -60,7 +60,7 @@ struct Repeated {
     static constexpr const char *kName = "repeat";
 
     NodeId client = {};
-    std::string command = {};
+    Excerpt command = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -76,7 +76,7 @@ struct Read {
     friend constexpr auto namesOf(Way) { return std::array{"round", "atOnce", "afterCommit"}; }
 
     NodeId client = {};
-    std::string command = {};
+    Excerpt command = {};
     Way way = {};
 
     static void fields(auto &it, auto &&visit)
@@ -95,11 +95,11 @@ struct Answered {
         return std::array{"done", "read", "noEffect", "unconfirmed"};
     }
 
-    std::string command = {};
+    Excerpt command = {};
     Kind result = {};
-    std::string value = {}; ///< of a read
-    Duration took = {};     ///< 0 if that is not known
-    bool hasMore = false;   ///< other commands are open
+    Excerpt value = {};   ///< of a read
+    Duration took = {};   ///< 0 if that is not known
+    bool hasMore = false; ///< other commands are open
 
     static void fields(auto &it, auto &&visit)
     {

@@ -97,6 +97,16 @@ void unpackValue(FactRowReader &in, Value &value)
     }
 }
 
+/// Returns the place of a text in a list, to which it is added if it is new.
+std::size_t placeAmong(std::vector<CommandPtr> &texts, const CommandPtr &text)
+{
+    for (std::size_t place = 0; place < texts.size(); ++place)
+        if (texts[place]->hash == text->hash && texts[place]->text == text->text)
+            return place;
+    texts.push_back(text);
+    return texts.size() - 1;
+}
+
 template <std::size_t... kinds>
 void makeBody(FactBody &body, std::size_t kind, std::index_sequence<kinds...>)
 {
@@ -148,12 +158,21 @@ void writeFactValue(JsonWriter &json, const Value &value, const Names &names)
 
 } // namespace
 
-std::vector<std::uint8_t> packFacts(const std::vector<StoryFact> &facts)
+PackedFacts packFacts(const std::vector<StoryFact> &facts)
 {
     timeline::ByteWriter out;
     std::vector<FactRow> last(std::variant_size_v<FactBody>);
     std::vector<std::uint64_t> numbers;
-    const auto pack = [&numbers](const char *, const auto &value) { packValue(numbers, value); };
+    std::vector<CommandPtr> wholes;
+    const auto pack = [&]<typename Value>(const char *, const Value &value) {
+        if constexpr (std::is_same_v<Value, fact::Excerpt>) {
+            packValue(numbers, value.text);
+            if (hasEllipsis(value.text))
+                packValue(numbers, placeAmong(wholes, value.whole));
+        } else {
+            packValue(numbers, value);
+        }
+    };
     std::uint64_t moment = 0;
     Instant at;
     out.need(kLongestNumber);
@@ -170,12 +189,12 @@ std::vector<std::uint8_t> packFacts(const std::vector<StoryFact> &facts)
         std::visit([&]<typename Body>(const Body &body) { Body::fields(body, pack); }, fact.body);
         writeFactRow(out, numbers, last[fact.body.index()]);
     }
-    return out.upTo(out.at());
+    return {out.upTo(out.at()), std::move(wholes)};
 }
 
-std::vector<StoryFact> unpackFacts(const std::vector<std::uint8_t> &bytes)
+std::vector<StoryFact> unpackFacts(const PackedFacts &packed)
 {
-    timeline::ByteReader in(bytes);
+    timeline::ByteReader in(packed.bytes);
     std::vector<FactRow> last(std::variant_size_v<FactBody>);
     std::uint64_t moment = 0;
     Instant at;
@@ -187,7 +206,15 @@ std::vector<StoryFact> unpackFacts(const std::vector<std::uint8_t> &bytes)
         fact.at = at;
         makeBody(fact.body, in.small(), std::make_index_sequence<std::variant_size_v<FactBody>>());
         FactRowReader row(in, last[fact.body.index()]);
-        const auto unpack = [&row](const char *, auto &value) { unpackValue(row, value); };
+        const auto unpack = [&]<typename Value>(const char *, Value &value) {
+            if constexpr (std::is_same_v<Value, fact::Excerpt>) {
+                unpackValue(row, value.text);
+                if (hasEllipsis(value.text))
+                    value.whole = packed.wholes.at(static_cast<std::size_t>(row.number()));
+            } else {
+                unpackValue(row, value);
+            }
+        };
         unpackValue(row, fact.who);
         unpackValue(row, fact.part);
         unpackValue(row, fact.depth);
@@ -199,11 +226,12 @@ std::vector<StoryFact> unpackFacts(const std::vector<std::uint8_t> &bytes)
 void writeFact(JsonWriter &json, const StoryFact &fact, const Names &names)
 {
     const auto write = [&]<typename Value>(std::string_view key, const Value &value) {
-        if constexpr (std::is_same_v<Value, std::string>)
-            if (!value.empty() && (key == "command" || key == "value"))
-                return void(json.field(key, beginningForJson(value, key == "command")));
-        if (!isLeftOut(value))
+        if constexpr (std::is_same_v<Value, fact::Excerpt>) {
+            if (!value.text.empty())
+                json.field(key, beginningForJson(value.text, key == "command"));
+        } else if (!isLeftOut(value)) {
             writeFactValue(json.key(key), value, names);
+        }
     };
     const auto writeBody = [&]<typename Body>(const Body &body) {
         json.field("kind", Body::kName);

@@ -10,9 +10,14 @@ namespace flotilla {
 
 class JsonWriter;
 
-/// Returns facts as the bytes that a story keeps in memory. They are never stored in a file.
-[[nodiscard]] std::vector<std::uint8_t> packFacts(const std::vector<StoryFact> &facts);
-[[nodiscard]] std::vector<StoryFact> unpackFacts(const std::vector<std::uint8_t> &bytes);
+/// Facts as a story keeps them in memory. They are never stored in a file.
+struct PackedFacts {
+    std::vector<std::uint8_t> bytes;
+    std::vector<CommandPtr> wholes; ///< of their excerpts
+};
+
+[[nodiscard]] PackedFacts packFacts(const std::vector<StoryFact> &facts);
+[[nodiscard]] std::vector<StoryFact> unpackFacts(const PackedFacts &packed);
 
 /// Writes a flat object. Keys whose value is false, empty or unknown are left out.
 void writeFact(JsonWriter &json, const StoryFact &fact, const Names &names);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/configuration.h"
+#include "core/entry.h"
 #include "model/raft_facts.h"
 
 #include <array>
@@ -29,8 +30,17 @@ struct Quorum {
     }
 };
 
-/// Returns a command as sentences show it.
-[[nodiscard]] std::string shortLabel(std::string_view command);
+/// A command or a value in a fact. A long text is shared, so that facts stay small.
+struct Excerpt {
+    std::string text = {}; ///< as of shownCommand() or shortenedText(), with kShownCharacters
+    CommandPtr whole = {}; ///< null if nothing is left out
+
+    [[nodiscard]] static Excerpt ofCommand(const CommandPtr &command);
+    [[nodiscard]] static Excerpt ofValue(const std::string &value);
+    /// These return as much as the SentenceRoom allows.
+    [[nodiscard]] std::string asCommand() const;
+    [[nodiscard]] std::string asValue() const;
+};
 
 /// An entry, as far as a sentence needs it.
 struct EntryName {
@@ -43,7 +53,7 @@ struct EntryName {
     Type type = {};
     Index index;
     Term term;
-    std::string command;   ///< as of shortLabel()
+    Excerpt command;
     NodeSet learners = {}; ///< that a configuration adds, if it is no part of a change of voters
 
     [[nodiscard]] static EntryName of(const Log &log, Index at);

@@ -25,9 +25,30 @@ bool fact::Quorum::isMetBy(NodeSet some) const
     return halfSuffices ? weakestOf(tallies(some)).missing() == 0 : isMajorityOf(members(), some);
 }
 
-std::string fact::shortLabel(std::string_view command)
+fact::Excerpt fact::Excerpt::ofCommand(const CommandPtr &command)
 {
-    return shownCommand(command);
+    Excerpt excerpt{command ? shownCommand(command->text, kShownCharacters) : std::string()};
+    if (hasEllipsis(excerpt.text))
+        excerpt.whole = command;
+    return excerpt;
+}
+
+fact::Excerpt fact::Excerpt::ofValue(const std::string &value)
+{
+    Excerpt excerpt{shortenedText(value, kShownCharacters)};
+    if (hasEllipsis(excerpt.text))
+        excerpt.whole = makeCommand(value);
+    return excerpt;
+}
+
+std::string fact::Excerpt::asCommand() const
+{
+    return whole ? shownCommand(whole->text) : text;
+}
+
+std::string fact::Excerpt::asValue() const
+{
+    return whole ? shortenedText(whole->text) : text;
 }
 
 fact::EntryName fact::EntryName::of(const Log &log, Index at)
@@ -47,7 +68,8 @@ fact::EntryName fact::EntryName::of(const Log &log, Index at)
                 {},
                 keepsVoters ? members->learners - old.learners : NodeSet()};
     }
-    return {entry.command ? Type::Command : Type::Noop, at, entry.term, shortLabel(entry.value())};
+    return {entry.command ? Type::Command : Type::Noop, at, entry.term,
+            Excerpt::ofCommand(entry.command)};
 }
 
 bool StoryFact::isCompanion() const

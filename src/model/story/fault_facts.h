@@ -192,8 +192,8 @@ struct Stalled {
     }
 
     Cause cause = {};
-    std::string command = {}; ///< of a client
-    NodeSet contacts = {};    ///< of the candidate; for a client, the running servers
+    Excerpt command = {};  ///< of a client
+    NodeSet contacts = {}; ///< of the candidate; for a client, the running servers
     Quorum quorum = {};
     NodeSet candidates = {};  ///< Alone, Led: those that have tried; Lost: whom the vote was for
     NodeId leader = {};       ///< Led: the working one

@@ -28,7 +28,7 @@ const std::vector<StoryFact> &RunStory::page(std::size_t number, std::vector<Sto
 {
     if (number == m_pages.size())
         return m_open;
-    room = unpackFacts(m_pages[number]->bytes);
+    room = unpackFacts(m_pages[number]->facts);
     return room;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/series.h"
+#include "model/story/fact_formats.h"
 #include "model/story/facts.h"
 
 #include <cstdint>
@@ -74,7 +75,7 @@ private:
         std::uint64_t firstMoment = 0;
         Index committed;       ///< after its facts
         std::size_t steps = 0; ///< likewise
-        std::vector<std::uint8_t> bytes;
+        PackedFacts facts;
         std::shared_ptr<const StoryMemory> memory; ///< after its facts; most pages have none
     };
     using Pages = Series<std::shared_ptr<const Page>, 64>;

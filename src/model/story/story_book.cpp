@@ -14,7 +14,10 @@ constexpr std::size_t kPagesPerMemory = 32;
 
 std::size_t bytesOfPage(const auto &page)
 {
-    return sizeof page + page.bytes.capacity()
+    std::size_t texts = 0; // the timeline counts the commands of clients
+    for (const CommandPtr &whole : page.facts.wholes)
+        texts += sizeof(CommandPtr) + (whole->client.empty() ? whole->text.size() : 0);
+    return sizeof page + page.facts.bytes.capacity() + texts
            + (page.memory ? sizeof(StoryMemory) + page.memory->ballots.size() * sizeof(Ballot) : 0);
 }
 

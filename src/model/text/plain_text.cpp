@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstdio>
+#include <utility>
 
 namespace flotilla {
 
@@ -37,7 +38,33 @@ bool doesSomething(char32_t c)
            || isFrom(0x2066, 0x2069);
 }
 
+std::size_t &charactersOfThread()
+{
+    thread_local std::size_t characters = kShownCharacters;
+    return characters;
+}
+
 } // namespace
+
+SentenceRoom::SentenceRoom(std::size_t characters)
+    : m_outer(std::exchange(charactersOfThread(), characters))
+{
+}
+
+SentenceRoom::~SentenceRoom()
+{
+    charactersOfThread() = m_outer;
+}
+
+std::size_t SentenceRoom::characters()
+{
+    return charactersOfThread();
+}
+
+bool hasEllipsis(std::string_view text)
+{
+    return text.find("…") != std::string_view::npos;
+}
 
 /// Unicode 15, table 3-7: the second byte's range keeps out overlong forms, surrogates and what
 /// lies beyond U+10FFFF.
@@ -71,6 +98,14 @@ std::string plainText(std::string_view text)
     std::string out;
     out.reserve(text.size());
     while (!text.empty()) {
+        std::size_t printable = 0;
+        while (isBetween(byteAt(text, printable), 0x20, 0x7e))
+            ++printable;
+        if (printable > 0) {
+            out += text.substr(0, printable);
+            text.remove_prefix(printable);
+            continue;
+        }
         const std::size_t length = utf8Length(text);
         const std::string_view shown = text.substr(0, length);
         const char32_t character = length == 0 ? 0 : characterIn(shown);
@@ -108,7 +143,7 @@ std::string shortenedText(std::string_view text, std::size_t characters)
             bytes += std::max<std::size_t>(utf8Length(text.substr(bytes)), 1);
         return bytes;
     };
-    if (bytesOfFirst(characters) == text.size())
+    if (text.size() <= characters || bytesOfFirst(characters) == text.size())
         return plainText(text);
     const std::size_t last = characters * 2 / 5;
     std::size_t first = bytesOfFirst(characters - last - 1);

@@ -27,10 +27,32 @@ namespace flotilla {
 /// So many characters of a message stand in a sentence.
 inline constexpr std::size_t kShownCharacters = 40;
 
+/// While it exists, the sentences that its thread makes show another number of characters of a
+/// message. Keep it around the wording only, so that no other output changes.
+class SentenceRoom {
+public:
+    static constexpr std::size_t kTerminal = 80;
+    static constexpr std::size_t kWhole = std::string::npos;
+
+    explicit SentenceRoom(std::size_t characters);
+    ~SentenceRoom();
+    SentenceRoom(const SentenceRoom &) = delete;
+    SentenceRoom &operator=(const SentenceRoom &) = delete;
+
+    /// Returns the number of the innermost room, or else kShownCharacters.
+    [[nodiscard]] static std::size_t characters();
+
+private:
+    std::size_t m_outer;
+};
+
+/// False if nothing can have been left out of a text.
+[[nodiscard]] bool hasEllipsis(std::string_view text);
+
 /// Returns a text as plain text. Of one with more characters, it returns so many: the beginning, an
 /// ellipsis, and the end, which often tells two messages apart.
 [[nodiscard]] std::string shortenedText(std::string_view text,
-                                        std::size_t characters = kShownCharacters);
+                                        std::size_t characters = SentenceRoom::characters());
 
 /// Returns a command's shortened text in quotes.
 [[nodiscard]] std::string commandWords(std::string_view command);
