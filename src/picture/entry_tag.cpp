@@ -29,7 +29,7 @@ QString carriedText(const ClusterView &view, const AppendEntries &request, const
     const QString both = textOf(0) + QStringLiteral(", ") + textOf(1);
     return count == 2 && roughWidthOf(both) <= kWidestPair
                ? both
-               : QStringLiteral("… ") + textOf(count - 1);
+               : kEarlierEntries.toString() + textOf(count - 1);
 }
 
 /// Returns the nose of a box around (0, 0); its tip comes first.

@@ -8,6 +8,9 @@
 
 namespace flotilla {
 
+/// Begins the text of a tag that names only the last of its entries.
+inline constexpr QStringView kEarlierEntries = u"… ";
+
 struct ClusterLayout;
 
 /// The figure of an AppendEntries that names its entries: a level box like their cells in the logs,

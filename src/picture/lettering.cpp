@@ -1,5 +1,7 @@
 #include "picture/lettering.h"
 
+#include "picture/shortening.h"
+
 #include <QCoreApplication>
 #include <QFontMetricsF>
 #include <QHash>
@@ -8,6 +10,7 @@
 #include <QThreadStorage>
 #include <QtMath>
 
+#include <algorithm>
 #include <map>
 
 namespace flotilla {
@@ -27,6 +30,8 @@ struct Face {
     qreal capitals = 0;
     QHash<QString, Laid> texts;
     QHash<QPair<QString, int>, QString> fitted;
+    QHash<QPair<size_t, size_t>, QString> labels; ///< by the hashes of a text and of its set
+    QHash<char32_t, qreal> advances;
 };
 
 /// The texts that one thread has laid out.
@@ -93,13 +98,47 @@ const Laid &laid(Face &face, const QString &text)
     return *face.texts.insert(text, fresh);
 }
 
+/// Returns the width of a text without shaping it, since many are tried for one label.
+qreal summedWidth(Face &face, QStringView text)
+{
+    qreal width = 0;
+    for (const char32_t character : text.toUcs4()) {
+        auto known = face.advances.find(character);
+        if (known == face.advances.end())
+            known = face.advances.insert(character, QFontMetricsF(face.font).horizontalAdvance(
+                                                        QString::fromUcs4(&character, 1)));
+        width += *known;
+    }
+    return width;
+}
+
+/// Returns the best place to break a name into two lines that fit; 0 if there is none.
+qsizetype lineBreakIn(Face &face, QStringView name, qreal width)
+{
+    qsizetype best = 0;
+    qreal leastCost = 3 * width;
+    for (qsizetype at = 1; at < name.size(); ++at) {
+        const qreal wider =
+            std::max(summedWidth(face, name.first(at)), summedWidth(face, name.sliced(at)));
+        const bool endsWord =
+            name[at - 1].isPunct() || (name[at - 1].isLower() && name[at].isUpper());
+        const qreal cost = wider + (endsWord ? 0 : width);
+        if (wider <= width && cost < leastCost && !name[at].isLowSurrogate()
+            && !name[at].isMark()) {
+            best = at;
+            leastCost = cost;
+        }
+    }
+    return best;
+}
+
 } // namespace
 
 qreal roughWidthOf(const QString &text)
 {
     constexpr char16_t kFirstSquare = 0x2026; // the ellipsis, arrows, and East Asian scripts
     qreal width = 0;
-    for (const QChar sign : text) {
+    for (const QChar sign : QStringView(text).left(kLongestLabel)) {
         if (sign.unicode() >= kFirstSquare || QStringView(u"mwMW").contains(sign))
             width += 1;
         else if (QStringView(u" ,.-fijlrt").contains(sign))
@@ -145,6 +184,51 @@ QString Lettering::fitted(const QString &text, Type type, qreal width, Qt::TextE
     if (face.fitted.size() >= kMostTexts)
         face.fitted.clear();
     return *face.fitted.insert(key, QFontMetricsF(face.font).elidedText(text, where, width));
+}
+
+bool Lettering::fits(const QString &text, Type type, qreal width)
+{
+    return text.size() <= kLongestLabel && fitted(text, type, width) == text;
+}
+
+QString Lettering::fittedAmong(const QString &text, const QStringList &set, Type type, qreal width,
+                               Qt::TextElideMode where)
+{
+    if (fits(text, type, width))
+        return text;
+    Face &face = faceOf(m_theme, type);
+    const QPair<size_t, size_t> key(qHashMulti(0, text, qFloor(width), int{where}), qHash(set));
+    if (const auto found = face.labels.constFind(key); found != face.labels.constEnd())
+        return *found;
+    if (face.labels.size() >= kMostTexts)
+        face.labels.clear();
+    const qsizetype last = where == Qt::ElideMiddle ? kLongestLabel / 2 : 0;
+    const QString ends = text.size() <= kLongestLabel
+                             ? text
+                             : text.left(kLongestLabel - last) + u'…' + text.right(last);
+    const auto hasRoom = [&](const QString &label) {
+        return label.size() <= kLongestLabel && summedWidth(face, label) <= qFloor(width);
+    };
+    return *face.labels.insert(
+        key, shortenedAmong(text, set, fitted(ends, type, width, where), hasRoom));
+}
+
+QStringList Lettering::inTwoLines(const QString &name, const QStringList &set, Type type,
+                                  qreal width)
+{
+    if (fits(name, type, width))
+        return {name};
+    // A name that is shortened anyway gives up a few more characters to break between its words.
+    QStringList lines;
+    for (int less = 0; less < 4; ++less) {
+        const QString label = fittedAmong(name, set, type, 2 * width - less * type.pixels * 0.7);
+        const qsizetype at = lineBreakIn(faceOf(m_theme, type), label, width);
+        if (at > 0 && (label == name || label[at - 1].isPunct()))
+            return {label.left(at), label.mid(at)};
+        if (at > 0 && lines.isEmpty())
+            lines = {label.left(at), label.mid(at)};
+    }
+    return lines.isEmpty() ? QStringList{fittedAmong(name, set, type, width)} : lines;
 }
 
 } // namespace flotilla

@@ -3,11 +3,14 @@
 #include "picture/theme.h"
 
 #include <QPainter>
-#include <QString>
+#include <QStringList>
 
 namespace flotilla {
 
-/// Returns about the width of a text, in sizes of its type, for geometry that knows no font.
+/// No label has room for so many characters, so the rest of a text need not be measured.
+inline constexpr qsizetype kLongestLabel = 120;
+
+/// Returns about the width of a label, in sizes of its type, for geometry that knows no font.
 [[nodiscard]] qreal roughWidthOf(const QString &text);
 
 /// Puts short texts into a picture. A text is laid out once and kept for the thread's next
@@ -29,6 +32,15 @@ public:
     /// The text, cut with an ellipsis where it is wider.
     [[nodiscard]] QString fitted(const QString &text, Type type, qreal width,
                                  Qt::TextElideMode where = Qt::ElideRight);
+    /// As fitted(), but keeps what tells the text from the others of a set: see shortenedAmong().
+    /// The text may be of any length.
+    [[nodiscard]] QString fittedAmong(const QString &text, const QStringList &set, Type type,
+                                      qreal width, Qt::TextElideMode where = Qt::ElideRight);
+    /// Returns a name of a set in at most two lines, shortened if it needs more.
+    [[nodiscard]] QStringList inTwoLines(const QString &name, const QStringList &set, Type type,
+                                         qreal width);
+    /// True if fittedAmong() returns the whole text.
+    [[nodiscard]] bool fits(const QString &text, Type type, qreal width);
 
 private:
     QPainter &m_painter;

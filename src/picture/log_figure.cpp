@@ -67,7 +67,8 @@ public:
     {
     }
 
-    void drawEntry(const QRectF &box, const Cell &cell, std::optional<EntryFate> fate)
+    void drawEntry(const QRectF &box, const Cell &cell, std::optional<EntryFate> fate,
+                   const QStringList &commands)
     {
         if (cell.isHole)
             return drawFree(box, false);
@@ -80,10 +81,10 @@ public:
         m_lettering.draw(box.center() - QPointF(0, hasCommand ? box.height() * 0.16 : 0), number,
                          {std::round(type), true}, ink);
         if (const Lettering::Type small{std::round(box.height() * 0.27)}; hasCommand)
-            m_lettering.draw(
-                box.center() + QPointF(0, box.height() * 0.25),
-                m_lettering.fitted(QString::fromStdString(cell.command), small, box.width() - 3),
-                small, ink);
+            m_lettering.draw(box.center() + QPointF(0, box.height() * 0.25),
+                             m_lettering.fittedAmong(QString::fromStdString(cell.command), commands,
+                                                     small, box.width() - 3),
+                             small, ink);
     }
 
     void drawFree(const QRectF &box, bool isNext)
@@ -201,6 +202,11 @@ void paintLogGrid(QPainter &painter, const Theme &theme, const LogGrid &grid,
             {grid.cell({NodeId{0}, index}).center().x(), grid.origin.y() + grid.em * 0.8},
             QString::number(index), {std::min(grid.em, std::round(grid.pitch * 0.45))},
             theme.quiet);
+    QStringList commands;
+    for (const NodeId id : idsOf(situation.all()))
+        for (const Cell &cell : situation[id].log)
+            commands << QString::fromStdString(cell.command);
+    commands.removeDuplicates();
     for (const NodeId id : idsOf(situation.all())) {
         const Row &row = situation[id];
         const QRectF name = grid.cell({id, 0});
@@ -214,7 +220,8 @@ void paintLogGrid(QPainter &painter, const Theme &theme, const LogGrid &grid,
             if (index <= row.length())
                 pen.drawEntry(grid.cell({id, index}), row.log[index - 1],
                               fate == answers.fates.end() ? std::nullopt
-                                                          : std::optional(fate->second));
+                                                          : std::optional(fate->second),
+                              commands);
             else if (marks.hasFreeCells)
                 pen.drawFree(grid.cell({id, index}), index == row.length() + 1);
         }
@@ -283,6 +290,9 @@ void paintBallotCircle(QPainter &painter, const Theme &theme, const QRectF &rect
 {
     Lettering lettering(painter, theme);
     const std::vector<NodeId> ids = idsOf(situation.all());
+    QStringList names;
+    for (const NodeId id : ids)
+        names << QString::fromStdString(situation[id].name);
     const auto discOf = [&](NodeId id) { return ballotDisc(rect, ids.size(), id); };
     painter.setPen(QPen(theme.thin, theme.lineScale));
     for (const NodeId one : ids)
@@ -306,9 +316,10 @@ void paintBallotCircle(QPainter &painter, const Theme &theme, const QRectF &rect
         painter.drawEllipse(disc);
         const Lettering::Type name{std::round(radius * 0.5), true};
         const Lettering::Type small{std::max(10.0, std::round(radius * 0.3))};
-        lettering.draw(disc.center() - QPointF(0, row.term ? radius * 0.08 : 0),
-                       lettering.fitted(QString::fromStdString(row.name), name, radius * 1.7), name,
-                       theme.ink);
+        lettering.draw(
+            disc.center() - QPointF(0, row.term ? radius * 0.08 : 0),
+            lettering.fittedAmong(QString::fromStdString(row.name), names, name, radius * 1.7),
+            name, theme.ink);
         if (row.term)
             lettering.draw(disc.center() + QPointF(0, radius * 0.42),
                            Text::tr("term %1").arg(*row.term), small, theme.quiet);

@@ -1,6 +1,7 @@
 #include "picture/geometry.h"
 #include "picture/marks.h"
 #include "picture/painters.h"
+#include "picture/shortening.h"
 #include "picture/stage/stage_words.h"
 
 #include <algorithm>
@@ -92,13 +93,23 @@ struct FigureText {
     {
         const auto *request = std::get_if<ClientRequest>(&message.body);
         if (request == nullptr)
-            return {drawing.lettering.fitted(tag.text, {tag.type}, tag.size.width() - 2),
-                    {tag.type}};
+            return fitted(drawing, tag.text, {tag.type}, tag.size.width() - 2);
         const QSizeF size = drawing.layout.message.capsule;
         const Lettering::Type type{drawing.layout.readingSize * 0.92};
-        const QString text = commandText(request->command ? std::string_view(request->command->text)
-                                                          : std::string_view());
-        return {drawing.lettering.fitted(text, type, size.width() - size.height() * 0.6), type};
+        const QString text =
+            request->command ? wholeCommandText(request->command->text) : QString();
+        return fitted(drawing, text, type, size.width() - size.height() * 0.6);
+    }
+
+    [[nodiscard]] static FigureText fitted(const Drawing &drawing, const QString &whole,
+                                           Lettering::Type type, qreal width)
+    {
+        if (drawing.lettering.fits(whole, type, width))
+            return {whole, type};
+        QStringList set = recentCommandTexts(drawing.view);
+        if (whole.startsWith(kEarlierEntries))
+            set = withEachOf(whole, whole.mid(kEarlierEntries.size()), set);
+        return {drawing.lettering.fittedAmong(whole, set, type, width), type};
     }
 
     [[nodiscard]] TurnedBox boxAt(QPointF centre, Lettering &lettering) const

@@ -146,8 +146,19 @@ private:
         }
         const QString number = QLocale::c().toString(qulonglong(stretch.term.value));
         const QString name = QString::fromStdString(m_tape.names().of(*stretch.leader));
-        return {Text::tr("term %1 · %2 leads").arg(number, name),
-                QStringLiteral("%1 · %2").arg(number, name), number};
+        QStringList choices{Text::tr("term %1 · %2 leads").arg(number, name),
+                            QStringLiteral("%1 · %2").arg(number, name)};
+        QPainter unused; // the name is only measured
+        Lettering lettering(unused, m_theme);
+        const Lettering::Type type{m_em * 0.85, true};
+        if (const qreal room = m_em * 4.6; !lettering.fits(name, type, room)) {
+            QStringList names;
+            for (const std::string &other : m_tape.names().servers)
+                names << QString::fromStdString(other);
+            choices << QStringLiteral("%1 · %2").arg(
+                number, lettering.fittedAmong(name, names, type, room));
+        }
+        return choices << number;
     }
 
     /// The first place from there on where so much is free of the signs that stand on the band.

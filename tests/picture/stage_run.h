@@ -11,7 +11,10 @@ namespace flotilla {
 class StageRun {
 public:
     explicit StageRun(std::size_t servers = 5, std::size_t clients = 1)
-        : m_engine(setupOf(servers, clients))
+        : StageRun(setupOf(servers, clients))
+    {
+    }
+    explicit StageRun(const RunSetup &setup) : m_engine(setup)
     {
         m_engine.keepTimeline();
         FLOTILLA_INVARIANT(m_engine.start(), "the run starts");
@@ -39,7 +42,6 @@ public:
     [[nodiscard]] Timeline timeline() const { return m_engine.timeline(); }
     [[nodiscard]] ClusterView view() const { return timeline().at(m_engine.now()); }
 
-private:
     [[nodiscard]] static RunSetup setupOf(std::size_t servers, std::size_t clients)
     {
         RunSetup setup;
@@ -52,6 +54,7 @@ private:
         return setup;
     }
 
+private:
     PureEngine m_engine;
 };
 

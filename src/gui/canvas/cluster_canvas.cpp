@@ -258,6 +258,25 @@ std::optional<NodeId> ClusterCanvas::chosenServer() const
     return m_selection->server();
 }
 
+LogColumns ClusterCanvas::columns() const
+{
+    return {m_stage.table, *m_view, m_anchor, m_named, {selectedIndex(), m_headline.losses}};
+}
+
+/// In a task, one entry after the other is picked, so they keep their places.
+Index ClusterCanvas::selectedIndex() const
+{
+    const auto *entry =
+        m_selection && !m_task ? std::get_if<EntryHit>(&m_selection->chosen()) : nullptr;
+    return entry ? entry->index : Index{};
+}
+
+bool ClusterCanvas::isFoldedAway(Index at) const
+{
+    return !LogColumns(m_stage.table, *m_view, m_anchor, m_named, {{}, m_headline.losses})
+                .shows(at);
+}
+
 QRectF ClusterCanvas::rectOf(const Hit &what) const
 {
     if (!m_view)
@@ -471,7 +490,7 @@ void ClusterCanvas::paintEvent(QPaintEvent *event)
         update();
     m_painter.paint(painter, *m_view, m_theme, m_stage,
                     {m_headline, m_isPast ? tr("history") : QString(), std::move(options), m_anchor,
-                     m_camera.transform(), m_diagram.get(), m_pace, m_named});
+                     m_camera.transform(), m_diagram.get(), m_pace, m_named, selectedIndex()});
     if (event->region().intersects(footRect())) {
         const StageFoot::Words words = footWords();
         if ((QRegion(footRect()) - event->region()).isEmpty())

@@ -186,7 +186,11 @@ private:
     void markChanges(const ClusterView &next);
     void layOut();
     void lookAnew();
-    [[nodiscard]] LogColumns columns() const { return {m_stage.table, *m_view, m_anchor, m_named}; }
+    [[nodiscard]] LogColumns columns() const;
+    /// Returns the index of the entry that gets room because it is selected; 0 if there is none.
+    [[nodiscard]] Index selectedIndex() const;
+    /// True if an index is in a fold unless it is selected.
+    [[nodiscard]] bool isFoldedAway(Index at) const;
     void scrollLogsTo(std::optional<Index> newest);
     void paintDragged(QPainter &painter) const;
     /// Schedules the painting of all that differs from the view before.

@@ -131,6 +131,9 @@ void ClusterCanvas::mouseDoubleClickEvent(QMouseEvent *event)
     mousePressEvent(event);
     if (m_press)
         m_press->isSecond = true;
+    // The first click may have moved the columns.
+    if (m_press && selectedIndex() != Index{} && std::holds_alternative<EntryHit>(m_press->what))
+        m_press->what = m_selection->chosen();
     if (event->button() != Qt::LeftButton || !m_press || !(m_press->what == Hit()))
         return;
     m_camera.reset();
@@ -147,7 +150,7 @@ void ClusterCanvas::activate(const Hit &what)
     const EntryHit asked = *entry; // `what` may be the selection's own
     m_selection->point({});
     m_selection->choose(asked);
-    if (asked.index != Index{} && !columns().shows(asked.index))
+    if (asked.index != Index{} && isFoldedAway(asked.index))
         scrollLogsTo(asked.index);
     // A row of leader_logs.db is explained by a server that has the same entry.
     const auto row = asked.server.isServer() ? std::nullopt : committedEntry(*m_view, asked.index);
@@ -287,7 +290,7 @@ void ClusterCanvas::takeUp(const Hit &what)
     m_selection->point({});
     m_selection->choose(what);
     if (const auto *entry = std::get_if<EntryHit>(&what);
-        entry && entry->index != Index{} && !columns().shows(entry->index))
+        entry && entry->index != Index{} && isFoldedAway(entry->index))
         scrollLogsTo(entry->index);
     if (!m_camera.isAtRest()) {
         m_camera.show(m_camera.transform().inverted().mapRect(rectOf(what)), pictureRect());

@@ -2,6 +2,7 @@
 
 #include "picture/geometry.h"
 #include "picture/lettering.h"
+#include "picture/stage/stage_words.h"
 #include "picture/text.h"
 
 #include <algorithm>
@@ -20,6 +21,18 @@ public:
         : m_diagram(diagram), m_lettering(m_unused, theme), m_size(diagram.labelSize),
           m_row(diagram.em * kDiagramRow)
     {
+    }
+
+    /// Adds the notes of one kind, and shortens them together.
+    void addNotes(const std::vector<PlacedNote> &notes, DiagramNote::Kind kind)
+    {
+        for (const PlacedNote &placed : notes)
+            if (placed.note.kind == kind)
+                m_set << placed.note.text;
+        for (const PlacedNote &placed : notes)
+            if (placed.note.kind == kind)
+                addNote(placed.note, placed.x);
+        m_set.clear();
     }
 
     void addNote(const DiagramNote &note, qreal x)
@@ -43,7 +56,12 @@ public:
             add({{}, note.text, note.kind == Fault ? Tone::Alarm : Tone::Quiet, false, x},
                 {y - away - 1, y + away + 1}, {0, -1, 1});
         else
-            add({{}, note.text, note.kind == Violation ? Tone::Alarm : Tone::Strong, false, x, y},
+            add({{},
+                 textOf(note),
+                 note.kind == Violation ? Tone::Alarm : Tone::Strong,
+                 false,
+                 x,
+                 y},
                 {top - m_row * 0.6, top - m_row * 1.6},
                 {note.kind == Elected ? -0.75 : 0, 0.7, -0.7}); // the votes are left of an election
     }
@@ -86,6 +104,23 @@ public:
     }
 
 private:
+    static constexpr qreal kLongest = 21; ///< of a label, in sizes of type
+
+    /// Returns the text of a note. In that of an election, only the name is shortened.
+    [[nodiscard]] QString textOf(const DiagramNote &note)
+    {
+        const auto lane = std::ranges::find_if(m_diagram.lanes,
+                                               [&](const auto &one) { return one.id == note.who; });
+        if (note.kind != DiagramNote::Kind::Elected || lane == m_diagram.lanes.end()
+            || !note.text.startsWith(lane->name))
+            return note.text;
+        const Lettering::Type type{m_size, true};
+        const QString rest = note.text.mid(lane->name.size());
+        const qreal room =
+            std::max(m_size * 5, m_size * kLongest - m_lettering.width(rest, type) - 1);
+        return m_lettering.fittedAmong(lane->name, namesIn(m_diagram.lanes), type, room) + rest;
+    }
+
     void addBracket(const QString &text, qreal left, qreal right)
     {
         const qreal y = m_diagram.plot.bottom() + m_row * 2.25;
@@ -107,9 +142,9 @@ private:
     void add(Diagram::Label label, std::initializer_list<qreal> heights,
              std::initializer_list<qreal> sides, qreal until = 0)
     {
-        constexpr qreal kLongest = 21;
         const Lettering::Type type{m_size, label.tone != Tone::Quiet};
-        label.text = m_lettering.fitted(label.text, type, m_size * kLongest, Qt::ElideMiddle);
+        label.text =
+            m_lettering.fittedAmong(label.text, m_set, type, m_size * kLongest, Qt::ElideMiddle);
         const qreal width =
             m_lettering.width(label.text, type) + (label.hasCrown ? m_size * 1.5 : 0);
         const qreal least = m_diagram.plot.left();
@@ -162,6 +197,7 @@ private:
     Diagram &m_diagram;
     QPainter m_unused; ///< texts are only measured
     Lettering m_lettering;
+    QStringList m_set;
     qreal m_size;
     qreal m_row;
     std::tuple<NodeId, Term, bool> m_named; ///< by the last label of a term
@@ -175,9 +211,7 @@ void addLabels(Diagram &diagram, const Theme &theme, const std::vector<PlacedNot
     Labeller labeller(diagram, theme);
     for (const auto kind :
          {Violation, Fault, Deleted, Elected, Network, Commit, Client, Wait, Plain})
-        for (const PlacedNote &placed : notes)
-            if (placed.note.kind == kind)
-                labeller.addNote(placed.note, placed.x);
+        labeller.addNotes(notes, kind);
     for (const Diagram::Stretch &stretch : diagram.stretches)
         labeller.addTerm(stretch, theme.spellsOut);
     for (const QRectF &wall : diagram.walls)

@@ -1,3 +1,4 @@
+#include "model/text/plain_text.h"
 #include "picture/diagram/diagram.h"
 #include "picture/diagram/diagram_labels.h"
 
@@ -197,6 +198,8 @@ const std::vector<DiagramNote> &DiagramMaker::notes(const Timeline &timeline, st
         return kept->second;
     if (m_notes.size() >= kMostKept)
         m_notes.clear();
+    constexpr std::size_t kMostCompared = 4096; // characters; the labels are shortened together
+    const SentenceRoom room(kMostCompared);
     return m_notes[moment] = notesOn(timeline, moment);
 }
 

@@ -3,6 +3,7 @@
 #include "picture/geometry.h"
 #include "picture/lettering.h"
 #include "picture/marks.h"
+#include "picture/stage/stage_words.h"
 
 #include <algorithm>
 #include <cmath>
@@ -275,7 +276,9 @@ private:
         m_painter.drawRoundedRect(lane.head, radius, radius);
         const Lettering::Type type{std::clamp(lane.head.height() * 0.8, 7.0, m_diagram.em), true};
         m_lettering.draw(lane.head.center(),
-                         m_lettering.fitted(lane.name, type, lane.head.width() - 6), type,
+                         m_lettering.fittedAmong(lane.name, namesIn(m_diagram.lanes), type,
+                                                 lane.head.width() - 6),
+                         type,
                          leads    ? m_theme.termInk(term)
                          : isDown ? m_theme.quiet
                                   : m_theme.ink);

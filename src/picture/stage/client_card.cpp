@@ -1,5 +1,6 @@
 #include "model/time_text.h"
 #include "picture/marks.h"
+#include "picture/shortening.h"
 #include "picture/stage/stage_parts.h"
 #include "picture/stage/stage_words.h"
 #include "picture/text.h"
@@ -46,19 +47,27 @@ QString queueText(const Drawing &drawing, const ClientView &client, Lettering::T
 }
 
 /// Writes a line from the left of a row, smaller or cut if it is too long.
-void writeOnCard(const Drawing &drawing, const QLineF &row, const QString &text, bool isTitle)
+void writeOnCard(const Drawing &drawing, const ClientView &client, const QLineF &row,
+                 const QString &text, bool isTitle)
 {
     Lettering &lettering = drawing.lettering;
     Lettering::Type type{drawing.layout.readingSize, isTitle};
-    if (lettering.width(text, type) > row.dx())
+    if (lettering.width(text.left(kLongestLabel), type) > row.dx())
         type.pixels *= 0.85;
-    lettering.draw(row.p1(), lettering.fitted(text, type, row.dx()), type,
+    QStringList set;
+    if (!lettering.fits(text, type, row.dx()))
+        set = withEachOf(text, QString::fromStdString(client.name), namesIn(drawing.layout.clients))
+              + withEachOf(text, commandOfClient(drawing.view, client),
+                           recentCommandTexts(drawing.view));
+    lettering.draw(row.p1(), lettering.fittedAmong(text, set, type, row.dx()), type,
                    isTitle ? drawing.theme.quiet : drawing.theme.ink, Lettering::Anchor::Left);
 }
 
 bool fitsOnCard(const Drawing &drawing, const QLineF &row, const QString &text, bool isTitle)
 {
-    return drawing.lettering.width(text, {drawing.layout.readingSize * 0.85, isTitle}) <= row.dx();
+    return drawing.lettering.width(text.left(kLongestLabel),
+                                   {drawing.layout.readingSize * 0.85, isTitle})
+           <= row.dx();
 }
 
 /// Returns how long the last answer took; "" if that is not known.
@@ -93,8 +102,8 @@ void writeCommands(const Drawing &drawing, const ClientView &client, QLineF row,
     const qreal em = drawing.layout.readingSize;
     const Lettering::Type small{em * 0.92};
     QString text = prefix + clientText(drawing.view, client);
-    const QString queue =
-        queueText(drawing, client, small, row.dx() - lettering.width(text, {em}) - em);
+    const QString queue = queueText(
+        drawing, client, small, row.dx() - lettering.width(text.left(kLongestLabel), {em}) - em);
     if (const qreal width = lettering.width(queue, small) + em / 2;
         !queue.isEmpty() && width + em * 2 < row.dx()) {
         lettering.draw(row.p2(), queue, small, drawing.theme.quiet, Lettering::Anchor::Right);
@@ -105,8 +114,8 @@ void writeCommands(const Drawing &drawing, const ClientView &client, QLineF row,
         !took.isEmpty() && fitsOnCard(drawing, row, timed, false))
         text = timed;
     if (client.status.open && !fitsOnCard(drawing, row, text, false))
-        text = prefix + commandText(client.command); // its line shows the server
-    writeOnCard(drawing, row, text, false);
+        text = prefix + wholeCommandText(client.command); // its line shows the server
+    writeOnCard(drawing, client, row, text, false);
 }
 
 } // namespace
@@ -153,7 +162,9 @@ void drawClientCard(const Drawing &drawing, const ClientView &client, const Clie
     }
     Lettering &lettering = drawing.lettering;
     if (!drawing.layout.clientsTell) {
-        lettering.draw(box.center(), lettering.fitted(place.name, {em, true}, box.width() - 2),
+        lettering.draw(box.center(),
+                       lettering.fittedAmong(place.name, namesIn(drawing.layout.clients),
+                                             {em, true}, box.width() - 2),
                        {em, true}, theme.ink);
         return;
     }
@@ -161,7 +172,8 @@ void drawClientCard(const Drawing &drawing, const ClientView &client, const Clie
     const QLineF row(box.left() + em * 0.8, y, box.right() - em * 0.6 - ringRoom, y);
     if (box.height() < em * 3)
         return writeCommands(drawing, client, row, place.name + QStringLiteral(": "));
-    writeOnCard(drawing, row.translated(0, -em * 0.7), cardTitle(drawing, client, row), true);
+    writeOnCard(drawing, client, row.translated(0, -em * 0.7), cardTitle(drawing, client, row),
+                true);
     writeCommands(drawing, client, row.translated(0, em * 0.7), {});
 }
 

@@ -75,6 +75,8 @@ std::optional<RowWord> overwrittenBehindRow(const Drawing &drawing, const LogTab
     for (Index at = lost.first; at <= last; at = at.next())
         word.struck += QString(at == lost.first ? 0 : 1, u' ')
                        + entryText(drawing.view, lost.before.at(at), at, lost.before);
+    if (word.struck.size() > kLongestLabel)
+        return std::nullopt;
     const qreal width = word.arrow + drawing.lettering.width(word.text + word.struck, word.type);
     word.box = boxBehind(drawing, table, columns, {server.id, server.log.lastIndex()},
                          {width, table.cellHeight});
@@ -140,13 +142,14 @@ void drawVoidCell(const Drawing &drawing, const QRectF &box, const QString &text
     drawing.painter.setPen(QPen(theme.alarm, drawing.line(1.2)));
     drawing.painter.setBrush(mixed(theme.alarm, theme.paper, 0.07));
     drawing.painter.drawRoundedRect(box.adjusted(0.6, 0.6, -0.6, -0.6), round, round);
-    const Lettering::Type type{size};
+    Lettering::Type type{size};
     if (text.isEmpty())
         return drawCross(drawing.painter, box.center(), std::min(box.width(), size) * 0.3,
                          theme.alarm);
-    const QString fitted = drawing.lettering.fitted(text, type, box.width() - size * 0.4);
-    drawing.lettering.draw(box.center(), fitted, type, theme.quiet);
-    const QPointF half(drawing.lettering.width(fitted, type) / 2 + 2, -size * 0.3);
+    while (type.pixels > 7 && !drawing.lettering.fits(text, type, box.width() - size * 0.4))
+        type.pixels -= 1;
+    drawing.lettering.draw(box.center(), text, type, theme.quiet);
+    const QPointF half(drawing.lettering.width(text, type) / 2 + 2, -size * 0.3);
     drawing.painter.setPen(QPen(theme.alarm, drawing.line(1.2)));
     drawing.painter.drawLine(box.center() - half, box.center() + half);
 }
@@ -250,7 +253,7 @@ void makeRoomForLoss(const Drawing &drawing, const LogTable &table, LogColumns &
 }
 
 void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                     const LostEntries &lost)
+                     const EntryLabels &labels, const LostEntries &lost)
 {
     const ServerView *server = drawing.view.server(lost.server);
     const Index last = lost.before.lastIndex();
@@ -265,12 +268,14 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
             box.setCoords(box.left(), table.row(lost.server).top(), box.right(), box.top() - 1);
         else if (at < lost.first || at > last || at <= server->log.lastIndex())
             continue;
-        QString text;
-        if (column.kind == LogColumn::Kind::Wide && lost.before.has(at) && box.height() >= 9)
-            text = table.termColumns > 0
-                       ? QString::number(lost.before.termAt(at).value)
-                       : entryText(drawing.view, lost.before.at(at), at, lost.before);
-        drawVoidCell(drawing, box, text, std::min(table.type, box.height() * 0.85));
+        LogCell cell;
+        if (column.kind == LogColumn::Kind::Wide && lost.before.has(at) && box.height() >= 9) {
+            if (table.termColumns > 0)
+                cell.text = QString::number(lost.before.termAt(at).value);
+            else
+                labels.fill(cell, at, lost.before.at(at));
+        }
+        drawVoidCell(drawing, box, cell.text, std::min(table.type, box.height() * 0.85));
     }
     drawRowWord(drawing, wordOfLoss(drawing, table, columns, lost, *server), drawing.theme.alarm);
 }

@@ -2,6 +2,7 @@
 
 #include "explain/disk_facts.h"
 #include "picture/painters.h"
+#include "picture/stage/entry_labels.h"
 #include "picture/stage/log_table.h"
 
 namespace flotilla {
@@ -19,7 +20,7 @@ void makeRoomForLoss(const Drawing &drawing, const LogTable &table, LogColumns &
                      const LostEntries &lost);
 /// Draws the outlines of entries that a failure has taken, or that were overwritten.
 void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                     const LostEntries &lost);
+                     const EntryLabels &labels, const LostEntries &lost);
 /// Draws one stretch of that line. progress: of a save, from 0 to 1.
 void drawPlaceMark(const Drawing &drawing, const QRectF &bar, EntryPlace place, qreal progress);
 /// Draws a small disk that fills while a server saves.

@@ -6,34 +6,71 @@
 #include <QHash>
 
 #include <algorithm>
+#include <cmath>
 
 namespace flotilla {
 
 namespace {
 
-/// Returns the beginning of a text with its last word, or else with its last letters.
-QString fittedWithEnd(Lettering &lettering, const QString &text, Lettering::Type type, qreal width)
+qreal paddingOfCell(qreal type)
 {
-    const qsizetype space = text.lastIndexOf(u' ');
-    const QString lastWord = text.mid(space);
-    const qreal rest = width - lettering.width(lastWord, type);
-    if (space < 0 || rest < width * 0.4 || lettering.width(text, type) <= width)
-        return lettering.fitted(text, type, width, Qt::ElideMiddle);
-    return lettering.fitted(text, type, rest) + lastWord;
+    return std::max(1.5, type * 0.25);
 }
 
-/// Writes a text in the middle of a box, smaller or cut if it is too long.
-void writeInCell(Lettering &lettering, const QRectF &box, const QString &text, Lettering::Type type,
-                 const QColor &ink, bool keepsEnd = false)
+Lettering::Type termTypeOfCell(qreal type)
 {
-    const qreal least = std::max(7.0, type.pixels * 0.78);
-    while (type.pixels - 1 >= least && lettering.width(text, type) > box.width())
+    return {std::max(7.0, type * 0.8), true};
+}
+
+QString termOfCell(const LogCell &cell)
+{
+    return cell.term == Term{} ? QString() : QString::number(cell.term.value);
+}
+
+qreal typeOfCell(const QRectF &box, const LogCell &cell, qreal type)
+{
+    return cell.isLowered ? std::min(type, box.height() * 0.85) : type;
+}
+
+/// The place of a cell's text, and the sizes of its type.
+struct CellField {
+    QRectF box;
+    qreal usual = 0;
+    qreal small = 0; ///< of a text that is short of room
+    qreal least = 0; ///< of one that has to read as in a larger cell
+};
+
+CellField fieldOfCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal type)
+{
+    const qreal pad = paddingOfCell(type);
+    CellField field{box.adjusted(pad, type * 0.75, -pad, 0), type};
+    if (!isTallCell(box.height(), type))
+        field.box = box.adjusted(
+            pad * 2.2 + lettering.width(termOfCell(cell), termTypeOfCell(type)), 0, -pad * 1.9, 0);
+    else if (cell.isTermLarge)
+        field = {box.adjusted(2, box.height() * 0.52, -2, -1), type * 0.88};
+    const auto downTo = [&field](qreal pixels) {
+        return field.usual - std::floor(std::max(0.0, field.usual - pixels));
+    };
+    field.small = downTo(std::max(7.0, field.usual * 0.78));
+    field.least = cell.isLowered ? std::min(field.small, downTo(std::max(8.0, field.usual * 0.62)))
+                                 : field.small;
+    return field;
+}
+
+/// Writes a cell's text in the middle of its field, smaller or cut if it is too long.
+void writeInCell(Lettering &lettering, const CellField &field, const LogCell &cell,
+                 const QColor &ink)
+{
+    Lettering::Type type{cell.isShortened ? field.small : field.usual};
+    const qreal room = field.box.width();
+    while (type.pixels > field.small + 0.5 && lettering.width(cell.text, type) > room)
         type.pixels -= 1;
-    const qreal room = box.width() + 1;
-    lettering.draw(box.center(),
-                   keepsEnd ? fittedWithEnd(lettering, text, type, room)
-                            : lettering.fitted(text, type, room),
-                   type, ink);
+    while (type.pixels > field.least + 0.5 && !lettering.fits(cell.text, type, room + 1))
+        type.pixels -= 1;
+    lettering.draw(field.box.center(),
+                   cell.isShortened ? cell.text : lettering.fitted(cell.text, type, room + 1), type,
+                   ink);
 }
 
 /// A part of a number would be another number, so a term is written whole or not at all.
@@ -103,17 +140,17 @@ void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal
     Lettering &lettering = drawing.lettering;
     const bool isSolid = cell.isCommitted && !drawing.options.hidesCommits;
     const QColor ink = isSolid ? theme.termInk(cell.term) : theme.ink;
-    const QString term = cell.term == Term{} ? QString() : QString::number(cell.term.value);
-    const Lettering::Type termType{std::max(7.0, type * 0.8), true};
-    const qreal pad = std::max(1.5, type * 0.25);
+    const QString term = termOfCell(cell);
+    const Lettering::Type termType = termTypeOfCell(type);
+    const qreal pad = paddingOfCell(type);
+    const CellField field = fieldOfCell(lettering, box, cell, type);
     const bool isTall = isTallCell(box.height(), type);
     const qreal termWidth = lettering.width(term, termType);
     QRectF termBox = box.adjusted(1, 0, -1, 0);
     if (cell.isTermLarge && (cell.text.isEmpty() || isTall)) {
         if (!cell.text.isEmpty()) {
             termBox.setHeight(box.height() * 0.62);
-            writeInCell(lettering, box.adjusted(2, box.height() * 0.52, -2, -1), cell.text,
-                        {type * 0.88}, ink);
+            writeInCell(lettering, field, cell, ink);
         }
         const qreal pixels =
             std::min(termBox.height() * 0.8, std::max(type * 1.5, box.height() * 0.6));
@@ -125,18 +162,25 @@ void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal
     if (!cell.text.isEmpty() && pad * 1.3 + termWidth < box.width())
         termBox = QRectF(box.left() + pad * 1.3, termBox.top(), termWidth, termBox.height());
     writeTerm(lettering, termBox, term, termType, ink);
-    const QRectF rest = isTall ? box.adjusted(pad, type * 0.75, -pad, 0)
-                               : box.adjusted(pad * 2.2 + termWidth, 0, -pad * 1.9, 0);
-    if (!cell.text.isEmpty() && rest.width() > type)
-        writeInCell(lettering, rest, cell.text, {type}, ink, cell.keepsEnd);
+    if (!cell.text.isEmpty() && field.box.width() > type)
+        writeInCell(lettering, field, cell, ink);
 }
 
 } // namespace
 
+QString labelInCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal type,
+                    const QStringList &set)
+{
+    const CellField field = fieldOfCell(lettering, box, cell, typeOfCell(box, cell, type));
+    return lettering.fittedAmong(cell.text, set, {field.least}, field.box.width() + 1);
+}
+
 void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell, qreal type)
 {
+    type = typeOfCell(box, cell, type);
     const int fill = drawing.options.hidesCommits ? 2 : int{cell.isCommitted};
-    std::size_t content = qHashMulti(0, cell.text, cell.isTermLarge, cell.keepsEnd);
+    std::size_t content =
+        qHashMulti(0, cell.text, cell.isTermLarge, cell.isLowered, cell.isShortened);
     for (const Term term : cell.earlierTerms)
         content = qHashMulti(content, term.value);
     drawStamped(drawing,

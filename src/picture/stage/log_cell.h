@@ -16,7 +16,8 @@ struct LogCell {
     QString text;                        ///< "" in a narrow cell
     std::vector<Term> earlierTerms = {}; ///< of folded entries, the oldest first
     bool isTermLarge = false;
-    bool keepsEnd = false; ///< of a text that is too long, since another one begins alike
+    bool isLowered = false;   ///< it has half of its height, so its type may be smaller
+    bool isShortened = false; ///< its text is a label that has been fitted to it
 };
 
 /// True if a cell has its term above its text, and not beside it.
@@ -24,6 +25,10 @@ struct LogCell {
 {
     return height >= type * 2.2;
 }
+
+/// Returns the cell's text, shortened among a set if it is too long for the smallest type.
+[[nodiscard]] QString labelInCell(Lettering &lettering, const QRectF &box, const LogCell &cell,
+                                  qreal type, const QStringList &set);
 
 /// type: the size of its text, in pixels.
 void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell, qreal type);

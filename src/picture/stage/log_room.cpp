@@ -17,6 +17,7 @@ namespace {
 constexpr qreal kNarrowColumn = 1.5;
 constexpr qreal kTightColumn = 2.9;
 constexpr qreal kShortenedColumn = 6.8; ///< enough for the beginning and the end of a sentence
+constexpr qreal kSelectedFactor = 2.2;  ///< so much more of a selected entry is shown
 constexpr qreal kWidestColumn = 24;
 constexpr qreal kFoldedColumn = 3.3;
 constexpr qreal kLetterWidth = 0.58;
@@ -69,15 +70,76 @@ struct ColumnWish {
 class RoomDivider {
 public:
     RoomDivider(const LogTable &table, const ClusterView &view, std::span<const Index> named)
-        : m_table(table), m_view(view), m_named(named), m_end(lastIndexOfTable(view)),
-          m_term(termWidthOf(highestTermOf(view.servers))),
+        : m_table(table), m_view(view), m_named(named.begin(), named.end()),
+          m_end(lastIndexOfTable(view)), m_term(termWidthOf(highestTermOf(view.servers))),
           m_narrow(std::max(1, qRound(table.type * std::max(kNarrowColumn, m_term + 0.5)))),
           m_fold(qRound(table.type * std::max(kFoldedColumn, m_term + 2.1)))
     {
     }
 
-    std::vector<LogColumn> divide(std::optional<Index> anchor)
+    /// No column moves for an entry of the focus that can be read anyway.
+    std::vector<LogColumn> divide(std::optional<Index> anchor, LogFocus focus)
     {
+        std::vector<LogColumn> best = divideOnce(anchor);
+        const Index newest = std::min(m_end, anchor.value_or(m_end));
+        m_focus = focus;
+        const std::vector<Index> subjects = subjectsUpTo(newest);
+        if (std::ranges::all_of(subjects, [&](Index at) {
+                return textWidthAt(at) >= (m_table.termColumns > 0 ? 1 : wishOf(at, newest).least);
+            }))
+            return best;
+        // Texts get shorter until the subjects have one, and if possible the newest entry too.
+        const auto hasText = [this](Index at) { return textWidthAt(at) > 0; };
+        const auto merit = [&] {
+            const bool keepsNewest = hasText(newest) && m_shortened > kTightColumn;
+            return 2 * std::ranges::count_if(subjects, hasText) + (keepsNewest ? 1 : 0);
+        };
+        for (const Index at : subjects)
+            if (std::ranges::count(m_named, at) == 0)
+                m_named.push_back(at);
+        auto most = merit() - 1;
+        for (const qreal shortened : {kShortenedColumn, 5.2, 4.0, kTightColumn, kNarrowColumn}) {
+            m_shortened = shortened;
+            if (auto columns = divideOnce(anchor); merit() > most) {
+                most = merit();
+                best = std::move(columns);
+            }
+        }
+        return best;
+    }
+
+private:
+    using enum LogColumn::Kind;
+    using Rank = ColumnWish::Rank;
+
+    /// Returns the selected index, and that of the last command that has just been overwritten. More
+    /// of those would crowd out what happens next.
+    [[nodiscard]] std::vector<Index> subjectsUpTo(Index newest) const
+    {
+        Index overwritten;
+        for (const LostEntries &lost : m_focus.losses) {
+            const ServerView *server = m_view.server(lost.server);
+            Index at = std::min(lost.before.lastIndex(), newest);
+            while (at >= lost.first && lost.before.has(at) && !lost.before.at(at).command)
+                at = at.previous();
+            if (server != nullptr && server->up && at >= lost.first && m_table.termColumns == 0)
+                overwritten = std::max(overwritten, at);
+        }
+        std::vector<Index> subjects{m_focus.selected, overwritten};
+        std::erase_if(subjects, [newest](Index at) { return at == Index{} || at > newest; });
+        return subjects;
+    }
+
+    /// Returns the width of an index in the last division; 0 if its column shows no text.
+    [[nodiscard]] qreal textWidthAt(Index at) const
+    {
+        const auto column = std::ranges::find(m_columns, at, &LogColumn::first);
+        return column != m_columns.end() && column->kind == Wide ? column->width : 0;
+    }
+
+    std::vector<LogColumn> divideOnce(std::optional<Index> anchor)
+    {
+        m_columns.clear();
         qreal room = m_table.cellsRight - m_table.cellsLeft;
         if (addForTerms(room) || addRoomy(room))
             return m_columns;
@@ -96,10 +158,6 @@ public:
             add(Narrow, m_end.next(), m_end.next(), m_narrow);
         return m_columns;
     }
-
-private:
-    using enum LogColumn::Kind;
-    using Rank = ColumnWish::Rank;
 
     /// The wide columns by index, and the oldest index of those that have a column in one row.
     struct Plan {
@@ -128,12 +186,15 @@ private:
             consider(server.log);
         if (seen == Term{}) // snapshots have replaced it, but leader_logs.db shows it
             consider(m_view.history.committed);
+        for (const LostEntries &lost : m_focus.losses)
+            consider(lost.before);
         // In a tall cell, the term shares its line with the leader's tick.
         const bool isTall = isTallCell(m_table.cellHeight, m_table.type);
         const qreal beside = termWidthOf(highest) + 0.55;
         const qreal term = isTall ? 0 : beside;
         const qreal tight = std::max(kTightColumn, isTall ? termWidthOf(highest) + 2 : 0);
-        const qreal least = std::max(tight, std::min(text * 0.86 + 0.8, kShortenedColumn) + term);
+        const qreal shortened = m_shortened * (at == m_focus.selected ? kSelectedFactor : 1);
+        const qreal least = std::max(tight, std::min(text * 0.86 + 0.8, shortened) + term);
         // An entry that overwrites another one gets half a cell, with its term beside its text.
         const bool isNamed = std::ranges::count(m_named, at) > 0;
         const qreal whole =
@@ -359,7 +420,9 @@ private:
 
     const LogTable &m_table;
     const ClusterView &m_view;
-    std::span<const Index> m_named;
+    std::vector<Index> m_named;
+    LogFocus m_focus;
+    qreal m_shortened = kShortenedColumn;
     Index m_end;
     qreal m_term; ///< the width of the highest one, in sizes of type
     qreal m_narrow;
@@ -370,9 +433,10 @@ private:
 } // namespace
 
 std::vector<LogColumn> divideLogRoom(const LogTable &table, const ClusterView &view,
-                                     std::optional<Index> anchor, std::span<const Index> named)
+                                     std::optional<Index> anchor, std::span<const Index> named,
+                                     LogFocus focus)
 {
-    return RoomDivider(table, view, named).divide(anchor);
+    return RoomDivider(table, view, named).divide(anchor, focus);
 }
 
 } // namespace flotilla

@@ -75,9 +75,9 @@ qreal LogColumns::wideWidth(const LogTable &table)
 }
 
 LogColumns::LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor,
-                       std::span<const Index> named)
+                       std::span<const Index> named, LogFocus focus)
     : m_table(table), m_gap(qRound(std::max(1.0, table.type * 0.24))),
-      m_columns(divideLogRoom(table, view, anchor, named))
+      m_columns(divideLogRoom(table, view, anchor, named, focus))
 {
     qreal left = table.cellsLeft;
     for (LogColumn &column : m_columns) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "explain/disk_facts.h"
 #include "model/view.h"
 #include "picture/hit.h"
 
@@ -60,13 +61,19 @@ struct LogColumn {
     qreal width = 0;
 };
 
+/// The entries that matter now. They get room if they would be short of it.
+struct LogFocus {
+    Index selected = {};
+    std::span<const LostEntries> losses = {};
+};
+
 /// The columns of a table, from left to right, with the widths of divideLogRoom().
 class LogColumns {
 public:
     /// anchor: the newest index to show, if the user has scrolled back. named: the entries that the
     /// page of a lesson is about.
     LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor = {},
-               std::span<const Index> named = {});
+               std::span<const Index> named = {}, LogFocus focus = {});
 
     /// Returns the width of a column that shows its commands.
     [[nodiscard]] static qreal wideWidth(const LogTable &table);

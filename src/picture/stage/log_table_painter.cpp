@@ -3,6 +3,7 @@
 #include "picture/legend.h"
 #include "picture/marks.h"
 #include "picture/stage/disk_marks.h"
+#include "picture/stage/entry_labels.h"
 #include "picture/stage/log_cell.h"
 #include "picture/stage/log_reasons.h"
 #include "picture/stage/stage_parts.h"
@@ -26,11 +27,18 @@ QString indexRange(Index first, Index last)
                          : QStringLiteral("%1–%2").arg(first.value).arg(last.value);
 }
 
+/// Returns how far one of several lines is below their middle.
+qreal offsetOfLine(qsizetype line, qsizetype lines, qreal type)
+{
+    return static_cast<qreal>(2 * line + 1 - lines) * type * 0.57;
+}
+
 class TablePainter {
 public:
-    TablePainter(const Drawing &drawing, const LogTable &table, const LogColumns &columns)
+    TablePainter(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                 const EntryLabels &labels)
         : m_drawing(drawing), m_view(drawing.view), m_theme(drawing.theme), m_table(table),
-          m_columns(columns), m_type(table.type), m_em(drawing.layout.readingSize)
+          m_columns(columns), m_labels(labels), m_type(table.type), m_em(drawing.layout.readingSize)
     {
     }
 
@@ -46,11 +54,11 @@ public:
                 drawPlaceWord(m_drawing, m_table, m_columns, server);
             if (!m_table.hasLedger)
                 drawTimeout(server.id);
-            else if (m_columns.leavesValues())
-                drawValues(server, values.of(m_view, server));
         }
+        if (m_table.hasLedger && m_columns.leavesValues())
+            drawValues(values);
         for (const LostEntries &lost : losses)
-            drawLostEntries(m_drawing, m_table, m_columns, lost);
+            drawLostEntries(m_drawing, m_table, m_columns, m_labels, lost);
         drawPicked();
         if (m_drawing.options.hidesCommits)
             return drawOutlines();
@@ -152,33 +160,30 @@ private:
         else if (server.paused)
             drawPauseBars(m_drawing.painter, sign, m_type * 0.36, m_theme.ink);
         const qreal left = row.left() + m_type * 1.45;
-        write({left, sign.y()}, QString::fromStdString(server.name), {m_type, true},
-              server.up ? m_theme.ink : m_theme.quiet, m_table.cellsLeft - left);
-    }
-
-    /// True if another command in sight begins like this one, and ends otherwise.
-    [[nodiscard]] bool differsOnlyAtEnd(std::string_view command, const Log &log) const
-    {
-        constexpr std::size_t kBeginning = 12; // bytes
-        constexpr std::size_t kEnd = 6;
-        const auto isAlike = [&](const LogColumn &column) {
-            const std::string_view other =
-                log.has(column.first) ? log.at(column.first).value() : "";
-            return other.starts_with(command.substr(0, kBeginning))
-                   && !other.ends_with(command.substr(command.size() - kEnd));
-        };
-        return command.size() > kBeginning && std::ranges::any_of(m_columns.all(), isAlike);
+        const qreal room = m_table.cellsLeft - left;
+        Lettering &lettering = m_drawing.lettering;
+        const QString name = QString::fromStdString(server.name);
+        const QStringList names = namesIn(m_drawing.layout.servers);
+        Lettering::Type type{m_type, true};
+        QStringList lines{lettering.fittedAmong(name, names, type, room)};
+        if (lines.front() != name && m_table.pitch >= m_type * 2.4) {
+            type.pixels *= lettering.fits(name, {m_type * 0.8, true}, room - 2) ? 0.8 : 0.88;
+            lines = lettering.inTwoLines(name, names, type, room - 2);
+        }
+        for (qsizetype i = 0; i < lines.size(); ++i)
+            lettering.draw({left, sign.y() + offsetOfLine(i, lines.size(), type.pixels)}, lines[i],
+                           type, server.up ? m_theme.ink : m_theme.quiet, Lettering::Anchor::Left);
     }
 
     [[nodiscard]] LogCell cellOf(const LogColumn &column, const Entry &entry, Index at,
-                                 const Log &log) const
+                                 const Log &log, bool isLowered = false) const
     {
         LogCell cell{LogCell::Shape::Entry, entry.term, true, {}};
+        cell.isLowered = isLowered;
         cell.isTermLarge = m_table.termColumns > 0 && column.first == column.last;
         if (column.kind == LogColumn::Kind::Wide) {
             if (!cell.isTermLarge || !isToldByTerm(m_view, entry, at))
-                cell.text = entryText(m_view, entry, at, log);
-            cell.keepsEnd = differsOnlyAtEnd(entry.value(), log);
+                m_labels.fill(cell, at, entry);
         } else if (column.first != column.last) {
             cell.shape = LogCell::Shape::Stack;
             cell.text =
@@ -211,12 +216,10 @@ private:
                 continue;
             }
             if (at >= column.first) {
-                cell = cellOf(column, log.at(at), at, log);
+                cell = cellOf(column, log.at(at), at, log, box.height() < row.height());
                 cell.isCommitted = isCommitted(m_view, server, at);
             }
-            const bool isLowered = box.height() < row.height();
-            drawLogCell(m_drawing, box, cell,
-                        isLowered ? std::min(m_type, box.height() * 0.85) : m_type);
+            drawLogCell(m_drawing, box, cell, m_type);
         }
         if (const Index last = log.firstIndex().previous(); !snapshot.isNull())
             drawLogCell(m_drawing, snapshot,
@@ -250,29 +253,50 @@ private:
         return parts.isEmpty() ? Text::tr("unknown") : parts.join(QStringLiteral(", "));
     }
 
-    /// Shows as many values as fit, in up to three lines.
-    void drawValues(const ServerView &server, const std::optional<ServerValues> &values) const
+    /// The lines of all servers are shortened together, so that a stale value stands out.
+    void drawValues(AppliedValues &values) const
     {
-        const QPointF start(valuesLeft(), m_table.row(server.id).center().y());
-        const qreal room = m_table.rect.right() - start.x();
+        Lettering &lettering = m_drawing.lettering;
+        const qreal room = m_table.rect.right() - valuesLeft();
+        std::vector<QStringList> rows;
+        QStringList set;
+        for (const ServerView &server : m_view.servers)
+            set += rows.emplace_back(valueLines(values.of(m_view, server), room));
+        set.removeDuplicates();
+        const auto isLong = [&](const QString &line) {
+            return lettering.width(line.left(kLongestLabel), {m_type}) > room;
+        };
+        for (std::size_t row = 0; row < rows.size(); ++row) {
+            const QStringList &lines = rows[row];
+            const QPointF start(valuesLeft(), m_table.row(Names::serverId(row)).center().y());
+            if (lines.isEmpty())
+                write(start, QStringLiteral("–"), {m_type * 0.88}, m_theme.quiet, room);
+            const Lettering::Type type{
+                std::ranges::any_of(lines, isLong) ? std::max(8.0, m_type * 0.8) : m_type};
+            for (qsizetype i = 0; i < lines.size(); ++i)
+                lettering.draw(start + QPointF(0, offsetOfLine(i, lines.size(), m_type)),
+                               lettering.fittedAmong(lines[i], set, type, room), type, m_theme.ink,
+                               Lettering::Anchor::Left);
+        }
+    }
+
+    /// Returns as many values as fit, in up to three lines.
+    [[nodiscard]] QStringList valueLines(const std::optional<ServerValues> &values,
+                                         qreal room) const
+    {
         if (!values || values->store.all().empty())
-            return write(start, QStringLiteral("–"), {m_type * 0.88}, m_theme.quiet, room);
+            return {};
         const qsizetype mostLines = std::clamp(qFloor(m_table.pitch / (m_type * 1.25)), 1, 3);
-        QStringList lines = wrapped(valueTexts(*values, 1), room);
+        QStringList lines = wrapped(valueTexts(*values, 1, true), room);
         for (std::size_t most = 2; most <= std::min<std::size_t>(values->store.all().size(), 6);
              ++most) {
-            QStringList more = wrapped(valueTexts(*values, most), room);
+            QStringList more = wrapped(valueTexts(*values, most, true), room);
             if (more.size() <= mostLines)
                 lines = std::move(more);
         }
         if (lines.size() > mostLines)
             lines = QStringList{lines.front() + QStringLiteral(" …")};
-        Lettering::Type type{m_type};
-        if (m_drawing.lettering.width(lines.front(), type) > room)
-            type.pixels = std::max(8.0, m_type * 0.8);
-        for (qsizetype i = 0; i < lines.size(); ++i)
-            write(start + QPointF(0, static_cast<qreal>(2 * i + 1 - lines.size()) * m_type * 0.57),
-                  lines[i], type, m_theme.ink, room);
+        return lines;
     }
 
     [[nodiscard]] QStringList wrapped(const QStringList &items, qreal room) const
@@ -280,7 +304,8 @@ private:
         QStringList lines;
         for (const QString &item : items) {
             const QString joined = lines.value(lines.size() - 1) + QStringLiteral("  ") + item;
-            if (!lines.isEmpty() && m_drawing.lettering.width(joined, {m_type}) <= room)
+            if (!lines.isEmpty() && joined.size() <= kLongestLabel
+                && m_drawing.lettering.width(joined, {m_type}) <= room)
                 lines.back() = joined;
             else
                 lines << item;
@@ -390,6 +415,7 @@ private:
     const Theme &m_theme;
     const LogTable &m_table;
     const LogColumns &m_columns;
+    const EntryLabels &m_labels;
     qreal m_type;
     qreal m_em;
 };
@@ -399,7 +425,8 @@ private:
 void drawLogTable(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                   AppliedValues &values, const std::vector<LostEntries> &losses)
 {
-    TablePainter(drawing, table, columns).draw(values, losses);
+    const EntryLabels labels(drawing, table, columns, losses);
+    TablePainter(drawing, table, columns, labels).draw(values, losses);
 }
 
 } // namespace flotilla

@@ -3,6 +3,7 @@
 #include "picture/geometry.h"
 #include "picture/marks.h"
 #include "picture/stage/stage_parts.h"
+#include "picture/stage/stage_words.h"
 #include "picture/text.h"
 
 #include <QHash>
@@ -175,7 +176,7 @@ private:
                 + 8 * int{m_place.isOutside} + 16 * int{m_server.isDamaged()}
                 + 32 * int{m_server.traits.showsTerm} + 64 * int{m_drawing.layout.isEnlarged},
             status.role, m_term.value, status.votesGranted.bits(), electorate().bits(),
-            qHash(m_place.name + u'\n' + m_word));
+            qHashMulti(0, m_place.name, m_word, namesIn(m_drawing.layout.servers)));
     }
 
     void drawFigure()
@@ -190,8 +191,8 @@ private:
         qreal nameY = m_hasWords ? -0.13 : -0.24;
         if (m_hasWords && (m_leads || !m_word.isEmpty()))
             nameY = -0.01;
-        write(nameY - lift, m_place.name, {std::max(9.0, m_radius * sizes.name), true},
-              m_server.up ? ink : m_theme.quiet);
+        writeName(nameY - lift, {std::max(9.0, m_radius * sizes.name), true},
+                  m_server.up ? ink : m_theme.quiet);
         const qreal termY = (m_hasWords ? nameY + sizes.line : 0.4) - lift;
         const QString number = QString::fromStdString(m_server.termText());
         if (m_server.up)
@@ -234,13 +235,42 @@ private:
         m_painter.drawEllipse(square(m_radius - width / 2));
     }
 
+    /// Returns the width that the disc has for a line. down: in radii.
+    [[nodiscard]] qreal roomAt(qreal down, Lettering::Type type) const
+    {
+        const qreal edge = std::abs(down) + type.pixels * 0.3 / m_radius;
+        return 2 * m_radius * std::sqrt(std::max(0.1, 0.88 - edge * edge));
+    }
+    [[nodiscard]] static qreal leastOf(Lettering::Type type)
+    {
+        return std::max(7.0, type.pixels * 0.6);
+    }
+
+    /// A long name is fitted to its highest place, so that it reads the same in every role.
+    void writeName(qreal down, Lettering::Type type, const QColor &colour)
+    {
+        Lettering &lettering = m_drawing.lettering;
+        Lettering::Type small{type.pixels - std::floor(type.pixels - leastOf(type)), true};
+        const qreal room = roomAt(m_hasWords ? 0.14 : 0.37, type) + 1;
+        if (lettering.fits(m_place.name, small, room))
+            return write(down, m_place.name, type, colour);
+        const QStringList names = namesIn(m_drawing.layout.servers);
+        if (!m_hasWords)
+            return lettering.draw(at(down), lettering.fittedAmong(m_place.name, names, small, room),
+                                  small, colour);
+        small.pixels = std::max(9.0, m_radius * 0.27);
+        const QStringList lines = lettering.inTwoLines(m_place.name, names, small, m_radius * 1.66);
+        for (qsizetype i = 0; i < lines.size(); ++i)
+            lettering.draw(at(down + static_cast<qreal>(2 * i + 1 - lines.size()) * 0.145),
+                           lines[i], small, colour);
+    }
+
     /// Writes a line inside the disc, smaller or cut if it is too long. down: in radii.
     void write(qreal down, const QString &text, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;
-        const qreal edge = std::abs(down) + type.pixels * 0.3 / m_radius;
-        const qreal room = 2 * m_radius * std::sqrt(std::max(0.1, 0.88 - edge * edge));
-        const qreal least = std::max(7.0, type.pixels * 0.6);
+        const qreal room = roomAt(down, type);
+        const qreal least = leastOf(type);
         while (type.pixels - 1 >= least && lettering.width(text, type) > room)
             type.pixels -= 1;
         lettering.draw(at(down), lettering.fitted(text, type, room + 1), type, colour);

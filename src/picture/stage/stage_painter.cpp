@@ -69,7 +69,8 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
     const qreal rim = layout.table.type; // for marks and plates
     const QRectF table = (layout.table.rect | layout.table.key).adjusted(-rim, -rim, rim, rim);
     if (layout.hasLogs && marks.exposes(table)) {
-        LogColumns columns(layout.table, view, content.anchor, content.named);
+        LogColumns columns(layout.table, view, content.anchor, content.named,
+                           {content.selected, content.headline.losses});
         for (const LostEntries &lost : content.headline.losses)
             makeRoomForLoss(drawing, layout.table, columns, lost);
         drawLogTable(drawing, layout.table, columns, m_values, content.headline.losses);

@@ -20,6 +20,7 @@ struct StageContent {
     const Diagram *diagram = nullptr; ///< takes the place of the circle and the logs
     QString pace = {};                ///< follows the headline, and says that time waits or hurries
     std::vector<Index> named = {};    ///< as in LogColumns
+    Index selected = {};              ///< as in LogFocus
 };
 
 /// Draws the stage: headline, circle, logs, leader_logs.db and values. It keeps what the next frame

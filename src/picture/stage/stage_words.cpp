@@ -2,9 +2,14 @@
 
 #include "model/command_label.h"
 #include "model/text/plain_text.h"
+#include "picture/lettering.h"
 #include "picture/text.h"
 
+#include <QCache>
+#include <QThreadStorage>
+
 #include <algorithm>
+#include <memory>
 
 namespace flotilla {
 
@@ -14,6 +19,34 @@ QString oneShortLine(std::string_view text)
 {
     constexpr std::size_t kMostBytes = 80;
     return QString::fromStdString(plainText(text.substr(0, kMostBytes))).simplified();
+}
+
+std::string wholeShownCommand(std::string_view command)
+{
+    return shownCommand(command, SentenceRoom::kWhole);
+}
+
+std::string plainCommandLabel(std::string_view command)
+{
+    return plainText(commandLabel(command));
+}
+
+/// Returns show(text) in one line. Every frame asks for the same few texts, which may be long.
+template <std::string (*show)(std::string_view)>
+QString keptLine(std::string_view text)
+{
+    constexpr qsizetype kMostBytes = 4'000'000;
+    constexpr qsizetype kLeastCost = 4000;
+    static QThreadStorage<QCache<QByteArray, QString>> storage;
+    QCache<QByteArray, QString> &kept = storage.localData();
+    const auto size = static_cast<qsizetype>(text.size());
+    if (const QString *line = kept.object(QByteArray::fromRawData(text.data(), size)))
+        return *line;
+    QString line = QString::fromStdString(show(text)).simplified();
+    kept.setMaxCost(kMostBytes);
+    kept.insert(QByteArray(text.data(), size), std::make_unique<QString>(line).release(),
+                std::max(size, kLeastCost));
+    return line;
 }
 
 QString signedNames(const ClusterView &view, NodeSet some, NodeSet without, QChar sign)
@@ -50,7 +83,7 @@ QString changeText(const ClusterView &view, const Configuration &now, Index at, 
 
 QString answerText(const ClientAnswer &answer)
 {
-    const QString command = commandText(answer.command->text);
+    const QString command = wholeCommandText(answer.command->text);
     const auto call = callIn(answer.command->text);
     if (call && call->kind == Call::Kind::Get)
         return answer.value.empty() ? Text::tr("%1 → no value").arg(command)
@@ -63,8 +96,29 @@ QString answerText(const ClientAnswer &answer)
 
 QString commandText(std::string_view command)
 {
-    constexpr std::size_t kMostCharacters = 120; // more than fit, so only the drawing shortens it
-    return QString::fromStdString(shownCommand(command, kMostCharacters)).simplified();
+    const std::size_t characters = std::max<std::size_t>(kLongestLabel, SentenceRoom::characters());
+    return QString::fromStdString(shownCommand(command, characters)).simplified();
+}
+
+QString wholeCommandText(std::string_view command)
+{
+    return keptLine<wholeShownCommand>(command);
+}
+
+QStringList recentCommandTexts(const ClusterView &view)
+{
+    constexpr int kLastEntries = 3;
+    QStringList texts;
+    for (const ClientView &client : view.clients)
+        texts << commandOfClient(view, client);
+    for (const ServerView &server : view.servers) {
+        Index at = server.log.lastIndex();
+        for (int left = kLastEntries; left > 0 && server.log.has(at); --left, at = at.previous())
+            if (server.log.at(at).command)
+                texts << entryText(view, server.log.at(at), at, server.log);
+    }
+    texts.removeDuplicates();
+    return texts;
 }
 
 QString entryText(const ClusterView &view, const Entry &entry, Index at, const Log &log)
@@ -74,8 +128,8 @@ QString entryText(const ClusterView &view, const Entry &entry, Index at, const L
     if (!entry.command)
         return Text::tr("no-op");
     // Another program's command may well set a value.
-    return view.history.ledger.exists() ? commandText(entry.value())
-                                        : oneShortLine(commandLabel(entry.value()));
+    return view.history.ledger.exists() ? wholeCommandText(entry.value())
+                                        : keptLine<plainCommandLabel>(entry.value());
 }
 
 bool isToldByTerm(const ClusterView &view, const Entry &entry, Index at)
@@ -88,7 +142,7 @@ bool isToldByTerm(const ClusterView &view, const Entry &entry, Index at)
            && std::ranges::none_of(view.servers, hasTwin);
 }
 
-QStringList valueTexts(const ServerValues &values, std::size_t most)
+QStringList valueTexts(const ServerValues &values, std::size_t most, bool isWhole)
 {
     const KeyValueStore::Values &all = values.store.all();
     std::vector<std::string> keys = values.latestKeys;
@@ -98,11 +152,22 @@ QStringList valueTexts(const ServerValues &values, std::size_t most)
             keys.push_back(pair->first);
     std::ranges::sort(keys);
     QStringList texts;
+    const auto lineOf = [isWhole](std::string_view text) {
+        return isWhole ? keptLine<plainText>(text) : oneShortLine(text);
+    };
     for (const std::string &key : keys)
-        texts << oneShortLine(key) + u'=' + oneShortLine(values.store.value(key).view());
+        texts << lineOf(key) + u'=' + lineOf(values.store.value(key).view());
     if (all.size() > keys.size())
         texts << Text::tr("%1 more").arg(all.size() - keys.size());
     return texts;
+}
+
+QString commandOfClient(const ClusterView &view, const ClientView &client)
+{
+    if (client.status.open)
+        return wholeCommandText(client.command);
+    const ClientAnswer *answer = view.lastAnswer(client);
+    return answer != nullptr ? wholeCommandText(answer->command->text) : QString();
 }
 
 QString clientText(const ClusterView &view, const ClientView &client)
@@ -111,7 +176,7 @@ QString clientText(const ClusterView &view, const ClientView &client)
     if (status.open) {
         const ServerView *server = view.server(status.server);
         const QString name = server != nullptr ? QString::fromStdString(server->name) : QString();
-        const QString command = commandText(client.command);
+        const QString command = wholeCommandText(client.command);
         return (status.unknown ? Text::tr("%1 again to %2") : Text::tr("%1 waits for %2"))
             .arg(command, name);
     }

@@ -1,0 +1,81 @@
+#include "picture/stage/entry_labels.h"
+
+#include "picture/stage/stage_words.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                         std::span<const LostEntries> losses)
+{
+    constexpr qsizetype kShortestShared = 6; // characters
+    const auto isWide = [&columns](Index at) {
+        const LogColumn *column = columns.find(at);
+        return column != nullptr && column->kind == LogColumn::Kind::Wide;
+    };
+    // Neighbours count too, so that a single wide entry shows what is new about it.
+    for (const LogColumn &column : columns.all())
+        if (const Index at = column.last; isWide(at) || isWide(at.next()) || isWide(at.previous()))
+            collect(drawing.view, at, losses);
+    QStringList set;
+    for (const Labelled &one : m_entries)
+        set << one.whole;
+    for (Labelled &one : m_entries) {
+        if (!isWide(one.at))
+            continue;
+        const LogColumn &column = *columns.find(one.at);
+        LogCell cell{LogCell::Shape::Entry, one.entry.term, true, one.whole, {},
+                     table.termColumns > 0};
+        one.label = one.lowered =
+            labelInCell(drawing.lettering, columns.cell({}, column), cell, table.type, set);
+        cell.isLowered = true;
+        for (const ServerView &server : drawing.view.servers) {
+            const QRectF box = columns.cell(server.id, column);
+            if (box.height() >= table.cellHeight || !server.log.has(one.at)
+                || server.log.at(one.at) != one.entry)
+                continue;
+            cell.text = one.label;
+            if (labelInCell(drawing.lettering, box, cell, table.type, {}) == one.label)
+                break;
+            cell.text = one.whole;
+            one.lowered = labelInCell(drawing.lettering, box, cell, table.type, set);
+            if (one.lowered.size() >= kShortestShared)
+                one.label = one.lowered;
+            break;
+        }
+    }
+}
+
+void EntryLabels::collect(const ClusterView &view, Index at, std::span<const LostEntries> losses)
+{
+    const auto add = [&](const Entry &entry, const Log &log) {
+        if (find(at, entry) == nullptr)
+            m_entries.push_back({at, entry, entryText(view, entry, at, log)});
+    };
+    for (const ServerView &server : view.servers)
+        if (server.log.has(at))
+            add(server.log.at(at), server.log);
+    for (const LostEntries &lost : losses)
+        if (lost.before.has(at))
+            add(lost.before.at(at), lost.before);
+    if (const auto row = at <= lastIndexOfRow(view, {}) ? committedEntry(view, at) : std::nullopt)
+        add(*row, view.history.committed);
+}
+
+const EntryLabels::Labelled *EntryLabels::find(Index at, const Entry &entry) const
+{
+    const auto found = std::ranges::find_if(
+        m_entries, [&](const Labelled &one) { return one.at == at && one.entry == entry; });
+    return found == m_entries.end() ? nullptr : &*found;
+}
+
+void EntryLabels::fill(LogCell &cell, Index at, const Entry &entry) const
+{
+    if (const Labelled *one = find(at, entry)) {
+        cell.text = cell.isLowered ? one->lowered : one->label;
+        cell.isShortened = cell.text != one->whole;
+    }
+}
+
+} // namespace flotilla

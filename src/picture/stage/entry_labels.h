@@ -1,0 +1,37 @@
+#pragma once
+
+#include "explain/disk_facts.h"
+#include "picture/stage/log_cell.h"
+#include "picture/stage/log_table.h"
+
+#include <span>
+#include <vector>
+
+namespace flotilla {
+
+/// The labels of the entries in the wide columns of a table. They are shortened together, so an
+/// entry reads the same in every row, and different entries read differently.
+class EntryLabels {
+public:
+    EntryLabels(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                std::span<const LostEntries> losses);
+
+    /// Sets the text of an entry's cell. It stays empty in a column that is not wide.
+    void fill(LogCell &cell, Index at, const Entry &entry) const;
+
+private:
+    struct Labelled {
+        Index at;
+        Entry entry;
+        QString whole;
+        QString label = {};
+        QString lowered = {}; ///< differs only if half a cell has room for just a few characters
+    };
+
+    [[nodiscard]] const Labelled *find(Index at, const Entry &entry) const;
+    void collect(const ClusterView &view, Index at, std::span<const LostEntries> losses);
+
+    std::vector<Labelled> m_entries;
+};
+
+} // namespace flotilla

@@ -1,0 +1,286 @@
+#include "explain/telling/news.h"
+#include "model/command_label.h"
+#include "model/story/run_story.h"
+#include "picture/ink_sheet.h"
+#include "picture/shortening.h"
+#include "picture/stage/stage_painter.h"
+#include "picture/stage_run.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+#include <random>
+
+using namespace flotilla;
+
+/// Equal texts get equal labels, and different texts different ones.
+class TestLabels : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    static void aLabelKeepsTheWordThatDiffers()
+    {
+        const auto first = [](const char *texts, qsizetype room) {
+            const QStringList set = QString::fromUtf8(texts).split(u'|');
+            return labelOf(set.front(), set, room);
+        };
+        QCOMPARE(first("consul-server-1|consul-server-11", 9), QStringLiteral("consul…-1"));
+        QCOMPARE(first("Transfer 9 to Bob today|Transfer 9 to Ben today", 13),
+                 QStringLiteral("Transfer…Bob…"));
+        QCOMPARE(first("good morning|hello everybody", 8), QStringLiteral("good mo…"));
+        QCOMPARE(first("the weather is 🙂 today|the weather is 🙁 today", 7),
+                 QStringLiteral("the…🙂…"));
+    }
+
+    static void eightCharactersTellTextsApart()
+    {
+        for (unsigned seed = 1; seed <= runs() * 30; ++seed) {
+            const QStringList set = textsOf(seed);
+            const QStringList reversed(set.rbegin(), set.rend());
+            for (const qsizetype room : {8, 9, 12, 20}) {
+                QStringList labels;
+                for (const QString &text : set) {
+                    labels << labelOf(text, set, room);
+                    QVERIFY(labels.back().size() <= room && standsFor(labels.back(), text));
+                    QCOMPARE(labelOf(text, reversed, room), labels.back());
+                }
+                QVERIFY2(QStringList(labels).removeDuplicates() == 0,
+                         qPrintable((set + labels).join(u'\n')));
+            }
+        }
+    }
+
+    /// One server has crashed, and another one has an entry overwritten.
+    static void anEntryReadsTheSameInEveryRow()
+    {
+        unsigned compared = 0;
+        for (unsigned seed = 1; seed <= runs(); ++seed) {
+            const QStringList texts = textsOf(seed);
+            StageRun run;
+            run.commit(texts[0].toStdString());
+            run.act(act::Crash{run.follower()});
+            overwrite(run, texts[1], texts.mid(2));
+            for (const QSizeF size : {QSizeF(800, 480), QSizeF(1000, 600), QSizeF(1600, 900)}) {
+                const Drawn drawn(run, size);
+                QStringList labels;
+                for (const LogColumn &column : drawn.columns.all()) {
+                    QStringList ofRows = drawn.commandsIn(column);
+                    ofRows.removeDuplicates();
+                    QVERIFY2(ofRows.size() <= 1, qPrintable(ofRows.join(u'\n')));
+                    if (column.width >= drawn.layout.table.type * 6)
+                        labels += ofRows;
+                }
+                QVERIFY2(QStringList(labels).removeDuplicates() == 0,
+                         qPrintable((texts + labels).join(u'\n')));
+                compared += labels.size() > 1 ? 1U : 0U;
+            }
+        }
+        QVERIFY(compared >= runs());
+    }
+
+    static void anOverwrittenEntryKeepsItsText()
+    {
+        StageRun run(3);
+        run.commit("put pizza margherita");
+        const NodeId old = run.leader();
+        overwrite(run, QStringLiteral("put pizza hawaii"), {QStringLiteral("put pizza funghi")});
+        for (int width = 600; width <= 1200; width += 50) {
+            const Drawn drawn(run, QSizeF(width, 500));
+            const QString row = drawn.textIn(drawn.layout.table.row(old));
+            QVERIFY2(row.contains(u"ha") || row.contains(u"=h"), qPrintable(row));
+        }
+    }
+
+    static void namesAndStaleValuesDiffer()
+    {
+        for (const char *form : {"consul-server-%1", "prod-eu-west-etcd-%1-internal-net",
+                                 "北京朝阳区第一数据中心%1号服务器"}) {
+            RunSetup setup = StageRun::setupOf(5, 1);
+            for (std::size_t i = 0; i < 5; ++i)
+                setup.servers[i].name = QString::fromUtf8(form).arg(i + 5).toStdString();
+            StageRun run(setup);
+            const std::string put = "put /config/db " + std::string(200, 'p');
+            run.commit(typedCall(put + "-old"));
+            const NodeId stale = run.follower();
+            run.act(act::Isolate{stale});
+            run.commit(typedCall(put + "-new"));
+            for (const QSizeF size : {QSizeF(640, 400), QSizeF(1000, 600), QSizeF(1600, 900)}) {
+                const Drawn drawn(run, size);
+                const LogTable &table = drawn.layout.table;
+                for (const ServerView &server : drawn.view.servers) {
+                    const QString number = QString::number(server.id.value + 5);
+                    const QRectF row = table.row(server.id);
+                    QVERIFY(drawn
+                                .textIn(figureOf(drawn.layout.circle, drawn.view, drawn.view.now,
+                                                 server.id))
+                                .contains(number));
+                    QVERIFY(drawn.textIn({row.topLeft(), QPointF(table.cellsLeft, row.bottom())})
+                                .contains(number));
+                    const QString value =
+                        drawn.textIn({QPointF(table.cellsRight, row.top()), row.bottomRight()});
+                    QVERIFY2(value.contains(server.id == stale ? u"old" : u"new"),
+                             qPrintable(value));
+                }
+            }
+        }
+    }
+
+    static void aSelectedEntryGetsRoomOnlyIfItLacksIt()
+    {
+        StageRun run;
+        const LogTable table = logTableOf(5, {0, 0, 520, 450}, 13, 20);
+        run.commit("put x 1");
+        QCOMPARE(LogColumns(table, run.view(), {}, {}, {Index{1}}).edgeAfter(Index{1}),
+                 LogColumns(table, run.view()).edgeAfter(Index{1}));
+        for (std::uint32_t last = 3; last < 30; ++last) {
+            run.commit("This is message number " + std::to_string(last));
+            const ClusterView view = run.view();
+            for (Index at{3}; at.value <= last; at = at.next()) {
+                const LogColumns columns(table, view, {}, {}, {at});
+                QVERIFY(columns.shows(at) && columns.find(at)->width > 13 * 8);
+                QVERIFY(columns.all().back().left + columns.all().back().width <= 521);
+            }
+        }
+    }
+
+    /// The runs are long enough for their facts to be packed.
+    static void captionsWithRoomHaveTheCommandsOfTheLog()
+    {
+        for (unsigned seed = 1; seed <= runs(); ++seed) {
+            StageRun run;
+            for (const QString &text : textsOf(seed) + textsOf(seed + 1))
+                run.commit(text.toStdString());
+            const Timeline timeline = run.timeline();
+            const Log log = run.view().history.committed;
+            const SentenceRoom room(SentenceRoom::kWhole);
+            std::uint32_t whole = 1;
+            timeline.story().forEachStep([&](const StoryStep &step) {
+                const News news = newsOf(step, timeline);
+                QVERIFY2(!hasEllipsis(news.title + news.detail), news.title.c_str());
+                if (const auto *commit = step.lead().as<fact::Committed>();
+                    commit && commit->index > Index{1})
+                    whole += news.title.find(log.at(commit->index).value()) != std::string::npos
+                                 ? 1U
+                                 : 0U;
+            });
+            QCOMPARE(whole, log.lastIndex().value);
+        }
+    }
+
+private:
+    /// The stage at the end of a run, with the texts on it.
+    struct Drawn {
+        Drawn(const StageRun &run, QSizeF size)
+            : view(run.view()), content(contentOf(run)),
+              layout(stageLayoutOf(view, {QPointF(), size}, Theme::light(), {})),
+              columns(layout.table, view, {}, {}, {{}, content.headline.losses})
+        {
+            QPainter painter(&sheet);
+            StagePainter(StagePainter::Medium::Vectors)
+                .paint(painter, view, Theme::light(), layout, content);
+        }
+
+        [[nodiscard]] QString textIn(const QRectF &box) const
+        {
+            QString text;
+            for (const Ink &ink : sheet.recorder.inks)
+                if (box.contains(ink.box.center()) && ink.text != u"overwritten")
+                    text += ink.text;
+            return text;
+        }
+
+        /// Returns what each server that has a command there shows of it.
+        [[nodiscard]] QStringList commandsIn(const LogColumn &column) const
+        {
+            QStringList texts;
+            for (const ServerView &server : view.servers)
+                if (column.kind == LogColumn::Kind::Wide && server.log.has(column.first)
+                    && server.log.at(column.first).command)
+                    texts << textIn(columns.cell(server.id, column)).mid(1); // after the term
+            return texts;
+        }
+
+        ClusterView view;
+        StageContent content;
+        StageLayout layout;
+        LogColumns columns;
+        InkSheet sheet;
+    };
+
+    static StageContent contentOf(const StageRun &run)
+    {
+        const Timeline timeline = run.timeline();
+        StageContent content;
+        content.headline = headlineOf(run.view(), {}, {}, &timeline);
+        return content;
+    }
+
+    /// Runs until the leader has lost an entry to those of its successor.
+    static void overwrite(StageRun &run, const QString &lost, const QStringList &kept)
+    {
+        const NodeId old = run.leader();
+        run.act(act::Isolate{old});
+        run.act(act::Propose{old, lost.toStdString()});
+        run.run(1500);
+        for (const QString &text : kept)
+            run.commit(text.toStdString());
+        run.act(act::Heal{});
+        for (int i = 0; i < 50 && contentOf(run).headline.losses.empty(); ++i)
+            run.run(20);
+        QVERIFY(!contentOf(run).headline.losses.empty());
+    }
+
+    static unsigned runs()
+    {
+        return static_cast<unsigned>(std::max(14, qEnvironmentVariableIntValue("FLOTILLA_RUNS")));
+    }
+
+    /// Returns three to seven texts of one form. Each differs from the one before it in one word.
+    static QStringList textsOf(unsigned seed)
+    {
+        const QStringList forms{
+            QStringLiteral("<prod|stage>-consul-server-<1|2|3|10|11|21>-<eu|us>-west"),
+            QStringLiteral("/config/services/<db|db2|cache>/<host|port>=primary-<a|b|ab>"),
+            QStringLiteral(
+                R"({"type":"transfer","amount":<10|100|101|250>,"currency":"<EUR|USD>"})"),
+            QStringLiteral("请在<星期一|星期五|明天>给<厨房|书房|客厅>里所有的植物浇水，谢谢你"),
+            QStringLiteral("Transfer <100|900> euros from <Alice|Bob> to <Alice|Bob|Carol> today"),
+            QStringLiteral(
+                "Please <|do not >water <all|some of> the plants on <Monday|Friday|Sunday>"),
+            QStringLiteral("%1<1|2|3|4|5|6|7|8> %1end")
+                .arg(QStringLiteral("and so on ").repeated(30))};
+        static const QRegularExpression brackets(QStringLiteral("[<>]"));
+        const QStringList parts = forms[seed % forms.size()].split(brackets);
+        std::mt19937 chance(seed);
+        const auto below = [&](qsizetype count) {
+            return static_cast<qsizetype>(chance() % 1000) % count;
+        };
+        QStringList words;
+        for (const QString &part : parts)
+            words << part.section(u'|', 0, 0);
+        QStringList texts;
+        for (const qsizetype count = 3 + below(5); texts.size() < count; texts.removeDuplicates()) {
+            const qsizetype place = below(parts.size());
+            const QStringList choices = parts[place].split(u'|');
+            words[place] = choices[below(choices.size())];
+            texts << words.join(QString());
+        }
+        return texts;
+    }
+
+    static QString labelOf(const QString &text, const QStringList &set, qsizetype room)
+    {
+        return shortenedAmong(text, set, text.size() <= room ? text : text.left(room - 1) + u'…',
+                              [room](const QString &label) { return label.size() <= room; });
+    }
+
+    static bool standsFor(const QString &label, const QString &text)
+    {
+        const QString pattern =
+            QRegularExpression::escape(label).replace(QStringLiteral("\\…"), QStringLiteral(".+"));
+        return text.contains(QRegularExpression(QRegularExpression::anchoredPattern(pattern)));
+    }
+};
+
+QTEST_MAIN(TestLabels)
+#include "tst_labels.moc"
