@@ -17451,6 +17451,30 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::NewClusterDialog</name>
     <message>
+        <source>Na&amp;mes</source>
+        <translation>名称(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Names of the servers</source>
+        <translation>服务器的名称</translation>
+    </message>
+    <message>
+        <source>optional, such as Berlin Paris Oslo</source>
+        <translation>可选，如：北京 上海 广州</translation>
+    </message>
+    <message>
+        <source>One name for each server, with spaces or commas between them</source>
+        <translation>每台服务器一个名称，用空格或逗号分隔</translation>
+    </message>
+    <message>
+        <source>Names: %1.</source>
+        <translation>名称：%1。</translation>
+    </message>
+    <message>
+        <source>a cluster can have at most %1 servers</source>
+        <translation>一个集群最多有 %1 台服务器</translation>
+    </message>
+    <message>
         <source>New cluster</source>
         <translation>新建集群</translation>
     </message>
@@ -19451,6 +19475,14 @@ Here is a short run of three servers that always decide as you did.</source>
 <context>
     <name>flotilla::RunUntil</name>
     <message>
+        <source>The clock has passed %1. Type a later time, or click the timeline to go back.</source>
+        <translation>时钟已过 %1。请输入更晚的时间，或点击时间线返回。</translation>
+    </message>
+    <message>
+        <source>The clock has reached %1.</source>
+        <translation>时钟已到达 %1。</translation>
+    </message>
+    <message>
         <source>Searching the history: %1</source>
         <translation>正在搜索历史：%1</translation>
     </message>
@@ -20573,6 +20605,14 @@ Here is a short run of three servers that always decide as you did.</source>
 <context>
     <name>flotilla::UntilBar</name>
     <message>
+        <source>Type a time such as 30s or a condition, or choose an example from the list.</source>
+        <translation>输入时间（如 30s）或条件，或从列表中选择一个示例。</translation>
+    </message>
+    <message>
+        <source>A time such as 30s, or a condition of the scenario language such as: leader</source>
+        <translation>时间（如 30s），或场景语言中的条件（如 leader）</translation>
+    </message>
+    <message>
         <source>Run until</source>
         <translation>运行直到</translation>
     </message>
@@ -20609,10 +20649,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>所有运行中的服务器有相同的任期、日志和 commitIndex</translation>
     </message>
     <message>
-        <source>A condition of the scenario language, such as: leader</source>
-        <translation>场景语言中的条件，例如：leader</translation>
-    </message>
-    <message>
         <source>Run at full speed and stop after the event that meets the condition</source>
         <translation>全速运行，在满足条件的事件之后停下</translation>
     </message>
@@ -20647,10 +20683,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>%1 waits for no reply</source>
         <translation>%1 不在等待回复</translation>
-    </message>
-    <message>
-        <source>Type a condition of the scenario language, or choose an example from the list.</source>
-        <translation>输入场景语言中的条件，或从列表中选择示例。</translation>
     </message>
     <message>
         <source>It means: %1.</source>

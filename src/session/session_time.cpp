@@ -160,6 +160,8 @@ void Session::runTo(const StopCondition &stop)
         if (!canPlay(run) || (!stop.isMet && run.can().clock == Capabilities::Clock::Wall))
             return;
         m_stop = {stop, run.now(), run.counter.countOf(stop)};
+        if (stop.at)
+            m_stop->condition.within = *stop.at - run.now();
         if (isMet(run, *m_stop))
             finishStop(run, m_stop->since, stop.kind);
         else
@@ -264,8 +266,14 @@ void Session::advanceToStop(SessionRun &run)
         const bool hadScript = run.driver.script() != nullptr;
         std::uint64_t events = 1;
         const auto done = run.driver.advance(*run.backend, deadline, events);
-        const bool isThere = done && isMet(run, stop);
+        bool isThere = done && isMet(run, stop);
         check(run, done);
+        if (!isThere && m_stop && stop.condition.at && events > 0) { // no event moves the clock
+            const Instant next = std::min(deadline, run.now() + Duration::millis(50));
+            check(run, run.driver.advance(*run.backend, next));
+            isThere = isMet(run, stop);
+            events = 0;
+        }
         if (isThere)
             return finishStop(run, stop.since, stop.condition.kind);
         const bool mayContinue = hadScript && (!run.driver.script() || run.now() < deadline);

@@ -17,6 +17,7 @@
 #include <QGuiApplication>
 #include <QImage>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <QMimeData>
 #include <QSettings>
@@ -216,6 +217,32 @@ private Q_SLOTS:
         Q_EMIT files.menu()->aboutToShow();
         files.menu()->actions().last()->trigger();
         QTRY_VERIFY(RecentFiles::list().isEmpty());
+    }
+
+    void theDialogTakesNamesAndRefusesBadOnes()
+    {
+        NewClusterDialog dialog(nullptr);
+        QSignalSpy chosen(&dialog, &NewClusterDialog::chosen);
+        dialog.open();
+        auto *names = dialog.findChild<QLineEdit *>(QStringLiteral("namesEdit"));
+        const auto *advice = dialog.findChild<QLabel *>(QStringLiteral("advice"));
+        for (const auto &[typed, reason] : {std::pair("db.example.org", "is not a name"),
+                                            {"Oslo Oslo", "already used"},
+                                            {"Oslo C1", "already used"},
+                                            {"Oslo all", "scenario language"},
+                                            {"a b c d e f g h i j k l m n o p", "at most 15"}}) {
+            names->setText(QString::fromUtf8(typed));
+            QTest::keyClick(names, Qt::Key_Return);
+            QVERIFY2(chosen.isEmpty() && advice->text().contains(QString::fromUtf8(reason)), typed);
+        }
+        names->setText(QStringLiteral("Oslo"));
+        names->clear();
+        QCOMPARE(dialog.findChild<QSpinBox *>(QStringLiteral("serversBox"))->value(), 5);
+        names->setText(QStringLiteral(" consul-server-1, Zürich，北京 "));
+        QTest::keyClick(names, Qt::Key_Return);
+        QCOMPARE(chosen.size(), 1);
+        QCOMPARE(chosen[0][0].value<RunSetup>().names().servers,
+                 (std::vector<std::string>{"consul-server-1", "Zürich", "北京"}));
     }
 
     void beginsARunAsTheDialogSays()

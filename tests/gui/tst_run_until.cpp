@@ -171,6 +171,37 @@ private Q_SLOTS:
         QCOMPARE(asked.size(), 0);
     }
 
+    void stopsAtATime()
+    {
+        m_session = std::make_unique<SessionThread>();
+        m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), MainWindow::Begin{});
+        m_session->serve(m_window->session());
+        m_window->show();
+        m_window->opener().openPlain(3, 1);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->opener().isOpening() && seen(), 20'000);
+        const auto arrivesAt = [this](std::int64_t millis) {
+            const Instant at = Instant{} + Duration::millis(millis);
+            return QTest::qWaitFor(
+                [&] {
+                    return seen()->now == at
+                           && words().contains(QStringLiteral("reached ") + clockWordsOf(at));
+                },
+                100'000);
+        };
+        type(QStringLiteral("1.5 s"));
+        QVERIFY2(arrivesAt(1500), qPrintable(words()));
+        type(QStringLiteral("1s"));
+        QVERIFY2(words().contains(QStringLiteral("has passed 1.000")), qPrintable(words()));
+        type(QStringLiteral("3weeks"));
+        QVERIFY2(words().contains(QStringLiteral("is not a duration")), qPrintable(words()));
+        m_window->findChild<TimeCursor *>()->toBeginning();
+        QTRY_COMPARE(seen()->now, Instant{});
+        type(QStringLiteral("700ms"));
+        QVERIFY2(arrivesAt(700), qPrintable(words()));
+        type(QStringLiteral("62s")); // later than a condition is waited for
+        QVERIFY2(arrivesAt(62'000), qPrintable(words()));
+    }
+
     /// On real servers: it stops right after the event that makes it hold.
     void stopsRealServersWhereItHolds()
     {

@@ -98,6 +98,32 @@ Result<line::RunUntil> Parser::until(const QString &text, const Names &names)
     return std::get<line::RunUntil>((*read)->what);
 }
 
+Result<Instant> Parser::timeIn(const QString &text)
+{
+    Parser parser{QString()};
+    parser.m_hasCluster = true;
+    const auto read = parser.read(QStringLiteral("at ") + text, 1);
+    if (!read)
+        return Error{parser.m_complaint->text.toStdString(), Fault::BadInput};
+    const auto &[at] = std::get<line::At>((*read)->what);
+    return at;
+}
+
+Result<Names> Parser::withServers(const Names &names, const QStringList &servers)
+{
+    Parser parser{QString()};
+    parser.m_names = names;
+    for (const QString &server : servers) {
+        Value value{};
+        value.text = server;
+        const auto name = parser.freshName(value);
+        if (!name)
+            return Error{parser.m_complaint->text.toStdString(), Fault::BadInput};
+        parser.m_names.servers.push_back(*name);
+    }
+    return parser.m_names;
+}
+
 Parser::Reading Parser::readStatement()
 {
     const Word verb = here();

@@ -62,6 +62,10 @@ public:
     /// What follows `run until`, of a run whose servers and clients are known. An error tells what is
     /// wrong, and not where.
     [[nodiscard]] static Result<line::RunUntil> until(const QString &text, const Names &names);
+    /// Reads a time as `at` does. Errors are as of until().
+    [[nodiscard]] static Result<Instant> timeIn(const QString &text);
+    /// Returns these names with further servers. Errors are as of until().
+    [[nodiscard]] static Result<Names> withServers(const Names &names, const QStringList &servers);
     /// A server or client that was named has not come to be.
     void setNames(const Names &names) { m_names = names; }
     /// True if a word of the cluster line is a name only as written, and a later line uses it as one.

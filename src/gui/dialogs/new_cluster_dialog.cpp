@@ -1,5 +1,6 @@
 #include "gui/dialogs/new_cluster_dialog.h"
 
+#include "formats/scenario/parser.h"
 #include "gui/dialogs/timing_advice.h"
 #include "gui/files/run_opener.h"
 #include "gui/widgets/extension_rows.h"
@@ -7,6 +8,7 @@
 #include "ui_new_cluster_dialog.h"
 
 #include <QPushButton>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <limits>
@@ -29,7 +31,12 @@ NewClusterDialog::NewClusterDialog(QWidget *parent)
     m_ui->buttons->button(QDialogButtonBox::Ok)->setDefault(true);
     m_ui->buttons->button(QDialogButtonBox::RestoreDefaults)->setText(tr("Use the paper's timing"));
     connect(m_ui->buttons->button(QDialogButtonBox::RestoreDefaults), &QPushButton::clicked, this,
-            [this] { show(plainSetup(5, RunOpener::kUsualSeed)); });
+            [this] {
+                show(plainSetup(5, RunOpener::kUsualSeed));
+                advise();
+            });
+    connect(m_ui->namesEdit, &QLineEdit::textChanged, this, &NewClusterDialog::advise);
+    connect(m_ui->clientsBox, &QSpinBox::valueChanged, this, &NewClusterDialog::advise);
     connect(m_ui->buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(m_ui->buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(this, &QDialog::accepted, this, [this] { Q_EMIT chosen(wished()); });
@@ -57,11 +64,35 @@ void NewClusterDialog::show(const RunSetup &setup)
 /// A timing that can't work is told, and may be tried: seeing it fail teaches too.
 void NewClusterDialog::advise()
 {
-    const QString advice = timingAdvice(options(), m_ui->latencyMaxBox->duration());
+    const auto given = names();
+    QSpinBox *count = m_ui->serversBox;
+    if (count->isEnabled())
+        m_unnamedServers = count->value();
+    if (given) {
+        count->setEnabled(given->servers.empty());
+        count->setValue(given->servers.empty() ? m_unnamedServers
+                                               : static_cast<int>(given->servers.size()));
+    }
+    m_ui->buttons->button(QDialogButtonBox::Ok)->setEnabled(given.ok());
+    const QString advice =
+        given ? timingAdvice(options(), m_ui->latencyMaxBox->duration())
+              : tr("Names: %1.").arg(QString::fromStdString(given.error().message));
+    m_ui->namesEdit->setAccessibleDescription(given ? QString() : advice);
     m_ui->advice->setText(advice.isEmpty() ? QString() : QStringLiteral("⚠ ") + advice);
     m_ui->advice->setAccessibleName(advice);
     m_ui->advice->setVisible(!advice.isEmpty());
     growToText(this);
+}
+
+Result<Names> NewClusterDialog::names() const
+{
+    static const QRegularExpression between(QStringLiteral("[\\s\\p{Z},;，、；]+"));
+    const QStringList typed = m_ui->namesEdit->text().split(between, Qt::SkipEmptyParts);
+    if (const int most = m_ui->serversBox->maximum(); typed.size() > most)
+        return Error{tr("a cluster can have at most %1 servers").arg(most).toStdString()};
+    const auto clients = static_cast<std::size_t>(m_ui->clientsBox->value());
+    return Parser::withServers({{}, plainSetup(1, RunOpener::kUsualSeed, clients).names().clients},
+                               typed);
 }
 
 RaftOptions NewClusterDialog::options() const
@@ -79,6 +110,9 @@ RunSetup NewClusterDialog::wished() const
     RunSetup setup = plainSetup(static_cast<std::size_t>(m_ui->serversBox->value()),
                                 static_cast<std::uint64_t>(m_ui->seedBox->value()),
                                 static_cast<std::size_t>(m_ui->clientsBox->value()));
+    if (const auto given = names())
+        for (std::size_t i = 0; i < given->servers.size(); ++i)
+            setup.servers.at(i).name = given->servers[i];
     setup.options = options();
     for (ServerSetup &server : setup.servers)
         server.options = setup.options;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/result.h"
 #include "model/setup.h"
 
 #include <QDialog>
@@ -29,11 +30,14 @@ Q_SIGNALS:
 private:
     void show(const RunSetup &setup);
     void advise();
+    /// Returns the names that were typed; it has no servers if the line is empty.
+    [[nodiscard]] Result<Names> names() const;
     [[nodiscard]] RaftOptions options() const;
     [[nodiscard]] RunSetup wished() const;
 
     std::unique_ptr<Ui::NewClusterDialog> m_ui;
     ExtensionRows *m_extensions;
+    int m_unnamedServers = 0; ///< the number that returns when the names are deleted
 };
 
 } // namespace flotilla

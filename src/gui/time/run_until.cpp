@@ -61,11 +61,21 @@ void RunUntil::begin(const QString &condition)
         m_bar->showProblem(QString::fromStdString(stop.error().message));
         return;
     }
+    m_from = m_session->shown().view->now;
+    if (stop->at && *stop->at < m_from)
+        return m_bar->showProblem(
+            tr("The clock has passed %1. Type a later time, or click the timeline to go back.")
+                .arg(clockText(*stop->at)));
     m_bar->keep(condition);
     m_stop = *stop;
+    if (m_stop.at && m_cursor->isPast() && *m_stop.at <= m_session->live().view->now) {
+        m_cursor->pause();
+        m_cursor->lookAt(*m_stop.at);
+        updateCancel();
+        return tellHolds(*m_stop.at, *m_stop.at - m_from);
+    }
     if (!m_cursor->isPast() || !m_stop.appliesToHistory)
         return runOn();
-    m_from = m_session->shown().view->now;
     m_searched = m_session->shown().timeline;
     m_next = m_cursor->moment();
     m_search.start();
@@ -142,6 +152,8 @@ void RunUntil::showReached(Instant at, Duration after)
 
 void RunUntil::tellHolds(Instant at, Duration after)
 {
+    if (m_stop.at)
+        return m_bar->showOutcome(tr("The clock has reached %1.").arg(clockText(at)));
     m_bar->showOutcome(after.micros == 0
                            ? tr("The condition is met now, at %1.").arg(clockText(at))
                            : tr("The condition is met at %1, after %2 of virtual time.")

@@ -126,7 +126,7 @@ void UntilBar::showHint()
     const QString meaning =
         row < 0 ? QString() : m_ui->conditionBox->itemData(row, kMeaning).toString();
     tell(meaning.isEmpty()
-             ? tr("Type a condition of the scenario language, or choose an example from the list.")
+             ? tr("Type a time such as 30s or a condition, or choose an example from the list.")
              : tr("It means: %1.").arg(meaning),
          false, false);
 }

@@ -5,6 +5,7 @@
 #include "session/player/check.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <memory>
@@ -18,13 +19,31 @@ struct StopWords {
     Q_DECLARE_TR_FUNCTIONS(StopWords)
 };
 
+Result<StopCondition> stopAtTime(const QString &text)
+{
+    const auto at = Parser::timeIn(text);
+    if (!at)
+        return at.error();
+    return StopCondition{
+        .kind = StopCondition::Kind::Condition,
+        .text = text.simplified(),
+        .isMet = [time = *at](const ClusterState &state) { return state.now >= time; },
+        .at = *at};
+}
+
 } // namespace
 
 Result<StopCondition> StopCondition::parse(const QString &text, const Names &names)
 {
     const auto until = Parser::until(text, names);
-    if (!until)
+    if (!until) {
+        static const QRegularExpression number(
+            QStringLiteral(R"(^\s*(?:(?:run\s+)?until\s+|at\s+)?((\.?\p{Nd}\S*).*))"));
+        const auto time = number.match(text);
+        if (time.hasMatch() && !names.find(time.captured(2).toStdString()))
+            return stopAtTime(time.captured(1));
         return until.error();
+    }
     StopCondition stop{Kind::Condition};
     stop.within = until->within.value_or(stop.within);
     stop.text = text.simplified();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <utility>
 
 #include "core/result.h"
@@ -29,9 +30,10 @@ struct StopCondition {
     // Of Kind::Condition:
     QString text = {};
     std::function<bool(const ClusterState &)> isMet = {};
-    bool appliesToHistory = false; ///< a timeline has all the facts that isMet reads
+    bool appliesToHistory = false;  ///< a timeline has all the facts that isMet reads
+    std::optional<Instant> at = {}; ///< the time that isMet waits for; it overrides `within`
 
-    /// Reads the words that follow `run until`. An error suggests the nearest known word.
+    /// Reads the words that follow `run until`, or a time. An error suggests the nearest known word.
     [[nodiscard]] static Result<StopCondition> parse(const QString &text, const Names &names);
     /// Returns a sentence that says that it was not met in virtual time, with the reason if that is known.
     [[nodiscard]] QString whyMissed(const ClusterState &state) const;
