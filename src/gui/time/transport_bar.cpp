@@ -25,8 +25,9 @@ namespace {
 
 /// The clock has room for it from the beginning, so that nothing moves as time grows.
 constexpr Instant kLatestUsual{999'999'999};
-/// Of the field for commands, in sizes of type; other parts give way to keep it.
+/// Of the field for commands with its button, in sizes of type; other parts give way to keep it.
 constexpr int kLeastField = 13;
+constexpr int kSendPadding = 24; ///< in pixels, where there is room
 
 /// Each is an action, which is stored before the next one.
 constexpr qsizetype kMostPastedLines = 1000;
@@ -135,7 +136,7 @@ void TransportBar::resizeEvent(QResizeEvent *)
 }
 
 /// Every part gets a fixed size, so that none moves when a text changes. Where room is short, parts give way
-/// until play, step, the clock and the field are left.
+/// until play, step, the clock, the field and Send are left.
 void TransportBar::arrange()
 {
     ensurePolished();
@@ -164,6 +165,7 @@ void TransportBar::arrange()
     m_ui->stepBackButton->setFixedSize(height, height);
     m_ui->stepBackButton->setVisible(spare + em * kLeastField / 2 >= height + gap);
     spare -= height + gap;
+    const bool isFieldShort = spare < 0;
     m_ui->speedSlider->setFixedWidth(em * 8);
     m_ui->speedSlider->setVisible(fits(em * 8 + gap));
     const bool hasWords = fits(play + step - 2 * height);
@@ -176,8 +178,10 @@ void TransportBar::arrange()
     }
     m_ui->speedLabel->setFixedSize(pace, height);
     m_ui->speedLabel->setVisible(fits(pace + gap));
-    m_ui->submitButton->setFixedHeight(height);
-    m_ui->submitButton->setVisible(fits(m_ui->submitButton->sizeHint().width() + gap));
+    m_ui->submitButton->setText(isFieldShort ? QStringLiteral("↵") : tr("Send"));
+    const int send = m_ui->submitButton->sizeHint().width();
+    m_ui->submitButton->setFixedSize(fits(send + kSendPadding + gap) ? send + kSendPadding : send,
+                                     height);
     m_ui->submitEdit->setFixedHeight(height);
 }
 
