@@ -88,6 +88,63 @@ private Q_SLOTS:
         QTRY_VERIFY(copiedFrom(m_user->part("whyView")).contains(sentences().last()));
     }
 
+    /// No client has sent the first command, and it is never committed.
+    void copiesHaveEachCommandAsItWasSent()
+    {
+        const QString form =
+            QStringLiteral("\"Transfer from savings account %1 dollars to the landlord\"");
+        QVERIFY(m_user->arrivesAt(
+            QStringLiteral("cluster 3\nclient C1\ntimeout S3\nrun 1s\nisolate S3\n"
+                           "propose S3 %1\nsubmit C1 %2\nrun 2s\nheal\nrun 1s\n")
+                .arg(form.arg(900), form.arg(100)),
+            Instant{} + Duration::seconds(4)));
+        if (m_user->part("storyView") == nullptr)
+            command(CommandId::ShowFeed).trigger();
+        QTRY_VERIFY(m_user->part("storyView") != nullptr);
+        QTRY_VERIFY(copiedFrom(m_user->part("storyView")).contains(u"deletes"));
+        auto *story = m_user->window().findChild<StoryModel *>();
+        for (std::size_t step = 0; step < story->told(); ++step)
+            story->setUnfolded(step, true);
+        const QString steps = copiedFrom(m_user->part("storyView"));
+        QVERIFY2(steps.contains(QStringLiteral("1.000  S3 appends ") + form.arg(900)),
+                 qPrintable(steps));
+        const QString events =
+            copiedFrom(m_user->window().findChild<QWidget *>(QStringLiteral("feedView")));
+        for (const QString &copy : {steps, events})
+            QVERIFY2(copy.contains(form.arg(900)) && copy.contains(form.arg(100))
+                         && !copy.contains(u'…'),
+                     qPrintable(copy));
+        story->setText(QStringLiteral("900 dollars"));
+        QTRY_VERIFY(!story->isSearching() && story->listed() > 0);
+        QVERIFY(!copiedFrom(m_user->part("storyView")).contains(form.arg(100)));
+    }
+
+    void aClickWidensANarrowEntry()
+    {
+        QVERIFY(commitWithChangesOfLeader(sentences().first(5)));
+        const auto widthOf = [this](EntryHit entry) {
+            return m_user->canvas().rectOf(entry).width();
+        };
+        const EntryHit first{m_user->view().leader()->id, Index{2}};
+        const qreal narrow = widthOf(first);
+        m_user->click(first);
+        QTRY_VERIFY(widthOf(first) > 4 * narrow);
+    }
+
+    void sendIsThereAtEveryWidth()
+    {
+        QVERIFY(commitWithChangesOfLeader({}));
+        for (int width = 360; width <= 1400; width += 40) {
+            m_user->window().resize(width, 700);
+            QCoreApplication::processEvents();
+            const QWidget *send = m_user->part("submitButton");
+            QVERIFY2(send != nullptr, qPrintable(QString::number(width)));
+            QTRY_VERIFY(send->visibleRegion().boundingRect().width() >= send->sizeHint().width());
+            QTRY_VERIFY2(m_user->part("submitEdit")->width() >= 60,
+                         qPrintable(QString::number(width)));
+        }
+    }
+
     void pastedLinesAreSentInOrder_data()
     {
         QTest::addColumn<QString>("pasted");
