@@ -166,9 +166,9 @@ void TransportBar::arrange()
     m_ui->stepBackButton->setVisible(spare + em * kLeastField / 2 >= height + gap);
     spare -= height + gap;
     const bool isFieldShort = spare < 0;
-    m_ui->speedSlider->setFixedWidth(em * 8);
     m_ui->speedSlider->setVisible(fits(em * 8 + gap));
     const bool hasWords = fits(play + step - 2 * height);
+    m_ui->speedSlider->setFixedWidth(em * (hasWords ? 8 : 7));
     for (const auto &[button, full] :
          {std::pair(m_ui->playButton, play), {m_ui->stepButton, step}}) {
         button->setIconSize(glyphSize(*button));
