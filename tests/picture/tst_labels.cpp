@@ -78,6 +78,28 @@ private Q_SLOTS:
         QVERIFY(compared >= runs());
     }
 
+    static void aLabelDiffersFromAnEarlierTwinThatHasNoRoom()
+    {
+        StageRun run;
+        run.commit("Please transfer 100 euros to Bob before Friday");
+        for (int i = 0; i < 8; ++i)
+            run.commit(std::to_string(i) + " people come for lunch at noon");
+        run.commit("Please transfer 100 euros to Bob before Monday");
+        const Drawn drawn(run, QSizeF(1000, 600));
+        QVERIFY(drawn.textIn(drawn.layout.table.row(run.leader())).contains(u"Monday"));
+    }
+
+    static void aNameThatNearlyFitsStaysInOneLine()
+    {
+        RunSetup setup = StageRun::setupOf(3, 1);
+        setup.servers[0].name = "amsterdam";
+        const Drawn drawn(StageRun(setup), QSizeF(1000, 600));
+        const QRectF disc = figureOf(drawn.layout.circle, drawn.view, drawn.view.now, NodeId{0});
+        QVERIFY(std::ranges::any_of(drawn.sheet.recorder.inks, [&](const Ink &ink) {
+            return ink.text == u"amsterdam" && disc.contains(ink.box.center());
+        }));
+    }
+
     static void anOverwrittenEntryKeepsItsText()
     {
         StageRun run(3);
@@ -137,7 +159,11 @@ private Q_SLOTS:
             const ClusterView view = run.view();
             for (Index at{3}; at.value <= last; at = at.next()) {
                 const LogColumns columns(table, view, {}, {}, {at});
-                QVERIFY(columns.shows(at) && columns.find(at)->width > 13 * 8);
+                QVERIFY(columns.shows(at) && columns.find(at)->width > 13 * 6);
+                const LogColumns before(table, view);
+                if (before.shows(at) && before.find(at)->width > 13 * 6)
+                    QCOMPARE(columns.edgeAfter(at), before.edgeAfter(at));
+                QVERIFY(before.isFolded() || !columns.isFolded());
                 QVERIFY(columns.all().back().left + columns.all().back().width <= 521);
             }
         }

@@ -6,6 +6,23 @@
 
 namespace flotilla {
 
+namespace {
+
+/// Returns the nearest committed index before an entry whose command begins alike, but differs.
+std::optional<Index> earlierTwinOf(const Entry &entry, Index at, const Log &committed)
+{
+    constexpr std::size_t kAlike = 10; // bytes
+    constexpr int kMostSearched = 30;
+    at = std::min(at.previous(), committed.lastIndex());
+    for (int left = kMostSearched; left > 0 && committed.has(at); --left, at = at.previous())
+        if (const std::string_view other = committed.at(at).value();
+            other.substr(0, kAlike) == entry.value().substr(0, kAlike) && other != entry.value())
+            return at;
+    return std::nullopt;
+}
+
+} // namespace
+
 EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                          std::span<const LostEntries> losses)
 {
@@ -18,6 +35,10 @@ EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const Lo
     for (const LogColumn &column : columns.all())
         if (const Index at = column.last; isWide(at) || isWide(at.next()) || isWide(at.previous()))
             collect(drawing.view, at, losses);
+    for (std::size_t i = m_entries.size(); i-- > 0;)
+        if (const Labelled &one = m_entries[i]; isWide(one.at))
+            if (const auto twin = earlierTwinOf(one.entry, one.at, drawing.view.history.committed))
+                collect(drawing.view, *twin, losses);
     QStringList set;
     for (const Labelled &one : m_entries)
         set << one.whole;

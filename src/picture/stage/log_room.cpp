@@ -17,7 +17,6 @@ namespace {
 constexpr qreal kNarrowColumn = 1.5;
 constexpr qreal kTightColumn = 2.9;
 constexpr qreal kShortenedColumn = 6.8; ///< enough for the beginning and the end of a sentence
-constexpr qreal kSelectedFactor = 2.2;  ///< so much more of a selected entry is shown
 constexpr qreal kWidestColumn = 24;
 constexpr qreal kFoldedColumn = 3.3;
 constexpr qreal kLetterWidth = 0.58;
@@ -83,6 +82,7 @@ public:
         std::vector<LogColumn> best = divideOnce(anchor);
         const Index newest = std::min(m_end, anchor.value_or(m_end));
         m_focus = focus;
+        m_wasUnfolded = std::ranges::count(best, Folded, &LogColumn::kind) == 0;
         const std::vector<Index> subjects = subjectsUpTo(newest);
         if (std::ranges::all_of(subjects, [&](Index at) {
                 return textWidthAt(at) >= (m_table.termColumns > 0 ? 1 : wishOf(at, newest).least);
@@ -193,7 +193,7 @@ private:
         const qreal beside = termWidthOf(highest) + 0.55;
         const qreal term = isTall ? 0 : beside;
         const qreal tight = std::max(kTightColumn, isTall ? termWidthOf(highest) + 2 : 0);
-        const qreal shortened = m_shortened * (at == m_focus.selected ? kSelectedFactor : 1);
+        const qreal shortened = at == m_focus.selected ? kShortenedColumn : m_shortened;
         const qreal least = std::max(tight, std::min(text * 0.86 + 0.8, shortened) + term);
         // An entry that overwrites another one gets half a cell, with its term beside its text.
         const bool isNamed = std::ranges::count(m_named, at) > 0;
@@ -300,11 +300,14 @@ private:
             const qreal between = wish.at < plan.oldest
                                       ? (plan.oldest.value - wish.at.value - 1) * m_narrow
                                       : -m_narrow;
-            // A named entry far back stands between two folds.
-            const bool standsAlone = wish.rank == Rank::Named && between > m_fold + m_narrow;
-            const qreal cost = wish.least + (standsAlone ? m_fold : between);
             const qreal kept =
                 wish.at == newest || plan.oldest <= newest ? 0 : kTightColumn * m_table.type;
+            const bool keepsNeighbours =
+                wish.at == m_focus.selected && wish.least + between + kept <= plan.spare;
+            // A named entry far back stands between two folds.
+            const bool standsAlone =
+                wish.rank == Rank::Named && between > m_fold + m_narrow && !keepsNeighbours;
+            const qreal cost = wish.least + (standsAlone ? m_fold : between);
             const bool fits =
                 cost + kept <= plan.spare && (wish.least <= share || wish.rank == Rank::Named);
             if (wish.at != newest && (wish.rank == Rank::Noop || !fits))
@@ -380,7 +383,8 @@ private:
             std::ranges::count_if(wishes, [](const auto &one) { return one.rank != Rank::Noop; }));
         Plan plan = unfoldedPlan(wishes, newest, room);
         if (Plan folded = foldedPlan(wishes, newest, room);
-            isWorthFolding(plan, folded, wishes, wanted))
+            !(m_wasUnfolded && plan.wides.contains(m_focus.selected))
+            && isWorthFolding(plan, folded, wishes, wanted))
             plan = std::move(folded);
         // Only what is cut needs more than small type.
         if (std::ranges::any_of(plan.wides, [&](const auto &one) {
@@ -422,6 +426,7 @@ private:
     const ClusterView &m_view;
     std::vector<Index> m_named;
     LogFocus m_focus;
+    bool m_wasUnfolded = false; ///< without the focus; a click should not fold its neighbours away
     qreal m_shortened = kShortenedColumn;
     Index m_end;
     qreal m_term; ///< the width of the highest one, in sizes of type

@@ -254,6 +254,9 @@ private:
         const qreal room = roomAt(m_hasWords ? 0.14 : 0.37, type) + 1;
         if (lettering.fits(m_place.name, small, room))
             return write(down, m_place.name, type, colour);
+        for (Lettering::Type less = small; --less.pixels >= std::max(7.0, small.pixels * 0.82);)
+            if (lettering.fits(m_place.name, less, room))
+                return lettering.draw(at(down), m_place.name, less, colour);
         const QStringList names = namesIn(m_drawing.layout.servers);
         if (!m_hasWords)
             return lettering.draw(at(down), lettering.fittedAmong(m_place.name, names, small, room),
