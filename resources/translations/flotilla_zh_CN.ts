@@ -815,10 +815,6 @@
         <translation>新分支从 %1 秒处开始，没有已提交的消息或后续操作留在原分支中。</translation>
     </message>
     <message>
-        <source>leader_logs.db shows this branch.</source>
-        <translation>leader_logs.db 显示的是当前分支。</translation>
-    </message>
-    <message>
         <source>1 action</source>
         <translation>1 个操作</translation>
     </message>
@@ -873,6 +869,10 @@
     <message>
         <source>It ends at %1, and lacks the rest of the scenario, which has not been played yet.</source>
         <translation>它到 %1 为止，不含场景中尚未播放的部分。</translation>
+    </message>
+    <message>
+        <source>leader_logs.db shows this new branch.</source>
+        <translation>leader_logs.db 显示的是这个新分支。</translation>
     </message>
 </context>
 <context>
@@ -15184,6 +15184,10 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <source>none comes after this branch&apos;s last action</source>
         <translation>没有晚于当前分支最后一个操作的操作</translation>
     </message>
+    <message>
+        <source>Show where the branches part</source>
+        <translation>显示分支分开的地方</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::BranchesModel</name>
@@ -20600,6 +20604,14 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Sending here starts a branch</source>
         <translation>在此发送会开始新分支</translation>
+    </message>
+    <message>
+        <source>Starts a branch</source>
+        <translation>会开始新分支</translation>
+    </message>
+    <message>
+        <source>Try x=1</source>
+        <translation>试试 x=1</translation>
     </message>
 </context>
 <context>

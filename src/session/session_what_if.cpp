@@ -26,6 +26,13 @@ RunPlace placeAfterLastAction(const Engine &engine)
     return {done.size(), done.empty() ? Instant{} : done.back().at, 0};
 }
 
+/// A child may have begun with the very action that its parent has there.
+RunPlace beginningOfChild(const BranchFacts &child, const BranchGap &gap, const Engine &live)
+{
+    return gap.parting().at > child.parting ? firstPlaceAt(child.parting, live.recording())
+                                            : gap.parting();
+}
+
 } // namespace
 
 void Session::reportGap(SessionRun &run, Snapshot &now)
@@ -38,6 +45,7 @@ void Session::reportGap(SessionRun &run, Snapshot &now)
         run.gap.emplace(*parent, engine);
     run.gap->follow(engine, now.timeline);
     now.behind = run.gap->behind();
+    now.parting = beginningOfChild(currentBranchOf(run), *run.gap, engine);
     now.hasLaterActions =
         !now.hasUnplayedScript && run.gap->hasActionFrom(placeAfterLastAction(engine).at);
 }
@@ -50,10 +58,7 @@ void Session::returnToParent()
             return;
         const Engine &engine = *run.backend->engine();
         const BranchGap gap(*run.branches.left(child.id)->backend, engine);
-        // The child may have begun with the very action that its parent has there.
-        const RunPlace began = gap.parting().at > child.parting
-                                   ? firstPlaceAt(child.parting, engine.recording())
-                                   : gap.parting();
+        const RunPlace began = beginningOfChild(child, gap, engine);
         run.arrival = {pointOf(engine.timeline(), engine.recording().size(), began), gap.behind()};
     });
 }

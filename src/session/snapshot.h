@@ -78,6 +78,7 @@ struct Snapshot : BackendReport {
     std::optional<BranchArrival> arrival; ///< only in the first snapshot after that
     LeftBehind behind;                    ///< in the parent of the branch
     bool hasLaterActions = false;         ///< in the parent, which can be repeated here
+    std::optional<RunPlace> parting;      ///< from the parent
     bool hasUnplayedScript = false;
     std::shared_ptr<const Recording> actions; ///< null without Capabilities::repeats
     RunPlace livePlace;                       ///< likewise

@@ -262,12 +262,12 @@ private Q_SLOTS:
         open(QStringLiteral("flag"), copy.path());
         dropOnWindow(*m_window, live().ledgerFile);
         QVERIFY2(said().contains(u"open already"), qPrintable(said()));
-        QVERIFY(!m_window->opener().canGoBack());
+        QCOMPARE(m_window->opener().wayBack(), u"Back to “original run”"); // only a branch
         m_window->opener().openPlain(3, 1);
         QTRY_COMPARE(servers(), 3);
         dropOnWindow(*m_window, copy.path());
         QTRY_COMPARE(live().dataFolder, copy.path());
-        QVERIFY(!m_window->opener().canGoBack());
+        QCOMPARE(m_window->opener().wayBack(), u"Back to “original run”"); // only a branch
     }
 
     /// A reader that finds no lock takes itself for the last one, and deletes the write-ahead log.

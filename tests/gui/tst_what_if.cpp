@@ -49,8 +49,9 @@ private Q_SLOTS:
         QCOMPARE(prompt(), u"Sending here starts a branch");
         StoryTeller::type(QStringLiteral("set x 5\r"));
         m_user->rest();
-        const QString told = QStringLiteral("2 committed messages and 3 later actions stay behind "
-                                            "in “original run”. leader_logs.db shows this branch.");
+        const QString told =
+            QStringLiteral("2 committed messages and 3 later actions stay behind "
+                           "in “original run”. leader_logs.db shows this new branch.");
         QCOMPARE(m_user->notice(), told);
         QVERIFY(!prompt().contains(u"branch") && !isFading());
         m_user->playFor(Duration::millis(200));
@@ -66,6 +67,8 @@ private Q_SLOTS:
         m_user->rest();
         QVERIFY(!m_user->shown().past && m_user->view().now == kEnd);
         QVERIFY(m_user->part("parentLabel") == nullptr && isFading());
+        QVERIFY(m_user->pressButton(QStringLiteral("Show where the branches part")));
+        QCOMPARE(m_user->view().now, kEarly);
     }
 
     void aPresentationHasNoHintAndItsNoticeFades()
@@ -211,6 +214,10 @@ private Q_SLOTS:
     {
         m_user->openText(QByteArray(kErrands) + "at 1500ms\nbookmark \"S3 is down\"\nat 2s\n");
         QVERIFY(m_user->shown().bookmarks.front().place);
+        m_user->window().cursor().lookAt(Instant{1'500'000});
+        const BranchPoint marked = m_user->point();
+        m_user->act(act::Heal{});
+        QVERIFY(m_user->shown().bookmarks.front().isAt(marked));
         m_user->window().cursor().lookAt(kEarly);
         m_user->act(act::Heal{});
         m_user->playFor(Duration::seconds(1));

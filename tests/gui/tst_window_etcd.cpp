@@ -1,4 +1,5 @@
 #include "etcd/fake_member.h"
+#include "formats/files/held_files.h"
 #include "formats/scenario/parser.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/files/file_commands.h"
@@ -95,7 +96,7 @@ private Q_SLOTS:
         Q_EMIT m_window->findChild<QFileDialog *>()->fileSelected(trace);
         EVENTUALLY(!m_window->isVisible());
         const auto checked = checkTraceFile(trace);
-        QVERIFY(checked && checked->operations == 1);
+        QVERIFY(checked && bytesOfFile(trace).contains("put milk 2"));
     }
 
     void explainsALostLeaderAndGoesBackToAMark()

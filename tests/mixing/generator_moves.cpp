@@ -386,7 +386,7 @@ void Generator::lookAround()
     const ServerView &first = engine().servers().front();
     add({oneOf({"query " + server(), "mark m" + std::to_string(engine().recording().size()),
                 "expect not leaders 15", "expect safe " + server(), "expect sync", "say \"A page\"",
-                m_measures % 2 == 0 ? "bookmark \"Here\"" : "bookmark \"Here\" here",
+                m_measures % 2 == 0 ? "bookmark \"Here\"" : "bookmark \"Here\" # here",
                 "speed " + oneOf({"max", "1/50"}),
                 "look "
                     + oneOf({"log", "ledger", "clients", "rules", "safety", "rule.noop", "votes",

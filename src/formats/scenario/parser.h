@@ -320,7 +320,6 @@ private:
         return given ? ended(What{*given}) : std::nullopt;
     }
     Reading readLook();
-    Reading readBookmark();
     Reading readSpeed();
     Reading readTry();
     Reading readAnswer();
@@ -390,6 +389,8 @@ struct ScenarioLimits {
 /// Of a recorded run, which is as long as the run and holds all of its first state.
 inline constexpr ScenarioLimits kRecordLimits{std::numeric_limits<qsizetype>::max(),
                                               std::numeric_limits<int>::max()};
+/// Ends the line of a bookmark with line::Bookmark::isHere. As a comment, every version accepts it.
+inline constexpr QLatin1StringView kBookmarkHere(" # here");
 /// The first line of a recorded run.
 inline constexpr std::string_view kRecordHeading =
     "# A recorded run: playing it gives the same trace, byte for byte.";

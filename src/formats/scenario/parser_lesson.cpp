@@ -47,15 +47,6 @@ Parser::Reading Parser::readLook()
     return line::Look{what};
 }
 
-Parser::Reading Parser::readBookmark()
-{
-    const auto caption = takeText(QStringLiteral("a text"));
-    if (!caption)
-        return std::nullopt;
-    const bool isHere = skip(u"here");
-    return ended(line::Bookmark{*caption, isHere});
-}
-
 Parser::Reading Parser::readSpeed()
 {
     const Word *word = take(QStringLiteral("a speed, such as 1/50,"));

@@ -167,7 +167,7 @@ std::multimap<RunPlace, std::string> bookmarkLines(const Engine &engine,
     for (const RunBookmark &mark : bookmarks) {
         const std::string line = "bookmark " + quoted(mark.caption.toStdString());
         if (mark.anchor && digests.hasPassed(mark, engine.place()))
-            lines.emplace(mark.place(), line + " here\n");
+            lines.emplace(mark.place(), line + kBookmarkHere.data() + '\n');
         else if (!mark.anchor && mark.at <= engine.now())
             lines.emplace(firstPlaceAt(mark.at, engine.recording()), line + '\n');
     }

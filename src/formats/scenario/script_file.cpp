@@ -44,6 +44,8 @@ Result<Script> readLines(const QString &fileName, const QByteArray &text,
             return statement.error();
         if (!*statement)
             continue;
+        if (auto *bookmark = std::get_if<line::Bookmark>(&(*statement)->what))
+            bookmark->isHere = line.trimmed().endsWith(kBookmarkHere);
         if (const auto *engine = std::get_if<line::UseEngine>(&(*statement)->what))
             script.engine = *engine;
         else

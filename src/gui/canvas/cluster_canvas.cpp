@@ -563,7 +563,7 @@ StageFoot::Words ClusterCanvas::footWords() const
     else if (text.isEmpty() && hasBegun && !m_options.isPresented && m_stage.hasLogs)
         acts = QStringList{tr("Click a server to crash it"), tr("Click an entry to ask about it"),
                            tr("Right-click for more")};
-    if (m_warnsOfBranch && !m_diagram)
+    if (m_warnsOfBranch && !m_diagram && !std::holds_alternative<EntryHit>(m_selection->pointed()))
         acts.insert(told.isEmpty() || acts.isEmpty() ? 0 : 1, tr("Acting here starts a branch"));
     return {text, matters, acts};
 }

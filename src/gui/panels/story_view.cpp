@@ -97,10 +97,14 @@ void StoryView::follow()
 void StoryView::reveal(int row)
 {
     const QScopedValueRollback itself(m_scrollsItself, true);
-    for (int above = row, room = viewport()->height(); above >= 0 && room > 0; --above)
-        room -= measure(above);
-    updateGeometries();
-    scrollTo(m_model->index(row));
+    // A scroll bar that appears meanwhile changes the heights.
+    for (int width = -1, tries = 2; tries > 0 && width != viewport()->width(); --tries) {
+        width = viewport()->width();
+        for (int above = row, room = viewport()->height(); above >= 0 && room > 0; --above)
+            room -= measure(above);
+        updateGeometries();
+        scrollTo(m_model->index(row));
+    }
 }
 
 void StoryView::noteScrolling()

@@ -40,8 +40,12 @@ std::optional<BranchPoint> pointOfBookmark(const RunBookmark &mark, const Snapsh
             return std::nullopt;
         return BranchPoint{std::min(mark.anchor->turnsFirst, live.timeline.end() - 1), mark.at};
     }
-    if (mark.isOnlyFlag || mark.at > live.view->now + Duration{1}
-        || mark.at >= live.branches->sharedUntil(live.branches->all.front().id))
+    const Instant shared = live.branches->sharedUntil(live.branches->all.front().id);
+    if (mark.isOnlyFlag || mark.at > live.view->now + Duration{1})
+        return std::nullopt;
+    if (mark.at == shared && live.parting && live.parting->at == shared)
+        return pointOf(live.timeline, live.actions->size(), *live.parting);
+    if (mark.at >= shared)
         return std::nullopt;
     return BranchPoint{live.timeline.lastUpTo(mark.at), mark.at};
 }

@@ -26,6 +26,7 @@ BranchGuide::BranchGuide(SessionLink *session, Commands *commands, MessageBar *b
 void BranchGuide::showSwitch(const Snapshot &next, bool isOtherRun)
 {
     const Snapshot &before = m_session->live();
+    m_bar->withdrawOffer();
     if (isOtherRun || !before.branches
         || next.branches->find(before.branches->current) == nullptr) { // an Undo has removed it
         m_told = Told::Other;
@@ -49,9 +50,7 @@ void BranchGuide::showOtherBranch(const Snapshot &next, const Snapshot &before)
                     wayBackWords(branch, *next.branches->find(before.branches->current),
                                  std::get<LeftBehind>(next.arrival->how)));
     else if (before.branches->find(branch.id) != nullptr)
-        m_bar->tell(MessageBar::Tone::Note,
-                    tr("Branch “%1” continues at %2 s.")
-                        .arg(branchTitle(branch), clockWords(next.view->now)));
+        showContinued(next, before);
     else if (next.can.repeats && branch.own == 0 && !before.isLesson())
         showNewBranch(next);
     else
@@ -59,6 +58,21 @@ void BranchGuide::showOtherBranch(const Snapshot &next, const Snapshot &before)
                     tr("A new branch starts at %1 s: %2. The other branches are kept in the "
                        "panel “Branches”.")
                         .arg(clockWords(branch.parting), branchTitle(branch)));
+}
+
+void BranchGuide::showContinued(const Snapshot &next, const Snapshot &before)
+{
+    const BranchFacts &branch = *next.branches->find(next.branches->current);
+    const QString words =
+        tr("Branch “%1” continues at %2 s.").arg(branchTitle(branch), clockWords(next.view->now));
+    if (!before.parting || before.branches->parent()->id != branch.id || next.isLesson()
+        || (*m_commands)[CommandId::Present]->isChecked())
+        return m_bar->tell(MessageBar::Tone::Note, words);
+    m_bar->tell(MessageBar::Tone::Offer, words, tr("Show where the branches part"),
+                [this, point = pointOf(next.timeline, next.actions->size(), *before.parting)] {
+                    Q_EMIT m_session->pointRequested(point);
+                });
+    m_bar->fade();
 }
 
 void BranchGuide::showRepeat(const Snapshot &live)

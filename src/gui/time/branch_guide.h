@@ -21,6 +21,7 @@ public:
 private:
     void showSwitch(const Snapshot &next, bool isOtherRun);
     void showOtherBranch(const Snapshot &next, const Snapshot &before);
+    void showContinued(const Snapshot &next, const Snapshot &before);
     void showRepeat(const Snapshot &live);
     void showNewBranch(const Snapshot &live);
     /// Shows a message with a button that leads to the end of the parent.

@@ -74,7 +74,7 @@ QString newBranchWords(const Snapshot &live)
                   .arg(clockWords(parting))
             : staysBehindWords(live.behind, actions, *live.branches->parent())};
     if (live.filesProblem.isEmpty())
-        words << BranchWords::tr("leader_logs.db shows this branch.");
+        words << BranchWords::tr("leader_logs.db shows this new branch.");
     return words.join(u' ');
 }
 

@@ -112,9 +112,10 @@ const ShownBookmark *TapeView::bookmarkAt(QPointF point) const
 {
     const TapePlace where = place();
     const ShownBookmark *nearest = nullptr;
-    qreal least = m_theme.readingSize() * 0.6;
+    qreal least = m_theme.readingSize() * 0.9; // the cloth is on the right
     for (const ShownBookmark &one : m_bookmarks) {
-        if (const qreal away = std::abs(where.x(one.mark.at) - point.x()); away < least) {
+        const qreal right = point.x() - where.x(one.mark.at);
+        if (const qreal away = std::max(right, -1.5 * right); away < least) {
             least = away;
             nearest = &one;
         }

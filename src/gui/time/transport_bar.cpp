@@ -27,7 +27,8 @@ namespace {
 constexpr Instant kLatestUsual{999'999'999};
 /// Of the field for commands with its button, in sizes of type; other parts give way to keep it.
 constexpr int kLeastField = 13;
-constexpr int kSendPadding = 24; ///< in pixels, where there is room
+constexpr int kSendPadding = 24;  ///< in pixels, where there is room
+constexpr int kFieldPadding = 26; ///< in pixels, with its frame
 
 /// Each is an action, which is stored before the next one.
 constexpr qsizetype kMostPastedLines = 1000;
@@ -77,6 +78,8 @@ bool TransportBar::eventFilter(QObject *watched, QEvent *event)
                 ->trigger();
             Q_EMIT left();
         }
+    } else if (event->type() == QEvent::Resize && m_session->shown().view) {
+        showPrompt();
     } else if (key == Qt::Key_Escape) {
         m_typing->finish({});
         m_server.reset();
@@ -257,10 +260,13 @@ void TransportBar::showPrompt()
     if (!takes)
         return m_ui->submitEdit->setPlaceholderText(tr("This run takes no commands"));
     const ClusterView &view = *m_session->shown().view;
-    const QString prompt = m_server && view.server(*m_server)
-                               ? tr("Send a command to %1").arg(nameOf(view, *m_server))
-                           : m_session->shown().warnsOfBranch ? tr("Sending here starts a branch")
-                                                              : tr("Send a command, such as x=1");
+    const bool warns = m_session->shown().warnsOfBranch;
+    QString prompt = warns ? tr("Sending here starts a branch") : tr("Send a command, such as x=1");
+    const QLineEdit *edit = m_ui->submitEdit;
+    if (edit->fontMetrics().horizontalAdvance(prompt) + kFieldPadding > edit->width())
+        prompt = warns ? tr("Starts a branch") : tr("Try x=1");
+    if (m_server && view.server(*m_server))
+        prompt = tr("Send a command to %1").arg(nameOf(view, *m_server));
     const ClientView *client = sendingClient(m_session->shown(), m_client);
     m_ui->submitEdit->setPlaceholderText(client != nullptr && view.clients.size() > 1
                                              ? tr("%1: %2").arg(nameOf(view, client->id), prompt)
