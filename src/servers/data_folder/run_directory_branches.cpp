@@ -155,6 +155,8 @@ PastBranches RunDirectory::readBranches() const
         past.facts.all.push_back(std::move(branch));
     }
     addUnlistedBranches(*this, branchJournals(), past);
+    if (!past.left.empty() && !past.facts.find(past.facts.current)) // branches.ini is damaged
+        past.facts.all.emplace_back().id = past.facts.current;
     return past;
 }
 
