@@ -5,6 +5,7 @@
 #include "servers/raw_sqlite.h"
 #include "session/session_thread.h"
 
+#include <QAbstractFileIconProvider>
 #include <QFileSystemModel>
 #include <QLineEdit>
 #include <QProcess>
@@ -293,6 +294,14 @@ private Q_SLOTS:
                                               "ledger.close()");
         QCOMPARE(QProcess::execute(python, {QStringLiteral("-c"), reader, ledger}), 0);
         QVERIFY(QFile::exists(ledger + QStringLiteral("-wal")));
+    }
+
+    void theFileDialogHasIconsWithoutAnIconTheme()
+    {
+        open(QStringLiteral("flag"), folder());
+        m_window->commands()[CommandId::OpenFile]->trigger();
+        const auto *icons = m_window->findChild<QFileDialog *>()->iconProvider();
+        QVERIFY(!icons->icon(QAbstractFileIconProvider::Computer).isNull());
     }
 
     void aDamagedRecordIsMovedWithItsBookmarks()

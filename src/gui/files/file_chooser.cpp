@@ -2,11 +2,11 @@
 
 #include "formats/files/held_files.h"
 
-#include <QAbstractFileIconProvider>
 #include <QApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileDialog>
+#include <QFileIconProvider>
 #include <QFileInfo>
 #include <QInputDialog>
 #include <QMimeDatabase>
@@ -50,9 +50,9 @@ QString inMemory(const QString &name)
 
 /// Tells the kind of a file by its name. Qt's provider reads the file, and on Unix closing a
 /// database takes away the locks that the open run has on it.
-class KindsByName : public QAbstractFileIconProvider {
+class KindsByName : public QFileIconProvider {
 public:
-    using QAbstractFileIconProvider::icon;
+    using QFileIconProvider::icon;
     [[nodiscard]] QIcon icon(const QFileInfo &file) const override
     {
         return QApplication::style()->standardIcon(file.isDir() ? QStyle::SP_DirIcon
@@ -62,7 +62,7 @@ public:
     {
         return file.isFile()
                    ? QMimeDatabase().mimeTypeForFile(file, QMimeDatabase::MatchExtension).comment()
-                   : QAbstractFileIconProvider::type(file);
+                   : QFileIconProvider::type(file);
     }
 };
 
