@@ -23,6 +23,7 @@ struct RunPlace {
     Instant at;
     std::uint64_t turnsFirst =
         0; ///< turns of that instant since the last action, or since it began
+    // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the implied 0 for a pointer
     auto operator<=>(const RunPlace &) const = default;
 };
 
