@@ -1,6 +1,6 @@
-# The name of a file says which program it belongs to. All other files belong to both, and to the tests.
+# The name of a file, or the folder serve, says which program it belongs to. All others belong to both, and to the tests.
 flotilla_glob(shared_sources . *.cpp *.h)
-flotilla_glob(cli_sources . main_cli.cpp cli_*)
+flotilla_glob(cli_sources . main_cli.cpp cli_* serve/*.cpp serve/*.h)
 flotilla_glob(bench_sources . bench*)
 flotilla_glob(no_bench_sources . no_bench.cpp)
 flotilla_glob(window_sources . main_gui.cpp window_*)
@@ -33,14 +33,14 @@ if(LIBEDIT_INCLUDE_DIR AND LIBEDIT_LIBRARY)
         LIBEDIT_FITS)
 endif()
 if(LIBEDIT_LIBRARY AND LIBEDIT_FITS)
-    set_source_files_properties(cli_line_editor.cpp PROPERTIES COMPILE_DEFINITIONS FLOTILLA_LIBEDIT)
+    set_source_files_properties(serve/line_editor.cpp PROPERTIES COMPILE_DEFINITIONS FLOTILLA_LIBEDIT)
     target_include_directories(flotilla-cli SYSTEM PRIVATE "${LIBEDIT_INCLUDE_DIR}")
     target_link_libraries(flotilla-cli PRIVATE "${LIBEDIT_LIBRARY}")
 elseif(UNIX AND NOT EMSCRIPTEN)
     message(STATUS "libedit is missing: flotilla-cli serve will have no cursor keys and no history")
 endif()
 # termios.h defines macros such as `ECHO`.
-set_source_files_properties(cli_key_reader.cpp cli_line_editor.cpp cli_raw_terminal.cpp
+set_source_files_properties(serve/key_reader.cpp serve/line_editor.cpp serve/raw_terminal.cpp
     PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 qt_add_executable(flotilla WIN32 ${window_sources} bench_workload.cpp)

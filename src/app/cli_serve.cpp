@@ -1,8 +1,8 @@
 #include "app/cli_verbs.h"
 
 #include "app/cli_run.h"
-#include "app/cli_serve_dialogue.h"
 #include "app/cli_verb.h"
+#include "app/serve/serve_dialogue.h"
 #include "app/terminal.h"
 #include "servers/cluster/folder_history.h"
 #include "servers/data_folder/run_directory.h"

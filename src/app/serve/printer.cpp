@@ -1,4 +1,4 @@
-#include "app/cli_printer.h"
+#include "app/serve/printer.h"
 
 #include "app/terminal.h"
 #include "model/text/plain_text.h"

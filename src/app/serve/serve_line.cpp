@@ -1,4 +1,4 @@
-#include "app/cli_serve_line.h"
+#include "app/serve/serve_line.h"
 
 #include "formats/scenario/guessed_line.h"
 #include "formats/scenario/nearest.h"

@@ -1,4 +1,4 @@
-#include "app/cli_serve_dialogue.h"
+#include "app/serve/serve_dialogue.h"
 
 #include "model/story/run_story.h"
 #include "model/text/plain_text.h"

@@ -1,4 +1,4 @@
-#include "app/cli_client_advice.h"
+#include "app/serve/client_advice.h"
 
 #include <QRegularExpression>
 

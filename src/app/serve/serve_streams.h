@@ -1,7 +1,7 @@
 #pragma once
 
-#include "app/cli_line_editor.h"
 #include "app/cli_story.h"
+#include "app/serve/line_editor.h"
 
 #include <optional>
 

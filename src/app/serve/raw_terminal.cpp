@@ -1,4 +1,4 @@
-#include "app/cli_raw_terminal.h"
+#include "app/serve/raw_terminal.h"
 
 #ifndef _WIN32
 

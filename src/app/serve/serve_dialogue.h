@@ -1,7 +1,7 @@
 #pragma once
 
-#include "app/cli_serve_streams.h"
-#include "app/cli_serve_words.h"
+#include "app/serve/serve_streams.h"
+#include "app/serve/serve_words.h"
 
 #include <QElapsedTimer>
 

@@ -1,4 +1,4 @@
-#include "app/cli_serve_words.h"
+#include "app/serve/serve_words.h"
 
 #include "model/text/plain_text.h"
 #include "model/working_leader.h"

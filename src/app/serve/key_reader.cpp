@@ -1,4 +1,4 @@
-#include "app/cli_key_reader.h"
+#include "app/serve/key_reader.h"
 
 #ifndef _WIN32
 

@@ -1,9 +1,9 @@
-#include "app/cli_line_editor.h"
+#include "app/serve/line_editor.h"
 
 #if !defined(_WIN32) && defined(FLOTILLA_LIBEDIT) && __has_include(<histedit.h>)
 
-#include "app/cli_key_reader.h"
-#include "app/cli_raw_terminal.h"
+#include "app/serve/key_reader.h"
+#include "app/serve/raw_terminal.h"
 
 #include <algorithm>
 #include <array>

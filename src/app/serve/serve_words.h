@@ -1,7 +1,7 @@
 #pragma once
 
-#include "app/cli_serve_line.h"
 #include "app/cli_tables.h"
+#include "app/serve/serve_line.h"
 
 namespace flotilla {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "app/cli_input.h"
-#include "app/cli_printer.h"
+#include "app/serve/input.h"
+#include "app/serve/printer.h"
 
 namespace flotilla {
 

@@ -1,6 +1,6 @@
-#include "app/cli_serve_streams.h"
+#include "app/serve/serve_streams.h"
 
-#include "app/cli_serve_words.h"
+#include "app/serve/serve_words.h"
 #include "app/terminal.h"
 
 namespace flotilla {

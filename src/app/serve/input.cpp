@@ -1,4 +1,4 @@
-#include "app/cli_input.h"
+#include "app/serve/input.h"
 
 #include "app/terminal.h"
 #include "session/drive.h"
