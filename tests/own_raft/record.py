@@ -12,7 +12,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from recorded import Folder, accusations, right_runs
+from recorded import Folder, accusations, may_come_from_load, right_runs
 
 # Mistakes that tests rarely notice, and the rule that each breaks first.
 HIDDEN = {
@@ -59,8 +59,11 @@ def mistakes(raft: Folder) -> list[str]:
     missing = {*HIDDEN, *FAILING}
     seen: dict[str, str] = {}
     faults = []
+    at_once = 16
     for _ in range(TRIES):
-        raft.go_test("|".join(missing), "-parallel=16")
+        raft.go_test("|".join(missing), f"-parallel={at_once}")
+        is_starved = raft.starved.exists()
+        at_once = max(at_once // 2, 2) if is_starved else at_once
         for verdict in raft.verdicts():
             test, found = verdict["test"].split("-")[0], accusations(verdict)
             if not found:
@@ -68,7 +71,9 @@ def mistakes(raft: Folder) -> list[str]:
             first = found[0]
             seen[test] = f"{verdict['result']}, {first['id']}: {first['text']}"
             right = HIDDEN.get(test) or [FAILING[test][0]]
-            if first["id"] not in right:
+            if first["id"] not in right and is_starved and may_come_from_load(first):
+                print(f"The computer was too busy for {test}: {seen[test]}")
+            elif first["id"] not in right:
                 faults.append(f"{test} breaks {right[0]} first, but: {seen[test]}")
             elif first["id"] == right[0] and (
                     test in HIDDEN or verdict["result"] == "failed" and "_test.go" in verdict["output"]
