@@ -156,7 +156,9 @@ build qt qtsvg qt
 build qt qttools qt
 extra ccache ccache
 extra zip.h libzip
+extra histedit.h libedit
 pack zip.h libzip
+pack histedit.h libedit
 tests fonts font-dejavu
 tests etcd etcd
 LIST

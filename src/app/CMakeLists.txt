@@ -21,23 +21,14 @@ endif()
 
 # Only `serve` edits lines, so a build without libedit lacks nothing else.
 if(UNIX AND NOT CMAKE_CROSSCOMPILING)
-    find_path(LIBEDIT_INCLUDE_DIR histedit.h)
-    find_library(LIBEDIT_LIBRARY edit)
+    include("${CMAKE_SOURCE_DIR}/packaging/cmake/libedit.cmake")
 endif()
-if(LIBEDIT_INCLUDE_DIR AND LIBEDIT_LIBRARY)
-    include(CheckCXXSourceCompiles)
-    set(CMAKE_REQUIRED_INCLUDES "${LIBEDIT_INCLUDE_DIR}")
-    set(CMAKE_REQUIRED_LIBRARIES "${LIBEDIT_LIBRARY}")
-    check_cxx_source_compiles("#include <histedit.h>
-        int main() { return el_wgets(el_init_fd(\"\", stdin, stdout, stderr, 0, 1, 2), nullptr) == nullptr; }"
-        LIBEDIT_FITS)
-endif()
-if(LIBEDIT_LIBRARY AND LIBEDIT_FITS)
+if(LIBEDIT_FITS)
     set_source_files_properties(serve/line_editor.cpp PROPERTIES COMPILE_DEFINITIONS FLOTILLA_LIBEDIT)
     target_include_directories(flotilla-cli SYSTEM PRIVATE "${LIBEDIT_INCLUDE_DIR}")
     target_link_libraries(flotilla-cli PRIVATE "${LIBEDIT_LIBRARY}")
 elseif(UNIX AND NOT EMSCRIPTEN)
-    message(STATUS "libedit is missing: flotilla-cli serve will have no cursor keys and no history")
+    message(STATUS "libedit is missing or too old: flotilla-cli serve will have no cursor keys and no history")
 endif()
 # termios.h defines macros such as `ECHO`.
 set_source_files_properties(serve/key_reader.cpp serve/line_editor.cpp serve/raw_terminal.cpp

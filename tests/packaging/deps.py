@@ -250,8 +250,8 @@ class Others(System):
         self.stand_in(self.bin / "c++", "echo 15 4")
         self.stand_in(self.bin / "ninja")
         self.assertEqual(self.deps("Darwin"), 0, self.said)
-        self.assertEqual(self.installed(), ["cmake", "qtbase", "qtsvg", "qttools", "ccache", "libzip"])
-        self.assert_said_in_order("will be installed: cmake qtbase qtsvg qttools ccache libzip\n", "called: brew|install")
+        self.assertEqual(self.installed(), ["cmake", "qtbase", "qtsvg", "qttools", "ccache", "libzip", "libedit"])
+        self.assert_said_in_order("will be installed: cmake qtbase qtsvg qttools ccache libzip libedit\n", "called: brew|install")
 
 
 if __name__ == "__main__":
