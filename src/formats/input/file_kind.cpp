@@ -3,6 +3,7 @@
 #include "formats/input/text_input.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QFile>
 #include <QRegularExpression>
 
@@ -141,6 +142,21 @@ QString whyNotTrace(const QString &fileName, const KnownFile &file)
                                "trace.md in the manual describes the format")
             .arg(fileName, file.name);
     return {};
+}
+
+QString whyNotFile(const QString &name)
+{
+    const QDir folder(name);
+    if (name.isEmpty() || !folder.exists())
+        return {};
+    const QStringList files =
+        folder.entryList(QStringLiteral("*.flotilla *.ndjson *.raft").split(u' '), QDir::Files);
+    if (!files.isEmpty())
+        return QStringLiteral("%1: this is a folder. Name a file, such as %2")
+            .arg(name, folder.filePath(files.front()));
+    return QStringLiteral("%1: this folder has no scenario and no record of a run. If \"run "
+                          "--data\" has made it, name the scenario of that run")
+        .arg(name);
 }
 
 } // namespace flotilla

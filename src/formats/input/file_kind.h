@@ -26,5 +26,7 @@ inline constexpr qint64 kSniffedBytes = 4096;
 /// "" if it may be one.
 [[nodiscard]] QString whyNotScenario(const QString &fileName, const KnownFile &file);
 [[nodiscard]] QString whyNotTrace(const QString &fileName, const KnownFile &file);
+/// Returns the error for a folder in the place of a scenario or a trace; "" for anything else.
+[[nodiscard]] QString whyNotFile(const QString &name);
 
 } // namespace flotilla

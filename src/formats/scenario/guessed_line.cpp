@@ -43,25 +43,6 @@ std::optional<QString> textInQuotes(const QString &line)
     return words->front().values[0].text;
 }
 
-/// Returns the name of the server that a word means; "" if there is none.
-QString serverMeantBy(const QString &word, const Names &names)
-{
-    static const QRegularExpression numbered(QStringLiteral(R"(^(?:s|n|node|server)?[-_ ]?(\d+)$)"),
-                                             QRegularExpression::CaseInsensitiveOption);
-    const auto number = numbered.match(word);
-    const QString usual = number.hasMatch() ? u'S' + number.captured(1) : word;
-    QStringList servers;
-    for (const std::string &name : names.servers)
-        servers << QString::fromStdString(name);
-    if (names.find(word.toStdString()))
-        return word;
-    for (const QString &wanted : {word, usual})
-        for (const QString &server : servers)
-            if (server.compare(wanted, Qt::CaseInsensitive) == 0)
-                return server;
-    return {};
-}
-
 /// Returns the servers of a line such as `kill -9 node 1, 2`.
 QStringList targetsOf(const TypedLine &typed, const Names &names)
 {
@@ -116,10 +97,47 @@ QString TypedLine::takeClient(const Names &names)
     return name;
 }
 
+QString serverMeantBy(const QString &word, const Names &names)
+{
+    static const QRegularExpression numbered(QStringLiteral(R"(^(?:s|n|node|server)?[-_ ]?(\d+)$)"),
+                                             QRegularExpression::CaseInsensitiveOption);
+    const auto number = numbered.match(word);
+    const QString usual = number.hasMatch() ? u'S' + number.captured(1) : word;
+    QStringList servers;
+    for (const std::string &name : names.servers)
+        servers << QString::fromStdString(name);
+    if (names.find(word.toStdString()))
+        return word;
+    for (const QString &wanted : {word, usual})
+        for (const QString &server : servers)
+            if (server.compare(wanted, Qt::CaseInsensitive) == 0)
+                return server;
+    return {};
+}
+
+QString withServersInOptions(const QString &line, const Names &names)
+{
+    static const QRegularExpression textOrOption(QStringLiteral(
+        R"("(?:[^"\\]++|\\.)*+"|\s(?:at|from|to|connect|voters|learners|votedFor|leader)=([^\s"]+))"));
+    QString named;
+    qsizetype copied = 0;
+    for (const auto &match : textOrOption.globalMatch(line)) {
+        if (match.capturedLength(1) == 0)
+            continue;
+        QStringList values = match.captured(1).split(u',');
+        for (QString &value : values)
+            if (const QString server = serverMeantBy(value, names); !server.isEmpty())
+                value = server;
+        named += line.mid(copied, match.capturedStart(1) - copied) + values.join(u',');
+        copied = match.capturedEnd(1);
+    }
+    return named + line.mid(copied);
+}
+
 QString withServerNames(const QString &line, const Names &names)
 {
     static const QRegularExpression word(
-        QStringLiteral(R"((?<=[\s{,])(?:(?:node|server) \d+|[\w-]+)(?=[\s},]|$))"),
+        QStringLiteral(R"(=\S*|(?<=[\s{,])(?:(?:node|server) \d+|[\w-]+)(?=[\s},]|$))"),
         QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
     QString named;
     qsizetype copied = 0;
@@ -159,6 +177,39 @@ QStringList linesMeantBy(const TypedLine &typed, const Names &names, const IsGoo
     return {};
 }
 
+QString adviceForUpkeep(const TypedLine &typed, const Names &names)
+{
+    static const QRegularExpression member(
+        QStringLiteral(
+            R"(^(?:an? |the )?(?:new )?(?:(?:node|server|member|peer) ?)?(?:s?\d+|leader)?$)"),
+        QRegularExpression::CaseInsensitiveOption);
+    QStringList voters;
+    for (const std::string &name : names.servers)
+        voters << QString::fromStdString(name);
+    const QString target = targetsOf(typed, names).value(0);
+    const bool isKnown = voters.contains(target);
+    if (voters.isEmpty() || (!typed.rest.contains(member) && !(isKnown && typed.rest == target)))
+        return {};
+    if (typed.verb == u"snapshot")
+        return QStringLiteral("Write: compact ") + (isKnown ? target : QStringLiteral("leader"));
+    const QString change =
+        QStringLiteral("all servers that shall vote, as in: reconfig leader voters=");
+    if (typed.isOneOf("remove rm leave") && voters.size() > 1) {
+        voters.removeAt(isKnown ? voters.indexOf(target) : voters.size() - 1);
+        return QStringLiteral("Name ") + change + voters.join(u',');
+    }
+    if (!typed.isOneOf("add join"))
+        return {};
+    if (isKnown)
+        return QStringLiteral("Name ") + change + voters.join(u',');
+    qsizetype number = voters.size() + 1;
+    while (names.find("S" + std::to_string(number)))
+        ++number;
+    voters << QStringLiteral("S%1").arg(number);
+    return QStringLiteral("Write \"create %1\". Then name ").arg(voters.back()) + change
+           + voters.join(u',');
+}
+
 QString adviceForGuess(const QString &line, const Names &names, const IsGoodLine &isGood)
 {
     TypedLine typed(line);
@@ -174,6 +225,8 @@ QString adviceForGuess(const QString &line, const Names &names, const IsGoodLine
         return unknown + submitAdvice(typed, names);
     if (typed.isOneOf("crash restart")) // the parser knows best what is wrong with these
         return {};
+    if (const QString advice = adviceForUpkeep(typed, names); !advice.isEmpty())
+        return unknown + advice;
     const QString write = unknown + QStringLiteral("Write: ");
     const QStringList meant = linesMeantBy(typed, names, isGood);
     if (meant == QStringList{QStringLiteral("restart leader")}) // a server that is down is none

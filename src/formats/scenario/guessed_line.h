@@ -32,12 +32,18 @@ struct TypedLine {
 /// True for a line that the parser accepts at that place.
 using IsGoodLine = std::function<bool(const QString &)>;
 
-/// Returns a line with `S2` in place of `2`, `s2` and `node2`, up to its first text in quotes.
+/// Returns `S2` for `2`, `s2` and `node2`, and a known name as it is; otherwise "".
+[[nodiscard]] QString serverMeantBy(const QString &word, const Names &names);
+/// Returns a line with such names in the options that take servers, such as `at=S2` for `at=2`.
+[[nodiscard]] QString withServersInOptions(const QString &line, const Names &names);
+/// Returns a line with such names outside of its options, up to its first text in quotes.
 [[nodiscard]] QString withServerNames(const QString &line, const Names &names);
 /// Returns the lines that do what a guessed one asks for, such as `crash S1` and `crash S2` for
 /// `kill 1 2`; none if it is no known guess. A server that is unknown stays as it is written.
 [[nodiscard]] QStringList linesMeantBy(const TypedLine &typed, const Names &names,
                                        const IsGoodLine &isGood);
+/// Returns what to write for `add node`, `remove S2` and `snapshot`; "" for other lines.
+[[nodiscard]] QString adviceForUpkeep(const TypedLine &typed, const Names &names);
 /// Returns the error for a refused line that people guess, such as `kill S1`, with the line to
 /// write. Returns "" for any other.
 [[nodiscard]] QString adviceForGuess(const QString &line, const Names &names,

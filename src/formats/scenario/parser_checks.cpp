@@ -177,6 +177,11 @@ std::optional<Condition> Parser::readCondition()
     if (head->is(u"violation"))
         return readViolated();
     if (head->is(u"committed")) {
+        if (!atEnd() && (here().isText() || (here().isPlain() && here().raw.front().isLetter()))
+            && !here().is(u"within"))
+            return complain(columnHere(),
+                            QStringLiteral("\"committed\" needs a number, the index of an entry. To "
+                                           "check a text, write in its place: ledger INDEX \"TEXT\""));
         const auto at = takeAs(QStringLiteral("a number"), &Parser::index);
         return at ? std::optional(Condition{false, condition::Committed{*at}}) : std::nullopt;
     }

@@ -98,6 +98,8 @@ Result<Script> loadScript(const QString &fileName)
                 .arg(fileName, builtIn.path(), builtIn.entryList().join(QStringLiteral(", ")))
                 .toStdString(),
             Fault::BadInput};
+    if (const QString why = whyNotFile(fileName); !why.isEmpty())
+        return Error{why.toStdString(), Fault::BadInput};
     if (!isOpen || file.error() != QFileDevice::NoError)
         return Error{
             QStringLiteral(

@@ -178,6 +178,8 @@ Result<std::vector<RaftRecording>> loadRecordings(const QStringList &fileNames)
 
 Result<ImportedTrace> loadTrace(const QString &fileName, const std::function<bool(double)> &goOn)
 {
+    if (const QString why = whyNotFile(fileName); !why.isEmpty())
+        return Error{why.toStdString(), Fault::BadInput};
     if (isRecordingFile(fileName)) {
         const auto recordings = loadRecordings({fileName});
         if (!recordings)
