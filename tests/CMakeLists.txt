@@ -5,8 +5,11 @@ if(FLOTILLA_SANITIZE MATCHES "fuzzer")
     return()
 endif()
 
-option(FLOTILLA_TESTS_TOGETHER "All tests are one program, flotilla-tests, which builds in a fraction of the time"
-    ${CMAKE_UNITY_BUILD})
+# All tests can be one program, flotilla-tests, which builds in a fraction of the time. The default is not cached, so it
+# follows a later change of the build type.
+if(NOT DEFINED FLOTILLA_TESTS_TOGETHER)
+    set(FLOTILLA_TESTS_TOGETHER "${CMAKE_UNITY_BUILD}")
+endif()
 option(FLOTILLA_ALL_TESTS "ctest also has the long tests and the checks of the sources, as in every preset" OFF)
 set(FLOTILLA_TESTS "." CACHE STRING "Regular expression: only the Qt Tests whose FOLDER/tst_NAME matches are built")
 
@@ -182,8 +185,10 @@ endforeach()
 
 if(FLOTILLA_SANITIZE STREQUAL "thread") # it sees a race where there is one
     flotilla_test_program(race servers servers/race.cpp)
-    flotilla_test(race_is_seen servers race)
-    set_tests_properties(servers/race_is_seen PROPERTIES PASS_REGULAR_EXPRESSION "data race.*race.cpp")
+    foreach(place running destructor ending)
+        flotilla_test(race_is_seen_${place} servers "race;${place}")
+        set_tests_properties(servers/race_is_seen_${place} PROPERTIES PASS_REGULAR_EXPRESSION "data race.*writeSecond")
+    endforeach()
     # QNetworkAccessManager hands its data to a thread of its own through QtCore, unseen by the sanitizer.
     foreach(test cli/tst_etcd_cli session/tst_backends)
         if(TEST ${test})
@@ -298,9 +303,11 @@ if(SYSTEM_PYTHON AND TARGET flotilla-cli)
     add_test(NAME cli/first_task COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/cli/first_task.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(cli/first_task PROPERTIES LABELS cli TIMEOUT 300)
-    add_test(NAME cli/habits COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
-        "${CMAKE_CURRENT_SOURCE_DIR}/cli/habits.py" "$<TARGET_FILE:flotilla-cli>")
-    set_tests_properties(cli/habits PROPERTIES LABELS cli TIMEOUT 300)
+    foreach(name habits prompt scripts released_dialogues)
+        add_test(NAME cli/${name} COMMAND ${small_stacks} "${SYSTEM_PYTHON}" -B
+            "${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}.py" "$<TARGET_FILE:flotilla-cli>")
+        set_tests_properties(cli/${name} PROPERTIES LABELS cli TIMEOUT 300)
+    endforeach()
     flotilla_test_program(remote_window gui session/remote_window.cpp)
     add_test(NAME session/one_history COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/session/one_history.py" "$<TARGET_FILE:remote_window>"
@@ -311,7 +318,7 @@ if(SYSTEM_PYTHON AND TARGET flotilla-cli)
     set_tests_properties(build/answers PROPERTIES LABELS build TIMEOUT 300)
     add_test(NAME own_raft/go COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/own_raft/record.py" "$<TARGET_FILE:flotilla-cli>")
-    set_tests_properties(own_raft/go PROPERTIES LABELS own_raft TIMEOUT 300)
+    set_tests_properties(own_raft/go PROPERTIES LABELS own_raft TIMEOUT 900) # a busy computer runs its clusters in turn
 endif()
 
 if(UNIX AND TARGET flotilla-cli)

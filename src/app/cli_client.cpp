@@ -13,7 +13,6 @@
 
 #include <QEventLoop>
 #include <QTextStream>
-#include <QThread>
 
 namespace flotilla {
 
@@ -33,9 +32,12 @@ QString help()
         "server:\n"
         "the client finds the leader and repeats a command until it gets a reply. Each command is\n"
         "applied once. If serve is restarted before a write is answered, its result is unknown.\n"
-        "\"put x 1\", \"append x 2\", \"get x\" and \"cas x 1 2\" use the key-value store. Any "
-        "other text is\n"
-        "appended to the log as it is.\n\n"
+        "Standard input may be UTF-8 or UTF-16, with the line ends of any system.\n\n"
+        "These commands use the key-value store. Any other text is appended to the log as it is.\n"
+        "  put x 1       set x to 1\n"
+        "  cas x 2 1     set x to 2 if it is 1; the order is KEY VALUE EXPECTED\n"
+        "  append x 3    add 3 at its end\n"
+        "  get x         read it: 23\n\n"
         "Exit code: 0 success, 1 a command failed or is unknown, 2 wrong usage, 4 no cluster "
         "replies.\n");
 }
@@ -89,18 +91,24 @@ public:
         if (m_failure)
             return;
         const std::string text = typedCall(typed);
+        if (text.size() > kMaxCommandBytes)
+            return refuseSize(commandWords(text), std::to_string(text.size()));
         if (const std::string advice = spellingAdvice(text); !advice.empty())
             complain("warning: " + advice);
-        if (text.size() > kMaxCommandBytes) {
-            complain(commandWords(text) + " has " + std::to_string(text.size())
-                     + " bytes; a command can have at most " + std::to_string(kMaxCommandBytes)
-                     + " bytes");
-            m_hasFailed = true;
-            return;
-        }
         m_open = text;
         m_client.submit(text);
         m_loop.exec();
+    }
+    /// Fails one command, without sending it.
+    void leaveOut(const std::string &why)
+    {
+        complain(why);
+        m_hasFailed = true;
+    }
+    void refuseSize(const std::string &what, const std::string &bytes)
+    {
+        leaveOut(what + " has " + bytes + " bytes; a command can have at most "
+                 + std::to_string(kMaxCommandBytes) + " bytes");
     }
     [[nodiscard]] bool isOver() const { return m_failure.has_value(); }
 
@@ -170,25 +178,23 @@ private:
 
 void sendInputLines(ClientSession &session)
 {
-    std::string line;
-    const auto sendLine = [&] {
-        if (readsUneditedLines() && !faultOfUnedited(line).empty())
+    LineDecoder input;
+    for (std::size_t number = 1; !session.isOver(); ++number) {
+        const std::optional<InputLine> line = awaitLine(input);
+        if (!line)
+            return;
+        const std::string text = line->text.toStdString();
+        if (!faultOfUnedited(text).empty() && readsUneditedLines())
             complain(
                 "warning: the line has a cursor key or was cut by the terminal, and is sent so");
-        if (!line.empty())
-            session.send(std::exchange(line, {}));
-    };
-    while (!session.isOver()) {
-        const std::optional<std::string> bytes = readInput();
-        if (bytes && bytes->empty())
-            return sendLine();
-        if (!bytes)
-            QThread::msleep(50);
-        for (const char c : bytes.value_or(""))
-            if (c == '\n')
-                sendLine();
-            else
-                line += c;
+        if (line->flaw == InputLine::Flaw::TooLong)
+            session.refuseSize("line " + std::to_string(number),
+                               "more than " + std::to_string(kMaxInputLine));
+        else if (line->flaw == InputLine::Flaw::Damaged)
+            session.leaveOut("line " + std::to_string(number)
+                             + " is not sent: " + line->flawWords().toStdString());
+        else if (!text.empty())
+            session.send(text);
     }
 }
 
@@ -223,6 +229,10 @@ int runClient(const QStringList &given)
     ClientSession session(where, *port);
     if (text != u"-") {
         session.send(text.toStdString());
+        if (ClientAdvice::looksLikeOption(text) && !isTerminal(stdin))
+            complain("standard input was not sent, since " + commandWords(text.toStdString())
+                     + " is taken for the command. To send a file, write: flotilla-cli client "
+                     + arguments[0].toStdString() + " < FILE");
         return session.end();
     }
     sendInputLines(session);

@@ -4,6 +4,7 @@
 #include "app/cli_seeds.h"
 #include "app/cli_story.h"
 #include "app/cli_verb.h"
+#include "app/serve/input.h"
 #include "app/terminal.h"
 #include "explain/violation_words.h"
 #include "explain/words.h"
@@ -29,20 +30,6 @@
 namespace flotilla {
 
 namespace {
-
-/// A line of standard input with its end, as soon as it is there; of one that is too long, its
-/// beginning. Empty: the end of input.
-QByteArray readLine()
-{
-    QByteArray line;
-    for (int c = std::getc(stdin); c != EOF; c = std::getc(stdin)) {
-        if (line.size() <= kMaxDriveLine)
-            line.append(static_cast<char>(c));
-        if (c == '\n')
-            break;
-    }
-    return line;
-}
 
 std::string timeText(Instant at)
 {
@@ -392,11 +379,11 @@ int runDrive(const CliOptions &options)
         std::puts(answer.c_str());
         return std::fflush(stdout) == 0;
     };
-    while (!drive.ended() && interruption() == 0) {
-        const QByteArray line = readLine();
-        if (line.isEmpty() || interruption() != 0)
+    for (LineDecoder input; !drive.ended();) {
+        const std::optional<InputLine> line = awaitLine(input);
+        if (!line)
             break;
-        const std::string answer = drive.answer(line);
+        const std::string answer = drive.answer(*line);
         if (Backend *backend = cli.session().backend(); backend && backend->can().repeats)
             backend->setSpeed(0); // it is paused until the next line
         if (!tell(answer))

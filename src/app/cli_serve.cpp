@@ -4,11 +4,15 @@
 #include "app/cli_verb.h"
 #include "app/serve/serve_dialogue.h"
 #include "app/terminal.h"
+#include "formats/files/system_files.h"
+#include "servers/cluster/client_ports.h"
 #include "servers/cluster/folder_history.h"
 #include "servers/data_folder/run_directory.h"
+#include "servers/node/mailbox.h"
 #include "session/drive.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QScopeGuard>
 #include <QTimer>
 
@@ -51,10 +55,12 @@ struct ServeChoices {
     QCommandLineOption json =
         cliOption("json", "Answer in JSON at a terminal too, without a prompt, and continue after "
                           "the end of the input.");
+    QCommandLineOption noWait = cliOption(
+        "no-wait", "Carry out each line at once, for a script that moves time itself with \"run\".");
 
     [[nodiscard]] QList<QCommandLineOption> all() const
     {
-        return {nodes, port, speed, data, resume, seed, trace, story, json};
+        return {nodes, port, speed, data, resume, seed, trace, story, json, noWait};
     }
 };
 
@@ -68,6 +74,7 @@ struct WantedService {
     QString traceFile;
     bool isForPerson = false;
     bool tellsStory = false;
+    bool waits = true;
 };
 
 /// That can change which servers the folder has, so it comes before they are read.
@@ -128,6 +135,7 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
     wanted.cluster.oracle = false;
     wanted.isForPerson = isAtTerminal() && !serve.isSet(choices.json);
     wanted.tellsStory = wanted.isForPerson || serve.isSet(choices.story);
+    wanted.waits = !serve.isSet(choices.noWait);
     wanted.traceFile = *trace;
     if (wanted.traceFile == u"-")
         return serve.wrong(QStringLiteral("--trace - is not possible here, because the answers go "
@@ -137,11 +145,30 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
 
 std::atomic<bool> interrupted = false;
 
+Names newServers(const WantedService &wanted)
+{
+    Names names;
+    for (int i = 1; i <= wanted.nodes; ++i)
+        names.servers.push_back("S" + std::to_string(i));
+    return names;
+}
+
+/// Tries the ports before a new folder gets files, since a second start would refuse that folder.
+Result<Done> tryPorts(const WantedService &wanted)
+{
+    const QString &folder = wanted.cluster.dataFolder;
+    const QStringList there = QDir(folder).entryList(QDir::AllEntries | QDir::NoDotAndDotDot);
+    if (wanted.port == 0 || folder.isEmpty() || !std::ranges::all_of(there, isSystemClutter))
+        return Done{};
+    const auto ports = ClientPorts::open(wanted.port, newServers(wanted));
+    return ports ? Result<Done>(Done{}) : ports.error();
+}
+
 QString clusterLine(const WantedService &wanted)
 {
     QStringList names;
-    for (int i = 1; i <= wanted.nodes; ++i)
-        names << QStringLiteral("S%1").arg(i);
+    for (const std::string &name : newServers(wanted).servers)
+        names << QString::fromStdString(name);
     QStringList voters = names;
     if (const auto &stored = wanted.stored) {
         names.clear();
@@ -158,6 +185,8 @@ QString clusterLine(const WantedService &wanted)
 /// Plays the cluster at the wall clock's pace, with the lines of standard input, until it ends.
 Result<int> runService(const WantedService &wanted)
 {
+    if (const auto free = tryPorts(wanted); !free)
+        return free.error();
     ServeStreams output(wanted.isForPerson, wanted.tellsStory);
     CliSession cli([&output](std::string_view why) { output.tellProblem(why); });
     Session &session = cli.session();
@@ -223,15 +252,15 @@ Result<int> runService(const WantedService &wanted)
                 dialogue.look();
             });
     });
-    dialogue.begin(wanted.speed);
+    dialogue.begin(wanted.speed, wanted.waits);
+    Mailbox mainThread;
     output.input().start([&](const InputBatch &batch) {
         const auto take = [&, batch] {
             dialogue.take(batch);
             if (!drive.ended())
                 output.input().readOn();
         };
-        QMetaObject::invokeMethod(
-            &poll, [&, take] { whenIdle(take); }, Qt::QueuedConnection);
+        mainThread.post([&, take] { whenIdle(take); });
     });
     poll.start(kServePoll);
     QCoreApplication::exec();
@@ -244,6 +273,7 @@ Result<int> runService(const WantedService &wanted)
     for (const ClientView &client : backend.engine()->clients())
         if (client.status.open && !backend.engine()->isOutside(client.id))
             output.tellProblem("the servers have stopped, but " + unansweredWords(client));
+    dialogue.tellFailures();
     return cli.finish(drive.exitCode());
 }
 
@@ -260,10 +290,11 @@ int runServe(const QStringList &arguments)
                        "\"crash leader\" from standard input.\n"
                        "At a terminal, it tells what happens. Elsewhere, it answers each line "
                        "with a line of JSON.\n"
-                       "Piped or pasted lines wait for their answers, and for an election.\n"
+                       "send and quit wait for answers, \"crash leader\" for an election, and piped "
+                       "status and commits for both.\n"
                        "It ends at \"quit\" or \"end\", or when it is interrupted (Ctrl+C).\n"
-                       "Exit code: 0 success, 2 wrong usage, 3 a safety property was violated, "
-                       "4 disk or network error."));
+                       "Exit code: 0 even if lines have failed, 2 wrong usage, 3 a safety property "
+                       "was violated, 4 disk or network error."));
     verb.setExamples("  flotilla-cli serve --data demo\n"
                      "      start three servers; then type: send hello\n"
                      "  flotilla-cli serve --data demo --resume\n"

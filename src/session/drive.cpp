@@ -10,45 +10,19 @@
 
 namespace flotilla {
 
-std::string Drive::answer(const QByteArray &bytes)
-{
-    std::string answers;
-    for (const QByteArray &line : linesIn(bytes)) {
-        const std::string one = answerLine(line);
-        answers += (answers.empty() || one.empty() ? "" : "\n") + one;
-    }
-    return answers;
-}
-
-QList<QByteArray> Drive::linesIn(const QByteArray &bytes)
-{
-    const QByteArray text = m_input.decode(bytes);
-    if (m_input.isUtf8())
-        return {text};
-    // The byte of LF stands in other characters of UTF-16 too: its lines end elsewhere.
-    QList<QByteArray> lines = (m_rest + text).split('\n');
-    m_rest = lines.takeLast();
-    return lines;
-}
-
-std::string Drive::answerLine(QByteArrayView line)
+std::string Drive::answer(const InputLine &line)
 {
     const auto text = textOf(line);
     return text ? answerText(*text) : refuse(text.error());
 }
 
-Result<QString> Drive::textOf(QByteArrayView line)
+Result<QString> Drive::textOf(const InputLine &line)
 {
     ++m_number;
-    if (line.endsWith('\n'))
-        line.chop(1);
-    if (line.endsWith('\r'))
-        line.chop(1);
-    if (line.size() > kMaxDriveLine)
-        return errorHere(
-            QStringLiteral("the line is too long: a line has at most %1 bytes").arg(kMaxDriveLine));
+    if (line.flaw != InputLine::Flaw::None)
+        return errorHere(line.flawWords());
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-    const QString text = decoder.decode(line);
+    const QString text = decoder.decode(line.text);
     if (decoder.hasError())
         return errorHere(QStringLiteral("this line is not UTF-8; send UTF-8"));
     return text;
@@ -183,13 +157,10 @@ Result<Done> Drive::start()
 
 std::string Drive::finish()
 {
-    std::string last = m_rest.isEmpty() ? std::string() : answerLine(std::exchange(m_rest, {}));
     if (std::exchange(m_ended, true) || m_run || m_parser.names().servers.empty())
-        return last;
+        return {};
     const auto started = start();
-    if (started)
-        return last;
-    return (last.empty() ? "" : last + "\n") + refuse(started.error());
+    return started ? std::string() : refuse(started.error());
 }
 
 int Drive::exitCode() const

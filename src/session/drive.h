@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/result.h"
-#include "formats/input/text_input.h"
+#include "formats/input/line_decoder.h"
 #include "formats/scenario/parser.h"
 #include "formats/scenario/script.h"
 #include "model/text/json_writer.h"
@@ -17,9 +17,6 @@
 
 namespace flotilla {
 
-/// A line that is longer is refused unread.
-inline constexpr qsizetype kMaxDriveLine = 4 * 1024 * 1024;
-
 /// The scenario language as a dialogue: a line in, a line of JSON out.
 ///
 /// The run is started by the first line that needs one; what has been said of the set-up and of
@@ -34,9 +31,8 @@ public:
     {
     }
 
-    /// Takes a line with its end, in UTF-8 or UTF-16. Returns the answer without its line end; "" for a
-    /// blank line, a comment, and a line that is not whole yet.
-    [[nodiscard]] std::string answer(const QByteArray &line);
+    /// Returns the answer without its line end; "" for a blank line and a comment.
+    [[nodiscard]] std::string answer(const InputLine &line);
     /// Says how the run begins, before the first line, and begins it. From then on, the answer to an
     /// action on `leader` names that server.
     [[nodiscard]] Result<Done> begin(const QString &setUpLine);
@@ -45,10 +41,10 @@ public:
 
     // The steps of answer(), for a caller that has commands of its own.
 
-    /// Returns the lines that these bytes complete, in UTF-8.
-    [[nodiscard]] QList<QByteArray> linesIn(const QByteArray &bytes);
-    /// Counts one of these lines, and returns its text.
-    [[nodiscard]] Result<QString> textOf(QByteArrayView line);
+    /// Counts a line, and returns its text.
+    [[nodiscard]] Result<QString> textOf(const InputLine &line);
+    /// Returns the number of the last line that was counted, from 1.
+    [[nodiscard]] int lineNumber() const { return m_number; }
     /// Returns what a text would say in the run that has begun; nothing if it is blank.
     [[nodiscard]] Result<std::optional<Statement>> preview(const QString &text) const;
     /// isInterrupted: as of Session::execute().
@@ -70,7 +66,6 @@ public:
     [[nodiscard]] int exitCode() const;
 
 private:
-    std::string answerLine(QByteArrayView line);
     std::string refuse(const Error &error);
     std::string play(const Statement &statement, const std::function<bool()> &isInterrupted);
     [[nodiscard]] Result<std::optional<Statement>> read(const QString &text);
@@ -81,8 +76,6 @@ private:
     /// Adds what was not checked, if there is more of it than in the answer before, or at the end.
     void writeNewGaps(JsonWriter &json);
 
-    TextInput m_input;
-    QByteArray m_rest; ///< of text in UTF-16, a line without its end
     Parser m_parser;
     Session &m_session;
     SourceMaker m_makeSource;

@@ -1,54 +1,20 @@
 #!/usr/bin/env python3
-"""`serve` and `client` with an engineer's habits: pipes, paste, cursor keys and the words of other programs.
+"""`serve` and `client` with an engineer's habits: pipes, paste, terminals and the words of other programs.
 Usage: habits.py FLOTILLA_CLI. FLOTILLA_SEEDS=N asks for more scripts."""
 
-import contextlib
-import fcntl
-import json
-import os
-import pty
 import random
 import re
 import select
-import shutil
 import signal
 import socket
-import sqlite3
 import subprocess
-import sys
 import tempfile
 import termios
 import time
 import unittest
-from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
-CLI = os.path.abspath(sys.argv.pop(1))
-PATIENCE = float(os.environ.get("FLOTILLA_PATIENCE", "60"))
-SEEDS = int(os.environ.get("FLOTILLA_SEEDS", "2"))
-HAS_EDITOR = b"el_wgets" in Path(CLI).read_bytes()
-LEFT, UP, HOME, DELETE, F5 = "\x1b[D", "\x1b[A", "\x1b[H", "\x1b[3~", "\x1b[15~"
-MESSAGES = [
-    "Transfer 100 dollars to Alice", "Transfer 100 dollars to Bob", "https://example.org/find?q=raft&page=2#top",
-    '"Tides" #2 is out', '{"user": "ada", "tags": ["a=b", 2]}', '{"a":"b=c"}', "会议改到星期四下午三点，请准时参加。",
-    "put the kettle on please", r"C:\temp\new it's 50% done", "two  spaces\tand a tab", "Zoë’s café 🙂", "2+2=4",
-]
-
-
-def stored(folder: str = "d") -> list[str]:
-    with contextlib.closing(sqlite3.connect(f"{folder}/leader_logs.db")) as connection:
-        return [row[0] for row in connection.execute("SELECT command FROM commits WHERE command != '' ORDER BY log_index")]
-
-
-def call(*words: str, lines: str = "") -> "subprocess.CompletedProcess[str]":
-    return subprocess.run([CLI, *words], input=lines, capture_output=True, encoding="utf-8", check=False, timeout=PATIENCE)
-
-
-def piped(*lines: str, options: tuple[str, ...] = ()) -> list[dict[str, Any]]:
-    """Returns the answers to the lines."""
-    done = call("serve", *options, lines="\n".join([*lines, "quit\n"]))
-    return [json.loads(line) for line in done.stdout.splitlines() if line.startswith("{")][:-1]
+from serve_case import CLI, LEFT, MESSAGES, PATIENCE, SEEDS, InFolder, call, piped, stored
 
 
 def script_of(seed: int) -> tuple[list[str], list[str]]:
@@ -62,75 +28,6 @@ def script_of(seed: int) -> tuple[list[str], list[str]]:
             lines.append("restart all" if down == 2 else chance.choice(["crash leader", "kill leader"]))
             down = 0 if down == 2 else down + 1
     return [*lines, "quit"], messages
-
-
-class InFolder(unittest.TestCase):
-    def setUp(self) -> None:
-        home = tempfile.mkdtemp()
-        self.addCleanup(shutil.rmtree, home)
-        os.chdir(home)
-
-    def start(self, *command: str, kind: str = "xterm") -> None:
-        """Starts a program in the foreground of a new terminal."""
-        self.keys, self.terminal = pty.openpty()
-        self.addCleanup(os.close, self.keys)
-        self.addCleanup(os.close, self.terminal)
-        os.set_blocking(self.keys, False)
-        self.modes = termios.tcgetattr(self.terminal)
-        self.program = subprocess.Popen(
-            command, stdin=self.terminal, stdout=self.terminal, stderr=self.terminal, start_new_session=True,
-            env=os.environ | {"TERM": kind, "LC_ALL": "C", "PS1": "shell$ "},
-            preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0))  # noqa: PLW1509
-        self.addCleanup(self.program.wait)
-        self.addCleanup(self.program.kill)
-        self.screen = b""
-        self.seen = 0
-
-    def until(self, condition: Callable[[], object]) -> None:
-        deadline = time.monotonic() + PATIENCE
-        while not condition():
-            self.assertLess(time.monotonic(), deadline, self.screen[-3000:].decode(errors="replace"))
-            if select.select([self.keys], [], [], 0.02)[0]:
-                self.screen += os.read(self.keys, 65536).replace(b"\r", b"")
-
-    def see(self, pattern: str) -> str:
-        """Waits until the pattern appears after the last one. Returns its last group."""
-        form = re.compile(pattern.encode())
-        self.until(lambda: form.search(self.screen, self.seen))
-        found = form.search(self.screen, self.seen)
-        assert found
-        self.seen = found.end()
-        return found[found.lastindex or 0].decode()
-
-    def write(self, text: str) -> None:
-        rest = bytearray(text.encode(errors="surrogateescape"))
-
-        def is_written() -> bool:
-            with contextlib.suppress(BlockingIOError):
-                del rest[:os.write(self.keys, rest)]
-            return not rest
-
-        self.until(is_written)
-
-    def code(self) -> int:
-        """Waits until the program has ended and all its output is read. Returns its exit code."""
-        self.until(lambda: self.program.poll() is not None and not select.select([self.keys], [], [], 0)[0])
-        return self.program.returncode
-
-    def background(self, *options: str) -> tuple["subprocess.Popen[str]", str]:
-        """Starts serve with pipes. Returns it, and the address of S1."""
-        program = subprocess.Popen([CLI, "serve", "--data", "d", *options], stdin=subprocess.PIPE,
-                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding="utf-8")
-        self.addCleanup(program.__exit__, None, None, None)
-        self.addCleanup(program.kill)
-        assert program.stdout
-        return program, program.stdout.readline().split()[-1]
-
-    @staticmethod
-    def ask(program: "subprocess.Popen[str]", line: str) -> dict[str, Any]:
-        assert program.stdout
-        print(line, file=program.stdin, flush=True)
-        return dict(json.loads(next(answer for answer in program.stdout if answer.startswith("{"))))
 
 
 class SameLines(InFolder):
@@ -207,6 +104,32 @@ class Piped(InFolder):
         self.assertNotIn("down", "".join(status["lines"]))
         self.assertIn("cut off from S1 and S2", status["lines"][3])
 
+    def test_options_take_numbers_for_servers_and_values_stay(self) -> None:
+        answers = piped("client C1 at=2", "drop from=s3,1 to=node2", "call C1 put x 1 at=2", 'submit C1 "a at=2" at=3',
+                        "status = ok", "run 1s", "expect 2 log=1,1,1,1", options=("--data", "d"))
+        self.assertEqual([answer.get("error") for answer in answers], [None] * 7)
+        self.assertEqual(stored(), ["put x 1", "a at=2", "put status ok"])
+
+    def test_guessed_changes_get_lines_that_work(self) -> None:
+        for guess, check in {"add node": "leader voters=S1,S2,S3,S4", "remove 2": "leader voters=S1,S3",
+                             "snapshot": "leader snapshot=2"}.items():
+            lines = re.findall(r'(?:create|reconfig|compact) [^"]+', piped(guess)[0]["error"])
+            self.assertTrue(piped("send a", *lines, f"run until {check} within 2s")[-1]["ok"], lines)
+        milk, committed = piped("add milk", 'expect committed "world"')
+        self.assertIn('"send"', milk["error"])
+        self.assertIn('ledger INDEX "TEXT"', committed["error"])
+
+    def test_a_message_with_a_server_is_text_and_gets_one_hint(self) -> None:
+        for text, hints in {"S3 hello": 1, "b at=3": 1, '"S3 hello"': 0, "3 apples": 0}.items():
+            folder = tempfile.mkdtemp(dir=".")
+            done = call("serve", "--data", folder, lines=f"send {text}\nsend {text}\nquit\n")
+            self.assertEqual((done.stderr.count('submit C1 "TEXT" at=S3'), stored(folder)), (hints, [text.strip('"')] * 2))
+
+    def test_a_folder_without_a_record_leads_to_its_scenario(self) -> None:
+        Path("my.flotilla").write_text("cluster 1\nrun 1s\n", encoding="utf-8")
+        call("run", "my.flotilla", "--data", "d")
+        self.assertIn("name the scenario", call("render", "d", "--at", "end", "--out", "a.svg").stderr)
+
     def test_advice_in_a_scenario_keeps_the_target(self) -> None:
         for line, advice in {"kill 2": "crash S2", "kill S1 S2": "crash S1.*crash S2", "kill S9": "crash SERVER",
                              "start node3": "restart S3", "wait a while": "run TIME"}.items():
@@ -223,6 +146,15 @@ class AtTerminal(InFolder):
         self.write("crash leader\r")
         self.see("crashes")
         self.assertEqual(stored(), [])
+
+    def test_in_slow_motion_a_bare_enter_leaves_a_line_waiting(self) -> None:
+        self.start(CLI, "serve", "--speed", "0.03")
+        self.see("quit ")
+        self.write("net delay=30ms\rtimeout S1\rcrash leader\r")
+        self.see("This line waits")
+        time.sleep(0.3)  # a person's pause, since a quicker Enter counts as a part of the paste
+        self.write("\r")
+        self.assertEqual(self.see("crashes|no leader"), "crashes")
 
     def test_json_is_for_programs_at_a_terminal_and_outlives_the_input(self) -> None:
         self.start(CLI, "serve", "--json", "--data", "d")
@@ -273,49 +205,6 @@ class AtTerminal(InFolder):
         self.assertEqual(call("client", address, "three").returncode, 0)
         self.write("kill %%; wait; exit\r")
         self.assertEqual((self.code(), stored()), (0, ["one", "two", "three"]))
-
-
-@unittest.skipUnless(HAS_EDITOR or os.environ.get("FLOTILLA_NO_SKIPS"), "libedit is not installed")
-class Editor(InFolder):
-    def setUp(self) -> None:
-        super().setUp()
-        self.start(CLI, "serve", "--data", "d")
-        self.address = self.see(r"at (\S+)\n")
-        self.see("quit ")
-
-    def test_keys_edit_and_recall_and_a_long_line_stays_whole(self) -> None:
-        long = "0123456789" * 6000
-        self.write(f"send 你好 helo{LEFT}l{F5}\r{UP}\x7f\x7fp\rxsend a{HOME}{DELETE}\rsend {long}\rsend caf\udce9 x\rquit\r")
-        self.assertEqual((self.code(), stored()), (0, ["你好 hello", "你好 help", "a", long]))
-        self.assertIn(b"not UTF-8", self.screen)
-
-    def test_the_story_does_not_split_a_half_typed_line(self) -> None:
-        self.write("send hal")
-        self.see("> send hal")
-        self.assertEqual(call("client", self.address, "other").returncode, 0)
-        self.see(r'send hal\x1b\[J[^>]*"other" is committed[^>]*> send hal')
-        self.write("f\r\x04")
-        self.assertEqual((self.code(), stored()), (0, ["other", "half"]))
-
-    def test_pasted_crashes_are_each_told_once(self) -> None:
-        self.see("no-op is committed")
-        self.write("crash S1\rcrash S2\rrestart S1\rrestart S2\rquit\r")
-        self.see(r"s +[^\n>]*S2[^\n>]* restart")
-        told = re.findall(r"s +(S\d(?: and S\d)?)(?:, the leader,)? (crash|restart)", self.screen.decode())
-        self.assertEqual(told, [("S1", "crash"), ("S2", "crash"), ("S1", "restart"), ("S2", "restart")])
-
-    def test_ctrl_c_ends_a_long_paste_and_counts_its_rest(self) -> None:
-        self.write("".join(f"send line {number} of my file, with some padding\r" for number in range(5000)))
-        self.see("line 1 of my file.* is committed")
-        self.write("\x03")
-        self.assertEqual(self.code(), 0)
-        self.assertGreater(int(self.see(r"not carried out: (\d+)")), 1000)
-
-    def test_lines_are_carried_out_while_ctrl_s_holds_the_output(self) -> None:
-        self.write("\x13send a\rsend b\r")
-        self.until(lambda: stored() == ["a", "b"])
-        self.write("\x11")
-        self.see('"b" is committed')
 
 
 class Client(InFolder):

@@ -2,6 +2,7 @@
 #include "session/drive.h"
 
 #include <QFile>
+#include <QRandomGenerator>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QtTest>
@@ -17,7 +18,32 @@ QByteArray encoded(const QString &text, QStringConverter::Encoding encoding, boo
     return encode(text);
 }
 
-/// What a dialogue answers to bytes that are handed over line by line, as standard input is.
+/// Returns the lines of a stream that arrives in pieces of this size.
+std::vector<InputLine> linesOf(const QByteArray &bytes, qsizetype piece)
+{
+    LineDecoder decoder;
+    std::vector<InputLine> lines;
+    for (qsizetype at = 0; !decoder.hasEnded(); at += piece) {
+        if (at < bytes.size())
+            decoder.add(bytes.mid(at, piece));
+        else
+            decoder.end();
+        while (auto line = decoder.next())
+            lines.push_back(*std::move(line));
+    }
+    return lines;
+}
+
+/// Returns their texts, with "!" for a line that has a flaw.
+QStringList textsOf(const QByteArray &bytes, qsizetype piece = 1)
+{
+    QStringList texts;
+    for (const InputLine &line : linesOf(bytes, piece))
+        texts << QString::fromUtf8(line.flaw == InputLine::Flaw::None ? line.text : "!");
+    return texts;
+}
+
+/// Returns what a dialogue answers to these bytes.
 QByteArray answersTo(const QByteArray &bytes)
 {
     Session session;
@@ -28,12 +54,9 @@ QByteArray answersTo(const QByteArray &bytes)
         return source;
     });
     QByteArray answers;
-    for (qsizetype at = 0; at < bytes.size();) {
-        const qsizetype end = bytes.indexOf('\n', at);
-        const QByteArray line = bytes.sliced(at, (end < 0 ? bytes.size() : end + 1) - at);
+    for (const InputLine &line : linesOf(bytes, 1)) {
         const std::string answer = drive.answer(line);
         answers += QByteArray::fromStdString(answer) + (answer.empty() ? "" : "\n");
-        at += line.size();
     }
     return answers + QByteArray::fromStdString(drive.finish());
 }
@@ -45,6 +68,62 @@ class TestTextInput : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void linesAreTheSameInEveryEncodingAndWithEveryEnd()
+    {
+        // In UTF-16, the bytes of LF and CR are in 上 and 不, and between 一 and ਅ.
+        const QStringList parts = QStringLiteral("a| |#|\t|ü|上|不|一|ਅ|🙂|\"").split(u'|');
+        for (quint32 seed = 1; seed <= 100; ++seed) {
+            QRandomGenerator random(seed);
+            QStringList lines(6);
+            for (QString &line : lines)
+                for (int count = random.bounded(8); count > 0; --count)
+                    line += parts[random.bounded(parts.size())];
+            lines.back() += u'.';
+            for (const auto encoding :
+                 {QStringConverter::Utf8, QStringConverter::Utf16LE, QStringConverter::Utf16BE,
+                  QStringConverter::Utf32LE, QStringConverter::Utf32BE})
+                for (const QString &end : QStringLiteral("\n \r\n \r").split(u' ')) {
+                    const QString text = QChar(QChar::ByteOrderMark) + lines.join(end)
+                                         + (seed % 2 == 0 ? end : QString());
+                    for (const qsizetype piece : {1, 3, 4096})
+                        QCOMPARE(textsOf(encoded(text, encoding, false), piece), lines);
+                }
+        }
+    }
+
+    void anInnerCarriageReturnIsData()
+    {
+        QCOMPARE(textsOf("a\rb\r\r\nc\rd").join(u'|'), QStringLiteral("a\rb\r|c\rd"));
+    }
+
+    void aShortFirstLineDoesNotWaitForMore()
+    {
+        LineDecoder decoder;
+        decoder.add("?\n");
+        QCOMPARE(decoder.next().value_or(InputLine{}).text, "?");
+    }
+
+    void aBadLineFailsAlone()
+    {
+        const QString halved = QStringLiteral("a\n🙂").chopped(1) + QStringLiteral("\nb\nc");
+        QCOMPARE(textsOf(encoded(halved, QStringConverter::Utf16LE, true).chopped(1)).join(u'|'),
+                 QStringLiteral("a|!|b|!"));
+        const QString longest(kMaxInputLine, u'x');
+        for (const auto encoding : {QStringConverter::Utf8, QStringConverter::Utf16BE}) {
+            const QString text = QStringLiteral("%1\r\n%1y\n%1%1\nz").arg(longest);
+            QVERIFY(textsOf(encoded(text, encoding, true), 4095).join(u'|')
+                    == longest + QStringLiteral("|!|!|z"));
+        }
+    }
+
+    void aCharacterMayLieInTwoPiecesOfAFile()
+    {
+        const QByteArray bytes = encoded(QStringLiteral("a🙂b"), QStringConverter::Utf16LE, true);
+        TextInput input;
+        const QByteArray begin = input.decode(bytes.first(6));
+        QCOMPARE(QByteArray(begin + input.decode(bytes.sliced(6))), "a🙂b");
+    }
+
     void aDialogueMayBeInUtf16()
     {
         // The byte of LF is part of 上 and of Ċ.

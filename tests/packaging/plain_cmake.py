@@ -56,6 +56,7 @@ class Defaults(InFolder):
         commands = self.configure("-DCMAKE_BUILD_TYPE=Debug")
         self.assertGreater(len(commands), 100)
         self.assertNotIn("-O1", commands[0])
+        self.assertIn("tst_parser.dir", (self.build / "CMakeFiles/TargetDirectories.txt").read_text("utf-8"))
         self.assertGreater(len(self.configure("-DCMAKE_BUILD_TYPE=", "-DCMAKE_UNITY_BUILD=OFF")), 100)
 
     @unittest.skipUnless(shutil.which("make"), "Make is not installed")
@@ -65,6 +66,24 @@ class Defaults(InFolder):
         rules = (self.build / "CMakeFiles/Makefile2").read_text(encoding="utf-8")
         self.assertRegex(rules, "flotilla-tests.dir/all: .*programs.dir/all")
         self.assertRegex(rules, "programs.dir/all: .*/flotilla.dir/all")
+
+
+class Libedit(InFolder):
+    def test_that_of_homebrew_is_found_after_an_unfit_one(self) -> None:
+        """Both are stand-ins: a header, and an empty library."""
+        fit = "#include <cstdio>\ninline int el_init_fd(...) { return 0; }\ninline char *el_wgets(...) { return 0; }\n"
+        (self.build / "CMakeLists.txt").write_text(
+            f'cmake_minimum_required(VERSION 3.25)\nproject(Probe CXX)\nset(CMAKE_SYSTEM_PREFIX_PATH "{self.build}/apple")\n'
+            f'include("{ROOT}/packaging/cmake/libedit.cmake")\nmessage("fits: ${{LIBEDIT_FITS}} ${{LIBEDIT_LIBRARY}}")\n', "utf-8")
+        for name, header, result in ("apple", "", "fits:  \n"), ("brew/opt/libedit", fit, "fits: 1 .*/brew/"):
+            for file, text in ("include/histedit.h", header), ("lib/libedit.a", "!<arch>\n"):
+                (self.build / name / file).parent.mkdir(parents=True)
+                (self.build / name / file).write_text(text, "utf-8")
+            done = subprocess.run([CMAKE, ".", "-G", GENERATOR, f"-DCMAKE_MAKE_PROGRAM={MAKE_PROGRAM}",
+                                   "-DCMAKE_FIND_USE_CMAKE_ENVIRONMENT_PATH=OFF", "-DCMAKE_FIND_USE_SYSTEM_ENVIRONMENT_PATH=OFF"],
+                                  env=os.environ | {"CXX": COMPILER, "HOMEBREW_PREFIX": f"{self.build}/brew"},
+                                  cwd=self.build, text=True, capture_output=True, check=False)
+            self.assertRegex(done.stderr, result)
 
 
 class JobPool(InFolder):

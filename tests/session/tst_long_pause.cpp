@@ -107,7 +107,7 @@ private Q_SLOTS:
     {
         PureEngine engine(clusterOf(3));
         QVERIFY(engine.start());
-        auto ports = ClientPorts::open(0, engine);
+        auto ports = ClientPorts::open(0, engine.names());
         QVERIFY(ports);
         engine.addSink(ports->get());
         OutsideClient client((*ports)->portOf(S1));
@@ -146,7 +146,7 @@ private Q_SLOTS:
         QVERIFY(engine.start() && engine.act(act::Timeout{S1}));
         QVERIFY(engine.run(Instant{} + Duration::millis(60)) && engine.servers().front().leads());
         QVERIFY(engine.act(act::Isolate{S1})); // it takes the command, and never answers
-        auto ports = ClientPorts::open(0, engine);
+        auto ports = ClientPorts::open(0, engine.names());
         QVERIFY(ports);
         engine.addSink(ports->get());
         OutsideClient client((*ports)->portOf(S1));

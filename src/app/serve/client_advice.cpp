@@ -6,28 +6,41 @@
 
 namespace flotilla {
 
+namespace {
+
+constexpr const char *kOptionForm = R"(--?[a-z][\w-]*(=\S*)?)";
+
+QRegularExpression wholeLine(const std::string &pattern)
+{
+    return QRegularExpression(QRegularExpression::anchoredPattern(QString::fromStdString(pattern)),
+                              QRegularExpression::CaseInsensitiveOption);
+}
+
+} // namespace
+
+bool ClientAdvice::looksLikeOption(const QString &text)
+{
+    return wholeLine(kOptionForm).match(text).hasMatch();
+}
+
 std::string ClientAdvice::adviceFor(const std::string &text)
 {
     struct Guess {
         QRegularExpression form;
         const char *advice;
     };
-    const auto whole = [](const char *pattern) {
-        return QRegularExpression(QRegularExpression::anchoredPattern(QString::fromLatin1(pattern)),
-                                  QRegularExpression::CaseInsensitiveOption);
-    };
     static const std::array<Guess, 5> kGuesses{{
-        {whole(R"((crash|kill|stop|start|restart|isolate|heal|pause|resume|powerfail|timeout))"
-               R"(( (the )?(leader|all|(s|n|node ?|server ?)?\d+))+|status|commits|logs|heal)"),
+        {wholeLine(R"((crash|kill|stop|start|restart|isolate|heal|pause|resume|powerfail|timeout))"
+                   R"(( (the )?(leader|all|(s|n|node ?|server ?)?\d+))+|status|commits|logs|heal)"),
          "A client cannot control or inspect the servers. Type that line into flotilla-cli serve, "
          "or use the window."},
-        {whole(R"((del|delete|rm|remove|unset) \S+)"),
+        {wholeLine(R"((del|delete|rm|remove|unset) \S+)"),
          R"(The store cannot delete a key. To empty its value, write: put KEY "")"},
-        {whole(R"(--?[a-z][\w-]*(=\S*)?|help)"),
+        {wholeLine(kOptionForm + std::string("|help")),
          "The client takes no options. See flotilla-cli client --help; for answers in JSON, pipe "
          "your lines into flotilla-cli serve."},
-        {whole("quit|exit"), "To leave, end the input with Ctrl+D, or with Ctrl+Z on Windows."},
-        {whole(R"(send (\S+|".*"))"),
+        {wholeLine("quit|exit"), "To leave, end the input with Ctrl+D, or with Ctrl+Z on Windows."},
+        {wholeLine(R"(send (\S+|".*"))"),
          R"(The client sends each whole line, so leave out the word "send".)"},
     }};
     const QString line = QString::fromStdString(text).simplified();

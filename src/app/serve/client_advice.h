@@ -1,5 +1,7 @@
 #pragma once
 
+#include <QString>
+
 #include <set>
 #include <string>
 
@@ -11,6 +13,8 @@ public:
     /// Returns what to do instead of storing a text. Returns "" for an ordinary message, and if
     /// that advice has been given before.
     [[nodiscard]] std::string adviceFor(const std::string &text);
+    /// True for a text such as `--json` or `-v`.
+    [[nodiscard]] static bool looksLikeOption(const QString &text);
 
 private:
     std::set<std::string> m_given;

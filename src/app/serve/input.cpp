@@ -1,9 +1,9 @@
 #include "app/serve/input.h"
 
 #include "app/terminal.h"
-#include "session/drive.h"
 
 #include <QSocketNotifier>
+#include <QThread>
 #include <QTimer>
 
 #include <utility>
@@ -20,29 +20,11 @@ namespace flotilla {
 
 namespace {
 
-/// Splits a stream of bytes into lines.
-class LineSplitter {
-public:
-    /// Returns the lines that these bytes complete. No bytes mean the end of the stream.
-    InputBatch add(std::string_view bytes)
-    {
-        InputBatch batch;
-        batch.isUnedited = readsUneditedLines();
-        batch.isLast = bytes.empty();
-        for (const char c : bytes) {
-            if (std::cmp_less_equal(m_line.size(), kMaxDriveLine))
-                m_line += c;
-            if (c == '\n')
-                batch.lines.push_back(std::exchange(m_line, {}));
-        }
-        if (batch.isLast && !m_line.empty()) // the last line may lack its end
-            batch.lines.push_back(std::exchange(m_line, {}));
-        return batch;
-    }
-
-private:
-    std::string m_line;
-};
+/// No bytes mean the end of the stream.
+InputBatch batchOf(const std::string &bytes)
+{
+    return {.bytes = bytes, .isUnedited = readsUneditedLines(), .isLast = bytes.empty()};
+}
 
 #ifdef Q_OS_UNIX
 
@@ -66,11 +48,10 @@ private:
         if (!bytes)
             return QTimer::singleShot(kBackgroundPoll, &m_notifier, [this] { readOn(); });
         m_hasEnded = bytes->empty();
-        m_take(m_splitter.add(*bytes));
+        m_take(batchOf(*bytes));
     }
 
     Take m_take;
-    LineSplitter m_splitter;
     QSocketNotifier m_notifier{0, QSocketNotifier::Read};
     bool m_hasEnded = false;
 };
@@ -101,7 +82,6 @@ private:
     struct Shared {
         void readAll()
         {
-            LineSplitter splitter;
             for (bool hasEnded = false; !hasEnded;) {
                 const std::optional<std::string> bytes = readInput();
                 if (!bytes)
@@ -110,7 +90,7 @@ private:
                 std::unique_lock lock(mutex);
                 if (!take)
                     return;
-                take(splitter.add(*bytes));
+                take(batchOf(*bytes));
                 taken.wait(lock, [this] { return std::exchange(isTaken, false); });
             }
         }
@@ -133,6 +113,22 @@ std::unique_ptr<InputSource> plainInput()
     return std::make_unique<PlainInput>();
 }
 
+std::optional<InputLine> awaitLine(LineDecoder &decoder)
+{
+    constexpr unsigned long kRetryMillis = 50;
+    while (interruption() == 0) {
+        if (auto line = decoder.next(); line || decoder.hasEnded())
+            return line;
+        if (const std::optional<std::string> bytes = readInput(); !bytes)
+            QThread::msleep(kRetryMillis);
+        else if (bytes->empty())
+            decoder.end();
+        else
+            decoder.add(*bytes);
+    }
+    return std::nullopt;
+}
+
 std::string faultOfUnedited(std::string_view line)
 {
 #ifdef Q_OS_LINUX
@@ -140,8 +136,6 @@ std::string faultOfUnedited(std::string_view line)
 #else
     constexpr std::size_t kLineBuffer = 1023;
 #endif
-    if (line.ends_with('\n'))
-        line.remove_suffix(1);
     if (line.find('\x1b') != std::string_view::npos)
         return "the line contains a cursor key, which this terminal stores as characters. Type it "
                "again, and correct with Backspace";

@@ -1,19 +1,20 @@
 #pragma once
 
+#include "formats/input/line_decoder.h"
+
 #include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace flotilla {
 
-/// The lines that have come from standard input at once.
+/// The bytes that have come from standard input at once.
 struct InputBatch {
-    std::vector<std::string> lines; ///< with their ends; of a line that is too long, its beginning
-    bool isFollowed = false;        ///< more input is there already, as in the middle of a paste
-    bool isUnedited = false;        ///< it comes from a terminal without a line editor
-    bool isLast = false;            ///< the input has ended
+    std::string bytes;
+    bool isFollowed = false; ///< more input is there already, as in the middle of a paste
+    bool isUnedited = false; ///< it comes from a terminal without a line editor
+    bool isLast = false;     ///< the input has ended
 };
 
 /// Hands over standard input as it comes. The next batch may wait for readOn().
@@ -31,6 +32,9 @@ public:
 
 /// Returns standard input as the system delivers it. It needs an event loop.
 [[nodiscard]] std::unique_ptr<InputSource> plainInput();
+
+/// Waits for the next line of standard input. Returns nothing at its end, and after an interruption().
+[[nodiscard]] std::optional<InputLine> awaitLine(LineDecoder &decoder);
 
 /// Returns why a line from a terminal without a line editor is not what its author has seen; "" if
 /// it is.

@@ -31,7 +31,7 @@ namespace {
 
 constexpr std::wstring_view kPrompt = L"> ";
 constexpr int kHistoryLines = 1000;
-/// How often it looks whether the shell has given the terminal back.
+/// How often it looks whether the shell has given the terminal back, and at the terminal's size.
 constexpr int kClaimMillis = 200;
 
 /// libedit would insert the end of any other sequence that begins with ESC [ or ESC O.
@@ -66,6 +66,14 @@ constexpr std::array<std::pair<const wchar_t *, const wchar_t *>, 25> kBindings{
 bool isBound(const std::wstring &key)
 {
     return std::ranges::any_of(kBindings, [&](const auto &one) { return key == one.first; });
+}
+
+winsize screenSize()
+{
+    winsize size{};
+    if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col < 2 || size.ws_row == 0)
+        size = {24, 80, 0, 0};
+    return size;
 }
 
 /// Returns how many rows the cursor is below the prompt, as libedit draws the text before it.
@@ -174,7 +182,7 @@ private:
                 erasePrompt();
             } else {
                 std::wstring text(line, static_cast<std::size_t>(count));
-                batch.lines.push_back(KeyReader::bytesOf(text));
+                batch.bytes = KeyReader::bytesOf(text);
                 text.pop_back();
                 if (HistEventW event{}; !text.empty())
                     history_w(history, &event, H_ENTER, text.c_str());
@@ -222,10 +230,22 @@ private:
             if (!self.await(Awaited::Key) || self.m_reader.hasEnded())
                 return 0;
             self.m_keys = self.m_reader.takeKey();
+            // ESC ends libedit's search, which would take that of a cursor key and insert the rest.
+            if ((self.m_keys.empty() || self.m_keys.front() == L'\033') && self.isSearching())
+                self.m_keys.insert(0, 1, L'\033');
         }
         *key = self.m_keys.front();
         self.m_keys.erase(0, 1);
         return 1;
+    }
+
+    /// True during Ctrl+R, when libedit keeps its question behind the text.
+    [[nodiscard]] bool isSearching() const
+    {
+        const LineInfoW *const line = el_wline(m_editor);
+        const std::wstring_view text(line->buffer, line->lastchar);
+        return text.find(L"\nbck") != std::wstring_view::npos
+               || text.find(L"\nfwd") != std::wstring_view::npos;
     }
 
     /// Prints lines meanwhile. Returns false if the editor is closed first.
@@ -235,6 +255,8 @@ private:
             const RawTerminal::State state = m_terminal->claim();
             const bool mayRead = awaited == Awaited::Key && state != RawTerminal::State::Lent;
             m_hasPrompt = m_hasPrompt && state == RawTerminal::State::Ours;
+            if (screenSize().ws_col != m_columns)
+                erasePrompt();
             printLines();
             if (mayRead && !std::exchange(m_hasPrompt, true)) {
                 copySize();
@@ -276,7 +298,10 @@ private:
         if (!std::exchange(m_hasPrompt, false))
             return;
         const LineInfoW *const line = el_wline(m_editor);
-        const int rows = rowsAbove({line->buffer, line->cursor}, m_columns);
+        // Only some terminals wrap their rows again after a resize. Too few rows leave a part of
+        // the old prompt, while too many would erase the story.
+        const std::wstring_view text(line->buffer, line->cursor);
+        const int rows = std::min(rowsAbove(text, m_columns), rowsAbove(text, screenSize().ws_col));
         m_screen.draw((rows > 0 ? "\033[" + std::to_string(rows) + "A" : "") + "\r\033[J");
     }
 
@@ -290,9 +315,7 @@ private:
 
     void copySize()
     {
-        winsize size{};
-        if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col < 2 || size.ws_row == 0)
-            size = {24, 80, 0, 0};
+        const winsize size = screenSize();
         ioctl(m_standIn, TIOCSWINSZ, &size);
         m_columns = size.ws_col;
     }

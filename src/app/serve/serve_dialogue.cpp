@@ -40,6 +40,14 @@ Result<NodeId> ownClientOf(Session &session)
     return added ? Result<NodeId>(*engine.names().find(name)) : added.error();
 }
 
+/// True for an empty line and a comment.
+bool asksNothing(const InputLine &line)
+{
+    const QByteArray text = line.text.trimmed();
+    return line.flaw == InputLine::Flaw::None
+           && (text.isEmpty() || (text.startsWith('#') && text.isValidUtf8()));
+}
+
 bool isRead(const CommandPtr &command)
 {
     const auto call = command ? callIn(command->text) : std::nullopt;
@@ -61,12 +69,13 @@ Index committableIndexOf(const ServerView &leader)
 ServeDialogue::ServeDialogue(Session &session, Drive &drive, ServeStreams &streams,
                              std::function<bool()> isInterrupted)
     : m_session(session), m_drive(drive), m_streams(streams),
-      m_isInterrupted(std::move(isInterrupted))
+      m_isInterrupted(std::move(isInterrupted)), m_advice(streams)
 {
 }
 
-void ServeDialogue::begin(double speed)
+void ServeDialogue::begin(double speed, bool waits)
 {
+    m_waits = waits;
     m_speed = speed;
     m_session.setSpeed(speed);
     m_session.play();
@@ -75,24 +84,36 @@ void ServeDialogue::begin(double speed)
 
 void ServeDialogue::take(const InputBatch &batch)
 {
-    QList<QByteArray> lines;
-    for (const std::string &bytes : batch.lines)
-        lines += m_drive.linesIn(QByteArray::fromStdString(bytes));
+    m_input.add(batch.bytes);
+    if (batch.isLast)
+        m_input.end();
+    takeLines(batch);
+    m_hasOutlivedInput = batch.isLast && !m_drive.ended() && !m_isInterrupted();
+}
+
+void ServeDialogue::takeLines(const InputBatch &batch)
+{
+    const bool isPasted = m_isFollowed || !m_sinceLine.hasExpired(reactionMillis(m_speed));
+    std::optional<InputLine> next = m_input.next();
+    for (; next && !isPasted && asksNothing(*next); next = m_input.next())
+        (void)m_drive.textOf(*next);                            // it is counted, and ends no wait
     const bool isEnd = batch.isLast && m_streams.isForPerson(); // a program's cluster runs on
-    if (lines.isEmpty() && !isEnd)
+    if (!next && !isEnd)
         return;
 
-    m_isPasted = m_isFollowed || !m_sinceLine.hasExpired(reactionMillis(m_speed));
+    m_isPasted = isPasted;
     look();
     if (m_isPasted)
         hurry();
     stopWaiting();
-    for (qsizetype i = 0; i < lines.size() && !m_drive.ended(); ++i) {
+    while (next && !m_drive.ended()) {
         if (m_isInterrupted())
             return m_streams.tellProblem("interrupted; the remaining lines were not carried out");
-        m_isFollowed = batch.isFollowed || i + 1 < lines.size();
-        const auto text = m_drive.textOf(lines[i]);
-        const std::string fault = batch.isUnedited ? faultOfUnedited(lines[i].toStdString()) : "";
+        const InputLine line = *std::exchange(next, m_input.next());
+        m_isFollowed = batch.isFollowed || next.has_value();
+        const auto text = m_drive.textOf(line);
+        m_lineNumber = m_drive.lineNumber();
+        const std::string fault = batch.isUnedited ? faultOfUnedited(line.text.toStdString()) : "";
         if (!fault.empty())
             answer(m_drive.reply("not carried out: " + fault), false);
         else if (!text)
@@ -140,11 +161,20 @@ void ServeDialogue::send(const ServeLine::Send &message)
         m_session.execute({0, {}, line::Do{act::Submit{*client, message.command, {}}}});
     if (!sent)
         return answer(m_drive.reply(sent.error().message), false);
+    if (!message.isLiteral)
+        m_advice.noteMessage(message.command, *client, engine().names());
+    PrintedLines behind;
+    if (!before.status.done())
+        behind.push_back(unansweredWords(before) + ", so this message waits.");
+    if (!m_waits) {
+        const auto unanswered = [](std::string &out) { JsonWriter(out).field("answered", false); };
+        return answer(m_drive.replyWith(behind, unanswered), true);
+    }
     m_senders[*client].answersDue = before.status.answered + before.status.unanswered() + 1;
     wait([this, id = *client] { return isAnswered(id); },
          [this, id = *client](const std::string &why) { answerSend(id, why); });
-    if (m_wait && !m_isFollowed && !before.status.done() && m_streams.isForPerson())
-        m_streams.tell({unansweredWords(before) + ", so this message waits."});
+    if (m_wait && !m_isFollowed && m_streams.isForPerson())
+        m_streams.tell(behind);
 }
 
 void ServeDialogue::answerSend(NodeId client, const std::string &why)
@@ -214,6 +244,9 @@ void ServeDialogue::play(const ServeLine::Play &lines)
         }
         if (!json.empty())
             answer(json, steps() > before);
+        if (lines.dependsOnTime && m_drive.hasRefused() && m_drive.exitCode() == 0
+            && !m_isInterrupted())
+            m_advice.noteMissedTime(m_lineNumber);
     };
     if (lines.needs == ServeLine::Needs::Nothing)
         return playAll({});
@@ -240,24 +273,31 @@ void ServeDialogue::answer(const std::string &json, bool isEvident)
     m_streams.tellStory(*m_session.backend(),
                         m_streams.isForPerson() && (m_isFollowed || !isEvident));
     m_streams.answer(json, isEvident);
+    if (m_drive.hasRefused())
+        m_advice.noteFailure(m_lineNumber);
 }
 
 void ServeDialogue::wait(std::function<bool()> isMet, AfterWait then)
 {
-    m_wait = Wait{std::move(isMet), std::move(then), engine().now() + kLongestWait};
+    if (!m_waits)
+        return then({});
+    m_wait = Wait{std::move(isMet), std::move(then), engine().now()};
     m_wait->lasted.start();
     look();
 }
 
 void ServeDialogue::look()
 {
-    if (!m_wait)
+    if (!m_wait) {
+        if (std::exchange(m_hasOutlivedInput, false))
+            m_advice.tellEndOfInput();
         return;
+    }
     if (m_wait->isMet())
         endWait({});
     else if (const std::string obstacle = obstacleWords(engine()); !obstacle.empty())
         endWait(obstacle);
-    else if (engine().now() >= m_wait->until)
+    else if (engine().now() >= m_wait->since + kLongestWait)
         endWait("The wait has ended after " + std::to_string(kLongestWait.micros / 1'000'000)
                 + " s of virtual time.");
     else if ((m_isFollowed || !m_streams.isForPerson())
@@ -286,6 +326,8 @@ void ServeDialogue::stopWaiting()
 
 void ServeDialogue::endWait(const std::string &why)
 {
+    if (engine().now() > m_wait->since)
+        m_advice.noteWait();
     const AfterWait then = std::move(m_wait->then);
     m_wait.reset();
     then(why);

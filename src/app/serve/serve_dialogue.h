@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/serve/serve_streams.h"
+#include "app/serve/serve_advice.h"
 #include "app/serve/serve_words.h"
 
 #include <QElapsedTimer>
@@ -11,7 +11,7 @@
 
 namespace flotilla {
 
-/// Carries out the lines of `serve`, so that piped and pasted ones do what they do when typed slowly.
+/// Carries out the lines of `serve`, and answers them.
 ///
 /// A line may wait: for the answer to its message, or for an election. If the next line is there
 /// already, virtual time skips ahead, as in `run until`. Otherwise it passes at its speed, and a line
@@ -22,13 +22,16 @@ public:
                   std::function<bool()> isInterrupted);
 
     /// Lets time run, after the run has begun. speed: as of Session::setSpeed().
-    void begin(double speed);
+    /// waits: if false, each line is carried out and answered at once.
+    void begin(double speed, bool waits);
     void take(const InputBatch &batch);
     [[nodiscard]] bool isWaiting() const { return m_wait.has_value(); }
-    /// Ends the current wait if it is over. To be called regularly while there is one.
+    /// Ends the current wait if it is over. To be called regularly.
     void look();
     /// Answers the line that waits, since the program ends.
     void stopWaiting();
+    /// Says how many lines have failed, since the program ends.
+    void tellFailures() { m_advice.tellFailures(); }
 
     void begin(const TraceHeader &) override {}
     void take(const Event &event, const Names &names) override;
@@ -39,7 +42,7 @@ private:
     struct Wait {
         std::function<bool()> isMet;
         AfterWait then;
-        Instant until;
+        Instant since;
         QElapsedTimer lasted = {};
     };
     /// A client through which `send` has sent messages.
@@ -49,6 +52,7 @@ private:
         what::Ledger lastRow = {};
     };
 
+    void takeLines(const InputBatch &batch);
     void carryOut(const QString &line);
     void send(const ServeLine::Send &message);
     void answerSend(NodeId client, const std::string &why);
@@ -70,7 +74,12 @@ private:
     Drive &m_drive;
     ServeStreams &m_streams;
     std::function<bool()> m_isInterrupted;
+    ServeAdvice m_advice;
+    LineDecoder m_input;
+    int m_lineNumber = 0; ///< of the line that is carried out, or waits
     double m_speed = 1;
+    bool m_waits = true;
+    bool m_hasOutlivedInput = false; ///< and that has not been said yet
     std::optional<Wait> m_wait;
     std::map<NodeId, Sender> m_senders;
     QElapsedTimer m_sinceLine;

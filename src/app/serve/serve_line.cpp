@@ -15,14 +15,14 @@ ServeLine refusedLine(const QString &why)
     return {Error{why.toStdString(), Fault::BadInput}};
 }
 
-ServeLine sendLine(std::optional<NodeId> client, std::string command)
+ServeLine sendLine(std::optional<NodeId> client, std::string command, bool isLiteral = true)
 {
     if (command.empty())
         return refusedLine(QStringLiteral("the message is missing. Write: send hello"));
     if (command.size() > kMaxCommandBytes)
         return refusedLine(QStringLiteral("a message can have at most %1 bytes; shorten it")
                                .arg(kMaxCommandBytes));
-    return {ServeLine::Send{client, std::move(command)}};
+    return {ServeLine::Send{client, std::move(command), isLiteral}};
 }
 
 ServeLine readSend(const TypedLine &typed, const Names &names)
@@ -30,7 +30,7 @@ ServeLine readSend(const TypedLine &typed, const Names &names)
     TypedLine named = typed; // as in: send C1 "hello"
     const auto client = names.find(named.takeClient(names).toStdString());
     return client && named.isQuoted() ? sendLine(client, named.command())
-                                      : sendLine({}, typed.command());
+                                      : sendLine({}, typed.command(), typed.isQuoted());
 }
 
 ServeLine readCall(const TypedLine &typed, Call::Kind kind)
@@ -56,6 +56,8 @@ std::optional<ServeLine> readOwnWord(const QString &line, const Names &names)
         return readSend(typed, names);
     if (const auto kind = callKindNamed(typed.verb.toStdString()))
         return readCall(typed, *kind);
+    if (std::string call = typedCommand(line.trimmed().toStdString()); callIn(call))
+        return sendLine({}, std::move(call)); // x=1, status = ok
     if (typed.verb == u"status")
         return ServeLine{ServeLine::Show::Status};
     if (typed.verb == u"commits" || (typed.isOneOf("logs log") && typed.rest.isEmpty()))
@@ -75,8 +77,6 @@ std::optional<ServeLine> readOwnWord(const QString &line, const Names &names)
             QStringLiteral("a server is missing. Write \"%1 leader\" or \"%1 %2\", or "
                            "\"quit\" to leave")
                 .arg(typed.verb, QString::fromStdString(names.servers.front())));
-    if (std::string call = typedCommand(line.trimmed().toStdString()); callIn(call))
-        return sendLine({}, std::move(call)); // x=1
     return std::nullopt;
 }
 
@@ -94,6 +94,8 @@ ServeLine readPlayed(const QStringList &texts, const Drive &drive)
             return {ServeLine::Quit{true}};
         if (const auto *pace = statement.as<line::Speed>())
             return {ServeLine::Pace{std::min(pace->speed, kMostServeSpeed)}};
+        play.dependsOnTime = statement.is<line::RunUntil>() || statement.is<line::Expect>()
+                             || statement.is<line::At>();
         const auto *act = statement.as<line::Do>();
         if (act == nullptr || !act->leader || act->leader->term
             || std::holds_alternative<act::Restart>(act->action))
@@ -106,7 +108,7 @@ ServeLine readPlayed(const QStringList &texts, const Drive &drive)
     return {play};
 }
 
-ServeLine unknownLine(const QString &line, const Drive &drive)
+ServeLine unknownLine(const QString &line, const Names &names, const Drive &drive)
 {
     const QStringList known =
         QStringLiteral("send put get append cas status commits logs help quit exit kill stop start")
@@ -114,10 +116,11 @@ ServeLine unknownLine(const QString &line, const Drive &drive)
         + Parser::commandNames();
     const QString word = line.simplified().section(u' ', 0, 0);
     const QString near = nearestWord(word, known);
-    const QString advice =
-        near.isEmpty() || near == word.toLower()
-            ? QStringLiteral("To send this line as a message, begin it with \"send\"")
-            : QStringLiteral("Did you mean \"%1\"?").arg(near);
+    QString advice = adviceForUpkeep(TypedLine(line), names);
+    if (advice.isEmpty())
+        advice = near.isEmpty() || near == word.toLower()
+                     ? QStringLiteral("To send this line as a message, begin it with \"send\"")
+                     : QStringLiteral("Did you mean \"%1\"?").arg(near);
     return {drive.errorHere(QStringLiteral("%1 is not a command. %2").arg(told(word), advice))};
 }
 
@@ -148,9 +151,13 @@ ServeLine readServeLine(const QString &line, const Names &names, const Drive &dr
         return refusedLine(QStringLiteral("the store has put and get. Write: ")
                            + QString::fromStdString(callText(*call)));
     if (!isCommand)
-        return unknownLine(line, drive);
-    const QString named = withServerNames(line, names);
-    return readPlayed({isGood(named) ? named : line}, drive);
+        return unknownLine(line, names, drive);
+    // The options are tried alone first, since a number elsewhere may be a value.
+    const QString options = withServersInOptions(line, names);
+    for (const QString &named : {options, withServerNames(options, names)})
+        if (isGood(named))
+            return readPlayed({named}, drive);
+    return readPlayed({line}, drive);
 }
 
 } // namespace flotilla

@@ -16,6 +16,7 @@ struct ServeLine {
     struct Send {
         std::optional<NodeId> client; ///< if the line names one
         std::string command;
+        bool isLiteral = false; ///< it was in quotes, so no word of it is meant for `send`
     };
     enum class Show : std::uint8_t { Status, Commits, Help };
     enum class Needs : std::uint8_t { Nothing, AnyLeader, ConnectedLeader };
@@ -23,6 +24,7 @@ struct ServeLine {
     struct Play {
         QStringList texts;
         Needs needs = Needs::Nothing;
+        bool dependsOnTime = false; ///< a valid `measure`, `expect`, `at` or `run until`
     };
     struct Pace {
         double speed = 1;

@@ -29,13 +29,15 @@ PrintedLines allLinesToTry(const Names &names)
 {
     PrintedLines lines = firstLinesToTry();
     const std::string &server = names.servers.front();
-    lines.insert(lines.end(), {"  send x=1        set a value", "  send get x      read it",
-                               "  crash " + server + "        crash one server",
-                               "  restart " + server + "      restart it",
-                               "  isolate leader  cut the links of the leader",
-                               "  heal            restore all links",
-                               "  speed 1/50      slow time down; speed 1 is real time",
-                               "\"flotilla-cli run --help\" lists the other scenario commands."});
+    lines.insert(lines.end(),
+                 {"  send x=1        set a value", "  send get x      read it",
+                  "  propose " + server + " \"a\"  write to one server; only a leader accepts it",
+                  "  crash " + server + "        crash one server",
+                  "  restart " + server + "      restart it",
+                  "  isolate leader  cut the links of the leader",
+                  "  heal            restore all links",
+                  "  speed 1/50      slow time down; speed 1 is real time",
+                  "\"flotilla-cli run --help\" lists the other scenario commands."});
     return lines;
 }
 

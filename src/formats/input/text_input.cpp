@@ -6,27 +6,23 @@
 
 namespace flotilla {
 
-namespace {
-
-std::optional<QStringConverter::Encoding> encodingOf(QByteArrayView begin)
+QStringConverter::Encoding encodingOf(QByteArrayView begin)
 {
     if (const auto marked = QStringConverter::encodingForData(begin))
-        return marked;
+        return *marked;
     // Every text begins with an ASCII character, which has one byte that is not zero.
     if (begin.size() >= 2 && begin[0] != 0 && begin[1] == 0)
         return QStringConverter::Utf16LE;
     if (begin.size() >= 2 && begin[0] == 0 && begin[1] != 0)
         return QStringConverter::Utf16BE;
-    return std::nullopt;
+    return QStringConverter::Utf8;
 }
-
-} // namespace
 
 QByteArray TextInput::decode(QByteArrayView bytes)
 {
     if (!m_begun && !bytes.isEmpty()) {
         m_begun = true;
-        const auto encoding = encodingOf(bytes).value_or(QStringConverter::Utf8);
+        const auto encoding = encodingOf(bytes);
         if (encoding != QStringConverter::Utf8)
             m_decoder.emplace(encoding);
         else if (bytes.startsWith("\xef\xbb\xbf"))
@@ -35,7 +31,7 @@ QByteArray TextInput::decode(QByteArrayView bytes)
     if (!m_decoder)
         return bytes.toByteArray();
     const QString text = m_decoder->decode(bytes);
-    return text.toUtf8();
+    return m_encoder.encode(text);
 }
 
 std::optional<QByteArray> utf8Of(const QByteArray &bytes)

@@ -9,8 +9,11 @@
 
 namespace flotilla {
 
-/// Turns the text that people and programs hand in into UTF-8, piece by piece: scenarios, traces,
-/// settings and standard input.
+/// Returns the encoding of a text that begins with these bytes.
+[[nodiscard]] QStringConverter::Encoding encodingOf(QByteArrayView begin);
+
+/// Turns the text that people and programs hand in into UTF-8, piece by piece: scenarios, traces
+/// and settings.
 ///
 /// The first bytes tell the encoding: a byte-order mark, or the zeros of UTF-16 without one. Text in
 /// UTF-8 passes unchanged and unchecked, without its mark.
@@ -25,7 +28,8 @@ public:
 
 private:
     bool m_begun = false;
-    std::optional<QStringDecoder> m_decoder; ///< of another encoding than UTF-8
+    std::optional<QStringDecoder> m_decoder;          ///< of another encoding than UTF-8
+    QStringEncoder m_encoder{QStringConverter::Utf8}; ///< it keeps half of a surrogate pair
 };
 
 /// Returns a whole text in UTF-8; nothing if it is damaged: half a character in UTF-16 or UTF-32.

@@ -54,9 +54,9 @@ ClientPorts::ClientPorts()
     m_paceTimer.start(kPaceMillis);
 }
 
-Result<std::unique_ptr<ClientPorts>> ClientPorts::open(quint16 first, const Engine &engine)
+Result<std::unique_ptr<ClientPorts>> ClientPorts::open(quint16 first, const Names &names)
 {
-    const auto count = static_cast<int>(engine.servers().size());
+    const auto count = static_cast<int>(names.servers.size());
     if (first + count - 1 > kLastPort)
         return Error{"there are no " + std::to_string(count) + " ports from "
                          + std::to_string(first) + " on: the last one is "
@@ -66,12 +66,11 @@ Result<std::unique_ptr<ClientPorts>> ClientPorts::open(quint16 first, const Engi
     for (int i = 0; i < (first == 0 ? kMostTries : 1); ++i) {
         auto ports = std::make_unique<ClientPorts>();
         ports->m_first = first;
-        ports->m_names = engine.names();
+        ports->m_names = names;
         failure.reset();
-        for (const ServerView &server : engine.servers())
-            if (!failure)
-                if (auto listens = ports->listen(server.id); !listens)
-                    failure = listens.error();
+        for (std::size_t server = 0; server < names.servers.size() && !failure; ++server)
+            if (auto listens = ports->listen(Names::serverId(server)); !listens)
+                failure = listens.error();
         if (!failure)
             return ports;
     }

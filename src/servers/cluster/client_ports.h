@@ -29,7 +29,7 @@ public:
     ClientPorts();
     /// One for each server, in a row from the first; 0: wherever there is room.
     [[nodiscard]] static Result<std::unique_ptr<ClientPorts>> open(quint16 first,
-                                                                   const Engine &engine);
+                                                                   const Names &names);
 
     [[nodiscard]] quint16 portOf(NodeId server) const
     {

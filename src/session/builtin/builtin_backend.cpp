@@ -179,7 +179,7 @@ Result<Done> BuiltInBackend::takeClients(const request::TakeClients &request)
                          .toStdString()};
     Engine &servers = m_servers->cluster->engine();
     if (request.isOpen && !m_ports) {
-        auto ports = ClientPorts::open(request.firstPort, servers);
+        auto ports = ClientPorts::open(request.firstPort, servers.names());
         if (!ports)
             return ports.error();
         m_ports = *std::move(ports);

@@ -1,0 +1,75 @@
+#include "app/serve/serve_advice.h"
+
+#include "formats/scenario/guessed_line.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+/// Returns the server in `S3 hello`, `to S3 hello` or `hello at=S3`; "" if the text names none so.
+QString addresseeOf(const QString &text, const Names &names)
+{
+    static const QRegularExpression form(
+        QStringLiteral(R"((?|^(?:to |@)?([^\W\d][\w-]*):? |\b(?:at|to)=([\w-]+)$))"),
+        QRegularExpression::UseUnicodePropertiesOption);
+    for (const auto &match : form.globalMatch(text))
+        if (QString name = serverMeantBy(match.captured(1), names);
+            std::ranges::count(names.servers, name.toStdString()) > 0)
+            return name;
+    return {};
+}
+
+} // namespace
+
+void ServeAdvice::noteFailure(int line)
+{
+    if (m_failures++ == 0)
+        m_firstFailure = line;
+}
+
+void ServeAdvice::noteMissedTime(int line)
+{
+    if (m_hasWaited && !m_streams.isForPerson() && !std::exchange(m_hasNamedNoWait, true))
+        m_streams.tellProblem("line " + std::to_string(line)
+                              + " has failed, and time has passed while an earlier line waited. If "
+                                "your script moves time itself, add --no-wait");
+}
+
+void ServeAdvice::noteMessage(const std::string &text, NodeId client, const Names &names)
+{
+    if (m_hasNamedSubmit)
+        return;
+    const std::string server = addresseeOf(QString::fromStdString(text), names).toStdString();
+    if (server.empty())
+        return;
+    m_hasNamedSubmit = true;
+    m_streams.tellProblem("the whole text is the message. To send one to " + server
+                          + " first, write: submit " + names.of(client) + " \"TEXT\" at=" + server);
+}
+
+void ServeAdvice::tellFailures()
+{
+    if (m_streams.isForPerson() || std::exchange(m_toldFailures, m_failures) == m_failures)
+        return;
+    m_streams.tellProblem(
+        (m_failures == 1 ? "1 line has failed: line "
+                         : std::to_string(m_failures) + " lines have failed; the first is line ")
+        + std::to_string(m_firstFailure)
+        + ". The exit code of serve ignores failed lines. For CI, play a scenario with "
+          "flotilla-cli run");
+}
+
+void ServeAdvice::tellEndOfInput()
+{
+    tellFailures();
+    m_streams.tellProblem("the input has ended without \"quit\", so the cluster keeps serving "
+                          "clients. To stop it, press Ctrl+C, or end process "
+                          + std::to_string(QCoreApplication::applicationPid()));
+}
+
+} // namespace flotilla

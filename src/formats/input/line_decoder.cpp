@@ -1,0 +1,120 @@
+#include "formats/input/line_decoder.h"
+
+#include "formats/input/text_input.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace flotilla {
+
+namespace {
+
+constexpr QByteArrayView kMarkOfUtf8("\xef\xbb\xbf", 3);
+
+/// True if further bytes can still change what encodingOf() says.
+bool leavesEncodingOpen(QByteArrayView begin)
+{
+    constexpr std::array kLongMarks{kMarkOfUtf8, QByteArrayView("\xff\xfe\0\0", 4),
+                                    QByteArrayView("\0\0\xfe\xff", 4)};
+    return begin.size() < 2 || std::ranges::any_of(kLongMarks, [&](QByteArrayView mark) {
+               return mark.size() > begin.size() && mark.startsWith(begin);
+           });
+}
+
+QByteArray encodedAs(QStringConverter::Encoding encoding, QStringView text)
+{
+    QStringEncoder encode(encoding);
+    return encode(text);
+}
+
+} // namespace
+
+QString InputLine::flawWords() const
+{
+    switch (flaw) {
+    case Flaw::None:
+        break;
+    case Flaw::TooLong:
+        return QStringLiteral("the line is too long: a line has at most %1 bytes")
+            .arg(kMaxInputLine);
+    case Flaw::Damaged:
+        return QStringLiteral("the line has half a character; save the file again, as UTF-8");
+    }
+    return {};
+}
+
+void LineDecoder::add(QByteArrayView bytes)
+{
+    m_bytes.remove(0, m_begin);
+    m_searched -= std::exchange(m_begin, 0);
+    m_bytes.append(bytes);
+}
+
+std::optional<InputLine> LineDecoder::next()
+{
+    if (!findEncoding())
+        return std::nullopt;
+    if (m_skipsLine) {
+        m_skipsLine = !find(m_lineEnd);
+        m_knowsLineEnd = true;
+        m_searched += m_skipsLine ? 0 : m_lineEnd.size();
+        m_begin = m_searched;
+        if (m_skipsLine)
+            return std::nullopt;
+    }
+    if (m_hasEnded && !std::exchange(m_knowsLineEnd, true) && !find(m_lineEnd)) {
+        m_lineEnd = encodedAs(m_encoding, u"\r");
+        m_searched = m_begin;
+    }
+    if (find(m_lineEnd)) {
+        m_knowsLineEnd = true;
+        return takeUpTo(m_searched);
+    }
+    if (m_hasEnded && m_begin < m_bytes.size())
+        return takeUpTo(m_bytes.size());
+    // No code unit takes less than a byte of UTF-8. A mark and a CR do not count.
+    m_skipsLine =
+        (m_searched - m_begin) / m_lineEnd.size() > kMaxInputLine + kMarkOfUtf8.size() + 1;
+    return m_skipsLine ? std::optional(InputLine{{}, InputLine::Flaw::TooLong}) : std::nullopt;
+}
+
+bool LineDecoder::findEncoding()
+{
+    if (m_lineEnd.isEmpty() && (m_hasEnded || !leavesEncodingOpen(m_bytes))) {
+        m_encoding = encodingOf(m_bytes);
+        m_lineEnd = encodedAs(m_encoding, u"\n");
+    }
+    return !m_lineEnd.isEmpty();
+}
+
+bool LineDecoder::find(QByteArrayView code)
+{
+    // In UTF-16, the same bytes can be the halves of two other characters.
+    qsizetype at = m_bytes.indexOf(code, m_searched);
+    while (at >= 0 && at % code.size() != 0)
+        at = m_bytes.indexOf(code, at + 1);
+    m_searched = at >= 0 ? at : std::max(m_begin, m_bytes.size() - m_bytes.size() % code.size());
+    return at >= 0;
+}
+
+InputLine LineDecoder::takeUpTo(qsizetype end)
+{
+    QByteArray text = m_bytes.sliced(m_begin, end - m_begin);
+    m_begin = m_searched = std::min(end + m_lineEnd.size(), m_bytes.size());
+    // Each line may begin with a mark, since files may have been joined.
+    if (m_encoding != QStringConverter::Utf8) {
+        QStringDecoder decode(m_encoding);
+        const QString wide = text.isEmpty() ? QString() : QString(decode(text));
+        if (text.size() % m_lineEnd.size() != 0 || decode.hasError() || !wide.isValidUtf16())
+            return {{}, InputLine::Flaw::Damaged};
+        text = wide.toUtf8();
+    } else if (text.startsWith(kMarkOfUtf8)) {
+        text.remove(0, kMarkOfUtf8.size());
+    }
+    if (text.endsWith('\r'))
+        text.chop(1);
+    return text.size() > kMaxInputLine ? InputLine{{}, InputLine::Flaw::TooLong} : InputLine{text};
+}
+
+} // namespace flotilla

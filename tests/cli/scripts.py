@@ -1,0 +1,127 @@
+#!/usr/bin/env python3
+"""Files and scripts that are piped into `serve` and `client` keep their meaning, and failures are said.
+Usage: scripts.py FLOTILLA_CLI. FLOTILLA_SEEDS=N asks for more files."""
+
+import os
+import random
+import re
+import resource
+import select
+import socket
+import subprocess
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+from serve_case import CLI, MESSAGES, PATIENCE, SEEDS, InFolder, call, piped, stored
+
+ENCODINGS = [("utf-8", ""), ("utf-8", "\ufeff"), ("utf-16-le", "\ufeff"), ("utf-16-be", "\ufeff")]
+ELECTION = ["run until leader", "crash leader", "status", "measure gap until new leader within 2s"]
+IS_SANITIZED = re.search(rb"__[at]san_init", Path(CLI).read_bytes())
+
+
+def fed(words: list[str], data: bytes, is_slow: bool) -> int:
+    """Returns the exit code for this input. is_slow: each byte is written when the one before it has been read."""
+    source, sink = os.pipe()
+    with subprocess.Popen([CLI, *words], stdin=source, stdout=subprocess.DEVNULL) as program:
+        try:
+            deadline = time.monotonic() + PATIENCE
+            for piece in [bytes([byte]) for byte in data] if is_slow else [data]:
+                os.write(sink, piece)
+                while select.select([source], [], [], 0)[0] and program.poll() is None and time.monotonic() < deadline:
+                    time.sleep(0.0001)
+            os.close(sink)
+            return program.wait(PATIENCE)
+        finally:
+            os.close(source)
+            program.kill()
+
+
+class Files(InFolder):
+    def test_every_encoding_and_line_end_gives_the_same_rows(self) -> None:
+        _, address = self.background("--speed", "20")
+        for seed in range(1, SEEDS + 1):
+            chance = random.Random(seed)
+            for number, (encoding, mark) in enumerate(ENCODINGS):
+                for end in "\n", "\r\n", "\r":
+                    messages = chance.sample([*MESSAGES, "上不一ਅ一"], 3)
+                    last, is_slow = chance.choice([end, ""]), (seed + number) % 2 == 0
+                    with self.subTest(seed=seed, encoding=encoding, mark=mark, end=end, last=last):
+                        before = len(stored())
+                        data = (mark + (end * 2).join(messages) + last).encode(encoding)
+                        self.assertEqual((fed(["client", address], data, is_slow), stored()[before:]), (0, messages))
+                        folder = tempfile.mkdtemp(dir=".")
+                        data = (mark + end.join([*(f"send {text}" for text in messages), "", "quit"]) + last).encode(encoding)
+                        self.assertEqual((fed(["serve", "--data", folder], data, is_slow), stored(folder)), (0, messages))
+
+    def test_the_client_sends_spaces_and_comments_and_a_bad_line_fails_alone(self) -> None:
+        _, address = self.background("--speed", "20")
+        self.assertEqual(fed(["client", address], b"  \r\n# note\r\ncaf\xe9\r\na\rb\r\n", False), 1)
+        self.assertEqual(fed(["client", address], "\ufeff\ud83d\r\nz".encode("utf-16-le", "surrogatepass"), False), 1)
+        self.assertEqual(stored(), ["  ", "# note", "a\rb", "z"])
+
+    @unittest.skipIf(IS_SANITIZED, "a sanitizer needs more memory")
+    def test_a_huge_line_is_refused_in_little_memory(self) -> None:
+        _, address = self.background("--speed", "20")
+        for encoding in "utf-8", "utf-16":
+            for words, rest, said in (["client", address], "b", b"at most 65536"), (["serve"], "quit", b"too long"):
+                with Path("huge").open("w", encoding=encoding) as file:
+                    file.writelines([*["x" * 1_000_000] * 100, f"\n{rest}\n"])
+                with Path("huge").open("rb") as huge:
+                    done = subprocess.run([CLI, *words], stdin=huge, capture_output=True, check=False, timeout=PATIENCE,
+                                          preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_DATA, (128 << 20,) * 2))
+                self.assertEqual((done.returncode, (done.stdout + done.stderr).count(said)), (int(rest == "b"), 1))
+        self.assertEqual(stored(), ["b", "b"])
+
+
+class Waits(InFolder):
+    def test_with_no_wait_no_line_moves_time(self) -> None:
+        answers = piped("send a", "get x", "status", "commits", "crash leader", options=("--no-wait", "--data", "d"))
+        self.assertEqual(len({answer["t"] for answer in answers}), 1)
+        self.assertEqual((answers[0]["answered"], stored()), (False, []))
+        self.assertGreater(piped(*ELECTION, options=("--no-wait",))[-1]["tookUs"], 100_000)
+
+    def test_the_option_is_named_once_and_only_where_a_wait_can_be_the_cause(self) -> None:
+        for lines, count in [([*ELECTION, "at 1ms"], 1), (["send a", "at 1ms"], 1), (["send a", "expect leaders 0"], 1),
+                             (["send a", "sned b", "expect S9 term=1", "run until leadr", "restart S9"], 0),
+                             (["run 1s", "status", "expect S1 term=99"], 0)]:
+            self.assertEqual(call("serve", lines="\n".join([*lines, "quit\n"])).stderr.count("--no-wait"), count, lines)
+
+
+class Notices(InFolder):
+    def test_failed_lines_are_counted(self) -> None:
+        done = call("serve", lines="# mine\nsned one\nsend two\nexpect S1 term=99\nquit\n")
+        self.assertRegex(done.stderr, "2 lines have failed; the first is line 2.*flotilla-cli run")
+        self.assertEqual((done.returncode, call("serve", lines="send one\nquit").stderr), (0, ""))
+
+    def test_without_quit_it_says_that_it_keeps_serving(self) -> None:
+        self.start("sh", "-c", 'printf "sned a\\nsend b\\n" > lines; exec "$0" serve --data d < lines', CLI)
+        address = self.see(r"at (\S+)\n")
+        self.see(rf'"answered":true.*\n.*1 line has failed.*\n.*keeps serving.*Ctrl\+C.* {self.program.pid}\n')
+        self.assertEqual(call("client", address, "c").returncode, 0)
+        self.write("\x03")
+        self.assertEqual((self.code(), stored(), self.screen.count(b"has failed")), (0, ["b", "c"], 1))
+
+    def test_after_a_busy_port_the_same_folder_works(self) -> None:
+        with socket.create_server(("127.0.0.1", 0)) as other:
+            done = call("serve", "--data", "d", "--port", str(other.getsockname()[1] - 1), lines="quit\n")
+        self.assertEqual((done.returncode, "Choose another port" in done.stderr), (4, True))
+        self.assertEqual((call("serve", "--data", "d", lines="send a\nquit\n").returncode, stored()), (0, ["a"]))
+
+    def test_the_client_says_that_an_option_has_kept_the_file_unsent(self) -> None:
+        _, address = self.background("--speed", "20")
+        Path("lines").write_text("one\ntwo\n", encoding="utf-8")
+        for text in "--json", "hello", "-5 degrees":
+            with Path("lines").open("rb", buffering=0) as file:
+                done = subprocess.run([CLI, "client", address, text], stdin=file, capture_output=True, check=True, timeout=PATIENCE)
+                self.assertEqual((b"input was not sent" in done.stderr, file.tell()), (text == "--json", 0))
+
+    def test_the_examples_of_the_clients_help_work(self) -> None:
+        _, address = self.background("--speed", "20")
+        examples = re.findall(r"^  (\w+ x(?: \d)*)  ", call("client", "--help").stdout, re.MULTILINE)
+        self.assertEqual(re.findall(r': "(\w+)"', call("client", address, lines="\n".join(examples)).stdout), ["ok"] * 3 + ["23"])
+
+
+if __name__ == "__main__":
+    unittest.main()
