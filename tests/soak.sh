@@ -14,7 +14,7 @@ release=$root/build/release
 suite_under() { # preset, regular expression of its tests
     configure "$1" -DBUILD_TESTING=ON "-DFLOTILLA_TESTS=$2"
     cmake --build "$root/build/$1"
-    (cd "$root" && bash tests/build/ctest.sh --preset "$1" -R '/(tst_|race_)')
+    (cd "$root" && bash tests/build/ctest.sh --preset "$1" -R '/(tst_|race_|prompt)')
 }
 
 build_release() { # target ..

@@ -4,7 +4,38 @@
 
 #include <mutex>
 
+#if defined(__SANITIZE_THREAD__)
+#include <future>
+#endif
+
 namespace flotilla {
+
+/// Tells the thread sanitizer that a thread has ended, and does nothing in other builds.
+///
+/// If the thread ends before QThread::wait() is called, that takes only a lock of Qt's, which the
+/// sanitizer cannot see.
+class SeenThreadEnd {
+public:
+#if defined(__SANITIZE_THREAD__)
+    /// To be called in the thread.
+    void announce()
+    {
+        // Its destructor makes the future ready, after Qt has deleted the thread's objects.
+        thread_local const std::promise<void> life = std::move(m_life);
+    }
+    void wait()
+    {
+        m_end.wait();
+    }
+
+private:
+    std::promise<void> m_life;
+    std::future<void> m_end = m_life.get_future();
+#else
+    void announce() {}
+    void wait() {}
+#endif
+};
 
 /// Ends a thread after a last request, and waits for that. `post(quit)` sends the request, which
 /// has to call `quit()` on the thread.
@@ -15,14 +46,17 @@ template <typename Post>
 void endThread(QThread &thread, const Post &post)
 {
     std::mutex posting;
+    SeenThreadEnd end;
     {
         const std::scoped_lock lock(posting);
-        post([&posting, &thread] {
+        post([&posting, &end, &thread] {
             const std::scoped_lock posted(posting);
+            end.announce();
             thread.quit();
         });
     }
     thread.wait();
+    end.wait();
 }
 
 } // namespace flotilla
