@@ -36,6 +36,7 @@ struct Standing {
     Index commitIndex;
     bool up = true;
     bool paused = false;
+    bool blocked = false; ///< by its disk
 
     bool operator==(const Standing &) const = default;
 };

@@ -579,7 +579,8 @@ void Timeline::forEachStanding(std::uint64_t from, std::uint64_t to,
                 const ServerState &server = state.servers[i];
                 const Standing now{NodeId{i},          server.status.currentTerm,
                                    server.status.role, server.status.commitIndex,
-                                   server.up,          server.paused};
+                                   server.up,          server.paused,
+                                   server.isBlocked()};
                 if (known[i] == now)
                     continue;
                 known[i] = now;

@@ -130,6 +130,25 @@ private Q_SLOTS:
         QCOMPARE(labels.count(QStringLiteral("no-op committed")), 2);
     }
 
+    void aBlockedServerIsMarkedUntilItsSaveEnds()
+    {
+        Recorded run(clusterOf(3, 1));
+        perform(run, act::Timeout{S1});
+        runFor(run, Duration::millis(100));
+        const Duration delay = Duration::millis(90);
+        perform(run, act::Disk{{S1}, {{{delay, delay}}, true, {}}});
+        perform(run, act::Submit{C1, "put x 1", S1});
+        runFor(run, Duration::millis(140));
+        const Diagram diagram = diagramOf(run);
+        QCOMPARE(labelsOf(diagram).filter(QStringLiteral("disk")).size(), 1);
+        const auto isBlocked = [](const Diagram::Stretch &one) { return one.standing.blocked; };
+        QCOMPARE(std::ranges::count_if(diagram.stretches, isBlocked), 1);
+        const QLineF line = std::ranges::find_if(diagram.stretches, isBlocked)->line;
+        QVERIFY(line.y1() == diagram.y(S1) && line.x2() < diagram.now);
+        QVERIFY(mermaidOf(run.timeline(), 0, run.timeline().end() - 1)
+                    ->contains(u"Note over s1: waits for its disk"));
+    }
+
     void theBracketGoesFromTheCrashToTheElection()
     {
         const Diagram diagram = diagramOf(*takeOver());

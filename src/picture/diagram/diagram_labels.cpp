@@ -86,6 +86,19 @@ public:
             add({{}, number, Tone::Quiet, false, x}, {y - m_size, y + m_size}, {1});
     }
 
+    /// A pause is hatched too, so a blocked server says why.
+    void addBlocked(const Diagram::Stretch &stretch)
+    {
+        const qreal left = std::max(stretch.line.x1(), m_diagram.plot.left());
+        const qreal right = stretch.line.x2();
+        if (!stretch.standing.blocked || stretch.standing.paused || right <= left)
+            return;
+        const qreal y = stretch.line.y1();
+        const bool fits = m_lettering.width(blockedNote(), {m_size, false}) < right - left;
+        add({{}, fits ? blockedNote() : Text::tr("disk"), Tone::Quiet, false, left},
+            {y - m_size * 1.05, y + m_size * 1.05}, {1}, right);
+    }
+
     /// The note on a partition may be out of sight.
     void addWall(const QRectF &wall)
     {
@@ -214,6 +227,8 @@ void addLabels(Diagram &diagram, const Theme &theme, const std::vector<PlacedNot
         labeller.addNotes(notes, kind);
     for (const Diagram::Stretch &stretch : diagram.stretches)
         labeller.addTerm(stretch, theme.spellsOut);
+    for (const Diagram::Stretch &stretch : diagram.stretches)
+        labeller.addBlocked(stretch);
     for (const QRectF &wall : diagram.walls)
         labeller.addWall(wall);
     for (const Diagram::Fold &fold : diagram.folds)

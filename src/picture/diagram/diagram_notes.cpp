@@ -182,6 +182,9 @@ std::vector<DiagramNote> notesOn(const Timeline &timeline, std::uint64_t number)
         wait && wait->end == number && wait->cause < number) {
         notes.push_back({NoteKind::Wait, moment.who, waitNote(timeline, *wait, true), wait->cause});
     }
+    for (const ServerView &server : before.servers)
+        if (!server.isBlocked() && now.servers.at(server.id.value).isBlocked())
+            notes.push_back({NoteKind::Disk, server.id, blockedNote()});
     for (std::size_t place = 0; place < now.clients.size(); ++place)
         addClientNotes(notes, timeline, number,
                        place < before.clients.size() ? before.clients[place] : ClientView{}, now,
@@ -202,6 +205,11 @@ std::optional<DiagramNote> openWaitAt(const Timeline &timeline, std::uint64_t mo
     const bool isOver = wait->end && wait->from + wait->length <= now;
     wait->length = isOver ? wait->length : now - wait->from;
     return DiagramNote{NoteKind::Wait, {}, waitNote(timeline, *wait, isOver), wait->cause};
+}
+
+QString blockedNote()
+{
+    return Text::tr("waits for its disk");
 }
 
 QString heartbeatWords(MessageHistory::Idle idle)

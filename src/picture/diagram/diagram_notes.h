@@ -12,6 +12,7 @@ struct DiagramNote {
         Plain,   ///< beside the line of its server
         Fault,   ///< likewise, in red
         Deleted, ///< likewise, with a struck entry on the line
+        Disk,    ///< a save blocks its server; the label belongs to that part of the line
         Client,  ///< a command or its answer, beside the client's line
         Wait,    ///< for a leader, below the diagram
         Elected, ///< above the diagram, as are the following ones
@@ -32,6 +33,8 @@ struct DiagramNote {
 [[nodiscard]] std::optional<DiagramNote> openWaitAt(const Timeline &timeline, std::uint64_t moment,
                                                     Instant now);
 
+/// Returns the note on a server that a save blocks.
+[[nodiscard]] QString blockedNote();
 /// Returns "12 heartbeats"; "" if there are none.
 [[nodiscard]] QString heartbeatWords(MessageHistory::Idle idle);
 /// Returns "163 ms, 12 heartbeats, 3 messages dropped".

@@ -101,7 +101,7 @@ private:
         const qreal width = std::max(2.0, (standing.role == Role::Leader ? 8 : 3) * m_unit);
         if (!standing.up)
             m_painter.setPen(pen(mixed(m_theme.quiet, m_theme.paper, 0.6), 1.2, {2, 3}));
-        else if (standing.paused)
+        else if (standing.paused || standing.blocked)
             m_painter.setPen(pen(colour, 8 * m_unit, {0.2, 0.4}));
         else if (seeksVotes(standing.role))
             m_painter.setPen(pen(colour, width * 1.6, {1.2, 0.6}));

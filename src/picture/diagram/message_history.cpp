@@ -101,8 +101,10 @@ void MessageHistory::takeSent(const Passage &passage, bool isRoutine)
     const Message &message = *passage.message;
     Arrow &arrow = m_arrows[passage.id] = {passage};
     if (isOfLeader(message)) {
-        const bool isInVain = m_hasDropped[linkNumber(message.from, message.to)]
-                              || (message.to.isServer() && m_latest.at(message.to.value).paused);
+        const Standing receiver =
+            message.to.isServer() ? m_latest.at(message.to.value) : Standing{};
+        const bool isInVain = m_hasDropped[linkNumber(message.from, message.to)] || receiver.paused
+                              || receiver.blocked;
         arrow.isIdle = isRoutine && (isHeartbeat(message) || isInVain);
     } else if (const auto *reply = std::get_if<AppendEntriesReply>(&message.body)) {
         // A reply does not name its request, and a slow disk delays it beyond the next heartbeat.
