@@ -226,6 +226,13 @@ void WhyTeller::originOf(At at, NodeId leader, Index index, std::size_t leadsTo)
         elected(since, leader, step);
         return;
     }
+    if (!entry.command || entry.configuration()) {
+        add(since, leader,
+            phrase("Why", "%2, the leader of term %3, appended %1 as entry %4")
+                .arg(entryNoun(entry), name(leader), numeral(term), numeral(index)),
+            entry.configuration() ? "§6" : "§8", leadsTo);
+        return;
+    }
     add(since, leader,
         phrase("Why",
                "%2, the leader of term %3, received %1 and appended it to its log as entry %4")

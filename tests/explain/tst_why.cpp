@@ -112,6 +112,7 @@ private Q_SLOTS:
     void saysTheSameOfAnImportedTrace();
     void saysWhyEachServerStandsAsItDoes();
     void saysWhyAServerLeadsThatWasCreatedLater();
+    void namesAChangeOfMembers();
     void saysWhyAMessageWasLost();
     void saysWhyAClientIsSentOn();
     void saysHowAReadWasAnswered_data();
@@ -272,6 +273,19 @@ void TestWhy::saysWhyAServerLeadsThatWasCreatedLater()
         const std::string told = all(explain(timeline, timeline.end() - 1, why::Standing{S4}));
         QVERIFY2(told.find("became leader of term 2") != std::string::npos, told.c_str());
     }
+}
+
+void TestWhy::namesAChangeOfMembers()
+{
+    Recorded engine(clusterOf(3));
+    perform(engine, act::Timeout{S1});
+    runFor(engine, Duration::millis(100));
+    perform(engine, act::Reconfig{S1, {S1, S2}, std::nullopt});
+    runFor(engine, Duration::millis(100));
+    const Timeline timeline = engine.timeline();
+    const std::string told = all(explain(timeline, timeline.end() - 1, why::Commit{S1, Index{2}}));
+    QVERIFY2(told.find("appended a change of members as entry 2") != std::string::npos,
+             told.c_str());
 }
 
 void TestWhy::saysWhyAMessageWasLost()
