@@ -522,6 +522,7 @@ class Witness:
         former, loss, since = self.vacancy or (None, "none", self.line["t"])
         waited = self.line["t"] - since
         voters = {voter for group in self.cluster.config(node) for voter in group}
+        has_open_entry = self.cluster.states[node]["commitIndex"] < self.cluster.states[node]["lastLogIndex"]
         self.winners[term].add(node)
         self.confirmed[node] = {}
         self.rounds = 0
@@ -532,6 +533,7 @@ class Witness:
             term=term,
             counted=set(self.received[node]),
             noop=False,
+            olderWaits=lambda fact: not fact.get("olderWaits") or (has_open_entry and not fact.get("noop")),
             learners=lambda fact: not set(fact.get("learners", [])) & voters,
             former=lambda fact: fact.get("former", former) == former,
             loss=lambda fact: fact["loss"] in ("none", loss),
@@ -548,6 +550,7 @@ class Witness:
             has_voted = self.line.get("msg", {}).get("type") == "RequestVote"  # that ends its own pre-vote
             cause = reasons.get(self.line.get("reason", ""), "unknown" if has_voted else "leader")
             cause = "removed" if self.line.get("msg", {}).get("removed") else cause
+            voters = {voter for group in self.cluster.config(node) for voter in group}
             self.note(
                 "stepDown",
                 node,
@@ -556,6 +559,7 @@ class Witness:
                 newTerm=state["currentTerm"],
                 cause="higherTerm" if state["currentTerm"] > was["currentTerm"] else cause,
                 wasLeader=was["state"] == "Leader",
+                outsider=lambda fact: not fact.get("outsider") or (has_voted and fact["sender"] not in voters),
             )
 
     # Logs

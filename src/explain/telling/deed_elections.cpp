@@ -215,6 +215,9 @@ std::string DeedTeller::reasonOf(const fact::Elected &elected) const
 {
     if (elected.isStranded)
         return phrase("News", "But by now no majority follows it.");
+    if (elected.olderEntryWaits && teaches() && !m_how.isLesson)
+        return phrase(
+            "News", "Copies alone cannot commit an older term's entry, so it waits for a new one.");
     const bool isOnlyCutOff = elected.waited == Duration{} || elected.loss == LeaderLoss::Majority;
     std::string reason;
     if (elected.olderLeaders.size() == 1 && isOnlyCutOff)
@@ -269,7 +272,16 @@ News DeedTeller::say(const fact::Yielded &yielded) const
     const Phrase title =
         yielded.wasLeader ? phrase("News", "%1 steps down.")
                           : byNumber(phrase("News", "%1 gives up."), phrase("News", "%1 give up."));
-    return withSequel({title.arg(doers()), reasonOf(yielded)});
+    News news = withSequel({title.arg(doers()), reasonOf(yielded)});
+    if (!yielded.isByOutsider)
+        return news;
+    const auto *vote = m_step.find<fact::Voted>();
+    if (vote != nullptr && vote->answer != fact::Voted::Answer::Granted)
+        news.detail.clear(); // the title names the higher term
+    news.detail =
+        followedBy(news.detail, phrase("News", "%1 is no member. Crash it to end its elections.")
+                                    .arg(name(yielded.sender)));
+    return news;
 }
 
 /// Adds what the former leader has done with the message that deposed it.

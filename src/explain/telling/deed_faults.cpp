@@ -265,7 +265,7 @@ News DeedTeller::say(const fact::Stalled &stall) const
     case Cause::NoWinner:
         return {open, counted({})};
     case Cause::TooFew:
-        return {waits, counted(phrase("News", "Too few servers run. Restarts would end that."))};
+        return {waits, counted(phrase("News", "Too many servers are down. Restart them."))};
     case Cause::NoMajority:
         return {waits, counted(phrase("News", "No server reaches a majority now."))};
     case Cause::NoLeader:

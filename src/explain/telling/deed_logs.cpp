@@ -183,6 +183,13 @@ std::string hintWords(const fact::WentBack &back, const std::string &follower)
 {
     if (back.hintIndex == Index{})
         return {};
+    if (back.to != back.hintIndex) {
+        if (back.hintTerm == Term{} || back.to == back.matchIndex.next())
+            return {}; // matchIndex has stopped the leader
+        return phrase("News",
+                      "%1 has hinted at term %2, which ends at entry %3 in the leader's log.")
+            .arg(follower, numeral(back.hintTerm), numeral(back.to.previous()));
+    }
     if (back.hintTerm != Term{})
         return phrase("News", "%1 has hinted that its term %2 begins at entry %3.")
             .arg(follower, numeral(back.hintTerm), numeral(back.hintIndex));

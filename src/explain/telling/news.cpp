@@ -75,6 +75,12 @@ News newsOfAction(const std::string &action)
     return {phrase("News", "You %1.").arg(briefActionWords(action))};
 }
 
+News newsOfQueued(const std::string &command, const std::string &client)
+{
+    return {phrase("Notice", "%1 waits at %2.").arg(commandPhrase(command), client),
+            phrase("Notice", "A client sends one command at a time. Add a client to send two.")};
+}
+
 News newsOfUndo(const std::string &action, std::size_t furtherCommands)
 {
     if (furtherCommands > 0)

@@ -28,6 +28,9 @@ struct News {
 struct Telling {
     bool isLedgerBehind = false; ///< leader_logs.db could not be written, so no caption says it was
     bool isScriptYours = false;  ///< the reader has written the actions of the script
+    bool isLesson = false;       ///< or an exercise, whose pages explain why an older entry waits
+
+    bool operator==(const Telling &) const = default;
 };
 
 [[nodiscard]] News newsOf(const StoryStep &step, const Timeline &timeline, Telling how = {});
@@ -43,6 +46,8 @@ struct Telling {
 [[nodiscard]] News newsOfFastForward(const std::string &what);
 /// Returns the caption of an action of the user. action: in the scenario language.
 [[nodiscard]] News newsOfAction(const std::string &action);
+/// Returns the caption of a command that waits behind its client's unanswered one.
+[[nodiscard]] News newsOfQueued(const std::string &command, const std::string &client);
 /// furtherCommands: that were sent with it, and are undone too.
 [[nodiscard]] News newsOfUndo(const std::string &action, std::size_t furtherCommands = 0);
 

@@ -124,6 +124,10 @@ public:
         check(true, phrase("News", "It has seen a higher term."), termsOf(it.newTerm, it.term),
               "§5.1");
         follows(phrase("News", "So it takes that term, and gives up its role."), {}, "§5.1");
+        if (it.isByOutsider)
+            note(phrase("News", "%1 is no member, so it gets no heartbeats. Pre-vote with "
+                                "check-quorum protects a leader from its elections.")
+                     .arg(m_names.of(it.sender)));
     }
 
     void operator()(const fact::Appended &it)

@@ -34,6 +34,14 @@ fact::Stalled lostVotesOf(NodeSet candidates, const Ballot &ballot)
     return stall;
 }
 
+/// True if the last configuration in a server's log is committed, and lacks the other server.
+bool isRemovedIn(const ServerView &server, NodeId other)
+{
+    const auto last = server.log.membersAt(server.log.lastIndex());
+    return last && last->index <= server.status.commitIndex && other.isServer()
+           && !last->configuration.members().contains(other);
+}
+
 } // namespace
 
 bool Chronicler::reachesMajority(NodeId id) const
@@ -331,6 +339,21 @@ void Chronicler::takeVictory(const Change &change)
     if (const auto members = change.server.log.membersAt(change.is.lastLogIndex);
         members && showsAll() && !members->configuration.isJoint())
         elected.learners = members->configuration.learners;
+    const Log &log = change.server.log;
+    const Index last = change.is.lastLogIndex;
+    const auto hasLast = [&](NodeId one) {
+        return server(one).log.mayHold(last, log.hashAt(last));
+    };
+    // As in Figure 8, a running server's further entries matter more: they may be overwritten.
+    const auto hasMore = [last](const ServerView &one) {
+        return one.up && one.log.lastIndex() > last;
+    };
+    elected.olderEntryWaits = showsAll() && !optionsOf(id).noop && !elected.isStranded
+                              && !isOff(id, Rule::CurrentTermCommit) && !isActing<act::Settle>()
+                              && last > change.is.commitIndex && log.has(last)
+                              && log.termAt(last) < elected.term
+                              && elected.quorum.isMetBy(allServers().where(hasLast))
+                              && std::ranges::none_of(m_scene.servers, hasMore);
     takeWait(id, elected);
     const bool hasBreach = pending<fact::Breach>() != nullptr;
     add(id, elected);
@@ -355,6 +378,11 @@ void Chronicler::takeYield(const Change &change)
         yielded.cause = Cause::Leader;
     else if (const auto *reply = change.message<RequestVoteReply>(); reply && reply->removed)
         yielded.cause = Cause::Removed;
+    // A leader that has missed commits may have missed a new member too.
+    yielded.isByOutsider = yielded.wasLeader && showsAll() && change.message<RequestVote>()
+                           && !m_turn.isForged && change.was.commitIndex >= memory().committed
+                           && isRemovedIn(change.server, yielded.sender)
+                           && server(yielded.sender).up;
     // The vote in the next election tells that a candidate has given up, unless it was about to win.
     const NodeSet given = memory().ballotOf(yielded.term).of(change.server.id).given;
     const bool wasWinning =

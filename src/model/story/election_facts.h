@@ -144,6 +144,8 @@ struct Elected {
     bool isStranded = false;   ///< no majority within its reach accepts its term
     NodeSet learners = {};     ///< of its configuration; a new leader promotes none of them
     bool followsFold = false;  ///< elections have repeated, so no step has told its votes
+    /// A majority has its last entry, which is beyond its commitIndex, and it appends no no-op.
+    bool olderEntryWaits = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -159,6 +161,7 @@ struct Elected {
         visit("stranded", it.isStranded);
         visit("learners", it.learners);
         visit("followsFold", it.followsFold);
+        visit("olderWaits", it.olderEntryWaits);
     }
 };
 
@@ -176,6 +179,7 @@ struct Yielded {
     Term newTerm = {};
     Cause cause = {};
     NodeId sender = {}; ///< of the message that showed it
+    bool isByOutsider = false; ///< the sender asks a leader for its vote, and is no member
 
     static void fields(auto &it, auto &&visit)
     {
@@ -184,6 +188,7 @@ struct Yielded {
         visit("newTerm", it.newTerm);
         visit("cause", it.cause);
         visit("sender", it.sender);
+        visit("outsider", it.isByOutsider);
     }
 };
 

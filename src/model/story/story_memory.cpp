@@ -14,6 +14,7 @@ enum Topic : std::size_t {
     CommitWithout,
     PreVoting,
     CheckingHeartbeat,
+    OlderEntryWaits,
     FirstHealth
 };
 
@@ -27,6 +28,8 @@ std::size_t topicOf(const StoryFact &one)
         return PreVoting;
     if (const auto *refused = one.as<fact::Refused>(); refused && refused->isHeartbeat)
         return CheckingHeartbeat;
+    if (const auto *elected = one.as<fact::Elected>(); elected && elected->olderEntryWaits)
+        return OlderEntryWaits;
     if (const auto *health = one.as<fact::Health>())
         return FirstHealth + static_cast<std::size_t>(health->change);
     return one.body.index();

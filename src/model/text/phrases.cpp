@@ -1,10 +1,28 @@
 #include "model/text/phrases.h"
 
+#include <algorithm>
+#include <array>
+#include <string_view>
+
 namespace flotilla {
 
 namespace {
 
 PhraseTranslator translatorInUse = nullptr;
+
+/// Returns the length of the full stop at the start of `rest` if it follows a quoted sentence that
+/// has its own end; else 0.
+std::size_t secondStop(std::string_view filling, std::string_view rest)
+{
+    constexpr std::string_view kChineseStop = "。";
+    constexpr std::array kEnds{".\"", "!\"", "?\"", "。\"", "！\"", "？\""};
+    if (!filling.ends_with('"')
+        || std::ranges::none_of(kEnds, [&](const char *end) { return filling.ends_with(end); }))
+        return 0;
+    if (rest.starts_with(kChineseStop))
+        return kChineseStop.size();
+    return rest.starts_with('.') ? 1 : 0;
+}
 
 } // namespace
 
@@ -28,7 +46,7 @@ std::string Phrase::filled(std::initializer_list<const std::string *> args) cons
                                       : args.size();
         if (place < args.size()) {
             out += **(args.begin() + place);
-            ++i;
+            i += 1 + secondStop(out, std::string_view(m_text).substr(i + 2));
         } else {
             out += m_text[i];
         }

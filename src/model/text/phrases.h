@@ -20,6 +20,7 @@ public:
     explicit Phrase(std::string text) : m_text(std::move(text)) {}
 
     /// With its places filled, in one go: what is filled in is not searched again.
+    /// A quoted sentence gets no second full stop.
     template <typename... Args>
     [[nodiscard]] std::string arg(const Args &...args) const
     {
