@@ -42,6 +42,21 @@ bool isCauseOf(const BranchFacts &branch, const Engine &engine, std::size_t plac
     return branch.parent != 0 && !branch.isUndo && fits(place) && (place == 0 || !fits(place - 1));
 }
 
+/// Returns the action that names the click at a place. Its first action may only prepare that one.
+const Action &purposeOfClick(const Recording &done, std::size_t place)
+{
+    const Action &first = done[place].action;
+    if (place + 1 == done.size() || done[place + 1].at != done[place].at)
+        return first;
+    const Action &second = done[place + 1].action;
+    using std::holds_alternative;
+    const bool prepares =
+        (holds_alternative<act::Deliver>(first) && holds_alternative<act::Timers>(second))
+        || (holds_alternative<act::AddClient>(first) && holds_alternative<act::Submit>(second))
+        || (holds_alternative<act::Crash>(first) && holds_alternative<act::Damage>(second));
+    return prepares ? second : first;
+}
+
 } // namespace
 
 /// An earlier checkpoint has no script and no autopilot.
@@ -116,7 +131,7 @@ QString Session::lastActOf(const SessionRun &run)
         return tr("repeat your later actions");
     const Engine &engine = *run.backend->engine();
     return QString::fromStdString(
-        actionText(engine.recording()[last.place].action, engine.names()));
+        actionText(purposeOfClick(engine.recording(), last.place), engine.names()));
 }
 
 void Session::undo()

@@ -8,6 +8,8 @@
 #include "session/session_thread.h"
 #include "sim/checkpoint.h"
 
+#include <QApplication>
+#include <QInputDialog>
 #include <QPushButton>
 #include <QSemaphore>
 #include <QSettings>
@@ -243,6 +245,26 @@ private Q_SLOTS:
         QCOMPARE(desk.view().clients.front().command, std::string("hello"));
     }
 
+    static void keysForADialogDoNotOvertakeThoseThatWait()
+    {
+        Desk desk;
+        desk.give(CommandId::CrashLeader);
+        desk.stall();
+        desk.press(CommandId::UndoAct);
+        desk.press(CommandId::Bookmark);
+        for (const char sign : std::string("my bookm"))
+            QTest::keyClick(desk.window().windowHandle(), sign);
+        desk.resume();
+        while (QApplication::activeModalWidget() == nullptr) // a round delivers one key
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+        const auto *dialog = qobject_cast<QInputDialog *>(QApplication::activeModalWidget());
+        QVERIFY(dialog != nullptr && !desk.window().findChild<InputQueue *>()->isEmpty());
+        for (const char sign : std::string("ark"))
+            QTest::keyClick(dialog->windowHandle(), sign);
+        desk.rest();
+        QCOMPARE(dialog->textValue(), QStringLiteral("my bookmark"));
+    }
+
     static void aMissingAnswerDoesNotLockTheWindow()
     {
         Desk desk;
@@ -350,6 +372,7 @@ private Q_SLOTS:
         QCOMPARE(desk.link().live().acts, 0U);
         desk.give(CommandId::CrashLeader);
         desk.give(CommandId::AlignTimers);
+        QVERIFY(desk.window().commands()[CommandId::UndoAct]->text().contains(u"election timers"));
         desk.runTo(desk.view().now + Duration::seconds(1));
         const Timeline &run = desk.link().live().timeline;
         const auto first = run.next(*run.previous(run.end(), Mark::Act), Mark::Election);

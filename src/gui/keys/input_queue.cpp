@@ -36,22 +36,28 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
                && watched->isWidgetType();
     if (m_held.empty() && !m_session->isBehind())
         return false;
-    if (event->type() == QEvent::InputMethod)
-        return watched == m_window->focusWidget() && hold(*static_cast<QInputMethodEvent *>(event));
-    if (watched != m_window->windowHandle())
-        return false;
+    // Keys for a dialog or a menu wait only for earlier ones, which may have opened it.
+    const auto takesKeys = [&] {
+        return watched == m_window->windowHandle()
+               || (!m_held.empty() && watched == keyReceiver()->window()->windowHandle());
+    };
     switch (event->type()) {
+    case QEvent::InputMethod:
+        return (watched == m_window->focusWidget() || watched == keyReceiver())
+               && hold(*static_cast<QInputMethodEvent *>(event));
     case QEvent::ShortcutOverride: // accepted, it is followed by a KeyPress
+        if (!takesKeys())
+            return false;
         event->accept();
         return true;
     case QEvent::KeyPress:
     case QEvent::KeyRelease:
-        return hold(*static_cast<QKeyEvent *>(event));
+        return takesKeys() && hold(*static_cast<QKeyEvent *>(event));
     case QEvent::MouseButtonPress:
     case QEvent::MouseButtonRelease:
     case QEvent::MouseButtonDblClick:
     case QEvent::MouseMove:
-        return hold(*static_cast<QMouseEvent *>(event));
+        return watched == m_window->windowHandle() && hold(*static_cast<QMouseEvent *>(event));
     default:
         return false;
     }
