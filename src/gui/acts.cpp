@@ -217,7 +217,9 @@ void Acts::connectCluster()
         if (const auto actions = splitVoteActions(m_session->shown()))
             m_session->actAll(*actions);
         else
-            Q_EMIT m_session->refused(QString::fromStdString(actions.error().message));
+            Q_EMIT m_session->inputRefused(QString::fromStdString(actions.error().message), [this] {
+                return !view() || splitVoteActions(m_session->shown());
+            });
     });
     m_commands->when(CommandId::SpreadTimers, this, [this] { act(act::Timers{false, {}}); });
     m_commands->when(CommandId::UndoAct, this, [this] { m_session->undo(); });

@@ -23,11 +23,14 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
     connect(session, &SessionLink::actionRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::branchRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::undoRequested, this, &RunNotices::countClick);
+    connect(session, &SessionLink::goToBranchRequested, this, &RunNotices::countClick);
+    connect(session, &SessionLink::removeBranchRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::actionRequested, this, &RunNotices::showLateness);
     connect(session, &SessionLink::actionRequested, this, &RunNotices::showAdvice);
     connect(session, &SessionLink::branchRequested, this,
             [this](const BranchPoint &, const Action &action) { showAdvice(action); });
     connect(session, &SessionLink::refused, this, &RunNotices::showRefusal);
+    connect(session, &SessionLink::inputRefused, this, &RunNotices::showInputRefusal);
     connect(session, &SessionLink::waitsForTask, this, [this] {
         m_bar->tell(MessageBar::Tone::Note,
                     tr("The lesson waits for you. Time continues when you do its task."));
@@ -101,6 +104,8 @@ QString RunNotices::afterStartNotes(const QString &message) const
 void RunNotices::showRefusal(const QString &message)
 {
     m_bar->tell(MessageBar::Tone::Problem, afterStartNotes(message));
+    if (!m_session->live().traceFile.isEmpty() && !m_session->shown().past) // it says to go back
+        m_bar->endWhen([this] { return m_session->shown().past.has_value(); });
     if (m_saidAtStart) {
         *m_saidAtStart << message;
         return;
@@ -108,6 +113,15 @@ void RunNotices::showRefusal(const QString &message)
     // It is over when the user has done something else. Other problems stay.
     if (m_sinceClick.isValid() && !m_sinceClick.hasExpired(kAnswerMillis))
         m_bar->endWhen([this, clicks = m_clicks] { return m_clicks != clicks; });
+}
+
+void RunNotices::showInputRefusal(const QString &message, const std::function<bool()> &isObeyed)
+{
+    m_saidAtStart.reset();
+    m_bar->tell(MessageBar::Tone::Problem, message);
+    m_bar->endWhen([this, isObeyed, clicks = m_clicks] {
+        return m_clicks != clicks || (isObeyed && isObeyed());
+    });
 }
 
 void RunNotices::showDown(NodeId server, const QString &name, const QString &why)

@@ -6,6 +6,7 @@
 #include <QObject>
 #include <QStringList>
 
+#include <functional>
 #include <optional>
 
 namespace flotilla {
@@ -29,6 +30,7 @@ private:
     void showFilesProblem();
     [[nodiscard]] QString afterStartNotes(const QString &message) const;
     void showRefusal(const QString &message);
+    void showInputRefusal(const QString &message, const std::function<bool()> &isObeyed);
     void showDown(NodeId server, const QString &name, const QString &why);
     void showLive(const Snapshot &live, const Snapshot &before);
 
@@ -36,7 +38,7 @@ private:
     Acts *m_acts;
     MessageBar *m_bar;
     QElapsedTimer m_sinceClick;
-    int m_clicks = 0; ///< the actions and Undos that the user has requested
+    int m_clicks = 0; ///< the user's actions, Undos and changes of branches
     /// The messages since the run has opened; nothing after its next event or a click.
     std::optional<QStringList> m_saidAtStart;
 };

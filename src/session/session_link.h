@@ -113,7 +113,11 @@ Q_SIGNALS:
     /// Asks the panel "Why?" whether the length of a wait was luck.
     void luckRequested(const flotilla::Wait &wait);
 
-    // Results, as in Session. Widgets also emit refused().
+    /// Emitted by a widget that refuses the user's input. The message ends with the next action, or
+    /// as soon as isObeyed, which may be empty, returns true.
+    void inputRefused(const QString &message, const std::function<bool()> &isObeyed = {});
+
+    // Results, as in Session.
     void opened(const flotilla::Snapshot &snapshot);
     void branched(const flotilla::Snapshot &snapshot);
     void snapshotTaken(const flotilla::Snapshot &snapshot);

@@ -19,7 +19,7 @@ BranchGuide::BranchGuide(SessionLink *session, Commands *commands, MessageBar *b
     connect(session, &SessionLink::switched, this, &BranchGuide::showRepeat);
     connect(session, &SessionLink::textsChanged, this, &BranchGuide::update);
     connect(session, &SessionLink::nothingRepeated, this, [session](const RepeatReport &report) {
-        Q_EMIT session->refused(repeatWords(report));
+        Q_EMIT session->inputRefused(repeatWords(report));
     });
 }
 

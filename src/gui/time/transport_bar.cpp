@@ -98,7 +98,7 @@ void TransportBar::follow(SessionLink *session, const Commands *commands,
     m_typing = new Typing(m_ui->submitEdit, commands->keys());
     m_ui->submitEdit->installEventFilter(this);
     connect(m_ui->submitEdit, &QLineEdit::inputRejected, this, [this] {
-        Q_EMIT m_session->refused(
+        Q_EMIT m_session->inputRefused(
             tr("The field takes %1 characters, so the end of the text is missing.")
                 .arg(m_ui->submitEdit->maxLength()));
     });
@@ -227,7 +227,7 @@ void TransportBar::submit()
     if (lines.isEmpty())
         return m_ui->submitEdit->setFocus(Qt::OtherFocusReason);
     if (lines.size() > kMostPastedLines)
-        return Q_EMIT m_session->refused(
+        return Q_EMIT m_session->inputRefused(
             tr("Nothing was sent: these are %1 commands, and at most %2 can be sent at once.")
                 .arg(lines.size())
                 .arg(kMostPastedLines));
@@ -235,7 +235,7 @@ void TransportBar::submit()
     for (const QString &line : lines) {
         const std::string command = typedCommand(line.toStdString());
         if (command.size() > kMaxCommandBytes)
-            return Q_EMIT m_session->refused(
+            return Q_EMIT m_session->inputRefused(
                 tr("Nothing was sent: a command has %1 bytes, and may have %2. Shorten it.")
                     .arg(command.size())
                     .arg(kMaxCommandBytes));
