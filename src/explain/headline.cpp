@@ -21,8 +21,9 @@ namespace {
 
 class HeadlineWriter {
 public:
-    HeadlineWriter(const ClusterView &view, const std::vector<RaftOptions> &options)
-        : m_view(view), m_options(options),
+    HeadlineWriter(const ClusterView &view, const std::vector<RaftOptions> &options,
+                   const Timeline *timeline, Instant scriptActsAt)
+        : m_view(view), m_options(options), m_timeline(timeline), m_scriptActsAt(scriptActsAt),
           m_working(workingLeaderAmong(view.servers, view.links, options)),
           m_leader(m_working ? m_working : view.leader()), m_running(runningAmong(view.servers)),
           m_leaders(where([](const ServerView &s) { return s.leads(); }))
@@ -448,6 +449,26 @@ private:
         return {};
     }
 
+    /// False if the script or the history may keep these timers from starting the next election.
+    [[nodiscard]] bool expireNext(NodeSet servers) const
+    {
+        const Instant due = firstOf(servers).timer.due;
+        if (m_scriptActsAt <= due)
+            return false;
+        if (m_timeline == nullptr || m_timeline->isEmpty())
+            return true;
+        const ClusterView later = m_timeline->at(std::max(m_view.now, due - Duration{1}));
+        return std::ranges::all_of(m_view.servers, [&](const ServerView &now) {
+            const ServerView *then = later.server(now.id);
+            if (then == nullptr)
+                return false;
+            if (servers.contains(now.id))
+                return canAct(*then, m_options) && then->timer.due == due;
+            return then->status.currentTerm == now.status.currentTerm
+                   && (then->status.role == now.status.role || !seeksVotes(then->status.role));
+        });
+    }
+
     /// There is neither a leader nor a candidate that could win.
     [[nodiscard]] Headline vacancy() const
     {
@@ -476,14 +497,17 @@ private:
                 && (first == nullptr || server.timer.due < first->timer.due))
                 first = &server;
         }
+        const std::string rule =
+            phrase("Headline", "The first server whose election timer expires asks for votes.");
         if (first == nullptr) // the timers of other programs are not known
-            return {title, phrase("Headline", "The first server whose election timer expires asks "
-                                              "for votes.")};
+            return {title, rule};
         const NodeSet together =
             side & where([first](const ServerView &s) { return s.timer.due == first->timer.due; });
         const NodeSet earlier = m_running & where([first](const ServerView &s) {
                                     return s.timer.due <= first->timer.due;
                                 });
+        if ((together.size() > 1 || earlier == together) && !expireNext(together))
+            return waitFor(title, rule);
         if (together.size() > 1)
             return waitFor(
                 title,
@@ -500,6 +524,8 @@ private:
 
     const ClusterView &m_view;
     const std::vector<RaftOptions> &m_options;
+    const Timeline *m_timeline; ///< may be null
+    Instant m_scriptActsAt;
     const ServerView *m_working; ///< may be null
     const ServerView *m_leader;  ///< that one, or else the one of the newest term; may be null
     NodeSet m_running;           ///< up and not paused
@@ -537,7 +563,8 @@ std::string lossWords(const ClusterView &view, std::vector<LostEntries> losses)
 } // namespace
 
 Headline headlineOf(const ClusterView &view, const std::vector<RaftOptions> &options,
-                    const std::vector<Violation> &violations, const Timeline *timeline)
+                    const std::vector<Violation> &violations, const Timeline *timeline,
+                    Instant scriptActsAt)
 {
     if (view.voters.empty() || view.servers.empty())
         return {};
@@ -549,7 +576,7 @@ Headline headlineOf(const ClusterView &view, const std::vector<RaftOptions> &opt
             fresh = one;
     auto losses = timeline != nullptr ? lostEntriesOf(view, *timeline) : std::vector<LostEntries>();
     if (fresh == violations.end()) {
-        Headline headline = HeadlineWriter(view, options).write();
+        Headline headline = HeadlineWriter(view, options, timeline, scriptActsAt).write();
         if (std::string loss = lossWords(view, losses); !loss.empty() && !headline.isBroken)
             headline.detail = std::move(loss);
         headline.losses = std::move(losses);

@@ -29,10 +29,12 @@ struct Headline {
 
 /// options: by server; empty if they are not known. violations: of the run. A violation is the
 /// headline for 20 ms from the time at which it happened; with a timeline, the detail also sums up its story.
-/// Losses are known only with a timeline.
+/// Losses are known only with a timeline. It predicts nothing that the rest of the timeline
+/// contradicts, and nothing from scriptActsAt on.
 [[nodiscard]] Headline headlineOf(const ClusterView &view,
                                   const std::vector<RaftOptions> &options = {},
                                   const std::vector<Violation> &violations = {},
-                                  const Timeline *timeline = nullptr);
+                                  const Timeline *timeline = nullptr,
+                                  Instant scriptActsAt = Instant::never());
 
 } // namespace flotilla

@@ -490,6 +490,8 @@ Snapshot Session::snapshot()
     }
     now.autopilot = run.driver.autopilot();
     now.hasUnplayedScript = run.driver.script() && run.driver.script()->hasUnplayedLines();
+    if (now.hasUnplayedScript && !now.upNext.empty())
+        now.scriptActsAt = run.driver.script()->earliestAction(*run.backend, now.upNext.front().at);
     if (const Engine *engine = run.backend->engine()) {
         if (!run.recorded || run.recorded->size() != engine->recording().size())
             run.recorded = std::make_shared<const Recording>(engine->recording());

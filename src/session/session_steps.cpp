@@ -1,6 +1,7 @@
 // Plays a run in the steps of its story.
 
 #include "model/story/run_story.h"
+#include "model/working_leader.h"
 #include "session/session.h"
 #include "session/session_run.h"
 
@@ -17,6 +18,26 @@ bool isOpen(const Timeline &timeline, const StoryStep &step)
     const bool isOfSeveral = lead.as<fact::Voted>() || lead.as<fact::Stored>()
                              || lead.as<fact::Learned>() || lead.as<fact::Stood>();
     return isOfSeveral && timeline.frontier() - step.last().at < kStepLinger;
+}
+
+/// Returns the caption of a single command that has only joined its client's queue. While captions
+/// play, it gets one only if that queue is stuck.
+News newsOfWaiting(SessionRun &run, const act::Submit &submit, bool isTelling)
+{
+    const bool beginsClick =
+        !run.userActions.empty()
+        && run.userActions.back().place + 1 == run.backend->engine()->recording().size();
+    if (!beginsClick || run.hasPages())
+        return {};
+    const Timeline past = run.backend->timeline();
+    const ClusterView view = past.at(past.end() - 1);
+    const ClientView *client = view.client(submit.client);
+    if (client == nullptr || client->status.waiting == 0)
+        return {};
+    const bool isStuck =
+        client->status.unknown
+        || !workingLeaderAmong(view.servers, view.links, past.options(past.end() - 1));
+    return isStuck || !isTelling ? newsOfQueued(submit.text, client->name) : News();
 }
 
 } // namespace
@@ -146,7 +167,7 @@ void Session::reachEnd(SessionRun &run, StepEnd end, bool owedViolation)
 }
 
 /// Play tells the action's steps from the first one on. An action that the story leaves out gets
-/// a caption too, but a command that only joins a queue does not cut another one short.
+/// a caption too.
 void Session::tellAction(SessionRun &run, const Action &action, std::size_t stepsBefore)
 {
     const Timeline past = run.backend->timeline();
@@ -154,11 +175,13 @@ void Session::tellAction(SessionRun &run, const Action &action, std::size_t step
         || run.backend->engine()->place() == run.plannedFrom)
         return;
     const std::size_t steps = past.story().stepCount();
-    const bool isUntold =
-        !std::holds_alternative<act::Submit>(action)
-        && !std::holds_alternative<act::Drop>(action) // with a crash, it is a part of that
-        && !isInStep(past, past.end() - 1);
-    const News own = isUntold ? newsOfAction(actionText(action, past.names())) : News();
+    News own;
+    if (const auto *submit = std::get_if<act::Submit>(&action))
+        own = newsOfWaiting(run, *submit, isTelling(run));
+    else if (!std::holds_alternative<act::Drop>(action) // with a crash, it is a part of that
+             && !isInStep(past, past.end() - 1))
+        own = newsOfAction(actionText(action, past.names()));
+    const bool isUntold = !own.title.empty();
     if (!isTelling(run) && (steps > stepsBefore || run.clock.news(past).isStep || isUntold))
         return run.setNotice(own);
     const bool owedViolation = run.owesViolation();
@@ -180,7 +203,7 @@ News Session::newsFor(const Snapshot &now) const
     const Timeline &past = now.timeline;
     if (past.isEmpty())
         return {};
-    const Telling how{now.isLedgerBehind()};
+    const Telling how = now.telling();
     const bool isTooFast = m_stop || (now.speed > kFastestTold && !now.playsSteps());
     if (m_isPlaying && !m_isStepping && isTooFast)
         return {.steps = past.story().stepCount()};

@@ -80,6 +80,7 @@ struct Snapshot : BackendReport {
     bool hasLaterActions = false;         ///< in the parent, which can be repeated here
     std::optional<RunPlace> parting;      ///< from the parent
     bool hasUnplayedScript = false;
+    Instant scriptActsAt = Instant::never();  ///< as of Runner::earliestAction()
     std::shared_ptr<const Recording> actions; ///< null without Capabilities::repeats
     RunPlace livePlace;                       ///< likewise
 
@@ -95,6 +96,10 @@ struct Snapshot : BackendReport {
     [[nodiscard]] bool isLedgerBehind() const
     {
         return real.files != RealParts::Files::None && !real.hasAllRows();
+    }
+    [[nodiscard]] Telling telling() const
+    {
+        return {.isLedgerBehind = isLedgerBehind(), .isLesson = lesson && lesson->pageCount > 0};
     }
     /// True if a lesson has begun to show its pages.
     [[nodiscard]] bool isLesson() const { return lesson && !lesson->pages.empty(); }

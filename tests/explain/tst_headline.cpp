@@ -41,6 +41,27 @@ class TestHeadline : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void namesATimerOnlyIfItStartsTheNextElection()
+    {
+        const auto opening = [](const Action &action) {
+            Recorded engine(clusterOf(3));
+            runFor(engine, Duration::millis(20));
+            perform(engine, action);
+            runFor(engine, Duration::millis(400));
+            const Timeline timeline = engine.timeline();
+            return QString::fromStdString(
+                headlineOf(timeline.at(0), timeline.options(0), {}, &timeline).detail);
+        };
+        int predictions = 0;
+        for (const NodeId server : {S1, S2, S3}) {
+            QVERIFY(opening(act::Timeout{server}).startsWith(u"The first server whose"));
+            const QString detail = opening(act::Crash{server});
+            QVERIFY(!detail.contains(QStringLiteral("S%1").arg(server.value + 1)));
+            predictions += detail.contains(u"expires first") ? 1 : 0;
+        }
+        QCOMPARE(predictions, 2);
+    }
+
     void followsAnElectionAndACommand()
     {
         Recorded engine(clusterOf(5));

@@ -53,6 +53,7 @@ public:
     [[nodiscard]] bool isReadOnly() const { return m_isReadOnly; }
     /// Names the next event below the picture; "" while time runs.
     void setNext(const QString &words);
+    [[nodiscard]] const QString &next() const { return m_nextWords; }
     /// Sets a hint that takes the place of the next event; "" for none.
     void setHint(const QString &words);
     [[nodiscard]] const QString &hint() const { return m_hint; }

@@ -79,9 +79,9 @@ Narrator::Narrator(Selection *selection, ClusterCanvas *canvas)
 void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &whyUnreachable)
 {
     m_view = snapshot.view;
-    m_headline =
-        m_view ? headlineOf(*m_view, snapshot.options, snapshot.violations, &snapshot.timeline)
-               : Headline{};
+    m_headline = m_view ? headlineOf(*m_view, snapshot.options, snapshot.violations,
+                                     &snapshot.timeline, snapshot.scriptActsAt)
+                        : Headline{};
     if (!snapshot.violations.empty() && whyUnreachable)
         m_headline.detail = situation::unreachableBlame() + ' ' + *whyUnreachable;
     const bool isScripted = isDemonstration(snapshot);

@@ -19,6 +19,22 @@ constexpr std::uint32_t kDemonstrationColumns = 6;
 /// The length of a frame while the practice room hides the canvas.
 constexpr int kHiddenFrameMillis = 16;
 
+/// Returns "" if the history or the script has something else before the next scheduled event.
+QString nextEventWords(const Snapshot &snapshot)
+{
+    if (snapshot.playing || snapshot.isLesson())
+        return {};
+    if (snapshot.upNext.empty())
+        return snapshot.nextEvent;
+    const Instant due = snapshot.upNext.front().at;
+    bool isPreceded = !snapshot.scriptActsAt.isNever() && snapshot.scriptActsAt <= due;
+    if (snapshot.past && snapshot.moment() + 1 < snapshot.timeline.end()) {
+        const Moment next = snapshot.timeline.moment(snapshot.moment() + 1);
+        isPreceded = next.marks.contains(Mark::Act) || next.at < due;
+    }
+    return isPreceded ? QString() : snapshot.nextEvent;
+}
+
 } // namespace
 
 RunStage::RunStage(SessionLink *session, Selection *selection, const RunOpener *opener,
@@ -60,7 +76,7 @@ void RunStage::showFrame(const Snapshot &snapshot)
     const QString question = snapshot.isLesson() ? m_lesson->openQuestion() : QString();
     m_narrator->setQuestion(question);
     m_why->setHidesOutcome(!question.isEmpty());
-    m_canvas->setNext(snapshot.playing || snapshot.isLesson() ? QString() : snapshot.nextEvent);
+    m_canvas->setNext(nextEventWords(snapshot));
     m_canvas->setLogsShown(!m_lesson->showsCircleAlone());
     m_canvas->setNamedEntries(snapshot.view ? m_lesson->namedEntries(*snapshot.view)
                                             : std::vector<Index>());

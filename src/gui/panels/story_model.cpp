@@ -234,10 +234,10 @@ const StoryRow &StoryModel::captionOf(std::size_t step) const
 void StoryModel::show(const Snapshot &snapshot, std::size_t told)
 {
     told = std::min(told, snapshot.timeline.isEmpty() ? 0 : snapshot.timeline.story().stepCount());
-    const bool isLedgerBehind = snapshot.isLedgerBehind();
+    const Telling how = snapshot.telling();
     if (told < m_told)
         clear();
-    if (std::exchange(m_how.isLedgerBehind, isLedgerBehind) != isLedgerBehind)
+    if (std::exchange(m_how, how) != how)
         m_captions.clear();
     m_timeline = snapshot.timeline;
     m_news = snapshot.news;

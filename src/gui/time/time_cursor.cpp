@@ -65,7 +65,7 @@ void TimeCursor::setPresent(const Snapshot &present)
     m_follows = present.playsSteps();
     m_isChoosing = present.isChoosing;
     m_hasViolations = !present.violations.empty();
-    m_isLedgerBehind = present.isLedgerBehind();
+    m_how = present.telling();
     if (m_timeline.end() == 1)
         m_firstNews = present.news;
     if (std::exchange(m_traceFile, present.traceFile) != present.traceFile)
@@ -141,7 +141,7 @@ void TimeCursor::showAsTold(std::uint64_t number, Instant at)
     ClusterView view = m_timeline.at(number);
     view.now = past.at;
     past.view = std::make_shared<const ClusterView>(std::move(view));
-    past.news = m_clock.news(m_timeline, {m_isLedgerBehind});
+    past.news = m_clock.news(m_timeline, m_how);
     m_past = std::move(past);
     m_sinceShown.start();
     Q_EMIT moved();

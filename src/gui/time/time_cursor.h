@@ -119,7 +119,7 @@ private:
     bool m_isStepping = false;
     bool m_isChoosing = false; ///< as of Snapshot
     bool m_hasViolations = false;
-    bool m_isLedgerBehind = false;
+    Telling m_how;
     News m_firstNews; ///< that the run began with
     std::size_t m_stepsOfPresent = 0; ///< that it has told
     bool m_isPresentInFastForward = false;

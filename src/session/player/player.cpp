@@ -253,6 +253,16 @@ const line::RunUntil *Player::awaited() const
     return task ? &task->until : m_statement.as<line::RunUntil>();
 }
 
+Instant Player::earliestEnd(const ClusterState &state, Instant nextEvent) const
+{
+    const Instant afterEvent = nextEvent.isNever() ? state.now : nextEvent + Duration{1};
+    if (const auto *step = m_statement.as<line::Step>())
+        return m_stepsDone < step->turns ? afterEvent : state.now;
+    if (awaited() == nullptr)
+        return m_target;
+    return look(m_condition, state, m_marks).holds ? state.now : std::min(afterEvent, m_target);
+}
+
 void Player::observe(const ClusterState &state)
 {
     if (awaited() && !m_isDone && look(m_condition, state, m_marks).holds)

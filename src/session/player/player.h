@@ -30,6 +30,10 @@ public:
     /// Notes whether the awaited condition is met. To be called after each event that happens in real time.
     void observe(const ClusterState &state);
 
+    /// Returns a time whose earlier events all precede the statement's end. nextEvent: the time of
+    /// the run's next event.
+    [[nodiscard]] Instant earliestEnd(const ClusterState &state, Instant nextEvent) const;
+
     /// Applies an action, to the current leader if the line names it.
     static Result<ActionResult> apply(Backend &backend, const line::Do &what);
     /// Returns the result of the last action.

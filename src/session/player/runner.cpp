@@ -221,6 +221,31 @@ ScriptResult playScript(Script script, Engine &engine)
     return {runner.ending().value_or(Ending::Broken), std::move(done)};
 }
 
+Instant Runner::earliestAction(const Backend &backend, Instant nextEvent) const
+{
+    std::optional<Instant> earliest; // empty until a line takes time
+    for (std::size_t i = m_next; i < m_script->statements.size(); ++i) {
+        const Statement &statement = m_script->statements[i];
+        if (statement.is<line::Do>())
+            return earliest.value_or(backend.state().now);
+        if (statement.is<line::Try, line::End>())
+            break;
+        if (!statement.is<line::Run, line::RunUntil, line::Step, line::At>())
+            continue;
+        if (!earliest) {
+            Player player = m_player;
+            if (i != m_next || !m_begun)
+                player.begin(statement, backend);
+            earliest = player.earliestEnd(backend.state(), nextEvent);
+        } else if (const auto *run = statement.as<line::Run>()) {
+            earliest = *earliest + run->shortest;
+        } else if (const auto *at = statement.as<line::At>()) {
+            earliest = std::max(*earliest, at->instant);
+        }
+    }
+    return Instant::never();
+}
+
 bool Runner::hasUnplayedLines() const
 {
     return std::ranges::any_of(

@@ -60,6 +60,9 @@ public:
 
     /// True if lines are left that would add to the run.
     [[nodiscard]] bool hasUnplayedLines() const;
+    /// Returns a time before which the script applies no action; never if none is left before the
+    /// next task. nextEvent: the time of the run's next event.
+    [[nodiscard]] Instant earliestAction(const Backend &backend, Instant nextEvent) const;
     /// Returns how the script ended; nothing while it is playing.
     [[nodiscard]] std::optional<Ending> ending() const { return m_ending; }
     [[nodiscard]] const Samples &measured() const { return m_player.measured(); }
