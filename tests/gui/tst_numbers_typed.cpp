@@ -75,7 +75,7 @@ private Q_SLOTS:
     void copiesRowsForASpreadsheet()
     {
         QStandardItemModel model;
-        for (const char *command : {"x=1", "=1+2", "-5", "a\tb\nc"})
+        for (const char *command : {"x=1", "=1+2", "-5", "a\tb\nc", "\"Hi\" all"})
             model.appendRow({new QStandardItem(QString::number(model.rowCount() + 1)),
                              new QStandardItem(QString::fromLatin1(command))});
         QTableView view;
@@ -84,7 +84,8 @@ private Q_SLOTS:
         const RowCopier copier(&view);
         QCOMPARE(copier.text(), QString());
         view.selectAll();
-        QCOMPARE(copier.text(), QStringLiteral("1\tx=1\n2\t'=1+2\n3\t-5\n4\ta b c\n"));
+        QCOMPARE(copier.text(),
+                 QStringLiteral("1\tx=1\n2\t'=1+2\n3\t-5\n4\ta b c\n5\t\"\"\"Hi\"\" all\"\n"));
     }
 };
 

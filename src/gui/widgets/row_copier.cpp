@@ -76,8 +76,13 @@ QString RowCopier::lineOf(const QModelIndex &row) const
         const QVariant whole = cell.data(kWholeRole);
         cells << (whole.isValid() ? whole : cell.data()).toString();
     }
-    for (QString &cell : cells)
+    // A list of sentences is pasted into texts, where doubled quotes would be wrong.
+    const bool isTable = m_roles.isEmpty() && cells.size() > 1;
+    for (QString &cell : cells) {
         cell = asCell(cell);
+        if (isTable && cell.contains(u'"'))
+            cell = u'"' + cell.replace(u'"', QStringLiteral("\"\"")) + u'"';
+    }
     return cells.join(u'\t') + u'\n';
 }
 
