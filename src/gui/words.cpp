@@ -226,8 +226,9 @@ QString inspectServer(const ClusterView &view, const ServerView &server)
     if (status.votedFor)
         words += Phrases::tr("; voted for %1").arg(nameOf(view, *status.votedFor));
     if (server.up && !server.timer.due.isNever() && status.role != flotilla::Role::Leader)
-        words += Phrases::tr("; election timer expires in %1")
-                     .arg(stretchWords(server.timer.due - view.now));
+        words += server.timer.due <= view.now ? Phrases::tr("; election timer is due")
+                                              : Phrases::tr("; election timer expires in %1")
+                                                    .arg(stretchWords(server.timer.due - view.now));
     if (server.disk)
         words += QStringLiteral(" · ") + diskSummaryOf(view, server);
     return words;

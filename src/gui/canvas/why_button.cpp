@@ -2,6 +2,7 @@
 
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/panels/why_answer.h"
+#include "gui/widgets/plain_tip.h"
 #include "gui/widgets/reader_name.h"
 #include "model/committed.h"
 
@@ -110,7 +111,6 @@ void WhyButton::offerAbout(const WhyHit &about)
     m_entryTerm = termOfEntry(*m_session->shown().view, about);
     m_question = title;
     setReaderName(this, title);
-    setToolTip(tr("Show how it came about, step by step"));
     setVisible(true);
     place();
 }
@@ -138,8 +138,15 @@ bool WhyButton::eventFilter(QObject *watched, QEvent *event)
 
 void WhyButton::place()
 {
-    setText(fontMetrics().elidedText(m_question, Qt::ElideRight,
-                                     m_canvas->width() / 2 - 3 * fontInfo().pixelSize()));
+    const int room = m_canvas->width() / 2 - 3 * fontInfo().pixelSize();
+    const qsizetype mark = m_question.indexOf(m_question.contains(u'？') ? u'？' : u'?');
+    QString label = m_question; // details may follow its question mark
+    for (const QString &shorter : {m_question.left(mark + 1), tr("Why?")})
+        if (fontMetrics().horizontalAdvance(label) > room)
+            label = shorter;
+    setText(label);
+    setToolTip(label == m_question ? tr("Show how it came about, step by step")
+                                   : plainTip(m_question));
     const QRect foot = m_canvas->stage().foot.toRect();
     const QSize size = sizeHint().boundedTo({m_canvas->width() / 2, foot.height()});
     const int gap = fontInfo().pixelSize() / 2;

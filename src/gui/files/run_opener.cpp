@@ -262,7 +262,8 @@ bool RunOpener::keep()
         previous.words = tr("Your etcd run is paused, and kept until you leave another run.");
     else
         previous.words = (isOwn() ? tr("Your run is kept: %1.") : tr("The example is kept: %1."))
-                             .arg(runExtent(m_run.setup.servers.size(),
+                             .arg(runExtent(all.isEmpty() ? m_run.setup.servers.size()
+                                                          : all.names().servers.size(),
                                             all.isEmpty() ? Instant{} : all.frontier()));
     if (!isTrace)
         previous.run.look.reset();

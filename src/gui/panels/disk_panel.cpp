@@ -38,8 +38,8 @@ constexpr int kBusyTries = 3;
 
 /// A name is cut at so many times the size of type.
 constexpr qreal kWidestColumn = 14;
-/// So many times the size of type is high enough for a line with the path.
-constexpr qreal kSpacious = 11;
+/// So many times the size of type is high enough for all lines around the table.
+constexpr qreal kSpacious = 16;
 
 /// The least widths of columns in the size of type, by what the file calls them; numbers are shown whole,
 /// and the command gets its room before the columns behind it.
@@ -217,7 +217,7 @@ void DiskPanel::openFolder()
 {
     const QString folder = QFileInfo(m_ui->pathLabel->text()).absolutePath();
     if (!QDesktopServices::openUrl(QUrl::fromLocalFile(folder)))
-        Q_EMIT session().refused(
+        Q_EMIT session().inputRefused(
             tr("No file manager could be started for the folder %1. Copy its path and "
                "open it yourself.")
                 .arg(QDir::toNativeSeparators(folder)));
@@ -263,6 +263,7 @@ void DiskPanel::read()
     if (!m_view || !isVisible())
         return;
     m_since.start();
+    showRest();
     if (m_past || !m_hasFiles)
         return showRecorded();
     const bool isLedger = chosenServer() < 0;
@@ -444,8 +445,11 @@ void DiskPanel::fitColumns()
     showRest();
 }
 
+/// A low panel gives the rows the room of the lines that only say the usual.
 void DiskPanel::showRest()
 {
+    const bool isSpacious = height() > m_em * kSpacious;
+    m_ui->stateLabel->setVisible(isSpacious || chosenServer() >= 0 || m_past || !m_hasFiles);
     const int row = std::max(m_ui->diskView->currentIndex().row(), 0);
     const auto field = [&](int column) { return m_table->index(row, column).data().toString(); };
     QStringList fields;
@@ -454,7 +458,8 @@ void DiskPanel::showRest()
             fields << m_table->columns()[column] + QChar::Nbsp + field(column);
     m_ui->restLabel->setText(
         fields.isEmpty() ? QString() : tr("Row %1: %2").arg(field(0), fields.join(u" · ")));
-    m_ui->restLabel->setVisible(!fields.isEmpty());
+    m_ui->restLabel->setVisible(!fields.isEmpty()
+                                && (isSpacious || m_ui->diskView->currentIndex().isValid()));
 }
 
 } // namespace flotilla
