@@ -6931,10 +6931,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>%1 不断尝试。</translation>
     </message>
     <message>
-        <source>Too few servers run. Restarts would end that.</source>
-        <translation>运行的服务器太少，重启即可解决。</translation>
-    </message>
-    <message>
         <source>No leader works yet.</source>
         <translation>还没有正常工作的领导者。</translation>
     </message>
@@ -7534,6 +7530,26 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <source>%1 has hinted that its log ends at entry %2.</source>
         <translation>%1 提示：它的日志止于条目 %2。</translation>
     </message>
+    <message>
+        <source>Copies alone cannot commit an older term&apos;s entry, so it waits for a new one.</source>
+        <translation>仅凭副本数不能提交旧任期的条目，所以它要等一个新条目。</translation>
+    </message>
+    <message>
+        <source>%1 is no member. Crash it to end its elections.</source>
+        <translation>%1 已不是成员。让它崩溃，它就不再发起选举。</translation>
+    </message>
+    <message>
+        <source>Too many servers are down. Restart them.</source>
+        <translation>宕机的服务器太多，请重启它们。</translation>
+    </message>
+    <message>
+        <source>%1 has hinted at term %2, which ends at entry %3 in the leader&apos;s log.</source>
+        <translation>%1 提示了任期 %2；在领导者的日志中，该任期到条目 %3 为止。</translation>
+    </message>
+    <message>
+        <source>%1 is no member, so it gets no heartbeats. Pre-vote with check-quorum protects a leader from its elections.</source>
+        <translation>%1 已不是成员，所以收不到心跳。预投票加上多数派检查，可以使领导者不受它的选举干扰。</translation>
+    </message>
 </context>
 <context>
     <name>Notations</name>
@@ -7655,6 +7671,14 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>At the start, the rule “%1” is off on %2.</source>
         <translation>开始时，规则“%1”在 %2 上已关闭。</translation>
+    </message>
+    <message>
+        <source>%1 waits at %2.</source>
+        <translation>%1 在 %2 排队。</translation>
+    </message>
+    <message>
+        <source>A client sends one command at a time. Add a client to send two.</source>
+        <translation>客户端一次只发送一条命令。要同时发送两条，请添加客户端。</translation>
     </message>
 </context>
 <context>
@@ -8370,6 +8394,14 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>port closed</source>
         <translation>端口已关闭</translation>
+    </message>
+    <message>
+        <source>disk</source>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>waits for its disk</source>
+        <translation>等待磁盘</translation>
     </message>
 </context>
 <context>
@@ -12790,6 +12822,10 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>%1 ignored the request from %2: a leader may still rely on it not to vote</source>
         <translation>%1 忽略了 %2 的请求：可能仍有领导者依赖它不投票</translation>
+    </message>
+    <message>
+        <source>%2, the leader of term %3, appended %1 as entry %4</source>
+        <translation>任期 %3 的领导者 %2 把%1追加为条目 %4</translation>
     </message>
 </context>
 <context>
@@ -18394,6 +18430,10 @@ Double-click: continue this branch</source>
         <source>Bookmark: %1</source>
         <translation>书签：%1</translation>
     </message>
+    <message>
+        <source>; election timer is due</source>
+        <translation>；选举计时器已到期</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::PracticeCommands</name>
@@ -20830,6 +20870,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Show how it came about, step by step</source>
         <translation>逐步显示它是如何发生的</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
     </message>
 </context>
 <context>
