@@ -178,7 +178,7 @@ struct Yielded {
     Term term = {}; ///< its own, before
     Term newTerm = {};
     Cause cause = {};
-    NodeId sender = {}; ///< of the message that showed it
+    NodeId sender = {};        ///< of the message that showed it
     bool isByOutsider = false; ///< the sender asks a leader for its vote, and is no member
 
     static void fields(auto &it, auto &&visit)

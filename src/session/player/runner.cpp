@@ -1,5 +1,5 @@
-#include "explain/violation_words.h"
 #include "session/player/runner.h"
+#include "explain/violation_words.h"
 
 #include "session/backend/engine_backend.h"
 #include "session/player/check.h"
@@ -65,10 +65,11 @@ Result<Done> Runner::end(Backend &backend, Ending ending, const QString &text)
     m_ending = ending;
     const Statement &statement = m_script->statements[m_next];
     const QString own = statement.text + QStringLiteral(": "); // a refusal may name its action
-    const QString where = QStringLiteral("%1:%2: %3: %4")
-                              .arg(m_script->fileName)
-                              .arg(statement.number)
-                              .arg(statement.text, text.startsWith(own) ? text.sliced(own.size()) : text);
+    const QString where =
+        QStringLiteral("%1:%2: %3: %4")
+            .arg(m_script->fileName)
+            .arg(statement.number)
+            .arg(statement.text, text.startsWith(own) ? text.sliced(own.size()) : text);
     if (m_lesson) {
         m_lesson->endFastForward(backend);
         m_lesson->end(where);
