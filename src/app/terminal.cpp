@@ -156,6 +156,8 @@ std::optional<std::string> readInput()
     const auto count = read(0, bytes.data(), static_cast<unsigned>(bytes.size()));
     if (count < 0 && (errno == EINTR || errno == EAGAIN || !isInForeground()))
         return std::nullopt;
+    if (count < 0 && errno == EISDIR)
+        complain("standard input is a folder, so nothing was read; name a file behind <");
     bytes.resize(count > 0 ? static_cast<std::size_t>(count) : 0);
     return bytes;
 }

@@ -117,6 +117,10 @@ class Notices(InFolder):
                 done = subprocess.run([CLI, "client", address, text], stdin=file, capture_output=True, check=True, timeout=PATIENCE)
                 self.assertEqual((b"input was not sent" in done.stderr, file.tell()), (text == "--json", 0))
 
+    def test_a_folder_as_input_is_said(self) -> None:
+        self.start("sh", "-c", 'exec "$0" client "$1" < .', CLI, self.background()[1])
+        self.see("is a folder, so nothing was read")
+
     def test_the_examples_of_the_clients_help_work(self) -> None:
         _, address = self.background("--speed", "20")
         examples = re.findall(r"^  (\w+ x(?: \d)*)  ", call("client", "--help").stdout, re.MULTILINE)

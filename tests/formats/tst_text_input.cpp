@@ -96,6 +96,13 @@ private Q_SLOTS:
         QCOMPARE(textsOf("a\rb\r\r\nc\rd").join(u'|'), QStringLiteral("a\rb\r|c\rd"));
     }
 
+    void oneNulIsNoSignOfUtf16()
+    {
+        QCOMPARE(linesOf(QByteArray(".\0./a\nb", 7), 1).front().text, QByteArray(".\0./a", 5));
+        const QString comment = QStringLiteral("#会议");
+        QCOMPARE(textsOf(encoded(comment, QStringConverter::Utf16BE, false)), QStringList{comment});
+    }
+
     void aShortFirstLineDoesNotWaitForMore()
     {
         LineDecoder decoder;

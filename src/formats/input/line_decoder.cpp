@@ -3,7 +3,6 @@
 #include "formats/input/text_input.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace flotilla {
@@ -12,14 +11,20 @@ namespace {
 
 constexpr QByteArrayView kMarkOfUtf8("\xef\xbb\xbf", 3);
 
-/// True if further bytes can still change what encodingOf() says.
-bool leavesEncodingOpen(QByteArrayView begin)
+/// Returns nothing while further bytes can change the answer.
+std::optional<QStringConverter::Encoding> encodingOfStream(QByteArrayView begin, bool isAll)
 {
-    constexpr std::array kLongMarks{kMarkOfUtf8, QByteArrayView("\xff\xfe\0\0", 4),
-                                    QByteArrayView("\0\0\xfe\xff", 4)};
-    return begin.size() < 2 || std::ranges::any_of(kLongMarks, [&](QByteArrayView mark) {
-               return mark.size() > begin.size() && mark.startsWith(begin);
-           });
+    const QStringConverter::Encoding guess = encodingOf(begin);
+    const bool isPlain = guess == QStringConverter::Utf8 && !begin.contains('\0');
+    if (begin.size() < 4) {
+        const bool isKnown = isPlain && begin.size() >= 2 && !kMarkOfUtf8.startsWith(begin);
+        return isAll || isKnown ? std::optional(guess) : std::nullopt;
+    }
+    // A message may contain a NUL, so UTF-16 without a mark has to show in two characters. Only a
+    // comment may continue in any script.
+    const bool isSure = QStringConverter::encodingForData(begin) || begin.first(2).contains('#')
+                        || encodingOf(begin.sliced(2)) == guess;
+    return isSure ? guess : QStringConverter::Utf8;
 }
 
 QByteArray encodedAs(QStringConverter::Encoding encoding, QStringView text)
@@ -81,8 +86,9 @@ std::optional<InputLine> LineDecoder::next()
 
 bool LineDecoder::findEncoding()
 {
-    if (m_lineEnd.isEmpty() && (m_hasEnded || !leavesEncodingOpen(m_bytes))) {
-        m_encoding = encodingOf(m_bytes);
+    if (const auto found =
+            m_lineEnd.isEmpty() ? encodingOfStream(m_bytes, m_hasEnded) : std::nullopt) {
+        m_encoding = *found;
         m_lineEnd = encodedAs(m_encoding, u"\n");
     }
     return !m_lineEnd.isEmpty();
