@@ -775,12 +775,12 @@
         <translation>%1 个早于你的最后一个操作</translation>
     </message>
     <message>
-        <source>1 on a single message</source>
-        <translation>1 个针对单条消息</translation>
+        <source>1 on a message in flight</source>
+        <translation>1 个针对传输中的消息</translation>
     </message>
     <message>
-        <source>%1 on single messages</source>
-        <translation>%1 个针对单条消息</translation>
+        <source>%1 on messages in flight</source>
+        <translation>%1 个针对传输中的消息</translation>
     </message>
     <message>
         <source>1 that would overwrite your change</source>
@@ -871,8 +871,8 @@
         <translation>它到 %1 为止，不含场景中尚未播放的部分。</translation>
     </message>
     <message>
-        <source>leader_logs.db shows this new branch.</source>
-        <translation>leader_logs.db 显示的是这个新分支。</translation>
+        <source>leader_logs.db shows this new branch, “%1”.</source>
+        <translation>leader_logs.db 显示的是这个新分支“%1”。</translation>
     </message>
 </context>
 <context>
@@ -7677,8 +7677,8 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>%1 在 %2 排队。</translation>
     </message>
     <message>
-        <source>A client sends one command at a time. Add a client to send two.</source>
-        <translation>客户端一次只发送一条命令。要同时发送两条，请添加客户端。</translation>
+        <source>To send two at once, add a client (right-click), and select it.</source>
+        <translation>要同时发送两条，请添加客户端（右键点击）并选中它。</translation>
     </message>
 </context>
 <context>
@@ -15195,6 +15195,14 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>A new branch starts at %1 s: %2. The other branches are kept in the panel “Branches”.</source>
         <translation>新分支从 %1 秒处开始：%2。其他分支保留在“分支”面板中。</translation>
+    </message>
+    <message>
+        <source>Bookmarks left behind: %1. Their captions may be untrue here.</source>
+        <translation>有 %1 个书签留在原分支中。它们的说明在这里可能不再成立。</translation>
+    </message>
+    <message>
+        <source>Copy the bookmarks here</source>
+        <translation>把书签复制到这里</translation>
     </message>
     <message>
         <source>Later bookmarks no longer fit this branch. Undo restores them.</source>

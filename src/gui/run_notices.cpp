@@ -20,6 +20,10 @@ constexpr qint64 kAnswerMillis = 2000;
 RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
     : QObject(bar), m_session(session), m_acts(acts), m_bar(bar)
 {
+    connect(session, &SessionLink::branchRequested, this, [this] {
+        if (m_bar->isFading() || (m_saidAtStart && m_saidAtStart->contains(m_bar->text())))
+            m_bar->hide(); // it is about the branch that is being left
+    });
     connect(session, &SessionLink::actionRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::branchRequested, this, &RunNotices::countClick);
     connect(session, &SessionLink::undoRequested, this, &RunNotices::countClick);

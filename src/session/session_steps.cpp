@@ -21,7 +21,8 @@ bool isOpen(const Timeline &timeline, const StoryStep &step)
 }
 
 /// Returns the caption of a single command that has only joined its client's queue. While captions
-/// play, it gets one only if that queue is stuck.
+/// play, it gets one only if that queue is stuck. Without a working leader, the headline keeps
+/// that cause.
 News newsOfWaiting(SessionRun &run, const act::Submit &submit, bool isTelling)
 {
     const bool beginsClick =
@@ -32,12 +33,10 @@ News newsOfWaiting(SessionRun &run, const act::Submit &submit, bool isTelling)
     const Timeline past = run.backend->timeline();
     const ClusterView view = past.at(past.end() - 1);
     const ClientView *client = view.client(submit.client);
-    if (client == nullptr || client->status.waiting == 0)
+    if (client == nullptr || client->status.waiting == 0 || (isTelling && !client->status.unknown)
+        || !workingLeaderAmong(view.servers, view.links, past.options(past.end() - 1)))
         return {};
-    const bool isStuck =
-        client->status.unknown
-        || !workingLeaderAmong(view.servers, view.links, past.options(past.end() - 1));
-    return isStuck || !isTelling ? newsOfQueued(submit.text, client->name) : News();
+    return newsOfQueued(submit.text, client->name);
 }
 
 } // namespace

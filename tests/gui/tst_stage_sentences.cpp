@@ -89,7 +89,11 @@ private Q_SLOTS:
         QVERIFY(m_user->headline().startsWith(u"C1 sends"));
         m_user->act(act::Submit{Names::clientId(0), "two", {}});
         QCOMPARE(m_user->headline(), u"\"two\" waits at C1.");
-        QVERIFY(detail().contains(u"Add a client"));
+        QVERIFY(detail().contains(u"add a client"));
+        for (const std::size_t server : {0U, 1U, 3U})
+            m_user->act(act::Crash{Names::serverId(server)});
+        m_user->act(act::Submit{Names::clientId(0), "three", {}});
+        QVERIFY(!detail().contains(u"client")); // another one would wait too
     }
 
     void theTimerOfAPausedServerIsNeverNegative()

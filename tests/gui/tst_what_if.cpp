@@ -49,9 +49,9 @@ private Q_SLOTS:
         QCOMPARE(prompt(), u"Sending here starts a branch");
         StoryTeller::type(QStringLiteral("set x 5\r"));
         m_user->rest();
-        const QString told =
-            QStringLiteral("2 committed messages and 3 later actions stay behind "
-                           "in “original run”. leader_logs.db shows this new branch.");
+        const QString told = QStringLiteral(
+            "2 committed messages and 3 later actions stay behind "
+            "in “original run”. leader_logs.db shows this new branch, “let C1 send \"set x 5\"”.");
         QCOMPARE(m_user->notice(), told);
         QVERIFY(!prompt().contains(u"branch") && !isFading());
         m_user->playFor(Duration::millis(200));
@@ -151,6 +151,33 @@ private Q_SLOTS:
         QVERIFY(m_user->point() == here && !m_user->shown().past);
         QCOMPARE(m_user->headline(), u"Undone: repeat your later actions.");
         QVERIFY(m_user->notice().contains(u"3 later actions stay behind"));
+    }
+
+    void anEditedStoryCanKeepItsLaterBookmarks()
+    {
+        m_user->playFor(Duration::seconds(1));
+        m_user->bookmark(QStringLiteral("Before"));
+        m_user->act(act::Crash{Names::serverId(1)});
+        m_user->bookmark(QStringLiteral("After"));
+        m_user->playFor(Duration::millis(200));
+        const QStringList captions = m_user->captions();
+        const QString file = QStringLiteral("story.flotilla");
+        m_user->save(file);
+        m_user->open(file);
+        QVERIFY(m_user->notice("messageBar").contains(u"The timeline has all of it"));
+        m_user->window().cursor().lookAt(kEarly);
+        m_user->act(act::Submit{Names::clientId(0), "Forgotten line", {}});
+        QCOMPARE(m_user->notice("messageBar"), QString());
+        m_user->command(CommandId::RepeatActions);
+        QVERIFY(m_user->notice().contains(u"left behind: 2") && m_user->captions().isEmpty());
+        QVERIFY(m_user->pressButton(QStringLiteral("Copy the bookmarks here")));
+        m_user->save(file);
+        m_user->open(file);
+        QCOMPARE(m_user->captions(), captions);
+        for (const ShownBookmark &one : ShownBookmarks(m_user->shown().bookmarks)) {
+            m_user->window().cursor().showPoint(one.place->point());
+            QCOMPARE(m_user->view().servers[1].up, one.mark.caption == u"Before");
+        }
     }
 
     void aBookmarkShowsTheMomentBeforeAnActionOfItsTime()

@@ -78,7 +78,7 @@ News newsOfAction(const std::string &action)
 News newsOfQueued(const std::string &command, const std::string &client)
 {
     return {phrase("Notice", "%1 waits at %2.").arg(commandPhrase(command), client),
-            phrase("Notice", "A client sends one command at a time. Add a client to send two.")};
+            phrase("Notice", "To send two at once, add a client (right-click), and select it.")};
 }
 
 News newsOfUndo(const std::string &action, std::size_t furtherCommands)

@@ -50,12 +50,17 @@ std::optional<BranchPoint> pointOfBookmark(const RunBookmark &mark, const Snapsh
     return BranchPoint{live.timeline.lastUpTo(mark.at), mark.at};
 }
 
+std::uint64_t lastMomentBefore(Instant at, const Timeline &timeline)
+{
+    return at > Instant{} ? timeline.lastUpTo(at - Duration{1}) : 0;
+}
+
 } // namespace
 
 Bookmarks::Bookmarks(SessionLink *session, QWidget *window)
     : QObject(window), m_session(session), m_window(window)
 {
-    connect(session, &SessionLink::aboutToSwitch, this, [this] { m_isSwitching = true; });
+    connect(session, &SessionLink::aboutToSwitch, this, [this](const Snapshot &, bool isOtherRun) { leaveBranch(isOtherRun); });
     connect(session, &SessionLink::liveChanged, this, &Bookmarks::follow);
 }
 
@@ -65,6 +70,50 @@ void Bookmarks::begin(std::vector<RunBookmark> bookmarks)
     std::ranges::stable_sort(m_all, {}, &RunBookmark::at);
     locate();
     Q_EMIT changed();
+}
+
+void Bookmarks::leaveBranch(bool isOtherRun)
+{
+    m_isSwitching = true;
+    const Snapshot &live = m_session->live();
+    if (isOtherRun || !live.branches)
+        return m_left.clear();
+    std::vector<Left> left;
+    for (const ShownBookmark &one : std::as_const(m_shown))
+        if (one.place) {
+            const std::uint64_t before = lastMomentBefore(one.mark.at, live.timeline);
+            left.push_back({one.mark, std::max(one.place->moment, before) - before});
+        }
+    m_left[live.branches->current] = std::move(left);
+}
+
+std::vector<Bookmarks::Left> Bookmarks::leftInParent() const
+{
+    const Snapshot &live = m_session->live();
+    const BranchFacts *parent = live.branches ? live.branches->parent() : nullptr;
+    if (parent == nullptr || !m_left.contains(parent->id))
+        return {};
+    std::vector<Left> left = m_left.at(parent->id);
+    std::erase_if(left, [&](const Left &one) {
+        const auto isSame = [&](const ShownBookmark &here) {
+            return here.mark.at == one.mark.at && here.mark.caption == one.mark.caption;
+        };
+        return one.mark.at > live.view->now || std::ranges::count(m_all, one.mark) == 0
+               || std::ranges::any_of(m_shown, isSame);
+    });
+    return left;
+}
+
+void Bookmarks::copyFromParent()
+{
+    const Snapshot &live = m_session->live();
+    std::vector<RunBookmark> all = m_all;
+    for (const auto &[mark, earlier] : leftInParent()) {
+        const std::uint64_t moment = std::min(lastMomentBefore(mark.at, live.timeline) + earlier,
+                                              live.timeline.lastUpTo(mark.at));
+        all.emplace_back(newBookmarkAt({moment, mark.at}, live)).caption = mark.caption;
+    }
+    begin(std::move(all));
 }
 
 void Bookmarks::follow(const Snapshot &live, const Snapshot &before)

@@ -1,21 +1,23 @@
 #include "gui/time/branch_guide.h"
 
 #include "gui/commands.h"
+#include "gui/time/bookmarks.h"
 #include "gui/time/branch_words.h"
 #include "gui/widgets/message_bar.h"
 #include "gui/words.h"
 
 namespace flotilla {
 
-BranchGuide::BranchGuide(SessionLink *session, Commands *commands, MessageBar *bar)
-    : QObject(bar), m_session(session), m_commands(commands), m_bar(bar)
+BranchGuide::BranchGuide(SessionLink *session, Commands *commands, Bookmarks *bookmarks,
+                         MessageBar *bar)
+    : QObject(bar), m_session(session), m_commands(commands), m_bookmarks(bookmarks), m_bar(bar)
 {
     commands->when(CommandId::RepeatActions, session, &SessionLink::repeatLaterActions);
     commands->when(CommandId::BackToParent, session, &SessionLink::parentRequested);
     connect((*commands)[CommandId::Present], &QAction::toggled, bar, &QWidget::hide);
     connect(session, &SessionLink::aboutToSwitch, this, &BranchGuide::showSwitch);
     connect(session, &SessionLink::repeatRequested, this,
-            [this] { m_bookmarks = m_session->shown().bookmarks.size(); });
+            [this] { m_bookmarkCount = m_session->shown().bookmarks.size(); });
     connect(session, &SessionLink::switched, this, &BranchGuide::showRepeat);
     connect(session, &SessionLink::textsChanged, this, &BranchGuide::update);
     connect(session, &SessionLink::nothingRepeated, this, [session](const RepeatReport &report) {
@@ -81,9 +83,19 @@ void BranchGuide::showRepeat(const Snapshot &live)
     if (report == nullptr)
         return;
     QString words = repeatWords(*report);
-    if (m_session->shown().bookmarks.size() < m_bookmarks)
+    if (m_session->shown().bookmarks.size() < m_bookmarkCount)
         words += u'\n' + tr("Later bookmarks no longer fit this branch. Undo restores them.");
-    tellWithWayBack(words, live);
+    const std::size_t left = m_bookmarks->countLeftInParent();
+    if (left == 0 || (*m_commands)[CommandId::Present]->isChecked())
+        return tellWithWayBack(words, live);
+    m_bar->tell(MessageBar::Tone::Note,
+                words + u'\n'
+                    + tr("Bookmarks left behind: %1. Their captions may be untrue here.").arg(left),
+                tr("Copy the bookmarks here"), [this, words] {
+                    m_bookmarks->copyFromParent();
+                    tellWithWayBack(words, m_session->live());
+                });
+    m_bar->offerAlso((*m_commands)[CommandId::BackToParent]);
 }
 
 void BranchGuide::showNewBranch(const Snapshot &live)

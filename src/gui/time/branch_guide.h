@@ -6,6 +6,7 @@
 
 namespace flotilla {
 
+class Bookmarks;
 class Commands;
 class MessageBar;
 
@@ -16,7 +17,7 @@ class BranchGuide : public QObject {
 
 public:
     /// The bar's child. No other notice may use that bar, since its message has to stay.
-    BranchGuide(SessionLink *session, Commands *commands, MessageBar *bar);
+    BranchGuide(SessionLink *session, Commands *commands, Bookmarks *bookmarks, MessageBar *bar);
 
 private:
     void showSwitch(const Snapshot &next, bool isOtherRun);
@@ -32,9 +33,10 @@ private:
 
     SessionLink *m_session;
     Commands *m_commands;
+    Bookmarks *m_bookmarks;
     MessageBar *m_bar;
     Told m_told = Told::Other;
-    qsizetype m_bookmarks = 0; ///< of the branch, when a repeat was requested
+    qsizetype m_bookmarkCount = 0; ///< of the branch, when a repeat was requested
 };
 
 } // namespace flotilla

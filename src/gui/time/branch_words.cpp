@@ -50,8 +50,8 @@ QString skippedActionsWords(const RepeatReport &report)
     QStringList reasons{
         countedWords(report.past, BranchWords::tr("1 from before your last action"),
                      BranchWords::tr("%1 from before your last action")),
-        countedWords(report.onMessages, BranchWords::tr("1 on a single message"),
-                     BranchWords::tr("%1 on single messages")),
+        countedWords(report.onMessages, BranchWords::tr("1 on a message in flight"),
+                     BranchWords::tr("%1 on messages in flight")),
         countedWords(report.overwriting, BranchWords::tr("1 that would overwrite your change"),
                      BranchWords::tr("%1 that would overwrite your change")),
         countedWords(report.inapplicable, BranchWords::tr("1 that no longer applies"),
@@ -66,15 +66,16 @@ QString newBranchWords(const Snapshot &live)
 {
     const QString actions = countedWords(live.behind.actions, BranchWords::tr("1 later action"),
                                          BranchWords::tr("%1 later actions"));
-    const Instant parting = live.branches->find(live.branches->current)->parting;
+    const BranchFacts &branch = *live.branches->find(live.branches->current);
     QStringList words{
         live.behind.isEmpty()
             ? BranchWords::tr("A new branch starts at %1 s, and no committed message or later "
                               "action stays behind.")
-                  .arg(clockWords(parting))
+                  .arg(clockWords(branch.parting))
             : staysBehindWords(live.behind, actions, *live.branches->parent())};
     if (live.filesProblem.isEmpty())
-        words << BranchWords::tr("leader_logs.db shows this new branch.");
+        words << BranchWords::tr("leader_logs.db shows this new branch, “%1”.")
+                     .arg(branchTitle(branch));
     return words.join(u' ');
 }
 
