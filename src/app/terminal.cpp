@@ -154,10 +154,10 @@ std::optional<std::string> readInput()
 #endif
     std::string bytes(4096, '\0');
     const auto count = read(0, bytes.data(), static_cast<unsigned>(bytes.size()));
-    if (count < 0 && (errno == EINTR || errno == EAGAIN || !isInForeground()))
-        return std::nullopt;
     if (count < 0 && errno == EISDIR)
         complain("standard input is a folder, so nothing was read; name a file behind <");
+    else if (count < 0 && (errno == EINTR || errno == EAGAIN || !isInForeground()))
+        return std::nullopt;
     bytes.resize(count > 0 ? static_cast<std::size_t>(count) : 0);
     return bytes;
 }
