@@ -184,6 +184,16 @@ class AtTerminal(InFolder):
                 self.code()
                 self.assertEqual(termios.tcgetattr(self.terminal), self.modes)
 
+    def test_the_terminal_is_sane_after_a_signal_during_a_paste(self) -> None:
+        for _ in range(10 * SEEDS):
+            self.start(CLI, "serve", "--nodes", "1", "--data", tempfile.mkdtemp(dir="."))
+            self.see("quit ")
+            self.write("send " + "word " * 600)
+            self.see("word")
+            self.program.send_signal(signal.SIGHUP)
+            self.code()
+            self.assertEqual(termios.tcgetattr(self.terminal), self.modes)
+
     def test_it_runs_on_as_a_background_job_of_a_shell(self) -> None:
         self.start("bash", "--norc", "--noprofile", "-i")
         self.write(f"'{CLI}' serve --data d\r")

@@ -4,11 +4,13 @@
 
 #include "app/terminal.h"
 
+#include <array>
 #include <atomic>
 #include <cerrno>
 #include <csignal>
-#include <initializer_list>
 
+#include <poll.h>
+#include <pthread.h>
 #include <termios.h>
 #include <unistd.h>
 
@@ -16,8 +18,39 @@ namespace flotilla {
 
 namespace {
 
+/// They end or stop the program.
+constexpr std::array kSignals{SIGHUP,  SIGQUIT, SIGTSTP, SIGPIPE, SIGALRM,
+                              SIGUSR1, SIGUSR2, SIGXCPU, SIGXFSZ, SIGABRT,
+                              SIGBUS,  SIGFPE,  SIGILL,  SIGSEGV, SIGTRAP};
+
 termios usualModes;
 std::atomic<bool> isRaw = false;
+std::atomic<bool> areModesLocked = false;
+
+/// Lets one thread at a time change the modes. Unlike a mutex, it works in a signal's handler.
+class ModesLock {
+public:
+    ModesLock()
+    {
+        sigset_t handled{};
+        sigemptyset(&handled);
+        for (const int number : kSignals)
+            sigaddset(&handled, number);
+        pthread_sigmask(SIG_BLOCK, &handled, &m_blocked); // a handler would wait for its own thread
+        while (areModesLocked.exchange(true))
+            poll(nullptr, 0, 1);
+    }
+    ~ModesLock()
+    {
+        areModesLocked = false;
+        pthread_sigmask(SIG_SETMASK, &m_blocked, nullptr);
+    }
+    ModesLock(const ModesLock &) = delete;
+    ModesLock &operator=(const ModesLock &) = delete;
+
+private:
+    sigset_t m_blocked{};
+};
 
 void enterRaw()
 {
@@ -40,12 +73,18 @@ void leaveRaw()
 void leaveRawBefore(int number)
 {
     const int error = errno;
+    const ModesLock lock; // or claim() could take the terminal again before the program has ended
     leaveRaw();
     struct sigaction usual = {};
     struct sigaction own = {};
     usual.sa_handler = SIG_DFL;
     sigaction(number, &usual, &own);
+    sigset_t raised{};
+    sigemptyset(&raised);
+    sigaddset(&raised, number);
+    pthread_sigmask(SIG_UNBLOCK, &raised, nullptr);
     raise(number);
+    pthread_sigmask(SIG_BLOCK, &raised, nullptr);
     sigaction(number, &own, nullptr);
     errno = error;
 }
@@ -54,15 +93,15 @@ void leaveRawBefore(int number)
 
 RawTerminal::RawTerminal()
 {
+    const ModesLock lock;
     tcgetattr(STDIN_FILENO, &usualModes);
     std::signal(SIGTTIN, SIG_IGN);
-    for (const int number : {SIGHUP, SIGQUIT, SIGTSTP, SIGPIPE, SIGALRM, SIGUSR1, SIGUSR2, SIGXCPU,
-                             SIGXFSZ, SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGTRAP}) {
+    for (const int number : kSignals) {
         struct sigaction action = {};
         if (sigaction(number, nullptr, &action) != 0 || action.sa_handler != SIG_DFL)
             continue;
         action.sa_handler = leaveRawBefore;
-        action.sa_flags = SA_NODEFER | SA_RESTART;
+        action.sa_flags = SA_RESTART;
         sigaction(number, &action, nullptr);
     }
     enterRaw();
@@ -70,11 +109,13 @@ RawTerminal::RawTerminal()
 
 RawTerminal::~RawTerminal()
 {
+    const ModesLock lock;
     leaveRaw();
 }
 
 RawTerminal::State RawTerminal::claim()
 {
+    const ModesLock lock;
     if (!isInForeground()) {
         isRaw = false;
         return State::Lent;
