@@ -69,6 +69,13 @@ public:
         return shown;
     }
 
+    /// True if no part is long enough to be read.
+    [[nodiscard]] bool areScraps() const
+    {
+        return std::ranges::all_of(
+            m_ranges, [](const Range &range) { return range.second - range.first <= 2; });
+    }
+
     /// True if the label could stand for this text too.
     [[nodiscard]] bool matches(QStringView other) const
     {
@@ -206,7 +213,16 @@ QString shortenedAmong(const QString &text, const QStringList &set, const QStrin
         maker.keepDifference(rival.second);
     for (const auto &rival : rivals)
         maker.ruleOut(rival.second);
-    const QString label = maker.filled(!tail.isEmpty()).label();
+    KeptParts kept = maker.filled(!tail.isEmpty());
+    if (kept.areScraps()) { // one word may tell it from all others as well
+        LabelMaker oneWord(text, fits);
+        oneWord.keepDifference(rivals.front().second);
+        KeptParts word = oneWord.filled(false);
+        if (std::ranges::none_of(rivals,
+                                 [&](const auto &rival) { return word.matches(rival.second); }))
+            kept = std::move(word);
+    }
+    const QString label = kept.label();
     return label.size() > 1 ? label : plain;
 }
 

@@ -27,6 +27,8 @@ private Q_SLOTS:
         QCOMPARE(first("consul-server-1|consul-server-11", 9), QStringLiteral("consul…-1"));
         QCOMPARE(first("Transfer 9 to Bob today|Transfer 9 to Ben today", 13),
                  QStringLiteral("Transfer…Bob…"));
+        QCOMPARE(first("'Meet at the harbour'|'Meet at the station'|'Hello there'", 6),
+                 QStringLiteral("…harb…"));
         QCOMPARE(first("good morning|hello everybody", 8), QStringLiteral("good mo…"));
         QCOMPARE(first("the weather is 🙂 today|the weather is 🙁 today", 7),
                  QStringLiteral("the…🙂…"));
