@@ -871,8 +871,8 @@
         <translation>它到 %1 为止，不含场景中尚未播放的部分。</translation>
     </message>
     <message>
-        <source>leader_logs.db shows this new branch, “%1”.</source>
-        <translation>leader_logs.db 显示的是这个新分支“%1”。</translation>
+        <source>leader_logs.db shows this new branch (%1).</source>
+        <translation>leader_logs.db 显示的是这个新分支（%1）。</translation>
     </message>
 </context>
 <context>
@@ -15207,6 +15207,10 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>Later bookmarks no longer fit this branch. Undo restores them.</source>
         <translation>之后的书签不再适用于当前分支。撤销可以恢复它们。</translation>
+    </message>
+    <message>
+        <source>Repeat actions</source>
+        <translation>重复操作</translation>
     </message>
     <message>
         <source>Return there</source>

@@ -51,7 +51,7 @@ private Q_SLOTS:
         m_user->rest();
         const QString told = QStringLiteral(
             "2 committed messages and 3 later actions stay behind "
-            "in “original run”. leader_logs.db shows this new branch, “let C1 send \"set x 5\"”.");
+            "in “original run”. leader_logs.db shows this new branch (let C1 send \"set x 5\").");
         QCOMPARE(m_user->notice(), told);
         QVERIFY(!prompt().contains(u"branch") && !isFading());
         m_user->playFor(Duration::millis(200));
@@ -151,6 +151,16 @@ private Q_SLOTS:
         QVERIFY(m_user->point() == here && !m_user->shown().past);
         QCOMPARE(m_user->headline(), u"Undone: repeat your later actions.");
         QVERIFY(m_user->notice().contains(u"3 later actions stay behind"));
+    }
+
+    void theSmallestWindowOffersToRepeat()
+    {
+        m_user->window().resize(860, 560);
+        lookBack();
+        m_user->act(act::Heal{});
+        QVERIFY(m_user->pressButton(QStringLiteral("Repeat actions")));
+        m_user->rest();
+        QVERIFY(m_user->notice().startsWith(u"3 later actions are repeated"));
     }
 
     void anEditedStoryCanKeepItsLaterBookmarks()

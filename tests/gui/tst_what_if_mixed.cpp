@@ -49,7 +49,8 @@ private Q_SLOTS:
 
     void cleanupTestCase() const
     {
-        qInfo("%d notices, %d repeats, %d files", m_notices, m_repeats, m_files);
+        qInfo("%d notices, %d repeats, %d copied bookmarks, %d files", m_notices, m_repeats,
+              m_copies, m_files);
     }
 
 private:
@@ -166,10 +167,29 @@ private:
         ++m_repeats;
         QCOMPARE(toldCount(QStringLiteral("later")),
                  static_cast<qsizetype>(m_user->live().acts - before.acts));
+        if (m_user->notice().contains(u"Bookmarks left behind"))
+            copyBookmarks();
         if (m_random() % 3 > 0)
             return;
         m_user->command(CommandId::UndoAct);
         QVERIFY(m_user->live().runHash == before.runHash && m_user->live().acts == before.acts);
+    }
+
+    void copyBookmarks()
+    {
+        const QStringList before = m_user->captions();
+        const QString told = m_user->notice();
+        QVERIFY(m_user->pressButton(QStringLiteral("Copy the bookmarks here")));
+        m_user->rest();
+        QVERIFY(told.contains(
+            QStringLiteral("left behind: %1.").arg(m_user->captions().size() - before.size())));
+        for (const ShownBookmark &one : m_user->shown().bookmarks)
+            if (!before.contains(one.mark.caption)) {
+                QVERIFY(one.place);
+                m_marks.emplace(one.mark.caption,
+                                Marked{one.place->point(), pastOf(one.place->point())});
+                ++m_copies;
+            }
     }
 
     /// Describes all that has led to a point of the current branch; "" if it has no such point.
@@ -198,16 +218,20 @@ private:
         const QString caption = QStringLiteral("第 %1, \"so\" = 50 %").arg(m_move);
         m_user->bookmark(caption);
         QCOMPARE(m_user->headline(), QStringLiteral("Bookmark: ") + caption);
-        m_marks[caption] = {m_user->point(), pastOf(m_user->point())};
+        m_marks.emplace(caption, Marked{m_user->point(), pastOf(m_user->point())});
     }
 
     void checkBookmarks()
     {
+        QSet<QString> fitting;
         for (const auto &[caption, marked] : m_marks) {
+            if (pastOf(marked.point) != marked.past)
+                continue;
+            fitting << caption;
             const qsizetype number = m_user->captions().indexOf(caption);
-            QCOMPARE(number >= 0, pastOf(marked.point) == marked.past);
-            QVERIFY(number < 0 || m_user->shown().bookmarks[number].isAt(marked.point));
+            QVERIFY(number >= 0 && m_user->shown().bookmarks[number].isAt(marked.point));
         }
+        QCOMPARE(m_user->captions().size(), fitting.size());
     }
 
     void continueFolder()
@@ -235,15 +259,18 @@ private:
         QVERIFY(bytesOfFile(m_user->path(name.arg(u"a.ndjson")))
                 == bytesOfFile(m_user->path(name.arg(u"b.ndjson"))));
         QCOMPARE(m_user->captions(), captions);
-        std::erase_if(m_marks, [&](const auto &mark) { return !captions.contains(mark.first); });
+        std::erase_if(m_marks, [&](const auto &mark) {
+            return pastOf(mark.second.point) != mark.second.past;
+        });
     }
 
     std::unique_ptr<StoryTeller> m_user;
     std::mt19937 m_random;
-    std::map<QString, Marked> m_marks; ///< by caption
+    std::multimap<QString, Marked> m_marks; ///< by caption, which a copy shares
     int m_move = 0;
     int m_notices = 0;
     int m_repeats = 0;
+    int m_copies = 0;
     int m_files = 0;
 };
 

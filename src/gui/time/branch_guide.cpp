@@ -133,7 +133,8 @@ void BranchGuide::update()
     m_commands->allow(CommandId::RepeatActions, obstacle);
     if (m_told != Told::NewBranch || m_bar->isHidden())
         return;
-    m_bar->offerAlso(live.hasLaterActions ? (*m_commands)[CommandId::RepeatActions] : nullptr);
+    m_bar->offerAlso(live.hasLaterActions ? (*m_commands)[CommandId::RepeatActions] : nullptr,
+                     tr("Repeat actions"));
     if (const QString words = newBranchWords(live); words != m_bar->text()) {
         if (live.behind.isEmpty())
             showNewBranch(live);

@@ -74,7 +74,7 @@ QString newBranchWords(const Snapshot &live)
                   .arg(clockWords(branch.parting))
             : staysBehindWords(live.behind, actions, *live.branches->parent())};
     if (live.filesProblem.isEmpty())
-        words << BranchWords::tr("leader_logs.db shows this new branch, “%1”.")
+        words << BranchWords::tr("leader_logs.db shows this new branch (%1).")
                      .arg(branchTitle(branch));
     return words.join(u' ');
 }

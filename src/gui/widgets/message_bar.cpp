@@ -78,8 +78,9 @@ void MessageBar::fade()
     m_reading.start(kNoticeMillis + kMillisPerCharacter * static_cast<int>(text().size()));
 }
 
-void MessageBar::offerAlso(QAction *command)
+void MessageBar::offerAlso(QAction *command, const QString &briefText)
 {
+    m_briefText = briefText;
     if (command && !m_second) {
         m_second = new QToolButton(this);
         m_second->setFocusPolicy(Qt::TabFocus);
@@ -91,16 +92,22 @@ void MessageBar::offerAlso(QAction *command)
         m_second->setDefaultAction(command);
     if (!m_second)
         return;
-    const int needed =
-        m_button->sizeHint().width() + m_buttons->spacing() + m_second->sizeHint().width();
-    m_second->setVisible(command
-                         && needed <= rect().marginsRemoved(layout()->contentsMargins()).width());
+    if (!command)
+        return m_second->hide();
+    const QFontMetrics metrics = m_second->fontMetrics();
+    const int padding = m_second->sizeHint().width() - metrics.horizontalAdvance(m_second->text());
+    const int room = rect().marginsRemoved(layout()->contentsMargins()).width()
+                     - m_button->sizeHint().width() - m_buttons->spacing() - padding;
+    const bool isBrief =
+        !briefText.isEmpty() && metrics.horizontalAdvance(command->iconText()) > room;
+    m_second->setText(isBrief ? briefText : command->iconText());
+    m_second->setVisible(metrics.horizontalAdvance(m_second->text()) <= room);
 }
 
 void MessageBar::resizeEvent(QResizeEvent *event)
 {
     QFrame::resizeEvent(event);
-    offerAlso(m_command);
+    offerAlso(m_command, m_briefText);
 }
 
 void MessageBar::reword(const QString &text)

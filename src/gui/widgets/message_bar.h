@@ -26,7 +26,8 @@ public:
     void tell(Tone tone, const QString &text, const QString &actionText = {},
               std::function<void()> action = {});
     /// Gives the current message a second button, where there is room for it; nullptr removes it.
-    void offerAlso(QAction *command);
+    /// briefText replaces the command's name in a narrow bar.
+    void offerAlso(QAction *command, const QString &briefText = {});
     /// Lets the current message go away when there was time to read it, even if it has a button.
     void fade();
     [[nodiscard]] bool isFading() const { return m_reading.isActive(); }
@@ -49,6 +50,7 @@ private:
     QPushButton *m_button;
     QToolButton *m_second = nullptr; ///< made when it is first needed
     QAction *m_command = nullptr;    ///< of that
+    QString m_briefText;             ///< of that
     QHBoxLayout *m_buttons;
     std::function<void()> m_action;
     std::function<bool()> m_isOver;
