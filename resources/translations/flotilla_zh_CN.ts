@@ -811,8 +811,8 @@
         <translation>%1 个后续操作</translation>
     </message>
     <message>
-        <source>A new branch starts at %1 s, and no committed message or later action stays behind.</source>
-        <translation>新分支从 %1 秒处开始，没有已提交的消息或后续操作留在原分支中。</translation>
+        <source>A new branch starts at %1 s: %2. The other branches are kept in the panel “Branches”.</source>
+        <translation>新分支从 %1 秒处开始：%2。其他分支保留在“分支”面板中。</translation>
     </message>
     <message>
         <source>1 action</source>
@@ -15191,10 +15191,6 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>Branch “%1” continues at %2 s.</source>
         <translation>分支“%1”从 %2 秒处继续。</translation>
-    </message>
-    <message>
-        <source>A new branch starts at %1 s: %2. The other branches are kept in the panel “Branches”.</source>
-        <translation>新分支从 %1 秒处开始：%2。其他分支保留在“分支”面板中。</translation>
     </message>
     <message>
         <source>Bookmarks left behind: %1. Their captions may be untrue here.</source>

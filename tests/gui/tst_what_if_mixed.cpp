@@ -141,7 +141,9 @@ private:
         if (!before.past || !sends) // the parent may have that very crash
             return m_user->playFor(Duration::millis(m_random() % 2 == 0 ? 0 : 80));
         ++m_notices;
-        QVERIFY(m_user->notice().contains(u"behind"));
+        QVERIFY(m_user->notice().contains(m_user->live().behind.isEmpty()
+                                              ? QStringLiteral("are kept")
+                                              : QStringLiteral("behind")));
         QCOMPARE(toldCount(QStringLiteral("committed")), (committed - messagesOnDisk()).size());
         QCOMPARE(toldCount(QStringLiteral("later")),
                  static_cast<qsizetype>(before.acts + 1 - m_user->live().acts));

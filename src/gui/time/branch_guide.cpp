@@ -56,10 +56,7 @@ void BranchGuide::showOtherBranch(const Snapshot &next, const Snapshot &before)
     else if (next.can.repeats && branch.own == 0 && !before.isLesson())
         showNewBranch(next);
     else
-        m_bar->tell(MessageBar::Tone::Note,
-                    tr("A new branch starts at %1 s: %2. The other branches are kept in the "
-                       "panel “Branches”.")
-                        .arg(clockWords(branch.parting), branchTitle(branch)));
+        m_bar->tell(MessageBar::Tone::Note, branchStartWords(branch));
 }
 
 void BranchGuide::showContinued(const Snapshot &next, const Snapshot &before)

@@ -62,17 +62,21 @@ QString skippedActionsWords(const RepeatReport &report)
 
 } // namespace
 
+QString branchStartWords(const BranchFacts &branch)
+{
+    return BranchWords::tr("A new branch starts at %1 s: %2. The other branches are kept in the "
+                           "panel “Branches”.")
+        .arg(clockWords(branch.parting), branchTitle(branch));
+}
+
 QString newBranchWords(const Snapshot &live)
 {
+    const BranchFacts &branch = *live.branches->find(live.branches->current);
+    if (live.behind.isEmpty())
+        return branchStartWords(branch);
     const QString actions = countedWords(live.behind.actions, BranchWords::tr("1 later action"),
                                          BranchWords::tr("%1 later actions"));
-    const BranchFacts &branch = *live.branches->find(live.branches->current);
-    QStringList words{
-        live.behind.isEmpty()
-            ? BranchWords::tr("A new branch starts at %1 s, and no committed message or later "
-                              "action stays behind.")
-                  .arg(clockWords(branch.parting))
-            : staysBehindWords(live.behind, actions, *live.branches->parent())};
+    QStringList words{staysBehindWords(live.behind, actions, *live.branches->parent())};
     if (live.filesProblem.isEmpty())
         words << BranchWords::tr("leader_logs.db shows this new branch (%1).")
                      .arg(branchTitle(branch));

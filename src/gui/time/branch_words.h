@@ -6,6 +6,8 @@
 
 namespace flotilla {
 
+/// Says where and why a branch starts, and where the others are.
+[[nodiscard]] QString branchStartWords(const BranchFacts &branch);
 /// Returns the sentences about a new branch: what stays in its parent, and what the ledger shows.
 [[nodiscard]] QString newBranchWords(const Snapshot &live);
 /// Returns the sentences after the way back from a branch to its parent.
