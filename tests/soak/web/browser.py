@@ -76,7 +76,9 @@ class Browser:
         wanted = {"webSocketUrl": True, "goog:chromeOptions": {"args": arguments}}
         request = json.dumps({"capabilities": {"alwaysMatch": wanted}}).encode()
         with urllib.request.urlopen(f"{driver}/session", request) as answer:
-            return str(json.load(answer)["value"]["capabilities"]["webSocketUrl"])
+            session = json.load(answer)["value"]
+        self._session = f"{driver}/session/{session['sessionId']}"
+        return str(session["capabilities"]["webSocketUrl"])
 
     def _start_firefox(self, language: str, is_dark: bool) -> str:
         preferences = FIREFOX_PREFERENCES | {
@@ -94,10 +96,13 @@ class Browser:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.call("browser.close")
-        self._socket.close()
-        if self.name == "chromium":
+        if self.name == "chromium":  # it can outlive browser.close, so its driver has to end it
+            self._socket.close()
+            urllib.request.urlopen(urllib.request.Request(self._session, method="DELETE"), timeout=PATIENCE).close()
             self._process.terminate()
+        else:
+            self.call("browser.close")
+            self._socket.close()
         self._process.communicate(timeout=PATIENCE)
         self._folder.cleanup()
 
