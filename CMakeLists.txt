@@ -10,6 +10,7 @@ project(Flotilla VERSION 0.9.0 LANGUAGES CXX
     DESCRIPTION "Raft at work on real sockets, in time that you own")
 
 option(FLOTILLA_WERROR "Warnings are errors: for CI and the presets of developers" OFF)
+option(FLOTILLA_ALL_TESTS "ctest also has the long tests and the checks of the sources, as in every preset" OFF)
 option(FLOTILLA_WHOLE_ENGINE "In a unity build, the engine is one unit: slow to compile, but optimised as a whole" OFF)
 set(FLOTILLA_HOMEPAGE "" CACHE STRING
     "Address of a published page of Flotilla, for the packages and for copied links; empty: there is none")

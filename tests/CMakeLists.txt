@@ -10,7 +10,6 @@ endif()
 if(NOT DEFINED FLOTILLA_TESTS_TOGETHER)
     set(FLOTILLA_TESTS_TOGETHER "${CMAKE_UNITY_BUILD}")
 endif()
-option(FLOTILLA_ALL_TESTS "ctest also has the long tests and the checks of the sources, as in every preset" OFF)
 set(FLOTILLA_TESTS "." CACHE STRING "Regular expression: only the Qt Tests whose FOLDER/tst_NAME matches are built")
 
 set(seconds_a_test 300)
