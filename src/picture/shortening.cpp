@@ -175,6 +175,9 @@ private:
             --from;
         while (isInWord(to))
             ++to;
+        // An ellipsis in place of a full stop and a quote would promise more words.
+        if (m_text.size() - to == 2 && m_text[to].isPunct() && m_text.back().isPunct())
+            keep(from, m_text.size());
         if (from > 0 && QStringView(u"=-_/").contains(m_text[from - 1]) && keep(from - 1, to))
             return;
         while (from < to && !keep(from, to))

@@ -29,6 +29,8 @@ private Q_SLOTS:
                  QStringLiteral("Transfer…Bob…"));
         QCOMPARE(first("'Meet at the harbour'|'Meet at the station'|'Hello there'", 6),
                  QStringLiteral("…harb…"));
+        QCOMPARE(first("'The ferry leaves at noon.'|'The ferry leaves at dusk.'", 17),
+                 QStringLiteral("'The ferry…noon.'"));
         QCOMPARE(first("good morning|hello everybody", 8), QStringLiteral("good mo…"));
         QCOMPARE(first("the weather is 🙂 today|the weather is 🙁 today", 7),
                  QStringLiteral("the…🙂…"));
