@@ -84,10 +84,12 @@ News newsOfQueued(const std::string &command, const std::string &client)
 News newsOfUndo(const std::string &action, std::size_t furtherCommands)
 {
     if (furtherCommands > 0)
-        return {phrase("Notice", "Undone: %1 commands.").arg(numeral(furtherCommands + 1)),
-                phrase("Notice", "The run is as it was before that action.")};
+        return {.title = phrase("Notice", "Undone: %1 commands.").arg(numeral(furtherCommands + 1)),
+                .detail = phrase("Notice", "The run is as it was before that action."),
+                .isUndo = true};
     constexpr std::size_t kLongestWithDetail = 56;
-    News news{phrase("Notice", "Undone: %1.").arg(briefActionWords(action))};
+    News news{.title = phrase("Notice", "Undone: %1.").arg(briefActionWords(action)),
+              .isUndo = true};
     if (beginningOf(news.title, kLongestWithDetail) == news.title)
         news.detail = phrase("Notice", "The run is as it was before that action.");
     return news;

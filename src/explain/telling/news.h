@@ -20,6 +20,7 @@ struct News {
     bool isStep = false;        ///< it is the caption of the last of them
     bool isEarly = false;       ///< a violation of the same time has yet to be told
     bool isFastForward = false; ///< it stands for several steps of a lesson
+    bool isUndo = false;
 
     bool operator==(const News &) const = default;
 };

@@ -105,8 +105,11 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
     m_keepsQuestion =
         !m_question.isEmpty() && snapshot.lesson && snapshot.playing && snapshot.news.title.empty();
     QString pace = paceNoteOf(snapshot);
-    if (const QString bookmark = bookmarkNoteOf(snapshot); !bookmark.isEmpty()) {
-        if (snapshot.playing || m_headline.isBroken)
+    const QString bookmark = bookmarkNoteOf(snapshot);
+    if (std::exchange(m_news, news) != news)
+        m_bookmarkAtUndo = news.isUndo ? bookmark : QString();
+    if (!bookmark.isEmpty()) {
+        if (snapshot.playing || m_headline.isBroken || bookmark == m_bookmarkAtUndo)
             pace = snapshot.isChoosing ? pace : bookmark;
         else
             m_headline.detail =

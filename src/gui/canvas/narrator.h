@@ -35,6 +35,8 @@ private:
     ClusterCanvas *m_canvas;
     std::shared_ptr<const ClusterView> m_view;
     Headline m_headline; ///< of the run
+    News m_news;
+    QString m_bookmarkAtUndo; ///< leaves the title to the Undo, unlike one that is set afterwards
     QString m_question;
     bool m_keepsQuestion = false; ///< its scene has begun, and has no caption yet
     bool m_plays = false;         ///< at the last frame; a step does not count
