@@ -69,7 +69,8 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     auto *branchBar = new MessageBar(this);
     branchBar->setObjectName(QStringLiteral("branchBar"));
     m_ui->centre->addNotice(branchBar);
-    new BranchGuide(m_session, m_commands, m_bookmarks, branchBar);
+    connect(m_ui->centre, &WindowFrame::sideMoved,
+            new BranchGuide(m_session, m_commands, m_bookmarks, branchBar), &BranchGuide::setCramped);
     new EtcdCommands(m_session, m_commands, m_selection, m_opener, this);
     new HelpCommands(m_commands, m_opener, this);
     offerPanelOptions(m_side, m_commands, m_selection);

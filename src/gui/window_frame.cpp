@@ -160,6 +160,8 @@ void WindowFrame::place()
         placeSide(side);
     if (room != before)
         update();
+    if (isVisible() && std::exchange(m_isSideBelow, isBelow) != isBelow)
+        Q_EMIT sideMoved(isBelow);
 }
 
 /// Notices get up to two thirds of the column, and leave the panel what it cannot do without.

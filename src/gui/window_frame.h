@@ -43,6 +43,8 @@ public:
 
 Q_SIGNALS:
     void widthChosen();
+    /// Below the stage, the side panel and the notices share only a few lines.
+    void sideMoved(bool isBelow);
 
 protected:
     bool event(QEvent *event) override;
@@ -60,6 +62,7 @@ private:
     QVBoxLayout *m_cards;
     QWidget *m_grip; ///< between the stage and the side panel
     int m_chosenWidth = 0;
+    bool m_isSideBelow = false;
 };
 
 } // namespace flotilla

@@ -11,6 +11,7 @@
 
 #include <QCryptographicHash>
 #include <QStandardPaths>
+#include <QTreeView>
 
 using namespace flotilla;
 using test::StoryTeller;
@@ -161,6 +162,44 @@ private Q_SLOTS:
         QVERIFY(m_user->pressButton(QStringLiteral("Repeat actions")));
         m_user->rest();
         QVERIFY(m_user->notice().startsWith(u"3 later actions are repeated"));
+    }
+
+    void onHalfAScreenANoticeIsWholeAndFades()
+    {
+        m_user->window().resize(683, 740);
+        lookBack();
+        m_user->act(act::Heal{});
+        QVERIFY(m_user->notice().contains(u"stay behind") && isFading());
+        const QWidget *bar = m_user->part("branchBar");
+        QTRY_COMPARE(bar->visibleRegion().boundingRect(), bar->rect());
+        m_user->command(CommandId::RepeatActions);
+        QVERIFY(m_user->notice().contains(u"are repeated") && isFading());
+    }
+
+    void onHalfAScreenBothBranchesAreListed()
+    {
+        lookBack();
+        m_user->act(act::Heal{});
+        m_user->window().side().choose(CommandId::ShowBranches);
+        m_user->window().resize(683, 740);
+        QTRY_VERIFY(isFading());
+        m_user->part("branchBar")->hide();
+        const auto *tree = m_user->window().findChild<QTreeView *>(QStringLiteral("branchesTree"));
+        QTRY_VERIFY(tree->viewport()->height() >= 2 * tree->sizeHintForRow(0));
+        QVERIFY(m_user->pressButton(QStringLiteral("Back to where the branch began")));
+        m_user->rest();
+        QVERIFY(m_user->notice().startsWith(u"You are back"));
+    }
+
+    void anUndoAtABookmarkHasTheHeadline()
+    {
+        lookBack();
+        m_user->bookmark(QStringLiteral("Only the milk is safe"));
+        m_user->act(act::Crash{Names::serverId(1)});
+        m_user->command(CommandId::UndoAct);
+        QCOMPARE(m_user->headline(), u"Undone: crash S2.");
+        m_user->bookmark(QStringLiteral("Once more"));
+        QCOMPARE(m_user->headline(), u"Bookmark: Once more");
     }
 
     void anEditedStoryCanKeepItsLaterBookmarks()

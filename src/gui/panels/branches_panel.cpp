@@ -25,7 +25,8 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
                              QWidget *parent)
     : Panel(link, selection, commands, parent), m_model(new BranchesModel(this)),
       m_delegate(new RowDelegate(RowDelegate::Lines::Two, describeBranch, this)),
-      m_tree(new QTreeView(this)), m_hint(new QLabel(this)), m_whatIf(new QWidget(this))
+      m_tree(new QTreeView(this)), m_hint(new QLabel(this)), m_whatIf(new QWidget(this)),
+      m_buttons(columnIn(m_whatIf, {}, 6)), m_foot(new QVBoxLayout)
 {
     m_hint->setObjectName(QStringLiteral("branchesHint"));
     m_hint->setWordWrap(true);
@@ -50,15 +51,17 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
     for (QAction *action : {go, rename, remove})
         m_tree->addAction(action);
     auto *column = columnIn(this);
-    column->addWidget(m_tree);
-    column->addWidget(m_hint);
-    auto *buttons = columnIn(m_whatIf, {8, 0, 8, 8}, 6);
+    m_tree->setMinimumHeight(1); // it can scroll, and the buttons cannot
+    column->addWidget(m_tree, 1);
+    column->addLayout(m_foot);
+    m_foot->addWidget(m_hint);
     for (const CommandId command : {CommandId::RepeatActions, CommandId::BackToParent}) {
         QToolButton *button = commandButton(this->commands()[command], m_whatIf);
-        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-        buttons->addWidget(button);
+        button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+        button->setMinimumWidth(1);
+        m_buttons->addWidget(button);
     }
-    column->addWidget(m_whatIf);
+    m_foot->addWidget(m_whatIf);
     m_whatIf->hide();
 
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
@@ -102,7 +105,28 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
                         "To start a branch, go back in the timeline and act there, for example "
                         "crash a server. The original run stays as a branch of its own.")
                                                 : tr("Double-click a branch to continue it."));
+    arrangeFoot();
     updateCommands();
+}
+
+void BranchesPanel::resizeEvent(QResizeEvent *event)
+{
+    Panel::resizeEvent(event);
+    arrangeFoot();
+}
+
+/// A flat panel puts the hint and the buttons in a row as far as they fit, so the list keeps its room.
+void BranchesPanel::arrangeFoot()
+{
+    const bool isFlat = !m_whatIf->isHidden() && width() > 2 * height();
+    m_buttons->setContentsMargins(8, 0, 8, isFlat ? 2 : 8);
+    m_buttons->setDirection(QBoxLayout::LeftToRight);
+    const int spare = width() - m_buttons->sizeHint().width();
+    if (!isFlat || spare < 0)
+        m_buttons->setDirection(QBoxLayout::TopToBottom);
+    m_foot->setDirection(isFlat ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_hint->setWordWrap(!isFlat);
+    m_hint->setHidden(isFlat && m_hint->sizeHint().width() > spare);
 }
 
 void BranchesPanel::setTheme(const Theme &theme)

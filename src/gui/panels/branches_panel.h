@@ -2,6 +2,7 @@
 
 #include "gui/panel.h"
 
+class QBoxLayout;
 class QLabel;
 class QTreeView;
 
@@ -24,7 +25,11 @@ public:
 Q_SIGNALS:
     void removeRequested(int id);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
+    void arrangeFoot();
     void updateCommands();
     [[nodiscard]] int markedId() const;
 
@@ -33,6 +38,8 @@ private:
     QTreeView *m_tree;
     QLabel *m_hint;
     QWidget *m_whatIf; ///< the buttons of a branch that has a parent
+    QBoxLayout *m_buttons;
+    QBoxLayout *m_foot; ///< the hint and the buttons
     BranchesPtr m_branches;
 };
 

@@ -25,6 +25,18 @@ BranchGuide::BranchGuide(SessionLink *session, Commands *commands, Bookmarks *bo
     });
 }
 
+void BranchGuide::setCramped(bool isCramped)
+{
+    m_isCramped = isCramped;
+    if (isCramped && !m_bar->isHidden())
+        m_bar->fade();
+}
+
+bool BranchGuide::isBrief() const
+{
+    return m_isCramped || (*m_commands)[CommandId::Present]->isChecked();
+}
+
 void BranchGuide::showSwitch(const Snapshot &next, bool isOtherRun)
 {
     const Snapshot &before = m_session->live();
@@ -65,7 +77,7 @@ void BranchGuide::showContinued(const Snapshot &next, const Snapshot &before)
     const QString words =
         tr("Branch “%1” continues at %2 s.").arg(branchTitle(branch), clockWords(next.view->now));
     if (!before.parting || before.branches->parent()->id != branch.id || next.isLesson()
-        || (*m_commands)[CommandId::Present]->isChecked())
+        || isBrief())
         return m_bar->tell(MessageBar::Tone::Note, words);
     m_bar->tell(MessageBar::Tone::Offer, words, tr("Show where the branches part"),
                 [this, point = pointOf(next.timeline, next.actions->size(), *before.parting)] {
@@ -105,10 +117,8 @@ void BranchGuide::showNewBranch(const Snapshot &live)
 
 void BranchGuide::tellWithWayBack(const QString &text, const Snapshot &live)
 {
-    if ((*m_commands)[CommandId::Present]->isChecked()) {
-        m_told = Told::Other;
+    if (isBrief())
         return m_bar->tell(MessageBar::Tone::Note, text);
-    }
     const bool namesParent = m_told == Told::NewBranch && !live.behind.isEmpty();
     const BranchFacts &parent = *live.branches->parent();
     m_bar->tell(MessageBar::Tone::Note, text,
@@ -130,7 +140,8 @@ void BranchGuide::update()
     m_commands->allow(CommandId::RepeatActions, obstacle);
     if (m_told != Told::NewBranch || m_bar->isHidden())
         return;
-    m_bar->offerAlso(live.hasLaterActions ? (*m_commands)[CommandId::RepeatActions] : nullptr,
+    m_bar->offerAlso(live.hasLaterActions && !isBrief() ? (*m_commands)[CommandId::RepeatActions]
+                                                        : nullptr,
                      tr("Repeat actions"));
     if (const QString words = newBranchWords(live); words != m_bar->text()) {
         if (live.behind.isEmpty())

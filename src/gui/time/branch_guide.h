@@ -19,7 +19,12 @@ public:
     /// The bar's child. No other notice may use that bar, since its message has to stay.
     BranchGuide(SessionLink *session, Commands *commands, Bookmarks *bookmarks, MessageBar *bar);
 
+    /// Says whether a notice takes room that the panel needs.
+    void setCramped(bool isCramped);
+
 private:
+    /// True if notices should have no button, and fade.
+    [[nodiscard]] bool isBrief() const;
     void showSwitch(const Snapshot &next, bool isOtherRun);
     void showOtherBranch(const Snapshot &next, const Snapshot &before);
     void showContinued(const Snapshot &next, const Snapshot &before);
@@ -36,6 +41,7 @@ private:
     Bookmarks *m_bookmarks;
     MessageBar *m_bar;
     Told m_told = Told::Other;
+    bool m_isCramped = false;
     qsizetype m_bookmarkCount = 0; ///< of the branch, when a repeat was requested
 };
 
