@@ -186,6 +186,11 @@ private Q_SLOTS:
         m_user->part("branchBar")->hide();
         const auto *tree = m_user->window().findChild<QTreeView *>(QStringLiteral("branchesTree"));
         QTRY_VERIFY(tree->viewport()->height() >= 2 * tree->sizeHintForRow(0));
+        m_user->window().resize(360, 740);
+        QTRY_VERIFY(tree->width() <= 360
+                    && tree->viewport()->height() >= 2 * tree->sizeHintForRow(0));
+        m_user->window().resize(683, 740);
+        QTRY_VERIFY(m_user->part("BackToParentButton") != nullptr);
         QVERIFY(m_user->pressButton(QStringLiteral("Back to where the branch began")));
         m_user->rest();
         QVERIFY(m_user->notice().startsWith(u"You are back"));

@@ -40,6 +40,7 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
     m_tree->setExpandsOnDoubleClick(false);
     m_tree->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_tree->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_tree->setHeaderHidden(true);
     m_tree->setRootIsDecorated(false);
     m_tree->setItemsExpandable(false);
@@ -60,6 +61,7 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
         button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
         button->setMinimumWidth(1);
         m_buttons->addWidget(button);
+        m_tree->addAction(button->defaultAction());
     }
     m_foot->addWidget(m_whatIf);
     m_whatIf->hide();
@@ -97,7 +99,7 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
     m_model->show(snapshot.branches, *session().live().view);
     if (!isNew)
         return;
-    m_whatIf->setVisible(snapshot.can.repeats && m_branches->parent());
+    m_isWhatIf = snapshot.can.repeats && m_branches->parent();
     m_tree->expandAll();
     const QModelIndex same = m_model->indexOf(before);
     m_tree->setCurrentIndex(same.isValid() ? same : m_model->indexOf(m_branches->current));
@@ -118,15 +120,17 @@ void BranchesPanel::resizeEvent(QResizeEvent *event)
 /// A flat panel puts the hint and the buttons in a row as far as they fit, so the list keeps its room.
 void BranchesPanel::arrangeFoot()
 {
-    const bool isFlat = !m_whatIf->isHidden() && width() > 2 * height();
+    const bool isFlat = width() > 2 * height();
     m_buttons->setContentsMargins(8, 0, 8, isFlat ? 2 : 8);
     m_buttons->setDirection(QBoxLayout::LeftToRight);
     const int spare = width() - m_buttons->sizeHint().width();
-    if (!isFlat || spare < 0)
+    const bool isRow = m_isWhatIf && isFlat && spare >= 0;
+    if (!isRow)
         m_buttons->setDirection(QBoxLayout::TopToBottom);
-    m_foot->setDirection(isFlat ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_hint->setWordWrap(!isFlat);
-    m_hint->setHidden(isFlat && m_hint->sizeHint().width() > spare);
+    m_foot->setDirection(isRow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_hint->setWordWrap(!isRow);
+    m_hint->setHidden(isRow && m_hint->sizeHint().width() > spare);
+    m_whatIf->setVisible(isFlat ? isRow : m_isWhatIf);
 }
 
 void BranchesPanel::setTheme(const Theme &theme)

@@ -41,6 +41,7 @@ private:
     QBoxLayout *m_buttons;
     QBoxLayout *m_foot; ///< the hint and the buttons
     BranchesPtr m_branches;
+    bool m_isWhatIf = false;
 };
 
 } // namespace flotilla
