@@ -215,8 +215,12 @@ private:
 
     void bookmark()
     {
-        if (m_user->headline().startsWith(u"Bookmark"))
-            return;
+        for (const ShownBookmark &one : m_user->shown().bookmarks)
+            if (one.isAt(m_user->point())) { // the command would rename it
+                QVERIFY(m_user->headline().startsWith(u"Bookmark")
+                        || m_user->headline().startsWith(u"Undone"));
+                return;
+            }
         const QString caption = QStringLiteral("第 %1, \"so\" = 50 %").arg(m_move);
         m_user->bookmark(caption);
         QCOMPARE(m_user->headline(), QStringLiteral("Bookmark: ") + caption);
