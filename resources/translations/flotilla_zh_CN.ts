@@ -2211,16 +2211,16 @@
         <translation>%1 台服务器的选举计时器同时到期。</translation>
     </message>
     <message>
-        <source>Of the voters with a majority within reach, %1 has the earliest election timer.</source>
-        <translation>在能联系到多数派的投票者中，%1 的选举计时器最先到期。</translation>
-    </message>
-    <message>
         <source>%1 still acts as leader of the older term %2.</source>
         <translation>%1 仍以较旧任期 %2 的领导者身份行事。</translation>
     </message>
     <message>
         <source>Its snapshot goes beyond its commitIndex.</source>
         <translation>它的快照超出了它的 commitIndex。</translation>
+    </message>
+    <message>
+        <source>Of the voters that a majority can answer, %1 has the earliest election timer.</source>
+        <translation>在能得到多数派回复的投票者中，%1 的选举计时器最先到期。</translation>
     </message>
 </context>
 <context>
@@ -2532,26 +2532,6 @@ The second rule: each command of a client has a serial number.</source>
         <translation>图 7：领导者修复跟随者的日志</translation>
     </message>
     <message>
-        <source>L is the leader of term 8. Entries are missing on a and b. There are extra entries on c and d. Both is true for e and f.</source>
-        <translation>L 是任期 8 的领导者。a 和 b 缺少条目，c 和 d 有多余的条目，e 和 f 两者都有。</translation>
-    </message>
-    <message>
-        <source>Its first heartbeats name the entry before the next one. A server that has a different entry there rejects the heartbeat.</source>
-        <translation>领导者的第一批心跳会带上前一个条目的位置。该位置上条目不同的服务器会拒绝心跳。</translation>
-    </message>
-    <message>
-        <source>After a rejection the leader goes back one term at a time, until it finds the last entry that both logs have.</source>
-        <translation>每被拒绝一次，领导者就回退一个任期，直到找到两份日志最后一个相同的条目。</translation>
-    </message>
-    <message>
-        <source>From there on, the leader&apos;s entries replace the followers&apos; entries.</source>
-        <translation>从这个位置起，领导者的条目覆盖跟随者的条目。</translation>
-    </message>
-    <message>
-        <source>The logs of c and d match up to entry 10. Their extra entries are deleted with the next entry of the leader.</source>
-        <translation>c 和 d 的日志到条目 10 为止匹配。它们多余的条目会随领导者的下一个条目被删除。</translation>
-    </message>
-    <message>
         <source>An entry of the current term is on a majority. So it is committed, and all earlier entries with it.</source>
         <translation>本任期的条目已复制到多数派，因此提交，之前的条目也一并提交。</translation>
     </message>
@@ -2560,52 +2540,8 @@ The second rule: each command of a client has a serial number.</source>
         <translation>图 8 (d)：多数派上的条目被覆盖</translation>
     </message>
     <message>
-        <source>(a) S1 is elected by S2, S3 and S4 in term 2, and replicates entry 2 to S2 only.</source>
-        <translation>(a) S1 在任期 2 由 S2、S3 和 S4 选出，只把条目 2 复制给了 S2。</translation>
-    </message>
-    <message>
-        <source>(b) S1 crashes. S5 is elected in term 3 by S3 and S4, and appends a different entry at index 2.</source>
-        <translation>(b) S1 崩溃。S5 在任期 3 由 S3 和 S4 选出，在索引 2 处追加了另一个条目。</translation>
-    </message>
-    <message>
-        <source>(c) S5 crashes, S1 restarts and is elected in term 4. It continues to replicate entry 2.</source>
-        <translation>(c) S5 崩溃，S1 重启并在任期 4 当选。它继续复制条目 2。</translation>
-    </message>
-    <message>
-        <source>Entry 2 is now on S1, S2 and S3, a majority. But it is of term 2, and the leader is in term 4.</source>
-        <translation>条目 2 现在在 S1、S2 和 S3 上，是多数。但它属于任期 2，而领导者处于任期 4。</translation>
-    </message>
-    <message>
-        <source>(d) S1 crashes too. S5 is elected by S2, S3 and S4: its last entry is of term 3, theirs of term 2.</source>
-        <translation>(d) S1 也崩溃了。S5 由 S2、S3 和 S4 选出：它的最后一个条目属于任期 3，它们的属于任期 2。</translation>
-    </message>
-    <message>
-        <source>Its entry overwrites the entry that was on a majority. That entry was not committed, so no committed entry is lost.</source>
-        <translation>它的条目覆盖了曾在多数派上的条目。那个条目没有提交，所以没有丢失已提交的条目。</translation>
-    </message>
-    <message>
         <source>Figure 8 (e): an entry of the leader&apos;s own term makes it safe</source>
         <translation>图 8 (e)：本任期的条目保证安全</translation>
-    </message>
-    <message>
-        <source>Entry 2 is now on S1, S2 and S3. It is of term 2, so the leader of term 4 does not commit it.</source>
-        <translation>条目 2 现在在 S1、S2 和 S3 上。它属于任期 2，所以任期 4 的领导者不提交它。</translation>
-    </message>
-    <message>
-        <source>(e) Now S1 replicates an entry of its own term, 4, to the same majority before it crashes.</source>
-        <translation>(e) 现在 S1 在崩溃之前，把自己任期 4 的一个条目复制给了同一个多数派。</translation>
-    </message>
-    <message>
-        <source>That entry is committed, and all earlier entries with it.</source>
-        <translation>该条目已提交，之前的所有条目也随之提交。</translation>
-    </message>
-    <message>
-        <source>S1 crashes. S5 restarts and starts an election. It loses because its log is out of date.</source>
-        <translation>S1 崩溃。S5 重启并发起选举。它落选了，因为它的日志已过时。</translation>
-    </message>
-    <message>
-        <source>S2 has all committed entries, so it can be elected. S5 becomes its follower.</source>
-        <translation>S2 有所有已提交的条目，所以可以当选。S5 成为它的跟随者。</translation>
     </message>
     <message>
         <source>A bad network</source>
@@ -2616,28 +2552,12 @@ The second rule: each command of a client has a serial number.</source>
         <translation>网络丢弃 20 % 的消息，重复 10 %，并使一些消息乱序。</translation>
     </message>
     <message>
-        <source>Two clients submit commands. They repeat each command until they get a reply.</source>
-        <translation>两个客户端发送命令，每条命令都重试到收到回复为止。</translation>
-    </message>
-    <message>
-        <source>All six commands are committed. The network is healed, and all servers catch up.</source>
-        <translation>六条命令都已提交。网络已修复，所有服务器都追上了。</translation>
-    </message>
-    <message>
         <source>Repeated commands were applied once: the log has six commands, and one no-op per leader.</source>
         <translation>重复的命令只应用一次：日志有六条命令，每个领导者还有一个 no-op。</translation>
     </message>
     <message>
         <source>A partition</source>
         <translation>网络分区</translation>
-    </message>
-    <message>
-        <source>Five servers, one leader.</source>
-        <translation>五台服务器，一个领导者。</translation>
-    </message>
-    <message>
-        <source>The network is partitioned. The leader S2 can reach S1 only, but it does not know that.</source>
-        <translation>网络发生分区。领导者 S2 只能连通 S1，但它并不知情。</translation>
     </message>
     <message>
         <source>The other three servers have elected a leader in a newer term. Now there are two leaders, each in a different term.</source>
@@ -2648,20 +2568,8 @@ The second rule: each command of a client has a serial number.</source>
         <translation>旧领导者无法提交命令：五台服务器中的两台不是多数。新领导者可以。</translation>
     </message>
     <message>
-        <source>The network is healed. The old leader receives the newer term, steps down and deletes its uncommitted entry.</source>
-        <translation>网络已修复。旧领导者看到更高的任期，于是退位，并删除自己未提交的条目。</translation>
-    </message>
-    <message>
-        <source>All four election timers expire at the same time.</source>
-        <translation>四个选举计时器同时到期。</translation>
-    </message>
-    <message>
         <source>All servers are candidates now, and each has voted for itself. No server can win this term.</source>
         <translation>现在所有服务器都是候选者，每个都投票给自己。没有服务器能赢得这个任期。</translation>
-    </message>
-    <message>
-        <source>Each server waits for a new random time. So one of them starts the next term first and is elected.</source>
-        <translation>每台服务器重新随机等待一段时间，于是有一台率先进入下一个任期并当选。</translation>
     </message>
     <message>
         <source>A walk through Raft</source>
@@ -2672,52 +2580,16 @@ The second rule: each command of a client has a serial number.</source>
         <translation>它拿到了多数派的选票，成为领导者，并靠心跳维持地位。</translation>
     </message>
     <message>
-        <source>A client submits a command. It sends it to S1, which redirects the client to the leader.</source>
-        <translation>客户端把一条命令发给 S1，S1 把客户端重定向到领导者。</translation>
-    </message>
-    <message>
         <source>The entry is on a majority, so it is committed. The leader has written it to leader_logs.db.</source>
         <translation>条目在多数派上，所以已提交。领导者已把它写入 leader_logs.db。</translation>
-    </message>
-    <message>
-        <source>Now the links of the leader are cut, and it gets one more entry. It cannot replicate this entry.</source>
-        <translation>领导者的链路断开了。它又收到一个条目，但无法复制出去。</translation>
-    </message>
-    <message>
-        <source>Then it crashes. The entry is still on its disk. The state in its memory is lost.</source>
-        <translation>接着它崩溃了。条目还在磁盘上，内存中的状态全部丢失。</translation>
-    </message>
-    <message>
-        <source>The other two servers are still a majority. They receive no heartbeats and elect a new leader.</source>
-        <translation>另外两台服务器仍是多数。它们收不到心跳，选出了新的领导者。</translation>
-    </message>
-    <message>
-        <source>The client sends its command to the old leader and gets no reply. So it tries the next server.</source>
-        <translation>客户端把命令发给旧领导者，没有得到回复。所以它试下一台服务器。</translation>
     </message>
     <message>
         <source>That server is not the leader, but it redirects the client to the new leader.</source>
         <translation>那台服务器不是领导者，但它把客户端重定向到新领导者。</translation>
     </message>
     <message>
-        <source>The client remembers the new leader and sends its next command there.</source>
-        <translation>客户端记住了新领导者，并把下一条命令发给它。</translation>
-    </message>
-    <message>
-        <source>The old leader is restarted. It receives the newer term and becomes a follower.</source>
-        <translation>旧领导者重启，看到更高的任期，成为跟随者。</translation>
-    </message>
-    <message>
         <source>Its uncommitted entry was replaced, and it has received all missing entries.</source>
         <translation>它未提交的条目被替换，它也收到了所有缺少的条目。</translation>
-    </message>
-    <message>
-        <source>Finally, all servers crash at the same time.</source>
-        <translation>最后，所有服务器同时崩溃。</translation>
-    </message>
-    <message>
-        <source>All three servers read their term, vote and log from disk and elect a leader again.</source>
-        <translation>三台服务器都从磁盘读取任期、选票和日志，并再次选出领导者。</translation>
     </message>
     <message>
         <source>The log continues after its last entry. No committed entry is lost.</source>
@@ -2754,10 +2626,6 @@ Press Next and watch the timers run down.</source>
     <message>
         <source>Disable “Voters compare logs”.</source>
         <translation>关闭“投票者比较日志”。</translation>
-    </message>
-    <message>
-        <source>Three servers have just started. Each is a follower and waits for messages of a leader. The server whose election timer expires first becomes a candidate and asks for votes.</source>
-        <translation>三台服务器刚刚启动。每台都是跟随者，等待领导者的消息。选举计时器最先到期的服务器成为候选者，请求选票。</translation>
     </message>
     <message>
         <source>A server that returns</source>
@@ -2818,14 +2686,6 @@ Most production systems work this way. “Snapshots, members, fast reads” in t
     <message>
         <source>Reads that are fast and right</source>
         <translation>又快又正确的读</translation>
-    </message>
-    <message>
-        <source>S1 did not just answer. It appended the read to its log and committed it, like any other command. This is safe, but each read costs an entry on every server.
-
-There is a cheaper way. It is switched on now.</source>
-        <translation>S1 没有直接回复，而是把读请求当作普通命令追加到日志并提交。这很安全，但每次读都要在每台服务器上写一个条目。
-
-还有开销更小的办法，现在启用它。</translation>
     </message>
     <message>
         <source>Disable “A leader checks before it reads” in the panel “Break a rule”.</source>
@@ -4240,10 +4100,6 @@ The program has one bug. Watch for the place where it first shows.</source>
         <translation>迟到的 AppendEntries</translation>
     </message>
     <message>
-        <source>Here a follower deletes all entries behind prevLogIndex, even if they match. Elect a leader that lacks a committed entry.</source>
-        <translation>这里的跟随者会删除 prevLogIndex 之后的所有条目，即使它们是匹配的。选出一个缺少已提交条目的领导者。</translation>
-    </message>
-    <message>
         <source>An old AppendEntries can arrive after a newer one. So a follower deletes entries only if they conflict (Figure 2).</source>
         <translation>旧的 AppendEntries 可能在更新的之后到达。所以跟随者只在条目冲突时才删除它们（图 2）。</translation>
     </message>
@@ -4278,10 +4134,6 @@ The program has one bug. Watch for the place where it first shows.</source>
     <message>
         <source>The network is cut into two groups. Elect a leader.</source>
         <translation>网络被切成了两组。选出一个领导者。</translation>
-    </message>
-    <message>
-        <source>Only the group of three has a majority. At most one group can have one, so a term has at most one leader (§5.2).</source>
-        <translation>只有三台的那一组构成多数派。最多只有一组能构成多数派，所以一个任期最多有一个领导者（§5.2）。</translation>
     </message>
     <message>
         <source>Let all four servers vote in term 1, without electing a leader. Only S1 and S2 can time out.</source>
@@ -4352,10 +4204,6 @@ The program has one bug. Watch for the place where it first shows.</source>
         <translation>不存在专门的提交消息。跟随者从之后的 AppendEntries 中的 leaderCommit 得知提交（§5.3）。</translation>
     </message>
     <message>
-        <source>Everywhere, but not committed</source>
-        <translation>人人都有，却未提交</translation>
-    </message>
-    <message>
         <source>Now you can hold messages back. Bring entry 1 into all three logs while the commitIndex of S1 stays 0.</source>
         <translation>现在你可以扣留消息。让条目 1 进入全部三份日志，而 S1 的 commitIndex 保持为 0。</translation>
     </message>
@@ -4370,10 +4218,6 @@ The program has one bug. Watch for the place where it first shows.</source>
     <message>
         <source>S2 has two entries of term 2 that no other server has. Make its log equal to that of S1.</source>
         <translation>S2 有两个任期 2 的条目，其他服务器都没有。让它的日志与 S1 的相同。</translation>
-    </message>
-    <message>
-        <source>The leader goes back until the logs match, and the follower deletes everything behind that place (§5.3).</source>
-        <translation>领导者向前回退，直到两份日志匹配；跟随者删除该位置之后的所有内容（§5.3）。</translation>
     </message>
     <message>
         <source>Lose an entry</source>
@@ -5272,14 +5116,6 @@ Is that bad luck? The bars show how long 1,000 other runs from the same crash ar
         <translation>各服务器得知变更的时间不同，所以旧配置和新配置的多数派可能各自做出决定。在联合共识中，每次选举和提交都同时需要两个多数派，从而排除了这种情况（§6）。每次只变更一台服务器则不需要联合共识，因为两个多数派有交集（博士论文 §4.1）。但只有领导者先提交了上一次变更和一个本任期的条目，这样做才安全（规则 commitFirst）。</translation>
     </message>
     <message>
-        <source>The leader sends a heartbeat to each server every 50 ms: the small filled pentagons. Each heartbeat restarts the election timer of its receiver. The hollow ones are the replies.
-
-An election timeout is 150 to 300 ms. So one or two lost heartbeats do no harm.</source>
-        <translation>领导者每 50 ms 向每台服务器发送一次心跳，也就是实心的小五边形。心跳会重置接收方的选举计时器。空心的是回复。
-
-选举超时是 150 到 300 ms，所以丢一两个心跳没有关系。</translation>
-    </message>
-    <message>
         <source>The command “pay 5” is committed. The highlighted capsule with the tick is the reply of the leader to C1.</source>
         <translation>命令“pay 5”已提交。高亮的带勾胶囊是领导者给 C1 的回复。</translation>
     </message>
@@ -5700,10 +5536,6 @@ A server votes only for a candidate whose log is at least as up-to-date as its o
 服务器只投票给日志至少和自己一样新的候选者。已提交的条目都在多数派上，而当选也需要多数派。所以投票者中至少有一个持有该条目，它会拒绝缺少该条目的候选者。这里五台都有 x=2。一个色块是提交时计入的三份副本，另一个是投票者。</translation>
     </message>
     <message>
-        <source>The second chart shows the same crash with 5 ms of randomness. A message takes longer than that, and a leader needs all three remaining votes. So most votes are still split. Each chart has its own scale.</source>
-        <translation>第二张图是同一次崩溃，这次有 5 ms 的随机性。一条消息的耗时比这更长，而领导者需要剩下的全部三张选票。所以选票多半仍会被瓜分。每张图的纵轴比例各不相同。</translation>
-    </message>
-    <message>
         <source>With 150 ms of randomness, one server usually asks for votes before the next timer expires. The cluster on the stage got these timeouts only after six split votes, and its next election succeeded.
 
 Click a bar to watch one of its runs.</source>
@@ -5762,6 +5594,174 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>Let all election timers expire at the same time: right-click the background and choose “Cause a split vote”.</source>
         <translation>让所有选举计时器同时到期：右键点击空白处，选择“造成选票瓜分”。</translation>
+    </message>
+    <message>
+        <source>The leader sends a heartbeat to each server every 50 ms: the small filled pentagons. Each heartbeat restarts the election timer of its receiver. The hollow ones are the replies.
+
+An election timeout is 150 to 300 ms. So a single lost heartbeat does no harm.</source>
+        <translation>领导者每 50 ms 向每台服务器发送一次心跳，也就是实心的小五边形。心跳会重置接收方的选举计时器。空心的是回复。
+
+选举超时是 150 到 300 ms，所以只丢一个心跳没有关系。</translation>
+    </message>
+    <message>
+        <source>The second chart shows the same crash with 5 ms of randomness. A message takes longer than that, and a leader needs all three remaining votes. So most votes are still split. Each chart has its own scale of heights.</source>
+        <translation>第二张图是同一次崩溃，这次有 5 ms 的随机性。一条消息的耗时比这更长，而领导者需要剩下的全部三张选票。所以选票多半仍会被瓜分。每张图的纵轴比例各不相同。</translation>
+    </message>
+    <message>
+        <source>S1 did not just answer. It appended the read to its log and committed it, like any other command. This is safe, but each read costs an entry on every server.
+
+There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
+        <translation>S1 没有直接回复，而是把读请求当作普通命令追加到日志并提交。这很安全，但每次读都要在每台服务器上写一个条目。
+
+还有开销更小的办法。接下来启用它，C2 再读一次。</translation>
+    </message>
+    <message>
+        <source>Here a follower deletes all entries after prevLogIndex, even if they match. Elect a leader that lacks a committed entry.</source>
+        <translation>这里的跟随者会删除 prevLogIndex 之后的所有条目，即使它们是匹配的。选出一个缺少已提交条目的领导者。</translation>
+    </message>
+    <message>
+        <source>Only the group of three has a majority. Any two majorities share a server, which votes only once per term. So a term has at most one leader (§5.2).</source>
+        <translation>只有三台的那一组构成多数派。任意两个多数派都有一台共同的服务器，而它每个任期只投一票。所以一个任期最多有一个领导者（§5.2）。</translation>
+    </message>
+    <message>
+        <source>Everywhere, but not confirmed</source>
+        <translation>人人都有，却未确认</translation>
+    </message>
+    <message>
+        <source>The leader goes back until the logs match, and the follower deletes everything after that place (§5.3).</source>
+        <translation>领导者向前回退，直到两份日志匹配；跟随者删除该位置之后的所有内容（§5.3）。</translation>
+    </message>
+    <message>
+        <source>L is the leader of term 8. Entries are missing on a and b, and there are extra entries on c and d. The logs of e and f lack entries of L, and have others in their place.</source>
+        <translation>L 是任期 8 的领导者。a 和 b 缺少条目，c 和 d 有多余的条目。e 和 f 的日志缺少 L 的一些条目，那些位置上是别的条目。</translation>
+    </message>
+    <message>
+        <source>The log of L ends with entry 10 of term 6. Next, its first heartbeats name that entry. A server rejects them if its entry 10 is missing or different.</source>
+        <translation>L 的日志以任期 6 的条目 10 结尾。接下来，它的第一批心跳会指明这个条目。如果某台服务器的条目 10 缺失或不同，它就会拒绝心跳。</translation>
+    </message>
+    <message>
+        <source>After a rejection, the leader goes back: to the end of a shorter log, or before the conflicting term. It repeats this until it finds an entry that both logs have.</source>
+        <translation>被拒绝后，领导者会回退：退到较短日志的末尾，或退到冲突的任期之前。它重复这一步，直到找到两份日志都有的条目。</translation>
+    </message>
+    <message>
+        <source>From there on, a, b, e and f now have the leader&apos;s entries.</source>
+        <translation>从那里往后，a、b、e 和 f 现在都有了领导者的条目。</translation>
+    </message>
+    <message>
+        <source>The logs of c and d match up to entry 10, and still have their extra entries. Next, L appends an entry, which replaces those.</source>
+        <translation>c 和 d 的日志到条目 10 为止都一致，多余的条目也还在。接下来，L 追加一个条目，它会取代那些条目。</translation>
+    </message>
+    <message>
+        <source>All five servers have entry 1, and there is no leader. Next, S1 is elected by S2, S3 and S4, and appends entry 2.</source>
+        <translation>五台服务器都有条目 1，目前没有领导者。接下来，S1 由 S2、S3 和 S4 选出，并追加条目 2。</translation>
+    </message>
+    <message>
+        <source>(a) S1 leads term 2, and has replicated entry 2 to S2 only. Next, S1 crashes, and S5 is elected by S3 and S4.</source>
+        <translation>(a) S1 是任期 2 的领导者，只把条目 2 复制给了 S2。接下来，S1 崩溃，S5 由 S3 和 S4 选出。</translation>
+    </message>
+    <message>
+        <source>(b) As the leader of term 3, S5 appended a different entry at index 2. Then it crashed. Next, S1 restarts, is elected in term 4, and continues to replicate its entry 2.</source>
+        <translation>(b) S5 作为任期 3 的领导者，在索引 2 追加了另一个条目，然后崩溃了。接下来，S1 重启，在任期 4 当选，并继续复制它的条目 2。</translation>
+    </message>
+    <message>
+        <source>(c) Entry 2 is now on S1, S2 and S3, a majority. But it is of term 2, and the leader is in term 4.</source>
+        <translation>(c) 条目 2 现在已在 S1、S2 和 S3 上，构成多数派。但它属于任期 2，而领导者处于任期 4。</translation>
+    </message>
+    <message>
+        <source>The log of S5 ends in term 3, those of S2 and S3 in term 2, and that of S4 in term 1. So all three can vote for S5. Next, S1 crashes, and S5 restarts and is elected.</source>
+        <translation>S5 的日志以任期 3 结尾，S2 和 S3 的以任期 2 结尾，S4 的以任期 1 结尾。所以这三台都可以投票给 S5。接下来，S1 崩溃，S5 重启并当选。</translation>
+    </message>
+    <message>
+        <source>(d) The entry of S5 has overwritten the entry that was on a majority. That entry was not committed, so no committed entry is lost.</source>
+        <translation>(d) S5 的条目覆盖了曾在多数派上的那个条目。那个条目没有提交，所以没有丢失已提交的条目。</translation>
+    </message>
+    <message>
+        <source>(c) Entry 2 is now on S1, S2 and S3. It is of term 2, so the leader of term 4 does not commit it.</source>
+        <translation>(c) 条目 2 现在已在 S1、S2 和 S3 上。它属于任期 2，所以任期 4 的领导者不会提交它。</translation>
+    </message>
+    <message>
+        <source>S1 has no entry of its own term, 4, yet. Next, it appends one, and replicates it to the same majority.</source>
+        <translation>S1 还没有自己任期（任期 4）的条目。接下来，它追加一个，并复制给同一个多数派。</translation>
+    </message>
+    <message>
+        <source>(e) The entry of term 4 is committed, and all earlier entries with it.</source>
+        <translation>(e) 任期 4 的条目已提交，之前的所有条目也随之提交。</translation>
+    </message>
+    <message>
+        <source>The log of S5 ends in term 3, so it is out of date. Next, S1 crashes, and S5 restarts and tries to be elected.</source>
+        <translation>S5 的日志以任期 3 结尾，所以已经过时。接下来，S1 崩溃，S5 重启并尝试当选。</translation>
+    </message>
+    <message>
+        <source>In term 5, S5 got no majority, since S2 and S3 refused their votes. S2 has all committed entries. Next, it is elected, and S5 becomes its follower.</source>
+        <translation>S2 和 S3 拒绝投票，所以 S5 在任期 5 没有得到多数派。S2 拥有所有已提交的条目。接下来，S2 当选，S5 成为它的跟随者。</translation>
+    </message>
+    <message>
+        <source>A leader is elected despite the bad network. Next, two clients submit commands. They repeat each command until they get a reply.</source>
+        <translation>尽管网络很差，还是选出了领导者。接下来，两个客户端发送命令。它们会重发每条命令，直到收到回复。</translation>
+    </message>
+    <message>
+        <source>All six commands are committed. Next, the network is healed.</source>
+        <translation>六条命令都已提交。接下来，网络修复。</translation>
+    </message>
+    <message>
+        <source>Five servers have just started. Next, they elect a leader, which commits a first command.</source>
+        <translation>五台服务器刚刚启动。接下来，它们选出一个领导者，由它提交第一条命令。</translation>
+    </message>
+    <message>
+        <source>S2 leads, and all servers have the command. Next, the network is partitioned. Then S2 can reach S1 only, but it does not know that.</source>
+        <translation>S2 是领导者，所有服务器都有了这条命令。接下来，网络发生分区。那时 S2 只能联系到 S1，但它并不知道。</translation>
+    </message>
+    <message>
+        <source>The new leader has committed a command, while the old leader could not commit its entry. Next, the network is healed. The old leader then receives the newer term, steps down and deletes that entry.</source>
+        <translation>新领导者已提交一条命令，而旧领导者没能提交它的条目。接下来，网络修复。旧领导者随后收到更新的任期，退位并删除那个条目。</translation>
+    </message>
+    <message>
+        <source>Four followers wait for a leader. Next, all their election timers are set to expire at the same time.</source>
+        <translation>四个跟随者在等待领导者。接下来，它们的选举计时器被设为同时到期。</translation>
+    </message>
+    <message>
+        <source>The votes of term 1 were split, and each server got a new random timeout. Next, one of them starts a new term first, and is elected.</source>
+        <translation>任期 1 的选票被瓜分，每台服务器都得到了新的随机超时。接下来，其中一台率先开始新任期并当选。</translation>
+    </message>
+    <message>
+        <source>Three servers have just started. Each is a follower and waits for messages of a leader. Next, the server whose election timer expires first becomes a candidate and asks for votes.</source>
+        <translation>三台服务器刚刚启动。每台都是跟随者，等待领导者的消息。接下来，选举计时器最先到期的服务器成为候选者并请求投票。</translation>
+    </message>
+    <message>
+        <source>S3 leads, and the client is idle. Next, the client sends a command to S1, which redirects it to the leader.</source>
+        <translation>S3 是领导者，客户端空闲。接下来，客户端向 S1 发送一条命令，S1 把它重定向到领导者。</translation>
+    </message>
+    <message>
+        <source>All three servers have the command. Next, the links of the leader are cut, and it gets one more entry.</source>
+        <translation>三台服务器都有了这条命令。接下来，领导者的链路被断开，它又得到一个条目。</translation>
+    </message>
+    <message>
+        <source>The leader is cut off, so it cannot replicate its new entry. Next, it crashes.</source>
+        <translation>领导者被隔开了，所以无法复制它的新条目。接下来，它会崩溃。</translation>
+    </message>
+    <message>
+        <source>S3 has crashed. The entry is still on its disk, but the state in its memory is lost. The other two servers are still a majority. Next, they receive no heartbeats and elect a new leader.</source>
+        <translation>S3 已崩溃。那个条目还在它的磁盘上，但内存中的状态已丢失。另外两台服务器仍是多数派。接下来，它们收不到心跳，于是选出新的领导者。</translation>
+    </message>
+    <message>
+        <source>There is a new leader, but the client does not know that. Next, it sends a command to the old leader, gets no reply, and tries another server.</source>
+        <translation>已经有了新的领导者，但客户端并不知道。接下来，它向旧领导者发送命令，得不到回复，于是尝试另一台服务器。</translation>
+    </message>
+    <message>
+        <source>The client has its answer, and remembers the new leader. Next, it sends another command straight there.</source>
+        <translation>客户端得到了回复，并记住了新的领导者。接下来，它把另一条命令直接发到那里。</translation>
+    </message>
+    <message>
+        <source>The old leader is still down, and has missed three entries. Next, it restarts as a follower, and then learns the newer term.</source>
+        <translation>旧领导者仍在宕机，错过了三个条目。接下来，它以跟随者身份重启，然后得知更新的任期。</translation>
+    </message>
+    <message>
+        <source>All three logs are equal. Next, all servers crash at the same time, and restart.</source>
+        <translation>三份日志完全相同。接下来，所有服务器同时崩溃，然后重启。</translation>
+    </message>
+    <message>
+        <source>All three servers have read their term, vote and log from disk. Next, they elect a leader again, and the client sends one more command.</source>
+        <translation>三台服务器都已从磁盘读取各自的任期、投票和日志。接下来，它们再次选出领导者，客户端再发送一条命令。</translation>
     </message>
 </context>
 <context>
@@ -5976,10 +5976,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>在你的运行中，任期 %1 发生了选票瓜分。</translation>
     </message>
     <message>
-        <source>In your run, %1 could not reach a majority in term %2.</source>
-        <translation>在你的运行中，%1 在任期 %2 无法联系到多数派。</translation>
-    </message>
-    <message>
         <source>In your run, %1 was refused in term %2, because its log was behind.</source>
         <translation>在你的运行中，%1 因日志落后在任期 %2 被拒绝。</translation>
     </message>
@@ -6014,6 +6010,10 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>No luck is involved: all %1 other runs took exactly as long.</source>
         <translation>与运气无关：其他 %1 次运行用时完全相同。</translation>
+    </message>
+    <message>
+        <source>In your run, %1 could not get answers from a majority in term %2.</source>
+        <translation>在你的运行中，%1 在任期 %2 无法得到多数派的回复。</translation>
     </message>
 </context>
 <context>
@@ -6077,10 +6077,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>%1 redirects %2 to %3.</source>
         <translation>%1 把 %2 重定向到 %3。</translation>
-    </message>
-    <message>
-        <source>None of them has a majority of the voters within reach.</source>
-        <translation>它们都联系不到多数投票者。</translation>
     </message>
     <message>
         <source>%1 sends %2 again, to %3.</source>
@@ -6835,10 +6831,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>多数派又可以工作了。</translation>
     </message>
     <message>
-        <source>No server reaches a majority now.</source>
-        <translation>现在没有服务器能联系到多数派。</translation>
-    </message>
-    <message>
         <source>With %1 running, there is no majority.</source>
         <translation>只有 %1 在运行，不构成多数派。</translation>
     </message>
@@ -7535,10 +7527,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>仅凭副本数不能提交旧任期的条目，所以它要等一个新条目。</translation>
     </message>
     <message>
-        <source>%1 is no member. Crash it to end its elections.</source>
-        <translation>%1 已不是成员。让它崩溃，它就不再发起选举。</translation>
-    </message>
-    <message>
         <source>Too many servers are down. Restart them.</source>
         <translation>宕机的服务器太多，请重启它们。</translation>
     </message>
@@ -7549,6 +7537,94 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>%1 is no member, so it gets no heartbeats. Pre-vote with check-quorum protects a leader from its elections.</source>
         <translation>%1 已不是成员，所以收不到心跳。预投票加上多数派检查，可以使领导者不受它的选举干扰。</translation>
+    </message>
+    <message>
+        <source>None of them can get answers from a majority.</source>
+        <translation>它们都无法得到多数派的回复。</translation>
+    </message>
+    <message>
+        <source>%1 is down, and cannot send again.</source>
+        <translation>%1 已宕机，无法重发。</translation>
+    </message>
+    <message>
+        <source>That took %1, after %2 in the queue.</source>
+        <translation>先排队 %2，之后用时 %1。</translation>
+    </message>
+    <message>
+        <source>Requests get through, but too few answers can return.</source>
+        <translation>请求能送达，但能返回的回复太少。</translation>
+    </message>
+    <message>
+        <source>Its timeout is forced.</source>
+        <translation>它的超时是强制触发的。</translation>
+    </message>
+    <message>
+        <source>Their timeouts are forced.</source>
+        <translation>它们的超时是强制触发的。</translation>
+    </message>
+    <message>
+        <source>But by now no majority can answer it.</source>
+        <translation>但此时已没有多数派能回复它。</translation>
+    </message>
+    <message>
+        <source>It does not know yet that its last entry, of an older term, is committed.</source>
+        <translation>它还不知道自己的最后一个条目（属于较早的任期）已提交。</translation>
+    </message>
+    <message>
+        <source>Crash the non-member %1 to end its elections.</source>
+        <translation>让非成员 %1 崩溃，即可结束它的选举。</translation>
+    </message>
+    <message>
+        <source>%1 steps down and is saving %2.</source>
+        <translation>%1 退位，正在持久化 %2。</translation>
+    </message>
+    <message>
+        <source>No server can get answers from a majority now.</source>
+        <translation>现在没有服务器能得到多数派的回复。</translation>
+    </message>
+    <message>
+        <source>No majority can answer %1, but its heartbeats prevent an election.</source>
+        <translation>没有多数派能回复 %1，但它的心跳阻止了选举。</translation>
+    </message>
+    <message>
+        <source>%1 leads, but no majority can answer it.</source>
+        <translation>%1 是领导者，但没有多数派能回复它。</translation>
+    </message>
+    <message>
+        <source>The timeouts are equal, so the votes of term %1 were split.</source>
+        <translation>选举超时都相同，所以任期 %1 的选票被瓜分。</translation>
+    </message>
+    <message>
+        <source>A majority can store that, but only %1 can confirm it.</source>
+        <translation>多数派可以存储它，但只有 %1 能确认。</translation>
+    </message>
+    <message>
+        <source>%1 is saving %2.</source>
+        <translation>%1 正在持久化 %2。</translation>
+    </message>
+    <message>
+        <source>%1 are saving %2.</source>
+        <translation>%1 正在持久化 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is still saving.</source>
+        <translation>%1 仍在持久化。</translation>
+    </message>
+    <message>
+        <source>%1 are still saving.</source>
+        <translation>%1 仍在持久化。</translation>
+    </message>
+    <message>
+        <source>%1 has sent all that was missing.</source>
+        <translation>%1 已发来所有缺少的条目。</translation>
+    </message>
+    <message>
+        <source>Why does %1 not know that entry %2 is committed?</source>
+        <translation>为什么 %1 不知道条目 %2 已提交？</translation>
+    </message>
+    <message>
+        <source>So it appends %1, and confirms when its save has ended.</source>
+        <translation>所以它追加%1，并在持久化结束后确认。</translation>
     </message>
 </context>
 <context>
@@ -10613,10 +10689,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>%1 的运行</translation>
     </message>
     <message>
-        <source>The run is open at %1, as it was saved. The timeline has all of it.</source>
-        <translation>已打开到保存时的位置（%1）。完整的经过见时间线。</translation>
-    </message>
-    <message>
         <source>The link names lesson %1, but there are %2 lessons.</source>
         <translation>链接指向第 %1 课，但只有 %2 课。</translation>
     </message>
@@ -10667,6 +10739,10 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
     <message>
         <source>Go to its end</source>
         <translation>跳到末尾</translation>
+    </message>
+    <message>
+        <source>The run is open at %1, as it was saved. The timeline has all of it.</source>
+        <translation>已打开到保存时的位置（%1）。完整的经过见时间线。</translation>
     </message>
 </context>
 <context>
@@ -18502,6 +18578,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Your prediction</source>
         <translation>你的预测</translation>
+    </message>
+    <message>
+        <source>The answers follow below.</source>
+        <translation>选项在下方。</translation>
     </message>
 </context>
 <context>

@@ -304,7 +304,7 @@ Result<Done> draw(const RenderOptions &options, Timeline timeline)
         if (still.isStage)
             picture.headline =
                 withNews(headlineOf(*view, timeline.options(moment), still.violations, &timeline),
-                         newsAt(timeline, moment, view->now));
+                         newsSoFar(newsAt(timeline, moment, view->now), timeline, moment));
         if (still.diagram)
             picture.diagram = DiagramSource{timeline, moment, view->now};
         return exportPicture(picture, options.out, still.scale);

@@ -153,11 +153,15 @@ void noteOpenVotes(Argument &argument, const ClusterView &view, ServerOptions op
 {
     for (const ServerView &voter : view.servers) {
         const ServerView *chosen = view.server(voter.status.votedFor.value_or(NodeId{}));
-        if (!voter.up || chosen == nullptr || chosen == &voter || !chosen->up
-            || chosen->status.currentTerm != voter.status.currentTerm)
+        if (!voter.up || chosen == nullptr || chosen == &voter)
             continue;
-        if (chosen->status.role == Role::Candidate
-            || (chosen->status.role == Role::Leader && isNewLeader(view, *chosen, options)))
+        const Term term = voter.status.currentTerm;
+        // A restarted server has forgotten its leader, but its log shows that the term had one.
+        const bool awaitsLeader =
+            voter.status.role == Role::Follower && !voter.leader && voter.log.lastTerm() < term;
+        const bool isInTerm = chosen->up && chosen->status.currentTerm == term;
+        if (awaitsLeader || (isInTerm && chosen->status.role == Role::Candidate)
+            || (isInTerm && chosen->leads() && isNewLeader(view, *chosen, options)))
             argument.notes.push_back({voter.id, votedWords(view, chosen->id)});
     }
 }

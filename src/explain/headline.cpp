@@ -174,7 +174,7 @@ private:
         const NodeSet linked =
             candidates & where([this](const ServerView &s) { return isEnough(s, reachedBy(s)); });
         if (linked.empty())
-            return phrase("News", "None of them has a majority of the voters within reach.");
+            return phrase("News", "None of them can get answers from a majority.");
         const auto canWin = [this](NodeId id) {
             const ServerView &candidate = *m_view.server(id);
             return isEnough(candidate, where([&](const ServerView &voter) {
@@ -517,7 +517,7 @@ private:
             title, (earlier == together
                         ? phrase("Headline",
                                  "The election timer of %1 expires first. Then %1 asks for votes.")
-                        : phrase("Headline", "Of the voters with a majority within reach, %1 has "
+                        : phrase("Headline", "Of the voters that a majority can answer, %1 has "
                                              "the earliest election timer."))
                        .arg(first->name));
     }

@@ -35,7 +35,7 @@ std::string reasonInDefeat(const std::string &who, const fact::NotElected &defea
     case Split:
         return phrase("Luck", "In your run, the votes of term %1 were split.").arg(term);
     case Unreachable:
-        return phrase("Luck", "In your run, %1 could not reach a majority in term %2.")
+        return phrase("Luck", "In your run, %1 could not get answers from a majority in term %2.")
             .arg(who, term);
     case LogBehind:
         return phrase("Luck", "In your run, %1 was refused in term %2, because its log was behind.")

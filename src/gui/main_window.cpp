@@ -185,6 +185,8 @@ void MainWindow::showSnapshot(const Snapshot &snapshot)
 void MainWindow::showAtCursor(const Snapshot &live)
 {
     Snapshot seen = m_cursor->asSeen(live);
+    if (seen.isStill())
+        seen.news = seen.stillNews();
     seen.branches = m_bin->without(seen.branches);
     seen.bookmarks = m_bookmarks->shown();
     seen.warnsOfBranch =
@@ -204,8 +206,12 @@ void MainWindow::pauseServers()
 Picture MainWindow::picture() const
 {
     const ClusterCanvas &canvas = *m_ui->canvas;
-    return {canvas.view(), canvas.theme(), canvas.size(), canvas.options().wishes,
-            canvas.headline(), {}, m_diagram->shown()};
+    Headline headline = canvas.headline();
+    if (shown().playing && headline.title == shown().news.title)
+        headline = withNews(std::move(headline), shown().stillNews());
+    return {canvas.view(),           canvas.theme(),      canvas.size(),
+            canvas.options().wishes, std::move(headline), {},
+            m_diagram->shown()};
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent *event)

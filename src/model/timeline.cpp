@@ -333,14 +333,14 @@ ClientQueue Timeline::Reading::queueOf(std::size_t client) const
         return queue;
     const QueuedFacts::Published &all = m_timeline.m_queued[client];
     const std::size_t first =
-        all.countWhile([&](const QueuedFact &one) { return one.command->op <= status.op; });
+        all.countWhile([&](const QueuedFact &one) { return one.op <= status.op; });
     const std::size_t end =
         all.countWhile([&](const QueuedFact &one) { return one.since <= m_moment.number; });
-    if (first >= end || all[first].command->op != status.op + 1)
+    if (first >= end || all[first].op != status.op + 1)
         return queue;
     queue.count = std::max(queue.count, end - first);
     for (std::size_t i = first; i < std::min(end, first + ClientQueue::kMostNamed); ++i)
-        if (all[i].command->op == status.op + 1 + queue.next.size())
+        if (all[i].command && all[i].op == status.op + 1 + queue.next.size())
             queue.next.push_back(all[i].command);
     return queue;
 }
@@ -364,9 +364,26 @@ ViewHistory Timeline::Reading::history() const
         const auto *reply = std::get_if<ClientReply>(&message->body);
         const CommandPtr &asked = command(client.lastCommand);
         if (reply && reply->outcome == Outcome::Ok && reply->op == asked->op)
-            history.answers[i] = {asked, reply->value, client.took};
+            history.answers[i] = {asked, reply->value, client.took,
+                                  asked->op == client.status.op ? m_timeline.timeInQueue(
+                                      Names::clientId(i), asked->op, client.opened)
+                                                                : Duration{}};
     }
     return history;
+}
+
+Duration Timeline::timeInQueue(NodeId client, std::uint64_t op, Instant sent) const
+{
+    constexpr Duration kShortest = Duration::millis(100);
+    if (client.clientPlace() >= m_queued.size() || sent.isNever())
+        return {};
+    const QueuedFacts::Published &all = m_queued[client.clientPlace()];
+    const std::size_t count = all.countWhile([op](const QueuedFact &one) { return one.op <= op; });
+    if (count == 0)
+        return {};
+    const QueuedFact &last = all[count - 1];
+    const bool isLong = (last.op == op || !last.command) && last.at <= sent - kShortest;
+    return isLong ? sent - last.at : Duration{};
 }
 
 const TimelineChunk &Timeline::chunk(std::uint64_t place) const

@@ -108,10 +108,13 @@ struct OptionsFact {
     std::vector<RaftOptions> servers;
 };
 
-/// A command that a client has got while another one was open.
+/// A command that a client has got while another one was open. One without a text also stands for
+/// the following ones, up to the next fact.
 struct QueuedFact {
     std::uint64_t since = 0;
-    CommandPtr command;
+    Instant at;           ///< never if it was sent at once, and only ends such a row
+    std::uint64_t op = 0; ///< the serial number that it will get
+    CommandPtr command;   ///< null if its text is unknown, or the queue was too long
 };
 using QueuedFacts = Series<QueuedFact, 32>;
 
@@ -179,6 +182,9 @@ public:
     [[nodiscard]] ClusterView at(Instant instant) const;
     /// The last moment up to an instant; first() where there is none.
     [[nodiscard]] std::uint64_t lastUpTo(Instant instant) const;
+    /// Returns how long a command had been in its client's queue when it was first sent; 0 if that
+    /// is too short to mention.
+    [[nodiscard]] Duration timeInQueue(NodeId client, std::uint64_t op, Instant sent) const;
 
     /// The nearest moment after, or before, one that has one of these marks.
     [[nodiscard]] std::optional<std::uint64_t> next(std::uint64_t after, Marks marks) const;

@@ -336,22 +336,28 @@ void TimelineRecorder::opened(NodeId client, const CommandPtr &command)
     m_logs.know(client, command);
 }
 
-void TimelineRecorder::submitted(NodeId client, const std::string &text)
+void TimelineRecorder::submitted(NodeId client, const std::string &text, Instant now)
 {
     const std::size_t at = client.clientPlace();
-    if (at >= m_state.clientCount || !m_state.clients[at].status.open)
+    if (at >= m_state.clientCount)
         return;
     const ClientStatus &status = m_state.clients[at].status;
+    const Instant queued = status.open ? now : Instant::never();
     constexpr std::size_t kLongestNamedQueue = 100; // a script's thousands are only counted
-    if (status.waiting > kLongestNamedQueue)
+    const bool isBrief = !status.open || status.waiting > kLongestNamedQueue;
+    const bool isInRow =
+        at < m_queued.size() && !m_queued[at].empty() && !m_queued[at].back().command;
+    if (isBrief && queued == (isInRow ? m_queued[at].back().at : Instant::never()))
         return;
     m_queued.resize(std::max(m_queued.size(), at + 1));
     QueuedFacts &all = m_queued[at];
     // A trace does not tell how many commands wait.
-    const auto last = std::max<std::uint64_t>(status.op + status.waiting,
-                                              all.empty() ? 0 : all.back().command->op);
-    all.push({m_chunk.first + m_chunk.count, makeCommand(text, {}, last + 1)});
-    m_commandBytes += sizeof(QueuedFact) + bytesOf(all.back().command);
+    const auto op =
+        std::max<std::uint64_t>(status.op + status.waiting, all.empty() ? 0 : all.back().op) + 1;
+    const bool isNamed = !isBrief && !text.empty();
+    all.push(
+        {m_chunk.first + m_chunk.count, queued, op, isNamed ? makeCommand(text, {}, op) : nullptr});
+    m_commandBytes += sizeof(QueuedFact) + (isNamed ? bytesOf(all.back().command) : 0);
 }
 
 void TimelineRecorder::wrote(const LedgerRow &row, NodeId leader, const Log &log)

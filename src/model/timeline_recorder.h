@@ -81,8 +81,9 @@ public:
     void noted(NodeId who, const NoteBody &note);
     /// Which command a client has open; null: none.
     void opened(NodeId client, const CommandPtr &command);
-    /// The current action gives a client a command. Its text is kept if it has to wait.
-    void submitted(NodeId client, const std::string &text);
+    /// The current action gives a client a command. Its time and text are kept if it has to wait.
+    /// text: "" if it is not known.
+    void submitted(NodeId client, const std::string &text, Instant now);
     /// A leader has written a row of its log to the ledger.
     void wrote(const LedgerRow &row, NodeId leader, const Log &log);
     void violated() { m_marks |= Mark::Violation; }

@@ -36,7 +36,8 @@ private:
 struct ClientAnswer {
     CommandPtr command; ///< null if the last command has no answer
     std::string value;
-    Duration took = {}; ///< since the command was first sent; 0 if that is unknown
+    Duration took = {};   ///< since the command was first sent; 0 if that is unknown
+    Duration queued = {}; ///< before that, as of Timeline::timeInQueue()
 
     bool operator==(const ClientAnswer &) const = default;
 };

@@ -25,6 +25,13 @@ const ServerView *leaderOfMajority(const std::vector<ServerView> &servers, const
     return found;
 }
 
+NodeSet loyalAmong(NodeSet some, const ServerView &leader, const std::vector<ServerView> &servers)
+{
+    return some.where([&](NodeId other) {
+        return servers[other.value].status.currentTerm <= leader.status.currentTerm;
+    });
+}
+
 } // namespace
 
 const RaftOptions &optionsIn(ServerOptions options, NodeId server)
@@ -64,6 +71,19 @@ bool carriesMessages(const LinkTable &links, NodeId from, NodeId to)
     return links.isUp(from, to) && (links.isManual() || !losesAll(links, from, to));
 }
 
+NodeSet receiversOf(NodeId server, const std::vector<ServerView> &servers, const LinkTable &links)
+{
+    return only(server) | runningAmong(servers).where([&](NodeId other) {
+        return carriesMessages(links, server, other);
+    });
+}
+
+NodeSet loyalReceiversOf(const ServerView &leader, const std::vector<ServerView> &servers,
+                         const LinkTable &links)
+{
+    return loyalAmong(receiversOf(leader.id, servers, links), leader, servers);
+}
+
 NodeSet contactsOf(NodeId server, const std::vector<ServerView> &servers, const LinkTable &links)
 {
     return only(server) | runningAmong(servers).where([&](NodeId other) {
@@ -74,9 +94,7 @@ NodeSet contactsOf(NodeId server, const std::vector<ServerView> &servers, const 
 NodeSet loyalContactsOf(const ServerView &leader, const std::vector<ServerView> &servers,
                         const LinkTable &links)
 {
-    return contactsOf(leader.id, servers, links).where([&](NodeId other) {
-        return servers[other.value].status.currentTerm <= leader.status.currentTerm;
-    });
+    return loyalAmong(contactsOf(leader.id, servers, links), leader, servers);
 }
 
 Configuration configurationOf(const ServerView &server, const std::vector<ServerView> &servers)

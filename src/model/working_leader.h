@@ -25,6 +25,13 @@ using ServerOptions = std::span<const RaftOptions>;
 [[nodiscard]] bool losesAll(const LinkTable &links, NodeId from, NodeId to);
 /// True unless a link is cut, or loses every message.
 [[nodiscard]] bool carriesMessages(const LinkTable &links, NodeId from, NodeId to);
+/// Returns a server itself, and the running servers that get its messages, even if they cannot answer.
+[[nodiscard]] NodeSet receiversOf(NodeId server, const std::vector<ServerView> &servers,
+                                  const LinkTable &links);
+/// Returns those of a leader's receivers that have no higher term.
+[[nodiscard]] NodeSet loyalReceiversOf(const ServerView &leader,
+                                       const std::vector<ServerView> &servers,
+                                       const LinkTable &links);
 /// Returns a server itself, and the running servers with which it can exchange messages.
 [[nodiscard]] NodeSet contactsOf(NodeId server, const std::vector<ServerView> &servers,
                                  const LinkTable &links);

@@ -101,6 +101,13 @@ struct Snapshot : BackendReport {
     {
         return {.isLedgerBehind = isLedgerBehind(), .isLesson = lesson && lesson->pageCount > 0};
     }
+    /// True while time stands still: in a pause, and while the user chooses.
+    [[nodiscard]] bool isStill() const
+    {
+        return !playing || (isChoosing && (past || !can.isRealTime()));
+    }
+    /// Returns the news without the deeds that the view is still before.
+    [[nodiscard]] News stillNews() const { return newsSoFar(news, timeline, moment(), telling()); }
     /// True if a lesson has begun to show its pages.
     [[nodiscard]] bool isLesson() const { return lesson && !lesson->pages.empty(); }
 };

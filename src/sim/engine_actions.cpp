@@ -521,7 +521,7 @@ Result<Done> Engine::apply(const act::Submit &submit)
 {
     auto done = input(submit.client, Submit{submit.text, submit.at});
     if (done && m_recorder)
-        m_recorder->submitted(submit.client, submit.text);
+        m_recorder->submitted(submit.client, submit.text, now());
     return done;
 }
 

@@ -16,6 +16,11 @@ public:
     [[nodiscard]] const Snapshot &live() { return link().live(); }
     [[nodiscard]] BranchPoint point() const { return {shown().moment(), shown().view->now}; }
     [[nodiscard]] QString path(const QString &name) const { return m_files.filePath(name); }
+    [[nodiscard]] QByteArray contentOf(const QString &name) const
+    {
+        QFile file(path(name));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
     [[nodiscard]] QString headline() const
     {
         return QString::fromStdString(canvas().headline().title);
@@ -75,9 +80,9 @@ public:
         dialog->accept();
         QVERIFY(isReady());
     }
-    void save(const QString &name)
+    void save(const QString &name, CommandId how = CommandId::SaveRun)
     {
-        command(CommandId::SaveRun);
+        command(how);
         QVERIFY(awaits([] { return QApplication::activeModalWidget() != nullptr; }));
         auto *dialog = window().findChildren<QFileDialog *>().last();
         Q_EMIT dialog->fileSelected(path(name));

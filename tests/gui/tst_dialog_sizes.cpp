@@ -1,4 +1,5 @@
 #include "gui/main_window.h"
+#include "gui/offscreen.h"
 #include "gui/widget_faults.h"
 
 #include <QDialog>
@@ -34,17 +35,7 @@ class TestDialogSizes : public QObject {
     Q_OBJECT
 
 public:
-    static void initMain()
-    {
-        static const QTemporaryDir folder(QDir::current().filePath(QStringLiteral("screens")));
-        QFile file(folder.filePath(QStringLiteral("screen.json")));
-        // Relative, since the platform's arguments cannot hold the colon of a drive.
-        if (file.open(QIODevice::WriteOnly)
-            && file.write(R"({"screens": [{"name": "laptop", "width": 1366, "height": 768}]})") > 0)
-            qputenv("QT_QPA_PLATFORM",
-                    "offscreen:configfile="
-                        + QDir().relativeFilePath(file.fileName()).toLocal8Bit());
-    }
+    static void initMain() { test::useScreens(test::kLaptopScreen); }
 
 private Q_SLOTS:
     void nothingIsCutInLargeType()

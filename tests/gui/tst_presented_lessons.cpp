@@ -1,5 +1,6 @@
 #include "gui/files/lesson_shelf.h"
 #include "gui/literal_user.h"
+#include "gui/offscreen.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/elided_label.h"
 #include "gui/widgets/fitted_area.h"
@@ -20,6 +21,9 @@ using test::LiteralUser;
 /// What plays between the pages of a lesson, for a lecturer with a remote and for a reader.
 class TestPresentedLessons : public QObject {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useScreens(test::kLaptopScreen); }
 
 private Q_SLOTS:
     void initTestCase()
@@ -48,6 +52,7 @@ private Q_SLOTS:
         QVERIFY(open(number, 1));
         command(CommandId::Present).setChecked(true);
         QVERIFY(m_user->isReady());
+        m_user->window().findChild<MessageBar *>()->hide(); // as after its time to be read
         const QString file = lesson().file;
         const QStringList slides = present(Qt::Key_PageDown, lesson().pageCount);
         if (qEnvironmentVariableIsSet("FLOTILLA_WATCH"))
@@ -463,6 +468,25 @@ private:
                           : QStringLiteral("page %1").arg(pageNow());
     }
 
+    /// If none can be seen, the next Page Down has to bring them.
+    bool showsAllAnswersOrNone()
+    {
+        test::settleLayouts();
+        const QWidget *box = m_user->part("questionBox");
+        if (box == nullptr)
+            return true;
+        const auto *area = qobject_cast<FittedArea *>(m_user->part("pageArea"));
+        const auto isSeen = [area](const QAbstractButton *answer) {
+            return answer->mask().isEmpty()
+                   && area->viewport()->rect().contains(
+                       answer->mapTo(area->viewport(), answer->rect().center()));
+        };
+        const auto answers = box->findChildren<QAbstractButton *>();
+        const QScrollBar *bar = area->verticalScrollBar();
+        return std::ranges::all_of(answers, isSeen)
+               || (std::ranges::none_of(answers, isSeen) && bar->value() < bar->maximum());
+    }
+
     /// Presses a key until a page is reached, and returns all that the class has seen.
     QStringList present(Qt::Key key, std::size_t page)
     {
@@ -473,6 +497,8 @@ private:
         };
         QStringList slides{slide()};
         for (int press = 0; press < kMostPresses && !isAtPage(page); ++press) {
+            if (!LiteralUser::awaits([this] { return showsAllAnswersOrNone(); }))
+                return slides << QStringLiteral("only some answers can be seen");
             const auto before = state();
             QTest::keyClick(static_cast<QWidget *>(nullptr), key);
             if (!LiteralUser::awaits(

@@ -5,6 +5,7 @@
 #include "gui/files/run_loader.h"
 #include "gui/language.h"
 #include "gui/main_window.h"
+#include "gui/offscreen.h"
 #include "gui/side_panel.h"
 #include "gui/widget_faults.h"
 #include "session/session.h"
@@ -124,16 +125,7 @@ class TestWindowLayout : public QObject {
     Q_OBJECT
 
 public:
-    static void initMain()
-    {
-        static const QTemporaryDir folder(QDir::current().filePath(QStringLiteral("screens")));
-        QFile file(folder.filePath(QStringLiteral("screens.json")));
-        // Relative, since the platform's arguments cannot hold the colon of a drive.
-        if (file.open(QIODevice::WriteOnly) && file.write(kScreens) > 0)
-            qputenv("QT_QPA_PLATFORM",
-                    "offscreen:configfile="
-                        + QDir().relativeFilePath(file.fileName()).toLocal8Bit());
-    }
+    static void initMain() { test::useScreens(kScreens); }
 
 private Q_SLOTS:
     void initTestCase()

@@ -75,7 +75,9 @@ inline void addWidgetFaults(const QWidget &parent, QStringList &faults)
 {
     QList<const QWidget *> before;
     for (const QWidget *child : parent.findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
-        if (!child->isVisible() || child->isWindow() || child->size().isEmpty())
+        const bool isMaskedOut =
+            !child->mask().isEmpty() && !child->mask().intersects(child->rect());
+        if (!child->isVisible() || isMaskedOut || child->isWindow() || child->size().isEmpty())
             continue;
         const QSize needed = neededSize(*child);
         if (child->width() < needed.width() || child->height() < needed.height())

@@ -165,7 +165,7 @@ const Claims<On> &headlineClaims()
              return (s.named(m.captured(1)) - (s.in(Role::Candidate)&s.inTerm(m.captured(2))))
                  .empty();
          }},
-        {"None of them has a majority of the voters within reach\\.",
+        {"None of them can get answers from a majority\\.",
          [](const Found &, On s) {
              return !s.isSafe || (s.hopeful() & s.in(Role::Candidate)).empty();
          }},
@@ -191,7 +191,7 @@ const Claims<On> &headlineClaims()
                         >= m.captured(1).toUInt();
              });
          }},
-        {"Of the voters with a majority within reach, (\\S+) has the earliest election timer\\.",
+        {"Of the voters that a majority can answer, (\\S+) has the earliest election timer\\.",
          [](const Found &m, On s) {
              const ServerView &first = s.server(m.captured(1));
              const NodeSet early =
@@ -437,7 +437,7 @@ const Claims<const Step &> &storyClaims()
              return s.server(m.captured(1)).log.termAt(Index{m.captured(2).toUInt()}).value
                     == m.captured(3).toUInt();
          }},
-        {"(\\S+) (?:stores|deletes|has caught up|installs a snapshot).*",
+        {"(\\S+) (?:stores|is saving|deletes|has caught up|installs a snapshot).*",
          [](const Found &m, At s) {
              return s.was(m.captured(1)).log != s.server(m.captured(1)).log;
          }},

@@ -1,3 +1,4 @@
+#include "core/hash.h"
 #include "explain/telling/step_checks.h"
 #include "explain/telling/step_clock.h"
 #include "explain/telling/story_text.h"
@@ -10,6 +11,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <set>
 
 using namespace flotilla;
 using namespace flotilla::mixing;
@@ -45,6 +47,19 @@ bool writeRun(std::uint64_t seed, const QDir &folder)
         timeouts += std::to_string(options.electionTimeoutMin.micros) + '\n';
     return write(".timeouts", timeouts) && write(".flotilla", writer.scenario())
            && write(".ndjson", writer.trace()) && write(".story", jsonOf(timeline));
+}
+
+/// Returns random times, in order, shortly after the beginnings of steps.
+std::set<Instant> busyTimesOf(const Timeline &timeline, std::uint64_t seed)
+{
+    std::set<Instant> times;
+    const RunStory &story = timeline.story();
+    for (std::uint64_t draw = 0; draw < 50 && story.stepCount() > 0; ++draw) {
+        const Instant begin = story.step(hashOf(seed, draw) % story.stepCount()).first().at;
+        times.insert(
+            std::min(begin + Duration{scaled(hashOf(draw, seed), 0, 10'000)}, timeline.frontier()));
+    }
+    return times;
 }
 
 QString firstUnevenStep(const Timeline &timeline)
@@ -116,6 +131,42 @@ private Q_SLOTS:
     {
         forEveryRun(16,
                     [](const PlayedRun &run) { return firstUnevenStep(run.engine.timeline()); });
+    }
+
+    /// A run that has been played only so far cannot know the future.
+    void aStillTellsNothingThatIsYetToCome()
+    {
+        const auto runs =
+            static_cast<std::uint64_t>(std::max(50, qEnvironmentVariableIntValue("FLOTILLA_RUNS")));
+        int withinSteps = 0;
+        for (std::uint64_t seed = 1; seed <= runs; ++seed) {
+            Generator generator(seed, seed % 3 == 0 ? Focus::Disks : Focus::None);
+            ScenarioWriter writer;
+            generator.writeSetUp(writer);
+            writer.start();
+            PureEngine soFar(writer.engine().checkpoint());
+            generator.writeMoves(writer, 24);
+            const Timeline whole = writer.engine().timeline();
+            const Recording &actions = writer.engine().recording();
+            soFar.keepTimeline(whole);
+            QVERIFY(soFar.start().ok());
+            for (const Instant at : busyTimesOf(whole, seed)) {
+                const RunPlace place = placeOf(whole, actions.size(), {whole.lastUpTo(at), at});
+                QVERIFY(replayTo(soFar, actions,
+                                 std::min(place, lastPlaceWith(place.actions, actions,
+                                                               writer.engine().place())))
+                            .ok());
+                const std::uint64_t moment = soFar.timeline().end() - 1;
+                const News playing = newsAt(whole, moment, at);
+                const News still = newsSoFar(playing, whole, moment);
+                const News known =
+                    newsSoFar(newsAt(soFar.timeline(), moment, at), soFar.timeline(), moment);
+                QCOMPARE(QString::fromStdString(still.title + still.detail),
+                         QString::fromStdString(known.title + known.detail));
+                withinSteps += still != playing ? 1 : 0;
+            }
+        }
+        QVERIFY(withinSteps > 50);
     }
 
     /// A result must not appear with an earlier deed of its step.

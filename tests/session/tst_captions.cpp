@@ -115,7 +115,10 @@ Texts textsOf(const std::map<QString, GoldenStory> &stories, const Edit &edit = 
     const Timeline &idle = stories.at(QStringLiteral("first-story")).timeline;
     why += linesOf(checksOfHeartbeats(*idle.at(idle.end() - 1).leader(), 0));
     const Timeline &waiting = stories.at(QStringLiteral("older-term-waits")).timeline;
-    why += linesOf(checksOfOlderEntry(*waiting.at(Instant{} + Duration::millis(190)).leader(), 0));
+    why += linesOf(
+        checksOfOlderEntry(*waiting.at(Instant{} + Duration::millis(190)).leader(), 0, false));
+    const Timeline &unaware = stories.at(QStringLiteral("older-term-committed")).timeline;
+    why += linesOf(checksOfOlderEntry(*unaware.at(unaware.end() - 1).leader(), 0, true));
     return texts;
 }
 

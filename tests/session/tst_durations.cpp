@@ -295,7 +295,8 @@ private Q_SLOTS:
         QCOMPARE(reason("crash S1\nrun 20ms\ntimeout S2\nrun until leader"),
                  u"In your run, the first election began after 20 ms, and S2 won it.");
         QVERIFY(reason("timers align\ncrash S1\nrun until leader").contains(u"were split"));
-        QVERIFY(reason("crash S1\ncrash S2\nrun 1s").contains(u"S3 could not reach a majority"));
+        QVERIFY(reason("crash S1\ncrash S2\nrun 1s")
+                    .contains(u"S3 could not get answers from a majority"));
         const QByteArray call = "call C1 put x 1 at=S2\nrun until client C1 done";
         QVERIFY(reason(call, Names::clientId(0)).contains(u"first asked S2"));
         QVERIFY(reason("crash S2\n" + call, Names::clientId(0)).contains(u"no reply from S2"));

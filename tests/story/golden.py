@@ -71,6 +71,16 @@ class Stories(unittest.TestCase):
                 self.assertEqual(output(name, "--story"), text.read_text("utf-8"))
                 self.assertEqual(faults(name, story(name)), [])
 
+    def test_a_wait_is_named_in_a_queue_of_any_length(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            file, trace = Path(folder, "many.flotilla"), Path(folder, "many.ndjson")
+            calls = "".join(f"call C1 put x {n}\n" for n in range(150))
+            file.write_text(f"cluster 3\nclient C1\nat 1s\n{calls}at 20s\ncall C1 put y 1\nat 21s\n")
+            told = run(file, "--engine", "pure", "--story", "--trace", trace).stdout
+            self.assertEqual(run(trace, "--story").stdout, told)
+        self.assertRegex(told, r"answer to x=149.* after [56]\.\d+ s in the queue")
+        self.assertRegex(told, r"answer to y=1\. That took \d+ ms\.")
+
     def test_a_trace_of_etcd_has_its_text(self) -> None:
         self.assertEqual(run(FOLDER / "etcd.ndjson", "--story").stdout, (FOLDER / "etcd.txt").read_text("utf-8"))
 

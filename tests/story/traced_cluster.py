@@ -38,6 +38,7 @@ class Cluster:
         self.timeouts: dict[str, int] = {}  # the shortest ones, where they differ from that
         self.cut: set[tuple[str, str]] = set()
         self.loses_all = False
+        self.dead_links: set[tuple[str, str]] = set()  # they lose every message
         self.first_rules = set(header.get("rulesOff", []))
         self.rules_off: dict[str, set[str]] = {}
         for server in header["init"]:
@@ -95,7 +96,8 @@ class Cluster:
         return set(self.states) - self.down - self.paused
 
     def carries(self, sender: str, receiver: str) -> bool:
-        return not self.loses_all and (sender, receiver) not in self.cut
+        link = sender, receiver
+        return not self.loses_all and link not in self.cut and link not in self.dead_links
 
     def contacts(self, server: str) -> set[str]:
         return {server} | {s for s in self.running() if self.carries(server, s) and self.carries(s, server)}
@@ -147,6 +149,10 @@ class Cluster:
                 self.set_links(words[:1], set(self.states) - set(named[1].split(",")), False)
         elif verb == "net" and not servers and (loss := re.search(r"loss=(\S+)", text)):
             self.loses_all = float(loss[1]) >= 1
+            self.dead_links.clear()
+        elif verb == "net" and len(servers) == 2 and (loss := re.search(r"loss=(\S+)", text)):
+            ways = {(servers[0], servers[1])} | (set() if "oneway" in text else {(servers[1], servers[0])})
+            self.dead_links = self.dead_links | ways if float(loss[1]) >= 1 else self.dead_links - ways
         elif verb == "set":
             if timeout := re.search(r"electionTimeout=(\d+)(ms|us)", text):
                 shortest = int(timeout[1]) * (1000 if timeout[2] == "ms" else 1)

@@ -118,6 +118,7 @@ News DeedTeller::dropNews(const fact::Acted &last) const
     for (auto each = m_facts.rbegin() + 1; each != m_facts.rend(); ++each) {
         const auto &earlier = std::get<fact::Acted>((*each)->body);
         all.messages += earlier.messages;
+        all.isSenderDown = all.isSenderDown || earlier.isSenderDown;
         all.sender = earlier.sender == all.sender ? all.sender : NodeId{};
         all.cargo = earlier.cargo == all.cargo ? all.cargo : Cargo::Mixed;
     }
@@ -132,11 +133,13 @@ News DeedTeller::dropNews(const fact::Acted &last) const
     if (all.sender.isServer())
         what = phrase("News", "%1 from %2").arg(what, name(all.sender));
     const bool isYours = all.isByHand || m_how.isScriptYours;
-    return {(isYours ? phrase("News", "You drop %1.") : phrase("News", "The network drops %1."))
-                .arg(what),
-            all.cargo == Cargo::Entries
-                ? phrase("News", "A leader sends unconfirmed entries again.")
-                : std::string()};
+    News news{(isYours ? phrase("News", "You drop %1.") : phrase("News", "The network drops %1."))
+                  .arg(what)};
+    if (all.isSenderDown && all.sender.isServer())
+        news.detail = phrase("News", "%1 is down, and cannot send again.").arg(name(all.sender));
+    else if (all.cargo == Cargo::Entries && !all.isSenderDown)
+        news.detail = phrase("News", "A leader sends unconfirmed entries again.");
+    return news;
 }
 
 News DeedTeller::say(const fact::Acted &acted) const

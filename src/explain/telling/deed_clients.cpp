@@ -82,10 +82,26 @@ News DeedTeller::say(const fact::Read &read) const
                                    : phrase("News", "It must first commit an entry of its term.")};
 }
 
+std::string DeedTeller::queueWords(const fact::Answered &answered) const
+{
+    const StoryFact &answer = *m_facts.back();
+    const Instant sent = answered.took > Duration{} ? answer.at - answered.took : Instant::never();
+    const Duration queued = m_timeline.timeInQueue(answer.who, answered.op, sent);
+    if (queued == Duration{})
+        return {};
+    return phrase("News", "That took %1, after %2 in the queue.")
+        .arg(durationWords(answered.took), durationWords(queued));
+}
+
 /// Advice comes last, since it ends with a line to type.
 News DeedTeller::say(const fact::Answered &answered) const
 {
     News news = resultOf(answered);
+    const std::string queued = queueWords(answered);
+    if (!queued.empty())
+        news.detail = answered.result == fact::Answered::Kind::Done
+                          ? queued
+                          : followedBy(news.detail, queued);
     const auto *sent = m_step.find<fact::Sent>();
     const std::string next = sent ? phrase("News", "It sends %1 to %2.")
                                         .arg(commandNoun(sent->command.asCommand()), name(sent->to))

@@ -38,13 +38,25 @@ std::string DeedTeller::defeatWords() const
     return {};
 }
 
+/// No candidate of the step can exchange messages with a majority.
+std::string DeedTeller::reachWords(const fact::Stood &last) const
+{
+    const auto isReceived = [](const StoryFact *each) {
+        const auto &stood = std::get<fact::Stood>(each->body);
+        return stood.quorum.isMetBy(stood.receivers);
+    };
+    if (std::ranges::any_of(m_facts, isReceived))
+        return phrase("News", "Requests get through, but too few answers can return.");
+    return byNumber(phrase("News", "It reaches only %1 voters."),
+                    phrase("News", "None of them reaches a majority."))
+        .arg(countWords(last.quorum, last.receivers));
+}
+
 std::string DeedTeller::reasonOf(const fact::Stood &stood) const
 {
     using Cause = fact::Stood::Cause;
     if (!stood.quorum.isMetBy(stood.contacts))
-        return byNumber(phrase("News", "It reaches only %1 voters."),
-                        phrase("News", "None of them reaches a majority."))
-            .arg(countWords(stood.quorum, stood.contacts));
+        return reachWords(stood);
     if (stood.cause == Cause::Transfer)
         return phrase("News", "%1 has told it to take over.").arg(name(stood.leader));
     if (stood.cause == Cause::PreVote)
@@ -60,7 +72,7 @@ std::string DeedTeller::reasonOf(const fact::Stood &stood) const
             .arg(durationWords(silence), name(stood.leader));
     if (silence > Duration{})
         return phrase("News", "No heartbeat came for %1.").arg(durationWords(silence));
-    if (stood.cause == Cause::Unknown || (isOne() && !teaches()))
+    if (stood.cause == Cause::Unknown || isForced(stood) || (isOne() && !teaches()))
         return {};
     return byNumber(phrase("News", "Its timer has expired."),
                     phrase("News", "Their timers have expired."));
@@ -73,7 +85,11 @@ News DeedTeller::say(const fact::Stood &stood) const
                                         phrase("News", "%1 ask whether they could win term %2."))
                              : byNumber(phrase("News", "%1 starts an election for term %2."),
                                         phrase("News", "%1 start elections for term %2."));
-    return {title.arg(doers(), numeral(stood.term)), reasonOf(stood)};
+    const std::string forced = isForced(stood)
+                                   ? byNumber(phrase("News", "Its timeout is forced."),
+                                              phrase("News", "Their timeouts are forced."))
+                                   : std::string();
+    return {title.arg(doers(), numeral(stood.term)), followedBy(forced, reasonOf(stood))};
 }
 
 std::string DeedTeller::refusalWords(const StoryFact &refusal) const
@@ -213,11 +229,17 @@ News DeedTeller::say(const fact::Voted &last) const
 
 std::string DeedTeller::reasonOf(const fact::Elected &elected) const
 {
+    if (elected.isUnanswered)
+        return phrase("News", "But by now no majority can answer it.");
     if (elected.isStranded)
         return phrase("News", "But by now no majority follows it.");
     if (elected.olderEntryWaits && teaches() && !m_how.isLesson)
-        return phrase(
-            "News", "Copies alone cannot commit an older term's entry, so it waits for a new one.");
+        return elected.isOlderCommitted
+                   ? phrase(
+                       "News",
+                       "It does not know yet that its last entry, of an older term, is committed.")
+                   : phrase("News", "Copies alone cannot commit an older term's entry, so it waits "
+                                    "for a new one.");
     const bool isOnlyCutOff = elected.waited == Duration{} || elected.loss == LeaderLoss::Majority;
     std::string reason;
     if (elected.olderLeaders.size() == 1 && isOnlyCutOff)
@@ -275,12 +297,8 @@ News DeedTeller::say(const fact::Yielded &yielded) const
     News news = withSequel({title.arg(doers()), reasonOf(yielded)});
     if (!yielded.isByOutsider)
         return news;
-    const auto *vote = m_step.find<fact::Voted>();
-    if (vote != nullptr && vote->answer != fact::Voted::Answer::Granted)
-        news.detail.clear(); // the title names the higher term
-    news.detail =
-        followedBy(news.detail, phrase("News", "%1 is no member. Crash it to end its elections.")
-                                    .arg(name(yielded.sender)));
+    const Phrase advice = phrase("News", "Crash the non-member %1 to end its elections.");
+    news.detail = followedBy(news.detail, advice.arg(name(yielded.sender)));
     return news;
 }
 
@@ -291,6 +309,8 @@ News DeedTeller::withSequel(News steppingDown) const
         return News{title.arg(doer(), object),
                     reason.empty() ? steppingDown.detail : std::move(reason)};
     };
+    const Phrase stores = savers().empty() ? phrase("News", "%1 steps down and stores %2.")
+                                           : phrase("News", "%1 steps down and is saving %2.");
     for (const StoryFact &one : m_step.facts) {
         if (!one.isTold())
             continue;
@@ -317,11 +337,9 @@ News DeedTeller::withSequel(News steppingDown) const
                         name(refused->leader),
                         followedBy(phrase("News", "It refuses the message."), reasonOf(*refused)));
         if (const auto *stored = one.as<fact::Stored>())
-            return tell(phrase("News", "%1 steps down and stores %2."),
-                        diskEntriesWords(stored->from, stored->entry.index));
+            return tell(stores, diskEntriesWords(stored->from, stored->entry.index));
         if (const auto *caughtUp = one.as<fact::CaughtUp>())
-            return tell(phrase("News", "%1 steps down and stores %2."),
-                        diskEntriesWords(caughtUp->from, caughtUp->to));
+            return tell(stores, diskEntriesWords(caughtUp->from, caughtUp->to));
         const auto *vote = one.as<fact::Voted>();
         if (vote == nullptr)
             continue;

@@ -66,7 +66,7 @@ std::string DeedTeller::outlookWords() const
     if (outlook->state == State::Restored)
         return phrase("News", "A majority can work again.");
     if (outlook->state == State::Divided)
-        return phrase("News", "No server reaches a majority now.");
+        return phrase("News", "No server can get answers from a majority now.");
     return phrase("News", "With %1 running, there is no majority.")
         .arg(countWords(outlook->quorum, outlook->running));
 }
@@ -221,6 +221,16 @@ News DeedTeller::say(const fact::Network &network) const
     return {titleOf(network), reasonOf(network)};
 }
 
+std::string DeedTeller::vacancyWords(const fact::Stalled &stall) const
+{
+    if (!stall.unanswered.isServer())
+        return phrase("News", "No leader works yet.");
+    return (stall.preventsElection ? phrase(
+                "News", "No majority can answer %1, but its heartbeats prevent an election.")
+                                   : phrase("News", "%1 leads, but no majority can answer it."))
+        .arg(name(stall.unanswered));
+}
+
 News DeedTeller::say(const fact::Stalled &stall) const
 {
     using Cause = fact::Stalled::Cause;
@@ -243,14 +253,19 @@ News DeedTeller::say(const fact::Stalled &stall) const
         return {stall.candidates == stall.contacts
                     ? tries
                     : phrase("News", "%1 alone cannot elect a leader.").arg(names(stall.contacts)),
-                counted(phrase("News", "%1 voters are too few.")
+                counted((stall.unanswered.isServer() ? phrase(
+                             "News", "Requests get through, but too few answers can return.")
+                                                     : phrase("News", "%1 voters are too few."))
                             .arg(countWords(stall.quorum, stall.contacts)))};
     case Cause::Led:
         return {tries, counted(phrase("News", "But %1 still leads.").arg(name(stall.leader)))};
     case Cause::Split:
-        return {
-            open,
-            counted(phrase("News", "The votes of term %1 were split.").arg(numeral(stall.term)))};
+        return {open,
+                counted((stall.hasEqualTimeouts
+                             ? phrase("News",
+                                      "The timeouts are equal, so the votes of term %1 were split.")
+                             : phrase("News", "The votes of term %1 were split."))
+                            .arg(numeral(stall.term)))};
     case Cause::Late:
         return {open, counted(phrase("News", "In term %1, too few votes came in time.")
                                   .arg(numeral(stall.term)))};
@@ -267,9 +282,9 @@ News DeedTeller::say(const fact::Stalled &stall) const
     case Cause::TooFew:
         return {waits, counted(phrase("News", "Too many servers are down. Restart them."))};
     case Cause::NoMajority:
-        return {waits, counted(phrase("News", "No server reaches a majority now."))};
+        return {waits, counted(phrase("News", "No server can get answers from a majority now."))};
     case Cause::NoLeader:
-        return {asks, counted(phrase("News", "No leader works yet."))};
+        return {asks, counted(vacancyWords(stall))};
     case Cause::NoAnswer:
         break;
     }

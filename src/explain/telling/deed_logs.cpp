@@ -19,8 +19,11 @@ std::string DeedTeller::reasonOf(const fact::Appended &appended) const
     using Type = fact::EntryName::Type;
     if (!m_isOurs)
         return {};
-    if (!appended.quorum.isMetBy(appended.contacts))
+    if (!appended.quorum.isMetBy(appended.receivers))
         return phrase("News", "Only %1 can store that, which is no majority.")
+            .arg(countWords(appended.quorum, appended.receivers));
+    if (!appended.quorum.isMetBy(appended.contacts))
+        return phrase("News", "A majority can store that, but only %1 can confirm it.")
             .arg(countWords(appended.quorum, appended.contacts));
     if (appended.entry.type == Type::Joint && !appended.quorum.newVoters.empty())
         return phrase("News", "Old and new voters each need a majority.");
@@ -37,10 +40,32 @@ News DeedTeller::say(const fact::Appended &appended) const
     return {phrase("News", "%1 appends %2 to its log.").arg(doer(), what), reasonOf(appended)};
 }
 
+NodeSet DeedTeller::savers() const
+{
+    NodeSet found;
+    for (const StoryFact &one : m_step.facts) {
+        const auto *stored = one.as<fact::Stored>();
+        const auto *caughtUp = one.as<fact::CaughtUp>();
+        if (one.isTold() && ((stored && stored->isSaving) || (caughtUp && caughtUp->isSaving)))
+            found.insert(one.who);
+    }
+    return found;
+}
+
 std::string DeedTeller::storeTitle(const std::string &what) const
 {
-    return byNumber(phrase("News", "%1 stores %2."), phrase("News", "%1 store %2."))
-        .arg(followers(), what);
+    const NodeSet slow = savers();
+    const NodeSet done = m_doers - slow;
+    if (done.empty())
+        return byNumber(phrase("News", "%1 is saving %2."), phrase("News", "%1 are saving %2."))
+            .arg(followers(), what);
+    const Phrase stores =
+        done.size() == 1 ? phrase("News", "%1 stores %2.") : phrase("News", "%1 store %2.");
+    if (slow.empty())
+        return stores.arg(followers(), what);
+    const Phrase saves = slow.size() == 1 ? phrase("News", "%1 is still saving.")
+                                          : phrase("News", "%1 are still saving.");
+    return followedBy(stores.arg(names(done), what), saves.arg(names(slow)));
 }
 
 std::string DeedTeller::reasonOf(const fact::Stored &stored) const
@@ -250,6 +275,9 @@ News DeedTeller::say(const fact::CaughtUp &caughtUp) const
     if (!caughtUp.isLevel || caughtUp.isUncounted)
         return {storeTitle(entries),
                 caughtUp.isUncounted && caughtUp.isLevel ? uncountedWords() : std::string()};
+    if (!savers().empty())
+        return {storeTitle(entries),
+                phrase("News", "%1 has sent all that was missing.").arg(name(caughtUp.leader))};
     return {byNumber(phrase("News", "%1 has caught up."), phrase("News", "%1 have caught up."))
                 .arg(followers()),
             phrase("News", "%1 has sent the missing %2.").arg(name(caughtUp.leader), entries)};

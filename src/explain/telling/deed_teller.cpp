@@ -54,7 +54,7 @@ NodeId firstServerOf(NodeSet some)
 }
 
 DeedTeller::DeedTeller(const StoryStep &step, const Timeline &timeline, Telling how)
-    : m_step(step), m_names(timeline.names()),
+    : m_step(step), m_timeline(timeline), m_names(timeline.names()),
       m_serverCount(timeline.options(step.first().moment).size()),
       m_isOurs(timeline.traits() == ServerTraits{}), m_how(how)
 {

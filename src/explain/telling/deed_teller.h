@@ -24,8 +24,8 @@ namespace flotilla {
 /// some: must not be empty.
 [[nodiscard]] NodeId firstServerOf(NodeSet some);
 
-/// Finds the caption of a step: its deed, and at most one reason. It knows the step's facts, and
-/// nothing else of the run.
+/// Finds the caption of a step: its deed, and at most one reason. It needs no state of the
+/// run, so the step may be ahead of the timeline.
 class DeedTeller {
 public:
     DeedTeller(const StoryStep &step, const Timeline &timeline, Telling how);
@@ -67,6 +67,12 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Elected &elected) const;
     [[nodiscard]] std::string reasonOf(const fact::Yielded &yielded) const;
     [[nodiscard]] News withSequel(News steppingDown) const;
+    /// True if the caption says that an action has caused the election. A lesson only arranges it.
+    [[nodiscard]] bool isForced(const fact::Stood &stood) const
+    {
+        return stood.cause == fact::Stood::Cause::Action && m_isOurs && !m_how.isLesson;
+    }
+    [[nodiscard]] std::string reachWords(const fact::Stood &last) const;
     [[nodiscard]] std::string lostVoteWords() const;
     [[nodiscard]] std::string defeatWords() const;
     [[nodiscard]] std::string refusalWords(const StoryFact &refusal) const;
@@ -94,6 +100,8 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Deleted &deleted) const;
     [[nodiscard]] static std::string reasonOf(const fact::Refused &refused);
     [[nodiscard]] std::string votersWords(const fact::Committed &commit) const;
+    /// Returns the servers of the step whose new entries are not saved yet.
+    [[nodiscard]] NodeSet savers() const;
     [[nodiscard]] std::string storeTitle(const std::string &what) const;
 
     // deed_clients.cpp
@@ -102,6 +110,7 @@ private:
     [[nodiscard]] News say(const fact::Repeated &repeated) const;
     [[nodiscard]] News say(const fact::Read &read) const;
     [[nodiscard]] News say(const fact::Answered &answered) const;
+    [[nodiscard]] std::string queueWords(const fact::Answered &answered) const;
     [[nodiscard]] News resultOf(const fact::Answered &answered) const;
     [[nodiscard]] std::string reasonOf(const fact::Sent &sent) const;
 
@@ -114,6 +123,7 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Health &health) const;
     [[nodiscard]] std::string reasonOf(const fact::Network &network) const;
     [[nodiscard]] std::string failureWords(const fact::Health &health) const;
+    [[nodiscard]] std::string vacancyWords(const fact::Stalled &stall) const;
     [[nodiscard]] std::string lossWords() const;
     [[nodiscard]] std::string outlookWords() const;
 
@@ -127,6 +137,7 @@ private:
     [[nodiscard]] News dropNews(const fact::Acted &last) const;
 
     const StoryStep &m_step;
+    const Timeline &m_timeline;
     const Names &m_names;
     std::size_t m_serverCount; ///< when the step began
     bool m_isOurs;             ///< the servers are the built-in ones, whose reasons are known

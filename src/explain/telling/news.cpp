@@ -10,6 +10,23 @@
 
 namespace flotilla {
 
+namespace {
+
+void noteEndedSaves(StoryStep &step, const Timeline &timeline, std::uint64_t moment)
+{
+    for (StoryFact &one : step.facts) {
+        const auto isUnsaved = [&](Index at) {
+            return placeOf(timeline.at(moment).servers[one.who.value], at) > EntryPlace::Cache;
+        };
+        if (auto *stored = std::get_if<fact::Stored>(&one.body))
+            stored->isSaving = stored->isSaving && isUnsaved(stored->entry.index);
+        else if (auto *caughtUp = std::get_if<fact::CaughtUp>(&one.body))
+            caughtUp->isSaving = caughtUp->isSaving && isUnsaved(caughtUp->to);
+    }
+}
+
+} // namespace
+
 News newsOf(const StoryStep &step, const Timeline &timeline, Telling how)
 {
     News news = DeedTeller(step, timeline, how).tell();
@@ -28,6 +45,18 @@ News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now, Telling
     const StoryPlace place = placeAfter(timeline, moment, now);
     const auto step = stepShownAt(timeline, place);
     return step ? newsOf(*step, timeline, how) : News{.steps = place.steps};
+}
+
+News newsSoFar(News news, const Timeline &timeline, std::uint64_t moment, Telling how)
+{
+    if (!news.isStep || timeline.isEmpty())
+        return news;
+    const RunStory &story = timeline.story();
+    if (const std::size_t begun = story.stepsUpTo(moment); begun < news.steps)
+        return {.steps = begun};
+    StoryStep step = stepUpTo(timeline, story.step(news.steps - 1), moment);
+    noteEndedSaves(step, timeline, moment);
+    return newsOf(step, timeline, how);
 }
 
 News newsOfRoutine(const Timeline &timeline, std::uint64_t number)

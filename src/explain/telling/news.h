@@ -29,7 +29,7 @@ struct News {
 struct Telling {
     bool isLedgerBehind = false; ///< leader_logs.db could not be written, so no caption says it was
     bool isScriptYours = false;  ///< the reader has written the actions of the script
-    bool isLesson = false;       ///< or an exercise, whose pages explain why an older entry waits
+    bool isLesson = false; ///< or an exercise; it arranges timeouts, and explains older entries
 
     bool operator==(const Telling &) const = default;
 };
@@ -38,6 +38,9 @@ struct Telling {
 /// Returns the caption of the last step up to a moment, unless that is too long before a time.
 [[nodiscard]] News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now,
                           Telling how = {});
+/// Returns a caption as a still picture has it, without the deeds that come after a moment.
+[[nodiscard]] News newsSoFar(News news, const Timeline &timeline, std::uint64_t moment,
+                             Telling how = {});
 /// Returns news for a single event that is a part of no step, such as a heartbeat. They are empty
 /// for all other moments.
 [[nodiscard]] News newsOfRoutine(const Timeline &timeline, std::uint64_t moment);

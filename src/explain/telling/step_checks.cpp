@@ -13,6 +13,12 @@ namespace flotilla {
 
 namespace {
 
+Phrase appendWords(bool isSaving)
+{
+    return isSaving ? phrase("News", "So it appends %1, and confirms when its save has ended.")
+                    : phrase("News", "So it appends %1, and confirms.");
+}
+
 /// Returns "3 of 5" for the smallest majority, or one such count for each set of voters.
 std::string neededWords(const fact::Quorum &quorum)
 {
@@ -147,9 +153,8 @@ public:
         if (!m_off.contains(Rule::PrevLogTerm))
             check(true, phrase("News", "Its log fits the entry before."),
                   previousOf(it.prevLogIndex, it.prevLogTerm), "§5.3");
-        follows(phrase("News", "So it appends %1, and confirms.")
-                    .arg(diskEntriesWords(it.from, it.entry.index)),
-                ruleOf(4), "§5.3");
+        follows(appendWords(it.isSaving).arg(diskEntriesWords(it.from, it.entry.index)), ruleOf(4),
+                "§5.3");
     }
 
     void operator()(const fact::CaughtUp &it)
@@ -159,7 +164,7 @@ public:
         if (!m_off.contains(Rule::PrevLogTerm))
             check(true, phrase("News", "Its log fits the entry before."),
                   "index " + numeral(it.from.previous()), "§5.3");
-        follows(phrase("News", "So it appends %1, and confirms.").arg(entries), ruleOf(4), "§5.3");
+        follows(appendWords(it.isSaving).arg(entries), ruleOf(4), "§5.3");
     }
 
     void operator()(const fact::Committed &it)
@@ -414,13 +419,15 @@ StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
     return checks;
 }
 
-StepChecks checksOfOlderEntry(const ServerView &leader, std::uint64_t moment)
+StepChecks checksOfOlderEntry(const ServerView &leader, std::uint64_t moment, bool isCommitted)
 {
     using Kind = StepChecks::Line::Kind;
     const Status &status = leader.status;
     const std::string index = numeral(status.lastLogIndex);
     return {
-        phrase("News", "Why does %1 not commit entry %2?").arg(leader.name, index),
+        (isCommitted ? phrase("News", "Why does %1 not know that entry %2 is committed?")
+                     : phrase("News", "Why does %1 not commit entry %2?"))
+            .arg(leader.name, index),
         {{Kind::Fails,
           followedBy(
               phrase("News", "Entry %1 is of an older term.").arg(index),

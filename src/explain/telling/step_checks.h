@@ -29,7 +29,8 @@ struct StepChecks {
 
 [[nodiscard]] StepChecks checksOf(const StoryStep &step, const Timeline &timeline);
 /// Explains why an idle leader, whose log ends in an older term, has not committed all of it.
-[[nodiscard]] StepChecks checksOfOlderEntry(const ServerView &leader, std::uint64_t moment);
+[[nodiscard]] StepChecks checksOfOlderEntry(const ServerView &leader, std::uint64_t moment,
+                                            bool isCommitted);
 /// Explains what the heartbeats of an idle leader are for.
 [[nodiscard]] StepChecks checksOfHeartbeats(const ServerView &leader, std::uint64_t moment);
 

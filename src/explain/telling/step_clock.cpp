@@ -22,16 +22,6 @@ BranchPoint endOf(const Timeline &timeline, const FastForward &fastForward)
     return fastForward.to.value_or(BranchPoint{last, timeline.moment(last).at});
 }
 
-/// Returns a step as it was known at a moment.
-StoryStep stepUpTo(const Timeline &timeline, StoryStep step, std::uint64_t moment)
-{
-    while (step.facts.size() > 1 && step.last().moment > moment)
-        step.facts.pop_back();
-    if (timeline.story().stepsUpTo(moment) <= step.number + 1)
-        step.rounds = 0;
-    return step;
-}
-
 double secondsOf(Duration length)
 {
     return static_cast<double>(length.micros) / 1e6;

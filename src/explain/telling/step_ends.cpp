@@ -109,6 +109,15 @@ StoryPlace endOfStep(const Timeline &timeline, std::size_t number)
     return {moment, timeline.moment(moment).at, number + 1};
 }
 
+StoryStep stepUpTo(const Timeline &timeline, StoryStep step, std::uint64_t moment)
+{
+    while (step.facts.size() > 1 && step.last().moment > moment)
+        step.facts.pop_back();
+    if (step.rounds > 0 && timeline.story().stepsUpTo(moment) <= step.number + 1)
+        step.rounds = 0; // they are counted once they are over
+    return step;
+}
+
 std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
 {
     auto step = lastStepOf(timeline, place);
@@ -120,8 +129,7 @@ std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
     if (place.at - step->last().at >= kStepLinger && !isRightAfter)
         return std::nullopt;
     if (step->first().as<fact::Committed>())
-        while (step->facts.size() > 1 && step->last().moment > place.moment)
-            step->facts.pop_back();
+        return stepUpTo(timeline, *std::move(step), place.moment);
     return step;
 }
 

@@ -69,6 +69,8 @@ inline constexpr std::uint64_t kMostIdleMoments = 2000;
 [[nodiscard]] StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at);
 /// Returns the place at which a step is complete. number: below RunStory::stepCount().
 [[nodiscard]] StoryPlace endOfStep(const Timeline &timeline, std::size_t number);
+/// Returns a step with only the deeds and rounds up to a moment. Its first fact always stays.
+[[nodiscard]] StoryStep stepUpTo(const Timeline &timeline, StoryStep step, std::uint64_t moment);
 /// Returns the last step that has been told at a place, unless the state has taken over since.
 [[nodiscard]] std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place);
 

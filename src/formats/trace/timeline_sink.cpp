@@ -58,8 +58,12 @@ std::optional<TimelineSink::Kind> TimelineSink::beginning(const Event &event) co
 void TimelineSink::take(const Event &event, const Names &names)
 {
     start();
+    // A client's timer has no event of its own, and may expire in the instant of an action.
+    const bool isRetry = m_kind == Kind::Act && event.node.isClient()
+                         && std::holds_alternative<what::Send>(event.body) && m_lastEvent
+                         && m_lastEvent->node != event.node;
     chronicleLastEvent();
-    if (const auto kind = beginning(event)) {
+    if (const auto kind = isRetry ? std::optional(Kind::Timer) : beginning(event)) {
         flush();
         m_kind = kind;
         m_who = event.node;
@@ -141,7 +145,7 @@ void TimelineSink::add(const Event &event)
                  [&](const what::Act &done) {
                      m_acted = true;
                      if (const auto *submit = std::get_if<act::Submit>(done.action.get()))
-                         m_recorder->submitted(submit->client, submit->text);
+                         m_recorder->submitted(submit->client, submit->text, event.at);
                  },
                  [](const auto &) {}},
         event.body);

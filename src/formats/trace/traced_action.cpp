@@ -97,6 +97,8 @@ std::optional<Action> actionInTrace(std::string_view text, const Names &names)
         return act::Heal{first};
     if (line.verb == "link" && first && second && line.words.size() > 2)
         return act::SetLink{*first, *second, line.word(2) == "up", line.words.back() == "oneway"};
+    if ((line.verb == "submit" || line.verb == "call") && first && first->isClient())
+        return act::Submit{*first, {}, {}}; // the event that sends it has its text
     if (!first || !first->isServer())
         return std::nullopt;
     if (line.verb == "isolate")

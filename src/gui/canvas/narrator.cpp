@@ -47,7 +47,7 @@ QString paceNoteOf(const Snapshot &snapshot)
 {
     if (!snapshot.playing)
         return restsAfterAction(snapshot) ? Narrator::tr("Paused: press Play or Step.") : QString();
-    if (snapshot.isChoosing && (snapshot.past || !snapshot.can.isRealTime()))
+    if (snapshot.isStill())
         return Narrator::tr("Time waits while you choose.");
     return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
 }
@@ -117,7 +117,9 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
     }
     m_canvas->setPace(pace);
     m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendHint(*m_canvas));
-    if (!restsAtPage && m_question.isEmpty())
+    const bool waitsForChoice =
+        snapshot.playing && snapshot.isStill(); // its step is announced whole
+    if (!restsAtPage && m_question.isEmpty() && !waitsForChoice)
         m_canvas->announcer()->tellHeadline(m_headline,
                                             !snapshot.news.title.empty() || !snapshot.playing);
     announcePause(snapshot, restsAtPage);

@@ -6,6 +6,7 @@
 #include "gui/keys/key_bindings.h"
 #include "gui/panels/luck_view.h"
 #include "gui/panels/named_entries.h"
+#include "gui/panels/prediction_box.h"
 #include "gui/panels/predictions.h"
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/plain_tip.h"
@@ -105,6 +106,8 @@ LessonPanel::LessonPanel(SessionLink *link, Selection *selection, Commands *comm
     m_luck->hideVerdict();
     m_ui->pageColumn->insertWidget(m_ui->pageColumn->indexOf(m_ui->textLabel) + 1, m_luck);
     m_predictions = new Predictions(m_ui->pageColumn);
+    connect((*commands)[CommandId::Present], &QAction::toggled, m_predictions->box(),
+            &PredictionBox::setAllOrNone);
     makeTabStop(m_ui->textLabel);
     makeTabStop(m_ui->taskLabel);
     chainTabStops(m_predictions->tabStopsAround(m_ui->textLabel)
@@ -348,7 +351,8 @@ void LessonPanel::announcePage()
 bool LessonPanel::hasMoreBelow() const
 {
     const QScrollBar *bar = m_ui->pageArea->verticalScrollBar();
-    return bar->maximum() - bar->value() > 2 * m_ui->textLabel->fontMetrics().height();
+    return m_predictions->box()->withholdsAnswers()
+           || bar->maximum() - bar->value() > 2 * m_ui->textLabel->fontMetrics().height();
 }
 
 void LessonPanel::showQuestion()

@@ -4,6 +4,7 @@
 #include "gui/files/run_loader.h"
 #include "gui/keys/key_router.h"
 #include "gui/panels/lesson_panel.h"
+#include "gui/panels/prediction_box.h"
 #include "gui/panels/predictions.h"
 #include "gui/time/lesson_course.h"
 #include "gui/widgets/answer_button.h"
@@ -167,7 +168,8 @@ void LessonPanel::noteTurn(std::size_t page)
 bool LessonPanel::hasRestToPresent() const
 {
     const QScrollBar *bar = m_ui->pageArea->verticalScrollBar();
-    return bar->maximum() - bar->value() > fontMetrics().height() / 2 && !isBetweenPages();
+    return (hasMoreBelow() || bar->maximum() - bar->value() > fontMetrics().height() / 2)
+           && !isBetweenPages();
 }
 
 bool LessonPanel::leadsOn(bool isForward) const

@@ -8,8 +8,10 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QStyle>
 
+#include <algorithm>
 #include <utility>
 
 namespace flotilla {
@@ -26,9 +28,18 @@ QLabel *addWrappedLabel(QLayout *to, const char *name)
     return label;
 }
 
+QScrollArea *scrollAreaAround(QWidget *part)
+{
+    while (qobject_cast<QScrollArea *>(part) == nullptr)
+        part = part->parentWidget();
+    return qobject_cast<QScrollArea *>(part);
+}
+
 } // namespace
 
-PredictionBox::PredictionBox(QWidget *parent) : QFrame(parent), m_grid(new QGridLayout)
+PredictionBox::PredictionBox(QWidget *parent)
+    : QFrame(parent), m_page(scrollAreaAround(parent)), m_hint(new QLabel(this)),
+      m_grid(new QGridLayout)
 {
     setObjectName(QStringLiteral("questionBox"));
     setAccessibleName(tr("Your prediction"));
@@ -39,6 +50,69 @@ PredictionBox::PredictionBox(QWidget *parent) : QFrame(parent), m_grid(new QGrid
     m_grid->setContentsMargins(0, 4, 0, 0);
     m_grid->setSpacing(5);
     column->addLayout(m_grid);
+    setUpPlainLabel(m_hint, "answersHint");
+    m_hint->setAlignment(Qt::AlignTop | Qt::AlignLeading);
+    m_hint->setProperty("quiet", true);
+    m_hint->setText(tr("The answers follow below."));
+    m_hint->hide();
+    connect(m_page->verticalScrollBar(), &QScrollBar::valueChanged, this,
+            &PredictionBox::fitAnswers);
+    connect(m_page->verticalScrollBar(), &QScrollBar::rangeChanged, this,
+            &PredictionBox::fitAnswers);
+    connect(m_page->verticalScrollBar(), &QScrollBar::actionTriggered, this,
+            &PredictionBox::scrollOnToAnswers);
+}
+
+/// A wheel would otherwise reveal only more of the empty room below the hint.
+void PredictionBox::scrollOnToAnswers()
+{
+    QScrollBar *bar = m_page->verticalScrollBar();
+    const int room = m_page->viewport()->height();
+    const int wanted = bar->sliderPosition();
+    if (withholdsAnswers() && !bar->isSliderDown() && wanted > bar->value()
+        && y() + m_hint->y() < bar->value() + room)
+        bar->setSliderPosition(std::max(wanted, y() + height() - room));
+}
+
+void PredictionBox::setAllOrNone(bool isOn)
+{
+    m_isAllOrNone = isOn;
+    fitAnswers();
+}
+
+bool PredictionBox::withholdsAnswers() const
+{
+    return !isHidden() && !m_hint->isHidden();
+}
+
+bool PredictionBox::event(QEvent *event)
+{
+    const QEvent::Type type = event->type();
+    if (type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show
+        || type == QEvent::LayoutRequest)
+        fitAnswers();
+    return QFrame::event(event);
+}
+
+bool PredictionBox::eventFilter(QObject *answer, QEvent *event)
+{
+    if (event->type() == QEvent::FocusIn && withholdsAnswers())
+        m_page->ensureWidgetVisible(m_buttons.last());
+    return QFrame::eventFilter(answer, event);
+}
+
+/// A masked answer keeps its room, its tab stop and its words for a screen reader.
+void PredictionBox::fitAnswers()
+{
+    const QRect answers = m_grid->geometry();
+    const int room = m_page->viewport()->height();
+    const int beyond = y() + answers.bottom() - m_page->verticalScrollBar()->value() - room;
+    constexpr int kPadding = 3; // of a button
+    const bool withholds = m_isAllOrNone && beyond > kPadding && height() - answers.top() <= room;
+    for (QAbstractButton *button : std::as_const(m_buttons))
+        button->setMask(withholds ? QRegion(-1, -1, 1, 1) : QRegion());
+    m_hint->setGeometry(answers);
+    m_hint->setVisible(withholds);
 }
 
 void PredictionBox::ask(const QString &question, const QStringList &options, bool areShort)
@@ -57,6 +131,7 @@ void PredictionBox::ask(const QString &question, const QStringList &options, boo
         button->setAccessibleDescription(question);
         connect(button, &QAbstractButton::clicked, this,
                 [this, place] { Q_EMIT answered(static_cast<std::size_t>(place)); });
+        button->installEventFilter(this);
         m_grid->addWidget(button, place / perRow, place % perRow);
         m_buttons.append(button);
         setTabOrder(before, button);
@@ -97,9 +172,7 @@ void PredictionBox::focusNextAnswer()
         m_buttons.indexOf(qobject_cast<QAbstractButton *>(window()->focusWidget()));
     QAbstractButton *next = m_buttons[(now + 1) % m_buttons.size()];
     next->setFocus(Qt::TabFocusReason);
-    for (QWidget *around = parentWidget(); around != nullptr; around = around->parentWidget())
-        if (auto *area = qobject_cast<QScrollArea *>(around))
-            area->ensureWidgetVisible(next);
+    m_page->ensureWidgetVisible(next);
 }
 
 PredictionVerdict::PredictionVerdict(QWidget *parent) : QFrame(parent)

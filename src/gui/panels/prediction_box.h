@@ -10,6 +10,7 @@
 class QAbstractButton;
 class QGridLayout;
 class QLabel;
+class QScrollArea;
 
 namespace flotilla {
 
@@ -19,6 +20,7 @@ class PredictionBox : public QFrame {
     Q_OBJECT
 
 public:
+    /// parent: within a QScrollArea.
     explicit PredictionBox(QWidget *parent);
 
     /// Sets the question. areShort: the options are single words, which share a row.
@@ -27,6 +29,11 @@ public:
     void showAnswer(std::optional<std::size_t> option, bool mayChange);
     /// Moves the focus to the first answer, or from one answer to the next.
     void focusNextAnswer();
+    /// While this is on, a hint replaces answers that the lower edge of the page would cut, since
+    /// a part of them would look like all.
+    void setAllOrNone(bool isOn);
+    /// True while that hint is shown.
+    [[nodiscard]] bool withholdsAnswers() const;
     /// Returns the question and its options for a screen reader; "" while the box is hidden.
     [[nodiscard]] QString words() const;
 
@@ -34,13 +41,21 @@ Q_SIGNALS:
     void answered(std::size_t option);
 
 protected:
+    bool event(QEvent *event) override;
+    bool eventFilter(QObject *answer, QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void fitAnswers();
+    void scrollOnToAnswers();
+
+    QScrollArea *m_page;
     QLabel *m_question;
+    QLabel *m_hint;
     QGridLayout *m_grid;
     QStringList m_options;
     QList<QAbstractButton *> m_buttons;
+    bool m_isAllOrNone = false;
 };
 
 /// Says whether a prediction was right, what the answer is, and why.

@@ -152,7 +152,7 @@ void Predictions::answer(std::optional<std::size_t> option)
     Q_EMIT answered();
 }
 
-QWidget *Predictions::box() const
+PredictionBox *Predictions::box() const
 {
     return m_box;
 }

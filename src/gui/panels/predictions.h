@@ -45,7 +45,7 @@ public:
     void answer(std::optional<std::size_t> option);
     void focusNextAnswer();
     /// Returns the card of the question.
-    [[nodiscard]] QWidget *box() const;
+    [[nodiscard]] PredictionBox *box() const;
     /// Returns the cards and the page's text in reading order.
     [[nodiscard]] QList<QWidget *> tabStopsAround(QWidget *text) const;
     /// Returns their words in that order; "" for a hidden card.

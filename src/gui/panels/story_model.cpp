@@ -204,6 +204,14 @@ QVariant StoryModel::data(const QModelIndex &index, int role) const
     return state.join(QStringLiteral(", "));
 }
 
+StoryStep StoryModel::shownStep(std::size_t number) const
+{
+    StoryStep step = m_timeline.story().step(number);
+    if (m_stillAt && number + 1 == m_seen)
+        return stepUpTo(m_timeline, std::move(step), *m_stillAt);
+    return step;
+}
+
 /// The headline may know more of its step than the run has recorded yet.
 News StoryModel::newsOfStep(const StoryStep &step) const
 {
@@ -218,7 +226,7 @@ News StoryModel::newsOfStep(const StoryStep &step) const
 const StoryRow &StoryModel::captionOf(std::size_t step) const
 {
     if (!m_captions.contains(step)) {
-        const StoryStep facts = m_timeline.story().step(step);
+        const StoryStep facts = shownStep(step);
         const News news = newsOfStep(facts);
         const auto kind = facts.lead().as<fact::Violated>()  ? StoryRow::Kind::Violation
                           : facts.lead().as<fact::Elected>() ? StoryRow::Kind::Election
@@ -241,6 +249,7 @@ void StoryModel::show(const Snapshot &snapshot, std::size_t told)
         m_captions.clear();
     m_timeline = snapshot.timeline;
     m_news = snapshot.news;
+    m_stillAt = snapshot.isStill() ? std::optional(snapshot.moment()) : std::nullopt;
     const std::size_t seen = std::exchange(m_seen, std::min(m_news.steps, told));
     bool hasChanged = seen != m_seen || told > m_told;
     // The last step can grow, and the one before it gets its count of rounds.
@@ -407,8 +416,7 @@ QString StoryModel::wholeCaptionOf(const StoryStep &step) const
 /// Returns nothing for a row that is copied as it is shown.
 QVariant StoryModel::copyOf(const StoryRow &row) const
 {
-    const QString text =
-        row.isStep() ? wholeCaptionOf(m_timeline.story().step(row.step)) : row.whole;
+    const QString text = row.isStep() ? wholeCaptionOf(shownStep(row.step)) : row.whole;
     return text.isEmpty() ? QVariant()
                           : QStringLiteral("%1  %2").arg(clockWords(row.at), text).trimmed();
 }

@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <vector>
 
 namespace flotilla {
@@ -80,6 +81,8 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] const StoryRow &captionOf(std::size_t step) const;
+    /// Returns a step; the current one only as far as it has come, while time stands still.
+    [[nodiscard]] StoryStep shownStep(std::size_t number) const;
     [[nodiscard]] News newsOfStep(const StoryStep &step) const;
     [[nodiscard]] std::vector<StoryRow> eventsOf(std::size_t step) const;
     [[nodiscard]] QString wholeCaptionOf(const StoryStep &step) const;
@@ -102,6 +105,7 @@ private:
     std::size_t m_told = 0;
     std::size_t m_seen = 0; ///< steps up to the current one
     bool m_hidesReasons = false;
+    std::optional<std::uint64_t> m_stillAt; ///< the moment that is shown; empty in Play
     mutable QCache<std::size_t, StoryRow> m_captions{512};
     std::map<std::size_t, std::vector<StoryRow>> m_unfolded; ///< by step; all of them are listed
 

@@ -3,6 +3,7 @@
 #include "gui/panels/safety_words.h"
 #include "gui/panels/why_answer.h"
 #include "gui/panels/why_computer.h"
+#include "model/committed.h"
 #include "model/story/run_story.h"
 #include "model/working_leader.h"
 
@@ -37,7 +38,8 @@ std::optional<StepChecks> checksOfIdleLeader(const Snapshot &snapshot, const Ser
         return checksOfHeartbeats(leader, snapshot.moment());
     if (status.lastLogTerm < status.currentTerm && leader.id.value < snapshot.options.size()
         && !snapshot.options[leader.id.value].isOff(Rule::CurrentTermCommit))
-        return checksOfOlderEntry(leader, snapshot.moment());
+        return checksOfOlderEntry(leader, snapshot.moment(),
+                                  isCommitted(*snapshot.view, leader, status.lastLogIndex));
     return std::nullopt;
 }
 
@@ -58,8 +60,11 @@ WhyAnswer answerOfStep(const Snapshot &snapshot)
     const auto ofIdleLeader = isQuiet ? checksOfIdleLeader(snapshot, *leader) : std::nullopt;
     const std::size_t steps = std::min(snapshot.news.steps, timeline.story().stepCount());
     auto checks = ofIdleLeader;
-    if (!checks && steps > 0)
-        checks = checksOf(timeline.story().step(steps - 1), timeline);
+    if (!checks && steps > 0) {
+        const StoryStep step = timeline.story().step(steps - 1);
+        checks = checksOf(snapshot.isStill() ? stepUpTo(timeline, step, snapshot.moment()) : step,
+                          timeline);
+    }
     if (!checks)
         return {};
     WhyAnswer answer;

@@ -152,6 +152,7 @@ private:
     void takeForgery(const Message &message);
     void endTurnOfAction();
     [[nodiscard]] std::string changesOfAction() const;
+    [[nodiscard]] bool isPartOfCrash(const fact::Acted &acted) const;
     [[nodiscard]] bool isWorthAStep(const fact::Acted &acted) const;
 
     // chronicler_faults.cpp
@@ -183,6 +184,9 @@ private:
     void followTransfer(const Change &change);
     [[nodiscard]] fact::NotElected defeatOf(const Change &change) const;
     [[nodiscard]] NodeSet splittersOf(NodeId candidate, const Ballot &ballot) const;
+    [[nodiscard]] fact::Stalled splitOf(const Ballot &ballot) const;
+    /// True if a leader's messages get to a majority that accepts them, but too few can answer.
+    [[nodiscard]] bool isUnanswered(const ServerView &leader) const;
     [[nodiscard]] bool reachesMajority(NodeId id) const;
     [[nodiscard]] bool isMajorityAtWork() const;
 
@@ -213,6 +217,7 @@ private:
     void takeOfClient(const Event &event);
     void takeRequest(const Message &message);
     void takeRetry(NodeId client, fact::Sent sent, bool isPlain);
+    void noteUnansweredLeader(fact::Stalled &stall) const;
     void takeAnswer(NodeId client, const what::Return &answer);
     void takeClientTraffic(const Change &change);
     void takeUnappended(const Message &message);

@@ -102,6 +102,8 @@ void Chronicler::countForAction(const Message &message)
     acted->sender = isFirst || acted->sender == message.from ? message.from : NodeId{};
     acted->cargo =
         isFirst || acted->cargo == cargoOf(message) ? cargoOf(message) : fact::Acted::Cargo::Mixed;
+    if (message.from.isServer() && !server(message.from).up && !isHeartbeat(message))
+        acted->isSenderDown = true;
 }
 
 void Chronicler::takeForgery(const Message &message)
@@ -113,19 +115,32 @@ void Chronicler::takeForgery(const Message &message)
         sent->to = message.to;
 }
 
+/// True if a crash takes its server's messages along: in a lesson, and when a click crashes a leader
+/// before it has sent a new entry. The window writes that drop with ids and without a receiver.
+bool Chronicler::isPartOfCrash(const fact::Acted &acted) const
+{
+    const StoryMemory::LastStep &step = memory().step;
+    const StoryFact crash{{}, m_now, {}, {}, fact::Health{fact::Health::Change::Crash}};
+    if (step.deed != crash.deed() || !acted.sender.isServer() || step.doers != only(acted.sender))
+        return false;
+    return m_author == Author::Lesson
+           || acted.text.starts_with("drop from=" + server(acted.sender).name
+                                     + " type=AppendEntries id=");
+}
+
 /// The user sees each of their own actions. Of a script, those are left out that only arrange the
 /// messages of another step.
 bool Chronicler::isWorthAStep(const fact::Acted &acted) const
 {
     const StoryMemory::LastStep &step = memory().step;
-    const StoryFact crash{{}, m_now, {}, {}, fact::Health{fact::Health::Change::Crash}};
-    if (step.deed == crash.deed() && acted.sender.isServer() && step.doers == only(acted.sender))
-        return false; // a part of that crash
+    if (isPartOfCrash(acted))
+        return false;
     if (isActing<act::Compact, act::Reconfig, act::Learner>() && m_facts.size() > 1)
         return false; // its effect is told
     if (isActing<act::Inject>())
         return acted.kind == fact::Acted::Kind::Forgery;
-    if (acted.isByHand)
+    if (acted.isByHand
+        || (isActing<act::Drop>() && acted.isSenderDown && m_author != Author::Lesson))
         return true;
     if (isActing<act::Drop, act::Duplicate>()
         && (acted.messages == 0 || acted.cargo == fact::Acted::Cargo::Heartbeats))

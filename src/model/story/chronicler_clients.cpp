@@ -99,8 +99,24 @@ void Chronicler::takeRetry(NodeId client, fact::Sent sent, bool isPlain)
         stall.cause =
             isAnyPaused || stall.quorum.isMetBy(stall.contacts) ? Cause::NoMajority : Cause::TooFew;
     }
+    if (stall.cause == Cause::NoLeader)
+        noteUnansweredLeader(stall);
     add(client, std::move(sent), false);
     addRound(client, std::move(stall), rounds.isStalled);
+}
+
+void Chronicler::noteUnansweredLeader(fact::Stalled &stall) const
+{
+    const ServerView *leader = leaderAmong(m_scene.servers);
+    if (leader == nullptr || !canAct(*leader, m_scene.options) || !isUnanswered(*leader))
+        return;
+    const NodeSet voters = runningAmong(m_scene.servers) & stall.quorum.members().allVoters();
+    const NodeSet calmed =
+        loyalReceiversOf(*leader, m_scene.servers, m_scene.links).where([this](NodeId id) {
+            return !seeksVotes(server(id).status.role) && !isOff(id, Rule::HeartbeatReset);
+        });
+    stall.unanswered = leader->id;
+    stall.preventsElection = showsAll() && (voters - calmed).empty();
 }
 
 void Chronicler::takeAnswer(NodeId client, const what::Return &answer)
@@ -110,7 +126,8 @@ void Chronicler::takeAnswer(NodeId client, const what::Return &answer)
     const auto call = callIn(text);
     const Instant opened = m_clients.at(client.clientPlace()).opened;
     fact::Answered answered{.command = fact::Excerpt::ofCommand(answer.command),
-                            .took = opened.isNever() ? Duration{} : m_now - opened};
+                            .took = opened.isNever() ? Duration{} : m_now - opened,
+                            .op = answer.command ? answer.command->op : 0};
     if (answer.outcome != Outcome::Ok) {
         answered.result = Kind::Unconfirmed;
     } else if (call && call->kind == Call::Kind::Get) {

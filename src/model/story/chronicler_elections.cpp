@@ -4,6 +4,7 @@
 #include "model/working_leader.h"
 
 #include <algorithm>
+#include <set>
 
 namespace flotilla {
 
@@ -47,6 +48,13 @@ bool isRemovedIn(const ServerView &server, NodeId other)
 bool Chronicler::reachesMajority(NodeId id) const
 {
     return quorumOf(server(id), server(id).status).isMetBy(contacts(id));
+}
+
+bool Chronicler::isUnanswered(const ServerView &leader) const
+{
+    const fact::Quorum quorum = quorumOf(leader, leader.status);
+    return quorum.isMetBy(loyalReceiversOf(leader, m_scene.servers, m_scene.links))
+           && !quorum.isMetBy(loyalContactsOf(leader, m_scene.servers, m_scene.links));
 }
 
 /// True while the side that can decide has something to decide: a leader, an entry or an answer.
@@ -135,7 +143,8 @@ fact::Stood Chronicler::candidacyOf(const Change &change) const
                       .cause = causeOfCandidacy(),
                       .leader = m_turn.handsOver,
                       .contacts = contacts(id),
-                      .quorum = quorumOf(change.server, change.is)};
+                      .quorum = quorumOf(change.server, change.is),
+                      .receivers = receiversOf(id, m_scene.servers, m_scene.links)};
     const Ballot &before = memory().ballotOf(change.was.currentTerm);
     const auto wasSplit = [&](NodeId one) { return !splittersOf(one, before).empty(); };
     stood.followsSplit = before.winners.empty() && memory().ballotOf(stood.term).winners.empty()
@@ -148,6 +157,21 @@ fact::Stood Chronicler::candidacyOf(const Change &change) const
     if (server(heard.leader).leads() && canAct(server(heard.leader), m_scene.options))
         stood.leader = heard.leader;
     return stood;
+}
+
+fact::Stalled Chronicler::splitOf(const Ballot &ballot) const
+{
+    const NodeSet rivals =
+        allServers().where([&](NodeId id) { return ballot.of(id).given.contains(id); });
+    std::set<Duration> limits;
+    rivals.forEach([&](NodeId id) {
+        limits.insert(optionsOf(id).electionTimeoutMin);
+        if (!isOff(id, Rule::RandomTimeouts))
+            limits.insert(optionsOf(id).electionTimeoutMax);
+    });
+    return {.cause = fact::Stalled::Cause::Split,
+            .term = ballot.term,
+            .hasEqualTimeouts = showsAll() && rivals.size() > 1 && limits.size() == 1};
 }
 
 /// Returns nothing unless the candidacy follows tries that the story has told, and that have failed.
@@ -164,7 +188,11 @@ std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
         if (!tried.contains(id) && tried.where(isOvertaken).empty()
             && !memory().stalledHopeless.contains(id))
             return std::nullopt;
-        return fact::Stalled{Cause::Alone, {}, stood.contacts, stood.quorum, tried | only(id)};
+        return fact::Stalled{.cause = Cause::Alone,
+                             .contacts = stood.contacts,
+                             .quorum = stood.quorum,
+                             .candidates = tried | only(id),
+                             .unanswered = stood.quorum.isMetBy(stood.receivers) ? id : NodeId{}};
     }
     ElectionRounds rounds = memory().elections.with(id, stood);
     if (!rounds.areFolded())
@@ -176,7 +204,7 @@ std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
             .cause = Cause::Led, .candidates = only(id), .leader = workingLeader()};
     }
     if (stood.followsSplit)
-        return fact::Stalled{.cause = Cause::Split, .term = change.was.currentTerm};
+        return splitOf(memory().ballotOf(change.was.currentTerm));
     if (change.was.role == Role::Candidate && showsAll())
         rounds.noteDefeat(defeatOf(change));
     const Ballot &before = memory().ballotOf(change.was.currentTerm);
@@ -196,7 +224,7 @@ std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
             .isMetBy(failed.of(one).given | (allServers() - failed.voters()));
     };
     if (failed.winners.empty() && allServers().where(couldWin).empty())
-        return fact::Stalled{.cause = Cause::Split, .term = failed.term};
+        return splitOf(failed);
     const bool isLate = rounds.mishap.reason == fact::NotElected::Reason::Late;
     return fact::Stalled{.cause = isLate ? Cause::Late : Cause::Lost, .term = rounds.mishap.term};
 }
@@ -354,6 +382,8 @@ void Chronicler::takeVictory(const Change &change)
                               && log.termAt(last) < elected.term
                               && elected.quorum.isMetBy(allServers().where(hasLast))
                               && std::ranges::none_of(m_scene.servers, hasMore);
+    elected.isOlderCommitted = elected.olderEntryWaits && last <= memory().committed;
+    elected.isUnanswered = elected.isStranded && isUnanswered(change.server);
     takeWait(id, elected);
     const bool hasBreach = pending<fact::Breach>() != nullptr;
     add(id, elected);

@@ -125,7 +125,8 @@ void Chronicler::takeAppend(const Change &change, Index at)
     add(leader.id, fact::Appended{fact::EntryName::of(leader.log, at),
                                   loyalContactsOf(leader, m_scene.servers, m_scene.links),
                                   quorumOf(leader, change.is),
-                                  m_turn.isAction ? isOfAutopilot() : memory().isRoutine});
+                                  m_turn.isAction ? isOfAutopilot() : memory().isRoutine,
+                                  loyalReceiversOf(leader, m_scene.servers, m_scene.links)});
     checkAppend(change, at);
     if (!isShortened || m_facts.size() > place + 1)
         return;
@@ -314,13 +315,14 @@ void Chronicler::takeStore(const Change &change, const AppendEntries &request, I
     const bool works = leads && workingLeader() == sender.id;
     const bool isUncounted = last > memory().committed && log.termAt(last) < term
                              && !optionsOf(sender.id).broken.contains(Rule::CurrentTermCommit);
+    const bool isSaving = change.server.disk && change.server.disk->options.isSlow();
     const bool hasDeleted = pending<fact::Deleted>() != nullptr;
     const bool isRepair = firstNew <= memory().of(id).lacking || hasDeleted;
     if (!isRepair && areHousekeeping(change.server, firstNew, last))
         return;
     if (isRepair || request.leaderCommit >= firstNew) {
         const bool isLevel = works && log == sender.log;
-        return add(id, fact::CaughtUp{sender.id, firstNew, last, isLevel, isUncounted},
+        return add(id, fact::CaughtUp{sender.id, firstNew, last, isLevel, isUncounted, isSaving},
                    isLevel || !hasDeleted);
     }
     // A copy after the commit is a latecomer, and the no-op is told by its commit.
@@ -335,7 +337,7 @@ void Chronicler::takeStore(const Change &change, const AppendEntries &request, I
     add(id, fact::Stored{sender.id, term, request.prevLogIndex, request.prevLogTerm, firstNew,
                          fact::EntryName::of(log, last),
                          works && last <= lost.index && change.received->id > lost.message,
-                         isUncounted, change.was.currentTerm});
+                         isUncounted, change.was.currentTerm, isSaving});
 }
 
 } // namespace flotilla

@@ -3,6 +3,7 @@
 #include "model/story/fact_parts.h"
 
 #include <array>
+#include <cstdint>
 #include <string>
 
 namespace flotilla::fact {
@@ -100,6 +101,7 @@ struct Answered {
     Excerpt value = {};   ///< of a read
     Duration took = {};   ///< 0 if that is not known
     bool hasMore = false; ///< other commands are open
+    std::uint64_t op = 0; ///< the serial number of the command
 
     static void fields(auto &it, auto &&visit)
     {
@@ -108,6 +110,7 @@ struct Answered {
         visit("value", it.value);
         visit("took", it.took);
         visit("more", it.hasMore);
+        visit("_op", it.op);
     }
 };
 

@@ -24,6 +24,7 @@ struct Stood {
     bool followsSplit = false; ///< the votes of the term before were split
     NodeSet contacts = {};
     Quorum quorum = {};
+    NodeSet receivers = {}; ///< as of receiversOf()
 
     static void fields(auto &it, auto &&visit)
     {
@@ -35,6 +36,7 @@ struct Stood {
         visit("afterSplit", it.followsSplit);
         visit("contacts", it.contacts);
         Quorum::fields(it.quorum, visit);
+        visit("_receivers", it.receivers);
     }
 };
 
@@ -146,6 +148,8 @@ struct Elected {
     bool followsFold = false;  ///< elections have repeated, so no step has told its votes
     /// A majority has its last entry, which is beyond its commitIndex, and it appends no no-op.
     bool olderEntryWaits = false;
+    bool isOlderCommitted = false; ///< an earlier leader has committed that entry
+    bool isUnanswered = false;     ///< it is stranded only because answers cannot return
 
     static void fields(auto &it, auto &&visit)
     {
@@ -162,6 +166,8 @@ struct Elected {
         visit("learners", it.learners);
         visit("followsFold", it.followsFold);
         visit("olderWaits", it.olderEntryWaits);
+        visit("_olderCommitted", it.isOlderCommitted);
+        visit("_unanswered", it.isUnanswered);
     }
 };
 

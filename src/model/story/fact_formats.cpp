@@ -226,6 +226,8 @@ std::vector<StoryFact> unpackFacts(const PackedFacts &packed)
 void writeFact(JsonWriter &json, const StoryFact &fact, const Names &names)
 {
     const auto write = [&]<typename Value>(std::string_view key, const Value &value) {
+        if (key.starts_with('_'))
+            return;
         if constexpr (std::is_same_v<Value, fact::Excerpt>) {
             if (!value.text.empty())
                 json.field(key, beginningForJson(value.text, key == "command"));

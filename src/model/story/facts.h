@@ -2,6 +2,7 @@
 
 // The facts of a run's story. fields() lists the members of each with their keys in JSON; the
 // bytes in memory follow from the same list. namesOf() has the words of an enumeration.
+// A key that begins with _ only chooses words, and JSON leaves it out.
 
 #include "model/story/client_facts.h"
 #include "model/story/election_facts.h"

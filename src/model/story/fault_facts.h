@@ -32,6 +32,7 @@ struct Acted {
     Cargo cargo = {};           ///< of all of them
     std::string changes =
         {}; ///< `text` without the settings that stay as they are; "" if that is the same
+    bool isSenderDown = false; ///< of one of the messages that is no heartbeat
 
     static void fields(auto &it, auto &&visit)
     {
@@ -42,6 +43,7 @@ struct Acted {
         visit("sender", it.sender);
         visit("cargo", it.cargo);
         visit("changes", it.changes);
+        visit("_senderDown", it.isSenderDown);
     }
 };
 
@@ -200,6 +202,10 @@ struct Stalled {
     Term term = {};           ///< Split, Late, Lost: in which that happened to the votes
     std::uint32_t rounds = 0; ///< since its step began
     NodeSet lost = {};        ///< Lost: the servers whose votes for `candidates` were dropped
+    /// Alone: the candidate; NoLeader: a leader. Its messages get to a majority, but too few answers can return.
+    NodeId unanswered = {};
+    bool preventsElection = false; ///< that leader's heartbeats get to all running voters
+    bool hasEqualTimeouts = false; ///< Split: the candidates have the same fixed timeout
 
     static void fields(auto &it, auto &&visit)
     {
@@ -212,6 +218,9 @@ struct Stalled {
         visit("term", it.term);
         visit("rounds", it.rounds);
         visit("lost", it.lost);
+        visit("_unanswered", it.unanswered);
+        visit("_preventsElection", it.preventsElection);
+        visit("_equalTimeouts", it.hasEqualTimeouts);
     }
 };
 

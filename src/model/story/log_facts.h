@@ -13,6 +13,7 @@ struct Appended {
     NodeSet contacts = {}; ///< as of loyalContactsOf()
     Quorum quorum = {};
     bool isRoutine = false; ///< the autopilot has proposed it
+    NodeSet receivers = {}; ///< as of loyalReceiversOf()
 
     static void fields(auto &it, auto &&visit)
     {
@@ -20,6 +21,7 @@ struct Appended {
         visit("contacts", it.contacts);
         Quorum::fields(it.quorum, visit);
         visit("routine", it.isRoutine);
+        visit("_receivers", it.receivers);
     }
 };
 
@@ -50,6 +52,7 @@ struct Stored {
     bool isResent = false;    ///< an earlier message with the first one was dropped
     bool isUncounted = false; ///< the entry is of an older term, so its copies decide nothing
     Term currentTerm = {};    ///< before the message
+    bool isSaving = false;    ///< its disk is slow, so the entries are not saved yet
 
     static void fields(auto &it, auto &&visit)
     {
@@ -62,6 +65,7 @@ struct Stored {
         visit("resent", it.isResent);
         visit("uncounted", it.isUncounted);
         visit("currentTerm", it.currentTerm);
+        visit("_saving", it.isSaving);
     }
 };
 
@@ -74,6 +78,7 @@ struct CaughtUp {
     Index to = {};
     bool isLevel = false;     ///< its log is the working leader's now
     bool isUncounted = false; ///< as of Stored, for the last entry
+    bool isSaving = false;    ///< as of Stored
 
     static void fields(auto &it, auto &&visit)
     {
@@ -82,6 +87,7 @@ struct CaughtUp {
         visit("to", it.to);
         visit("level", it.isLevel);
         visit("uncounted", it.isUncounted);
+        visit("_saving", it.isSaving);
     }
 };
 

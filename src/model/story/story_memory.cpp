@@ -15,6 +15,7 @@ enum Topic : std::size_t {
     PreVoting,
     CheckingHeartbeat,
     OlderEntryWaits,
+    OlderEntryCommitted,
     FirstHealth
 };
 
@@ -29,7 +30,7 @@ std::size_t topicOf(const StoryFact &one)
     if (const auto *refused = one.as<fact::Refused>(); refused && refused->isHeartbeat)
         return CheckingHeartbeat;
     if (const auto *elected = one.as<fact::Elected>(); elected && elected->olderEntryWaits)
-        return OlderEntryWaits;
+        return elected->isOlderCommitted ? OlderEntryCommitted : OlderEntryWaits;
     if (const auto *health = one.as<fact::Health>())
         return FirstHealth + static_cast<std::size_t>(health->change);
     return one.body.index();

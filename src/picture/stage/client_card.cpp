@@ -70,11 +70,13 @@ bool fitsOnCard(const Drawing &drawing, const QLineF &row, const QString &text, 
            <= row.dx();
 }
 
-/// Returns how long the last answer took; "" if that is not known.
+/// Returns how long the last answer took, with a long wait in the queue; "" if that is not known.
 QString tookText(const ClusterView &view, const ClientView &client)
 {
     const ClientAnswer *answer = view.lastAnswer(client);
-    return answer != nullptr && answer->took != Duration{} ? lengthWords(answer->took) : QString();
+    return answer != nullptr && answer->took != Duration{}
+               ? lengthWords(answer->queued + answer->took)
+               : QString();
 }
 
 /// A narrow card leaves out the time, and leaves the countdown to its ring.

@@ -40,18 +40,19 @@ std::string valueWarning(const Action &action)
     if (propose == nullptr)
         return {};
     const auto call = callIn(propose->text) ? callIn(propose->text) : callMeantBy(propose->text);
-    return !call ? std::string()
-                 : commandWords(propose->text) + " changes no value without a client. Write: call C1 "
-                       + beginningOf(callText(*call), 80);
+    return !call
+               ? std::string()
+               : commandWords(propose->text) + " changes no value without a client. Write: call C1 "
+                     + beginningOf(callText(*call), 80);
 }
 
-Result<ActionResult> applyAndWarn(Backend &backend, const Action &action)
+Result<ActionResult> applyAndWarn(Backend &backend, Author author, const Action &action)
 {
     if (const auto why = backend.engine() ? backend.engine()->whyIgnored(action) : std::nullopt)
         Q_EMIT backend.logged(QString::fromStdString(why->message));
     if (const std::string warning = valueWarning(action); backend.engine() && !warning.empty())
         Q_EMIT backend.logged(QString::fromStdString("warning: " + warning));
-    return backend.apply(action);
+    return backend.applyAs(author, action);
 }
 
 /// Returns the error for `restart leader`, with the line that restarts the servers that are down.
@@ -62,7 +63,8 @@ Error restartOfLeaderRefused(const ClusterState &state)
         if (!server.up)
             down += ' ' + server.name;
     if (down.empty())
-        return {"no server is down; crash one first, and then write \"restart all\"", Fault::Refused};
+        return {"no server is down; crash one first, and then write \"restart all\"",
+                Fault::Refused};
     return {"a server that is down is no longer the leader. Write: restart" + down, Fault::Refused};
 }
 
@@ -190,16 +192,17 @@ Result<bool> Player::play(Backend &backend, Instant until, std::uint64_t &events
     return true;
 }
 
-Result<ActionResult> Player::apply(Backend &backend, const line::Do &what)
+Result<ActionResult> Player::apply(Backend &backend, const line::Do &what) const
 {
     if (!what.leader)
-        return applyAndWarn(backend, what.action);
+        return applyAndWarn(backend, m_author, what.action);
     if (std::holds_alternative<act::Restart>(what.action))
         return restartOfLeaderRefused(backend.state());
     const ServerView *leader = findLeader(backend.state(), *what.leader);
     if (!leader && isMajorityDown(backend.state()))
-        return lineRefused(QStringLiteral("there is no leader, and too many servers are down; write "
-                                          "\"restart all\" and \"run until leader\" first"));
+        return lineRefused(
+            QStringLiteral("there is no leader, and too many servers are down; write "
+                           "\"restart all\" and \"run until leader\" first"));
     if (!leader || leader->id.value >= what.byLeader.size())
         return lineRefused(
             what.leader->term
@@ -209,7 +212,7 @@ Result<ActionResult> Player::apply(Backend &backend, const line::Do &what)
     const Result<Action> &byLeader = what.byLeader[leader->id.value];
     if (!byLeader)
         return Error{leader->name + " leads: " + byLeader.error().message, Fault::Refused};
-    return applyAndWarn(backend, *byLeader);
+    return applyAndWarn(backend, m_author, *byLeader);
 }
 
 Result<bool> Player::playTo(Backend &backend, Instant until, std::uint64_t &events) const

@@ -22,6 +22,7 @@ Result<Done> passEvents(Backend &backend, Instant until, std::uint64_t &events);
 /// continue in another branch.
 class Player {
 public:
+    void setAuthor(Author author) { m_author = author; }
     /// Sets the statement that go() plays.
     void begin(const Statement &statement, const Backend &backend);
     /// Plays on, up to a time and for at most so many events, which are counted down. Returns true if the statement
@@ -35,7 +36,7 @@ public:
     [[nodiscard]] Instant earliestEnd(const ClusterState &state, Instant nextEvent) const;
 
     /// Applies an action, to the current leader if the line names it.
-    static Result<ActionResult> apply(Backend &backend, const line::Do &what);
+    Result<ActionResult> apply(Backend &backend, const line::Do &what) const;
     /// Returns the result of the last action.
     [[nodiscard]] const ActionResult &result() const { return m_result; }
     [[nodiscard]] const SentMarks &marks() const { return m_marks; }
@@ -52,6 +53,7 @@ private:
     void noteMet(Instant now);
     [[nodiscard]] Error notMet(const ClusterState &state, bool isOver) const;
 
+    Author m_author = Author::Script;
     Statement m_statement;
     Condition m_condition; ///< that it waits for, as of beginWait()
     Instant m_since;

@@ -55,6 +55,8 @@ Runner::Runner(Script script, const Backend &backend, std::size_t firstPage, Lis
 {
     if (firstPage > 0)
         m_lesson.emplace(*m_script, firstPage);
+    if (m_lesson && m_lesson->state()->pageCount > 0)
+        m_player.setAuthor(Author::Lesson);
     // Violations of a run that the script continues are not its doing; those of its own presets are.
     if (const Engine *engine = backend.engine(); engine && !engine->recording().empty())
         m_violationsSeen = engine->violations().size();
@@ -147,7 +149,7 @@ Result<bool> Runner::answer(Backend &backend, std::uint64_t &events)
         if (backend.phase() == Backend::Phase::Busy || events == 0)
             return false;
         // The reader may have done a part of the task.
-        if (const auto done = Player::apply(backend, answer->act);
+        if (const auto done = m_player.apply(backend, answer->act);
             !done && (!m_hasHadTask || done.error().fault == Fault::Environment))
             return done.error();
         events -= events == kAllEvents ? 0 : 1;
