@@ -874,6 +874,14 @@
         <source>leader_logs.db shows this new branch (%1).</source>
         <translation>leader_logs.db 显示的是这个新分支（%1）。</translation>
     </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>以及另外 %1 个</translation>
+    </message>
+    <message>
+        <source>It lacks the bookmarks that the run has not reached: %1.</source>
+        <translation>其中没有运行尚未到达的书签：%1。</translation>
+    </message>
 </context>
 <context>
     <name>CanBeLostCase</name>
@@ -10741,8 +10749,20 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>跳到末尾</translation>
     </message>
     <message>
-        <source>The run is open at %1, as it was saved. The timeline has all of it.</source>
-        <translation>已打开到保存时的位置（%1）。完整的经过见时间线。</translation>
+        <source>Line %1 is left out (%2).</source>
+        <translation>第 %1 行已略过（%2）。</translation>
+    </message>
+    <message>
+        <source>Line %1 has failed (%2).</source>
+        <translation>第 %1 行执行失败（%2）。</translation>
+    </message>
+    <message>
+        <source>Further lines that cannot be played: %1.</source>
+        <translation>其他无法执行的行：%1。</translation>
+    </message>
+    <message>
+        <source>Lines %1 are left out (%2).</source>
+        <translation>第 %1 行已略过（%2）。</translation>
     </message>
 </context>
 <context>
@@ -12335,6 +12355,13 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>The election timeout of %1 is %2 ms.</source>
         <translation>%1 的选举超时是 %2 ms。</translation>
+    </message>
+</context>
+<context>
+    <name>WholePlayer</name>
+    <message>
+        <source>earlier lines have already taken the run past that time</source>
+        <translation>前面的行已使运行越过了那个时间</translation>
     </message>
 </context>
 <context>
@@ -17332,6 +17359,10 @@ Double-click: continue this branch</source>
         <source>Opening the run: %1 %</source>
         <translation>正在打开运行：%1 %</translation>
     </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Manual</name>
@@ -19602,6 +19633,14 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Back to “%1”</source>
         <translation>回到“%1”</translation>
+    </message>
+    <message>
+        <source>The run is open at %1. The timeline has all of it.</source>
+        <translation>运行已在 %1 处打开。时间线上有它的全部内容。</translation>
+    </message>
+    <message>
+        <source>First bookmark</source>
+        <translation>第一个书签</translation>
     </message>
 </context>
 <context>

@@ -23,6 +23,9 @@ struct Headline {
     std::vector<LostEntries> losses = {};
     Argument argument = {};
     bool isWait = false; ///< the detail names the timer that everything waits for
+    /// The text that is the caption of a bookmark, and so gets a flag.
+    enum class Flag { None, Title, Pace };
+    Flag flag = Flag::None;
 
     bool operator==(const Headline &) const = default;
 };

@@ -378,7 +378,7 @@ bool isInMenuBar(CommandId command)
         Preferences, Quit,
         CrashLeader, BringAllBack, Partition, HealAll, AlignTimers, Autopilot, AddServer, RemoveServer,
         UndoAct, RedoAct,
-        PlayPause, NextStep, PreviousStep, Step, RunUntil, KeepMark, BackToMark, Slower, Faster,
+        PlayPause, NextStep, PreviousStep, Step, RunUntil, Bookmark, KeepMark, BackToMark, Slower, Faster,
         ShowSpacetime, HidePanel, FullScreen, Present,
         Lessons, Questions, Puzzles, OwnLogs, EditLogs,
         CommandPalette, CheatSheet, FirstSteps, Manual, About,

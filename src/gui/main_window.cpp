@@ -135,7 +135,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
 
 void MainWindow::showOpened(const Snapshot &snapshot)
 {
-    if (!m_opener->showOpened())
+    if (!m_opener->showOpened(snapshot))
         return;
     switchTo(snapshot, true);
     if (!isTypedIn(focusWidget()) && !(snapshot.isLesson() && m_side->lessons()->hasOwnFocus()))

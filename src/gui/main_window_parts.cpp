@@ -176,6 +176,7 @@ void MainWindow::makeBookmarks()
         m_bookmarks->ask({m_cursor->moment(), m_cursor->instant()});
     });
     connect(m_ui->tapeBar, &TapeBar::bookmarkRequested, m_bookmarks, &Bookmarks::askAt);
+    connect(m_opener, &RunOpener::firstBookmarkRequested, m_bookmarks, &Bookmarks::showFirst);
 }
 
 void MainWindow::makeFiles()
@@ -213,6 +214,8 @@ void MainWindow::makeFiles()
     connect(m_opener, &RunOpener::titled, this, showTitle);
     connect(m_ui->pages, &QStackedWidget::currentChanged, m_opener, showTitle);
     connect(m_opener, &RunOpener::told, m_messages, &MessageBar::tell);
+    connect(m_opener, &RunOpener::wayBackOffered, this,
+            [this] { m_messages->offerAlso(&on(CommandId::PreviousRun), tr("Back")); });
     connect(m_session, &SessionLink::openingProgressed, this,
             [this, last = QString()](int percent) mutable {
                 const QString text = tr("Opening the run: %1 %").arg(percent);

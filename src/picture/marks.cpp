@@ -74,6 +74,16 @@ void drawArrowHead(QPainter &painter, QPointF tip, QPointF heading, qreal length
     painter.drawConvexPolygon(head.data(), 3);
 }
 
+void drawFlag(QPainter &painter, QPointF foot, qreal width, qreal height, const QColor &colour)
+{
+    const QPointF top = foot - QPointF(0, height);
+    painter.setPen(QPen(colour, width * 0.15));
+    painter.drawLine(foot, top);
+    painter.setBrush(colour);
+    painter.drawPolygon(
+        QPolygonF{top, top + QPointF(width, height * 0.25), top + QPointF(0, height * 0.5)});
+}
+
 void drawCutStrokes(QPainter &painter, QPointF centre, QPointF heading, qreal half, QPen pen)
 {
     const QPointF slant = QPointF(-heading.y(), heading.x()) * half - heading * (half * 0.4);

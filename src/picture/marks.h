@@ -15,6 +15,9 @@ void drawPauseBars(QPainter &painter, QPointF centre, qreal half, const QColor &
 void drawArrowHead(QPainter &painter, QPointF tip, QPointF heading, qreal length,
                    const QColor &colour);
 
+/// The flag of a bookmark, whose pole stands at a point. width: of the cloth.
+void drawFlag(QPainter &painter, QPointF foot, qreal width, qreal height, const QColor &colour);
+
 /// Two slanting strokes across a way that is cut; half: of their length.
 void drawCutStrokes(QPainter &painter, QPointF centre, QPointF heading, qreal half, QPen pen);
 

@@ -57,6 +57,22 @@ std::span<const FastForward> Forecast::fastForwards()
                              : std::span<const FastForward>();
 }
 
+std::optional<BranchPoint> Forecast::stopAfter(const BranchPoint &from)
+{
+    if (m_driver.lesson() == nullptr)
+        return std::nullopt;
+    for (const RunBookmark &mark : m_driver.lesson()->state()->bookmarks) {
+        if (mark.isOnlyFlag || mark.at < from.at)
+            continue;
+        const BranchPoint point =
+            mark.anchor ? pointOf(m_timeline, m_engine.recording().size(), mark.place())
+                        : BranchPoint{m_timeline.lastUpTo(mark.at), mark.at};
+        if (isClearlyBefore(from, point))
+            return point;
+    }
+    return std::nullopt;
+}
+
 bool Forecast::continues(const Timeline &run) const
 {
     const std::uint64_t last = run.end() - 1;

@@ -6,6 +6,7 @@
 #include "sim/pure_engine.h"
 
 #include <cstdint>
+#include <optional>
 #include <span>
 
 namespace flotilla {
@@ -20,6 +21,8 @@ public:
     [[nodiscard]] StepEnd endAfter(StoryPlace from, Gait gait, IdleRounds rounds, bool showsStep);
     /// Returns those of the lesson, as far as it has looked.
     [[nodiscard]] std::span<const FastForward> fastForwards();
+    /// Returns the first bookmark of the script after a point at which Step stops, as far as it has looked.
+    [[nodiscard]] std::optional<BranchPoint> stopAfter(const BranchPoint &from);
     /// Returns the run as far as it has looked.
     [[nodiscard]] const Timeline &timeline() const { return m_timeline; }
     /// True if it can tell more about a run that has come so far.

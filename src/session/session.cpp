@@ -221,16 +221,15 @@ void Session::beginRun(SessionRun &run)
     run.setNotice(isNew ? introduction() : News());
     if (!plan || !plan->script)
         return;
-    if (run.isInteractive)
-        for (const RunBookmark &bookmark : bookmarksOf(*plan->script))
-            if (!bookmark.isOnlyFlag)
-                run.scriptStops.push_back(bookmark.at);
     run.driver = Driver(Runner(*std::move(plan->script), backend, plan->firstPage, m_listener));
     const Lesson *lesson = run.driver.lesson();
     const bool showsAll = lesson && run.can().clock == Capabilities::Clock::Finished;
     playTo(run, showsAll ? Instant::never() : plan->playTo);
     if (lesson && lesson->state()->pageCount > 0 && lesson->state()->pages.empty())
         playToFirstPage(run);
+    else if (Runner *script = run.driver.script();
+             script && lesson && run.can().repeats && !run.hasPages())
+        check(run, script->reachBookmarks(backend, run.now()));
 }
 
 void Session::close()

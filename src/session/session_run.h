@@ -62,7 +62,7 @@ struct SessionRun {
     std::optional<BranchGap> gap;              ///< to the parent; empty until it is needed
     std::optional<BranchArrival> arrival;      ///< for the next snapshot
     std::shared_ptr<const Recording> recorded; ///< as of the last snapshot
-    std::vector<Instant> scriptStops;          ///< Step stops at these bookmarks of the script
+    std::optional<BranchPoint> scriptStop;     ///< the bookmark at which the planned Step ends
     std::vector<Mark> marks;
     double realTimeSpeed = 1;
     std::size_t violationsSeen = 0;

@@ -91,6 +91,7 @@ void Session::planStep(SessionRun &run)
 {
     constexpr Duration kBlindStep = Duration::millis(10);
     const Timeline past = run.backend->timeline();
+    run.scriptStop.reset();
     if (!run.forecast || !run.forecast->continues(past)) {
         const auto checkpoint = run.backend->checkpoint({});
         run.forecast = checkpoint ? std::make_unique<Forecast>(**checkpoint, run.driver) : nullptr;
@@ -110,10 +111,11 @@ void Session::planStep(SessionRun &run)
     StepEnd end =
         run.forecast->endAfter(from, gait, rounds, run.clock.showsStep() || !run.hasPages());
     const Timeline &ahead = run.forecast->timeline();
-    if (m_isStepping && run.driver.script() != nullptr)
-        for (const Instant stop : run.scriptStops)
-            if (from.at + Duration{1} < stop && stop < end.place.at)
-                end = endByStop(ahead, from, end, {ahead.lastUpTo(stop), stop});
+    if (const auto stop = m_isStepping ? run.forecast->stopAfter(from.point()) : std::nullopt) {
+        end = endByStop(ahead, from, end, *stop);
+        if (!isClearlyBefore(end.place.point(), *stop))
+            run.scriptStop = stop;
+    }
     run.clock.aim(ahead, from.at,
                   run.clock.withFastForwards(ahead, from, end, gait, run.forecast->fastForwards()),
                   gait, fastest);
@@ -153,6 +155,8 @@ void Session::reachEnd(SessionRun &run, StepEnd end, bool owedViolation)
         events = 1;
         check(run, run.driver.advance(*run.backend, place.at + Duration{1}, events));
     }
+    if (Runner *script = run.driver.script(); script && run.scriptStop && canGoOn())
+        check(run, script->reachBookmarks(*run.backend, run.scriptStop->at));
     const bool isQuiet = end.text != StepEnd::Text::TellsStep && place.at > run.now();
     if ((isQuiet || end.text == StepEnd::Text::TellsPage) && canGoOn())
         check(run, run.driver.advance(*run.backend, std::max(place.at, run.now())));

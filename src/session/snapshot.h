@@ -108,6 +108,13 @@ struct Snapshot : BackendReport {
     }
     /// Returns the news without the deeds that the view is still before.
     [[nodiscard]] News stillNews() const { return newsSoFar(news, timeline, moment(), telling()); }
+    /// Returns the bookmarks of the run's file whose lines the run has reached, in their order.
+    [[nodiscard]] QList<RunBookmark> bookmarksOfFile() const
+    {
+        if (playedLines)
+            return playedLines->bookmarks;
+        return lesson ? lesson->bookmarks : QList<RunBookmark>();
+    }
     /// True if a lesson has begun to show its pages.
     [[nodiscard]] bool isLesson() const { return lesson && !lesson->pages.empty(); }
 };

@@ -23,7 +23,9 @@ public:
     }
     [[nodiscard]] QString headline() const
     {
-        return QString::fromStdString(canvas().headline().title);
+        const Headline &told = canvas().headline();
+        return QString::fromStdString((told.flag == Headline::Flag::Title ? "⚑ " : "")
+                                      + told.title);
     }
     /// Returns "" if that notice is not visible.
     [[nodiscard]] QString notice(const char *bar = "branchBar") const

@@ -95,8 +95,8 @@ private Q_SLOTS:
     {
         search::StagedRun run;
         run.setup = plainSetup(3, 1);
-        m_user->openText(scenarioOf(run, QStringLiteral("Found")).toUtf8()
-                         + "bookmark \"S1 wins\"\nrun 1s\n");
+        run.moves.emplace_back().sentence = "S1 wins";
+        m_user->openText(scenarioOf(run, QStringLiteral("Found")).toUtf8());
         QCOMPARE(m_user->captions().size(), 1);
         QVERIFY(!m_user->shown().bookmarks.front().place);
     }
@@ -204,7 +204,7 @@ private Q_SLOTS:
         m_user->command(CommandId::UndoAct);
         QCOMPARE(m_user->headline(), u"Undone: crash S2.");
         m_user->bookmark(QStringLiteral("Once more"));
-        QCOMPARE(m_user->headline(), u"Bookmark: Once more");
+        QCOMPARE(m_user->headline(), u"⚑ Once more");
     }
 
     void anEditedStoryCanKeepItsLaterBookmarks()
@@ -245,12 +245,12 @@ private Q_SLOTS:
         auto *tape = m_user->window().findChild<TapeView *>();
         StoryTeller::clickOn(tape, {qRound(tape->place().x(marked.at)) + 2, 10});
         QVERIFY(m_user->point() == marked);
-        QCOMPARE(m_user->headline(), u"Bookmark: All is <b>well</b>");
+        QCOMPARE(m_user->headline(), u"⚑ All is <b>well</b>");
 
         auto *list = m_user->window().findChild<StoryView *>();
         const int row = m_user->window().findChild<StoryModel *>()->currentRow();
         QVERIFY(list->findChild<RowCopier *>()->allText().split(u'\n')[row].endsWith(
-            m_user->headline()));
+            u"Bookmark: All is <b>well</b>"));
         m_user->command(CommandId::ToPresent);
         list->setCurrentIndex(list->model()->index(row, 0));
         QTest::keyClick(list, Qt::Key_Return);
@@ -272,10 +272,10 @@ private Q_SLOTS:
         for (; m_user->shown().moment() > 0 || m_user->view().now > Instant{};
              m_user->window().cursor().toPreviousStep())
             met.prepend(m_user->headline());
-        QCOMPARE(met.filter(QStringLiteral("Bookmark")), marked);
+        QCOMPARE(met.filter(QStringLiteral("⚑")), marked);
         for (met.clear(); m_user->shown().past; met << m_user->headline())
             m_user->step();
-        QCOMPARE(met.filter(QStringLiteral("Bookmark")), marked);
+        QCOMPARE(met.filter(QStringLiteral("⚑")), marked);
     }
 
     void aScenarioStopsAtItsBookmarkAndSavingSaysWhatIsLeftOut()
@@ -283,7 +283,7 @@ private Q_SLOTS:
         m_user->openText("cluster 3\nrun 433ms\nbookmark \"Calm\"\nrun 1s\ncrash leader\n");
         while (m_user->view().now < Instant{432'999})
             m_user->step();
-        QCOMPARE(m_user->headline(), u"Bookmark: Calm");
+        QCOMPARE(m_user->headline(), u"⚑ Calm");
         m_user->save(QStringLiteral("half.flotilla"));
         QVERIFY(m_user->notice("messageBar").contains(u"lacks the rest of the scenario"));
         m_user->playFor(Duration::seconds(2));
@@ -371,6 +371,37 @@ private Q_SLOTS:
         QVERIFY(opener.openLink(link) && m_user->isReady());
         QCOMPARE(m_user->captions(), captions.first(2));
         QCOMPARE(traceHash(QStringLiteral("link.ndjson")), branch);
+    }
+
+    /// The folder has the digests that 75e53602 has stored, and the hashes are of its traces.
+    void releasedBookmarksKeepTheirPlaces()
+    {
+        const QByteArray original =
+            "44371d892beee6f58512ab99953bc4c327893ec4243d3c067d2bbfd2e64de4d0";
+        const QByteArray branch =
+            "da3745fed9f625209e7413e7796984fab5e64c183a358720e11579e4610ab078";
+        const auto check = [this](const QString &last, const char *name, const QByteArray &hash) {
+            QCOMPARE(m_user->captions().join(u'|'),
+                     QStringLiteral("Everyone agrees|The cable is cut|") + last);
+            const ShownBookmarks marks = m_user->shown().bookmarks;
+            QVERIFY(marks[0].place && marks[1].place && marks[2].place);
+            QCOMPARE(marks[0].place->moment + 1, marks[1].place->moment);
+            QCOMPARE(traceHash(QLatin1StringView(name)), hash);
+        };
+        const QString stem = test::releasedRoot() + QStringLiteral("/75e53602/what-if");
+        const test::ReleasedFolder folder(QStringLiteral("75e53602"), QStringLiteral("what-if"));
+        RunOpener &opener = m_user->window().opener();
+        QVERIFY(opener.openStored(folder.path()) && m_user->isReady());
+        check(QStringLiteral("What-if"), "folder.ndjson", branch);
+        const ShownBookmarks stored = m_user->shown().bookmarks;
+        m_user->command(CommandId::PreviousRun);
+        check(QStringLiteral("Healed"), "parent.ndjson", original);
+        QVERIFY(opener.openScenario(stem + QStringLiteral(".flotilla")) && m_user->isReady());
+        check(QStringLiteral("What-if"), "file.ndjson", branch);
+        QVERIFY(m_user->shown().bookmarks == stored);
+        const QByteArray link = test::bytesOf(stem + QStringLiteral("-link.txt")).trimmed();
+        QVERIFY(opener.openLink(QString::fromLatin1(link)) && m_user->isReady());
+        check(QStringLiteral("What-if"), "link.ndjson", branch);
     }
 
 private:

@@ -217,13 +217,13 @@ private:
     {
         for (const ShownBookmark &one : m_user->shown().bookmarks)
             if (one.isAt(m_user->point())) { // the command would rename it
-                QVERIFY(m_user->headline().startsWith(u"Bookmark")
+                QVERIFY(m_user->headline().startsWith(u"⚑")
                         || m_user->headline().startsWith(u"Undone"));
                 return;
             }
         const QString caption = QStringLiteral("第 %1, \"so\" = 50 %").arg(m_move);
         m_user->bookmark(caption);
-        QCOMPARE(m_user->headline(), QStringLiteral("Bookmark: ") + caption);
+        QCOMPARE(m_user->headline(), QStringLiteral("⚑ ") + caption);
         m_marks.emplace(caption, Marked{m_user->point(), pastOf(m_user->point())});
     }
 

@@ -3,6 +3,7 @@
 #include "servers/data_folder/journal.h"
 #include "servers/random_run.h"
 #include "servers/real_run.h"
+#include "session/builtin/replay.h"
 #include "session/player/runner.h"
 #include "sim/pure_engine.h"
 
@@ -133,7 +134,10 @@ private Q_SLOTS:
         const RunRecord run = recordOf(setupOf(3, 7), engine, marks);
         const auto script = parseScript(QStringLiteral("t"), run.scenario.toUtf8());
         QVERIFY2(script, script ? "" : script.error().message.c_str());
-        const auto back = bookmarksOf(*script);
+        const auto played = playWhole(*script, [](double) { return true; });
+        QVERIFY(played);
+        const std::vector<RunBookmark> back(played->lines.bookmarks.begin(),
+                                            played->lines.bookmarks.end());
         QCOMPARE(back.size(), marks.size());
         for (std::size_t i = 0; i < marks.size(); ++i) {
             QCOMPARE(back[i].at, marks[i].at);

@@ -67,9 +67,9 @@ std::string clientLines(const RunSetup &setup)
     const Names names = setup.names();
     std::string lines;
     for (const ClientSetup &client : setup.clients)
-        lines +=
-            actionText(act::AddClient{client.name, client.at, client.outside, client.options}, names)
-            + '\n';
+        lines += actionText(act::AddClient{client.name, client.at, client.outside, client.options},
+                            names)
+                 + '\n';
     return lines;
 }
 
@@ -83,7 +83,8 @@ std::string snapshotText(const LogSnapshot &snapshot, const Names &names)
                        + " logHash=" + std::to_string(snapshot.logHash);
     std::string holds;
     for (const auto &[key, value] : state.values.all())
-        holds += comma(holds) + quoted(callText({Call::Kind::Put, key, std::string(value.view()), {}}));
+        holds +=
+            comma(holds) + quoted(callText({Call::Kind::Put, key, std::string(value.view()), {}}));
     std::string answered;
     std::string answers;
     for (const auto &[client, session] : state.sessions) {
@@ -174,8 +175,7 @@ std::multimap<RunPlace, std::string> bookmarkLines(const Engine &engine,
     return lines;
 }
 
-} // namespace
-
+/// Returns where a recorded run is after one of its lines.
 RunPlace placeAfterLine(const Statement &statement, RunPlace before)
 {
     if (const auto *to = statement.as<line::At>(); to && to->instant != before.at)
@@ -186,6 +186,8 @@ RunPlace placeAfterLine(const Statement &statement, RunPlace before)
         return {before.actions + 1, before.at + timeTakenBy(act->action), 0};
     return before;
 }
+
+} // namespace
 
 std::string RecordedLines::done(const RecordedAction &recorded, const Names &names)
 {

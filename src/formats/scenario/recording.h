@@ -15,10 +15,6 @@ namespace flotilla {
 
 class Engine;
 struct Script;
-struct Statement;
-
-/// Returns where a recorded run is after one of its lines.
-[[nodiscard]] RunPlace placeAfterLine(const Statement &statement, RunPlace before);
 
 /// What happens in a run as lines of a scenario, one after another, each at its place among the events.
 class RecordedLines {

@@ -10,8 +10,6 @@
 
 namespace flotilla {
 
-struct Script;
-
 /// A moment of a run that somebody wants to find again.
 struct RunBookmark {
     /// The place among the events of its time, and the branches that have this place.
@@ -52,8 +50,5 @@ private:
     const Names &m_names;
     std::vector<std::uint64_t> m_digests{0}; ///< by number of actions
 };
-
-/// Returns the bookmarks of a script, except those whose times are unknown until it is played.
-[[nodiscard]] std::vector<RunBookmark> bookmarksOf(const Script &script);
 
 } // namespace flotilla

@@ -162,7 +162,8 @@ struct Look {
 };
 struct Bookmark {
     QString text;
-    bool isHere = false; ///< it belongs to this line of a record, and not only to its time
+    bool isHere =
+        false; ///< it belongs to the place at which the run reaches it, and not only to its time
 };
 struct Speed {
     double speed = 0; ///< virtual time a wall-clock time; infinity: as fast as it can
@@ -242,7 +243,8 @@ struct Script {
     bool hasPresets = false;
     std::vector<Statement> statements;
     line::UseEngine engine = {}; ///< without a name if the file has no such line
-    bool hasRecordHeading = false;
+    bool hasRecordHeading = false; ///< above its `cluster` line
+    bool marksMoves = false;       ///< it is a result of `shortest`, with a bookmark for each move
 };
 
 } // namespace flotilla

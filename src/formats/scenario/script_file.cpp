@@ -13,13 +13,52 @@ namespace flotilla {
 
 namespace {
 
+/// True for kBookmarkHere, with any spaces, and also before a further comment.
+bool saysHere(const QString &comment)
+{
+    return comment.section(u'#', 1, 1).trimmed() == u"here" || comment.endsWith(kBookmarkHere);
+}
+
+/// In every version, `shortest` writes a title, all options, and a numbered comment for each move.
+bool isOfShortest(const Script &script, const QByteArray &text)
+{
+    const std::vector<Statement> &lines = script.statements;
+    return !script.hasRecordHeading && lines.size() > 1 && lines[0].is<line::Title>()
+           && lines[1].text.contains(u" splitTerms=") && text.contains("\n# 1. ");
+}
+
+/// A bookmark with only a time follows the actions of that time, and a file relies on that where it
+/// names the time. After a `run until` it names none, so the order of its lines decides.
+void placeBookmarksBesideActions(std::vector<Statement> &lines)
+{
+    if (std::ranges::any_of(lines, &Statement::is<line::Say, line::Try>))
+        return;
+    bool isTimeNamed = true;
+    bool hasAction = false; // in this instant
+    std::vector<line::Bookmark *> ofInstant;
+    for (Statement &statement : lines) {
+        if (statement.is<line::At, line::RunUntil>())
+            isTimeNamed = statement.is<line::At>();
+        if (auto *bookmark = std::get_if<line::Bookmark>(&statement.what); bookmark && !isTimeNamed)
+            ofInstant.push_back(bookmark);
+        if (statement.is<line::At, line::Run, line::RunUntil, line::Step>()) {
+            ofInstant.clear();
+            hasAction = false;
+        }
+        hasAction = hasAction || statement.is<line::Do>();
+        if (hasAction)
+            for (line::Bookmark *beside : std::exchange(ofInstant, {}))
+                beside->isHere = true;
+    }
+}
+
 /// Reads the lines of a file, whose text is in UTF-8.
 Result<Script> readLines(const QString &fileName, const QByteArray &text,
                          const ScenarioLimits &limits, Parser &parser)
 {
     Script script;
     script.fileName = fileName;
-    script.hasRecordHeading = text.startsWith(QByteArrayView(kRecordHeading));
+    bool isInHead = true;
     const char lineEnd = lineEndOf(text);
     int number = 0;
     for (qsizetype start = 0; start < text.size();) {
@@ -42,10 +81,13 @@ Result<Script> readLines(const QString &fileName, const QByteArray &text,
         auto statement = parser.read(line, number);
         if (!statement)
             return statement.error();
+        if (isInHead && line.trimmed().startsWith(QLatin1StringView(kRecordHeading.data())))
+            script.hasRecordHeading = true;
         if (!*statement)
             continue;
+        isInHead = isInHead && !(*statement)->is<line::SetUp>();
         if (auto *bookmark = std::get_if<line::Bookmark>(&(*statement)->what))
-            bookmark->isHere = line.trimmed().endsWith(kBookmarkHere);
+            bookmark->isHere = saysHere(line.trimmed().mid((*statement)->text.size()));
         if (const auto *engine = std::get_if<line::UseEngine>(&(*statement)->what))
             script.engine = *engine;
         else
@@ -55,6 +97,8 @@ Result<Script> readLines(const QString &fileName, const QByteArray &text,
         return finished.error();
     script.setup = parser.setup();
     script.hasPresets = parser.hasPresets();
+    placeBookmarksBesideActions(script.statements);
+    script.marksMoves = isOfShortest(script, text);
     return script;
 }
 
@@ -88,7 +132,7 @@ Result<Script> loadScript(const QString &fileName)
     QFile file(fileName);
     const bool isOpen = file.open(QIODevice::ReadOnly);
     QByteArray bytes = isOpen ? file.read(kMaxScenarioBytes + 1) : QByteArray();
-    const bool isRecord = bytes.startsWith(QByteArrayView(kRecordHeading));
+    const bool isRecord = bytes.contains(QByteArrayView(kRecordHeading));
     if (isRecord)
         bytes += file.readAll();
     if (const QDir builtIn(QStringLiteral(":/flotilla/scenarios"));

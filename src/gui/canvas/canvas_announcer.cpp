@@ -4,6 +4,7 @@
 #include "gui/canvas/canvas_accessible.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/widgets/speech.h"
+#include "gui/words.h"
 
 #include <chrono>
 #include <utility>
@@ -84,7 +85,8 @@ void CanvasAnnouncer::tellHeadline(const Headline &headline, bool isSettled)
     m_title = headline.title;
     m_detail = headline.detail;
     m_nextHeadline.setRemainingTime(kPause);
-    announce(QString::fromStdString(followedBy(m_title, m_detail)));
+    const QString words = QString::fromStdString(followedBy(m_title, m_detail));
+    announce(headline.flag == Headline::Flag::Title ? bookmarkWords(words) : words);
 }
 
 void CanvasAnnouncer::tellServers(const ClusterView &now) const

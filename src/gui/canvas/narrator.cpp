@@ -5,7 +5,6 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/files/run_loader.h"
 #include "gui/widgets/speech.h"
-#include "gui/words.h"
 #include "sim/situation/start_check.h"
 
 #include <algorithm>
@@ -65,7 +64,7 @@ QString bookmarkNoteOf(const Snapshot &snapshot)
         if (snapshot.playing ? isJustPassed : bookmark.isAt(here))
             captions << bookmark.mark.caption;
     }
-    return captions.isEmpty() ? QString() : bookmarkWords(captions.join(u" · "));
+    return captions.join(u" · ");
 }
 
 } // namespace
@@ -109,11 +108,14 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
     if (std::exchange(m_news, news) != news)
         m_bookmarkAtUndo = news.isUndo ? bookmark : QString();
     if (!bookmark.isEmpty()) {
-        if (snapshot.playing || m_headline.isBroken || bookmark == m_bookmarkAtUndo)
-            pace = snapshot.isChoosing ? pace : bookmark;
-        else
+        if (!snapshot.playing && !m_headline.isBroken && bookmark != m_bookmarkAtUndo) {
             m_headline.detail =
                 std::exchange(m_headline.title, bookmark.toStdString()) + ' ' + m_headline.detail;
+            m_headline.flag = Headline::Flag::Title;
+        } else if (!snapshot.isChoosing) {
+            pace = bookmark;
+            m_headline.flag = Headline::Flag::Pace;
+        }
     }
     m_canvas->setPace(pace);
     m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendHint(*m_canvas));
@@ -152,6 +154,7 @@ void Narrator::tell()
         headline.title = tr("What do you predict?").toStdString();
         headline.detail = m_question.toStdString();
         headline.isBroken = false;
+        headline.flag = Headline::Flag::None;
     }
     // An explanation may be about a time at which the run had servers that it has not now.
     const Argument &explained = m_selection->lit().argument;

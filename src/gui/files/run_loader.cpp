@@ -43,21 +43,62 @@ QString pastRunTitle(const PastRun &past)
                : QFileInfo(past.root).fileName();
 }
 
-/// Returns the run that a scenario is, if it has only actions and their times.
-std::optional<RunRecord> savedRunIn(const Script &script)
+/// True for the kinds of lines that Save run writes.
+bool isLineOfRecord(const Statement &statement)
 {
-    auto run = recordOf(script);
-    if (!run || run->end == RunPlace{})
-        return std::nullopt;
-    return *std::move(run);
+    const auto *action = statement.as<line::Do>();
+    return action ? !action->leader
+                  : statement.is<line::SetUp, line::At, line::Step, line::Bookmark>();
 }
 
-RunNotice noticeAtStart(Instant end)
+/// True if something happens in a scenario, and it is a saved run or has only the lines of one. A
+/// saved run may have got any lines that need no reader.
+bool canBePlayedWhole(const Script &script)
 {
-    return {
-        MessageBar::Tone::Offer,
-        RunLoader::tr("The run is at its start. Play repeats it, up to %1.").arg(clockText(end)),
-        RunLoader::tr("Go to its end")};
+    const auto fits = [&](const Statement &one) {
+        return isLineOfRecord(one)
+               || (script.hasRecordHeading
+                   && one.is<line::Title, line::Do, line::Run, line::RunUntil, line::Expect,
+                             line::Mark>());
+    };
+    const auto moves = [](const Statement &one) {
+        const auto *at = one.as<line::At>();
+        return at ? at->instant > Instant{}
+                  : one.is<line::Do, line::Step, line::Run, line::RunUntil>();
+    };
+    return std::ranges::all_of(script.statements, fits)
+           && std::ranges::any_of(script.statements, moves);
+}
+
+bool opensAtItsEnd(const Script &script)
+{
+    bool endsWithTime = false;
+    for (const Statement &statement : script.statements) {
+        if (statement.is<line::Title>())
+            continue;
+        if (!isLineOfRecord(statement))
+            return false;
+        endsWithTime = statement.is<line::At, line::Step>();
+    }
+    return endsWithTime;
+}
+
+/// Returns the point after the setup of the network and of the disks, which a record has as actions.
+BranchPoint startOf(const Script &script)
+{
+    BranchPoint start;
+    for (const Statement &statement : script.statements) {
+        const auto *done = statement.as<line::Do>();
+        const auto *at = statement.as<line::At>();
+        if (done
+            && (std::holds_alternative<act::Net>(done->action)
+                || std::holds_alternative<act::Disk>(done->action)))
+            ++start.moment;
+        else if (at ? at->instant > Instant{}
+                    : !statement.is<line::SetUp, line::Title, line::Bookmark>())
+            break;
+    }
+    return start;
 }
 
 RunNotice noticeOfUnreachable(const std::string &why)
@@ -68,20 +109,9 @@ RunNotice noticeOfUnreachable(const std::string &why)
 /// Loads LoadedRun::whole as history, and shows its start or the time of a link.
 LoadedRun asHistory(LoadedRun run, std::optional<Instant> look)
 {
-    const RunRecord saved = *run.whole;
+    if (!look)
+        run.start = startOf(*run.whole);
     run = atEnd(std::move(run), look);
-    if (!look) {
-        // A record has the setup of the network and of the disks as actions.
-        run.start = BranchPoint();
-        for (const auto &[at, turnsFirst, action] : saved.actions) {
-            if (at != Instant{} || turnsFirst > 0
-                || !(std::holds_alternative<act::Net>(action)
-                     || std::holds_alternative<act::Disk>(action)))
-                break;
-            ++run.start->moment;
-        }
-        run.notice = saved.end.at > Instant{} ? noticeAtStart(saved.end.at) : RunNotice();
-    }
     if (run.whyUnreachable)
         run.notice = noticeOfUnreachable(*run.whyUnreachable);
     return run;
@@ -99,19 +129,21 @@ Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::si
         return run;
     }
     run.title = title;
-    run.bookmarks = bookmarksOf(script);
     if (script.hasPresets)
         run.whyUnreachable = situation::whyUnreachable(script.setup);
     const bool isBuiltIn = run.source.engine == kBuiltInEngine;
-    run.whole = isBuiltIn ? savedRunIn(script) : std::nullopt;
-    if (run.whole && script.statements.back().is<line::At, line::Step>())
-        return atEnd(std::move(run), look);
-    if (run.whole && script.hasRecordHeading)
-        return asHistory(std::move(run), look);
-    if (run.whole && (look || run.whyUnreachable || run.whole->end.at == Instant{}))
-        run.whole.reset();
-    if (run.whole)
-        run.notice = noticeAtStart(run.whole->end.at);
+    if (isBuiltIn && canBePlayedWhole(script)) {
+        run.whole = std::make_shared<const Script>(script);
+        if (opensAtItsEnd(script))
+            return atEnd(std::move(run), look);
+        if (script.hasRecordHeading)
+            return asHistory(std::move(run), look);
+        if (const Instant end = recordOf(script)->end.at;
+            look || run.whyUnreachable || end == Instant{})
+            run.whole.reset();
+        else
+            run.notice = noticeAtStart(end);
+    }
     if (run.whyUnreachable)
         run.notice = noticeOfUnreachable(*run.whyUnreachable);
     if (!isBuiltIn || isOnShelf(script.fileName))
@@ -172,17 +204,52 @@ Result<LoadedRun> loadLinked(const LinkedLogs &logs)
 
 LoadedRun atEnd(LoadedRun run, std::optional<Instant> look)
 {
-    RunRecord saved = *std::exchange(run.whole, std::nullopt);
-    const Instant at = std::min(look.value_or(saved.end.at), saved.end.at);
-    if (at < saved.end.at)
-        run.look = at;
-    run.setup = saved.begun;
-    run.source.run = RecordedRun{std::move(saved)};
-    run.notice = {
-        MessageBar::Tone::Note,
-        RunLoader::tr("The run is open at %1, as it was saved. The timeline has all of it.")
-            .arg(clockText(at))};
+    for (const Statement &statement : run.whole->statements)
+        if (const auto *title = statement.as<line::Title>(); title && !title->text.isEmpty())
+            run.title = title->text;
+    run.source.run = SavedRun{std::exchange(run.whole, nullptr)};
+    run.look = look;
+    run.notice = {};
     return run;
+}
+
+RunNotice noticeAtStart(Instant end)
+{
+    return {
+        MessageBar::Tone::Offer,
+        RunLoader::tr("The run is at its start. Play repeats it, up to %1.").arg(clockText(end)),
+        RunLoader::tr("Go to its end")};
+}
+
+QString failedLinesWords(const PlayedLines &lines)
+{
+    constexpr qsizetype kMostReasons = 4;
+    constexpr qsizetype kMostNamed = 12;
+    const auto listed = [](const QStringList &numbers) {
+        return numbers.mid(0, kMostNamed).join(u", ")
+               + (numbers.size() > kMostNamed ? QStringLiteral(", …") : QString());
+    };
+    QList<std::pair<QString, bool>> reasons;
+    QList<QStringList> numbers(kMostReasons + 1); // by reason, and then all others
+    for (const auto &[line, why, isLeftOut] : lines.failures) {
+        const std::pair reason(why, isLeftOut);
+        if (!reasons.contains(reason) && reasons.size() < kMostReasons)
+            reasons << reason;
+        numbers[reasons.contains(reason) ? reasons.indexOf(reason) : kMostReasons]
+            << QString::number(line);
+    }
+    QStringList words;
+    for (const auto &[why, isLeftOut] : std::as_const(reasons)) {
+        const QStringList &some = numbers.at(words.size());
+        words << (!isLeftOut         ? RunLoader::tr("Line %1 has failed (%2).")
+                  : some.size() == 1 ? RunLoader::tr("Line %1 is left out (%2).")
+                                     : RunLoader::tr("Lines %1 are left out (%2)."))
+                     .arg(listed(some), why);
+    }
+    if (!numbers.last().isEmpty())
+        words << RunLoader::tr("Further lines that cannot be played: %1.")
+                     .arg(listed(numbers.last()));
+    return words.join(u' ');
 }
 
 LoadedRun loadSetup(const RunSetup &setup)

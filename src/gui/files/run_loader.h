@@ -15,6 +15,7 @@
 
 namespace flotilla {
 
+struct PlayedLines;
 struct Snapshot;
 
 /// A message that is shown when a run has opened.
@@ -44,8 +45,8 @@ struct LoadedRun {
     bool isFound = false;                        ///< by a search, so it is not the user's own
     std::optional<QString> logs = {};            ///< likewise, if it is a table of logs
     std::optional<std::string> whyUnreachable = {}; ///< if Raft cannot reach its presets
-    std::optional<RunRecord> whole =
-        {}; ///< of a scenario that is only a record, and opens at its start
+    /// Of a scenario that is only a record, and is played from its start.
+    std::shared_ptr<const Script> whole = {};
     std::optional<BranchPoint> start = {}; ///< of a saved run that is loaded whole, and shown there
     StoredView view = {};
 };
@@ -74,6 +75,10 @@ struct LoadedRun {
 /// Returns a new run whose servers start with their files of a stored run, as for --resume.
 [[nodiscard]] LoadedRun loadServerFiles(const PastRun &past);
 
+/// Returns the offer for a run that is shown at its start, without its action.
+[[nodiscard]] RunNotice noticeAtStart(Instant end);
+/// Names the lines of a saved run that could not be played; "" if there are none.
+[[nodiscard]] QString failedLinesWords(const PlayedLines &lines);
 /// Returns the size and the length of a run: "5 servers, 1.284 310 s".
 [[nodiscard]] QString runExtent(std::size_t servers, Instant end);
 /// Returns the name of a stored run, its size and its length.

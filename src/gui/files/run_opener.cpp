@@ -55,8 +55,6 @@ bool RunOpener::open(Result<LoadedRun> loaded)
         loaded->notice.action = [this, end = atEnd(*loaded)] { open(end); };
         loaded->whole.reset();
     }
-    if (loaded->start && !loaded->notice.actionText.isEmpty())
-        loaded->notice.action = [this] { Q_EMIT m_session->instantRequested(Instant::never()); };
     RunSource &source = loaded->source;
     note();
     if (loaded->storage == LoadedRun::Storage::NewFolder)
@@ -328,7 +326,37 @@ bool RunOpener::requestWaiting()
     return true;
 }
 
-bool RunOpener::showOpened()
+RunNotice RunOpener::noticeOfSaved(const Snapshot &opened, RunNotice known)
+{
+    const Instant end = opened.view->now;
+    const Instant at = std::min(m_run.look.value_or(end), end);
+    const QString failures = failedLinesWords(*opened.playedLines);
+    RunNotice notice;
+    if (m_run.start && end > Instant{}) {
+        notice = noticeAtStart(end);
+        notice.action = [this] { Q_EMIT m_session->instantRequested(Instant::never()); };
+    } else if (!m_run.start) {
+        notice = {MessageBar::Tone::Note,
+                  tr("The run is open at %1. The timeline has all of it.").arg(clockText(at))};
+        if (at == end && !m_run.bookmarks.empty()) {
+            notice = {MessageBar::Tone::Offer, notice.text, tr("First bookmark"),
+                      [this] { Q_EMIT firstBookmarkRequested(); }};
+            m_run.start = {opened.moment(), end}; // the offer lasts while that is shown
+        }
+    }
+    if (!failures.isEmpty() || known.tone == MessageBar::Tone::Problem) {
+        notice.tone = MessageBar::Tone::Problem;
+        notice.text = failures.isEmpty() ? QString() : failures + u' ' + notice.text;
+    }
+    notice.text = (notice.text + u' ' + known.text).trimmed();
+    if (!notice.action) {
+        notice.actionText = known.actionText;
+        notice.action = std::move(known.action);
+    }
+    return notice;
+}
+
+bool RunOpener::showOpened(const Snapshot &opened)
 {
     if (m_superseded) {
         const RunDirectory skipped(m_superseded->source.journalFolder);
@@ -345,18 +373,31 @@ bool RunOpener::showOpened()
     if (const auto *recorded = std::get_if<RecordedRun>(&m_run.source.run);
         recorded && recorded->isStored)
         m_run.bookmarks = directory().bookmarks();
+    const bool isKept = std::holds_alternative<KeptRun>(m_run.source.run);
+    const std::vector<RunBookmark> earlier = m_run.bookmarks; // of a lesson that begins again
+    for (const RunBookmark &mark : opened.bookmarksOfFile())
+        if (!isKept && std::ranges::count(earlier, mark) == 0)
+            m_run.bookmarks.push_back(mark);
     const auto failure = directory().create(m_run.setup);
     name(m_run.title);
     if (m_run.view.speed)
         Q_EMIT m_session->speedRequested(*m_run.view.speed);
     RunNotice notice = std::exchange(m_run.notice, {});
-    if (m_previous && !notice.action && !std::holds_alternative<KeptRun>(m_run.source.run)) {
+    const bool isSaved = opened.playedLines && !isKept;
+    const bool namesPrevious = m_previous && !isKept && !notice.action && !(isSaved && m_run.start);
+    if (isSaved)
+        notice = noticeOfSaved(opened, std::move(notice));
+    const bool hasOwnButton = notice.action != nullptr;
+    if (namesPrevious)
         notice.text += notice.text.isEmpty() ? m_previous->words : u' ' + m_previous->words;
+    if (namesPrevious && !hasOwnButton) {
         notice.actionText = m_previous->wayBack;
         notice.action = [this, isOwn = m_previous->isOwn] { isOwn ? goBack() : openPrevious(); };
     }
     if (!notice.text.isEmpty())
         tell(notice);
+    if (namesPrevious && hasOwnButton)
+        Q_EMIT wayBackOffered();
     tellUnnoted(failure);
     return true;
 }
@@ -404,7 +445,10 @@ void RunOpener::showSnapshot(const Snapshot &snapshot)
         m_isPlayed = true;
         noteOpenLesson(snapshot.lesson ? snapshot.lesson->file : QString());
     }
-    const auto isAtStart = [this](const Snapshot &of) { return of.past && of.view->now == m_run.start->at; };
+    const auto isAtStart = [this](const Snapshot &of) {
+        return of.view && of.view->now == m_run.start->at
+               && (of.past || of.moment() == m_run.start->moment);
+    };
     if (m_run.start ? isAtStart(before) && !isAtStart(snapshot) : begins) {
         m_run.start.reset();
         Q_EMIT begun();

@@ -110,7 +110,7 @@ public:
     [[nodiscard]] bool isOnlyInMemory() const;
 
     /// To be called when a run has opened. Returns false if another one has been requested meanwhile.
-    bool showOpened();
+    bool showOpened(const Snapshot &opened);
     void showSnapshot(const Snapshot &snapshot);
     /// To be called when a run has failed. Returns true if it could not start, and so there is none.
     bool failed(const QString &message);
@@ -130,6 +130,9 @@ Q_SIGNALS:
     void ended();
     /// Emitted when time runs for the first time in this run.
     void begun();
+    void firstBookmarkRequested();
+    /// Emitted after told() if that notice has a button, and is to offer goBack() too.
+    void wayBackOffered();
     void told(flotilla::MessageBar::Tone tone, const QString &text, const QString &actionText,
               const std::function<void()> &action);
 
@@ -147,6 +150,8 @@ private:
     void giveFolder(LoadedRun &run);
     /// True if a new run may replace the one in this folder.
     [[nodiscard]] bool hasUnplayedRun(const QString &folder) const;
+    /// Returns the notice of a SavedRun, with what was to be said about it anyway.
+    [[nodiscard]] RunNotice noticeOfSaved(const Snapshot &opened, RunNotice known);
     void setState(State state);
     void tell(const RunNotice &notice);
     /// Tells the first failure to write the run's run.ini.

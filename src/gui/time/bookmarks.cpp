@@ -3,6 +3,7 @@
 #include "gui/words.h"
 
 #include <QInputDialog>
+#include <QLineEdit>
 
 #include <algorithm>
 #include <utility>
@@ -60,7 +61,12 @@ std::uint64_t lastMomentBefore(Instant at, const Timeline &timeline)
 Bookmarks::Bookmarks(SessionLink *session, QWidget *window)
     : QObject(window), m_session(session), m_window(window)
 {
-    connect(session, &SessionLink::aboutToSwitch, this, [this](const Snapshot &, bool isOtherRun) { leaveBranch(isOtherRun); });
+    connect(session, &SessionLink::aboutToSwitch, this,
+            [this](const Snapshot &next, bool isOtherRun) {
+                if (isOtherRun)
+                    m_ofFile = next.bookmarksOfFile();
+                leaveBranch(isOtherRun);
+            });
     connect(session, &SessionLink::liveChanged, this, &Bookmarks::follow);
 }
 
@@ -125,6 +131,36 @@ void Bookmarks::follow(const Snapshot &live, const Snapshot &before)
         || live.timeline.first() != before.timeline.first()
         || std::ranges::any_of(m_all, isAffected))
         locate();
+    if (live.lesson != before.lesson)
+        takeFromScript(live);
+}
+
+/// After an Undo, the script may reach a line again. A bookmark without a place then moves.
+void Bookmarks::takeFromScript(const Snapshot &live)
+{
+    const QList<RunBookmark> reached = live.bookmarksOfFile();
+    std::vector<RunBookmark> all = m_all;
+    for (qsizetype i = 0; i < reached.size(); ++i) {
+        if (i == m_ofFile.size())
+            m_ofFile << reached[i];
+        else if (const RunBookmark old = std::exchange(m_ofFile[i], reached[i]);
+                 old == reached[i] || (!old.anchor && std::erase(all, old) == 0))
+            continue;
+        if (std::ranges::count(all, reached[i]) == 0)
+            all.push_back(reached[i]);
+    }
+    if (all != m_all)
+        begin(std::move(all));
+}
+
+void Bookmarks::showFirst()
+{
+    if (m_shown.isEmpty())
+        return;
+    if (const ShownBookmark first = m_shown.front(); first.place)
+        Q_EMIT m_session->pointRequested(first.place->point());
+    else
+        Q_EMIT m_session->instantRequested(first.mark.at);
 }
 
 void Bookmarks::locate()
@@ -176,11 +212,14 @@ void Bookmarks::edit(const RunBookmark &bookmark)
     dialog->setLabelText(tr("Caption of the bookmark at %1 (leave it empty to delete the bookmark)")
                              .arg(clockText(bookmark.at)));
     dialog->setTextValue(bookmark.caption);
+    // A file may have a longer caption.
+    dialog->findChild<QLineEdit *>()->setMaxLength(
+        std::max(kMostCharacters, static_cast<int>(bookmark.caption.size())));
     connect(
         dialog, &QInputDialog::textValueSelected, this, [this, bookmark](const QString &caption) {
             std::vector<RunBookmark> all = m_all;
             std::erase(all, bookmark);
-            if (const QString line = caption.simplified().left(kMostCharacters); !line.isEmpty())
+            if (const QString line = caption.simplified(); !line.isEmpty())
                 all.emplace_back(bookmark).caption = line;
             begin(std::move(all));
         });

@@ -24,6 +24,8 @@ public:
     void ask(const BranchPoint &point);
     /// Likewise for the bookmark at a time, or else for the last moment up to it.
     void askAt(Instant at);
+    /// Goes to the first bookmark of the current branch.
+    void showFirst();
     /// Returns those of all branches, in the order of their times.
     [[nodiscard]] const std::vector<RunBookmark> &all() const { return m_all; }
     [[nodiscard]] const ShownBookmarks &shown() const { return m_shown; }
@@ -48,12 +50,14 @@ private:
     [[nodiscard]] std::vector<Left> leftInParent() const;
     void edit(const RunBookmark &bookmark);
     void follow(const Snapshot &live, const Snapshot &before);
+    void takeFromScript(const Snapshot &live);
     void locate();
 
     SessionLink *m_session;
     QWidget *m_window;
     std::vector<RunBookmark> m_all;
     ShownBookmarks m_shown;
+    QList<RunBookmark> m_ofFile;             ///< by line: where the run has last reached it
     std::map<int, std::vector<Left>> m_left; ///< by branch
     bool m_isSwitching = false; ///< the live snapshot is still of the last run or branch
 };

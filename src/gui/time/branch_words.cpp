@@ -60,6 +60,24 @@ QString skippedActionsWords(const RepeatReport &report)
     return reasons.isEmpty() ? QString() : BranchWords::tr("Skipped: %1.").arg(reasons.join(u", "));
 }
 
+/// Returns the quoted captions of the bookmarks beyond the end of the branch. Many are counted.
+QStringList laterCaptionsOf(const Snapshot &shown)
+{
+    constexpr qsizetype kMostNamed = 10;
+    QStringList captions;
+    for (const ShownBookmark &one : shown.bookmarks)
+        if (one.mark.at > shown.livePlace.at)
+            captions << one.mark.caption;
+    if (shown.lesson)
+        captions += shown.lesson->captions.mid(shown.lesson->bookmarks.size());
+    QStringList words;
+    for (const QString &caption : captions.mid(0, kMostNamed))
+        words << QStringLiteral("“%1”").arg(caption);
+    if (captions.size() > kMostNamed)
+        words << BranchWords::tr("and %1 more").arg(captions.size() - kMostNamed);
+    return shown.actions ? words : QStringList(); // a trace has no bookmarks at all
+}
+
 } // namespace
 
 QString branchStartWords(const BranchFacts &branch)
@@ -136,6 +154,9 @@ QString unsavedPartsWords(const Snapshot &shown, const QString &folder)
         words << BranchWords::tr("It ends at %1, and lacks the rest of the scenario, which has not "
                                  "been played yet.")
                      .arg(clockText(shown.timeline.frontier()));
+    if (const QStringList later = laterCaptionsOf(shown); !later.isEmpty())
+        words << BranchWords::tr("It lacks the bookmarks that the run has not reached: %1.")
+                     .arg(later.join(u", "));
     return words.join(u' ');
 }
 

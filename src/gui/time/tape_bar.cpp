@@ -56,10 +56,11 @@ void TapeBar::follow(SessionLink *session, const Commands *commands)
                             [session, wait] { Q_EMIT session->luckRequested(*wait); });
         commands->fill(menu, {ToBeginning, BackToElection, BackToCommit, BackToMessage,
                               RunToMessage, RunToCommit, RunToElection, ToPresent});
-        if (m_tape->underMouse() && !m_tape->tape().isEmpty())
+        if (m_tape->underMouse() && !m_tape->tape().isEmpty()
+            && !m_tape->meansTime(at, session->shown().view->now))
             menu->addAction((*commands)[Bookmark]->text(), this,
                             [this, time = m_tape->timeAt(at)] { Q_EMIT bookmarkRequested(time); });
-        else // the menu was opened by a key
+        else // the menu was opened by a key, or at the playhead
             menu->addAction((*commands)[Bookmark]);
         menu->popup(m_tape->mapToGlobal(at));
     });

@@ -199,6 +199,12 @@ void TapeView::mousePressEvent(QMouseEvent *event)
         Q_EMIT lookRequested(timeAt(event->position()));
 }
 
+bool TapeView::meansTime(QPointF point, Instant time) const
+{
+    return timeAt(point) == time
+           || std::abs(place().x(time) - point.x()) <= m_theme.readingSize() * 0.25;
+}
+
 Instant TapeView::timeAt(QPointF point) const
 {
     if (const Tape::Sign *sign = tapeSignAt(m_tape, place(), point, m_theme))

@@ -38,6 +38,8 @@ public:
     [[nodiscard]] Instant seen() const { return m_seen; }
     [[nodiscard]] bool isPast() const { return m_isPast; }
     [[nodiscard]] TapePlace place() const;
+    /// True if a click is at the line of a time, or snaps to that time.
+    [[nodiscard]] bool meansTime(QPointF point, Instant time) const;
     /// Returns the time that a click means: that of a sign or a bookmark, if one is there.
     [[nodiscard]] Instant timeAt(QPointF point) const;
     /// What there is to know of a point, in plain words.

@@ -1,6 +1,7 @@
 #include "picture/stage/stage_painter.h"
 
 #include "picture/diagram/diagram.h"
+#include "picture/marks.h"
 #include "picture/stage/disk_marks.h"
 #include "picture/stage/stage_parts.h"
 
@@ -26,6 +27,13 @@ qreal shareHeadlineRoom(Lettering &&lettering, const StageLayout &layout, const 
     title.setHeight(2 * kLine * size);
     detail.setTop(title.bottom());
     return size;
+}
+
+/// Draws a bookmark's flag at the left of a text's first line, and takes its room from the text.
+void putFlagBefore(QPainter &painter, QRectF &text, qreal type, const QColor &colour)
+{
+    drawFlag(painter, text.topLeft() + QPointF(type * 0.1, type), type * 0.55, type * 0.8, colour);
+    text.setLeft(text.left() + type);
 }
 
 } // namespace
@@ -102,6 +110,8 @@ void StagePainter::paintHeadline(QPainter &painter, const Theme &theme, const St
     }
     const Headline &headline = content.headline;
     const QString titleText = QString::fromStdString(headline.title);
+    if (headline.flag == Headline::Flag::Title)
+        putFlagBefore(painter, title, layout.titleSize, theme.ink);
     QRectF detail = layout.detail;
     const qreal titleSize = shareHeadlineRoom(
         Lettering(painter, theme), layout, titleText,
@@ -112,15 +122,23 @@ void StagePainter::paintHeadline(QPainter &painter, const Theme &theme, const St
         Lettering lettering(painter, theme);
         const Lettering::Type type{layout.readingSize, true};
         const QString words = QString::fromStdString(headline.detail);
-        const qreal needed = lettering.width(content.pace, type);
+        const bool hasFlag = headline.flag == Headline::Flag::Pace;
+        const qreal needed = lettering.width(content.pace, type) + (hasFlag ? type.pixels : 0);
         const qreal indent =
             words.isEmpty() ? 0 : lettering.width(words, {type.pixels}) + type.pixels;
         if (indent + needed > detail.width()) {
-            m_detail.set(words + u' ' + content.pace, theme.font(type.pixels), detail.size());
+            if (hasFlag)
+                putFlagBefore(painter, detail, type.pixels, theme.ink);
+            m_detail.set(hasFlag ? content.pace + QStringLiteral(" · ") + words
+                                 : words + u' ' + content.pace,
+                         theme.font(type.pixels), detail.size());
             return m_detail.draw(painter, detail.topLeft(), theme.quiet);
         }
         m_pace.set(content.pace, theme.font(type.pixels, true), detail.size());
-        m_pace.draw(painter, detail.topLeft() + QPointF(indent, 0), theme.ink);
+        QRectF pace = detail.translated(indent, 0);
+        if (hasFlag)
+            putFlagBefore(painter, pace, type.pixels, theme.ink);
+        m_pace.draw(painter, pace.topLeft(), theme.ink);
     }
     m_detail.set(QString::fromStdString(headline.detail), theme.font(layout.readingSize),
                  detail.size());

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/options.h"
+#include "formats/scenario/run_bookmark.h"
 #include "model/action.h"
 #include "model/event.h"
 #include "model/feed_line.h"
@@ -12,6 +13,7 @@
 #include "servers/cluster/cluster_options.h"
 #include "session/backend/coming.h"
 
+#include <QList>
 #include <QString>
 
 #include <memory>
@@ -20,6 +22,18 @@
 namespace flotilla {
 
 struct Diagnosis;
+
+/// What has become of the lines of a SavedRun.
+struct PlayedLines {
+    struct Failure {
+        int line = 0;
+        QString why;
+        bool isLeftOut = true; ///< false for an action that has failed after it had begun
+    };
+
+    QList<RunBookmark> bookmarks;
+    std::vector<Failure> failures;
+};
 
 /// What a back end can do. The session and the window ask this, and never which back end it is.
 struct Capabilities {
@@ -58,6 +72,7 @@ struct BackendReport {
     Capabilities can = kBuiltInCapabilities;
     std::shared_ptr<const ClusterView> view; ///< null if there is no run
     Timeline timeline;
+    std::shared_ptr<const PlayedLines> playedLines; ///< null unless it has begun as a SavedRun
     std::vector<FeedLine> feed; ///< the lines for the event list since the last report
     /// What the servers' processes have written in this branch, in order; null without Capabilities::terminal.
     std::shared_ptr<const std::vector<std::shared_ptr<const OutputLine>>> output;

@@ -27,7 +27,12 @@ struct NewRun {
     Instant playTo = {}; ///< the script is played up to here before the run is shown
 };
 
-/// A saved run, which continues at its end.
+/// A scenario that is played whole before it is shown. Lines that cannot be played are left out.
+struct SavedRun {
+    std::shared_ptr<const Script> script;
+};
+
+/// The record of a run, which continues at its end.
 struct RecordedRun {
     RunRecord record;
     PastBranches branches = {};
@@ -52,7 +57,7 @@ inline constexpr QLatin1StringView kFileEngine("file");
 
 /// Describes the run that a session is to open.
 struct RunSource {
-    std::variant<NewRun, RecordedRun, TraceRun, KeptRun> run;
+    std::variant<NewRun, SavedRun, RecordedRun, TraceRun, KeptRun> run;
     QString engine = kBuiltInEngine;
     QVariantMap settings = {}; ///< for one back end; its header lists the keys
     ClusterOptions options = {};

@@ -56,6 +56,8 @@ Result<Done> BuiltInBackend::start()
                           : suspended->error();
     if (const auto *recorded = std::get_if<RecordedRun>(&m_source.run))
         return startRecorded(*recorded);
+    if (const auto *saved = std::get_if<SavedRun>(&m_source.run))
+        return startSaved(*saved->script);
     return startPlanned(std::get<NewRun>(m_source.run));
 }
 
@@ -221,6 +223,7 @@ void BuiltInBackend::report(BackendReport &report)
     const Engine &servers = *engine();
     const LiveCluster &cluster = *m_servers->cluster;
     const Timeline &timeline = report.timeline;
+    report.playedLines = m_playedLines;
     ClusterView last = timeline.isEmpty() ? servers.view() : timeline.at(timeline.end() - 1);
     ClusterView view = servers.viewWith(std::move(last.inFlight));
     view.buried = std::move(last.buried);

@@ -107,6 +107,11 @@ private:
 
     // builtin_record.cpp
     Result<Done> startSuspended(const BuiltInCheckpoint &checkpoint);
+    Result<Done> startSaved(const Script &script);
+    /// Returns a function that reports the progress of opening, and is false when the program quits.
+    [[nodiscard]] ReplayGoesOn openingWatch();
+    /// Moves another run out of the way of one that is not yet stored in the folder.
+    Result<Done> clearFolder(FolderHistory &history);
     Result<Done> startRecorded(RecordedRun run);
     Result<Done> prepareFolder(FolderHistory &history, RecordedRun &run);
     Result<Done> playRecorded(FolderHistory &history, const RecordedRun &run);
@@ -121,6 +126,7 @@ private:
     bool m_isStored = true; ///< false after a write error of the journal was logged
     int m_branch = 1;
     StoredBranches m_storedBranches;
+    std::shared_ptr<const PlayedLines> m_playedLines;
     std::optional<FilesProblem> m_problem;
     QTimer m_checks;
     std::size_t m_checkedStamp = 0; ///< of the folder, before the last check

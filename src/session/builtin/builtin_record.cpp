@@ -43,12 +43,48 @@ Result<Done> BuiltInBackend::startSuspended(const BuiltInCheckpoint &checkpoint)
     return continueFrom(checkpoint);
 }
 
+ReplayGoesOn BuiltInBackend::openingWatch()
+{
+    return [this, nextReport = QDeadlineTimer(kQuietOpeningMillis)](double share) mutable {
+        if (!nextReport.hasExpired())
+            return true;
+        nextReport.setRemainingTime(kProgressMillis);
+        Q_EMIT openingProgressed(static_cast<int>(share * 100));
+        return !isQuitting();
+    };
+}
+
+Result<Done> BuiltInBackend::clearFolder(FolderHistory &history)
+{
+    if (auto settled = history.settleRecord(); !settled)
+        return settled;
+    return m_folder->directory().describe() && !m_source.replacesUnplayed ? history.keepOther()
+                                                                          : Done{};
+}
+
+Result<Done> BuiltInBackend::startSaved(const Script &script)
+{
+    auto done = openFolder(true);
+    FolderHistory history(m_folder);
+    if (done && m_folder)
+        done = clearFolder(history);
+    tellOfFolder(history.notes().join(u' '));
+    if (!done)
+        return done;
+    auto played = playWhole(script, openingWatch());
+    if (!played)
+        return played.error();
+    m_begun = script.setup;
+    m_playedLines = std::make_shared<const PlayedLines>(std::move(played->lines));
+    return continueFrom(played->state);
+}
+
 Result<Done> BuiltInBackend::startRecorded(RecordedRun run)
 {
     auto done = openFolder(true);
     FolderHistory history(m_folder);
     if (done && m_folder)
-        done = prepareFolder(history, run);
+        done = run.isStored ? prepareFolder(history, run) : clearFolder(history);
     if (done)
         done = playRecorded(history, run);
     tellOfFolder(history.notes().join(u' '));
@@ -60,8 +96,6 @@ Result<Done> BuiltInBackend::prepareFolder(FolderHistory &history, RecordedRun &
     const RunDirectory &directory = m_folder->directory();
     if (auto settled = history.settleRecord(); !settled)
         return settled;
-    if (!run.isStored)
-        return directory.describe() && !m_source.replacesUnplayed ? history.keepOther() : Done{};
     if (!QFile::exists(directory.pendingFile()))
         return Done{};
     auto journal = directory.readJournal(); // it may be another branch's now
@@ -89,14 +123,8 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
     std::optional<Deviation> deviation; // of the run, or else of one of its branches
     const auto replays = static_cast<double>(run.branches.left.size() + 1);
     double replaysDone = 0;
-    QDeadlineTimer nextReport(kQuietOpeningMillis);
-    const auto goesOn = [&](double share) {
-        if (!nextReport.hasExpired())
-            return true;
-        nextReport.setRemainingTime(kProgressMillis);
-        Q_EMIT openingProgressed(static_cast<int>((replaysDone + share) / replays * 100));
-        return !isQuitting();
-    };
+    const ReplayGoesOn watch = openingWatch();
+    const auto goesOn = [&](double share) { return watch((replaysDone + share) / replays); };
     const auto replayed = [&](const Recording &actions,
                               const RunPlace &end) -> Result<BuiltInCheckpoint> {
         auto played = replay(run.record.begun, actions, end, run.record.revision, goesOn);

@@ -1,6 +1,8 @@
 #include "session/builtin/replay.h"
 
+#include "session/backend/engine_backend.h"
 #include "session/backend/feed.h"
+#include "session/player/player.h"
 #include "sim/pure_engine.h"
 
 #include <QCoreApplication>
@@ -11,6 +13,8 @@
 namespace flotilla {
 
 namespace {
+
+constexpr std::int64_t kReplayParts = 1000; ///< of a replay; after each there may be a checkpoint
 
 void keepCheckpoint(PureEngine &engine, BuiltInCheckpoint &state)
 {
@@ -32,8 +36,8 @@ class Replayer {
 public:
     Replayer(const RunSetup &begun, const RunPlace &end, int revision, ReplayGoesOn goesOn)
         : m_engine(begun),
-          m_watch(m_engine, revision), m_part{std::max(kParts, end.at.micros / kParts)}, m_end(end),
-          m_goesOn(std::move(goesOn))
+          m_watch(m_engine, revision), m_part{std::max(kReplayParts, end.at.micros / kReplayParts)},
+          m_end(end), m_goesOn(std::move(goesOn))
     {
         m_engine.addSink(&m_feed);
         m_engine.addSink(&m_watch);
@@ -59,8 +63,6 @@ public:
     }
 
 private:
-    static constexpr std::int64_t kParts = 1000; ///< after each there may be a checkpoint
-
     [[nodiscard]] double shareDone() const
     {
         return static_cast<double>(m_engine.now().micros)
@@ -115,7 +117,90 @@ private:
     Replay m_replay;
 };
 
+/// Plays the lines of a scenario in parts, and keeps what a live run continues from.
+class WholePlayer {
+    Q_DECLARE_TR_FUNCTIONS(WholePlayer)
+
+public:
+    WholePlayer(const Script &script, ReplayGoesOn goesOn)
+        : m_script(script), m_engine(script.setup), m_backend(m_engine), m_goesOn(std::move(goesOn))
+    {
+        m_engine.addSink(&m_feed);
+        m_engine.keepTimeline();
+        for (const Statement &statement : script.statements)
+            if (const auto *at = statement.as<line::At>())
+                m_length = std::max(m_length, at->instant - Instant{});
+            else if (const auto *run = statement.as<line::Run>())
+                m_length = std::max(m_length, run->longest);
+    }
+
+    Result<PlayedWhole> play()
+    {
+        if (const auto started = m_engine.start(); !started)
+            return started.error();
+        ActionDigests digests(m_engine.recording(), m_engine.names());
+        for (const Statement &statement : m_script.statements) {
+            if (const auto *mark = statement.as<line::Bookmark>())
+                m_played.lines.bookmarks
+                    << RunBookmark{m_engine.now(), mark->text,
+                                   mark->isHere ? std::optional(digests.anchorAt(m_engine.place()))
+                                                : std::nullopt};
+            else if (!playLine(statement))
+                return Error{"the replay was interrupted", Fault::Refused};
+        }
+        keepEnd(m_engine, m_feed, m_played.state);
+        return std::move(m_played);
+    }
+
+private:
+    /// Returns false if it is interrupted.
+    bool playLine(const Statement &statement)
+    {
+        constexpr std::uint64_t kEventsAtOnce = 1000;
+        const bool isTimed = statement.is<line::At, line::Run>();
+        const std::size_t actions = m_engine.recording().size();
+        m_player.begin(statement, m_backend);
+        Result<bool> isDone = false;
+        while (isDone && !*isDone) {
+            const Instant now = m_engine.now();
+            if (!m_goesOn(std::min(1.0, static_cast<double>(now.micros)
+                                            / static_cast<double>(m_length.micros))))
+                return false;
+            keepCheckpoint(m_engine, m_played.state);
+            std::uint64_t events = isTimed ? kAllEvents : kEventsAtOnce;
+            isDone = m_player.go(m_backend,
+                                 isTimed ? now + Duration{m_length.micros / kReplayParts}
+                                         : Instant::never(),
+                                 events);
+        }
+        if (isDone)
+            return true;
+        // One `step` can pass several times, whose lines then share their reason.
+        const auto *at = statement.as<line::At>();
+        const QString why = at && at->instant < m_engine.now()
+                                ? tr("earlier lines have already taken the run past that time")
+                                : QString::fromStdString(isDone.error().message);
+        m_played.lines.failures.push_back(
+            {statement.number, why, m_engine.recording().size() == actions});
+        return true;
+    }
+
+    const Script &m_script;
+    PureEngine m_engine;
+    EngineBackend m_backend;
+    Player m_player;
+    Feed m_feed;
+    Duration m_length = Duration::seconds(1); ///< roughly
+    ReplayGoesOn m_goesOn;
+    PlayedWhole m_played;
+};
+
 } // namespace
+
+Result<PlayedWhole> playWhole(const Script &script, const ReplayGoesOn &goesOn)
+{
+    return WholePlayer(script, goesOn).play();
+}
 
 Result<Replay> replay(const RunSetup &begun, const Recording &actions, const RunPlace &place,
                       int revision, const ReplayGoesOn &goesOn)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "formats/scenario/script.h"
 #include "session/builtin/builtin_checkpoint.h"
 #include "session/builtin/correction_watch.h"
 
@@ -24,6 +25,16 @@ using ReplayGoesOn = std::function<bool(double share)>;
 [[nodiscard]] Result<Replay> replay(const RunSetup &begun, const Recording &actions,
                                     const RunPlace &place, int revision = 1,
                                     const ReplayGoesOn &goesOn = {});
+
+/// The result of playing a scenario whole.
+struct PlayedWhole {
+    BuiltInCheckpoint state;
+    PlayedLines lines;
+};
+
+/// Plays a scenario in one thread as `flotilla-cli run` does, but continues after a violation and
+/// after a line that fails.
+[[nodiscard]] Result<PlayedWhole> playWhole(const Script &script, const ReplayGoesOn &goesOn);
 
 /// Continues a run in one thread until playNext returns false, and returns its state then.
 [[nodiscard]] Result<BuiltInCheckpoint> playOn(const BuiltInCheckpoint &from,

@@ -40,13 +40,20 @@ std::vector<std::size_t> rightOptionsOf(const line::Ask &ask, const ClusterState
 
 } // namespace
 
-Lesson::Lesson(const Script &script, std::size_t from) : m_from(std::max<std::size_t>(from, 1))
+Lesson::Lesson(const Script &script, std::size_t from)
+    : m_from(std::max<std::size_t>(from, 1)),
+      m_hasOnlyFlags(
+          script.marksMoves
+          || std::ranges::any_of(script.statements, &Statement::is<line::Say, line::Try>))
 {
     auto state = std::make_shared<LessonState>();
     state->file = script.fileName;
     state->pageCount = static_cast<std::size_t>(
         std::ranges::count_if(script.statements, &Statement::is<line::Say>));
     m_from = std::min(m_from, std::max<std::size_t>(state->pageCount, 1));
+    for (const Statement &statement : script.statements)
+        if (const auto *bookmark = statement.as<line::Bookmark>())
+            state->captions << bookmark->text;
     m_state = std::move(state);
 }
 
@@ -100,6 +107,8 @@ bool Lesson::begin(const Statement &statement, Backend &backend)
         change([&](LessonState &state) { state.pages.back().looks.append(at); });
     } else if (const auto *question = statement.as<line::Ask>()) {
         ask(*question, backend.state().now);
+    } else if (const auto *bookmark = statement.as<line::Bookmark>()) {
+        addBookmark(*bookmark, backend);
     } else if (const auto *speed = statement.as<line::Speed>()) {
         setSpeed(*speed, backend);
     } else if (const auto *task = statement.as<line::Try>()) {
@@ -113,6 +122,14 @@ bool Lesson::begin(const Statement &statement, Backend &backend)
         return isRead();
     }
     return false;
+}
+
+void Lesson::addBookmark(const line::Bookmark &line, const Backend &backend)
+{
+    RunBookmark mark{backend.state().now, line.text, {}, m_hasOnlyFlags && !line.isHere};
+    if (const Engine *engine = backend.engine(); engine && line.isHere)
+        mark.anchor = ActionDigests(engine->recording(), engine->names()).anchorAt(engine->place());
+    change([&](LessonState &state) { state.bookmarks << mark; });
 }
 
 /// The line that ends a fast-forward returns to the reader's pace, whatever that is.
@@ -133,7 +150,8 @@ void Lesson::beginFastForward(Backend &backend, const QString &caption)
     change([&](LessonState &state) {
         const BranchPoint page = state.pages.empty() ? BranchPoint() : state.pages.back().point();
         const BranchPoint line = pointBeforeLine(backend);
-        state.fastForwards.push_back({line < page ? page : line, std::nullopt, words.toStdString()});
+        state.fastForwards.push_back(
+            {line < page ? page : line, std::nullopt, words.toStdString()});
     });
 }
 

@@ -13,7 +13,8 @@ namespace flotilla {
 /// What a lesson asks of the session's time.
 struct TimeWish {
     bool stops = false;
-    std::optional<double> speed; ///< the run's time per wall-clock time; infinity: as fast as possible
+    std::optional<double>
+        speed; ///< the run's time per wall-clock time; infinity: as fast as possible
 };
 
 /// A script that is read by somebody: turns its pages, and has time wait for the reader.
@@ -66,11 +67,13 @@ private:
     void stop(LessonState::Waits waits);
     void setSpeed(const line::Speed &line, Backend &backend);
     void beginFastForward(Backend &backend, const QString &caption);
+    void addBookmark(const line::Bookmark &line, const Backend &backend);
     void ask(const line::Ask &line, Instant now);
 
     LessonStatePtr m_state;
     std::size_t m_from;
-    bool m_isUnread = false; ///< the page at hand is new
+    bool m_hasOnlyFlags;              ///< pages or moves tell its story, and not bookmarks
+    bool m_isUnread = false;          ///< the page at hand is new
     std::optional<line::Ask> m_asked; ///< on the last page, until it is decided
     int m_questions = 0;              ///< asked so far
     TimeWish m_wish;

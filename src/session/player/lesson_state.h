@@ -2,6 +2,7 @@
 
 #include "core/types.h"
 #include "explain/telling/step_ends.h"
+#include "formats/scenario/run_bookmark.h"
 
 #include <QString>
 #include <QStringList>
@@ -53,6 +54,8 @@ struct LessonState {
     std::vector<Page> pages;
     std::size_t pageCount = 0; ///< with those to come
     std::vector<FastForward> fastForwards;
+    QList<RunBookmark> bookmarks; ///< whose lines the run has reached
+    QStringList captions;         ///< of those, and of the bookmarks to come
     Waits waits = Waits::No;
     bool isTaskUnderWay = false; ///< it needs no further action, only time
     bool isOver = false;

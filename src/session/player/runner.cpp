@@ -170,7 +170,24 @@ Result<Done> Runner::advance(Backend &backend, Instant until, std::uint64_t &eve
         m_ending = Ending::Held;
     if (m_lesson)
         m_lesson->goOn();
-    while (!m_ending && events > 0) {
+    return playBefore(m_script->statements.size(), backend, until, events);
+}
+
+Result<Done> Runner::reachBookmarks(Backend &backend, Instant until)
+{
+    const std::vector<Statement> &lines = m_script->statements;
+    std::size_t limit = m_next;
+    for (std::size_t i = m_next; i < lines.size() && !lines[i].is<line::Do, line::Say, line::Try>();
+         ++i)
+        limit = lines[i].is<line::Bookmark>() ? i + 1 : limit;
+    std::uint64_t events = kAllEvents;
+    return playBefore(limit, backend, until, events);
+}
+
+Result<Done> Runner::playBefore(std::size_t limit, Backend &backend, Instant until,
+                                std::uint64_t &events)
+{
+    while (!m_ending && events > 0 && m_next < limit) {
         const Statement &statement = m_script->statements[m_next];
         if (!m_begun && !begin(backend, statement))
             return Done{};

@@ -44,6 +44,8 @@ public:
     /// Plays on, up to a time and for at most so many events and actions, which are counted down. An error names the line that
     /// failed, as FILE:LINE, and ends the script.
     Result<Done> advance(Backend &backend, Instant until, std::uint64_t &events);
+    /// Plays on, up to a time, but only as far as the last bookmark before the next action or page.
+    Result<Done> reachBookmarks(Backend &backend, Instant until);
     /// As Player::observe().
     void observe(const ClusterState &state);
     /// Solves the current task for the reader, as soon as time continues. Does nothing if that is under way.
@@ -70,6 +72,9 @@ public:
     [[nodiscard]] Lesson *lesson() { return m_lesson ? &*m_lesson : nullptr; }
 
 private:
+    /// As advance(), but it stops before a statement.
+    Result<Done> playBefore(std::size_t limit, Backend &backend, Instant until,
+                            std::uint64_t &events);
     Result<Done> end(Backend &backend, Ending ending, const QString &text);
     /// Begins the current line. Returns false if the reader has to read or do something first.
     bool begin(Backend &backend, const Statement &statement);
