@@ -411,6 +411,18 @@
         <source>change %1 settings</source>
         <translation>更改 %1 项设置</translation>
     </message>
+    <message>
+        <source>cause a split vote</source>
+        <translation>制造选票瓜分</translation>
+    </message>
+    <message>
+        <source>add %1</source>
+        <translation>添加 %1</translation>
+    </message>
+    <message>
+        <source>remove %1</source>
+        <translation>移除 %1</translation>
+    </message>
 </context>
 <context>
     <name>AppendReplyCase</name>
@@ -767,42 +779,6 @@
         <translation>跟随者</translation>
     </message>
     <message>
-        <source>1 from before your last action</source>
-        <translation>1 个早于你的最后一个操作</translation>
-    </message>
-    <message>
-        <source>%1 from before your last action</source>
-        <translation>%1 个早于你的最后一个操作</translation>
-    </message>
-    <message>
-        <source>1 on a message in flight</source>
-        <translation>1 个针对传输中的消息</translation>
-    </message>
-    <message>
-        <source>%1 on messages in flight</source>
-        <translation>%1 个针对传输中的消息</translation>
-    </message>
-    <message>
-        <source>1 that would overwrite your change</source>
-        <translation>1 个会覆盖你的改动</translation>
-    </message>
-    <message>
-        <source>%1 that would overwrite your change</source>
-        <translation>%1 个会覆盖你的改动</translation>
-    </message>
-    <message>
-        <source>1 that no longer applies</source>
-        <translation>1 个不再适用</translation>
-    </message>
-    <message>
-        <source>%1 that no longer apply</source>
-        <translation>%1 个不再适用</translation>
-    </message>
-    <message>
-        <source>Skipped: %1.</source>
-        <translation>已跳过：%1。</translation>
-    </message>
-    <message>
         <source>1 later action</source>
         <translation>1 个后续操作</translation>
     </message>
@@ -881,6 +857,46 @@
     <message>
         <source>It lacks the bookmarks that the run has not reached: %1.</source>
         <translation>其中没有运行尚未到达的书签：%1。</translation>
+    </message>
+    <message>
+        <source>“%1” at %2 s</source>
+        <translation>%2 秒时的“%1”</translation>
+    </message>
+    <message>
+        <source>Skipped, since your last action is later: %1.</source>
+        <translation>因早于你的最后一个操作而跳过：%1。</translation>
+    </message>
+    <message>
+        <source>Skipped, since this branch has other messages: %1.</source>
+        <translation>因此分支的消息不同而跳过：%1。</translation>
+    </message>
+    <message>
+        <source>Skipped, to keep your change: %1.</source>
+        <translation>为保留你的更改而跳过：%1。</translation>
+    </message>
+    <message>
+        <source>Skipped, since the server is still a member here: %1.</source>
+        <translation>因该服务器在这里仍是成员而跳过：%1。</translation>
+    </message>
+    <message>
+        <source>Skipped, since no leader could change the members: %1.</source>
+        <translation>因没有领导者能变更成员而跳过：%1。</translation>
+    </message>
+    <message>
+        <source>Skipped as no longer possible: %1.</source>
+        <translation>因已无法执行而跳过：%1。</translation>
+    </message>
+    <message>
+        <source>1 command of an external client is not committed here. Repeat cannot make that client try again.</source>
+        <translation>外部客户端的 1 条命令在这里未提交。重复操作无法让该客户端重试。</translation>
+    </message>
+    <message>
+        <source>%1 commands of external clients are not committed here. Repeat cannot make those clients try again.</source>
+        <translation>外部客户端的 %1 条命令在这里未提交。重复操作无法让这些客户端重试。</translation>
+    </message>
+    <message>
+        <source>Postponed until a leader was ready: %1.</source>
+        <translation>推迟到领导者就绪：%1。</translation>
     </message>
 </context>
 <context>
@@ -7623,7 +7639,7 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%1 仍在持久化。</translation>
     </message>
     <message>
-        <source>%1 has sent all that was missing.</source>
+        <source>%1 has sent the missing entries.</source>
         <translation>%1 已发来所有缺少的条目。</translation>
     </message>
     <message>
@@ -14979,10 +14995,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>在没有领导者工作时，让所有选举计时器同时到期</translation>
     </message>
     <message>
-        <source>Return to your last run as you left it, or else to where this branch began</source>
-        <translation>回到你上一次运行离开时的状态；如果没有，则回到当前分支开始的地方</translation>
-    </message>
-    <message>
         <source>Back to &amp;where the branch began</source>
         <translation>回到分支开始的地方(&amp;W)</translation>
     </message>
@@ -15001,6 +15013,26 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>Give this moment a caption, a flag on the timeline and a stop for Step, or change its caption</source>
         <translation>为这一时刻添加标题、时间线上的旗标和单步的停止点，或修改其标题</translation>
+    </message>
+    <message>
+        <source>Return to where this branch began, or else to your last run as you left it</source>
+        <translation>回到此分支的起点，否则回到你上次离开时的运行</translation>
+    </message>
+    <message>
+        <source>Set the disk&apos;s delay…</source>
+        <translation>设置磁盘延迟…</translation>
+    </message>
+    <message>
+        <source>Type how many milliseconds each save of the selected server takes</source>
+        <translation>输入所选服务器每次持久化所需的毫秒数</translation>
+    </message>
+    <message>
+        <source>Cut it the other way</source>
+        <translation>反向断开</translation>
+    </message>
+    <message>
+        <source>Cut the selected link against the direction that you point at</source>
+        <translation>沿你所指方向的反方向断开所选链路</translation>
     </message>
 </context>
 <context>
@@ -15085,6 +15117,18 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>the link has no fault</source>
         <translation>这条链路没有故障</translation>
+    </message>
+    <message>
+        <source>Cut one way: %1 → %2</source>
+        <translation>单向断开：%1 → %2</translation>
+    </message>
+    <message>
+        <source>Cut it &amp;one way</source>
+        <translation>单向断开(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Cut it the other way</source>
+        <translation>反向断开</translation>
     </message>
 </context>
 <context>
@@ -15334,6 +15378,10 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>Show where the branches part</source>
         <translation>显示分支分开的地方</translation>
+    </message>
+    <message>
+        <source>{PreviousRun} returns to where this branch began.</source>
+        <translation>按 {PreviousRun} 回到此分支的起点。</translation>
     </message>
 </context>
 <context>
@@ -15895,6 +15943,29 @@ Double-click: continue this branch</source>
     <message>
         <source>its file has no entries</source>
         <translation>它的文件里没有条目</translation>
+    </message>
+    <message>
+        <source>Disk of %1</source>
+        <translation>%1 的磁盘</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::DiskDelayDialog</name>
+    <message>
+        <source>Each &amp;save takes</source>
+        <translation>每次持久化耗时(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Delay of each save, in milliseconds</source>
+        <translation>每次持久化的延迟，单位为毫秒</translation>
+    </message>
+    <message>
+        <source> ms</source>
+        <translation> 毫秒</translation>
+    </message>
+    <message>
+        <source>The server stalls: it &amp;handles nothing while it saves</source>
+        <translation>服务器卡住：持久化期间不处理任何事件(&amp;H)</translation>
     </message>
 </context>
 <context>
@@ -17313,6 +17384,14 @@ Double-click: continue this branch</source>
     <message>
         <source>Your run is not compared, since its settings or timers were changed.</source>
         <translation>设置或计时器被更改过，因此你的运行不参与比较。</translation>
+    </message>
+    <message>
+        <source>%1, from %2 on</source>
+        <translation>%1，从 %2 起</translation>
+    </message>
+    <message>
+        <source>Your change is not compared here. %1 still ran when this wait began, so an earlier change might prevent the wait. To find out, go back to before the fault, make the change there, and press “Repeat my later actions”.</source>
+        <translation>这里不比较你的更改。这次等待开始时 %1 仍在运行，所以更早的更改也许能避免它。要弄清楚，请回到故障之前，在那里更改，然后点击“重复我的后续操作”。</translation>
     </message>
 </context>
 <context>

@@ -6,9 +6,9 @@
 #include "gui/disk_commands.h"
 #include "gui/member_commands.h"
 #include "gui/sending.h"
-#include "gui/split_vote.h"
 #include "gui/words.h"
 #include "model/check/broken_rules.h"
+#include "session/click_actions.h"
 
 #include <algorithm>
 #include <utility>
@@ -214,11 +214,11 @@ void Acts::connectCluster()
             act(furtherClient(m_session->shown()));
     });
     m_commands->when(CommandId::AlignTimers, this, [this] {
-        if (const auto actions = splitVoteActions(m_session->shown()))
+        if (const auto actions = splitVoteActions(*view(), m_session->shown().options))
             m_session->actAll(*actions);
         else
             Q_EMIT m_session->inputRefused(QString::fromStdString(actions.error().message), [this] {
-                return !view() || splitVoteActions(m_session->shown());
+                return !view() || splitVoteActions(*view(), m_session->shown().options);
             });
     });
     m_commands->when(CommandId::SpreadTimers, this, [this] { act(act::Timers{false, {}}); });
@@ -297,11 +297,15 @@ void Acts::connectLink()
     when(CommandId::CutLink, [this](const LinkHit &link, bool cut) {
         act(act::SetLink{link.from, link.to, !cut, false});
     });
-    when(CommandId::CutLinkOneWay, [this](const LinkHit &link, bool cut) {
+    const auto cutOneWay = [this](const LinkHit &link, bool cut) {
         if (cut && view() && !view()->links.isUp(link.from, link.to)) // it is cut both ways
             act(act::SetLink{link.to, link.from, true, true});
         else
             act(act::SetLink{link.from, link.to, !cut, true});
+    };
+    when(CommandId::CutLinkOneWay, cutOneWay);
+    when(CommandId::CutLinkOtherWay, [cutOneWay](const LinkHit &link, bool cut) {
+        cutOneWay({link.to, link.from}, cut);
     });
     when(CommandId::SlowLink, [this](const LinkHit &link, bool checked) {
         if (view())
@@ -364,16 +368,8 @@ void Acts::bringAllBack()
 /// A leader that gets a command and crashes in the same instant has saved the entry, and not sent it.
 void Acts::crash(NodeId server)
 {
-    Match unsent;
-    if (m_lastGiven == std::pair(server, view()->now))
-        for (const MessageView &flying : view()->inFlight)
-            if (flying.message->from == server && flying.sent == view()->now
-                && std::holds_alternative<AppendEntries>(flying.message->body)) {
-                unsent.ids.push_back(flying.id);
-                unsent.from = {server};
-                unsent.types = {typeName(*flying.message)};
-            }
-    if (unsent.ids.empty())
+    const Match unsent = appendsSentAt(*view(), server, view()->now);
+    if (m_lastGiven != std::pair(server, view()->now) || unsent.ids.empty())
         act(act::Crash{server});
     else
         m_session->actAll({act::Crash{server}, act::Drop{unsent}});
@@ -456,7 +452,8 @@ void Acts::updateLink()
     const auto link = m_selection->link();
     const bool some = now && link && isLink(*link);
     for (const CommandId command :
-         {CommandId::CutLink, CommandId::CutLinkOneWay, CommandId::SlowLink, CommandId::EditLink})
+         {CommandId::CutLink, CommandId::CutLinkOneWay, CommandId::CutLinkOtherWay,
+          CommandId::SlowLink, CommandId::EditLink})
         on(command).setEnabled(some);
     m_commands->allow(CommandId::HealLink,
                       !some                                ? tr("select a link")
@@ -469,6 +466,17 @@ void Acts::updateLink()
                              >= now->links.commonTraits().delayMin * kSlow;
     on(CommandId::CutLink).setChecked(there && back);
     on(CommandId::CutLinkOneWay).setChecked(there && !back);
+    on(CommandId::CutLinkOtherWay).setChecked(back && !there);
+    const auto oneWay = [now](NodeId from, NodeId to) {
+        return tr("Cut one way: %1 → %2")
+            .arg(QString::fromStdString(now->server(from)->name),
+                 QString::fromStdString(now->server(to)->name));
+    };
+    const bool isNamed = some && now->server(link->from) && now->server(link->to);
+    on(CommandId::CutLinkOneWay)
+        .setText(isNamed ? oneWay(link->from, link->to) : tr("Cut it &one way"));
+    on(CommandId::CutLinkOtherWay)
+        .setText(isNamed ? oneWay(link->to, link->from) : tr("Cut it the other way"));
     on(CommandId::SlowLink).setChecked(slow);
 }
 

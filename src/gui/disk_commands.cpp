@@ -1,5 +1,9 @@
 #include "gui/disk_commands.h"
 
+#include "ui_disk_delay_dialog.h"
+
+#include <QDialog>
+
 #include <algorithm>
 
 namespace flotilla {
@@ -23,9 +27,11 @@ DiskCommands::DiskCommands(SessionLink *session, Commands *commands, Selection *
     };
     using How = act::Damage::How;
     when(CommandId::SlowDisk,
-         [this](bool isOn) { setDelay(isOn ? kSlowSave : Duration{}, false); });
-    when(CommandId::StallDisk,
-         [this](bool isOn) { setDelay(isOn ? longestTimeout() * 2 : Duration{}, isOn); });
+         [this](bool isOn) { setDelay(*chosen(), isOn ? kSlowSave : Duration{}, false); });
+    when(CommandId::StallDisk, [this](bool isOn) {
+        setDelay(*chosen(), isOn ? longestTimeout() * 2 : Duration{}, isOn);
+    });
+    when(CommandId::DiskDelay, [this](bool) { askDelay(); });
     when(CommandId::CacheDisk, [this](bool isOn) {
         DiskOptionsChange change;
         change.flush = isOn ? kLazyFlush : Duration{};
@@ -64,12 +70,35 @@ Index DiskCommands::entryInFile() const
     return last > server.status.snapshotIndex ? last : Index{};
 }
 
-void DiskCommands::setDelay(Duration delay, bool blocks)
+void DiskCommands::askDelay()
+{
+    const ServerView &server = *chosen();
+    const DiskOptions now = server.disk ? server.disk->options : DiskOptions{};
+    auto *dialog = new QDialog(qobject_cast<QWidget *>(m_commands->parent()));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    Ui::DiskDelayDialog form{};
+    form.setupUi(dialog);
+    dialog->setWindowTitle(tr("Disk of %1").arg(QString::fromStdString(server.name)));
+    form.delayBox->setValue(static_cast<double>(now.delayMax.micros) / 1000);
+    form.delayBox->selectAll();
+    form.blockingBox->setChecked(now.blocking);
+    connect(form.buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(form.buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(dialog, &QDialog::accepted, this, [this, form, id = server.id] {
+        const auto view = m_session->shown().view;
+        if (const ServerView *meant = view ? view->server(id) : nullptr)
+            setDelay(*meant, {qRound64(form.delayBox->value() * 1000)},
+                     form.blockingBox->isChecked());
+    });
+    dialog->open();
+}
+
+void DiskCommands::setDelay(const ServerView &server, Duration delay, bool blocks)
 {
     DiskOptionsChange change{std::pair(delay, delay)};
-    if (blocks != (chosen()->disk && chosen()->disk->options.blocking))
+    if (blocks != (server.disk && server.disk->options.blocking))
         change.blocking = blocks;
-    m_session->act(act::Disk{{chosen()->id}, change});
+    m_session->act(act::Disk{{server.id}, change});
 }
 
 void DiskCommands::damage(act::Damage::How how)
@@ -92,7 +121,7 @@ void DiskCommands::update()
     const ServerView *server = chosen();
     const DiskView disk = server != nullptr && server->disk ? *server->disk : DiskView{};
     const QString unselected = server != nullptr ? QString() : tr("select a server");
-    for (const CommandId command : {SlowDisk, StallDisk, CacheDisk, CutPower})
+    for (const CommandId command : {SlowDisk, StallDisk, DiskDelay, CacheDisk, CutPower})
         m_commands->allow(command, unselected);
     const QString gone = disk.damage.isWiped ? tr("its file is gone") : unselected;
     m_commands->allow(WipeFile, gone);

@@ -17,7 +17,8 @@ public:
 
 private:
     void update();
-    void setDelay(Duration delay, bool blocks);
+    void askDelay();
+    void setDelay(const ServerView &server, Duration delay, bool blocks);
     /// Crashes the selected server first if it is up.
     void damage(act::Damage::How how);
     /// Returns the longest election timeout of all servers.

@@ -214,8 +214,12 @@ void MainWindow::makeFiles()
     connect(m_opener, &RunOpener::titled, this, showTitle);
     connect(m_ui->pages, &QStackedWidget::currentChanged, m_opener, showTitle);
     connect(m_opener, &RunOpener::told, m_messages, &MessageBar::tell);
-    connect(m_opener, &RunOpener::wayBackOffered, this,
-            [this] { m_messages->offerAlso(&on(CommandId::PreviousRun), tr("Back")); });
+    auto *back = new QAction(tr("Back"), m_messages);
+    connect(back, &QAction::triggered, m_opener, &RunOpener::openPrevious);
+    connect(m_opener, &RunOpener::wayBackOffered, this, [this, back](const QString &text) {
+        back->setText(text);
+        m_messages->offerAlso(back, tr("Back"));
+    });
     connect(m_session, &SessionLink::openingProgressed, this,
             [this, last = QString()](int percent) mutable {
                 const QString text = tr("Opening the run: %1 %").arg(percent);

@@ -13,14 +13,15 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(can.takes(act::Propose{}), {GiveCommand});
     show(can.takes(act::Crash{}),
          {CrashLeader, RestartLeader, CrashRandom, BringAllBack, ToggleServer, PauseServer});
-    show(can.takes(act::Heal{}), {Partition, HealAll, IsolateServer, HealServer, CutLink,
-                                  CutLinkOneWay, SlowLink, EditLink, HealLink, ShowNetwork});
+    show(can.takes(act::Heal{}),
+         {Partition, HealAll, IsolateServer, HealServer, CutLink, CutLinkOneWay, CutLinkOtherWay,
+          SlowLink, EditLink, HealLink, ShowNetwork});
     show(can.takes(act::Deliver{}), {DeliverMessage, DropMessage, DelayMessage});
     show(can.takes(act::Duplicate{}), {DuplicateMessage});
     show(can.takes(act::Timeout{}), {TimeOutServer, AlignTimers, SpreadTimers});
     show(can.takes(act::Transfer{}), {TransferLeadership});
     show(can.takes(act::Compact{}), {TakeSnapshot});
-    show(can.takes(act::Disk{}), {SlowDisk, StallDisk, CacheDisk});
+    show(can.takes(act::Disk{}), {SlowDisk, StallDisk, DiskDelay, CacheDisk});
     show(can.takes(act::PowerFail{}), {CutPower, CutAllPower});
     show(can.takes(act::Damage{}), {WipeFile});
     show(can.takes(act::Damage{{}, act::Damage::How::Tail, 1}), {CutFile, DamageEntry});

@@ -39,6 +39,15 @@ std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment
     return Wait{{}, vacancy.moment, vacancy.from, next.moment, next.from - vacancy.from};
 }
 
+std::optional<NodeId> survivingLeaderOf(const Timeline &timeline, const Wait &wait)
+{
+    if (wait.client.isClient() || wait.cause <= timeline.first())
+        return std::nullopt;
+    const Reign before = timeline.story().reigns()[timeline.story().reignAt(wait.cause - 1)];
+    const bool runs = before.isLed() && timeline.at(wait.cause).server(before.leader)->up;
+    return runs ? std::optional(before.leader) : std::nullopt;
+}
+
 std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment, NodeId client)
 {
     const auto statusIn = [client](const ClusterView &view) {

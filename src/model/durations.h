@@ -29,6 +29,9 @@ struct Wait {
 /// Returns the time without a working leader (model/working_leader.h) that a moment is in, or else
 /// the one that its leader has ended.
 [[nodiscard]] std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment);
+/// Returns the leader whose loss began a wait, if it still ran then, even paused or cut off. Other
+/// settings might have prevented such a wait altogether.
+[[nodiscard]] std::optional<NodeId> survivingLeaderOf(const Timeline &timeline, const Wait &wait);
 /// Returns the wait for the last command that a client has sent up to a moment.
 [[nodiscard]] std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment,
                                                 NodeId client);

@@ -1,7 +1,12 @@
 #include "session/action_repeater.h"
 
+#include "core/key_value.h"
+#include "explain/action_words.h"
+#include "model/text/phrases.h"
 #include "session/backend/engine_backend.h"
 #include "session/branch_gap.h"
+#include "session/click_actions.h"
+#include "session/overwriting.h"
 #include "sim/random/reruns.h"
 
 #include <algorithm>
@@ -25,85 +30,51 @@ bool isOnSingleMessages(const Action &action)
         static_cast<const AnyAct &>(action));
 }
 
-/// An empty list stands for all servers.
-bool shareServers(const std::vector<NodeId> &one, const std::vector<NodeId> &other)
+/// Returns the command that an external client sends with an action, or nullptr.
+const Command *externalCommandOf(const Action &action)
 {
-    return one.empty() || other.empty() || std::ranges::find_first_of(one, other) != one.end();
+    const auto *inject = std::get_if<act::Inject>(&action);
+    const auto *request = inject != nullptr && inject->message.from.isClient()
+                              ? std::get_if<ClientRequest>(&inject->message.body)
+                              : nullptr;
+    return request != nullptr ? request->command.get() : nullptr;
 }
 
-template <typename Value>
-bool areSetApart(const std::optional<Value> &one, const std::optional<Value> &other)
+bool alignsAllTimers(const Action &action)
 {
-    return one && other && *one != *other;
+    const auto *timers = std::get_if<act::Timers>(&action);
+    return timers != nullptr && timers->align && timers->servers.empty();
 }
 
-bool areSetApart(const TraitsChange &one, const TraitsChange &other)
+/// A client that the branch has added shifts the ids of later ones. Returns nothing if the action
+/// would meet an endpoint of another name.
+std::optional<Action> withClientsOf(const Names &here, const Action &action, const Names &there)
 {
-    return areSetApart(one.delay, other.delay) || areSetApart(one.loss, other.loss)
-           || areSetApart(one.dup, other.dup) || areSetApart(one.reorder, other.reorder)
-           || areSetApart(one.longReorder, other.longReorder);
-}
-
-bool areSetApart(const DiskOptionsChange &one, const DiskOptionsChange &other)
-{
-    return areSetApart(one.delay, other.delay) || areSetApart(one.blocking, other.blocking)
-           || areSetApart(one.flush, other.flush);
-}
-
-bool areSetApart(const OptionsChange &one, const OptionsChange &other)
-{
-    bool differ = areSetApart(one.electionTimeout, other.electionTimeout)
-                  || areSetApart(one.invariants, other.invariants);
-    forEachOption([&](const char *, auto option, auto) {
-        differ = differ || areSetApart(one.*option, other.*option);
-    });
-    one.rulesOff.forEach([&](Rule rule) { differ = differ || other.rulesOn.contains(rule); });
-    one.rulesOn.forEach([&](Rule rule) { differ = differ || other.rulesOff.contains(rule); });
-    return differ;
-}
-
-template <typename Setting>
-bool overwritesOnServers(const Action &later, const Action &change)
-{
-    const auto *one = std::get_if<Setting>(&later);
-    const auto *other = std::get_if<Setting>(&change);
-    return one != nullptr && other != nullptr && shareServers(one->servers, other->servers)
-           && areSetApart(one->change, other->change);
-}
-
-bool overwritesOnLinks(const Action &later, const Action &change)
-{
-    const auto *all = std::get_if<act::Net>(&later);
-    const auto *link = std::get_if<act::NetLink>(&later);
-    if (const auto *own = std::get_if<act::Net>(&change)) {
-        if (all != nullptr)
-            return areSetApart(all->change, own->change) || (own->manual && !all->manual);
-        return link != nullptr && areSetApart(link->change, own->change);
-    }
-    const auto *own = std::get_if<act::NetLink>(&change);
-    if (own == nullptr || link == nullptr) // `net` with options resets every link
-        return own != nullptr && all != nullptr && all->change != TraitsChange{};
-    const bool isSame = link->from == own->from && link->to == own->to;
-    const bool isBack = link->from == own->to && link->to == own->from;
-    return (isSame || (isBack && !(link->oneWay && own->oneWay)))
-           && areSetApart(link->change, own->change);
-}
-
-bool overwritesSetting(const Action &later, const Action &change)
-{
-    if (std::holds_alternative<act::Reconfig>(later))
-        return std::holds_alternative<act::Reconfig>(change);
-    return overwritesOnServers<act::Set>(later, change)
-           || overwritesOnServers<act::Disk>(later, change) || overwritesOnLinks(later, change);
-}
-
-/// Returns the number of events of a place's time that come before it.
-std::uint64_t eventsOfTimeBefore(const RunPlace &place, const Recording &actions)
-{
-    std::uint64_t events = place.turnsFirst;
-    for (std::size_t i = place.actions; i > 0 && actions[i - 1].at == place.at; --i)
-        events += actions[i - 1].turnsFirst;
-    return events;
+    const auto translate = [&](NodeId &id) {
+        if (id.isClient())
+            id = here.find(there.of(id)).value_or(id);
+    };
+    Action moved = action;
+    std::visit(
+        [&](auto &one) {
+            if constexpr (requires { one.client; })
+                translate(one.client);
+            if constexpr (requires { one.message; })
+                translate(one.message.from);
+            if constexpr (requires { one.from; }) {
+                translate(one.from);
+                translate(one.to);
+            }
+            if constexpr (requires { one.groups; })
+                for (auto &group : one.groups)
+                    std::ranges::for_each(group, translate);
+        },
+        static_cast<AnyAct &>(moved));
+    const auto isSame = [&](NodeId ours, NodeId theirs) {
+        return here.of(ours) == there.of(theirs);
+    };
+    return std::ranges::equal(namedIn(moved), namedIn(action), isSame) ? std::optional(moved)
+                                                                       : std::nullopt;
 }
 
 Role plainRoleOf(const ServerView &server)
@@ -111,12 +82,39 @@ Role plainRoleOf(const ServerView &server)
     return seeksVotes(server.status.role) ? Role::Candidate : server.status.role;
 }
 
+/// Of several servers, the parent's leader matters most.
+std::optional<RepeatReport::OtherRole> otherRoleIn(const Action &action, const Engine &engine,
+                                                   const ClusterView &parent)
+{
+    std::optional<RepeatReport::OtherRole> found;
+    for (const NodeId id : namedIn(action)) {
+        const ServerView *there = id.isServer() ? parent.server(id) : nullptr;
+        if (there == nullptr || !there->up || !engine.server(id).up)
+            continue;
+        const Role here = plainRoleOf(engine.server(id));
+        if (plainRoleOf(*there) != here && (!found || there->leads()))
+            found = {engine.now(), actionText(action, engine.names()), there->name,
+                     plainRoleOf(*there), here};
+    }
+    return found;
+}
+
 } // namespace
 
+std::uint64_t ActionRepeater::EventCount::before(const RunPlace &place, const Recording &actions)
+{
+    if (std::exchange(m_read.at, place.at) != place.at)
+        m_read.turnsFirst = 0;
+    for (; m_read.actions < place.actions; ++m_read.actions)
+        if (const RecordedAction &done = actions[m_read.actions]; done.at == place.at)
+            m_read.turnsFirst += done.turnsFirst;
+    return m_read.turnsFirst + place.turnsFirst;
+}
+
 ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchGap &gap,
-                               const BranchFacts &branch, const Engine &live, Driver driver)
-    : m_parent(std::move(parent)), m_there(m_parent->engine->state), m_driver(std::move(driver)),
-      m_end(std::max(m_there.now, live.now()))
+                               const BranchFacts &branch, const Engine &live, const Driver &driver)
+    : m_parent(std::move(parent)), m_there(m_parent->engine->state),
+      m_driver(driver.onlyRemovals()), m_end(std::max(m_there.now, live.now()))
 {
     for (const std::size_t number : gap.ownActions())
         m_changes.push_back(live.recording()[number].action);
@@ -124,7 +122,7 @@ ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchGap &gap
         const RecordedAction &done = m_there.recording[number];
         if (branch.isUndo && done.at == branch.parting
             && actionText(done.action, m_there.names) == branch.cause.toStdString()) {
-            ++m_report.overwriting; // the change is to do without it
+            skip(number, Reason::Overwriting); // the change is to do without it
             continue;
         }
         m_actions.push_back(done);
@@ -138,74 +136,254 @@ ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchGap &gap
 
 bool ActionRepeater::playNext(Engine &engine)
 {
-    if (m_driver.awaitsRemoval()) {
-        EngineBackend backend(engine);
-        (void)m_driver.stopRemoved(backend);
-    }
-    if (rerunNext(engine, m_pending, m_end,
-                  [&](const RecordedAction &done) { repeat(engine, done); }))
+    tendMembers(engine);
+    if (rerunNext(engine, m_pending, m_end, [&](const RecordedAction &done) {
+            repeat(engine, m_numbers[static_cast<std::size_t>(&done - m_actions.data())]);
+        }))
         return true;
-    catchUp(engine, m_there.place());
+    finish(engine);
     return false;
 }
 
-void ActionRepeater::catchUp(Engine &engine, const RunPlace &place) const
+void ActionRepeater::repeat(Engine &engine, std::size_t number)
+{
+    const RecordedAction &done = m_there.recording[number];
+    if (done.at < engine.now())
+        return skip(number, Reason::Past);
+    if (std::ranges::any_of(m_changes,
+                            [&](const Action &own) { return overwritesSetting(done.action, own); }))
+        return skip(number, Reason::Overwriting);
+    const auto action = withClientsOf(engine.names(), done.action, m_there.names);
+    if (!action)
+        return skip(number, Reason::Inapplicable);
+    catchUp(engine, {number, done.at, done.turnsFirst});
+    // Commands come by the thousand, and need no state unless they name a server.
+    const auto *submit = std::get_if<act::Submit>(&done.action);
+    const auto there = submit != nullptr && !submit->at ? std::nullopt : stateBefore(number);
+    if (there
+        && (repeatSplitVote(engine, number, *there) || repeatUnsent(engine, number, *there)
+            || repeatMemberChange(engine, number, *there) || repeatStop(engine, number, *there)))
+        return;
+    if (isOnSingleMessages(*action))
+        return skip(number, Reason::OnMessage);
+    repeatPlainly(engine, number, *action, there);
+}
+
+void ActionRepeater::repeatPlainly(Engine &engine, std::size_t number, Action action,
+                                   const std::optional<ClusterView> &there)
+{
+    std::optional<RepeatReport::OtherRole> role;
+    if (const Command *command = externalCommandOf(action)) {
+        if (const auto call = callIn(command->text); !call || call->kind != Call::Kind::Get)
+            m_external.emplace(command->client, command->op);
+        // The client had found the leader, and would find this branch's leader too.
+        NodeId &asked = std::get<act::Inject>(action).message.to;
+        const ServerView *found = there ? leaderAmong(there->servers) : nullptr;
+        if (const ServerView *leader = leaderAmong(engine.servers());
+            leader != nullptr && found != nullptr && found->id == asked)
+            asked = leader->id;
+    } else if (there) {
+        role = otherRoleIn(action, engine, *there);
+    }
+    if (const auto *restart = std::get_if<act::Restart>(&action))
+        for (const auto &[server, stop] : m_openStops)
+            if (restart->servers.empty() || NodeSet::of(restart->servers).contains(server)) {
+                m_driver.keepRunning(only(server));
+                for (WaitingChange &waiting : m_waiting)
+                    waiting.stops.erase(server);
+            }
+    if (!apply(engine, action))
+        skip(number, Reason::Inapplicable);
+    else if (role)
+        m_report.otherRoles.push_back(*role);
+}
+
+/// The delivery of the parent's heartbeats is left out, and the alignment brings those of this branch.
+bool ActionRepeater::repeatSplitVote(Engine &engine, std::size_t number, const ClusterView &there)
+{
+    const Recording &all = m_there.recording;
+    const auto *deliver = std::get_if<act::Deliver>(&all[number].action);
+    const std::size_t last = deliver != nullptr ? number + 1 : number;
+    if (last == all.size() || all[last].at != all[number].at || !alignsAllTimers(all[last].action))
+        return false;
+    const Timeline &past = m_parent->timeline;
+    const auto theirs = splitVoteActions(there, past.options(past.lastUpTo(all[number].at)));
+    if (!theirs
+        || actionText(theirs->front(), m_there.names)
+               != actionText(all[number].action, m_there.names))
+        return false;
+    if (deliver != nullptr)
+        return true;
+    if (const auto ours = splitVoteActions(engine.view(), engine.options()))
+        for (const Action &action : *ours)
+            apply(engine, action);
+    else
+        m_report.skipped[Reason::Inapplicable].push_back(
+            {engine.now(), phrase("Action", "cause a split vote").arg()});
+    return true;
+}
+
+/// A click that crashes a leader right after it got a command also drops the entry's messages.
+bool ActionRepeater::repeatUnsent(Engine &engine, std::size_t number, const ClusterView &there)
+{
+    const Recording &all = m_there.recording;
+    const auto *drop = std::get_if<act::Drop>(&all[number].action);
+    const auto *crash = number > 0 ? std::get_if<act::Crash>(&all[number - 1].action) : nullptr;
+    if (drop == nullptr || crash == nullptr || drop->match.ids.empty()
+        || drop->match.ids != appendsSentAt(there, crash->server, engine.now()).ids)
+        return false;
+    if (const Match unsent = appendsSentAt(engine.view(), crash->server, engine.now());
+        !unsent.ids.empty())
+        apply(engine, act::Drop{unsent});
+    return true;
+}
+
+bool ActionRepeater::repeatMemberChange(Engine &engine, std::size_t number,
+                                        const ClusterView &there)
+{
+    const Action &action = m_there.recording[number].action;
+    const auto change = MemberChange::of(action, there);
+    const auto *reconfig = std::get_if<act::Reconfig>(&action);
+    if (!change && reconfig == nullptr)
+        return false;
+    // A scenario may ask a deposed leader on purpose, or take a waiting change back.
+    if (!change || (reconfig != nullptr && reconfig->server != leaderAmong(there.servers)->id)) {
+        if (engine.server(reconfig->server).members != there.server(reconfig->server)->members
+            || !apply(engine, action))
+            skip(number, Reason::Inapplicable);
+        return true;
+    }
+    m_waiting.push_back(
+        {engine.now(), *change, change->leaving - leftRunning(number, change->leaving)});
+    return true;
+}
+
+bool ActionRepeater::repeatStop(Engine &engine, std::size_t number, const ClusterView &there)
+{
+    const auto *crash = std::get_if<act::Crash>(&m_there.recording[number].action);
+    if (crash == nullptr || !removedAmong(there.servers).contains(crash->server))
+        return false;
+    const NodeId server = crash->server;
+    if (const ServerView *leader = leaderAmong(there.servers);
+        leader != nullptr && leader->members.members().contains(server))
+        return false; // it is joining
+    if (m_stopped.contains(server) && !engine.server(server).up) {
+        m_stopped.erase(server);
+        ++m_report.repeated;
+        return true;
+    }
+    const ServerView *leader = leaderAmong(engine.servers());
+    const bool isOut = removedAmong(engine.servers()).contains(server)
+                       && (leader == nullptr || !leader->members.members().contains(server));
+    if (isOut || !engine.server(server).up)
+        return false;
+    if (!m_openStops.emplace(server, number).second)
+        skip(number, Reason::StillMember);
+    if (leader != nullptr)
+        m_driver.stopWhenRemoved(only(server), *leader);
+    return true;
+}
+
+void ActionRepeater::tendMembers(Engine &engine)
+{
+    if (m_driver.awaitsRemoval()) {
+        std::size_t next = engine.recording().size();
+        EngineBackend backend(engine);
+        (void)m_driver.stopRemoved(backend);
+        for (; next < engine.recording().size(); ++next) {
+            const NodeId server = std::get<act::Crash>(engine.recording()[next].action).server;
+            if (m_openStops.erase(server) > 0)
+                ++m_report.repeated;
+            else
+                m_stopped.insert(server);
+        }
+    }
+    for (; !m_waiting.empty() && leaderAmong(engine.servers()) != nullptr; m_waiting.pop_front()) {
+        const WaitingChange &waiting = m_waiting.front();
+        const ServerView leader = *leaderAmong(engine.servers()); // as it is before the action
+        const auto action = waiting.change.actionAt(leader);
+        if (action ? !apply(engine, *action) : leader.changesMembers)
+            return;
+        const std::string words = waiting.change.words(m_there.names);
+        if (!action) {
+            m_report.skipped[Reason::Inapplicable].push_back({waiting.at, words});
+            continue;
+        }
+        m_driver.stopWhenRemoved(waiting.stops, leader);
+        if (waiting.at < engine.now())
+            m_report.postponed.push_back({engine.now(), words});
+    }
+}
+
+void ActionRepeater::finish(Engine &engine)
+{
+    catchUp(engine, m_there.place());
+    for (const WaitingChange &waiting : m_waiting)
+        m_report.skipped[Reason::NoLeader].push_back(
+            {waiting.at, waiting.change.words(m_there.names)});
+    for (const auto &[server, number] : m_openStops)
+        skip(number, Reason::StillMember);
+    for (auto &[reason, actions] : m_report.skipped)
+        std::ranges::stable_sort(actions, {}, &RepeatReport::Named::at);
+    if (!m_external.empty())
+        for (const LedgerRow &row : engine.ledger().rows())
+            if (row.entry.fromClient())
+                m_external.erase({row.entry.command->client, row.entry.command->op});
+    m_report.uncommitted = m_external.size();
+}
+
+bool ActionRepeater::apply(Engine &engine, const Action &action)
+{
+    const std::size_t before = engine.recording().size();
+    if (!engine.whyIgnored(action))
+        (void)engine.act(action, Author::Hand);
+    m_report.repeated += engine.recording().size() - before;
+    return engine.recording().size() > before;
+}
+
+void ActionRepeater::skip(std::size_t number, Reason reason)
+{
+    const RecordedAction &done = m_there.recording[number];
+    m_report.skipped[reason].push_back(
+        {done.at, briefActionWords(actionText(done.action, m_there.names))});
+}
+
+void ActionRepeater::catchUp(Engine &engine, const RunPlace &place)
 {
     if (engine.now() != place.at)
         return;
-    const std::uint64_t due = eventsOfTimeBefore(place, m_there.recording);
-    for (auto done = eventsOfTimeBefore(engine.place(), engine.recording()); done < due; ++done)
+    const std::uint64_t due = m_eventsThere.before(place, m_there.recording);
+    for (auto done = m_eventsHere.before(engine.place(), engine.recording()); done < due; ++done)
         (void)engine.step(place.at + Duration{1});
 }
 
-void ActionRepeater::repeat(Engine &engine, const RecordedAction &done)
+std::optional<ClusterView> ActionRepeater::stateBefore(std::size_t number) const
 {
-    const Action &action = done.action;
-    const auto isOverwritten = [&](const Action &own) { return overwritesSetting(action, own); };
-    const auto isSame = [&](NodeId id) { return engine.names().of(id) == m_there.names.of(id); };
-    if (done.at < engine.now()) {
-        ++m_report.past;
-    } else if (isOnSingleMessages(action)) {
-        ++m_report.onMessages;
-    } else if (std::ranges::any_of(m_changes, isOverwritten)) {
-        ++m_report.overwriting;
-    } else if (!std::ranges::all_of(namedIn(action), isSame)) {
-        ++m_report.inapplicable;
-    } else {
-        const std::size_t number = m_numbers[static_cast<std::size_t>(&done - m_actions.data())];
-        catchUp(engine, {number, done.at, done.turnsFirst});
-        const auto role = otherRole(engine, number);
-        const std::size_t before = engine.recording().size();
-        if (!engine.whyIgnored(action))
-            (void)engine.act(action, Author::Hand);
-        const bool isDone = engine.recording().size() > before;
-        ++(isDone ? m_report.repeated : m_report.inapplicable);
-        if (isDone && role)
-            m_report.otherRoles.push_back(*role);
-    }
+    const Timeline &past = m_parent->timeline;
+    const std::size_t fromEnd = m_there.recording.size() - number;
+    if (fromEnd > m_moments.size())
+        return std::nullopt;
+    return past.at(m_moments[m_moments.size() - fromEnd] - 1);
 }
 
-/// Of several servers, the parent's leader matters most.
-std::optional<RepeatReport::OtherRole> ActionRepeater::otherRole(const Engine &engine,
-                                                                 std::size_t number) const
+NodeSet ActionRepeater::leftRunning(std::size_t number, NodeSet leaving) const
 {
-    const Action &action = m_there.recording[number].action;
-    std::vector<NodeId> named = namedIn(action);
-    std::erase_if(named, [&](NodeId id) { return !id.isServer() || !engine.server(id).up; });
-    const std::size_t fromEnd = m_there.recording.size() - number;
-    if (named.empty() || fromEnd > m_moments.size())
-        return std::nullopt;
-    const ClusterView view = m_parent->timeline.at(m_moments[m_moments.size() - fromEnd] - 1);
-    std::optional<RepeatReport::OtherRole> found;
-    for (const NodeId id : named) {
-        const ServerView *there = view.server(id);
-        const Role here = plainRoleOf(engine.server(id));
-        if (there != nullptr && there->up && plainRoleOf(*there) != here
-            && (!found || there->leads()))
-            found = {engine.now(), actionText(action, m_there.names), there->name,
-                     plainRoleOf(*there), here};
+    const Recording &all = m_there.recording;
+    const Timeline &past = m_parent->timeline;
+    NodeSet running;
+    for (std::size_t next = number + 1; next <= all.size() && !leaving.empty(); ++next) {
+        const Instant at = next < all.size() ? all[next].at : m_there.now;
+        if (at == all[next - 1].at)
+            continue;
+        const ClusterView view = past.at(past.lastUpTo(at - Duration{1}));
+        const NodeSet removed = leaving & removedAmong(view.servers);
+        removed.forEach([&](NodeId id) {
+            if (view.server(id)->up)
+                running.insert(id);
+        });
+        leaving = leaving - removed;
     }
-    return found;
+    return running;
 }
 
 } // namespace flotilla

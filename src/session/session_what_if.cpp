@@ -82,7 +82,7 @@ void Session::repeatLaterActions(const BranchPoint &shown)
             return refuse(end.error());
         if (repeater.report().repeated == 0)
             return Q_EMIT nothingRepeated(repeater.report());
-        auto before = switchTo(run, {*end, {}, run.userActions});
+        auto before = switchTo(run, {*end, repeater.driver(), run.userActions});
         if (!before)
             return;
         run.userActions.push_back(

@@ -4,6 +4,7 @@
 #include "model/view.h"
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -30,12 +31,18 @@ struct RepeatReport {
         Role here = Role::Follower;
     };
 
+    enum class Reason { Past, OnMessage, Overwriting, Inapplicable, StillMember, NoLeader };
+    /// An action, in the user's words.
+    struct Named {
+        Instant at;
+        std::string words;
+    };
+
     std::size_t repeated = 0;
-    // The skipped actions, by reason:
-    std::size_t past = 0;
-    std::size_t onMessages = 0;
-    std::size_t overwriting = 0;
-    std::size_t inapplicable = 0;
+    std::map<Reason, std::vector<Named>> skipped;
+    std::vector<Named>
+        postponed;               ///< changes of members, with the times at which a leader took them
+    std::size_t uncommitted = 0; ///< commands of external clients
     std::vector<OtherRole> otherRoles;
 };
 

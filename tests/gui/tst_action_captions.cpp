@@ -109,10 +109,10 @@ private:
     static bool actsOnTheRun(const CommandSpec &spec)
     {
         using enum CommandId;
-        static const std::set others{SubmitCommand, FindRun,      CommandId::Autopilot,
-                                     TakeClients,   DivergedLogs, UndoAct,
-                                     RedoAct,       SubmitHere,   EditLink,
-                                     Hold,          Inspect,      CommandId::Why};
+        static const std::set others{
+            SubmitCommand, FindRun, CommandId::Autopilot, TakeClients, DivergedLogs,
+            UndoAct,       RedoAct, SubmitHere,           EditLink,    DiskDelay,
+            Hold,          Inspect, CommandId::Why};
         return (spec.menu == Menu::Cluster || spec.menu == Menu::Selection)
                && !others.contains(spec.command);
     }

@@ -4,6 +4,7 @@
 #include "gui/panels/why_panel.h"
 #include "gui/side_panel.h"
 #include "gui/time/tape_view.h"
+#include "gui/words.h"
 #include "session/session_thread.h"
 
 #include <QMenu>
@@ -105,9 +106,25 @@ private Q_SLOTS:
         QVERIFY(luck()->isVisible());
         awaitRows(2);
         QVERIFY(luck()->histograms().words().startsWith(before));
+        QVERIFY(luck()->histograms().words().contains(QStringLiteral("from ")
+                                                      + clockText(lastWait().from)));
         press("longestButton");
         QTRY_VERIFY(link().live().branches->all.size() == 2 && link().live().view->leader());
         QVERIFY(lastWait().length > Duration::seconds(2));
+    }
+
+    void aChangeIsNotJudgedIfTheOldLeaderStillRan()
+    {
+        const Wait crash = lastWait();
+        link().act(act::Pause{link().live().view->leader()->id});
+        QTRY_VERIFY(lastWait().cause > crash.cause);
+        Q_EMIT link().luckRequested(lastWait());
+        QTRY_VERIFY(luck()->histograms().words().contains(u"longest"));
+        OptionsChange change;
+        change.preVote = true;
+        link().act(act::Set{{}, change});
+        QTRY_VERIFY(luck()->histograms().words().contains(u"Repeat my later actions"));
+        QVERIFY(!luck()->histograms().words().contains(u"pre-vote"));
     }
 
     void theBarsOfADroppedSettingGoAtOnce()
@@ -118,7 +135,7 @@ private Q_SLOTS:
         awaitRows(3);
         m_window->side().choose(CommandId::ShowTiming); // so no new runs come in
         setTimeouts(600);
-        QTRY_VERIFY(luck()->histograms().words().contains(u"to 600 ms (0 runs so far)"));
+        QTRY_VERIFY(luck()->histograms().words().contains(u"to 600 ms, from"));
         const QSignalSpy branches(&link(), &SessionLink::playBranchRequested);
         for (int x = 0; x < luck()->width(); ++x)
             QTest::mouseClick(luck(), Qt::LeftButton, {}, {x, luck()->height() - 40});

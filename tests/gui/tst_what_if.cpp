@@ -79,6 +79,7 @@ private Q_SLOTS:
         QVERIFY(!prompt().contains(u"branch"));
         m_user->act(act::Heal{});
         QVERIFY(m_user->notice().contains(u"stay behind") && isFading());
+        QVERIFY(m_user->notice().endsWith(u" returns to where this branch began."));
     }
 
     void aLessonGetsNoHintAndNoCaption()
@@ -134,6 +135,58 @@ private Q_SLOTS:
         QVERIFY(m_user->point() == began && m_user->live().view->now == kEnd);
         QVERIFY(m_user->notice().contains(u"1 committed message and 1 action stay behind"));
         QCOMPARE(m_user->live().branches->all.size(), std::size_t(2));
+    }
+
+    void theKeyDeletesAWordThenLeadsToTheParentThenToTheEarlierRun()
+    {
+        m_user->playFor(Duration::millis(200));
+        const Instant earlier = m_user->view().now;
+        lookBack();
+        StoryTeller::type(QStringLiteral("Water the plants\rtwo words"));
+        const auto press = [this] {
+            StoryTeller::pressKey(QStringLiteral("Ctrl+Backspace"));
+            m_user->rest();
+        };
+        press();
+        QCOMPARE(m_user->textOf("submitEdit"), u"two ");
+        press();
+        QCOMPARE(m_user->live().branches->current, 2);
+        press();
+        QVERIFY(m_user->view().now == kEarly && m_user->live().view->now == kEnd);
+        press();
+        QCOMPARE(m_user->view().now, earlier);
+    }
+
+    void keysMoveTimeAfterAClickInEvents()
+    {
+        lookBack();
+        m_user->window().side().choose(CommandId::ShowFeed);
+        auto *list = m_user->window().findChild<StoryView *>();
+        QVERIFY(StoryTeller::awaits([list] { return list->indexAt({60, 90}).isValid(); }));
+        list->setFocus(Qt::TabFocusReason);
+        StoryTeller::pressKey(QStringLiteral("End"));
+        QVERIFY(m_user->shown().past);
+        StoryTeller::clickOn(list->viewport(), {60, 90});
+        const BranchPoint clicked = m_user->point();
+        StoryTeller::pressKey(QStringLiteral("Left"));
+        QTRY_VERIFY(m_user->point() < clicked);
+        StoryTeller::pressKey(QStringLiteral("End"));
+        QTRY_VERIFY(!m_user->shown().past);
+    }
+
+    void anOutageIsSetUpByNameAndNumber()
+    {
+        m_user->click(LinkHit{NodeId{0}, NodeId{1}}, Qt::RightButton);
+        QVERIFY(m_user->choose(QStringLiteral("Cut one way: S2 → S1")));
+        m_user->rest();
+        QVERIFY(m_user->view().links.isUp(NodeId{0}, NodeId{1}));
+        QVERIFY(!m_user->view().links.isUp(NodeId{1}, NodeId{0}));
+        m_user->click(NodeId{2}, Qt::RightButton);
+        QVERIFY(m_user->choose(QStringLiteral("Disk > Set the disk's delay")));
+        QTRY_VERIFY(m_user->part("delayBox") != nullptr);
+        QTest::keyClicks(m_user->part("delayBox"), QStringLiteral("650\r"));
+        QTRY_VERIFY(m_user->view().servers[2].disk);
+        QCOMPARE(m_user->view().servers[2].disk->options.delayMin, Duration::millis(650));
     }
 
     void repeatingLeavesTheViewAndNamesAnotherRole()

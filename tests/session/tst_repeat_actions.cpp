@@ -8,6 +8,7 @@
 #include <random>
 
 using namespace flotilla;
+using Reason = RepeatReport::Reason;
 
 namespace {
 
@@ -59,6 +60,13 @@ Action actionOf(const QByteArray &line)
 {
     return recordWith("at 1ms\n" + line).actions[0].action;
 }
+
+/// Two clicks on "Remove a server", as the window records them.
+constexpr const char *kRemovals =
+    "at 2s\nreconfig S3 voters=S1,S2,S3,S4\nat 2035586us\nstep 1\ncrash S5\n"
+    "at 3s\nreconfig S3 voters=S1,S2,S3\nat 3039583us\nstep 1\ncrash S4\n"
+    "at 3500ms\nsubmit C1 \"pay rent\"\nat 4500ms\n";
+constexpr Instant kSecond{1'000'000};
 
 /// Faults and commands begin after 400 ms. They come between events, at their times, and in bursts.
 RunRecord randomRecord(std::uint64_t seed)
@@ -156,10 +164,12 @@ private Q_SLOTS:
         run.changeAt(Instant{500'000}, actionOf(change));
         run.repeat();
         QCOMPARE(run.report.repeated, std::size_t(result == "repeated"));
-        QCOMPARE(run.report.past, std::size_t(result == "past"));
-        QCOMPARE(run.report.onMessages, std::size_t(result == "onMessages"));
-        QCOMPARE(run.report.overwriting, std::size_t(result == "overwriting"));
-        QCOMPARE(run.report.inapplicable, std::size_t(result == "inapplicable"));
+        QCOMPARE(run.report.skipped[Reason::Past].size(), std::size_t(result == "past"));
+        QCOMPARE(run.report.skipped[Reason::OnMessage].size(), std::size_t(result == "onMessages"));
+        QCOMPARE(run.report.skipped[Reason::Overwriting].size(),
+                 std::size_t(result == "overwriting"));
+        QCOMPARE(run.report.skipped[Reason::Inapplicable].size(),
+                 std::size_t(result == "inapplicable"));
         QCOMPARE(run.engine().recording().size(), 1 + run.report.repeated);
     }
 
@@ -175,6 +185,71 @@ private Q_SLOTS:
         QCOMPARE(run.engine().now(), run.look.at);
         run.session.undo();
         QCOMPARE(run.engine().runHash(), before);
+    }
+
+    void anotherLeaderRemovesTheSameServers()
+    {
+        Repeating run(recordWith(kRemovals));
+        run.changeAt(kSecond, actionOf("crash S3"));
+        run.repeat();
+        QVERIFY(run.engine().voters() == NodeSet::first(3) && run.report.skipped.empty());
+        QVERIFY(!run.engine().servers()[3].up && !run.engine().servers()[4].up);
+        QVERIFY(run.commits().find("pay rent") != std::string::npos);
+        QCOMPARE(run.report.repeated, std::size_t(5));
+    }
+
+    void aServerThatCannotBeRemovedKeepsRunning()
+    {
+        Repeating run(recordWith(kRemovals));
+        run.changeAt(kSecond, actionOf("powerfail S1 S2 S3"));
+        run.repeat();
+        QVERIFY(run.engine().servers()[3].up && run.engine().servers()[4].up);
+        QCOMPARE(run.report.skipped[Reason::NoLeader].at(0).words, "remove S5");
+        QCOMPARE(run.report.skipped[Reason::StillMember].at(1).words, "crash S4");
+    }
+
+    void aRemovedServerRunsAsLongAsInAScenario()
+    {
+        Repeating run(
+            recordWith("at 2s\nreconfig S3 voters=S1,S2,S3,S4\nat 3s\ncrash S5\nat 4s\n"));
+        const std::string parent = run.commits();
+        run.changeAt(kSecond, act::Heal{});
+        run.repeat();
+        QCOMPARE(run.engine().recording().back().at, Instant{3'000'000});
+        QCOMPARE(run.commits(), parent);
+    }
+
+    void aNewServerWaitsForTheNextLeader()
+    {
+        Repeating run(
+            recordWith("at 1010ms\ncreate S6\nreconfig S3 voters=S1,S2,S3,S4,S5,S6\nat 3s\n"));
+        run.changeAt(kSecond, actionOf("crash S3"));
+        run.repeat();
+        QVERIFY(run.engine().voters() == NodeSet::first(6));
+        QCOMPARE(run.report.postponed.at(0).words, "add S6");
+    }
+
+    void aSplitVoteDeliversTheHeartbeatsOfTheBranch()
+    {
+        Repeating run(
+            recordWith("at 2022ms\ncrash S3\ndeliver id=305,306,307,308\ntimers align\nat 4s\n"));
+        run.changeAt(kSecond, actionOf("dup from=S3"));
+        run.repeat();
+        QVERIFY(run.report.skipped.empty());
+        QVERIFY(run.commits().find("\n2 ") == std::string::npos);
+        QVERIFY(leaderAmong(run.engine().servers()) != nullptr);
+    }
+
+    void anExternalCommandFindsTheLeaderOrIsCounted()
+    {
+        for (const bool hasLeader : {true, false}) {
+            Repeating run(recordWith("at 2s\nclient X1 outside\ninject S3 ClientRequest from=X1 "
+                                     "client=X1 op=1 command=\"Buy milk\"\nat 3s\n"));
+            run.changeAt(kSecond, actionOf(hasLeader ? "transfer S3 S1" : "powerfail S1 S2 S4"));
+            run.repeat();
+            QCOMPARE(run.commits().find("Buy milk") != std::string::npos, hasLeader);
+            QCOMPARE(run.report.uncommitted, std::size_t(!hasLeader));
+        }
     }
 
     void stopsAServerThatTheChangeRemoves()

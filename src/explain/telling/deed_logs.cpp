@@ -277,7 +277,7 @@ News DeedTeller::say(const fact::CaughtUp &caughtUp) const
                 caughtUp.isUncounted && caughtUp.isLevel ? uncountedWords() : std::string()};
     if (!savers().empty())
         return {storeTitle(entries),
-                phrase("News", "%1 has sent all that was missing.").arg(name(caughtUp.leader))};
+                phrase("News", "%1 has sent the missing entries.").arg(name(caughtUp.leader))};
     return {byNumber(phrase("News", "%1 has caught up."), phrase("News", "%1 have caught up."))
                 .arg(followers()),
             phrase("News", "%1 has sent the missing %2.").arg(name(caughtUp.leader), entries)};

@@ -17,7 +17,7 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
         DeliverMessage, DropMessage, DelayMessage, DuplicateMessage, Hold, Inspect, Why,
     };
     static constexpr std::initializer_list<CommandId> kLink = {
-        CutLink, CutLinkOneWay, SlowLink, EditLink, HealLink, Hold, Inspect,
+        CutLink, CutLinkOneWay, CutLinkOtherWay, SlowLink, EditLink, HealLink, Hold, Inspect,
     };
     static constexpr std::initializer_list<CommandId> kCluster = {
         SubmitSomething, CrashLeader,  CutAllPower, BringAllBack, Partition,  HealAll,

@@ -270,8 +270,8 @@ void ClusterCanvas::openMenu(const Hit &what, QPoint at)
         m_commands->fill(m_menu, {CommandId::RebuildServer});
     if (m_selection->server() && !(what == Hit()) && (*m_commands)[CommandId::WipeFile]->isVisible()) {
         using enum CommandId;
-        m_commands->fill(m_menu->addMenu(tr("Disk")),
-                         {SlowDisk, StallDisk, CacheDisk, CutPower, WipeFile, CutFile, DamageEntry});
+        m_commands->fill(m_menu->addMenu(tr("Disk")), {SlowDisk, StallDisk, DiskDelay, CacheDisk,
+                                                       CutPower, WipeFile, CutFile, DamageEntry});
     }
     if (!m_isReached && what != Hit())
         endSelectionWithMenu(what);

@@ -271,7 +271,7 @@ bool RunOpener::keep()
 
 QString RunOpener::wayBack() const
 {
-    if (!m_previous && !ownBranch() && parentBranch())
+    if (leadsToParent())
         return tr("Back to “%1”")
             .arg(briefBranchTitle(*parentBranch()).replace(u'&', QStringLiteral("&&")));
     if (!m_previous || ownBranch())
@@ -295,14 +295,20 @@ const BranchFacts *RunOpener::parentBranch() const
     return canSwitch ? m_snapshot.branches->parent() : nullptr;
 }
 
+bool RunOpener::leadsToParent() const
+{
+    const bool isGuided = isLesson() || isDemonstration(m_snapshot);
+    return parentBranch() != nullptr && ownBranch() == nullptr && !(m_previous && isGuided);
+}
+
 void RunOpener::goBack()
 {
     if (const BranchFacts *own = ownBranch())
         Q_EMIT m_session->goToBranchRequested(own->id);
-    else if (m_previous)
-        openPrevious();
-    else if (parentBranch())
+    else if (leadsToParent())
         Q_EMIT m_session->parentRequested();
+    else
+        openPrevious();
 }
 
 void RunOpener::openPrevious()
@@ -392,12 +398,12 @@ bool RunOpener::showOpened(const Snapshot &opened)
         notice.text += notice.text.isEmpty() ? m_previous->words : u' ' + m_previous->words;
     if (namesPrevious && !hasOwnButton) {
         notice.actionText = m_previous->wayBack;
-        notice.action = [this, isOwn = m_previous->isOwn] { isOwn ? goBack() : openPrevious(); };
+        notice.action = [this] { openPrevious(); };
     }
     if (!notice.text.isEmpty())
         tell(notice);
     if (namesPrevious && hasOwnButton)
-        Q_EMIT wayBackOffered();
+        Q_EMIT wayBackOffered(m_previous->wayBack);
     tellUnnoted(failure);
     return true;
 }
@@ -420,12 +426,12 @@ bool RunOpener::failed(const QString &message)
         if (m_run.storage == LoadedRun::Storage::NewFolder)
             offer(tr("Run in memory"), [this] { openUnkept(); });
         else if (m_previous)
-            offer(m_previous->wayBack, [this] { goBack(); });
+            offer(m_previous->wayBack, [this] { openPrevious(); });
     } else {
         note();
         notice.text = tr("The run has stopped: %1").arg(message);
         if (std::exchange(m_state, State::Stopped) == State::Open && m_snapshot.can.repeats && keep())
-            offer(tr("Continue the run"), [this] { goBack(); });
+            offer(tr("Continue the run"), [this] { openPrevious(); });
     }
     tell(notice);
     return m_state == State::None;

@@ -75,11 +75,14 @@ public:
     bool openStored(const QString &path);
     /// Starts the current lesson again, and plays it up to a page, from 1.
     void openAtPage(std::size_t page);
-    /// Returns to the run that is kept, or else to where the current branch began.
+    /// Returns to where the current branch began, or else to the run that is kept. From a lesson or
+    /// an exercise, that run comes first.
     void goBack();
     /// Returns the words for that: "Back to your run", "Back to the lesson".
     [[nodiscard]] QString wayBack() const;
     [[nodiscard]] bool canGoBack() const { return m_previous || parentBranch(); }
+    /// Returns to the run that is kept, from any branch.
+    void openPrevious();
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] bool isOpening() const
@@ -131,8 +134,8 @@ Q_SIGNALS:
     /// Emitted when time runs for the first time in this run.
     void begun();
     void firstBookmarkRequested();
-    /// Emitted after told() if that notice has a button, and is to offer goBack() too.
-    void wayBackOffered();
+    /// Emitted after told() if that notice has a button, and is to offer openPrevious() too.
+    void wayBackOffered(const QString &text);
     void told(flotilla::MessageBar::Tone tone, const QString &text, const QString &actionText,
               const std::function<void()> &action);
 
@@ -162,7 +165,7 @@ private:
     /// Returns the user's branch while one that Flotilla has made up is shown; otherwise nullptr.
     [[nodiscard]] const BranchFacts *ownBranch() const;
     [[nodiscard]] const BranchFacts *parentBranch() const;
-    void openPrevious();
+    [[nodiscard]] bool leadsToParent() const;
     /// Sends the request that has waited for the last answer. Returns false if there is none.
     bool requestWaiting();
     void name(const QString &title);

@@ -5,6 +5,7 @@
 #include "gui/keys/key_bindings.h"
 #include "gui/keys/pasted_lines.h"
 #include "gui/keys/typing.h"
+#include "gui/panels/feed_panel.h"
 #include "gui/panels/prediction_box.h"
 #include "gui/practice/practice_room.h"
 #include "gui/time/tape_view.h"
@@ -22,6 +23,7 @@
 #include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QTableView>
 #include <QTextEdit>
 
 namespace flotilla {
@@ -88,6 +90,11 @@ bool ignoresEnter(const QWidget *widget)
                      || isWidgetOf<TapeView, QScrollArea, QLabel, PredictionBox>(widget);
 }
 
+bool isListOfEvents(const QWidget *widget)
+{
+    return isWidgetOf<QTableView>(widget) && isWidgetOf<FeedPanel>(widget->parentWidget());
+}
+
 bool isInPracticeRoom(const QWidget *widget)
 {
     while (widget != nullptr && !isWidgetOf<PracticeRoom>(widget))
@@ -125,6 +132,8 @@ KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) 
                    ? Route::Field
                    : Route::Usual;
     }
+    if (key.keyCombination() == QKeyCombination(Qt::ControlModifier, Qt::Key_Backspace))
+        return routeOfWordDeletion(key, focus);
     if (writesCharacter(key) && key.key() != Qt::Key_Space)
         return routeOfCharacter(key, focus);
     if (isSideways(key.key()) && (key.modifiers() & ~Qt::KeypadModifier) == Qt::ShiftModifier) {
@@ -161,12 +170,24 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
         return focus == m_byKeyboard && takesSpace(focus) ? Route::Focus : Route::Usual;
     if ((isEnter || key == Qt::Key_Escape) && isWidgetOf<QAbstractSpinBox, CutTool>(focus))
         return isWidgetOf<CutTool>(focus) ? Route::Focus : Route::NumberEnd;
+    if ((key == Qt::Key_End || isSideways(key)) && isListOfEvents(focus) && focus != m_byKeyboard)
+        return Route::Command;
     if (movesWithin(key, focus))
         return Route::Focus;
     if (!passesTextOn(focus) || commandWith(key) != nullptr)
         return Route::Usual;
     const bool isForText = key == Qt::Key_Backspace || (isEnter && ignoresEnter(focus));
     return isUpOrDown(key) || (hasText && isForText) ? Route::Field : Route::Usual;
+}
+
+/// A key that is held down until the field is empty must not go on to switch the branch.
+KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const
+{
+    if (!isTypedIn(focus) || KeyBindings().isOfUser(key.keyCombination()))
+        return Route::Usual;
+    const auto *edit = qobject_cast<const QLineEdit *>(focus);
+    const bool isEmpty = edit != nullptr && edit->text().isEmpty();
+    return isEmpty && !key.isAutoRepeat() ? Route::Command : Route::Focus;
 }
 
 /// Some remotes send Right and Left in place of the page keys.
@@ -245,6 +266,8 @@ bool KeyRouter::eventFilter(QObject *watched, QEvent *event)
     }
     case QEvent::MouseButtonPress:
         m_isKeyboardInUse = false;
+        if (isListOfEvents(m_byKeyboard) && watched->parent() == m_byKeyboard)
+            m_byKeyboard = nullptr;
         return false;
     case QEvent::FocusIn:
         if (widget() != nullptr)

@@ -58,6 +58,7 @@ private:
     [[nodiscard]] Route routeOf(const QKeyEvent &key, const QWidget *focus) const;
     [[nodiscard]] Route routeOfCharacter(const QKeyEvent &key, const QWidget *focus) const;
     [[nodiscard]] Route routeOfPlainKey(int key, const QWidget *focus) const;
+    [[nodiscard]] Route routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const;
     [[nodiscard]] bool isOfRemote(int key, const QWidget *focus) const;
     [[nodiscard]] bool movesWithin(int key, const QWidget *focus) const;
     [[nodiscard]] bool hasField() const;

@@ -46,7 +46,10 @@ void LuckView::ask(const Wait &wait)
         return;
     forget();
     m_wait = wait;
-    m_reason = QString::fromStdString(luckReason(m_session->shown().timeline, wait));
+    const Timeline &timeline = m_session->shown().timeline;
+    m_reason = QString::fromStdString(luckReason(timeline, wait));
+    const auto survivor = survivingLeaderOf(timeline, wait);
+    m_survivor = survivor ? QString::fromStdString(timeline.names().of(*survivor)) : QString();
     show();
     Q_EMIT m_session->rerunsRequested(wait);
 }
@@ -57,6 +60,7 @@ void LuckView::forget()
     m_wait.reset();
     m_reruns = {};
     m_trials.clear();
+    m_hasLateChange = false;
     lay();
     hide();
     Q_EMIT forgotten();
@@ -93,6 +97,11 @@ void LuckView::addTrial(RerunSettings settings)
             return trial.settings.changesTo(settings).empty();
         }))
         return;
+    if (!m_trials.empty() && !m_survivor.isEmpty()) {
+        if (!std::exchange(m_hasLateChange, true))
+            lay();
+        return;
+    }
     if (m_trials.size() == 3)
         m_trials.erase(m_trials.begin() + 1);
     m_trials.push_back({std::move(settings), {}});
@@ -164,6 +173,8 @@ Histograms::Row LuckView::rowOf(const Trial &trial) const
                         : tr("Timeouts of %1 to %2")
                               .arg(lengthWords(first.electionTimeoutMin),
                                    lengthWords(first.electionTimeoutMax));
+    if (!isOwn)
+        row.title = tr("%1, from %2 on").arg(row.title, clockText(reruns.wait.from));
     if (trial.samples.size() < kRuns)
         row.title = tr("%1 (%2 runs so far)").arg(row.title, QString::number(trial.samples.size()));
     row.notReached = tr("%1 of %2 did not end within %3")
@@ -181,6 +192,13 @@ Histograms::Row LuckView::rowOf(const Trial &trial) const
             : tr("Your run is not compared, since its settings or timers were changed.");
     if (m_showsVerdict && !verdict.isEmpty())
         row.title.prepend((verdict + u' ' + m_reason).trimmed() + QStringLiteral("\n\n"));
+    if (m_hasLateChange)
+        row.title.prepend(
+            tr("Your change is not compared here. %1 still ran when this wait began, so an earlier "
+               "change might prevent the wait. To find out, go back to before the fault, make the "
+               "change there, and press “Repeat my later actions”.")
+                .arg(m_survivor)
+            + QStringLiteral("\n\n"));
     return row;
 }
 

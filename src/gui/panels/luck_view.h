@@ -12,8 +12,8 @@
 namespace flotilla {
 
 /// Answers "Was that luck?" with the histogram of many other continuations from the cause of a
-/// wait. Each change of the settings adds one. A click on a bar plays one of its runs as a branch.
-/// It works only while it is visible.
+/// wait. Each change of the settings adds one, unless it would come too late to be judged. A click
+/// on a bar plays one of its runs as a branch. It works only while it is visible.
 class LuckView : public QWidget {
     Q_OBJECT
 
@@ -64,10 +64,12 @@ private:
     SessionLink *m_session;
     Theme m_theme = Theme::light();
     std::optional<Wait> m_wait;
-    QString m_reason;            ///< for its length; empty if the story has none
-    SessionReruns m_reruns;      ///< its checkpoint is null until the session has answered
+    QString m_reason;       ///< for its length; empty if the story has none
+    QString m_survivor;     ///< the name of survivingLeaderOf() the wait; empty if there is none
+    SessionReruns m_reruns; ///< its checkpoint is null until the session has answered
     std::vector<Trial> m_trials; ///< the first has the settings of the wait itself
     QFutureWatcher<Trial> m_batch;
+    bool m_hasLateChange = false; ///< a change of the settings got no histogram
     bool m_showsVerdict = true;
     bool m_isWorking = false; ///< the result of m_batch is still to be taken
     Histograms m_histograms{{}, 0, 0, m_theme};

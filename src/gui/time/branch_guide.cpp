@@ -1,6 +1,7 @@
 #include "gui/time/branch_guide.h"
 
 #include "gui/commands.h"
+#include "gui/keys/key_texts.h"
 #include "gui/time/bookmarks.h"
 #include "gui/time/branch_words.h"
 #include "gui/widgets/message_bar.h"
@@ -35,6 +36,14 @@ void BranchGuide::setCramped(bool isCramped)
 bool BranchGuide::isBrief() const
 {
     return m_isCramped || (*m_commands)[CommandId::Present]->isChecked();
+}
+
+QString BranchGuide::withKeyBack(const QString &text, const Snapshot &live) const
+{
+    if (!(*m_commands)[CommandId::Present]->isChecked() || live.isLesson()
+        || live.branches->find(live.branches->current)->own != 0)
+        return text;
+    return text + u' ' + withKeys(tr("{PreviousRun} returns to where this branch began."));
 }
 
 void BranchGuide::showSwitch(const Snapshot &next, bool isOtherRun)
@@ -118,7 +127,7 @@ void BranchGuide::showNewBranch(const Snapshot &live)
 void BranchGuide::tellWithWayBack(const QString &text, const Snapshot &live)
 {
     if (isBrief())
-        return m_bar->tell(MessageBar::Tone::Note, text);
+        return m_bar->tell(MessageBar::Tone::Note, withKeyBack(text, live));
     const bool namesParent = m_told == Told::NewBranch && !live.behind.isEmpty();
     const BranchFacts &parent = *live.branches->parent();
     m_bar->tell(MessageBar::Tone::Note, text,
@@ -143,7 +152,7 @@ void BranchGuide::update()
     m_bar->offerAlso(live.hasLaterActions && !isBrief() ? (*m_commands)[CommandId::RepeatActions]
                                                         : nullptr,
                      tr("Repeat actions"));
-    if (const QString words = newBranchWords(live); words != m_bar->text()) {
+    if (const QString words = withKeyBack(newBranchWords(live), live); words != m_bar->text()) {
         if (live.behind.isEmpty())
             showNewBranch(live);
         else

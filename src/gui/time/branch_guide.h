@@ -25,6 +25,8 @@ public:
 private:
     /// True if notices should have no button, and fade.
     [[nodiscard]] bool isBrief() const;
+    /// Adds the key that leads back to a notice without buttons in a presentation.
+    [[nodiscard]] QString withKeyBack(const QString &text, const Snapshot &live) const;
     void showSwitch(const Snapshot &next, bool isOtherRun);
     void showOtherBranch(const Snapshot &next, const Snapshot &before);
     void showContinued(const Snapshot &next, const Snapshot &before);

@@ -45,19 +45,37 @@ QString roleNounOf(Role role)
     return seeksVotes(role) ? BranchWords::tr("a candidate") : BranchWords::tr("a follower");
 }
 
-QString skippedActionsWords(const RepeatReport &report)
+/// Names the first actions with their times, and counts the others.
+QString namedActionsWords(const std::vector<RepeatReport::Named> &actions)
 {
-    QStringList reasons{
-        countedWords(report.past, BranchWords::tr("1 from before your last action"),
-                     BranchWords::tr("%1 from before your last action")),
-        countedWords(report.onMessages, BranchWords::tr("1 on a message in flight"),
-                     BranchWords::tr("%1 on messages in flight")),
-        countedWords(report.overwriting, BranchWords::tr("1 that would overwrite your change"),
-                     BranchWords::tr("%1 that would overwrite your change")),
-        countedWords(report.inapplicable, BranchWords::tr("1 that no longer applies"),
-                     BranchWords::tr("%1 that no longer apply"))};
-    reasons.removeAll(QString());
-    return reasons.isEmpty() ? QString() : BranchWords::tr("Skipped: %1.").arg(reasons.join(u", "));
+    constexpr std::size_t kMostNamed = 3;
+    QStringList words;
+    for (std::size_t i = 0; i < std::min(actions.size(), kMostNamed); ++i)
+        words << BranchWords::tr("“%1” at %2 s")
+                     .arg(QString::fromStdString(actions[i].words), clockWords(actions[i].at));
+    if (actions.size() > kMostNamed)
+        words << BranchWords::tr("and %1 more").arg(actions.size() - kMostNamed);
+    return words.join(u", ");
+}
+
+QString skippedActionsWords(RepeatReport::Reason reason)
+{
+    using enum RepeatReport::Reason;
+    switch (reason) {
+    case Past:
+        return BranchWords::tr("Skipped, since your last action is later: %1.");
+    case OnMessage:
+        return BranchWords::tr("Skipped, since this branch has other messages: %1.");
+    case Overwriting:
+        return BranchWords::tr("Skipped, to keep your change: %1.");
+    case StillMember:
+        return BranchWords::tr("Skipped, since the server is still a member here: %1.");
+    case NoLeader:
+        return BranchWords::tr("Skipped, since no leader could change the members: %1.");
+    case Inapplicable:
+        break;
+    }
+    return BranchWords::tr("Skipped as no longer possible: %1.");
 }
 
 /// Returns the quoted captions of the bookmarks beyond the end of the branch. Many are counted.
@@ -120,8 +138,17 @@ QString repeatWords(const RepeatReport &report)
             : countedWords(
                 report.repeated,
                 BranchWords::tr("1 later action is repeated, and is on the timeline."),
-                BranchWords::tr("%1 later actions are repeated, and are on the timeline.")),
-        skippedActionsWords(report)};
+                BranchWords::tr("%1 later actions are repeated, and are on the timeline."))};
+    lines << countedWords(report.uncommitted,
+                          BranchWords::tr("1 command of an external client is not committed here. "
+                                          "Repeat cannot make that client try again."),
+                          BranchWords::tr("%1 commands of external clients are not committed here. "
+                                          "Repeat cannot make those clients try again."));
+    for (const auto &[reason, actions] : report.skipped)
+        lines << skippedActionsWords(reason).arg(namedActionsWords(actions));
+    if (!report.postponed.empty())
+        lines << BranchWords::tr("Postponed until a leader was ready: %1.")
+                     .arg(namedActionsWords(report.postponed));
     const std::size_t named = std::min(report.otherRoles.size(), kMostNamed);
     for (std::size_t i = 0; i < named; ++i) {
         const RepeatReport::OtherRole &one = report.otherRoles[i];

@@ -16,7 +16,8 @@ bool isChoiceIn(const QObject *window, const QObject *object)
 {
     if (qobject_cast<const QMenu *>(object) == nullptr
         && qobject_cast<const CutTool *>(object) == nullptr
-        && qobject_cast<const CommandPalette *>(object) == nullptr)
+        && qobject_cast<const CommandPalette *>(object) == nullptr
+        && !object->property("holdsTime").toBool())
         return false;
     while (object != nullptr && object != window)
         object = object->parent();

@@ -7,7 +7,8 @@ class QWidget;
 
 namespace flotilla {
 
-/// Knows whether the user is choosing: in a menu, in the command search, or a partition.
+/// Knows whether the user is choosing: in a menu, in the command search, a partition, or in a dialog
+/// with the property holdsTime.
 class ChoiceWatch : public QObject {
     Q_OBJECT
 

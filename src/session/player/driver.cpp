@@ -26,6 +26,19 @@ Duration pauseOf(std::uint64_t hash, double perSecond)
 
 } // namespace
 
+NodeSet removedAmong(const std::vector<ServerView> &servers, Index after)
+{
+    NodeSet removed;
+    for (const ServerView &server : servers)
+        if (const auto committed = server.log.membersAt(server.status.commitIndex);
+            server.up && committed && committed->index > after
+            && server.status.commitIndex >= committed->index) {
+            after = committed->index;
+            removed = NodeSet::first(servers.size()) - committed->configuration.members();
+        }
+    return removed;
+}
+
 void Driver::setAutopilot(const Autopilot &autopilot, Instant now)
 {
     const Autopilot before = std::exchange(m_autopilot, autopilot);
@@ -83,6 +96,14 @@ void Driver::stopWhenRemoved(NodeSet servers, const ServerView &leader)
     m_leaving = m_leaving | servers;
 }
 
+Driver Driver::onlyRemovals() const
+{
+    Driver plain;
+    plain.m_leaving = m_leaving;
+    plain.m_leavingAfter = m_leavingAfter;
+    return plain;
+}
+
 Result<Done> Driver::pass(Backend &backend, Instant until, std::uint64_t &events)
 {
     while (!m_leaving.empty() && events > 0) {
@@ -102,12 +123,7 @@ Result<Done> Driver::pass(Backend &backend, Instant until, std::uint64_t &events
 Result<Done> Driver::stopRemoved(Backend &backend)
 {
     const std::vector<ServerView> &servers = backend.state().servers;
-    NodeSet removed;
-    for (const ServerView &server : servers)
-        if (const auto committed = server.log.membersAt(server.status.commitIndex);
-            server.up && committed && committed->index > m_leavingAfter
-            && server.status.commitIndex >= committed->index)
-            removed = removed | (m_leaving - committed->configuration.members());
+    const NodeSet removed = m_leaving & removedAmong(servers, m_leavingAfter);
     m_leaving = m_leaving - removed;
     // A new leader that has committed its own entry has settled the change of the one before.
     if (const ServerView *leader = leaderAmong(servers);

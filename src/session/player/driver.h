@@ -10,6 +10,10 @@
 
 namespace flotilla {
 
+/// Returns the servers that the newest committed configuration lacks, as far as a running server
+/// knows it. The result is empty unless its entry follows the given index.
+[[nodiscard]] NodeSet removedAmong(const std::vector<ServerView> &servers, Index after = {});
+
 /// Moves a run's time, and applies the actions that do not come from the user: a script's, then the autopilot's.
 /// It is a value, so a copy can continue in another branch.
 ///
@@ -57,6 +61,10 @@ public:
     /// Stops these members as soon as a configuration without them is committed. A removed server
     /// does not learn of its removal, so it would start elections for ever (dissertation, 4.2.3).
     void stopWhenRemoved(NodeSet servers, const ServerView &leader);
+    /// Takes that back.
+    void keepRunning(NodeSet servers) { m_leaving = m_leaving - servers; }
+    /// Returns a driver that does nothing else than to stop those members.
+    [[nodiscard]] Driver onlyRemovals() const;
     [[nodiscard]] bool awaitsRemoval() const { return !m_leaving.empty(); }
     /// Stops those whose time has come. advance() does that after each event.
     Result<Done> stopRemoved(Backend &backend);

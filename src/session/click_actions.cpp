@@ -1,4 +1,4 @@
-#include "gui/split_vote.h"
+#include "session/click_actions.h"
 
 #include "model/working_leader.h"
 
@@ -28,13 +28,12 @@ const ServerView *candidateHelpedBy(const Message &message, const ClusterView &v
 
 } // namespace
 
-Result<std::vector<Action>> splitVoteActions(const Snapshot &shown)
+Result<std::vector<Action>> splitVoteActions(const ClusterView &view, const std::vector<RaftOptions> &options)
 {
-    const ClusterView &view = *shown.view;
     const auto refusal = [](const QString &words, const ServerView &server) {
         return Error{words.arg(QString::fromStdString(server.name)).toStdString(), Fault::Refused};
     };
-    if (const ServerView *leader = workingLeaderAmong(view.servers, view.links, shown.options))
+    if (const ServerView *leader = workingLeaderAmong(view.servers, view.links, options))
         return refusal(SplitVote::tr("The heartbeats of %1 restart all election timers. Crash %1 "
                                      "first, and then cause the split vote."),
                        *leader);
@@ -56,6 +55,18 @@ Result<std::vector<Action>> splitVoteActions(const Snapshot &shown)
     if (heartbeats.ids.empty())
         return std::vector<Action>{align};
     return std::vector<Action>{act::Deliver{heartbeats}, align};
+}
+
+Match appendsSentAt(const ClusterView &view, NodeId server, Instant at)
+{
+    Match sent;
+    sent.from = {server};
+    sent.types = {AppendEntries::kName};
+    for (const MessageView &flying : view.inFlight)
+        if (flying.message->from == server && flying.sent == at
+            && std::holds_alternative<AppendEntries>(flying.message->body))
+            sent.ids.push_back(flying.id);
+    return sent;
 }
 
 } // namespace flotilla

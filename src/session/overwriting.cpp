@@ -1,0 +1,81 @@
+#include "session/overwriting.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+/// An empty list stands for all servers.
+bool shareServers(const std::vector<NodeId> &one, const std::vector<NodeId> &other)
+{
+    return one.empty() || other.empty() || std::ranges::find_first_of(one, other) != one.end();
+}
+
+template <typename Value>
+bool areSetApart(const std::optional<Value> &one, const std::optional<Value> &other)
+{
+    return one && other && *one != *other;
+}
+
+bool areSetApart(const TraitsChange &one, const TraitsChange &other)
+{
+    return areSetApart(one.delay, other.delay) || areSetApart(one.loss, other.loss)
+           || areSetApart(one.dup, other.dup) || areSetApart(one.reorder, other.reorder)
+           || areSetApart(one.longReorder, other.longReorder);
+}
+
+bool areSetApart(const DiskOptionsChange &one, const DiskOptionsChange &other)
+{
+    return areSetApart(one.delay, other.delay) || areSetApart(one.blocking, other.blocking)
+           || areSetApart(one.flush, other.flush);
+}
+
+bool areSetApart(const OptionsChange &one, const OptionsChange &other)
+{
+    bool differ = areSetApart(one.electionTimeout, other.electionTimeout)
+                  || areSetApart(one.invariants, other.invariants);
+    forEachOption([&](const char *, auto option, auto) {
+        differ = differ || areSetApart(one.*option, other.*option);
+    });
+    one.rulesOff.forEach([&](Rule rule) { differ = differ || other.rulesOn.contains(rule); });
+    one.rulesOn.forEach([&](Rule rule) { differ = differ || other.rulesOff.contains(rule); });
+    return differ;
+}
+
+template <typename Setting>
+bool overwritesOnServers(const Action &later, const Action &change)
+{
+    const auto *one = std::get_if<Setting>(&later);
+    const auto *other = std::get_if<Setting>(&change);
+    return one != nullptr && other != nullptr && shareServers(one->servers, other->servers)
+           && areSetApart(one->change, other->change);
+}
+
+bool overwritesOnLinks(const Action &later, const Action &change)
+{
+    const auto *all = std::get_if<act::Net>(&later);
+    const auto *link = std::get_if<act::NetLink>(&later);
+    if (const auto *own = std::get_if<act::Net>(&change)) {
+        if (all != nullptr)
+            return areSetApart(all->change, own->change) || (own->manual && !all->manual);
+        return link != nullptr && areSetApart(link->change, own->change);
+    }
+    const auto *own = std::get_if<act::NetLink>(&change);
+    if (own == nullptr || link == nullptr) // `net` with options resets every link
+        return own != nullptr && all != nullptr && all->change != TraitsChange{};
+    const bool isSame = link->from == own->from && link->to == own->to;
+    const bool isBack = link->from == own->to && link->to == own->from;
+    return (isSame || (isBack && !(link->oneWay && own->oneWay)))
+           && areSetApart(link->change, own->change);
+}
+
+} // namespace
+
+bool overwritesSetting(const Action &later, const Action &change)
+{
+    return overwritesOnServers<act::Set>(later, change)
+           || overwritesOnServers<act::Disk>(later, change) || overwritesOnLinks(later, change);
+}
+
+} // namespace flotilla
