@@ -1,6 +1,7 @@
 #include "picture/lettering.h"
 
-#include "picture/shortening.h"
+#include "picture/text_cuts.h"
+#include "picture/two_lines.h"
 
 #include <QCoreApplication>
 #include <QFontMetricsF>
@@ -98,11 +99,18 @@ const Laid &laid(Face &face, const QString &text)
     return *face.texts.insert(text, fresh);
 }
 
-/// Returns the width of a text without shaping it, since many are tried for one label.
+/// Returns the width of a text. Many are tried for one label, so it is shaped only if its characters join.
 qreal summedWidth(Face &face, QStringView text)
 {
+    if (std::ranges::any_of(text, [](QChar sign) {
+            return sign.unicode() > 0xFF
+                   && (sign.isMark() || sign.isSurrogate()
+                       || sign.joiningType() != QChar::Joining_None);
+        }))
+        return QFontMetricsF(face.font).horizontalAdvance(text.toString());
     qreal width = 0;
-    for (const char32_t character : text.toUcs4()) {
+    for (const QChar sign : text) {
+        const char32_t character = sign.unicode();
         auto known = face.advances.find(character);
         if (known == face.advances.end())
             known = face.advances.insert(character, QFontMetricsF(face.font).horizontalAdvance(
@@ -117,19 +125,31 @@ qsizetype lineBreakIn(Face &face, QStringView name, qreal width)
 {
     qsizetype best = 0;
     qreal leastCost = 3 * width;
+    const TextCuts cuts(name);
     for (qsizetype at = 1; at < name.size(); ++at) {
         const qreal wider =
             std::max(summedWidth(face, name.first(at)), summedWidth(face, name.sliced(at)));
         const bool endsWord =
             name[at - 1].isPunct() || (name[at - 1].isLower() && name[at].isUpper());
         const qreal cost = wider + (endsWord ? 0 : width);
-        if (wider <= width && cost < leastCost && !name[at].isLowSurrogate()
-            && !name[at].isMark()) {
+        if (wider <= width && cost < leastCost && !cuts.splitsGrapheme(at)) {
             best = at;
             leastCost = cost;
         }
     }
     return best;
+}
+
+/// room: a hash of the text and of all that its label depends on, except for the set.
+template <typename Make>
+QString keptLabel(Face &face, size_t room, const QStringList &set, Make make)
+{
+    const QPair<size_t, size_t> key(room, qHash(set));
+    if (const auto found = face.labels.constFind(key); found != face.labels.constEnd())
+        return *found;
+    if (face.labels.size() >= kMostTexts)
+        face.labels.clear();
+    return *face.labels.insert(key, make());
 }
 
 } // namespace
@@ -197,20 +217,30 @@ QString Lettering::fittedAmong(const QString &text, const QStringList &set, Type
     if (fits(text, type, width))
         return text;
     Face &face = faceOf(m_theme, type);
-    const QPair<size_t, size_t> key(qHashMulti(0, text, qFloor(width), int{where}), qHash(set));
-    if (const auto found = face.labels.constFind(key); found != face.labels.constEnd())
-        return *found;
-    if (face.labels.size() >= kMostTexts)
-        face.labels.clear();
-    const qsizetype last = where == Qt::ElideMiddle ? kLongestLabel / 2 : 0;
-    const QString ends = text.size() <= kLongestLabel
-                             ? text
-                             : text.left(kLongestLabel - last) + u'…' + text.right(last);
     const auto hasRoom = [&](const QString &label) {
         return label.size() <= kLongestLabel && summedWidth(face, label) <= qFloor(width);
     };
-    return *face.labels.insert(
-        key, shortenedAmong(text, set, fitted(ends, type, width, where), hasRoom));
+    return keptLabel(face, qHashMulti(0, text, qFloor(width), int{where}), set,
+                     [&] { return shortenedAmong(text, set, hasRoom, where == Qt::ElideMiddle); });
+}
+
+QString Lettering::brokenAmong(const QString &text, const QStringList &set, Type type, qreal first,
+                               qreal width)
+{
+    if (fits(text, type, width))
+        return text;
+    Face &face = faceOf(m_theme, type);
+    const auto widthOf = [&face](QStringView line) { return summedWidth(face, line); };
+    const auto inLines = [&](const QString &label) {
+        return widthOf(label) <= qFloor(width)
+                   ? label
+                   : brokenInTwo(label, qFloor(first), qFloor(width), widthOf);
+    };
+    const auto hasRoom = [&](const QString &label) {
+        return label.size() <= kLongestLabel && !inLines(label).isEmpty();
+    };
+    return keptLabel(face, qHashMulti(1, text, qFloor(width), qFloor(first)), set,
+                     [&] { return inLines(shortenedAmong(text, set, hasRoom)); });
 }
 
 QStringList Lettering::inTwoLines(const QString &name, const QStringList &set, Type type,

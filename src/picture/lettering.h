@@ -1,14 +1,12 @@
 #pragma once
 
+#include "picture/shortening.h"
 #include "picture/theme.h"
 
 #include <QPainter>
 #include <QStringList>
 
 namespace flotilla {
-
-/// No label has room for so many characters, so the rest of a text need not be measured.
-inline constexpr qsizetype kLongestLabel = 120;
 
 /// Returns about the width of a label, in sizes of its type, for geometry that knows no font.
 [[nodiscard]] qreal roughWidthOf(const QString &text);
@@ -36,6 +34,9 @@ public:
     /// The text may be of any length.
     [[nodiscard]] QString fittedAmong(const QString &text, const QStringList &set, Type type,
                                       qreal width, Qt::TextElideMode where = Qt::ElideRight);
+    /// As fittedAmong(), but the label may have a line feed. The first line then has its own width.
+    [[nodiscard]] QString brokenAmong(const QString &text, const QStringList &set, Type type,
+                                      qreal first, qreal width);
     /// Returns a name of a set in at most two lines, shortened if it needs more.
     [[nodiscard]] QStringList inTwoLines(const QString &name, const QStringList &set, Type type,
                                          qreal width);

@@ -98,7 +98,7 @@ struct FigureText {
         const Lettering::Type type{drawing.layout.readingSize * 0.92};
         const QString text =
             request->command ? wholeCommandText(request->command->text) : QString();
-        return fitted(drawing, text, type, size.width() - size.height() * 0.6);
+        return fitted(drawing, text, type, size.width() - size.height() * 0.3);
     }
 
     [[nodiscard]] static FigureText fitted(const Drawing &drawing, const QString &whole,

@@ -1,232 +1,141 @@
 #include "picture/shortening.h"
 
+#include "picture/label_maker.h"
+
 #include <algorithm>
-#include <utility>
-#include <vector>
 
 namespace flotilla {
 
 namespace {
 
-constexpr qsizetype kLongestWord = 12;
-constexpr qsizetype kLongestChineseWord = 2; ///< no space says where it ends
-
-qsizetype sharedBeginning(const QString &one, const QString &other)
+bool isUnambiguous(const QString &label, const QString &text, const QStringList &set)
 {
-    return std::mismatch(one.begin(), one.end(), other.begin(), other.end()).first - one.begin();
+    return std::ranges::none_of(
+        set, [&](const QString &other) { return other != text && mayStandFor(label, other); });
 }
 
-qsizetype sharedEnd(const QString &one, const QString &other)
+/// True if a label has four characters in a row, or a whole word of the text.
+bool isReadable(const QString &label, const QString &text)
 {
-    return std::mismatch(one.rbegin(), one.rend(), other.rbegin(), other.rend()).first
-           - one.rbegin();
+    const TextCuts cuts(text);
+    return label == text
+           || std::ranges::any_of(label.split(u'…', Qt::SkipEmptyParts), [&](const QString &part) {
+                  const qsizetype at = text.indexOf(part);
+                  return part.size() >= 4
+                         || (part.back().isLetterOrNumber() && !cuts.splitsWord(at)
+                             && !cuts.splitsWord(at + part.size()));
+              });
 }
 
-/// Returns the beginning of a text without a word that is cut, unless little would be left.
-QString wholeWordsOf(const QString &text, qsizetype length)
+/// Words are cut into single characters only if another text would get the same label.
+QString plainestLabelOf(const QString &text, const QStringList &set, const LabelRoom &fits,
+                        const LabelRoom &fitsAlone, bool keepsEnd)
 {
-    constexpr qsizetype kShortest = 5;
-    for (qsizetype end = length; end >= kShortest && end < text.size() && length - end < kShortest;
-         --end)
-        if (!text[end - 1].isLetterOrNumber() || !text[end].isLetterOrNumber())
-            return text.left(end);
-    return text.left(length);
+    if (text.isEmpty() || fits(text))
+        return text;
+    const LabelMaker maker(text, set, fits, fitsAlone);
+    const QString label = maker.inWords(keepsEnd);
+    const auto isAlike = [&](const QString &other) {
+        return other != text && !other.isEmpty() && mayStandFor(label, other) && !fits(other)
+               && LabelMaker(other, set, fits, fitsAlone).inWords(keepsEnd) == label;
+    };
+    return std::ranges::any_of(set, isAlike) ? maker.inCharacters() : label;
 }
 
-/// The parts of a text that its label keeps.
-class KeptParts {
+/// Shortens the key of a write among the other keys, and its value among the values of that key.
+class WriteLabel {
 public:
-    explicit KeptParts(QStringView text) : m_text(text) {}
-
-    /// Returns these parts and the range [from, to), as far as the text has it.
-    [[nodiscard]] KeptParts with(qsizetype from, qsizetype to) const
+    WriteLabel(const QString &text, const QStringList &set, const LabelRoom &fits, bool keepsEnd)
+        : m_fits(fits), m_keepsEnd(keepsEnd), m_key(text.left(keyLengthOf(text))),
+          m_sign(text.mid(m_key.size(), text[m_key.size()] == u'+' ? 2 : 1)),
+          m_value(text.mid(m_key.size() + m_sign.size()))
     {
-        if (from >= to || to <= 0 || from >= m_text.size())
-            return *this;
-        while (isInsideCharacter(from))
-            --from;
-        while (isInsideCharacter(to))
-            ++to;
-        // An ellipsis is no narrower than one character.
-        Range added{from <= 1 ? 0 : from, to + 1 >= m_text.size() ? m_text.size() : to};
-        KeptParts more(m_text);
-        for (const Range &range : m_ranges)
-            if (range.second + 1 < added.first || added.second + 1 < range.first)
-                more.m_ranges.push_back(range);
-            else
-                added = {std::min(added.first, range.first), std::max(added.second, range.second)};
-        more.m_ranges.insert(std::ranges::lower_bound(more.m_ranges, added), added);
-        return more;
+        for (const QString &other : set)
+            if (other.startsWith(m_key + m_sign))
+                m_values << other.mid(m_key.size() + m_sign.size());
+            else if (const qsizetype length = keyLengthOf(other); length > 0)
+                m_keys << other.left(length);
     }
 
-    [[nodiscard]] QString label() const
+    /// Returns "" if the room cannot tell both key and value apart.
+    [[nodiscard]] QString withBoth() const
     {
-        QString shown;
-        for (const auto &[from, to] : m_ranges)
-            shown.append(QStringView(from > 0 ? u"…" : u"")).append(m_text.sliced(from, to - from));
-        if (m_ranges.empty() || m_ranges.back().second < m_text.size())
-            shown += u'…';
-        return shown;
-    }
-
-    /// True if no part is long enough to be read.
-    [[nodiscard]] bool areScraps() const
-    {
-        return std::ranges::all_of(
-            m_ranges, [](const Range &range) { return range.second - range.first <= 2; });
-    }
-
-    /// True if the label could stand for this text too.
-    [[nodiscard]] bool matches(QStringView other) const
-    {
-        for (const auto &[from, to] : m_ranges) {
-            const QStringView part = m_text.sliced(from, to - from);
-            if (to == m_text.size())
-                return from == 0 ? other == part : other.endsWith(part);
-            const qsizetype at = (from == 0 ? other.left(to) : other).indexOf(part);
-            if (at < 0)
-                return false;
-            other = other.sliced(at + part.size());
+        constexpr qsizetype kShortestKey = 4; // with its ellipsis
+        constexpr qsizetype kLongestCutKey = 16;
+        const QString beforeValue = keyBefore(m_value);
+        const bool isWhole = isKey(beforeValue) && m_fits(beforeValue + m_sign + m_value);
+        if (isWhole && beforeValue.size() >= kShortestKey)
+            return beforeValue + m_sign + m_value;
+        if (QString label = withValueAfter(m_key); !label.isEmpty())
+            return label;
+        if (isWhole)
+            return beforeValue + m_sign + m_value;
+        for (const qsizetype most : {kLongestCutKey, kLongestCutKey / 2, kShortestKey + 2}) {
+            const LabelRoom isShort = [&](const QString &key) {
+                return key.size() <= most && m_fits(key + m_sign + u'…');
+            };
+            const QString key = plainestLabelOf(m_key, m_keys, isShort, m_fits, false);
+            if (QString label =
+                    isKey(key) && isReadable(key, m_key) ? withValueAfter(key) : QString();
+                !label.isEmpty())
+                return label;
         }
-        return true;
+        return {};
     }
+
+    /// Returns the whole value after whatever fits of the key. The result may be too long.
+    [[nodiscard]] QString withValue() const { return keyBefore(m_value) + m_sign + m_value; }
 
 private:
-    using Range = std::pair<qsizetype, qsizetype>;
-
-    [[nodiscard]] bool isInsideCharacter(qsizetype at) const
+    [[nodiscard]] bool isKey(const QString &label) const
     {
-        constexpr QChar kJoiner(0x200d);
-        return at > 0 && at < m_text.size()
-               && (m_text[at].isLowSurrogate() || m_text[at].isMark() || m_text[at] == kJoiner
-                   || m_text[at - 1] == kJoiner);
+        return label != u"…" && isUnambiguous(label, m_key, m_keys);
     }
 
-    QStringView m_text;
-    std::vector<Range> m_ranges; ///< ascending, with gaps between them
-};
-
-/// Spends the room of a label: first on the differences, then on their words, then on the beginning.
-class LabelMaker {
-public:
-    LabelMaker(const QString &text, const std::function<bool(const QString &)> &fits)
-        : m_text(text), m_fits(fits), m_kept(text)
+    [[nodiscard]] QString keyBefore(const QString &value) const
     {
+        return plainestLabelOf(
+            m_key, m_keys,
+            [&](const QString &key) {
+                return value.size() < kLongestLabel && m_fits(key + m_sign + value);
+            },
+            m_fits, false);
     }
 
-    /// Keeps the character at which another text parts from this one, unless the label differs already.
-    void keepDifference(const QString &other)
+    [[nodiscard]] QString withValueAfter(const QString &key) const
     {
-        const qsizetype at = std::min(sharedBeginning(m_text, other), m_text.size() - 1);
-        if (m_kept.matches(other) && std::ranges::count(m_differences, at) == 0 && keep(at, at + 1))
-            m_differences.push_back(at);
-    }
-
-    /// That character may occur elsewhere in the other text. Then its neighbours have to decide.
-    void ruleOut(const QString &other)
-    {
-        if (!m_kept.matches(other))
-            return;
-        const qsizetype first = sharedBeginning(m_text, other);
-        const qsizetype last = m_text.size() - 1 - sharedEnd(m_text, other);
-        for (const qsizetype at : {first, last})
-            for (qsizetype length = 1; length <= kLongestWord; ++length)
-                for (qsizetype from = at; from > at - length; --from)
-                    if (!m_kept.with(from, from + length).matches(other)
-                        && keep(from, from + length))
-                        return;
-    }
-
-    [[nodiscard]] KeptParts filled(bool keepsLastWord)
-    {
-        for (const qsizetype at : m_differences)
-            keepWordAt(at);
-        if (const qsizetype space = m_text.lastIndexOf(u' ');
-            keepsLastWord && m_text.size() - space <= kLongestWord)
-            keep(space > 0 && m_text[space - 1] == u'"' ? space - 1 : space, m_text.size());
-        // A part of a number would look like another number.
-        for (qsizetype to = 1; to < m_text.size(); ++to)
-            if (!(m_text[to - 1].isDigit() && m_text[to].isDigit()) && !keep(0, to))
-                break;
-        return m_kept;
-    }
-
-private:
-    bool keep(qsizetype from, qsizetype to)
-    {
-        KeptParts more = m_kept.with(from, to);
-        if (!m_fits(more.label()))
-            return false;
-        m_kept = std::move(more);
-        return true;
-    }
-
-    void keepWordAt(qsizetype at)
-    {
-        const auto isInWord = [&](qsizetype place) {
-            return place >= 0 && place < m_text.size() && m_text[place].isLetterOrNumber()
-                   && qAbs(place - at) < (m_text[place].script() == QChar::Script_Han
-                                              ? kLongestChineseWord
-                                              : kLongestWord);
+        const LabelRoom fits = [&](const QString &value) { return m_fits(key + m_sign + value); };
+        const LabelRoom fitsAlone = [&](const QString &value) {
+            return m_fits(u'…' + m_sign + value);
         };
-        qsizetype from = at;
-        qsizetype to = at + 1;
-        while (isInWord(from - 1))
-            --from;
-        while (isInWord(to))
-            ++to;
-        // An ellipsis in place of a full stop and a quote would promise more words.
-        if (m_text.size() - to == 2 && m_text[to].isPunct() && m_text.back().isPunct())
-            keep(from, m_text.size());
-        if (from > 0 && QStringView(u"=-_/").contains(m_text[from - 1]) && keep(from - 1, to))
-            return;
-        while (from < to && !keep(from, to))
-            if (to > at + 1)
-                --to;
-            else
-                ++from;
+        const QString value = plainestLabelOf(m_value, m_values, fits, fitsAlone, m_keepsEnd);
+        return isReadable(value, m_value) && fits(value) && isUnambiguous(value, m_value, m_values)
+                   ? key + m_sign + value
+                   : QString();
     }
 
-    const QString &m_text;
-    const std::function<bool(const QString &)> &m_fits;
-    KeptParts m_kept;
-    std::vector<qsizetype> m_differences;
+    const LabelRoom &m_fits;
+    bool m_keepsEnd;
+    QString m_key;
+    QString m_sign;
+    QString m_value;
+    QStringList m_keys;
+    QStringList m_values;
 };
 
 } // namespace
 
-QString shortenedAmong(const QString &text, const QStringList &set, const QString &plain,
-                       const std::function<bool(const QString &)> &fits)
+QString shortenedAmong(const QString &text, const QStringList &set, const LabelRoom &fits,
+                       bool keepsEnd)
 {
-    const QString head = wholeWordsOf(text, sharedBeginning(text, plain));
-    const QString tail = plain.right(sharedEnd(text, plain));
-    const auto isAlike = [&](const QString &other) {
-        return other.startsWith(head) && other.endsWith(tail) && other != text;
-    };
-    if (plain == text || std::ranges::none_of(set, isAlike))
-        return plain;
-    std::vector<std::pair<qsizetype, QString>> rivals; // the most similar one first
-    for (const QString &other : set)
-        if (other != text)
-            rivals.emplace_back(sharedBeginning(text, other), other);
-    std::sort(rivals.rbegin(), rivals.rend());
-    rivals.erase(std::unique(rivals.begin(), rivals.end()), rivals.end());
-    LabelMaker maker(text, fits);
-    for (const auto &rival : rivals)
-        maker.keepDifference(rival.second);
-    for (const auto &rival : rivals)
-        maker.ruleOut(rival.second);
-    KeptParts kept = maker.filled(!tail.isEmpty());
-    if (kept.areScraps()) { // one word may tell it from all others as well
-        LabelMaker oneWord(text, fits);
-        oneWord.keepDifference(rivals.front().second);
-        KeptParts word = oneWord.filled(false);
-        if (std::ranges::none_of(rivals,
-                                 [&](const auto &rival) { return word.matches(rival.second); }))
-            kept = std::move(word);
+    if (keyLengthOf(text) > 0 && !fits(text)) {
+        const WriteLabel write(text, set, fits, keepsEnd);
+        if (QString label = write.withBoth(); !label.isEmpty())
+            return label;
+        if (QString label = write.withValue(); fits(label) && isUnambiguous(label, text, set))
+            return label;
     }
-    const QString label = kept.label();
-    return label.size() > 1 ? label : plain;
+    return plainestLabelOf(text, set, fits, fits, keepsEnd);
 }
 
 QStringList withEachOf(const QString &sentence, const QString &quoted, QStringList texts)

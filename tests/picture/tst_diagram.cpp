@@ -352,7 +352,7 @@ private Q_SLOTS:
     void aLongCommandIsStillCalledCommitted()
     {
         const QStringList labels = labelsOf(diagramOf(*takeOver(std::string(80, 'w'))));
-        QVERIFY2(!labels.filter(QStringLiteral("w\" committed")).isEmpty(),
+        QVERIFY2(!labels.filter(QStringLiteral("w…\" committed")).isEmpty(),
                  qPrintable(labels.join(u'\n')));
     }
 

@@ -3,6 +3,7 @@
 #include "model/story/run_story.h"
 #include "picture/ink_sheet.h"
 #include "picture/shortening.h"
+#include "picture/stage/log_cell.h"
 #include "picture/stage/stage_painter.h"
 #include "picture/stage_run.h"
 
@@ -31,17 +32,74 @@ private Q_SLOTS:
                  QStringLiteral("…harb…"));
         QCOMPARE(first("'The ferry leaves at noon.'|'The ferry leaves at dusk.'", 17),
                  QStringLiteral("'The ferry…noon.'"));
-        QCOMPARE(first("good morning|hello everybody", 8), QStringLiteral("good mo…"));
+        QCOMPARE(first("good morning|hello everybody", 8), QStringLiteral("good…"));
         QCOMPARE(first("the weather is 🙂 today|the weather is 🙁 today", 7),
                  QStringLiteral("the…🙂…"));
     }
 
+    static void aCutIsPlain_data()
+    {
+        QTest::addColumn<int>("room");
+        QTest::addColumn<QString>("label");
+        const auto row = [](const char *texts, int room, const char *label) {
+            QTest::newRow(texts) << room << QString::fromUtf8(label);
+        };
+        row("The price is now 19.99|The price is now 19.49", 15, "The price…19.99");
+        row("Deploy 2.14.1 today", 11, "Deploy…");
+        row("It is -15 outside today|It is -16 outside today", 6, "…-15…");
+        row("Meet at 12:30 in the hall|Meet at 12:45 in the hall", 11, "Meet…12:30…");
+        row("12345678901234", 8, "1234567…");
+        row("temperature_1=21|temperature_2=26", 11, "tempe…_1=21");
+        row("account_alice=900|account_bob=100", 10, "…alice=900");
+        row("timeout=30 minutes|limit=1000", 11, "timeout=30…");
+        row("note=Call the bank today", 14, "note=Call the…");
+        row("Please deploy it today|Please do not deploy it today", 14, "Please deploy…");
+        row("Please do not deploy it today|Please deploy it today", 11, "…do not…");
+        row("It was won by 🇩🇪 yesterday|It was won by 🇩🇰 yesterday", 6, "…🇩🇪…");
+        row("लक्ष्मीनारायण", 8, "लक्ष्मी…");
+        row("लक्ष्मीकांत", 6, "ल…");
+    }
+    static void aCutIsPlain()
+    {
+        QFETCH(const int, room);
+        const QStringList set = QString::fromUtf8(QTest::currentDataTag()).split(u'|');
+        QTEST(labelOf(set.front(), set, room), "label");
+    }
+
+    static void aTallCellTakesTwoLinesClearOfTermAndTick()
+    {
+        StageRun run;
+        for (const char *price : {"19.99", "19.49", "19.95", "20.00"})
+            run.commit(std::string("The price is now ") + price);
+        const Drawn usual(run, QSizeF(1000, 600));
+        QCOMPARE(usual.commandsIn(*usual.columns.find(Index{3})).front().remove(u' '),
+                 u"\"Thepriceisnow19.49\"");
+        for (int height = 400; height <= 700; height += 20) {
+            const Drawn drawn(run, QSizeF(1000, height));
+            const qreal type = drawn.layout.table.type;
+            const QRectF cell = drawn.columns.cell(run.leader(), *drawn.columns.find(Index{5}));
+            const qreal radius = type * kTickRadius;
+            const QPointF tick = cell.topRight() + kTickCentre * radius;
+            for (const Ink &ink : drawn.sheet.recorder.inks) {
+                if (!isTallCell(cell.height(), type) || !cell.contains(ink.box.center())
+                    || !ink.text.startsWith(u"\"The") || ink.box.center().y() > cell.center().y())
+                    continue;
+                QVERIFY(cell.contains(ink.box) && ink.box.left() > cell.left() + type);
+                QVERIFY(ink.box.right() < tick.x() - radius
+                        || ink.box.center().y() - type / 3 > tick.y() + radius);
+            }
+        }
+    }
+
+    /// Numbers stay whole, so those of several digits need more.
     static void eightCharactersTellTextsApart()
     {
         for (unsigned seed = 1; seed <= runs() * 30; ++seed) {
             const QStringList set = textsOf(seed);
             const QStringList reversed(set.rbegin(), set.rend());
-            for (const qsizetype room : {8, 9, 12, 20}) {
+            static const QRegularExpression digits(QStringLiteral("\\d\\d"));
+            const int least = set.join(u' ').contains(digits) ? 10 : 8;
+            for (const qsizetype room : {least, least + 1, 12, 20}) {
                 QStringList labels;
                 for (const QString &text : set) {
                     labels << labelOf(text, set, room);
@@ -300,7 +358,7 @@ private:
 
     static QString labelOf(const QString &text, const QStringList &set, qsizetype room)
     {
-        return shortenedAmong(text, set, text.size() <= room ? text : text.left(room - 1) + u'…',
+        return shortenedAmong(text, set,
                               [room](const QString &label) { return label.size() <= room; });
     }
 

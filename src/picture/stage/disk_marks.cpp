@@ -269,6 +269,7 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
         else if (at < lost.first || at > last || at <= server->log.lastIndex())
             continue;
         LogCell cell;
+        cell.isLowered = true; // a stroke cannot cross out two lines
         if (column.kind == LogColumn::Kind::Wide && lost.before.has(at) && box.height() >= 9) {
             if (table.termColumns > 0)
                 cell.text = QString::number(lost.before.termAt(at).value);

@@ -26,7 +26,6 @@ std::optional<Index> earlierTwinOf(const Entry &entry, Index at, const Log &comm
 EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                          std::span<const LostEntries> losses)
 {
-    constexpr qsizetype kShortestShared = 6; // characters
     const auto isWide = [&columns](Index at) {
         const LogColumn *column = columns.find(at);
         return column != nullptr && column->kind == LogColumn::Kind::Wide;
@@ -48,20 +47,24 @@ EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const Lo
         const LogColumn &column = *columns.find(one.at);
         LogCell cell{LogCell::Shape::Entry, one.entry.term, true, one.whole, {},
                      table.termColumns > 0};
-        one.label = one.lowered =
-            labelInCell(drawing.lettering, columns.cell({}, column), cell, table.type, set);
+        const QRectF usual = columns.cell({}, column);
+        one.label = linesInCell(drawing.lettering, usual, cell, table.type, set);
+        if (losses.empty())
+            continue;
+        one.lowered = labelInCell(drawing.lettering, usual, cell, table.type, set);
         cell.isLowered = true;
         for (const ServerView &server : drawing.view.servers) {
             const QRectF box = columns.cell(server.id, column);
             if (box.height() >= table.cellHeight || !server.log.has(one.at)
                 || server.log.at(one.at) != one.entry)
                 continue;
-            cell.text = one.label;
-            if (labelInCell(drawing.lettering, box, cell, table.type, {}) == one.label)
-                break;
-            cell.text = one.whole;
-            one.lowered = labelInCell(drawing.lettering, box, cell, table.type, set);
-            if (one.lowered.size() >= kShortestShared)
+            cell.text = one.lowered;
+            if (labelInCell(drawing.lettering, box, cell, table.type, {}) != one.lowered) {
+                cell.text = one.whole;
+                one.lowered = labelInCell(drawing.lettering, box, cell, table.type, set);
+            }
+            cell.text = QStringLiteral("abcd…"); // a label with less room is not worth sharing
+            if (labelInCell(drawing.lettering, box, cell, table.type, {}) == cell.text)
                 one.label = one.lowered;
             break;
         }

@@ -25,7 +25,7 @@ private:
         Entry entry;
         QString whole;
         QString label = {};
-        QString lowered = {}; ///< differs only if half a cell has room for just a few characters
+        QString lowered = {}; ///< in one line, for half a cell
     };
 
     [[nodiscard]] const Labelled *find(Index at, const Entry &entry) const;

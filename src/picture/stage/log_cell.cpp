@@ -58,6 +58,36 @@ CellField fieldOfCell(Lettering &lettering, const QRectF &box, const LogCell &ce
     return field;
 }
 
+/// Returns the first of two lines. It is beside the term, and below or beside the place of the tick.
+QRectF upperLineOfCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal type,
+                       const CellField &field)
+{
+    const qreal height = field.small * 1.15;
+    const qreal tick = type * kTickRadius;
+    const qreal belowTick = box.top() + (kTickCentre.y() + 1) * tick - field.small * 0.1;
+    QRectF line(box.left(), box.center().y() - height, box.width() - 1.5, height);
+    line.setLeft(box.left() + paddingOfCell(type) * 2.4
+                 + lettering.width(termOfCell(cell), termTypeOfCell(type)));
+    if (belowTick + 2 * height + 1 <= box.bottom())
+        line.moveTop(std::max(line.top(), belowTick));
+    else
+        line.setRight(box.right() + (kTickCentre.x() - 1) * tick - 1);
+    return line;
+}
+
+void writeTwoLines(Lettering &lettering, const CellField &field, const QRectF &upper,
+                   const QString &text, const QColor &ink)
+{
+    const QString first = text.section(u'\n', 0, 0);
+    const qreal half = lettering.width(first, {field.small}) / 2;
+    const qreal middle = field.box.center().x();
+    const qreal clearOfTerm = std::max(middle, upper.left() + half + field.small * 0.4);
+    lettering.draw({std::min(clearOfTerm, upper.center().x()), upper.center().y()}, first,
+                   {field.small}, ink);
+    lettering.draw({middle, upper.center().y() + upper.height()}, text.section(u'\n', 1),
+                   {field.small}, ink);
+}
+
 /// Writes a cell's text in the middle of its field, smaller or cut if it is too long.
 void writeInCell(Lettering &lettering, const CellField &field, const LogCell &cell,
                  const QColor &ink)
@@ -162,7 +192,10 @@ void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal
     if (!cell.text.isEmpty() && pad * 1.3 + termWidth < box.width())
         termBox = QRectF(box.left() + pad * 1.3, termBox.top(), termWidth, termBox.height());
     writeTerm(lettering, termBox, term, termType, ink);
-    if (!cell.text.isEmpty() && field.box.width() > type)
+    if (cell.text.contains(u'\n'))
+        writeTwoLines(lettering, field, upperLineOfCell(lettering, box, cell, type, field),
+                      cell.text, ink);
+    else if (!cell.text.isEmpty() && field.box.width() > type)
         writeInCell(lettering, field, cell, ink);
 }
 
@@ -173,6 +206,17 @@ QString labelInCell(Lettering &lettering, const QRectF &box, const LogCell &cell
 {
     const CellField field = fieldOfCell(lettering, box, cell, typeOfCell(box, cell, type));
     return lettering.fittedAmong(cell.text, set, {field.least}, field.box.width() + 1);
+}
+
+QString linesInCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal type,
+                    const QStringList &set)
+{
+    if (!isTallCell(box.height(), type) || cell.isTermLarge)
+        return labelInCell(lettering, box, cell, type, set);
+    const CellField field = fieldOfCell(lettering, box, cell, type);
+    return lettering.brokenAmong(cell.text, set, {field.small},
+                                 upperLineOfCell(lettering, box, cell, type, field).width(),
+                                 field.box.width() + 1);
 }
 
 void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell, qreal type)

@@ -13,7 +13,7 @@ struct LogCell {
     Shape shape = Shape::Free; ///< a stack is a snapshot, or entries that are folded
     Term term;
     bool isCommitted = false;
-    QString text;                        ///< "" in a narrow cell
+    QString text;                        ///< "" in a narrow cell; it may have two lines
     std::vector<Term> earlierTerms = {}; ///< of folded entries, the oldest first
     bool isTermLarge = false;
     bool isLowered = false;   ///< it has half of its height, so its type may be smaller
@@ -26,8 +26,16 @@ struct LogCell {
     return height >= type * 2.2;
 }
 
+/// The leader's tick on a tall cell: its radius in sizes of type, and its centre in radii from the top right corner.
+inline constexpr qreal kTickRadius = 0.54;
+inline constexpr QPointF kTickCentre(-1.35, 0.3);
+
 /// Returns the cell's text, shortened among a set if it is too long for the smallest type.
 [[nodiscard]] QString labelInCell(Lettering &lettering, const QRectF &box, const LogCell &cell,
+                                  qreal type, const QStringList &set);
+
+/// As labelInCell(), but a tall cell takes two lines before it shortens its text.
+[[nodiscard]] QString linesInCell(Lettering &lettering, const QRectF &box, const LogCell &cell,
                                   qreal type, const QStringList &set);
 
 /// type: the size of its text, in pixels.

@@ -37,8 +37,9 @@ class ReasonPainter {
 public:
     ReasonPainter(const Drawing &drawing, const LogTable &table, const LogColumns &columns)
         : m_drawing(drawing), m_table(table), m_columns(columns),
-          m_badge(std::min(table.type * (isTallCell(table.cellHeight, table.type) ? 0.54 : 0.44),
-                           table.cellHeight * 0.27))
+          m_badge(
+              std::min(table.type * (isTallCell(table.cellHeight, table.type) ? kTickRadius : 0.44),
+                       table.cellHeight * 0.27))
     {
     }
 
@@ -96,7 +97,7 @@ private:
         if (!isTallCell(cell.height(), m_table.type) && column.kind != LogColumn::Kind::Narrow)
             return {cell.right(), cell.center().y()};
         const bool hasRoom = column.kind == LogColumn::Kind::Wide && m_table.termColumns == 0;
-        return cell.topRight() + (hasRoom ? QPointF(-1.35, 0.3) : QPointF(-0.3, 0.15)) * m_badge;
+        return cell.topRight() + (hasRoom ? kTickCentre : QPointF(-0.3, 0.15)) * m_badge;
     }
 
     const Drawing &m_drawing;

@@ -267,17 +267,26 @@ private:
             return lettering.width(line.left(kLongestLabel), {m_type}) > room;
         };
         for (std::size_t row = 0; row < rows.size(); ++row) {
-            const QStringList &lines = rows[row];
+            QStringList &lines = rows[row];
             const QPointF start(valuesLeft(), m_table.row(Names::serverId(row)).center().y());
             if (lines.isEmpty())
                 write(start, QStringLiteral("–"), {m_type * 0.88}, m_theme.quiet, room);
             const Lettering::Type type{
                 std::ranges::any_of(lines, isLong) ? std::max(8.0, m_type * 0.8) : m_type};
+            if (lines.size() == 1 && mostValueLines() > 1)
+                lines = lettering.brokenAmong(lines.front(), set, type, room, room).split(u'\n');
+            else
+                for (QString &line : lines)
+                    line = lettering.fittedAmong(line, set, type, room);
             for (qsizetype i = 0; i < lines.size(); ++i)
-                lettering.draw(start + QPointF(0, offsetOfLine(i, lines.size(), m_type)),
-                               lettering.fittedAmong(lines[i], set, type, room), type, m_theme.ink,
-                               Lettering::Anchor::Left);
+                lettering.draw(start + QPointF(0, offsetOfLine(i, lines.size(), m_type)), lines[i],
+                               type, m_theme.ink, Lettering::Anchor::Left);
         }
+    }
+
+    [[nodiscard]] qsizetype mostValueLines() const
+    {
+        return std::clamp(qFloor(m_table.pitch / (m_type * 1.25)), 1, 3);
     }
 
     /// Returns as many values as fit, in up to three lines.
@@ -286,7 +295,7 @@ private:
     {
         if (!values || values->store.all().empty())
             return {};
-        const qsizetype mostLines = std::clamp(qFloor(m_table.pitch / (m_type * 1.25)), 1, 3);
+        const qsizetype mostLines = mostValueLines();
         QStringList lines = wrapped(valueTexts(*values, 1, true), room);
         for (std::size_t most = 2; most <= std::min<std::size_t>(values->store.all().size(), 6);
              ++most) {
