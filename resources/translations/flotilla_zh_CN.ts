@@ -7379,10 +7379,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>只有 %1 这一侧有多数派。</translation>
     </message>
     <message>
-        <source>%1 more tries so far.</source>
-        <translation>至今又尝试了 %1 次。</translation>
-    </message>
-    <message>
         <source>%1 voters are too few.</source>
         <translation>%1 投票者太少。</translation>
     </message>
@@ -7649,6 +7645,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>So it appends %1, and confirms when its save has ended.</source>
         <translation>所以它追加%1，并在持久化结束后确认。</translation>
+    </message>
+    <message>
+        <source>%1 more tries followed.</source>
+        <translation>随后又尝试了 %1 次。</translation>
     </message>
 </context>
 <context>
@@ -8502,6 +8502,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>waits for its disk</source>
         <translation>等待磁盘</translation>
+    </message>
+    <message>
+        <source>Diamond: vote. Square: entries. Barred: refused. Red cross: dropped</source>
+        <translation>菱形：投票。方形：条目。带横杠：被拒绝。红叉：被丢弃</translation>
+    </message>
+    <message>
+        <source>Grey bands are folded time</source>
+        <translation>灰色带是折叠的时间</translation>
     </message>
 </context>
 <context>
@@ -12946,6 +12954,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>%2, the leader of term %3, appended %1 as entry %4</source>
         <translation>任期 %3 的领导者 %2 把%1追加为条目 %4</translation>
     </message>
+    <message>
+        <source>%1. %2 was down by then, but its confirmation still counts</source>
+        <translation>%1。%2 那时已宕机，但它的确认仍然有效</translation>
+    </message>
+    <message>
+        <source>%1. It had this vote already, and counts it once</source>
+        <translation>%1。它已有这张选票，只计一次</translation>
+    </message>
 </context>
 <context>
     <name>WhyNot</name>
@@ -15034,6 +15050,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>Cut the selected link against the direction that you point at</source>
         <translation>沿你所指方向的反方向断开所选链路</translation>
     </message>
+    <message>
+        <source>Find in Events</source>
+        <translation>在事件中查找</translation>
+    </message>
+    <message>
+        <source>Type a text, and list the steps that contain it</source>
+        <translation>输入文本，列出包含它的步骤</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AboutDialog</name>
@@ -15712,20 +15736,12 @@ Double-click: continue this branch</source>
         <translation>点击：转到该时间</translation>
     </message>
     <message>
-        <source>Grey bands are folded time</source>
-        <translation>灰色带是折叠的时间</translation>
-    </message>
-    <message>
         <source>Left and Right go from event to event</source>
         <translation>左右方向键逐个查看事件</translation>
     </message>
     <message>
         <source>Next event: %1</source>
         <translation>下一个事件：%1</translation>
-    </message>
-    <message>
-        <source>Diamond: vote. Square: entries. Barred: refused. Red cross: dropped</source>
-        <translation>菱形：投票。方形：条目。带横杠：被拒绝。红叉：被丢弃</translation>
     </message>
     <message>
         <source>Left and Right step</source>
@@ -17390,8 +17406,8 @@ Double-click: continue this branch</source>
         <translation>%1，从 %2 起</translation>
     </message>
     <message>
-        <source>Your change is not compared here. %1 still ran when this wait began, so an earlier change might prevent the wait. To find out, go back to before the fault, make the change there, and press “Repeat my later actions”.</source>
-        <translation>这里不比较你的更改。这次等待开始时 %1 仍在运行，所以更早的更改也许能避免它。要弄清楚，请回到故障之前，在那里更改，然后点击“重复我的后续操作”。</translation>
+        <source>Your change is not compared here. The old leader %1 had not crashed, so an earlier change might prevent this wait. To find out, go back to before your first fault, make the change there, and press “Repeat my later actions”.</source>
+        <translation>这里不比较你的更改。原领导者 %1 并未崩溃，所以更早的更改也许能避免这次等待。要弄清楚，请回到第一个故障之前，在那里更改，然后点击“重复我的后续操作”。</translation>
     </message>
 </context>
 <context>

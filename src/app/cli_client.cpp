@@ -12,6 +12,7 @@
 #include "servers/link/address.h"
 
 #include <QEventLoop>
+#include <QFileInfo>
 #include <QTextStream>
 
 namespace flotilla {
@@ -190,7 +191,7 @@ void sendInputLines(ClientSession &session)
         if (line->flaw == InputLine::Flaw::TooLong)
             session.refuseSize("line " + std::to_string(number),
                                "more than " + std::to_string(kMaxInputLine));
-        else if (line->flaw == InputLine::Flaw::Damaged)
+        else if (line->flaw != InputLine::Flaw::None)
             session.leaveOut("line " + std::to_string(number)
                              + " is not sent: " + line->flawWords().toStdString());
         else if (!text.empty())
@@ -232,6 +233,11 @@ int runClient(const QStringList &given)
         if (ClientAdvice::looksLikeOption(text) && !isTerminal(stdin))
             complain("standard input was not sent, since " + commandWords(text.toStdString())
                      + " is taken for the command. To send a file, write: flotilla-cli client "
+                     + arguments[0].toStdString() + " < FILE");
+        else if (QFileInfo(text).isFile())
+            complain("the name " + commandWords(text.toStdString())
+                     + " is taken for the command. To send the lines of that file, write: "
+                       "flotilla-cli client "
                      + arguments[0].toStdString() + " < FILE");
         return session.end();
     }

@@ -317,5 +317,8 @@ int main(int argc, char **argv)
     if (!arguments.quitAfterFirstFrame && !arguments.measure)
         Q_EMIT window.session().followRequested(true);
     tellBadScenario(arguments.begin.file);
+    const bool printsFigures = arguments.measure || arguments.measurePlay || arguments.measureEtcd;
+    if (!printsFigures)
+        leaveTerminal();
     return QApplication::exec();
 }

@@ -180,6 +180,16 @@ void joinTerminal()
 #endif
 }
 
+void leaveTerminal()
+{
+#ifdef Q_OS_WIN
+    for (std::FILE *stream : {stdout, stderr})
+        if (_fileno(stream) >= 0 && isTerminal(stream))
+            (void)std::freopen("NUL", "w", stream);
+    FreeConsole();
+#endif
+}
+
 void raiseFileLimit()
 {
 #ifndef Q_OS_WIN

@@ -29,6 +29,8 @@ void showProgress(std::string_view what, std::size_t done, std::size_t all);
 /// Bytes go through the standard streams as they are, text as UTF-8, and a program with a window says its
 /// words in the terminal that it was started from. Only Windows has to be told.
 void joinTerminal();
+/// Leaves the console of Windows, so that closing it does not end the program. Redirected streams stay.
+void leaveTerminal();
 
 /// From now on, the first Ctrl+C, SIGTERM or SIGHUP does not end the program, but is kept for interruption().
 /// endsReading: it also ends a wait for standard input.

@@ -115,11 +115,10 @@ void WhyTeller::committedByCounting(At at, NodeId leader, Index index, std::size
         !isMajorityOf(members, copies)
             ? phrase("Why", "%1 committed entry %3 although it is on %4 servers only, not a "
                             "majority: %2. This breaks a rule")
-        : !isOwn
-            ? phrase("Why", "%1 committed entry %3, which is on a majority (%4 servers: %2), "
-                            "although it is not of the current term %5. This breaks a rule")
-            : phrase("Why", "%1 committed entry %3: it is of the current term %5 and on a "
-                            "majority, %4 servers (%2)");
+        : !isOwn ? phrase("Why", "%1 committed entry %3, which is on a majority (%4 servers: %2), "
+                                 "although it is not of the current term %5. This breaks a rule")
+                 : phrase("Why", "%1 committed entry %3: it is of the current term %5 and on a "
+                                 "majority, %4 servers (%2)");
     std::string text = verdict.arg(name(leader), listWords(holders), numeral(last),
                                    talliesWords(talliesOf(members, copies)), numeral(term));
     if (index < last && !now.log.isForgotten(index) && now.log.termAt(index) != term)
@@ -128,6 +127,11 @@ void WhyTeller::committedByCounting(At at, NodeId leader, Index index, std::size
     else if (index < last)
         text = phrase("Why", "%1. The earlier entry %2 is committed with it")
                    .arg(text, numeral(index));
+    (copies & peers).forEach([&](NodeId peer) {
+        if (const ServerView *holder = m_past.view(at).server(peer); holder && !holder->up)
+            text = phrase("Why", "%1. %2 was down by then, but its confirmation still counts")
+                       .arg(text, name(peer));
+    });
     const std::size_t step = add(at, leader, text, "§5.3, §5.4.2", leadsTo);
     for (auto one = counted.rbegin(); one != counted.rend() && !full(); ++one)
         acknowledged(one->since, leader, one->peer, last, step);

@@ -148,13 +148,16 @@ void WhyTeller::handled(At at, const Passage &passage, const RequestVoteReply &r
         elected(at, candidate, leadsTo);
         return;
     } else {
-        const std::vector<Tally> votes =
-            talliesOf(membersFor(m_past.view(at), now), now.status.votesGranted,
-                      brokenAt(at, candidate));
+        const std::vector<Tally> votes = talliesOf(
+            membersFor(m_past.view(at), now), now.status.votesGranted, brokenAt(at, candidate));
         text =
             (votes.size() > 1 ? phrase("Why", "%1 got the vote of %2: %3, both majorities needed")
                               : phrase("Why", "%1 got the vote of %2: %3, %4 needed"))
                 .arg(who, voter, talliesWords(votes), numeral(votes.front().needs));
+        if (at > m_past.first()
+            && after(at - 1, candidate).status.votesGranted.contains(message.from)
+            && !brokenAt(at, candidate).contains(Rule::CountOnce))
+            text = phrase("Why", "%1. It had this vote already, and counts it once").arg(text);
     }
     const std::size_t step = add(at, candidate, text, section, leadsTo, {passage.id});
     const auto answered = sentBefore(at, passage);
@@ -210,8 +213,9 @@ void WhyTeller::stood(At at, NodeId candidate, Term term, std::size_t leadsTo)
                                    : millisWords(moment.at - was.timer.set);
     std::string text;
     if (moment.marks.contains(Mark::Act))
-        text = phrase("Why", "An action let the election timer of %1 expire. So it started an election "
-                             "in term %2 and voted for itself")
+        text = phrase("Why",
+                      "An action let the election timer of %1 expire. So it started an election "
+                      "in term %2 and voted for itself")
                    .arg(who, numeral(term));
     else if (was.status.role == Role::Candidate)
         text =
@@ -260,8 +264,8 @@ void WhyTeller::silenceOf(At at, const ServerView &waiting, std::size_t leadsTo)
         return;
     }
     if (then.paused) {
-        const At since =
-            m_past.since(at, [&](const ClusterView &view) { return serverIn(view, leader).paused; });
+        const At since = m_past.since(
+            at, [&](const ClusterView &view) { return serverIn(view, leader).paused; });
         add(since, leader, phrase("Why", "%1 was paused").arg(name(leader)), "", leadsTo);
         return;
     }
@@ -324,13 +328,12 @@ void WhyTeller::elected(At at, NodeId leader, std::size_t leadsTo)
     votes.forEach([&](NodeId voter) {
         if (voter == leader || full())
             return;
-        const At upTo =
-            before(since, leader).status.votesGranted.contains(voter)
-                ? m_past.since(since - 1,
-                               [&](const ClusterView &view) {
-                                   return serverIn(view, leader).status.votesGranted.contains(voter);
-                               })
-                : since;
+        const At upTo = before(since, leader).status.votesGranted.contains(voter) ? m_past.since(
+                            since - 1,
+                            [&](const ClusterView &view) {
+                                return serverIn(view, leader).status.votesGranted.contains(voter);
+                            })
+                                                                                  : since;
         const auto reply = voteFrom(upTo, voter, leader, term);
         if (reply)
             m_steps[step].messages.push_back(reply->id);

@@ -253,6 +253,8 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
      SAYS("Give the stage the whole window")},
     {COMMAND(Everything), Menu::View, 1, "", true, SAYS("Include h&eartbeats"),
      SAYS("List heartbeats and other routine events too, and draw them in the diagram")},
+    {COMMAND(FindEvent), Menu::View, 1, "Ctrl+F", false, SAYS("Find in Events"),
+     SAYS("Type a text, and list the steps that contain it")},
     {COMMAND(ThemeSystem), Menu::Theme, 1, "", true, SAYS("Like the &system"),
      SAYS("Light or dark, as the system is")},
     {COMMAND(ThemeLight), Menu::Theme, 1, "", true, SAYS("&Light"),

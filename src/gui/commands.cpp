@@ -25,7 +25,8 @@ constexpr const char *kObstacle = "obstacle"; ///< a property of an action
 QString withoutMnemonic(QString text)
 {
     static const QRegularExpression inBrackets(QStringLiteral("\\(&.\\)"));
-    return text.remove(inBrackets).remove(u'&');
+    static const QRegularExpression marked(QStringLiteral("&(.)")); // && is an &
+    return text.remove(inBrackets).replace(marked, QStringLiteral("\\1"));
 }
 
 const CommandSpec *specOf(const QAction *action)

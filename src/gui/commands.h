@@ -136,6 +136,7 @@ enum class CommandId {
     ShowOutput,
     HidePanel,
     Everything,
+    FindEvent,
     ThemeSystem,
     ThemeLight,
     ThemeDark,

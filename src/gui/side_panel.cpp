@@ -116,6 +116,10 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     connect(selection, &Selection::asked, this, [this] { turnTo(ShowWhy); });
     connect(link, &SessionLink::luckRequested, this, [this] { turnTo(ShowWhy); });
     commands->when(Inspect, this, [this] { turnTo(ShowWhy); });
+    commands->when(FindEvent, this, [this] {
+        choose(ShowFeed);
+        m_events->beginFinding();
+    });
     commands->when(EditLink, this, [this] { turnTo(ShowNetwork); });
     connect(link, &SessionLink::liveChanged, this, &SidePanel::showLive);
     connect(link, &SessionLink::switched, this, [this](const Snapshot &live, bool isOtherRun) {

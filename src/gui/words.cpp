@@ -311,7 +311,7 @@ QString briefBranchTitle(const BranchFacts &branch)
 
 QString bookmarkWords(const QString &caption)
 {
-    return Phrases::tr("Bookmark: %1").arg(caption);
+    return Phrases::tr("Bookmark: %1").arg(caption.simplified());
 }
 
 QString luckQuestion(const Wait &wait)

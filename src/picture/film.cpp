@@ -69,7 +69,9 @@ private:
         content.headline =
             withNews(headlineOf(view, timeline.options(moment), violations, &timeline), shot.news);
         content.corner = Text::tr("%1 s").arg(QString::fromStdString(inSeconds(view.now - Instant{}, 3)));
-        const StageLayout layout = stageLayoutOf(view, rect(), m_film.theme, {m_film.wishes});
+        content.hasDiagramKey = m_film.diagram.has_value();
+        const StageLayout layout =
+            stageLayoutOf(view, rect(), m_film.theme, {m_film.wishes, content.hasDiagramKey});
         std::optional<Diagram> diagram;
         if (m_film.diagram)
             content.diagram = &diagram.emplace(

@@ -13,6 +13,7 @@
 #include <QPageSize>
 #include <QPainter>
 #include <QPdfWriter>
+#include <QRegularExpression>
 #include <QSvgGenerator>
 #include <QUuid>
 
@@ -88,7 +89,9 @@ void paintPicture(QPainter &painter, const Picture &picture)
     if (picture.headline) {
         StageContent content;
         content.headline = *picture.headline;
-        const StageLayout layout = stageLayoutOf(*picture.view, rect, picture.theme, {picture.wishes});
+        content.hasDiagramKey = picture.diagram.has_value();
+        const StageLayout layout = stageLayoutOf(*picture.view, rect, picture.theme,
+                                                 {picture.wishes, content.hasDiagramKey});
         std::optional<Diagram> diagram;
         if (picture.diagram)
             content.diagram = &diagram.emplace(
@@ -129,7 +132,11 @@ QByteArray svgOf(const Picture &picture)
     QPainter painter(&generator);
     paintPicture(painter, picture);
     painter.end();
-    return bytes;
+    // Qt names one font. A viewer that lacks it would take a serif one.
+    static const QRegularExpression family(QStringLiteral("font-family=\"([^\"']*)\""));
+    return QString::fromUtf8(bytes)
+        .replace(family, QStringLiteral("font-family=\"'\\1', sans-serif\""))
+        .toUtf8();
 }
 
 std::unique_ptr<QMimeData> mimeOf(const Picture &picture)

@@ -101,6 +101,8 @@ class Reader:
         """Runs an example. Returns what is wrong with it, or ""."""
         if "no-run" in example.marks and example.language == "sh":
             return self._missing_script(example)
+        if "no-run" in example.marks and example.language == "powershell":
+            return ""
         if example.language == "flotilla":
             name = (SCENARIO_NAME.match(example.text) or ["", "example.flotilla"])[1]
             (self.folder / name).write_text(example.text, encoding="utf-8")

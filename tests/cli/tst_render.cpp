@@ -153,6 +153,8 @@ private Q_SLOTS:
         const QString picture = path(QStringLiteral("messages.svg"));
         QCOMPARE(render(QStringLiteral("--at 300ms --view messages --out ") + picture).code, 0);
         QVERIFY(contents(picture).contains("without a leader"));
+        QVERIFY(contents(picture).contains("Diamond: vote"));
+        QCOMPARE(contents(picture).count("', sans-serif\""), contents(picture).count("font-family"));
         const QString film = QStringLiteral("--from 290ms --to 300ms --pace 1 --size 400x300 --view ");
         const QString gifs[] = {path(QStringLiteral("stage.gif")), path(QStringLiteral("messages.gif"))};
         QCOMPARE(render(film + QStringLiteral("stage --out ") + gifs[0]).code, 0);

@@ -108,6 +108,8 @@ class TestWhy : public QObject {
 private Q_SLOTS:
     void saysOfEachAnswerWhatTheCoreSaid();
     void countsNoMoreThanTheMajority();
+    void saysThatADuplicatedVoteCountsOnce();
+    void saysThatTheConfirmationOfACrashedServerCounts();
     void goesBackInTimeOnly();
     void saysTheSameOfAnImportedTrace();
     void saysWhyEachServerStandsAsItDoes();
@@ -179,6 +181,39 @@ void TestWhy::countsNoMoreThanTheMajority()
         }
     }
     QVERIFY(commits > 50);
+}
+
+void TestWhy::saysThatADuplicatedVoteCountsOnce()
+{
+    Recorded engine(clusterOf(5));
+    for (const NodeId server : {S3, S4, S5})
+        perform(engine, act::Crash{server});
+    perform(engine, act::Timeout{S1});
+    runFor(engine, Duration::millis(15)); // the vote of S2 is on its way
+    perform(engine, act::Duplicate{{}});
+    runFor(engine, Duration::millis(30));
+    const Timeline timeline = engine.timeline();
+    QStringList texts;
+    timeline.forEachPassage(0, timeline.end(), [&](const Passage &passage) {
+        if (passage.message->from == S2)
+            texts << QString::fromStdString(
+                all(explain(timeline, passage.endMoment, why::Letter{passage.id})));
+    });
+    QCOMPARE(texts.size(), 2);
+    QCOMPARE(texts.filter(QStringLiteral("counts it once")).size(), 1);
+}
+
+void TestWhy::saysThatTheConfirmationOfACrashedServerCounts()
+{
+    Recorded engine(clusterOf(3));
+    perform(engine, act::Crash{S3});
+    perform(engine, act::Timeout{S1});
+    runFor(engine, Duration::millis(35)); // S2 has confirmed the no-op
+    perform(engine, act::Crash{S2});
+    runFor(engine, Duration::millis(10));
+    const Timeline timeline = engine.timeline();
+    const std::string text = all(explain(timeline, timeline.end() - 1, why::Commit{S1, Index{1}}));
+    QVERIFY2(text.find("S2 was down by then") != std::string::npos, text.c_str());
 }
 
 void TestWhy::goesBackInTimeOnly()

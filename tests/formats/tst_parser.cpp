@@ -115,6 +115,7 @@ private Q_SLOTS:
         row("create S1", "f:3:8: ", "already");
         row("client leader", "f:3:8: ", "word of the scenario language");
         row("client a.b", "f:3:8: ", "is not a name");
+        row("client %1", "f:3:8: ", "%1");
         row("cluster S4", "f:3:1: ", "one cluster line only");
     }
     void refusesBadLines()

@@ -35,6 +35,9 @@ private Q_SLOTS:
         addRow("no names", "1 1 2\n1 3", usual);
         addRow("no names, counting up", "1 2 3\n1 2", "S1: 1 2 3;S2: 1 2");
         addRow("an empty log, and decoration", "{\n1\n[]\n...\n}", "S1: 1;S2:");
+        addRow("remarks on the last entry",
+               "S1: [1][1][2] (last term: 2, last index: 3)\nS2: [1][3] (last index 2, term 3)",
+               usual);
         addRow("no colons", "S1 1 1 2\r\nS2 1 3\r\n", usual);
         addRow("numbered", "1: 1 1 2\n2: 1 3", usual);
         addRow("brackets", "Server 1: [1][1][2]\nServer 2: [1][3][ ]", usual);

@@ -238,11 +238,11 @@ private Q_SLOTS:
         names->setText(QStringLiteral("Oslo"));
         names->clear();
         QCOMPARE(dialog.findChild<QSpinBox *>(QStringLiteral("serversBox"))->value(), 5);
-        names->setText(QStringLiteral(" consul-server-1, Zürich，北京 "));
+        names->setText(QStringLiteral(" consul-server-1, Zürich，北京, New York "));
         QTest::keyClick(names, Qt::Key_Return);
         QCOMPARE(chosen.size(), 1);
         QCOMPARE(chosen[0][0].value<RunSetup>().names().servers,
-                 (std::vector<std::string>{"consul-server-1", "Zürich", "北京"}));
+                 (std::vector<std::string>{"consul-server-1", "Zürich", "北京", "New-York"}));
     }
 
     void beginsARunAsTheDialogSays()

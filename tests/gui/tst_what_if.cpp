@@ -174,6 +174,24 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_user->shown().past);
     }
 
+    void findTakesTheKeysFromAnyPanel()
+    {
+        lookBack();
+        m_user->window().side().choose(CommandId::ShowTiming);
+        StoryTeller::pressKey(QStringLiteral("Ctrl+F"));
+        StoryTeller::type(QStringLiteral("milk"));
+        QCOMPARE(m_user->textOf("textEdit"), u"milk");
+    }
+
+    void aBranchKeepsTheAmpersandOfItsName()
+    {
+        lookBack();
+        Q_EMIT m_user->link().nameBranchRequested(1, QStringLiteral("Q&A"));
+        m_user->act(act::Heal{});
+        QTRY_COMPARE(Commands::nameOf(m_user->window().commands()[CommandId::PreviousRun]),
+                     u"Back to “Q&A”");
+    }
+
     void anOutageIsSetUpByNameAndNumber()
     {
         m_user->click(LinkHit{NodeId{0}, NodeId{1}}, Qt::RightButton);

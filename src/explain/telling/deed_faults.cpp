@@ -238,7 +238,7 @@ News DeedTeller::say(const fact::Stalled &stall) const
         if (m_step.rounds < 2)
             return detail;
         return followedBy(detail,
-                          phrase("News", "%1 more tries so far.").arg(numeral(m_step.rounds)));
+                          phrase("News", "%1 more tries followed.").arg(numeral(m_step.rounds)));
     };
     // Each sentence stays true while the round that has just begun succeeds.
     const std::string open = phrase("News", "No candidate has won yet.");

@@ -27,6 +27,14 @@ std::optional<QStringConverter::Encoding> encodingOfStream(QByteArrayView begin,
     return isSure ? guess : QStringConverter::Utf8;
 }
 
+/// PowerShell's >> appends UTF-16 to any file. One NUL may be part of a message.
+bool looksLikeUtf16(QByteArrayView line)
+{
+    return line.startsWith("\xff\xfe") || line.startsWith("\xfe\xff")
+           || line.endsWith(QByteArrayView("\r\0", 2))
+           || (line.size() >= 4 && line.back() == '\0' && line.count('\0') * 2 == line.size());
+}
+
 QByteArray encodedAs(QStringConverter::Encoding encoding, QStringView text)
 {
     QStringEncoder encode(encoding);
@@ -43,6 +51,9 @@ QString InputLine::flawWords() const
     case Flaw::TooLong:
         return QStringLiteral("the line is too long: a line has at most %1 bytes")
             .arg(kMaxInputLine);
+    case Flaw::Mixed:
+        return QStringLiteral(
+            "the line is UTF-16, but the input began as UTF-8; save all of it as UTF-8");
     case Flaw::Damaged:
         return QStringLiteral("the line has half a character; save the file again, as UTF-8");
     }
@@ -115,8 +126,16 @@ InputLine LineDecoder::takeUpTo(qsizetype end)
         if (text.size() % m_lineEnd.size() != 0 || decode.hasError() || !wide.isValidUtf16())
             return {{}, InputLine::Flaw::Damaged};
         text = wide.toUtf8();
-    } else if (text.startsWith(kMarkOfUtf8)) {
-        text.remove(0, kMarkOfUtf8.size());
+    } else {
+        // The second byte of a line feed in UTF-16 begins the next line.
+        const bool continues = m_wasMixed && text.startsWith('\0');
+        if (continues)
+            text.remove(0, 1);
+        m_wasMixed = looksLikeUtf16(text) || (continues && text.contains('\0'));
+        if (m_wasMixed)
+            return {{}, InputLine::Flaw::Mixed};
+        if (text.startsWith(kMarkOfUtf8))
+            text.remove(0, kMarkOfUtf8.size());
     }
     if (text.endsWith('\r'))
         text.chop(1);

@@ -18,6 +18,7 @@ struct InputLine {
         None,
         TooLong,
         Damaged, ///< it has half a character of UTF-16 or UTF-32
+        Mixed,   ///< it is UTF-16, in a stream that began as UTF-8
     };
 
     /// Without its end; empty if there is a flaw. UTF-8 passes unchecked, and others become UTF-8.
@@ -54,6 +55,7 @@ private:
     QStringConverter::Encoding m_encoding = QStringConverter::Utf8;
     QByteArray m_lineEnd; ///< in that encoding; empty until it is known
     bool m_knowsLineEnd = false;
+    bool m_wasMixed = false;  ///< the line before
     bool m_skipsLine = false; ///< it has been returned as too long
     bool m_hasEnded = false;
 };

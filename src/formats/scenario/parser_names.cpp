@@ -164,8 +164,7 @@ std::optional<std::string> Parser::freshName(const Value &value)
     if (value.quoted || !isName(name))
         return complain(value.column,
                         QStringLiteral("%1 is not a name: use at most %2 letters, digits, - and _")
-                            .arg(told(value.text))
-                            .arg(kMaxNameLength));
+                            .arg(told(value.text), QString::number(kMaxNameLength)));
     if (kReservedNames.contains(name))
         return complain(value.column,
                         QStringLiteral("%1 is a word of the scenario language: choose another name")

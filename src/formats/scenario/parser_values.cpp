@@ -93,9 +93,7 @@ std::optional<std::uint64_t> Parser::number(const Value &value, std::uint64_t le
         return result;
     return complain(value.column,
                     QStringLiteral("%1 is not possible here: write a whole number from %2 to %3")
-                        .arg(told(value.text))
-                        .arg(least)
-                        .arg(most));
+                        .arg(told(value.text), QString::number(least), QString::number(most)));
 }
 
 std::optional<std::uint32_t> Parser::count(const Value &value, std::uint32_t least,

@@ -61,7 +61,8 @@ private:
         static const auto term = wordPattern(uR"(\bterm'?\s*[:=]?\s*(\d+))"_s);
         static const auto index =
             wordPattern(uR"((?<!commit )\b(?:log_?)?(?:index|idx)'?\s*[:=]?\s*(\d+))"_s);
-        static const auto ofServer = wordPattern(uR"(\b(?:log|entries)'?\s*[:=]|\bcommit\b)"_s);
+        static const auto ofServer = wordPattern(
+            uR"(\b(?:log|entries)'?\s*[:=]|\bcommit\b|^\(.*\blast (?:log |entry )?(?:term|index)\b)"_s);
         for (auto match = record.match(m_rest.text); match.hasMatch();
              match = record.match(m_rest.text, match.capturedStart() + 1)) {
             Span own = m_rest.part(match);

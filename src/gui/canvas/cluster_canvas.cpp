@@ -553,9 +553,7 @@ StageFoot::Words ClusterCanvas::footWords() const
     else if (!m_pointedWords.isEmpty())
         acts = QStringList{tr("Click: go to that time")};
     else if (m_diagram && told.isEmpty() && !m_options.isPresented)
-        acts = QStringList{
-            tr("Diamond: vote. Square: entries. Barred: refused. Red cross: dropped"),
-            tr("Grey bands are folded time"), tr("Left and Right go from event to event")};
+        acts = diagramKey() << tr("Left and Right go from event to event");
     else if (m_isReadOnly)
         acts = QStringList{isNavigated() ? tr("Arrow keys select") : tr("Left and Right step")};
     else if (!told.isEmpty() && !m_menu && (isByKeyboard() || !(m_selection->pointed() == Hit())))

@@ -62,7 +62,7 @@ QString bookmarkNoteOf(const Snapshot &snapshot)
                                   && bookmark.place->steps == snapshot.news.steps
                                   && here.at - bookmark.place->at < kStepLinger;
         if (snapshot.playing ? isJustPassed : bookmark.isAt(here))
-            captions << bookmark.mark.caption;
+            captions << bookmark.mark.caption.simplified();
     }
     return captions.join(u" · ");
 }

@@ -67,16 +67,18 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     hide();
 }
 
-/// Below the stage there is no room for one more row, so a low button takes that of the title.
+/// Below the stage there is little height, so the texts go and the buttons are low.
 void StartCard::resizeEvent(QResizeEvent *event)
 {
     const bool isBelowStage = width() > window()->width() / 2;
     if (isBelowStage != m_title->isHidden()) {
         m_title->setHidden(isBelowStage);
         m_slow->setHidden(isBelowStage);
+        layout()->setSpacing(isBelowStage ? 5 : 8);
         m_real->setVisible(m_isReal && !isBelowStage);
-        m_ask->setStyleSheet(isBelowStage ? QStringLiteral("QPushButton { padding: 1px 14px; }")
-                                          : QString());
+        for (QPushButton *button : findChildren<QPushButton *>())
+            button->setStyleSheet(
+                isBelowStage ? QStringLiteral("QPushButton { padding: 3px 14px; }") : QString());
     }
     QFrame::resizeEvent(event);
 }

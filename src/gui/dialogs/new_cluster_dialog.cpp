@@ -20,6 +20,7 @@ NewClusterDialog::NewClusterDialog(QWidget *parent)
 {
     m_ui->setupUi(this);
     m_extensions = new ExtensionRows(m_ui->form);
+    m_extensions->followInTabOrder(m_ui->latencyMaxBox);
     show(plainSetup(5, RunOpener::kUsualSeed));
     keepInOrder(m_ui->timeoutMinBox, m_ui->timeoutMaxBox);
     keepInOrder(m_ui->latencyMinBox, m_ui->latencyMaxBox);
@@ -86,8 +87,12 @@ void NewClusterDialog::advise()
 
 Result<Names> NewClusterDialog::names() const
 {
-    static const QRegularExpression between(QStringLiteral("[\\s\\p{Z},;，、；]+"));
-    const QStringList typed = m_ui->namesEdit->text().split(between, Qt::SkipEmptyParts);
+    static const QRegularExpression comma(QStringLiteral(" ?[,;，、；] ?"));
+    const QString text = m_ui->namesEdit->text().simplified();
+    QStringList typed = text.split(comma, Qt::SkipEmptyParts);
+    if (typed.size() == 1)
+        typed = typed.front().split(u' ');
+    typed.replaceInStrings(u" ", u"-"); // a name has no spaces
     if (const int most = m_ui->serversBox->maximum(); typed.size() > most)
         return Error{tr("a cluster can have at most %1 servers").arg(most).toStdString()};
     const auto clients = static_cast<std::size_t>(m_ui->clientsBox->value());

@@ -1,5 +1,6 @@
 #include "gui/files/run_loader.h"
 
+#include "explain/telling/step_clock.h"
 #include "formats/files/held_files.h"
 #include "formats/input/run_link.h"
 #include "formats/scenario/parser.h"
@@ -363,6 +364,8 @@ LoadedRun loadPast(const PastRun &past)
     LoadedRun run = loadServerFiles(past);
     run.title = pastRunTitle(past);
     run.view = directory.view();
+    if (run.view.speed) // at the slowest speeds, a continued run would look stuck
+        run.view.speed = std::max(*run.view.speed, kNormalSpeed / 4);
     if (!directory.wasRecorded()) {
         run.notice = {MessageBar::Tone::Note,
                       RunLoader::tr("The servers continue with the data that they had saved. The "

@@ -72,7 +72,7 @@ QString placeIn(const QString &folder, const QString &name)
 {
     QString place = QDir(folder).filePath(name);
     for (int number = 2; QFileInfo::exists(place); ++number)
-        place = QDir(folder).filePath(QStringLiteral("%1 %2").arg(name).arg(number));
+        place = QDir(folder).filePath(QStringLiteral("%1 %2").arg(name, QString::number(number)));
     return place;
 }
 

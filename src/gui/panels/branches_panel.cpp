@@ -44,7 +44,6 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
     m_tree->setHeaderHidden(true);
     m_tree->setRootIsDecorated(false);
     m_tree->setItemsExpandable(false);
-    m_tree->setIndentation(fontInfo().pixelSize());
     m_tree->setItemDelegate(m_delegate);
     QAction *go = this->commands()[CommandId::GoToBranch];
     QAction *rename = this->commands()[CommandId::RenameBranch];
@@ -107,6 +106,7 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
                         "To start a branch, go back in the timeline and act there, for example "
                         "crash a server. The original run stays as a branch of its own.")
                                                 : tr("Double-click a branch to continue it."));
+    fitIndentation();
     arrangeFoot();
     updateCommands();
 }
@@ -114,7 +114,20 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
 void BranchesPanel::resizeEvent(QResizeEvent *event)
 {
     Panel::resizeEvent(event);
+    fitIndentation();
     arrangeFoot();
+}
+
+/// The deepest branch keeps two thirds of the width for its name.
+void BranchesPanel::fitIndentation()
+{
+    if (!m_branches)
+        return;
+    int deepest = 1;
+    QHash<int, int> depths; // a parent comes before its children
+    for (const BranchFacts &branch : m_branches->all)
+        deepest = std::max(deepest, *depths.insert(branch.id, depths.value(branch.parent) + 1));
+    m_tree->setIndentation(std::min(fontInfo().pixelSize(), width() / 3 / deepest));
 }
 
 /// A flat panel puts the hint and the buttons in a row as far as they fit, so the list keeps its room.

@@ -29,6 +29,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void fitIndentation();
     void arrangeFoot();
     void updateCommands();
     [[nodiscard]] int markedId() const;

@@ -118,6 +118,14 @@ void FeedPanel::setUpStory()
     });
 }
 
+void FeedPanel::beginFinding()
+{
+    if (!m_ui->textEdit->isVisible())
+        return;
+    m_ui->textEdit->setFocus(Qt::ShortcutFocusReason);
+    m_ui->textEdit->selectAll();
+}
+
 bool FeedPanel::listsEvents() const
 {
     return m_ui->everyBox->isChecked();

@@ -28,6 +28,8 @@ public:
     FeedPanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *parent);
     ~FeedPanel() override;
 
+    /// Gives the field Find the focus, if it is shown.
+    void beginFinding();
     void beginRun() override;
     void showSnapshot(const Snapshot &snapshot) override;
     void setTheme(const Theme &theme) override;

@@ -193,7 +193,10 @@ Inspection inspectionOf(const Snapshot &snapshot, const MessageView &message)
         return facts;
     }
     for (const auto &[field, kind] : messageFields()) {
-        if (const auto value = messageField(message.id, said, field, names))
+        auto value = messageField(message.id, said, field, names);
+        if (value && kind == FieldKind::Switch)
+            value = *value == "on" ? "true" : "false";
+        if (value)
             facts.line(field == "entries" && !value->empty()
                            ? Phrases::tr("terms of entries")
                            : QString::fromUtf8(field.data(), static_cast<qsizetype>(field.size())),

@@ -194,9 +194,9 @@ Histograms::Row LuckView::rowOf(const Trial &trial) const
         row.title.prepend((verdict + u' ' + m_reason).trimmed() + QStringLiteral("\n\n"));
     if (m_hasLateChange)
         row.title.prepend(
-            tr("Your change is not compared here. %1 still ran when this wait began, so an earlier "
-               "change might prevent the wait. To find out, go back to before the fault, make the "
-               "change there, and press “Repeat my later actions”.")
+            tr("Your change is not compared here. The old leader %1 had not crashed, so an earlier "
+               "change might prevent this wait. To find out, go back to before your first fault, "
+               "make the change there, and press “Repeat my later actions”.")
                 .arg(m_survivor)
             + QStringLiteral("\n\n"));
     return row;

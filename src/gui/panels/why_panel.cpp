@@ -343,7 +343,8 @@ void WhyPanel::offerRemedies()
             same.push_back(remedies[next].action);
         const QString text = QString::fromStdString(words);
         auto *button = new QPushButton(
-            same.size() == 1 ? text : tr("%1 %2 times").arg(text).arg(same.size()), this);
+            same.size() == 1 ? text : tr("%1 %2 times").arg(text, QString::number(same.size())),
+            this);
         button->setObjectName(QStringLiteral("remedyButton"));
         button->setEnabled(isFirst && !shown().past);
         connect(button, &QPushButton::clicked, this, [this, same] { session().actAll(same); });

@@ -211,7 +211,7 @@ void Bookmarks::edit(const RunBookmark &bookmark)
     dialog->setWindowTitle(tr("Bookmark"));
     dialog->setLabelText(tr("Caption of the bookmark at %1 (leave it empty to delete the bookmark)")
                              .arg(clockText(bookmark.at)));
-    dialog->setTextValue(bookmark.caption);
+    dialog->setTextValue(bookmark.caption.simplified());
     // A file may have a longer caption.
     dialog->findChild<QLineEdit *>()->setMaxLength(
         std::max(kMostCharacters, static_cast<int>(bookmark.caption.size())));

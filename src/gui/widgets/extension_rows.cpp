@@ -94,4 +94,12 @@ void ExtensionRows::chooseCheckQuorum()
     Q_EMIT changed(change);
 }
 
+void ExtensionRows::followInTabOrder(QWidget *before)
+{
+    QWidget::setTabOrder(before, m_preVote);
+    QWidget::setTabOrder(m_preVote, m_checkQuorum);
+    QWidget::setTabOrder(m_checkQuorum, m_read);
+    QWidget::setTabOrder(m_read, m_compactAfter);
+}
+
 } // namespace flotilla

@@ -8,6 +8,7 @@ class QCheckBox;
 class QComboBox;
 class QFormLayout;
 class QSpinBox;
+class QWidget;
 
 namespace flotilla {
 
@@ -19,6 +20,9 @@ class ExtensionRows : public QObject {
 public:
     /// Adds the rows at the end of the form; they belong to its widget.
     explicit ExtensionRows(QFormLayout *form);
+
+    /// Lets Tab lead from a widget through these rows.
+    void followInTabOrder(QWidget *before);
 
     void show(const RaftOptions &options);
     /// Sets the options of these rows, and no others.

@@ -74,9 +74,12 @@ bool fitsOnCard(const Drawing &drawing, const QLineF &row, const QString &text, 
 QString tookText(const ClusterView &view, const ClientView &client)
 {
     const ClientAnswer *answer = view.lastAnswer(client);
-    return answer != nullptr && answer->took != Duration{}
-               ? lengthWords(answer->queued + answer->took)
-               : QString();
+    if (answer == nullptr || answer->took == Duration{})
+        return {};
+    const QString queued = answer->queued > Duration{}
+                               ? lengthWords(answer->queued) + QStringLiteral(" + ")
+                               : QString();
+    return queued + lengthWords(answer->took);
 }
 
 /// A narrow card leaves out the time, and leaves the countdown to its ring.

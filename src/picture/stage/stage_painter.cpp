@@ -4,6 +4,7 @@
 #include "picture/marks.h"
 #include "picture/stage/disk_marks.h"
 #include "picture/stage/stage_parts.h"
+#include "picture/text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -38,6 +39,12 @@ void putFlagBefore(QPainter &painter, QRectF &text, qreal type, const QColor &co
 
 } // namespace
 
+QStringList diagramKey()
+{
+    return {Text::tr("Diamond: vote. Square: entries. Barred: refused. Red cross: dropped"),
+            Text::tr("Grey bands are folded time")};
+}
+
 void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme &theme,
                          const StageLayout &layout, const StageContent &content)
 {
@@ -51,6 +58,10 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
     if (content.diagram != nullptr) {
         painter.fillRect(layout.rect, theme.paper);
         paintDiagram(painter, *content.diagram, view, theme, marks);
+        if (content.hasDiagramKey) {
+            m_key.set(diagramKey().join(u" · "), theme.font(layout.em), layout.foot.size());
+            m_key.draw(painter, layout.foot.topLeft(), theme.quiet);
+        }
         paintHeadline(painter, theme, layout, content);
         return painter.restore();
     }

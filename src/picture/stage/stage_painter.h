@@ -21,7 +21,11 @@ struct StageContent {
     QString pace = {};                ///< follows the headline, and says that time waits or hurries
     std::vector<Index> named = {};    ///< as in LogColumns
     Index selected = {};              ///< as in LogFocus
+    bool hasDiagramKey = false;       ///< in the foot; the window has its own lines there
 };
+
+/// Returns the parts of the line that explains the signs of a diagram.
+[[nodiscard]] QStringList diagramKey();
 
 /// Draws the stage: headline, circle, logs, leader_logs.db and values. It keeps what the next frame
 /// can use again.
@@ -49,6 +53,7 @@ private:
     Paragraph m_title;
     Paragraph m_detail;
     Paragraph m_pace;
+    Paragraph m_key;
 };
 
 } // namespace flotilla

@@ -47,8 +47,7 @@ Error damaged(const QString &file, int line)
     return fileError(
         QStringLiteral("%1:%2: the record of the run is damaged before this line; restore a "
                        "good copy, or begin a new run")
-            .arg(file)
-            .arg(line));
+            .arg(file, QString::number(line)));
 }
 
 struct SealedLines {
