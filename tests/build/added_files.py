@@ -17,7 +17,7 @@ from concurrent.futures import ThreadPoolExecutor
 from compile_flags import Source, build_jobs, sources_of
 
 BASE = "38fe43f"
-RELEASE = "c2a6be3a"  # the last one; the analyzer needs a second for each file
+RELEASE = "75e53602"  # the last one; the analyzer needs a second for each file
 ANALYZER_BUDGET = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000"]  # for each function
 # The analyzer does not follow Qt's reference counts, nor the slot objects that Qt's library takes over.
 QT_OWNERSHIP = re.compile(r"\S*/QtCore/q(object|objectdefs|timer|sharedpointer_impl)\.h:.*\[clang-analyzer-cplusplus\.NewDelete")
