@@ -175,6 +175,19 @@ private Q_SLOTS:
         }
     }
 
+    static void aKeyDiffersFromThoseThatHaveNoLine()
+    {
+        StageRun run(StageRun::setupOf(15, 1));
+        run.commit(typedCall("put temperature_outside_1 20"));
+        run.commit(typedCall("put temperature_outside_2 26"));
+        const Drawn drawn(run, QSizeF(1000, 600));
+        const LogTable &table = drawn.layout.table;
+        const QRectF row = table.row(run.leader());
+        const QString value =
+            drawn.textIn({QPointF(table.cellsRight, row.top()), row.bottomRight()});
+        QVERIFY2(value.contains(u"2=26") && !value.contains(u"=20"), qPrintable(value));
+    }
+
     static void namesAndStaleValuesDiffer()
     {
         for (const char *form : {"consul-server-%1", "prod-eu-west-etcd-%1-internal-net",

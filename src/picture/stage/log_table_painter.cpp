@@ -266,6 +266,8 @@ private:
         const auto isLong = [&](const QString &line) {
             return lettering.width(line.left(kLongestLabel), {m_type}) > room;
         };
+        if (std::ranges::any_of(set, isLong))
+            addHiddenValues(set, values);
         for (std::size_t row = 0; row < rows.size(); ++row) {
             QStringList &lines = rows[row];
             const QPointF start(valuesLeft(), m_table.row(Names::serverId(row)).center().y());
@@ -282,6 +284,18 @@ private:
                 lettering.draw(start + QPointF(0, offsetOfLine(i, lines.size(), m_type)), lines[i],
                                type, m_theme.ink, Lettering::Anchor::Left);
         }
+    }
+
+    /// A shortened key must also differ from the latest keys that have no line.
+    void addHiddenValues(QStringList &set, AppliedValues &values) const
+    {
+        constexpr std::size_t kMostCompared = 4;
+        for (const ServerView &server : m_view.servers)
+            if (const auto &known = values.of(m_view, server))
+                for (const QString &text : valueTexts(*known, kMostCompared, true))
+                    if (std::ranges::none_of(
+                            set, [&](const QString &line) { return line.startsWith(text); }))
+                        set << text;
     }
 
     [[nodiscard]] qsizetype mostValueLines() const
