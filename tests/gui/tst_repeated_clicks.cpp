@@ -64,7 +64,7 @@ private Q_SLOTS:
                 || m_crashes.contains({moment.at, crash->server}))
                 return;
             ++m_stops;
-            QVERIFY(!live.timeline.at(moment.number - 1).voters.contains(crash->server));
+            QVERIFY(isRemovedBy(moment, live.timeline, crash->server));
         });
     }
 
@@ -81,7 +81,7 @@ private:
         m_random.seed(seed);
         m_crashes.clear();
         m_drops = 0;
-        m_user->window().opener().openPlain(4 + seed % 2, seed);
+        m_user->window().opener().openPlain(seed % 2 == 0 ? 4 : 5, seed);
         m_user->rest();
         m_user->playFor(Duration::seconds(1));
         m_user->command(CommandId::TakeClients);
@@ -148,6 +148,16 @@ private:
         m_user->command(change);
         m_user->command(CommandId::RepeatActions);
         QVERIFY(m_report.repeated > 0);
+    }
+
+    /// The ledger decides, since a view may have the members of a paused leader of an older term.
+    [[nodiscard]] static bool isRemovedBy(const Moment &moment, const Timeline &timeline,
+                                          NodeId server)
+    {
+        for (std::uint32_t row = timeline.moment(moment.number).ledgerRows; row > 0; --row)
+            if (const auto members = timeline.ledgerRow(row - 1).entry.configuration())
+                return !members->members().contains(server);
+        return false;
     }
 
     /// Lists the leaders and the commits with their times.
