@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(!prompt().contains(u"branch"));
         m_user->act(act::Heal{});
         QVERIFY(m_user->notice().contains(u"stay behind") && isFading());
-        QVERIFY(m_user->notice().endsWith(u" returns to where this branch began."));
+        QVERIFY(m_user->notice().endsWith(u" takes you back."));
     }
 
     void aLessonGetsNoHintAndNoCaption()
@@ -181,6 +181,10 @@ private Q_SLOTS:
         StoryTeller::pressKey(QStringLiteral("Ctrl+F"));
         StoryTeller::type(QStringLiteral("milk"));
         QCOMPARE(m_user->textOf("textEdit"), u"milk");
+        StoryTeller::pressKey(QStringLiteral("Esc"));
+        StoryTeller::type(QStringLiteral("tea"));
+        QCOMPARE(m_user->textOf("textEdit"), u"");
+        QCOMPARE(m_user->textOf("submitEdit"), u"tea");
     }
 
     void aBranchKeepsTheAmpersandOfItsName()

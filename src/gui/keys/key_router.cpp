@@ -95,9 +95,10 @@ bool isListOfEvents(const QWidget *widget)
     return isWidgetOf<QTableView>(widget) && isWidgetOf<FeedPanel>(widget->parentWidget());
 }
 
-bool isInPracticeRoom(const QWidget *widget)
+template <typename Panel>
+bool isInPanel(const QWidget *widget)
 {
-    while (widget != nullptr && !isWidgetOf<PracticeRoom>(widget))
+    while (widget != nullptr && !isWidgetOf<Panel>(widget))
         widget = widget->parentWidget();
     return widget != nullptr;
 }
@@ -170,6 +171,8 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
         return focus == m_byKeyboard && takesSpace(focus) ? Route::Focus : Route::Usual;
     if ((isEnter || key == Qt::Key_Escape) && isWidgetOf<QAbstractSpinBox, CutTool>(focus))
         return isWidgetOf<CutTool>(focus) ? Route::Focus : Route::NumberEnd;
+    if (key == Qt::Key_Escape && isWidgetOf<QLineEdit>(focus) && isInPanel<FeedPanel>(focus))
+        return Route::NumberEnd; // it is left as a number field is
     if ((key == Qt::Key_End || isSideways(key)) && isListOfEvents(focus) && focus != m_byKeyboard)
         return Route::Command;
     if (movesWithin(key, focus))
@@ -197,7 +200,7 @@ bool KeyRouter::isOfRemote(int key, const QWidget *focus) const
         return !isTypedIn(focus) && !isWidgetOf<CutTool>(focus);
     if (!isSideways(key))
         return isPageKey(key);
-    if (KeyBindings().isOfUser(key) || isInPracticeRoom(focus))
+    if (KeyBindings().isOfUser(key) || isInPanel<PracticeRoom>(focus))
         return false;
     const Route usual = routeOfPlainKey(key, focus);
     return usual == Route::Command || (usual == Route::Usual && !isTypedIn(focus))
@@ -321,7 +324,9 @@ bool KeyRouter::press(Route route, QKeyEvent &key, QWidget *focus)
         m_field->take(key);
         break;
     case Route::NumberEnd:
-        if (key.key() == Qt::Key_Escape) // drops what was typed
+        if (auto *find = qobject_cast<QLineEdit *>(focus))
+            find->clear();
+        else if (key.key() == Qt::Key_Escape) // drops what was typed
             focus->setProperty("value", focus->property("value"));
         focus->clearFocus(); // which applies the number
         Q_EMIT numberLeft();

@@ -43,7 +43,7 @@ QString BranchGuide::withKeyBack(const QString &text, const Snapshot &live) cons
     if (!(*m_commands)[CommandId::Present]->isChecked() || live.isLesson()
         || live.branches->find(live.branches->current)->own != 0)
         return text;
-    return text + u' ' + withKeys(tr("{PreviousRun} returns to where this branch began."));
+    return text + u' ' + withKeys(tr("{PreviousRun} takes you back."));
 }
 
 void BranchGuide::showSwitch(const Snapshot &next, bool isOtherRun)
