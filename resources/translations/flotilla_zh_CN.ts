@@ -8511,6 +8511,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>Grey bands are folded time</source>
         <translation>灰色带是折叠的时间</translation>
     </message>
+    <message>
+        <source>%1 waited %2 (queue) + %3</source>
+        <translation>%1 等待了 %2（排队）+ %3</translation>
+    </message>
 </context>
 <context>
     <name>PictureExport</name>
@@ -15404,7 +15408,7 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <translation>显示分支分开的地方</translation>
     </message>
     <message>
-        <source>{PreviousRun} returns to where this branch began.</source>
+        <source>{PreviousRun} takes you back.</source>
         <translation>按 {PreviousRun} 回到此分支的起点。</translation>
     </message>
 </context>

@@ -68,6 +68,12 @@ public:
             return beforeValue + m_sign + m_value;
         if (QString label = withValueAfter(m_key); !label.isEmpty())
             return label;
+        // Among other keys, a value after a scrap of its key would belong to nobody.
+        if (QString label = m_key + m_sign + u'…';
+            beforeValue.size() < kShortestKey && !isReadable(beforeValue, m_key)
+            && !m_keys.isEmpty() && isUnambiguous(QStringLiteral("…"), m_value, m_values)
+            && m_fits(label))
+            return label;
         if (isWhole)
             return beforeValue + m_sign + m_value;
         for (const qsizetype most : {kLongestCutKey, kLongestCutKey / 2, kShortestKey + 2}) {

@@ -74,12 +74,9 @@ bool fitsOnCard(const Drawing &drawing, const QLineF &row, const QString &text, 
 QString tookText(const ClusterView &view, const ClientView &client)
 {
     const ClientAnswer *answer = view.lastAnswer(client);
-    if (answer == nullptr || answer->took == Duration{})
-        return {};
-    const QString queued = answer->queued > Duration{}
-                               ? lengthWords(answer->queued) + QStringLiteral(" + ")
-                               : QString();
-    return queued + lengthWords(answer->took);
+    return answer != nullptr && answer->took != Duration{}
+               ? lengthWords(answer->queued + answer->took)
+               : QString();
 }
 
 /// A narrow card leaves out the time, and leaves the countdown to its ring.
@@ -92,6 +89,12 @@ QString cardTitle(const Drawing &drawing, const ClientView &client, const QLineF
         const Duration left = std::max(client.timer.due - drawing.at, Duration{});
         return countdown.arg(name, QString::fromStdString(inMillis(left, 0)));
     }
+    if (const ClientAnswer *answer = drawing.view.lastAnswer(client);
+        answer != nullptr && answer->queued > Duration{})
+        if (QString both = Text::tr("%1 waited %2 (queue) + %3")
+                               .arg(name, lengthWords(answer->queued), lengthWords(answer->took));
+            fitsOnCard(drawing, row, both, true))
+            return both;
     const QString took = tookText(drawing.view, client);
     const QString waited = Text::tr("%1 waited %2").arg(name, took);
     return !took.isEmpty() && fitsOnCard(drawing, row, waited, true)

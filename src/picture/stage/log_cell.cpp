@@ -68,8 +68,8 @@ QRectF upperLineOfCell(Lettering &lettering, const QRectF &box, const LogCell &c
     QRectF line(box.left(), box.center().y() - height, box.width() - 1.5, height);
     line.setLeft(box.left() + paddingOfCell(type) * 2.4
                  + lettering.width(termOfCell(cell), termTypeOfCell(type)));
-    if (belowTick + 2 * height + 1 <= box.bottom())
-        line.moveTop(std::max(line.top(), belowTick));
+    if (const qreal lowest = box.bottom() - 2 * height - 1; belowTick <= lowest)
+        line.moveTop(std::max(line.top(), std::min(belowTick + field.small * 0.2, lowest)));
     else
         line.setRight(box.right() + (kTickCentre.x() - 1) * tick - 1);
     return line;

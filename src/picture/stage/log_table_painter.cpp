@@ -275,15 +275,28 @@ private:
                 write(start, QStringLiteral("–"), {m_type * 0.88}, m_theme.quiet, room);
             const Lettering::Type type{
                 std::ranges::any_of(lines, isLong) ? std::max(8.0, m_type * 0.8) : m_type};
-            if (lines.size() == 1 && mostValueLines() > 1)
-                lines = lettering.brokenAmong(lines.front(), set, type, room, room).split(u'\n');
-            else
-                for (QString &line : lines)
-                    line = lettering.fittedAmong(line, set, type, room);
+            lines = fittedValues(lines, set, type, room);
             for (qsizetype i = 0; i < lines.size(); ++i)
                 lettering.draw(start + QPointF(0, offsetOfLine(i, lines.size(), m_type)), lines[i],
                                type, m_theme.ink, Lettering::Anchor::Left);
         }
+    }
+
+    /// A spare line goes to the only value, or to one that has no room beside its key.
+    [[nodiscard]] QStringList fittedValues(const QStringList &lines, const QStringList &set,
+                                           Lettering::Type type, qreal room) const
+    {
+        Lettering &lettering = m_drawing.lettering;
+        qsizetype spare = mostValueLines() - lines.size();
+        QStringList fitted;
+        for (const QString &line : lines) {
+            QString label = lettering.fittedAmong(line, set, type, room);
+            if (spare > 0 && (lines.size() == 1 || label.endsWith(u"=…")))
+                label = lettering.brokenAmong(line, set, type, room, room);
+            spare -= label.count(u'\n');
+            fitted += label.split(u'\n');
+        }
+        return fitted;
     }
 
     /// A shortened key must also differ from the latest keys that have no line.
