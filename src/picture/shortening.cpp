@@ -60,23 +60,37 @@ public:
     /// Returns "" if the room cannot tell both key and value apart.
     [[nodiscard]] QString withBoth() const
     {
-        constexpr qsizetype kShortestKey = 4; // with its ellipsis
-        constexpr qsizetype kLongestCutKey = 16;
-        const QString beforeValue = keyBefore(m_value);
-        const bool isWhole = isKey(beforeValue) && m_fits(beforeValue + m_sign + m_value);
-        if (isWhole && beforeValue.size() >= kShortestKey)
-            return beforeValue + m_sign + m_value;
+        const QString key = keyBefore(m_value);
+        QString whole =
+            isKey(key) && m_fits(key + m_sign + m_value) ? key + m_sign + m_value : QString();
+        // Among other keys, a value after a scrap of its key would belong to nobody.
+        const bool isScrap =
+            !m_keys.isEmpty() && key.size() < kShortestKey && !isReadable(key, m_key);
+        if (!whole.isEmpty() && key.size() >= kShortestKey)
+            return whole;
         if (QString label = withValueAfter(m_key); !label.isEmpty())
             return label;
-        // Among other keys, a value after a scrap of its key would belong to nobody.
-        if (QString label = m_key + m_sign + u'…';
-            beforeValue.size() < kShortestKey && !isReadable(beforeValue, m_key)
-            && !m_keys.isEmpty() && isUnambiguous(QStringLiteral("…"), m_value, m_values)
-            && m_fits(label))
+        if (!whole.isEmpty() && !isScrap)
+            return whole;
+        if (QString label = withBothCut(); !label.isEmpty())
             return label;
-        if (isWhole)
-            return beforeValue + m_sign + m_value;
-        for (const qsizetype most : {kLongestCutKey, kLongestCutKey / 2, kShortestKey + 2}) {
+        const QString value = valueAfter(m_key);
+        return isScrap && isUnambiguous(value, m_value, m_values) && m_fits(m_key + m_sign + value)
+                   ? m_key + m_sign + value
+                   : whole;
+    }
+
+    /// Returns the whole value after whatever fits of the key. The result may be too long.
+    [[nodiscard]] QString withValue() const { return keyBefore(m_value) + m_sign + m_value; }
+
+private:
+    static constexpr qsizetype kShortestKey = 4; ///< with its ellipsis
+
+    [[nodiscard]] QString withBothCut() const
+    {
+        constexpr qsizetype kLongestCutKey = 16;
+        for (const qsizetype most :
+             {kLongestCutKey, kLongestCutKey / 2, kShortestKey + 2, kShortestKey + 1}) {
             const LabelRoom isShort = [&](const QString &key) {
                 return key.size() <= most && m_fits(key + m_sign + u'…');
             };
@@ -89,10 +103,6 @@ public:
         return {};
     }
 
-    /// Returns the whole value after whatever fits of the key. The result may be too long.
-    [[nodiscard]] QString withValue() const { return keyBefore(m_value) + m_sign + m_value; }
-
-private:
     [[nodiscard]] bool isKey(const QString &label) const
     {
         return label != u"…" && isUnambiguous(label, m_key, m_keys);
@@ -108,14 +118,20 @@ private:
             m_fits, false);
     }
 
-    [[nodiscard]] QString withValueAfter(const QString &key) const
+    [[nodiscard]] QString valueAfter(const QString &key) const
     {
         const LabelRoom fits = [&](const QString &value) { return m_fits(key + m_sign + value); };
         const LabelRoom fitsAlone = [&](const QString &value) {
             return m_fits(u'…' + m_sign + value);
         };
-        const QString value = plainestLabelOf(m_value, m_values, fits, fitsAlone, m_keepsEnd);
-        return isReadable(value, m_value) && fits(value) && isUnambiguous(value, m_value, m_values)
+        return plainestLabelOf(m_value, m_values, fits, fitsAlone, m_keepsEnd);
+    }
+
+    [[nodiscard]] QString withValueAfter(const QString &key) const
+    {
+        const QString value = valueAfter(key);
+        return isReadable(value, m_value) && m_fits(key + m_sign + value)
+                       && isUnambiguous(value, m_value, m_values)
                    ? key + m_sign + value
                    : QString();
     }

@@ -53,6 +53,7 @@ private Q_SLOTS:
         row("account_alice=900|account_bob=100", 10, "…alice=900");
         row("timeout=30 minutes|limit=1000", 11, "timeout=30…");
         row("phone=5551234567|mobile=5559876543", 12, "phone=…");
+        row("payment_status=processing|order_status=open", 13, "payme…=proce…");
         row("salary=125000.00|savings=125000.00", 12, "salary=…");
         row("phone=5551234567|phone=5559876543|city=Oslo", 13, "p…=5551234567");
         row("note=Call the bank today", 14, "note=Call the…");
