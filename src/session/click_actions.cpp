@@ -28,7 +28,8 @@ const ServerView *candidateHelpedBy(const Message &message, const ClusterView &v
 
 } // namespace
 
-Result<std::vector<Action>> splitVoteActions(const ClusterView &view, const std::vector<RaftOptions> &options)
+Result<std::vector<Action>> splitVoteActions(const ClusterView &view,
+                                             const std::vector<RaftOptions> &options)
 {
     const auto refusal = [](const QString &words, const ServerView &server) {
         return Error{words.arg(QString::fromStdString(server.name)).toStdString(), Fault::Refused};
