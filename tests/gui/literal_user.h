@@ -24,7 +24,11 @@ namespace flotilla::test {
 /// clicks to whatever is at their place. Functions return false if they do not find their target.
 class LiteralUser {
 public:
-    LiteralUser() : m_window(RunBook(m_folder.path()), MainWindow::Begin())
+    LiteralUser() : LiteralUser(QString()) {}
+    /// Starts the window with the stored runs in `runsFolder`; "" is a new, empty folder.
+    explicit LiteralUser(const QString &runsFolder)
+        : m_window(RunBook(runsFolder.isEmpty() ? m_folder.path() : runsFolder),
+                   MainWindow::Begin())
     {
         m_session.serve(m_window.session());
         Q_EMIT m_window.session().followRequested(true); // as main() does
