@@ -144,7 +144,8 @@ Result<std::unique_ptr<SessionRun>> Session::makeRun(const RunSource &source)
     run->backend = *std::move(made);
     run->token = source.token;
     run->isInteractive = source.isInteractive;
-    run->isRecorded = std::holds_alternative<RecordedRun>(source.run);
+    run->isRecorded = std::holds_alternative<RecordedRun>(source.run)
+                      || std::holds_alternative<SavedRun>(source.run);
     if (const auto *plan = std::get_if<NewRun>(&source.run))
         run->plan = *plan;
     for (TraceSink *sink : m_sinks)
