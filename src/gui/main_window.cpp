@@ -65,7 +65,8 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     makeLook();
     makePractice();
     m_ui->centre->addNotice(m_messages);
-    new RunNotices(m_session, m_acts, m_messages);
+    connect(m_opener, &RunOpener::noticeOutdated, new RunNotices(m_session, m_acts, m_messages),
+            &RunNotices::replaceOpeningNotice);
     auto *branchBar = new MessageBar(this);
     branchBar->setObjectName(QStringLiteral("branchBar"));
     m_ui->centre->addNotice(branchBar);
@@ -154,6 +155,7 @@ void MainWindow::switchTo(const Snapshot &live, bool isOtherRun)
         m_cursor->beginRun();
     } else {
         m_cursor->beginBranch();
+        m_opener->leaveOpenedPoint();
         m_messages->withdrawOffer();
     }
     m_session->beginSwitch(live, isOtherRun);

@@ -3,6 +3,7 @@
 #include "explain/message_words.h"
 #include "explain/violation_words.h"
 #include "gui/acts.h"
+#include "gui/files/run_loader.h"
 #include "gui/widgets/message_bar.h"
 #include "gui/words.h"
 
@@ -56,6 +57,18 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
     });
 }
 
+void RunNotices::replaceOpeningNotice(const QString &text, const RunNotice &rest)
+{
+    if (m_saidAtStart && m_saidAtStart->contains(text))
+        m_saidAtStart->replace(m_saidAtStart->indexOf(text), rest.text);
+    if (m_bar->isHidden() || m_bar->text() != text)
+        return;
+    if (rest.text.isEmpty())
+        m_bar->hide();
+    else
+        m_bar->tell(rest.tone, rest.text, rest.actionText, rest.action);
+}
+
 void RunNotices::countClick()
 {
     ++m_clicks;
@@ -102,6 +115,7 @@ QString RunNotices::afterStartNotes(const QString &message) const
 {
     QStringList all = m_bar->isHidden() ? QStringList() : m_saidAtStart.value_or(QStringList());
     all.removeAll(message);
+    all.removeAll(QString());
     return (all << message).join(u'\n');
 }
 

@@ -13,6 +13,7 @@ namespace flotilla {
 
 class Acts;
 class MessageBar;
+struct RunNotice;
 
 /// Tells the user of refusals, misspelt commands, servers that stay down and open ports, as long
 /// as they matter.
@@ -22,6 +23,9 @@ class RunNotices : public QObject {
 public:
     /// The bar's child.
     RunNotices(SessionLink *session, Acts *acts, MessageBar *bar);
+
+    /// Replaces the notice of a run's opening by `rest`, if the bar still shows its `text`.
+    void replaceOpeningNotice(const QString &text, const RunNotice &rest);
 
 private:
     void countClick();

@@ -152,7 +152,8 @@ private Q_SLOTS:
         m_user->openText(kTalk);
         QVERIFY(notice().contains(u"Your run is kept"));
         m_user->command(CommandId::PreviousStep);
-        QTRY_COMPARE(notice(), QString());
+        QTRY_VERIFY(notice().startsWith(u"Your run is kept"));
+        QVERIFY(m_user->pressButton(QStringLiteral("Back to your run")));
     }
 
     void stepMeetsEachBookmarkOfAScenarioThatPlays()

@@ -391,21 +391,44 @@ bool RunOpener::showOpened(const Snapshot &opened)
     RunNotice notice = std::exchange(m_run.notice, {});
     const bool isSaved = opened.playedLines && !isKept;
     const bool namesPrevious = m_previous && !isKept && !notice.action && !(isSaved && m_run.start);
+    RunNotice rest = notice;
     if (isSaved)
         notice = noticeOfSaved(opened, std::move(notice));
     const bool hasOwnButton = notice.action != nullptr;
-    if (namesPrevious)
-        notice.text += notice.text.isEmpty() ? m_previous->words : u' ' + m_previous->words;
-    if (namesPrevious && !hasOwnButton) {
-        notice.actionText = m_previous->wayBack;
-        notice.action = [this] { openPrevious(); };
+    rest.tone = notice.tone == MessageBar::Tone::Problem ? notice.tone : MessageBar::Tone::Note;
+    if (isSaved)
+        rest.text = (failedLinesWords(*opened.playedLines) + u' ' + rest.text).trimmed();
+    for (RunNotice *each : {&notice, &rest}) {
+        if (namesPrevious)
+            each->text = (each->text + u' ' + m_previous->words).trimmed();
+        if (namesPrevious && !each->action) {
+            each->actionText = m_previous->wayBack;
+            each->action = [this] { openPrevious(); };
+        }
     }
+    m_openingNotice.reset();
+    if (isSaved && m_run.start)
+        m_openingNotice = {notice.text, rest};
+    if (m_openingNotice && namesPrevious && hasOwnButton)
+        notice.action = [this, rest, own = notice.action] {
+            own();
+            tell(rest);
+        };
     if (!notice.text.isEmpty())
         tell(notice);
     if (namesPrevious && hasOwnButton)
         Q_EMIT wayBackOffered(m_previous->wayBack);
     tellUnnoted(failure);
     return true;
+}
+
+void RunOpener::leaveOpenedPoint()
+{
+    if (isOpening())
+        return;
+    m_run.start.reset();
+    if (const auto notice = std::exchange(m_openingNotice, std::nullopt))
+        Q_EMIT noticeOutdated(notice->first, notice->second);
 }
 
 bool RunOpener::failed(const QString &message)
@@ -456,7 +479,7 @@ void RunOpener::showSnapshot(const Snapshot &snapshot)
                && (of.past || of.moment() == m_run.start->moment);
     };
     if (m_run.start ? isAtStart(before) && !isAtStart(snapshot) : begins) {
-        m_run.start.reset();
+        leaveOpenedPoint();
         Q_EMIT begun();
     }
     const bool stopped = before.playing && !snapshot.playing;

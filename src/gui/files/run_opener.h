@@ -115,6 +115,8 @@ public:
     /// To be called when a run has opened. Returns false if another one has been requested meanwhile.
     bool showOpened(const Snapshot &opened);
     void showSnapshot(const Snapshot &snapshot);
+    /// To be called when the window no longer shows the point at which the run has opened.
+    void leaveOpenedPoint();
     /// To be called when a run has failed. Returns true if it could not start, and so there is none.
     bool failed(const QString &message);
     /// Stores how far the run has come and how it is shown, for the next start.
@@ -134,6 +136,8 @@ Q_SIGNALS:
     /// Emitted when time runs for the first time in this run.
     void begun();
     void firstBookmarkRequested();
+    /// Emitted when the notice with this text has become untrue. `rest` replaces it, unless its text is empty.
+    void noticeOutdated(const QString &text, const flotilla::RunNotice &rest);
     /// Emitted after told() if that notice has a button, and is to offer openPrevious() too.
     void wayBackOffered(const QString &text);
     void told(flotilla::MessageBar::Tone tone, const QString &text, const QString &actionText,
@@ -180,6 +184,8 @@ private:
     LoadedRun m_run;                       ///< requested last
     std::optional<LoadedRun> m_superseded; ///< on its way, while m_run waits for its turn
     std::optional<Previous> m_previous;
+    /// The text of the notice that names the opened point, and the notice without that part.
+    std::optional<std::pair<QString, RunNotice>> m_openingNotice;
     Snapshot m_snapshot;     ///< the last one, without its feed
     bool m_isPlayed = false; ///< time has run since the run was opened
     bool m_isUnnotedTold = false;
