@@ -10785,12 +10785,24 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>第 %1 行执行失败（%2）。</translation>
     </message>
     <message>
-        <source>Further lines that cannot be played: %1.</source>
-        <translation>其他无法执行的行：%1。</translation>
-    </message>
-    <message>
         <source>Lines %1 are left out (%2).</source>
         <translation>第 %1 行已略过（%2）。</translation>
+    </message>
+    <message>
+        <source>Line %1, “%2”, has waited %3 s in vain.</source>
+        <translation>第 %1 行“%2”等待了 %3 秒，条件仍未满足。</translation>
+    </message>
+    <message>
+        <source>Lines %1 have failed (%2).</source>
+        <translation>第 %1 行执行失败（%2）。</translation>
+    </message>
+    <message>
+        <source>Further lines that have failed or are left out: %1.</source>
+        <translation>其他执行失败或已略过的行：%1。</translation>
+    </message>
+    <message>
+        <source>That is what “flotilla-cli explore” has found.</source>
+        <translation>这正是“flotilla-cli explore”发现的问题。</translation>
     </message>
 </context>
 <context>

@@ -391,6 +391,8 @@ inline constexpr ScenarioLimits kRecordLimits{std::numeric_limits<qsizetype>::ma
                                               std::numeric_limits<int>::max()};
 /// Ends the line of a bookmark with line::Bookmark::isHere. As a comment, every version accepts it.
 inline constexpr QLatin1StringView kBookmarkHere(" # here");
+/// Begins the comment in which `explore` names the command line that has found a run.
+inline constexpr QLatin1StringView kFoundByExplore("# Found by: flotilla-cli explore");
 /// The first line of a recorded run.
 inline constexpr std::string_view kRecordHeading =
     "# A recorded run: playing it gives the same trace, byte for byte.";

@@ -83,6 +83,8 @@ Result<Script> readLines(const QString &fileName, const QByteArray &text,
             return statement.error();
         if (isInHead && line.trimmed().startsWith(QLatin1StringView(kRecordHeading.data())))
             script.hasRecordHeading = true;
+        if (isInHead && line.trimmed().startsWith(kFoundByExplore))
+            script.isOfExplore = true;
         if (!*statement)
             continue;
         isInHead = isInHead && !(*statement)->is<line::SetUp>();

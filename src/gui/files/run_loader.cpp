@@ -10,6 +10,7 @@
 #include "gui/files/run_book.h"
 #include "gui/words.h"
 #include "model/diagnosis.h"
+#include "model/time_text.h"
 #include "servers/data_folder/data_folder.h"
 #include "session/backend_list.h"
 #include "session/snapshot.h"
@@ -100,6 +101,23 @@ BranchPoint startOf(const Script &script)
             break;
     }
     return start;
+}
+
+/// Returns the sentence for the lines with these `numbers`, which have failed in the same way.
+QString failureWords(const PlayedLines::Failure &failure, const QString &numbers, bool areSeveral)
+{
+    using enum PlayedLines::Failure::Kind;
+    if (failure.kind == Waited)
+        return RunLoader::tr("Line %1, “%2”, has waited %3 s in vain.")
+            .arg(numbers, failure.text,
+                 QString::fromStdString(withoutZeros(inSeconds(failure.waited, 6))));
+    if (failure.kind == Failed)
+        return (areSeveral ? RunLoader::tr("Lines %1 have failed (%2).")
+                           : RunLoader::tr("Line %1 has failed (%2)."))
+            .arg(numbers, failure.why);
+    return (areSeveral ? RunLoader::tr("Lines %1 are left out (%2).")
+                       : RunLoader::tr("Line %1 is left out (%2)."))
+        .arg(numbers, failure.why);
 }
 
 RunNotice noticeOfUnreachable(const std::string &why)
@@ -230,26 +248,26 @@ QString failedLinesWords(const PlayedLines &lines)
         return numbers.mid(0, kMostNamed).join(u", ")
                + (numbers.size() > kMostNamed ? QStringLiteral(", …") : QString());
     };
-    QList<std::pair<QString, bool>> reasons;
+    QList<const PlayedLines::Failure *> reasons; // the first failure with each reason
     QList<QStringList> numbers(kMostReasons + 1); // by reason, and then all others
-    for (const auto &[line, why, isLeftOut] : lines.failures) {
-        const std::pair reason(why, isLeftOut);
-        if (!reasons.contains(reason) && reasons.size() < kMostReasons)
-            reasons << reason;
-        numbers[reasons.contains(reason) ? reasons.indexOf(reason) : kMostReasons]
-            << QString::number(line);
+    for (const PlayedLines::Failure &failure : lines.failures) {
+        const auto same = std::ranges::find_if(reasons, [&](const auto *earlier) {
+            return failure.kind != PlayedLines::Failure::Kind::Waited
+                   && earlier->kind == failure.kind && earlier->why == failure.why;
+        });
+        const qsizetype place = same - reasons.begin();
+        if (place == reasons.size() && place < kMostReasons)
+            reasons << &failure;
+        numbers[place] << QString::number(failure.line);
     }
     QStringList words;
-    for (const auto &[why, isLeftOut] : std::as_const(reasons)) {
-        const QStringList &some = numbers.at(words.size());
-        words << (!isLeftOut         ? RunLoader::tr("Line %1 has failed (%2).")
-                  : some.size() == 1 ? RunLoader::tr("Line %1 is left out (%2).")
-                                     : RunLoader::tr("Lines %1 are left out (%2)."))
-                     .arg(listed(some), why);
-    }
+    for (qsizetype i = 0; i < reasons.size(); ++i)
+        words << failureWords(*reasons[i], listed(numbers[i]), numbers[i].size() > 1);
     if (!numbers.last().isEmpty())
-        words << RunLoader::tr("Further lines that cannot be played: %1.")
+        words << RunLoader::tr("Further lines that have failed or are left out: %1.")
                      .arg(listed(numbers.last()));
+    if (lines.isFinding)
+        words << RunLoader::tr("That is what “flotilla-cli explore” has found.");
     return words.join(u' ');
 }
 

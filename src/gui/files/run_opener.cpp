@@ -351,7 +351,8 @@ RunNotice RunOpener::noticeOfSaved(const Snapshot &opened, RunNotice known)
         }
     }
     if (!failures.isEmpty() || known.tone == MessageBar::Tone::Problem) {
-        notice.tone = MessageBar::Tone::Problem;
+        if (!opened.playedLines->isFinding || known.tone == MessageBar::Tone::Problem)
+            notice.tone = MessageBar::Tone::Problem;
         notice.text = failures.isEmpty() ? QString() : failures + u' ' + notice.text;
     }
     notice.text = (notice.text + u' ' + known.text).trimmed();

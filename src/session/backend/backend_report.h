@@ -26,13 +26,23 @@ struct Diagnosis;
 /// What has become of the lines of a SavedRun.
 struct PlayedLines {
     struct Failure {
+        enum class Kind {
+            LeftOut, ///< The line has changed nothing.
+            Failed,  ///< The line is an unmet `expect`, or has failed after it had begun.
+            Waited,  ///< The line has let time pass for a condition that was not met.
+        };
+
         int line = 0;
+        QString text; ///< The line without its comment.
         QString why;
-        bool isLeftOut = true; ///< false for an action that has failed after it had begun
+        Kind kind = Kind::LeftOut;
+        Duration waited = {};
     };
 
     QList<RunBookmark> bookmarks;
     std::vector<Failure> failures;
+    /// True if `explore` has written the failing lines to show what the cluster does not achieve.
+    bool isFinding = false;
 };
 
 /// What a back end can do. The session and the window ask this, and never which back end it is.

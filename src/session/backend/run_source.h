@@ -27,7 +27,7 @@ struct NewRun {
     Instant playTo = {}; ///< the script is played up to here before the run is shown
 };
 
-/// A scenario that is played whole before it is shown. Lines that cannot be played are left out.
+/// A scenario that is played whole before it is shown. It continues after a line that fails.
 struct SavedRun {
     std::shared_ptr<const Script> script;
 };

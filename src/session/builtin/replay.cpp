@@ -148,17 +148,20 @@ public:
             else if (!playLine(statement))
                 return Error{"the replay was interrupted", Fault::Refused};
         }
+        m_played.lines.isFinding = isFinding();
         keepEnd(m_engine, m_feed, m_played.state);
         return std::move(m_played);
     }
 
 private:
+    using Failure = PlayedLines::Failure;
+
     /// Returns false if it is interrupted.
     bool playLine(const Statement &statement)
     {
         constexpr std::uint64_t kEventsAtOnce = 1000;
         const bool isTimed = statement.is<line::At, line::Run>();
-        const std::size_t actions = m_engine.recording().size();
+        const RunPlace before = m_engine.place();
         m_player.begin(statement, m_backend);
         Result<bool> isDone = false;
         while (isDone && !*isDone) {
@@ -173,16 +176,37 @@ private:
                                          : Instant::never(),
                                  events);
         }
-        if (isDone)
-            return true;
-        // One `step` can pass several times, whose lines then share their reason.
-        const auto *at = statement.as<line::At>();
-        const QString why = at && at->instant < m_engine.now()
-                                ? tr("earlier lines have already taken the run past that time")
-                                : QString::fromStdString(isDone.error().message);
-        m_played.lines.failures.push_back(
-            {statement.number, why, m_engine.recording().size() == actions});
+        if (!isDone)
+            m_played.lines.failures.push_back(failureOf(statement, isDone.error(), before));
         return true;
+    }
+
+    [[nodiscard]] Failure failureOf(const Statement &statement, const Error &error,
+                                    const RunPlace &before) const
+    {
+        Failure failure{statement.number, statement.text, QString::fromStdString(error.message)};
+        // One `step` can pass several times, whose lines then share their reason.
+        if (const auto *at = statement.as<line::At>(); at && at->instant < m_engine.now())
+            failure.why = tr("earlier lines have already taken the run past that time");
+        if (statement.is<line::RunUntil>() && m_engine.now() > before.at) {
+            failure.kind = Failure::Kind::Waited;
+            failure.waited = m_engine.now() - before.at;
+        } else if (statement.is<line::RunUntil, line::Expect>() || m_engine.place() != before) {
+            failure.kind = Failure::Kind::Failed;
+        }
+        return failure;
+    }
+
+    /// `explore` ends a file with the waits and expectations that its run fails.
+    [[nodiscard]] bool isFinding() const
+    {
+        const std::vector<Failure> &failures = m_played.lines.failures;
+        const auto isLaterAction = [&](const Statement &statement) {
+            return statement.is<line::Do>() && statement.number >= failures.front().line;
+        };
+        return m_script.isOfExplore && !failures.empty()
+               && std::ranges::count(failures, Failure::Kind::LeftOut, &Failure::kind) == 0
+               && std::ranges::none_of(m_script.statements, isLaterAction);
     }
 
     const Script &m_script;
