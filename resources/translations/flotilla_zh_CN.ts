@@ -10945,6 +10945,17 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     </message>
 </context>
 <context>
+    <name>SavedRunWords</name>
+    <message>
+        <source>%1 is not replaced, because its copy %2 cannot be written: %3. Choose another name or place.</source>
+        <translation>未替换 %1，因为无法写入它的副本 %2：%3。请另选名称或位置。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2. Choose another place.</source>
+        <translation>无法写入 %1：%2。请另选一个位置。</translation>
+    </message>
+</context>
+<context>
     <name>Search</name>
     <message>
         <source>%1 votes for %2 in term %3.</source>
@@ -16563,10 +16574,6 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::FileCommands</name>
     <message>
-        <source>%1 cannot be written: %2. Choose another place.</source>
-        <translation>无法写入 %1：%2。请另选一个位置。</translation>
-    </message>
-    <message>
         <source>PNG, %1× (*.png)</source>
         <translation>PNG，%1 倍 (*.png)</translation>
     </message>
@@ -16721,6 +16728,10 @@ Double-click: continue this branch</source>
     <message>
         <source>A trace has no bookmarks.</source>
         <translation>跟踪文件不含书签。</translation>
+    </message>
+    <message>
+        <source>The earlier file had lines that Save run does not write. It is kept as %1.</source>
+        <translation>原文件含有“保存运行”不会写入的行，已保留为 %1。</translation>
     </message>
 </context>
 <context>

@@ -242,19 +242,25 @@ QString recordingOf(const RunSetup &begun, const Engine &engine,
     return QString::fromStdString(text);
 }
 
+bool isLineOfRecord(const Statement &statement)
+{
+    const auto *action = statement.as<line::Do>();
+    return action ? !action->leader
+                  : statement.is<line::SetUp, line::At, line::Step, line::Bookmark>();
+}
+
 Result<RunRecord> recordOf(const Script &recording)
 {
     RunRecord run{recording.setup, {}, {}, {}};
     RunPlace &end = run.end;
     for (const Statement &statement : recording.statements) {
-        if (const auto *act = statement.as<line::Do>(); act && !act->leader) {
-            run.actions.push({end.at, end.turnsFirst, act->action});
-        } else if (!statement.is<line::At, line::Step, line::Bookmark, line::SetUp>()) {
+        if (!isLineOfRecord(statement))
             return inputError(QStringLiteral("%1:%2: this is not a line of a recorded run: %3")
                                   .arg(recording.fileName)
                                   .arg(statement.number)
                                   .arg(statement.text));
-        }
+        if (const auto *act = statement.as<line::Do>())
+            run.actions.push({end.at, end.turnsFirst, act->action});
         end = placeAfterLine(statement, end);
     }
     return run;

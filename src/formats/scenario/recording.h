@@ -15,6 +15,7 @@ namespace flotilla {
 
 class Engine;
 struct Script;
+struct Statement;
 
 /// What happens in a run as lines of a scenario, one after another, each at its place among the events.
 class RecordedLines {
@@ -47,6 +48,9 @@ struct RunRecord {
 };
 [[nodiscard]] RunRecord recordOf(const RunSetup &begun, const Engine &engine,
                                  const std::vector<RunBookmark> &bookmarks = {});
+
+/// True for the kinds of lines that recordingOf() writes.
+[[nodiscard]] bool isLineOfRecord(const Statement &statement);
 
 /// What a recording tells of its run. Refused: a scenario that is none, since it waits for something, or
 /// looks whether something holds.

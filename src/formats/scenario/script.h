@@ -245,6 +245,7 @@ struct Script {
     line::UseEngine engine = {}; ///< without a name if the file has no such line
     bool hasRecordHeading = false; ///< above its `cluster` line
     bool isOfExplore = false;      ///< it has kFoundByExplore above its `cluster` line
+    bool hasOwnComments = false;   ///< other ones than kRecordHeading and kBookmarkHere
     bool marksMoves = false;       ///< it is a result of `shortest`, with a bookmark for each move
 };
 

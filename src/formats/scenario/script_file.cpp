@@ -19,6 +19,15 @@ bool saysHere(const QString &comment)
     return comment.section(u'#', 1, 1).trimmed() == u"here" || comment.endsWith(kBookmarkHere);
 }
 
+/// True if a line has a comment that Save run does not write.
+bool hasOwnComment(const QString &line, const std::optional<Statement> &statement)
+{
+    if (!statement)
+        return !line.isEmpty() && line != QLatin1StringView(kRecordHeading.data());
+    const bool marksPlace = statement->is<line::Bookmark>() && line.endsWith(kBookmarkHere);
+    return line.count(u'#') > statement->text.count(u'#') + (marksPlace ? 1 : 0);
+}
+
 /// In every version, `shortest` writes a title, all options, and a numbered comment for each move.
 bool isOfShortest(const Script &script, const QByteArray &text)
 {
@@ -85,6 +94,7 @@ Result<Script> readLines(const QString &fileName, const QByteArray &text,
             script.hasRecordHeading = true;
         if (isInHead && line.trimmed().startsWith(kFoundByExplore))
             script.isOfExplore = true;
+        script.hasOwnComments = script.hasOwnComments || hasOwnComment(line.trimmed(), *statement);
         if (!*statement)
             continue;
         isInHead = isInHead && !(*statement)->is<line::SetUp>();

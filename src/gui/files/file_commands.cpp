@@ -1,6 +1,5 @@
 #include "gui/files/file_commands.h"
 
-#include "formats/files/held_files.h"
 #include "formats/input/file_kind.h"
 #include "formats/input/run_link.h"
 #include "formats/scenario/recording.h"
@@ -11,6 +10,7 @@
 #include "gui/files/past_runs_menu.h"
 #include "gui/files/recent_files.h"
 #include "gui/files/run_opener.h"
+#include "gui/files/saved_run_file.h"
 #include "gui/files/test_list.h"
 #include "practice/assignment.h"
 #include "session/backend/backend_request.h"
@@ -386,12 +386,16 @@ void FileCommands::saveTrace(const QString &name, const RunRecord &run)
 
 void FileCommands::save(const QString &name, const QString &scenario)
 {
-    if (const auto saved = saveFile(name, scenario.toUtf8()); !saved) {
-        Q_EMIT told(MessageBar::Tone::Problem,
-                    tr("%1 cannot be written: %2. Choose another place.")
-                        .arg(QDir::toNativeSeparators(name), whyUnsaved(saved)));
-        return;
-    }
+    const SavedRunFile content{scenario, m_opener->titleOfFile(),
+                               m_session->live().playedLines.get()};
+    const auto copy = content.save(name, m_chooser->hasDisk());
+    if (!copy)
+        return tellFailure(copy.error());
+    if (!copy->isEmpty())
+        m_unsavedParts.prepend(
+            tr("The earlier file had lines that Save run does not write. It is kept as %1.")
+                .arg(QFileInfo(*copy).fileName())
+            + u'\n');
     endSaving(name);
 }
 

@@ -45,12 +45,14 @@ QString pastRunTitle(const PastRun &past)
                : QFileInfo(past.root).fileName();
 }
 
-/// True for the kinds of lines that Save run writes.
-bool isLineOfRecord(const Statement &statement)
+/// Returns the text of the last `title` line that has one; "" if there is none.
+QString titleLineOf(const Script &script)
 {
-    const auto *action = statement.as<line::Do>();
-    return action ? !action->leader
-                  : statement.is<line::SetUp, line::At, line::Step, line::Bookmark>();
+    QString text;
+    for (const Statement &statement : script.statements)
+        if (const auto *title = statement.as<line::Title>(); title && !title->text.isEmpty())
+            text = title->text;
+    return text;
 }
 
 /// True if something happens in a scenario, and it is a saved run or has only the lines of one. A
@@ -148,6 +150,7 @@ Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::si
         return run;
     }
     run.title = title;
+    run.titleOfFile = titleLineOf(script);
     if (script.hasPresets)
         run.whyUnreachable = situation::whyUnreachable(script.setup);
     const bool isBuiltIn = run.source.engine == kBuiltInEngine;
@@ -223,9 +226,8 @@ Result<LoadedRun> loadLinked(const LinkedLogs &logs)
 
 LoadedRun atEnd(LoadedRun run, std::optional<Instant> look)
 {
-    for (const Statement &statement : run.whole->statements)
-        if (const auto *title = statement.as<line::Title>(); title && !title->text.isEmpty())
-            run.title = title->text;
+    if (!run.titleOfFile.isEmpty())
+        run.title = run.titleOfFile;
     run.source.run = SavedRun{std::exchange(run.whole, nullptr)};
     run.look = look;
     run.notice = {};
@@ -248,7 +250,7 @@ QString failedLinesWords(const PlayedLines &lines)
         return numbers.mid(0, kMostNamed).join(u", ")
                + (numbers.size() > kMostNamed ? QStringLiteral(", …") : QString());
     };
-    QList<const PlayedLines::Failure *> reasons; // the first failure with each reason
+    QList<const PlayedLines::Failure *> reasons;  // the first failure with each reason
     QList<QStringList> numbers(kMostReasons + 1); // by reason, and then all others
     for (const PlayedLines::Failure &failure : lines.failures) {
         const auto same = std::ranges::find_if(reasons, [&](const auto *earlier) {

@@ -49,6 +49,7 @@ struct LoadedRun {
     std::shared_ptr<const Script> whole = {};
     std::optional<BranchPoint> start = {}; ///< of a saved run that is loaded whole, and shown there
     StoredView view = {};
+    QString titleOfFile = {}; ///< The text of the scenario's `title` line; "" without one.
 };
 
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);

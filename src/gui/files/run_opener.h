@@ -91,6 +91,8 @@ public:
     }
     /// Returns "" if the run has no name.
     [[nodiscard]] const QString &title() const { return m_run.title; }
+    /// Returns the text of the `title` line in the opened file; "" without one.
+    [[nodiscard]] const QString &titleOfFile() const { return m_run.titleOfFile; }
     /// Returns the setup of the run that was requested last; it has no servers before the first one.
     [[nodiscard]] const RunSetup &setup() const { return m_run.setup; }
     [[nodiscard]] const std::vector<RunBookmark> &bookmarks() const { return m_run.bookmarks; }
