@@ -7782,6 +7782,53 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     </message>
 </context>
 <context>
+    <name>OpeningWords</name>
+    <message>
+        <source>Line %1, “%2”, has waited %3 s in vain.</source>
+        <translation>第 %1 行“%2”等待了 %3 秒，条件仍未满足。</translation>
+    </message>
+    <message>
+        <source>Lines %1 have failed (%2).</source>
+        <translation>第 %1 行执行失败（%2）。</translation>
+    </message>
+    <message>
+        <source>Line %1 has failed (%2).</source>
+        <translation>第 %1 行执行失败（%2）。</translation>
+    </message>
+    <message>
+        <source>Lines %1 are left out (%2).</source>
+        <translation>第 %1 行已略过（%2）。</translation>
+    </message>
+    <message>
+        <source>Line %1 is left out (%2).</source>
+        <translation>第 %1 行已略过（%2）。</translation>
+    </message>
+    <message>
+        <source>Further lines that have failed or are left out: %1.</source>
+        <translation>其他执行失败或已略过的行：%1。</translation>
+    </message>
+    <message>
+        <source>That is what “flotilla-cli explore” has found.</source>
+        <translation>这正是“flotilla-cli explore”发现的问题。</translation>
+    </message>
+    <message>
+        <source>The run is at its start. Play repeats it, up to %1.</source>
+        <translation>运行位于起点。播放会重演它，直到 %1。</translation>
+    </message>
+    <message>
+        <source>Go to its end</source>
+        <translation>跳到末尾</translation>
+    </message>
+    <message>
+        <source>The run is open at %1. The timeline has all of it.</source>
+        <translation>运行已在 %1 处打开。时间线上有它的全部内容。</translation>
+    </message>
+    <message>
+        <source>First bookmark</source>
+        <translation>第一个书签</translation>
+    </message>
+</context>
+<context>
     <name>OwnCase</name>
     <message>
         <source>a log in an assignment can have at most %1 entries; shorten them</source>
@@ -10767,42 +10814,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>The run is at its start. Play repeats it, up to %1.</source>
-        <translation>运行位于起点。播放会重演它，直到 %1。</translation>
-    </message>
-    <message>
-        <source>Go to its end</source>
-        <translation>跳到末尾</translation>
-    </message>
-    <message>
-        <source>Line %1 is left out (%2).</source>
-        <translation>第 %1 行已略过（%2）。</translation>
-    </message>
-    <message>
-        <source>Line %1 has failed (%2).</source>
-        <translation>第 %1 行执行失败（%2）。</translation>
-    </message>
-    <message>
-        <source>Lines %1 are left out (%2).</source>
-        <translation>第 %1 行已略过（%2）。</translation>
-    </message>
-    <message>
-        <source>Line %1, “%2”, has waited %3 s in vain.</source>
-        <translation>第 %1 行“%2”等待了 %3 秒，条件仍未满足。</translation>
-    </message>
-    <message>
-        <source>Lines %1 have failed (%2).</source>
-        <translation>第 %1 行执行失败（%2）。</translation>
-    </message>
-    <message>
-        <source>Further lines that have failed or are left out: %1.</source>
-        <translation>其他执行失败或已略过的行：%1。</translation>
-    </message>
-    <message>
-        <source>That is what “flotilla-cli explore” has found.</source>
-        <translation>这正是“flotilla-cli explore”发现的问题。</translation>
     </message>
 </context>
 <context>
@@ -19755,14 +19766,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Back to “%1”</source>
         <translation>回到“%1”</translation>
-    </message>
-    <message>
-        <source>The run is open at %1. The timeline has all of it.</source>
-        <translation>运行已在 %1 处打开。时间线上有它的全部内容。</translation>
-    </message>
-    <message>
-        <source>First bookmark</source>
-        <translation>第一个书签</translation>
     </message>
 </context>
 <context>

@@ -10,7 +10,6 @@
 #include "gui/files/run_book.h"
 #include "gui/words.h"
 #include "model/diagnosis.h"
-#include "model/time_text.h"
 #include "servers/data_folder/data_folder.h"
 #include "session/backend_list.h"
 #include "session/snapshot.h"
@@ -55,86 +54,12 @@ QString titleLineOf(const Script &script)
     return text;
 }
 
-/// True if something happens in a scenario, and it is a saved run or has only the lines of one. A
-/// saved run may have got any lines that need no reader.
-bool canBePlayedWhole(const Script &script)
+/// Lets the session play all lines of a run's scenario before it shows the run.
+LoadedRun asSavedRun(LoadedRun run)
 {
-    const auto fits = [&](const Statement &one) {
-        return isLineOfRecord(one)
-               || (script.hasRecordHeading
-                   && one.is<line::Title, line::Do, line::Run, line::RunUntil, line::Expect,
-                             line::Mark>());
-    };
-    const auto moves = [](const Statement &one) {
-        const auto *at = one.as<line::At>();
-        return at ? at->instant > Instant{}
-                  : one.is<line::Do, line::Step, line::Run, line::RunUntil>();
-    };
-    return std::ranges::all_of(script.statements, fits)
-           && std::ranges::any_of(script.statements, moves);
-}
-
-bool opensAtItsEnd(const Script &script)
-{
-    bool endsWithTime = false;
-    for (const Statement &statement : script.statements) {
-        if (statement.is<line::Title>())
-            continue;
-        if (!isLineOfRecord(statement))
-            return false;
-        endsWithTime = statement.is<line::At, line::Step>();
-    }
-    return endsWithTime;
-}
-
-/// Returns the point after the setup of the network and of the disks, which a record has as actions.
-BranchPoint startOf(const Script &script)
-{
-    BranchPoint start;
-    for (const Statement &statement : script.statements) {
-        const auto *done = statement.as<line::Do>();
-        const auto *at = statement.as<line::At>();
-        if (done
-            && (std::holds_alternative<act::Net>(done->action)
-                || std::holds_alternative<act::Disk>(done->action)))
-            ++start.moment;
-        else if (at ? at->instant > Instant{}
-                    : !statement.is<line::SetUp, line::Title, line::Bookmark>())
-            break;
-    }
-    return start;
-}
-
-/// Returns the sentence for the lines with these `numbers`, which have failed in the same way.
-QString failureWords(const PlayedLines::Failure &failure, const QString &numbers, bool areSeveral)
-{
-    using enum PlayedLines::Failure::Kind;
-    if (failure.kind == Waited)
-        return RunLoader::tr("Line %1, “%2”, has waited %3 s in vain.")
-            .arg(numbers, failure.text,
-                 QString::fromStdString(withoutZeros(inSeconds(failure.waited, 6))));
-    if (failure.kind == Failed)
-        return (areSeveral ? RunLoader::tr("Lines %1 have failed (%2).")
-                           : RunLoader::tr("Line %1 has failed (%2)."))
-            .arg(numbers, failure.why);
-    return (areSeveral ? RunLoader::tr("Lines %1 are left out (%2).")
-                       : RunLoader::tr("Line %1 is left out (%2)."))
-        .arg(numbers, failure.why);
-}
-
-RunNotice noticeOfUnreachable(const std::string &why)
-{
-    return {MessageBar::Tone::Problem, QString::fromStdString(situation::unreachableWarning(why))};
-}
-
-/// Loads LoadedRun::whole as history, and shows its start or the time of a link.
-LoadedRun asHistory(LoadedRun run, std::optional<Instant> look)
-{
-    if (!look)
-        run.start = startOf(*run.whole);
-    run = atEnd(std::move(run), look);
-    if (run.whyUnreachable)
-        run.notice = noticeOfUnreachable(*run.whyUnreachable);
+    run.source.run = SavedRun{std::make_shared<const Script>(*run.source.script())};
+    if (!run.titleOfFile.isEmpty())
+        run.title = run.titleOfFile;
     return run;
 }
 
@@ -154,20 +79,13 @@ Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::si
     if (script.hasPresets)
         run.whyUnreachable = situation::whyUnreachable(script.setup);
     const bool isBuiltIn = run.source.engine == kBuiltInEngine;
-    if (isBuiltIn && canBePlayedWhole(script)) {
-        run.whole = std::make_shared<const Script>(script);
-        if (opensAtItsEnd(script))
-            return atEnd(std::move(run), look);
-        if (script.hasRecordHeading)
-            return asHistory(std::move(run), look);
-        if (const Instant end = recordOf(script)->end.at;
-            look || run.whyUnreachable || end == Instant{})
-            run.whole.reset();
-        else
-            run.notice = noticeAtStart(end);
-    }
-    if (run.whyUnreachable)
-        run.notice = noticeOfUnreachable(*run.whyUnreachable);
+    if (isBuiltIn)
+        run.plan = OpeningPlan::of(script, look, !run.whyUnreachable);
+    if (run.whyUnreachable && run.plan.mode != OpeningPlan::Mode::WholeAtEnd)
+        run.notice = {MessageBar::Tone::Problem,
+                      QString::fromStdString(situation::unreachableWarning(*run.whyUnreachable))};
+    if (run.plan.isWhole())
+        return asSavedRun(std::move(run));
     if (!isBuiltIn || isOnShelf(script.fileName))
         run.storage = LoadedRun::Storage::AsGiven;
     QSettings settings;
@@ -224,53 +142,12 @@ Result<LoadedRun> loadLinked(const LinkedLogs &logs)
 
 } // namespace
 
-LoadedRun atEnd(LoadedRun run, std::optional<Instant> look)
+LoadedRun loadWhole(const LoadedRun &live)
 {
-    if (!run.titleOfFile.isEmpty())
-        run.title = run.titleOfFile;
-    run.source.run = SavedRun{std::exchange(run.whole, nullptr)};
-    run.look = look;
-    run.notice = {};
-    return run;
-}
-
-RunNotice noticeAtStart(Instant end)
-{
-    return {
-        MessageBar::Tone::Offer,
-        RunLoader::tr("The run is at its start. Play repeats it, up to %1.").arg(clockText(end)),
-        RunLoader::tr("Go to its end")};
-}
-
-QString failedLinesWords(const PlayedLines &lines)
-{
-    constexpr qsizetype kMostReasons = 4;
-    constexpr qsizetype kMostNamed = 12;
-    const auto listed = [](const QStringList &numbers) {
-        return numbers.mid(0, kMostNamed).join(u", ")
-               + (numbers.size() > kMostNamed ? QStringLiteral(", …") : QString());
-    };
-    QList<const PlayedLines::Failure *> reasons;  // the first failure with each reason
-    QList<QStringList> numbers(kMostReasons + 1); // by reason, and then all others
-    for (const PlayedLines::Failure &failure : lines.failures) {
-        const auto same = std::ranges::find_if(reasons, [&](const auto *earlier) {
-            return failure.kind != PlayedLines::Failure::Kind::Waited
-                   && earlier->kind == failure.kind && earlier->why == failure.why;
-        });
-        const qsizetype place = same - reasons.begin();
-        if (place == reasons.size() && place < kMostReasons)
-            reasons << &failure;
-        numbers[place] << QString::number(failure.line);
-    }
-    QStringList words;
-    for (qsizetype i = 0; i < reasons.size(); ++i)
-        words << failureWords(*reasons[i], listed(numbers[i]), numbers[i].size() > 1);
-    if (!numbers.last().isEmpty())
-        words << RunLoader::tr("Further lines that have failed or are left out: %1.")
-                     .arg(listed(numbers.last()));
-    if (lines.isFinding)
-        words << RunLoader::tr("That is what “flotilla-cli explore” has found.");
-    return words.join(u' ');
+    LoadedRun run{RunSource::of(*live.source.script()), live.setup, LoadedRun::Storage::NewFolder,
+                  live.title};
+    run.plan.mode = OpeningPlan::Mode::WholeAtEnd;
+    return asSavedRun(std::move(run));
 }
 
 LoadedRun loadSetup(const RunSetup &setup)
@@ -342,9 +219,9 @@ LoadedRun loadReadTrace(const QString &file, const std::shared_ptr<const Importe
                   LoadedRun::Storage::AsGiven,
                   QFileInfo(file).fileName()};
     if (const auto focus = trace->diagnosis ? trace->diagnosis->focus() : std::nullopt)
-        run.look = *focus;
+        run.plan.look = *focus;
     else if (trace->diagnosis && trace->diagnosis->result == TestResult::Failed)
-        run.look = trace->timeline.frontier();
+        run.plan.look = trace->timeline.frontier();
     return run;
 }
 

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "gui/files/opening_plan.h"
 #include "gui/widgets/message_bar.h"
-#include "model/branch_point.h"
 #include "practice/puzzle.h"
 #include "servers/data_folder/run_directory.h"
 #include "session/backend/run_source.h"
@@ -15,7 +15,6 @@
 
 namespace flotilla {
 
-struct PlayedLines;
 struct Snapshot;
 
 /// A message that is shown when a run has opened.
@@ -38,16 +37,13 @@ struct LoadedRun {
     Storage storage = Storage::NewFolder;
     QString title = {};
     std::vector<RunBookmark> bookmarks = {};
-    std::optional<Instant> look = {}; ///< the time to show; empty for the usual one
-    RunNotice notice = {};
+    OpeningPlan plan = {};
+    RunNotice notice = {}; ///< A remark about the run's file or folder, for openingNotice().
     std::optional<practice::Puzzle> puzzle = {}; ///< if the scenario is one, it is opened instead
     std::optional<NewRun> begun = {};            ///< how a run that is kept has started
     bool isFound = false;                        ///< by a search, so it is not the user's own
     std::optional<QString> logs = {};            ///< likewise, if it is a table of logs
     std::optional<std::string> whyUnreachable = {}; ///< if Raft cannot reach its presets
-    /// Of a scenario that is only a record, and is played from its start.
-    std::shared_ptr<const Script> whole = {};
-    std::optional<BranchPoint> start = {}; ///< of a saved run that is loaded whole, and shown there
     StoredView view = {};
     QString titleOfFile = {}; ///< The text of the scenario's `title` line; "" without one.
 };
@@ -55,8 +51,8 @@ struct LoadedRun {
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);
 /// Loads a scenario, a lesson or a saved run. firstPage: where the reader of a lesson begins, from 1.
 [[nodiscard]] Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage);
-/// Returns the run at the end of LoadedRun::whole, or at an earlier time to look at.
-[[nodiscard]] LoadedRun atEnd(LoadedRun run, std::optional<Instant> look = {});
+/// Loads a run with OpeningPlan::offeredEnd again, at its end.
+[[nodiscard]] LoadedRun loadWhole(const LoadedRun &live);
 /// Loads the lesson, scenario or run that a link names.
 [[nodiscard]] Result<LoadedRun> loadLink(const QString &link);
 /// Loads a scenario with pages that practice has written. Its run is not stored.
@@ -76,10 +72,6 @@ struct LoadedRun {
 /// Returns a new run whose servers start with their files of a stored run, as for --resume.
 [[nodiscard]] LoadedRun loadServerFiles(const PastRun &past);
 
-/// Returns the offer for a run that is shown at its start, without its action.
-[[nodiscard]] RunNotice noticeAtStart(Instant end);
-/// Names the lines of a saved run that could not be played; "" if there are none.
-[[nodiscard]] QString failedLinesWords(const PlayedLines &lines);
 /// Returns the size and the length of a run: "5 servers, 1.284 310 s".
 [[nodiscard]] QString runExtent(std::size_t servers, Instant end);
 /// Returns the name of a stored run, its size and its length.

@@ -51,10 +51,6 @@ bool RunOpener::open(Result<LoadedRun> loaded)
         Q_EMIT logsLoaded(*loaded->logs);
         return true;
     }
-    if (loaded->whole) {
-        loaded->notice.action = [this, end = atEnd(*loaded)] { open(end); };
-        loaded->whole.reset();
-    }
     RunSource &source = loaded->source;
     note();
     if (loaded->storage == LoadedRun::Storage::NewFolder)
@@ -191,7 +187,7 @@ void RunOpener::openAtPage(std::size_t page)
     plan->firstPage = page;
     plan->playTo = {};
     again.source.token.reset();
-    again.look.reset();
+    again.plan = {};
     again.view = {};
     if (!again.source.journalFolder.isEmpty())
         again.storage = LoadedRun::Storage::NewFolder;
@@ -249,7 +245,7 @@ bool RunOpener::keep()
     previous.run.source.run = KeptRun{};
     previous.run.storage = LoadedRun::Storage::AsGiven;
     previous.run.notice = {};
-    previous.run.start.reset();
+    previous.run.plan = {.look = isTrace ? m_run.plan.look : std::nullopt};
     previous.run.view = {std::nullopt, m_wishes().moved};
     const Timeline &all = m_snapshot.timeline;
     if (isTrace)
@@ -263,8 +259,6 @@ bool RunOpener::keep()
                              .arg(runExtent(all.isEmpty() ? m_run.setup.servers.size()
                                                           : all.names().servers.size(),
                                             all.isEmpty() ? Instant{} : all.frontier()));
-    if (!isTrace)
-        previous.run.look.reset();
     m_previous = std::move(previous);
     return true;
 }
@@ -332,35 +326,34 @@ bool RunOpener::requestWaiting()
     return true;
 }
 
-RunNotice RunOpener::noticeOfSaved(const Snapshot &opened, RunNotice known)
+void RunOpener::tellOpened(const Snapshot &opened)
 {
-    const Instant end = opened.view->now;
-    const Instant at = std::min(m_run.look.value_or(end), end);
-    const QString failures = failedLinesWords(*opened.playedLines);
-    RunNotice notice;
-    if (m_run.start && end > Instant{}) {
-        notice = noticeAtStart(end);
-        notice.action = [this] { Q_EMIT m_session->instantRequested(Instant::never()); };
-    } else if (!m_run.start) {
-        notice = {MessageBar::Tone::Note,
-                  tr("The run is open at %1. The timeline has all of it.").arg(clockText(at))};
-        if (at == end && !m_run.bookmarks.empty()) {
-            notice = {MessageBar::Tone::Offer, notice.text, tr("First bookmark"),
-                      [this] { Q_EMIT firstBookmarkRequested(); }};
-            m_run.start = {opened.moment(), end}; // the offer lasts while that is shown
-        }
-    }
-    if (!failures.isEmpty() || known.tone == MessageBar::Tone::Problem) {
-        if (!opened.playedLines->isFinding || known.tone == MessageBar::Tone::Problem)
-            notice.tone = MessageBar::Tone::Problem;
-        notice.text = failures.isEmpty() ? QString() : failures + u' ' + notice.text;
-    }
-    notice.text = (notice.text + u' ' + known.text).trimmed();
-    if (!notice.action) {
-        notice.actionText = known.actionText;
-        notice.action = std::move(known.action);
-    }
-    return notice;
+    OpeningOffers offers{[this] { goToEnd(); }, [this] { showFirstBookmark(); }, {}};
+    if (m_previous && !std::holds_alternative<KeptRun>(m_run.source.run))
+        offers.previous = {MessageBar::Tone::Offer, m_previous->words, m_previous->wayBack,
+                           [this] { openPrevious(); }};
+    m_notice = openingNotice(m_run, opened, offers);
+    m_run.notice = {};
+    if (!m_notice.first.text.isEmpty())
+        tell(m_notice.first);
+    if (!m_notice.wayBack.isEmpty())
+        Q_EMIT wayBackOffered(m_notice.wayBack);
+}
+
+void RunOpener::goToEnd()
+{
+    if (m_run.plan.isWhole())
+        Q_EMIT m_session->instantRequested(Instant::never());
+    else
+        open(loadWhole(m_run));
+}
+
+/// The button has closed its notice, so the way back needs a new one.
+void RunOpener::showFirstBookmark()
+{
+    Q_EMIT firstBookmarkRequested();
+    if (!m_notice.wayBack.isEmpty())
+        tell(m_notice.rest);
 }
 
 bool RunOpener::showOpened(const Snapshot &opened)
@@ -389,47 +382,15 @@ bool RunOpener::showOpened(const Snapshot &opened)
     name(m_run.title);
     if (m_run.view.speed)
         Q_EMIT m_session->speedRequested(*m_run.view.speed);
-    RunNotice notice = std::exchange(m_run.notice, {});
-    const bool isSaved = opened.playedLines && !isKept;
-    const bool namesPrevious = m_previous && !isKept && !notice.action && !(isSaved && m_run.start);
-    RunNotice rest = notice;
-    if (isSaved)
-        notice = noticeOfSaved(opened, std::move(notice));
-    const bool hasOwnButton = notice.action != nullptr;
-    rest.tone = notice.tone == MessageBar::Tone::Problem ? notice.tone : MessageBar::Tone::Note;
-    if (isSaved)
-        rest.text = (failedLinesWords(*opened.playedLines) + u' ' + rest.text).trimmed();
-    for (RunNotice *each : {&notice, &rest}) {
-        if (namesPrevious)
-            each->text = (each->text + u' ' + m_previous->words).trimmed();
-        if (namesPrevious && !each->action) {
-            each->actionText = m_previous->wayBack;
-            each->action = [this] { openPrevious(); };
-        }
-    }
-    m_openingNotice.reset();
-    if (isSaved && m_run.start)
-        m_openingNotice = {notice.text, rest};
-    if (m_openingNotice && namesPrevious && hasOwnButton)
-        notice.action = [this, rest, own = notice.action] {
-            own();
-            tell(rest);
-        };
-    if (!notice.text.isEmpty())
-        tell(notice);
-    if (namesPrevious && hasOwnButton)
-        Q_EMIT wayBackOffered(m_previous->wayBack);
+    tellOpened(opened);
     tellUnnoted(failure);
     return true;
 }
 
 void RunOpener::leaveOpenedPoint()
 {
-    if (isOpening())
-        return;
-    m_run.start.reset();
-    if (const auto notice = std::exchange(m_openingNotice, std::nullopt))
-        Q_EMIT noticeOutdated(notice->first, notice->second);
+    if (!isOpening() && std::exchange(m_notice.point, std::nullopt))
+        Q_EMIT noticeOutdated(m_notice.first.text, m_notice.rest);
 }
 
 bool RunOpener::failed(const QString &message)
@@ -475,11 +436,11 @@ void RunOpener::showSnapshot(const Snapshot &snapshot)
         m_isPlayed = true;
         noteOpenLesson(snapshot.lesson ? snapshot.lesson->file : QString());
     }
-    const auto isAtStart = [this](const Snapshot &of) {
-        return of.view && of.view->now == m_run.start->at
-               && (of.past || of.moment() == m_run.start->moment);
+    const auto isAtOpenedPoint = [this](const Snapshot &of) {
+        return of.view && of.view->now == m_notice.point->at
+               && (of.past || of.moment() == m_notice.point->moment);
     };
-    if (m_run.start ? isAtStart(before) && !isAtStart(snapshot) : begins) {
+    if (m_notice.point ? isAtOpenedPoint(before) && !isAtOpenedPoint(snapshot) : begins) {
         leaveOpenedPoint();
         Q_EMIT begun();
     }
@@ -496,7 +457,7 @@ std::optional<Instant> RunOpener::look(const Snapshot &opened) const
     const auto *fresh = std::get_if<NewRun>(&m_run.source.run);
     if (!fresh || fresh->firstPage <= 1 || opened.traceFile.isEmpty() || !opened.lesson
         || opened.lesson->pages.empty())
-        return m_run.look;
+        return m_run.plan.look;
     const auto &pages = opened.lesson->pages;
     return pages[std::min(fresh->firstPage, pages.size()) - 1].at;
 }

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "gui/files/opening_notice.h"
 #include "gui/files/run_book.h"
 #include "gui/files/run_loader.h"
 #include "picture/layout.h"
@@ -103,8 +104,8 @@ public:
     }
     /// Returns the time to show of the run that has opened; empty for the usual one.
     [[nodiscard]] std::optional<Instant> look(const Snapshot &opened) const;
-    /// As in LoadedRun.
-    [[nodiscard]] const std::optional<BranchPoint> &start() const { return m_run.start; }
+    /// As in OpeningPlan.
+    [[nodiscard]] const std::optional<BranchPoint> &start() const { return m_run.plan.start; }
     [[nodiscard]] const StoredView &view() const { return m_run.view; }
     /// Sets the function that says where the user has dragged servers and clients.
     void setWishesSource(std::function<LayoutWishes()> source) { m_wishes = std::move(source); }
@@ -159,8 +160,9 @@ private:
     void giveFolder(LoadedRun &run);
     /// True if a new run may replace the one in this folder.
     [[nodiscard]] bool hasUnplayedRun(const QString &folder) const;
-    /// Returns the notice of a SavedRun, with what was to be said about it anyway.
-    [[nodiscard]] RunNotice noticeOfSaved(const Snapshot &opened, RunNotice known);
+    void tellOpened(const Snapshot &opened);
+    void goToEnd();
+    void showFirstBookmark();
     void setState(State state);
     void tell(const RunNotice &notice);
     /// Tells the first failure to write the run's run.ini.
@@ -186,8 +188,7 @@ private:
     LoadedRun m_run;                       ///< requested last
     std::optional<LoadedRun> m_superseded; ///< on its way, while m_run waits for its turn
     std::optional<Previous> m_previous;
-    /// The text of the notice that names the opened point, and the notice without that part.
-    std::optional<std::pair<QString, RunNotice>> m_openingNotice;
+    OpeningNotice m_notice;  ///< of the run that has opened last
     Snapshot m_snapshot;     ///< the last one, without its feed
     bool m_isPlayed = false; ///< time has run since the run was opened
     bool m_isUnnotedTold = false;

@@ -1,0 +1,140 @@
+#include "gui/files/opening_notice.h"
+
+#include "gui/words.h"
+#include "model/time_text.h"
+#include "session/snapshot.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+struct OpeningWords {
+    Q_DECLARE_TR_FUNCTIONS(OpeningWords)
+};
+
+/// Returns the sentence for the lines with these `numbers`, which have failed in the same way.
+QString failureWords(const PlayedLines::Failure &failure, const QString &numbers, bool areSeveral)
+{
+    using enum PlayedLines::Failure::Kind;
+    if (failure.kind == Waited)
+        return OpeningWords::tr("Line %1, “%2”, has waited %3 s in vain.")
+            .arg(numbers, failure.text,
+                 QString::fromStdString(withoutZeros(inSeconds(failure.waited, 6))));
+    if (failure.kind == Failed)
+        return (areSeveral ? OpeningWords::tr("Lines %1 have failed (%2).")
+                           : OpeningWords::tr("Line %1 has failed (%2)."))
+            .arg(numbers, failure.why);
+    return (areSeveral ? OpeningWords::tr("Lines %1 are left out (%2).")
+                       : OpeningWords::tr("Line %1 is left out (%2)."))
+        .arg(numbers, failure.why);
+}
+
+/// Names the lines of a saved run that have failed; "" if there are none.
+QString failedLinesWords(const PlayedLines &lines)
+{
+    constexpr qsizetype kMostReasons = 4;
+    constexpr qsizetype kMostNamed = 12;
+    const auto listed = [](const QStringList &numbers) {
+        return numbers.mid(0, kMostNamed).join(u", ")
+               + (numbers.size() > kMostNamed ? QStringLiteral(", …") : QString());
+    };
+    QList<const PlayedLines::Failure *> reasons;  // the first failure with each reason
+    QList<QStringList> numbers(kMostReasons + 1); // by reason, and then all others
+    for (const PlayedLines::Failure &failure : lines.failures) {
+        const auto same = std::ranges::find_if(reasons, [&](const auto *earlier) {
+            return failure.kind != PlayedLines::Failure::Kind::Waited
+                   && earlier->kind == failure.kind && earlier->why == failure.why;
+        });
+        const qsizetype place = same - reasons.begin();
+        if (place == reasons.size() && place < kMostReasons)
+            reasons << &failure;
+        numbers[place] << QString::number(failure.line);
+    }
+    QStringList words;
+    for (qsizetype i = 0; i < reasons.size(); ++i)
+        words << failureWords(*reasons[i], listed(numbers[i]), numbers[i].size() > 1);
+    if (!numbers.last().isEmpty())
+        words << OpeningWords::tr("Further lines that have failed or are left out: %1.")
+                     .arg(listed(numbers.last()));
+    if (lines.isFinding)
+        words << OpeningWords::tr("That is what “flotilla-cli explore” has found.");
+    return words.join(u' ');
+}
+
+RunNotice noticeOfFailures(const PlayedLines &lines)
+{
+    const bool isProblem = !lines.failures.empty() && !lines.isFinding;
+    return {isProblem ? MessageBar::Tone::Problem : MessageBar::Tone::Note,
+            failedLinesWords(lines)};
+}
+
+/// True if the first frame shows the end of a run that has bookmarks.
+bool offersFirstBookmark(const LoadedRun &run, Instant end)
+{
+    return run.plan.isWhole() && !run.plan.start && run.plan.look.value_or(end) >= end
+           && !run.bookmarks.empty();
+}
+
+/// Says which time of the run the first frame shows. `now` is the time of the live run.
+RunNotice noticeOfPosition(const LoadedRun &run, Instant now, const OpeningOffers &offers)
+{
+    const OpeningPlan &plan = run.plan;
+    if (plan.offeredEnd || (plan.start && now > Instant{}))
+        return {MessageBar::Tone::Offer,
+                OpeningWords::tr("The run is at its start. Play repeats it, up to %1.")
+                    .arg(clockText(plan.offeredEnd.value_or(now))),
+                OpeningWords::tr("Go to its end"), offers.goToEnd};
+    if (!plan.isWhole() || plan.start)
+        return {};
+    const QString text = OpeningWords::tr("The run is open at %1. The timeline has all of it.")
+                             .arg(clockText(std::min(plan.look.value_or(now), now)));
+    if (offersFirstBookmark(run, now))
+        return {MessageBar::Tone::Offer, text, OpeningWords::tr("First bookmark"),
+                offers.showFirstBookmark};
+    return {MessageBar::Tone::Note, text};
+}
+
+/// Joins the texts of `parts`, and keeps the first button. One problem makes the whole a problem.
+RunNotice joinedNotice(MessageBar::Tone tone, std::initializer_list<RunNotice> parts)
+{
+    RunNotice all{tone};
+    for (const RunNotice &part : parts) {
+        all.text = (all.text + u' ' + part.text).trimmed();
+        if (part.tone == MessageBar::Tone::Problem)
+            all.tone = part.tone;
+        if (!all.action) {
+            all.actionText = part.actionText;
+            all.action = part.action;
+        }
+    }
+    return all;
+}
+
+} // namespace
+
+OpeningNotice openingNotice(const LoadedRun &run, const Snapshot &opened,
+                            const OpeningOffers &offers)
+{
+    const OpeningPlan &plan = run.plan;
+    const Instant now = opened.view ? opened.view->now : Instant{};
+    const RunNotice &remark = run.notice;
+    const RunNotice failures =
+        plan.isWhole() && opened.playedLines ? noticeOfFailures(*opened.playedLines) : RunNotice();
+    RunNotice position = noticeOfPosition(run, now, offers);
+    const MessageBar::Tone tone = position.text.isEmpty() ? remark.tone : position.tone;
+    if (remark.tone == MessageBar::Tone::Problem && failures.text.isEmpty())
+        position.text.clear(); // the warning is to come first
+    const bool namesPrevious = !remark.action && !plan.start && !plan.offeredEnd;
+    const RunNotice previous = namesPrevious ? offers.previous : RunNotice();
+    return {joinedNotice(tone, {failures, position, remark, previous}),
+            position.action ? previous.actionText : QString(),
+            offersFirstBookmark(run, now) ? std::optional(BranchPoint{opened.moment(), now})
+                                          : plan.start,
+            joinedNotice(MessageBar::Tone::Note, {failures, remark, previous})};
+}
+
+} // namespace flotilla

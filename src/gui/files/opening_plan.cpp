@@ -1,0 +1,78 @@
+#include "gui/files/opening_plan.h"
+
+#include "formats/scenario/recording.h"
+#include "formats/scenario/script.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+/// True if something happens in a scenario, and it is a saved run or has only the lines of one. A
+/// saved run may have got any lines that need no reader.
+bool canBePlayedWhole(const Script &script)
+{
+    const auto fits = [&](const Statement &one) {
+        return isLineOfRecord(one)
+               || (script.hasRecordHeading
+                   && one.is<line::Title, line::Do, line::Run, line::RunUntil, line::Expect,
+                             line::Mark>());
+    };
+    const auto moves = [](const Statement &one) {
+        const auto *at = one.as<line::At>();
+        return at ? at->instant > Instant{}
+                  : one.is<line::Do, line::Step, line::Run, line::RunUntil>();
+    };
+    return std::ranges::all_of(script.statements, fits)
+           && std::ranges::any_of(script.statements, moves);
+}
+
+bool opensAtItsEnd(const Script &script)
+{
+    bool endsWithTime = false;
+    for (const Statement &statement : script.statements) {
+        if (statement.is<line::Title>())
+            continue;
+        if (!isLineOfRecord(statement))
+            return false;
+        endsWithTime = statement.is<line::At, line::Step>();
+    }
+    return endsWithTime;
+}
+
+/// Returns the point after the setup of the network and of the disks, which a record has as actions.
+BranchPoint startOf(const Script &script)
+{
+    BranchPoint start;
+    for (const Statement &statement : script.statements) {
+        const auto *done = statement.as<line::Do>();
+        const auto *at = statement.as<line::At>();
+        if (done
+            && (std::holds_alternative<act::Net>(done->action)
+                || std::holds_alternative<act::Disk>(done->action)))
+            ++start.moment;
+        else if (at ? at->instant > Instant{}
+                    : !statement.is<line::SetUp, line::Title, line::Bookmark>())
+            break;
+    }
+    return start;
+}
+
+} // namespace
+
+OpeningPlan OpeningPlan::of(const Script &script, std::optional<Instant> look, bool isReachable)
+{
+    if (!canBePlayedWhole(script))
+        return {};
+    if (opensAtItsEnd(script))
+        return {Mode::WholeAtEnd, look};
+    if (script.hasRecordHeading)
+        return {Mode::WholeAtStart, look, look ? std::nullopt : std::optional(startOf(script))};
+    const Instant end = recordOf(script)->end.at;
+    if (look || !isReachable || end == Instant{})
+        return {};
+    return {.offeredEnd = end};
+}
+
+} // namespace flotilla
