@@ -10766,6 +10766,21 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     </message>
 </context>
 <context>
+    <name>RunHistory</name>
+    <message>
+        <source>A run can have at most %1 branches. Delete a branch first.</source>
+        <translation>一次运行最多可以有 %1 个分支。请先删除一个分支。</translation>
+    </message>
+    <message>
+        <source>all members restart at mark %1</source>
+        <translation>所有成员在标记 %1 处重启</translation>
+    </message>
+    <message>
+        <source>repeat your later actions</source>
+        <translation>重复你的后续操作</translation>
+    </message>
+</context>
+<context>
     <name>RunLoader</name>
     <message>
         <source>Run of %1</source>
@@ -19912,10 +19927,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>成员正在启动。请稍后再试。</translation>
     </message>
     <message>
-        <source>A run can have at most %1 branches. Delete a branch first.</source>
-        <translation>一次运行最多可以有 %1 个分支。请先删除一个分支。</translation>
-    </message>
-    <message>
         <source>This cluster cannot continue from the history. Press “Live” to act on the live cluster, or go back to a mark in the panel “Terminal”.</source>
         <translation>此集群无法从历史继续。按“实时”操作实时集群，或在“终端”面板中回到某个标记。</translation>
     </message>
@@ -19926,10 +19937,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>The current branch and the branches it started from cannot be deleted. Switch to another branch first.</source>
         <translation>不能删除当前分支及其上游分支。请先切换到另一个分支。</translation>
-    </message>
-    <message>
-        <source>all members restart at mark %1</source>
-        <translation>所有成员在标记 %1 处重启</translation>
     </message>
     <message>
         <source>The trace ends here. Use the timeline to go back.</source>
@@ -19950,10 +19957,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>the next page</source>
         <translation>下一页</translation>
-    </message>
-    <message>
-        <source>repeat your later actions</source>
-        <translation>重复你的后续操作</translation>
     </message>
 </context>
 <context>

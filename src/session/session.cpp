@@ -22,15 +22,6 @@ constexpr std::chrono::milliseconds kScriptPoll{2};
 /// So much virtual time passes between two looks for an interruption.
 constexpr Duration kInterruptibleSlice = Duration::millis(100);
 
-/// Returns the actions of a stored run, all of which can be undone.
-std::vector<UserAction> undoable(std::size_t count)
-{
-    std::vector<UserAction> actions(count);
-    for (std::size_t i = 0; i < count; ++i)
-        actions[i].place = i;
-    return actions;
-}
-
 /// Returns the members that an action asks this leader to remove.
 NodeSet removedBy(const Action &action, const ServerView &leader)
 {
@@ -144,8 +135,6 @@ Result<std::unique_ptr<SessionRun>> Session::makeRun(const RunSource &source)
     run->backend = *std::move(made);
     run->token = source.token;
     run->isInteractive = source.isInteractive;
-    run->isRecorded = std::holds_alternative<RecordedRun>(source.run)
-                      || std::holds_alternative<SavedRun>(source.run);
     if (const auto *plan = std::get_if<NewRun>(&source.run))
         run->plan = *plan;
     for (TraceSink *sink : m_sinks)
@@ -200,17 +189,9 @@ void Session::connectTo(Backend *backend)
 void Session::beginRun(SessionRun &run)
 {
     Backend &backend = *run.backend;
-    if (std::exchange(run.isRecorded, false)) {
-        run.userActions = undoable(backend.engine()->recording().size());
-        StoredBranches stored = backend.takeStoredBranches();
-        std::map<int, SessionCheckpoint> ends;
-        for (const auto &[id, end] : stored.ends)
-            ends[id] = {end, {}, undoable(end->engine->state.place().actions)};
-        if (!ends.empty())
-            run.branches = BranchTree(std::move(stored.facts), std::move(ends));
-    }
+    if (auto past = backend.takeOpenedPast())
+        run.history = RunHistory(*std::move(past));
     storeBranches(run);
-    run.gap.reset();
     run.recorded.reset();
     run.aheadFrom.reset();
     run.violationsSeen = backend.state().violations.size();
@@ -291,12 +272,8 @@ Result<ActionResult> Session::execute(const Statement &statement,
 void Session::act(const Action &action)
 {
     post([this, action] {
-        if (m_run) {
-            const bool isJoined = std::exchange(m_run->joinsNext, false);
-            m_run->isClickRefused = m_run->isClickRefused && isJoined;
-            if (!m_run->isClickRefused)
-                m_run->actions.emplace_back(action, isJoined);
-        }
+        if (m_run)
+            m_run->clicks.add(action);
         if (backend())
             applyActions(*m_run);
         update();
@@ -307,16 +284,14 @@ void Session::joinNextAction()
 {
     post([this] {
         if (m_run)
-            m_run->joinsNext = true;
+            m_run->clicks.joinNext();
     });
 }
 
 void Session::applyActions(SessionRun &run)
 {
-    while (!run.actions.empty() && run.backend->phase() != Backend::Phase::Busy) {
-        const Action action = std::move(run.actions.front().first);
-        run.hasClickUndo = run.hasClickUndo && run.actions.front().second;
-        run.actions.pop_front();
+    while (!run.clicks.isEmpty() && run.backend->phase() != Backend::Phase::Busy) {
+        const Action action = run.clicks.take();
         run.aheadFrom.reset();
         if (const Engine *engine = run.backend->engine(); engine && engine->whyIgnored(action)) {
             refuseAction(run, action, *engine->whyIgnored(action));
@@ -333,10 +308,8 @@ void Session::applyActions(SessionRun &run)
         const std::size_t stepsBefore = run.backend->timeline().story().stepCount();
         const auto done = run.backend->applyAs(Author::Hand, action);
         // A refused action is not recorded.
-        if (recorded() > undo.place && !std::exchange(run.hasClickUndo, true)) {
-            run.userActions.push_back(undo);
-            run.undone.clear();
-        }
+        if (recorded() > undo.place && run.clicks.claimUndo())
+            run.history.addAction(undo);
         if (done && run.can().repeats && run.isInteractive && !run.driver.script())
             run.driver.stopWhenRemoved(removedBy(action, leader), leader);
         const bool isFatal =
@@ -415,20 +388,18 @@ void Session::update()
         return;
     run.backend->setSpeed(currentSpeed(run));
     run.checkPlan();
-    const bool isUndo = std::exchange(run.undoneSeen, run.undone.size()) < run.undone.size();
-    if (m_next == Next::Branched) {
-        run.setNotice(isUndo ? newsOfUndo(run.undone.back().action.toStdString(),
-                                          run.undone.back().furtherCommands)
-                             : News());
-    }
+    const auto undo = run.history.takeUndo();
+    if (m_next == Next::Branched)
+        run.setNotice(undo ? newsOfUndo(undo->action.toStdString(), undo->furtherCommands)
+                           : News());
     const Next next = std::exchange(m_next, Next::Update);
     if (next == Next::Update)
         return offerSnapshot();
     m_isShown = m_isStale = false;
     Snapshot first = snapshot();
-    first.arrival = std::exchange(run.arrival, std::nullopt);
-    if (isUndo && run.undone.back().hasEndedBranch)
-        first.undoneAt = run.undone.back().point;
+    first.arrival = run.history.takeArrival();
+    if (undo && undo->endsBranch)
+        first.undoneAt = undo->point;
     if (const auto &point = first.undoneAt;
         point && (point->at < run.now() || point->moment + 1 < first.timeline.end())) {
         run.setNotice({}); // it is about that point of the history, and not about the live end
@@ -498,14 +469,7 @@ Snapshot Session::snapshot()
         now.actions = run.recorded;
         now.livePlace = engine->place();
     }
-    reportGap(run, now);
-    if (!run.userActions.empty())
-        now.lastAct = lastActOf(run);
-    if (!run.undone.empty())
-        now.undoneAct = run.undone.back().action;
-    now.branches = run.branches.facts();
-    for (const SessionRun::Mark &mark : run.marks)
-        now.marks.push_back(mark.checkpoint->timeline.frontier());
+    run.history.report(*run.backend, now);
     return now;
 }
 

@@ -19,6 +19,7 @@
 
 namespace flotilla {
 
+struct RunSwitch;
 struct SessionRun;
 
 /// Plays a run on any back end: speed, stop condition, script, lesson, branches, and snapshots for the window.
@@ -210,20 +211,11 @@ private:
     void runAhead(SessionRun &run);
 
     // session_branches.cpp
-    [[nodiscard]] static Result<SessionCheckpoint> checkpointOf(SessionRun &run,
-                                                                std::optional<RunPlace> earlier);
-    /// Continues from a checkpoint. Returns the end of the branch that was left; nothing if it has refused.
-    [[nodiscard]] std::optional<SessionCheckpoint> switchTo(SessionRun &run,
-                                                            const SessionCheckpoint &to);
-    bool beginBranch(SessionRun &run, const SessionCheckpoint &from, BranchFacts facts);
+    /// Pauses, and continues the run from the state that RunHistory has planned. Returns false, and
+    /// says why, if the plan is an error or the back end refuses. The run is unchanged then.
+    bool switchTo(SessionRun &run, const Result<RunSwitch> &plan);
     void refuseHistory(const SessionRun &run);
     static void storeBranches(SessionRun &run);
-    bool enterBranch(SessionRun &run, int id);
-    /// Returns the line of the action that undo() takes back, or words for several.
-    [[nodiscard]] static QString lastActOf(const SessionRun &run);
-
-    // session_what_if.cpp
-    static void reportGap(SessionRun &run, Snapshot &now);
 
     std::vector<TraceSink *> m_sinks;
     Runner::Listener m_listener;

@@ -5,7 +5,6 @@
 #include "sim/pure_engine.h"
 
 #include <algorithm>
-#include <iterator>
 
 namespace flotilla {
 
@@ -31,86 +30,28 @@ BranchFacts branchFor(const Action &action, const Engine &engine, Instant at)
     return facts;
 }
 
-/// True if the branch has started with the action at this place of its recording.
-bool isCauseOf(const BranchFacts &branch, const Engine &engine, std::size_t place)
-{
-    const auto fits = [&](std::size_t at) {
-        const RecordedAction &recorded = engine.recording()[at];
-        return recorded.at == branch.parting
-               && branchFor(recorded.action, engine, recorded.at).cause == branch.cause;
-    };
-    return branch.parent != 0 && !branch.isUndo && fits(place) && (place == 0 || !fits(place - 1));
-}
-
-/// Returns the action that names the click at a place. Its first action may only prepare that one.
-const Action &purposeOfClick(const Recording &done, std::size_t place)
-{
-    const Action &first = done[place].action;
-    if (place + 1 == done.size() || done[place + 1].at != done[place].at)
-        return first;
-    const Action &second = done[place + 1].action;
-    using std::holds_alternative;
-    const bool prepares =
-        (holds_alternative<act::Deliver>(first) && holds_alternative<act::Timers>(second))
-        || (holds_alternative<act::AddClient>(first) && holds_alternative<act::Submit>(second))
-        || (holds_alternative<act::Crash>(first) && holds_alternative<act::Damage>(second));
-    return prepares ? second : first;
-}
-
 } // namespace
-
-/// An earlier checkpoint has no script and no autopilot.
-Result<SessionCheckpoint> Session::checkpointOf(SessionRun &run, std::optional<RunPlace> earlier)
-{
-    auto state = run.backend->checkpoint(earlier);
-    if (!state)
-        return state.error();
-    SessionCheckpoint checkpoint{*std::move(state), earlier ? Driver() : run.driver};
-    std::ranges::copy_if(
-        run.userActions, std::back_inserter(checkpoint.userActions),
-        [&](const UserAction &action) { return !earlier || action.place < earlier->actions; });
-    return checkpoint;
-}
 
 void Session::storeBranches(SessionRun &run)
 {
     if (run.isInteractive)
-        (void)run.backend->handle(request::StoreBranches{run.branches.facts()});
+        (void)run.backend->handle(request::StoreBranches{run.history.branches()});
 }
 
-std::optional<SessionCheckpoint> Session::switchTo(SessionRun &run, const SessionCheckpoint &to)
+bool Session::switchTo(SessionRun &run, const Result<RunSwitch> &plan)
 {
     setPlaying(false);
-    // A branch that cannot be repeated can still be looked at.
-    auto history = std::make_shared<BackendCheckpoint>();
-    history->timeline = run.backend->timeline();
-    auto left = run.can().repeats ? checkpointOf(run, {}) : SessionCheckpoint{std::move(history)};
-    if (const auto restored = left ? run.backend->restore(*to.backend) : left.error(); !restored) {
+    auto left = plan ? run.history.currentState(*run.backend, run.driver) : plan.error();
+    const auto restored = left ? run.backend->restore(*plan->to.backend) : left.error();
+    if (!restored) {
         refuse(restored.error());
-        return std::nullopt;
+        return false;
     }
-    run.driver = to.driver;
-    run.userActions = to.userActions;
-    run.actions.clear();
-    run.hasClickUndo = false;
+    run.driver = plan->to.driver;
+    run.clicks.clear(std::holds_alternative<RunSwitch::Redo>(plan->kind));
+    run.history.commit(*plan, *std::move(left), *run.backend);
     m_next = Next::Branched;
-    return *std::move(left);
-}
-
-bool Session::beginBranch(SessionRun &run, const SessionCheckpoint &from, BranchFacts facts)
-{
-    if (run.branches.isFull()) {
-        setPlaying(false);
-        Q_EMIT refused(
-            tr("A run can have at most %1 branches. Delete a branch first.").arg(Branches::kMost));
-        return false;
-    }
-    auto left = switchTo(run, from);
-    if (!left)
-        return false;
-    run.branches.begin(*std::move(left), std::move(facts));
-    run.undone.clear();
-    if (backend())
+    if (backend() != nullptr) // etcd is still starting, and calls back
         beginRun(run);
     return true;
 }
@@ -124,91 +65,21 @@ void Session::refuseHistory(const SessionRun &run)
                             "the live cluster."));
 }
 
-QString Session::lastActOf(const SessionRun &run)
-{
-    const UserAction &last = run.userActions.back();
-    if (last.beforeRepeat)
-        return tr("repeat your later actions");
-    const Engine &engine = *run.backend->engine();
-    return QString::fromStdString(
-        actionText(purposeOfClick(engine.recording(), last.place), engine.names()));
-}
-
 void Session::undo()
 {
     withRun([this](SessionRun &run) {
-        if (run.waitsForFiles() && !run.actions.empty()) { // the last click has not happened yet
-            for (bool isJoined = true; isJoined && !run.actions.empty(); run.actions.pop_back())
-                isJoined = run.actions.back().second;
-            return;
-        }
-        if (run.userActions.empty())
-            return;
-        const Engine &engine = *run.backend->engine();
-        const UserAction last = run.userActions.back();
-        const RecordedAction undone = engine.recording()[last.place];
-        const QString line = lastActOf(run);
-        const BranchFacts here = *run.branches.facts()->find(run.branches.current());
-        const bool isInherited = here.parent != 0 && undone.at < here.parting;
-        const bool isCause = !last.beforeRepeat && isCauseOf(here, engine, last.place);
-        const bool endsBranch = isCause && here.name.isEmpty()
-                                && run.branches.facts()->withChildren(here.id).size() == 1;
-        auto before = endsBranch ? *run.branches.left(here.parent)
-                      : last.beforeRepeat
-                          ? *last.beforeRepeat
-                          : checkpointOf(run, RunPlace{last.place, undone.at, undone.turnsFirst});
-        if (!before)
-            return refuse(before.error());
-        if (last.driver && !endsBranch)
-            before->driver = *last.driver;
-        const auto point =
-            pointBefore(run.backend->timeline(), engine.recording().size() - last.place);
-        std::size_t commands = 0;
-        for (std::size_t i = last.place; i < engine.recording().size(); ++i)
-            if (!last.beforeRepeat && engine.recording()[i].at == undone.at
-                && std::holds_alternative<act::Submit>(engine.recording()[i].action))
-                ++commands;
-        auto left = switchTo(run, *before);
-        if (!left)
-            return;
-        if (endsBranch) {
-            run.branches.goTo(here.parent, *left);
-            run.branches.remove(here.id);
-        } else if (isCause || isInherited) { // its title would name an action that it has lost
-            BranchFacts without = here;
-            without.cause = line;
-            without.isUndo = true;
-            without.parting = std::min(undone.at, run.now());
-            run.branches.change(without);
-        }
-        run.undone.push_back(
-            {*std::move(left), here, line, endsBranch, point, commands > 1 ? commands - 1 : 0});
-        beginRun(run);
+        if (run.waitsForFiles() && !run.clicks.isEmpty()) // the last click has not happened yet
+            run.clicks.dropLastClick();
+        else if (run.history.canUndo())
+            switchTo(run, run.history.planUndo(*run.backend));
     });
 }
 
 void Session::redo()
 {
     withRun([this](SessionRun &run) {
-        if (run.undone.empty())
-            return;
-        auto left = switchTo(run, run.undone.back().state);
-        if (!left)
-            return;
-        BranchFacts branch = run.undone.back().branch;
-        if (run.undone.back().hasEndedBranch) {
-            branch.parent = run.branches.current();
-            run.branches.begin(*std::move(left), std::move(branch));
-        } else {
-            const BranchFacts &here = *run.branches.facts()->find(run.branches.current());
-            branch.id = here.id;
-            branch.parent = here.parent;
-            branch.name = here.name;
-            run.branches.change(branch);
-        }
-        run.undone.pop_back();
-        run.hasClickUndo = true; // the rest of that click may be yet to come
-        beginRun(run);
+        if (run.history.canRedo())
+            switchTo(run, run.history.planRedo());
     });
 }
 
@@ -217,7 +88,7 @@ void Session::branchAt(const BranchPoint &point, const Action &action, bool play
     withRun([this, point, action, plays](SessionRun &run) {
         if (!run.can().takes(act::Crash{})) // the back end says why
             return act(action);
-        run.isClickRefused = true;
+        run.clicks.refuseClick(); // until the branch has begun
         if (!run.can().repeats)
             return refuseHistory(run);
         setPlaying(false);
@@ -226,14 +97,13 @@ void Session::branchAt(const BranchPoint &point, const Action &action, bool play
         if (point.moment < timeline.first() || point.moment >= timeline.end())
             return; // of an earlier run
         const RunPlace place = placeOf(timeline, engine.recording().size(), point);
-        const auto there = checkpointOf(run, place);
+        const auto there = run.history.stateAt(place, *run.backend);
         if (const auto tried = there ? tryOut(action, *there->backend->engine) : there.error();
             !tried)
             return refuse(tried.error());
-        if (!beginBranch(run, *there, branchFor(action, engine, place.at)))
+        if (!switchTo(run, run.history.planBranch(*there, branchFor(action, engine, place.at))))
             return;
-        run.isClickRefused = false;
-        run.actions.emplace_back(action, false);
+        run.clicks.add(action);
         setPlaying(plays);
         applyActions(run);
     });
@@ -244,7 +114,7 @@ void Session::takeCheckpoint()
     withRun([this](SessionRun &run) {
         if (!run.can().repeats)
             return refuseHistory(run);
-        auto checkpoint = checkpointOf(run, run.backend->engine()->place());
+        auto checkpoint = run.history.stateAt(run.backend->engine()->place(), *run.backend);
         if (!checkpoint)
             return refuse(checkpoint.error());
         Q_EMIT checkpointTaken(std::make_shared<const SessionCheckpoint>(*std::move(checkpoint)));
@@ -267,7 +137,7 @@ void Session::prepareReruns(const Wait &wait)
                             && std::holds_alternative<act::Submit>(done[start.actions - 1].action);
         if (isSent)
             start.turnsFirst = done[--start.actions].turnsFirst;
-        auto from = checkpointOf(run, start);
+        auto from = run.history.stateAt(start, *run.backend);
         if (!from)
             return refuse(from.error());
         const EngineState &state = from->backend->engine->state;
@@ -303,42 +173,55 @@ void Session::playBranch(const ScriptedBranch &branch)
             return refuseHistory(run);
         BranchFacts facts;
         facts.name = branch.name;
-        const BranchFacts &here = *run.branches.facts()->find(run.branches.current());
+        const BranchFacts &here = run.history.currentBranch();
         facts.own = here.own != 0 ? here.own : here.id;
         facts.parting = branch.from->backend->engine->state.place().at;
-        if (!beginBranch(run, *branch.from, std::move(facts)))
+        if (!switchTo(run, run.history.planBranch(*branch.from, std::move(facts))))
             return;
         run.driver = Driver(Runner(branch.script, *run.backend));
         playTo(run, branch.playTo);
     });
 }
 
-bool Session::enterBranch(SessionRun &run, int id)
-{
-    auto left = switchTo(run, *run.branches.left(id));
-    if (!left)
-        return false;
-    run.branches.goTo(id, *std::move(left));
-    run.undone.clear();
-    beginRun(run);
-    return true;
-}
-
 void Session::goToBranch(int id)
 {
     withRun([this, id](SessionRun &run) {
-        if (!run.branches.left(id))
+        if (!run.history.hasLeft(id))
             return;
         if (!run.can().repeats)
             return refuseHistory(run);
-        enterBranch(run, id);
+        switchTo(run, run.history.planVisit(id, false));
+    });
+}
+
+void Session::returnToParent()
+{
+    withRun([this](SessionRun &run) {
+        if (run.history.endOfParent())
+            switchTo(run, run.history.planVisit(run.history.currentBranch().parent, true));
+    });
+}
+
+void Session::repeatLaterActions(const BranchPoint &shown)
+{
+    withRun([this, shown](SessionRun &run) {
+        if (!run.history.endOfParent())
+            return;
+        const auto plan = run.history.planRepeat(*run.backend, run.driver, shown);
+        if (plan) {
+            const auto &report =
+                std::get<RepeatReport>(std::get<RunSwitch::Repeat>(plan->kind).arrival.how);
+            if (report.repeated == 0)
+                return Q_EMIT nothingRepeated(report);
+        }
+        switchTo(run, plan);
     });
 }
 
 void Session::removeBranch(int id)
 {
     withRun([this, id](SessionRun &run) {
-        if (!run.branches.remove(id))
+        if (!run.history.removeBranch(id))
             Q_EMIT refused(tr("The current branch and the branches it started from cannot be "
                               "deleted. Switch to another branch first."));
         storeBranches(run);
@@ -348,11 +231,7 @@ void Session::removeBranch(int id)
 void Session::nameBranch(int id, const QString &name)
 {
     withRun([id, name](SessionRun &run) {
-        if (const BranchFacts *branch = run.branches.facts()->find(id)) {
-            BranchFacts named = *branch;
-            named.name = name.simplified();
-            run.branches.change(named);
-        }
+        run.history.nameBranch(id, name);
         storeBranches(run);
     });
 }
@@ -364,21 +243,15 @@ void Session::keepMark()
         const auto checkpoint = run.backend->checkpoint({});
         if (!checkpoint)
             return refuse(checkpoint.error());
-        run.marks.push_back({*checkpoint, run.branches.current()});
+        run.history.addMark(*checkpoint);
     });
 }
 
 void Session::goBackToMark(int mark)
 {
     withRun([this, mark](SessionRun &run) {
-        if (mark < 0 || mark >= std::ssize(run.marks))
-            return;
-        const auto &[checkpoint, branch] = run.marks[static_cast<std::size_t>(mark)];
-        BranchFacts facts;
-        facts.parent = run.branches.facts()->find(branch) ? branch : 1;
-        facts.cause = tr("all members restart at mark %1").arg(mark + 1);
-        facts.parting = checkpoint->timeline.frontier();
-        beginBranch(run, {checkpoint}, std::move(facts));
+        if (const auto plan = run.history.planBranchAtMark(mark))
+            switchTo(run, *plan);
     });
 }
 

@@ -5,65 +5,38 @@
 #include "explain/telling/step_clock.h"
 #include "model/branch_point.h"
 #include "session/backend/run_source.h"
-#include "session/branch_gap.h"
-#include "session/branch_tree.h"
+#include "session/click_queue.h"
 #include "session/forecast.h"
 #include "session/player/stop_condition.h"
+#include "session/run_history.h"
 #include "session/snapshot.h"
 
 #include <QElapsedTimer>
 
-#include <deque>
 #include <memory>
 #include <optional>
-#include <vector>
 
 namespace flotilla {
 
 /// The state that a Session has for one run.
 struct SessionRun {
-    struct Mark {
-        BackendCheckpointPtr checkpoint;
-        int branch = 0;
-    };
-    /// The run as it was before an Undo.
-    struct Undone {
-        SessionCheckpoint state;
-        BranchFacts branch;
-        QString action;              ///< in the scenario language
-        bool hasEndedBranch = false; ///< the action had started the branch, which is gone with it
-        std::optional<BranchPoint> point; ///< of the action; empty if the history has let it go
-        std::size_t furtherCommands = 0;  ///< that were sent together with it
-    };
-
     EventCounter counter;
     std::unique_ptr<Backend> backend; ///< sends its events to the counter
     std::weak_ptr<const void> token;
     bool isInteractive = true;
     std::optional<NewRun> plan; ///< until the back end has started
-    bool isRecorded = false;    ///< its stored actions and branches have yet to be taken over
 
     StepClock clock;
     std::unique_ptr<Forecast> forecast;   ///< null until a step is planned
     RunPlace plannedFrom;                 ///< where the last planned frame has left the run
     std::optional<BranchPoint> aheadFrom; ///< as of Snapshot
-    std::size_t undoneSeen = 0;
 
     Driver driver;
     Player player; ///< for Session::execute()
-    /// Of the user; they wait while the back end is busy. True: it is of the same click as the one before.
-    std::deque<std::pair<Action, bool>> actions;
-    bool joinsNext = false;      ///< as of Session::joinNextAction()
-    bool isClickRefused = false; ///< the last click could not start its branch
-    bool hasClickUndo = false;   ///< the last of userActions is of the last click
-    std::vector<UserAction> userActions;
-    std::vector<Undone> undone; ///< the latest last; empty after an action or in another branch
-    BranchTree branches;
-    std::optional<BranchGap> gap;              ///< to the parent; empty until it is needed
-    std::optional<BranchArrival> arrival;      ///< for the next snapshot
+    ClickQueue clicks;
+    RunHistory history;
     std::shared_ptr<const Recording> recorded; ///< as of the last snapshot
     std::optional<BranchPoint> scriptStop;     ///< the bookmark at which the planned Step ends
-    std::vector<Mark> marks;
     double realTimeSpeed = 1;
     std::size_t violationsSeen = 0;
     QElapsedTimer sinceHeld; ///< valid while a disk error stops a run that is not interactive

@@ -26,8 +26,7 @@ bool isOpen(const Timeline &timeline, const StoryStep &step)
 News newsOfWaiting(SessionRun &run, const act::Submit &submit, bool isTelling)
 {
     const bool beginsClick =
-        !run.userActions.empty()
-        && run.userActions.back().place + 1 == run.backend->engine()->recording().size();
+        run.history.beginsLastClick(run.backend->engine()->recording().size() - 1);
     if (!beginsClick || run.hasPages())
         return {};
     const Timeline past = run.backend->timeline();

@@ -31,10 +31,11 @@ struct BackendCheckpoint {
 };
 using BackendCheckpointPtr = std::shared_ptr<const BackendCheckpoint>;
 
-/// The branches of a stored run.
-struct StoredBranches {
-    Branches facts;
-    std::map<int, BackendCheckpointPtr> ends; ///< by id, of all but the current one
+/// The past that a run has brought from its file or folder.
+struct OpenedPast {
+    std::size_t actions = 0;                       ///< The number of actions in the current branch.
+    Branches facts = {};                           ///< Counts only if `ends` is not empty.
+    std::map<int, BackendCheckpointPtr> ends = {}; ///< The ends of the other branches, by id.
 };
 
 /// A source of a run: it applies actions, lets events happen, and reports the state. Session does everything else.
@@ -100,8 +101,8 @@ public:
     /// stays as it is. playNext: is called until it returns false.
     [[nodiscard]] virtual Result<BackendCheckpointPtr>
     simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext);
-    /// Returns the branches that a stored run was opened with, once.
-    [[nodiscard]] virtual StoredBranches takeStoredBranches() { return {}; }
+    /// Returns the past of a SavedRun or a RecordedRun at the first call after start(); else nothing.
+    [[nodiscard]] virtual std::optional<OpenedPast> takeOpenedPast() { return std::nullopt; }
 
 Q_SIGNALS:
     void started();

@@ -51,9 +51,9 @@ public:
     Result<Done> restore(const BackendCheckpoint &checkpoint) override;
     [[nodiscard]] Result<BackendCheckpointPtr>
     simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext) override;
-    [[nodiscard]] StoredBranches takeStoredBranches() override
+    [[nodiscard]] std::optional<OpenedPast> takeOpenedPast() override
     {
-        return std::exchange(m_storedBranches, {});
+        return std::exchange(m_openedPast, std::nullopt);
     }
 
 private:
@@ -125,7 +125,7 @@ private:
     Journal m_journal;
     bool m_isStored = true; ///< false after a write error of the journal was logged
     int m_branch = 1;
-    StoredBranches m_storedBranches;
+    std::optional<OpenedPast> m_openedPast;
     std::shared_ptr<const PlayedLines> m_playedLines;
     std::optional<FilesProblem> m_problem;
     QTimer m_checks;

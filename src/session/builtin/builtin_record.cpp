@@ -76,6 +76,7 @@ Result<Done> BuiltInBackend::startSaved(const Script &script)
         return played.error();
     m_begun = script.setup;
     m_playedLines = std::make_shared<const PlayedLines>(std::move(played->lines));
+    m_openedPast = OpenedPast{played->state.engine->state.place().actions};
     return continueFrom(played->state);
 }
 
@@ -157,18 +158,18 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
     if (!current)
         return current.error();
 
-    m_storedBranches.facts = run.branches.facts;
+    m_openedPast = OpenedPast{current->engine->state.place().actions, run.branches.facts};
     for (const auto &[id, branch] : run.branches.left) {
         ++replaysDone;
         auto state = replayed(branch.actions, branch.end);
         if (!state && isQuitting())
             return state.error();
         if (!state) {
-            m_storedBranches = {};
+            m_openedPast->ends.clear();
             Q_EMIT warned(QString::fromStdString(state.error().message));
             break;
         }
-        m_storedBranches.ends[id] = std::make_shared<const BuiltInCheckpoint>(*std::move(state));
+        m_openedPast->ends[id] = std::make_shared<const BuiltInCheckpoint>(*std::move(state));
     }
     if (auto kept = deviation ? keepDeviating(*deviation, run.isOfEarlierRaft) : Done{}; !kept)
         return kept;

@@ -1,0 +1,44 @@
+#pragma once
+
+#include "model/action.h"
+
+#include <deque>
+
+namespace flotilla {
+
+/// Holds the user's actions while the back end is busy, and knows which of them belong to the same
+/// click. The actions of one click are refused together, and one Undo takes them back.
+class ClickQueue {
+public:
+    /// Makes the next action that is added a part of the last click.
+    void joinNext() { m_joinsNext = true; }
+    /// Appends an action, unless it is a part of a click that was refused.
+    void add(const Action &action);
+    /// Drops the further actions of the current click when they arrive.
+    void refuseClick() { m_isRefused = true; }
+    /// Removes the waiting actions of the last click.
+    void dropLastClick();
+    /// Removes all actions, because they were meant for the state before a switch. With
+    /// `resumesClick`, further actions of the last click still share its Undo.
+    void clear(bool resumesClick);
+
+    [[nodiscard]] bool isEmpty() const { return m_waiting.empty(); }
+    /// Removes and returns the oldest action.
+    [[nodiscard]] Action take();
+    /// To be called when a taken action has been recorded. Returns true for the first such action
+    /// of a click, which is the one that Undo goes back to.
+    [[nodiscard]] bool claimUndo();
+
+private:
+    struct Waiting {
+        Action action;
+        bool isJoined = false; ///< True if it belongs to the same click as the action before it.
+    };
+
+    std::deque<Waiting> m_waiting;
+    bool m_joinsNext = false;
+    bool m_isRefused = false; ///< True if the last click could not start its branch.
+    bool m_hasUndo = false;   ///< True if claimUndo() has been called for the current click.
+};
+
+} // namespace flotilla

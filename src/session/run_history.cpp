@@ -1,0 +1,269 @@
+#include "session/run_history.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace flotilla {
+
+namespace {
+
+/// Returns the first `count` actions of a recording, each as a click of its own.
+std::vector<UserAction> undoable(std::size_t count)
+{
+    std::vector<UserAction> actions(count);
+    for (std::size_t i = 0; i < count; ++i)
+        actions[i].place = i;
+    return actions;
+}
+
+/// True if the branch has started with the action at this place of its recording.
+bool isCauseOf(const BranchFacts &branch, const Engine &engine, std::size_t place)
+{
+    const auto fits = [&](std::size_t at) {
+        const RecordedAction &recorded = engine.recording()[at];
+        return recorded.at == branch.parting
+               && actionText(recorded.action, engine.names()) == branch.cause.toStdString();
+    };
+    return branch.parent != 0 && !branch.isUndo && fits(place) && (place == 0 || !fits(place - 1));
+}
+
+/// Returns the action that names the click at a place. Its first action may only prepare that one.
+const Action &purposeOfClick(const Recording &done, std::size_t place)
+{
+    const Action &first = done[place].action;
+    if (place + 1 == done.size() || done[place + 1].at != done[place].at)
+        return first;
+    const Action &second = done[place + 1].action;
+    using std::holds_alternative;
+    const bool prepares =
+        (holds_alternative<act::Deliver>(first) && holds_alternative<act::Timers>(second))
+        || (holds_alternative<act::AddClient>(first) && holds_alternative<act::Submit>(second))
+        || (holds_alternative<act::Crash>(first) && holds_alternative<act::Damage>(second));
+    return prepares ? second : first;
+}
+
+/// Returns the number of further commands that were sent at the time of the action at `place`.
+std::size_t furtherCommandsAt(const Recording &done, std::size_t place)
+{
+    std::size_t commands = 0;
+    for (std::size_t i = place; i < done.size(); ++i)
+        if (done[i].at == done[place].at && std::holds_alternative<act::Submit>(done[i].action))
+            ++commands;
+    return commands > 1 ? commands - 1 : 0;
+}
+
+} // namespace
+
+RunHistory::RunHistory(OpenedPast past) : m_actions(undoable(past.actions))
+{
+    std::map<int, SessionCheckpoint> ends;
+    for (const auto &[id, end] : past.ends)
+        ends[id] = {end, {}, undoable(end->engine->state.place().actions)};
+    if (!ends.empty())
+        m_branches = BranchTree(std::move(past.facts), std::move(ends));
+}
+
+const BranchFacts &RunHistory::currentBranch() const
+{
+    return *branches()->find(m_branches.current());
+}
+
+bool RunHistory::beginsLastClick(std::size_t place) const
+{
+    return canUndo() && m_actions.back().place == place;
+}
+
+Result<SessionCheckpoint> RunHistory::currentState(Backend &backend, const Driver &driver) const
+{
+    if (!backend.can().repeats) { // such a branch cannot continue, but can still be looked at
+        auto history = std::make_shared<BackendCheckpoint>();
+        history->timeline = backend.timeline();
+        return SessionCheckpoint{std::move(history)};
+    }
+    auto state = backend.checkpoint({});
+    if (!state)
+        return state.error();
+    return SessionCheckpoint{*std::move(state), driver, m_actions};
+}
+
+Result<SessionCheckpoint> RunHistory::stateAt(const RunPlace &place, Backend &backend) const
+{
+    auto state = backend.checkpoint(place);
+    if (!state)
+        return state.error();
+    SessionCheckpoint checkpoint{*std::move(state)};
+    std::ranges::copy_if(m_actions, std::back_inserter(checkpoint.userActions),
+                         [&](const UserAction &action) { return action.place < place.actions; });
+    return checkpoint;
+}
+
+void RunHistory::addAction(UserAction action)
+{
+    m_actions.push_back(std::move(action));
+    m_undone.clear();
+}
+
+void RunHistory::addMark(BackendCheckpointPtr checkpoint)
+{
+    m_marks.push_back({std::move(checkpoint), m_branches.current()});
+}
+
+void RunHistory::nameBranch(int id, const QString &name)
+{
+    if (const BranchFacts *branch = branches()->find(id)) {
+        BranchFacts named = *branch;
+        named.name = name.simplified();
+        m_branches.change(named);
+    }
+}
+
+Result<RunSwitch> RunHistory::planBranch(SessionCheckpoint from, BranchFacts facts) const
+{
+    if (m_branches.isFull())
+        return Error{tr("A run can have at most %1 branches. Delete a branch first.")
+                         .arg(Branches::kMost)
+                         .toStdString()};
+    return RunSwitch{std::move(from), RunSwitch::NewBranch{std::move(facts)}};
+}
+
+std::optional<Result<RunSwitch>> RunHistory::planBranchAtMark(int mark) const
+{
+    if (mark < 0 || mark >= std::ssize(m_marks))
+        return std::nullopt;
+    const Mark &kept = m_marks[static_cast<std::size_t>(mark)];
+    BranchFacts facts;
+    facts.parent = branches()->find(kept.branch) != nullptr ? kept.branch : 1;
+    facts.cause = tr("all members restart at mark %1").arg(mark + 1);
+    facts.parting = kept.checkpoint->timeline.frontier();
+    return planBranch({kept.checkpoint}, std::move(facts));
+}
+
+RunSwitch RunHistory::planVisit(int id, bool showsParting) const
+{
+    return {*m_branches.left(id), RunSwitch::OtherBranch{id, showsParting}};
+}
+
+QString RunHistory::lastAction(const Engine &engine) const
+{
+    const UserAction &last = m_actions.back();
+    if (last.beforeRepeat)
+        return tr("repeat your later actions");
+    return QString::fromStdString(
+        actionText(purposeOfClick(engine.recording(), last.place), engine.names()));
+}
+
+Result<RunSwitch> RunHistory::planUndo(Backend &backend) const
+{
+    const Engine &engine = *backend.engine();
+    const Recording &done = engine.recording();
+    const UserAction &last = m_actions.back();
+    const RunPlace place = lastPlaceWith(last.place, done, engine.place());
+    const BranchFacts &here = currentBranch();
+    const bool isCause = !last.beforeRepeat && isCauseOf(here, engine, last.place);
+    RunSwitch::Undo undo{here, lastAction(engine), place.at,
+                         pointBefore(backend.timeline(), done.size() - last.place),
+                         last.beforeRepeat ? 0 : furtherCommandsAt(done, last.place)};
+    undo.endsBranch =
+        isCause && here.name.isEmpty() && branches()->withChildren(here.id).size() == 1;
+    if (undo.endsBranch)
+        return RunSwitch{*m_branches.left(here.parent), std::move(undo)};
+    undo.renamesBranch = isCause || (here.parent != 0 && place.at < here.parting);
+    auto before = last.beforeRepeat ? *last.beforeRepeat : stateAt(place, backend);
+    if (!before)
+        return before.error();
+    if (last.driver)
+        before->driver = *last.driver;
+    return RunSwitch{*std::move(before), std::move(undo)};
+}
+
+RunSwitch RunHistory::planRedo() const
+{
+    return {m_undone.back().state, RunSwitch::Redo{}};
+}
+
+void RunHistory::commit(const RunSwitch &done, SessionCheckpoint left, const Backend &backend)
+{
+    m_actions = done.to.userActions;
+    m_gap.reset();
+    std::visit(Overload{
+                   [&](const RunSwitch::NewBranch &branch) {
+                       m_branches.begin(std::move(left), branch.facts);
+                       m_undone.clear();
+                   },
+                   [&](const RunSwitch::OtherBranch &branch) {
+                       const int leftId = m_branches.current();
+                       m_branches.goTo(branch.id, std::move(left));
+                       m_undone.clear();
+                       if (branch.showsParting)
+                           m_arrival = arrivalFrom(leftId, *backend.engine());
+                   },
+                   [&](const RunSwitch::Undo &undo) {
+                       commitUndo(undo, std::move(left), backend.state().now);
+                   },
+                   [&](const RunSwitch::Redo &) { commitRedo(std::move(left)); },
+                   [&](const RunSwitch::Repeat &repeat) {
+                       addAction({repeat.firstAction,
+                                  {},
+                                  std::make_shared<const SessionCheckpoint>(std::move(left))});
+                       m_arrival = repeat.arrival;
+                   },
+               },
+               done.kind);
+}
+
+void RunHistory::commitUndo(const RunSwitch::Undo &undo, SessionCheckpoint left, Instant now)
+{
+    if (undo.endsBranch) {
+        m_branches.goTo(undo.branch.parent, left);
+        m_branches.remove(undo.branch.id);
+    } else if (undo.renamesBranch) { // its title would name an action that it has lost
+        BranchFacts without = undo.branch;
+        without.cause = undo.action;
+        without.isUndo = true;
+        without.parting = std::min(undo.at, now);
+        m_branches.change(without);
+    }
+    m_undone.push_back({std::move(left), undo});
+    m_lastUndo = undo;
+}
+
+void RunHistory::commitRedo(SessionCheckpoint left)
+{
+    const BranchFacts here = currentBranch();
+    BranchFacts branch = m_undone.back().undo.branch;
+    if (m_undone.back().undo.endsBranch) {
+        branch.parent = here.id;
+        m_branches.begin(std::move(left), std::move(branch));
+    } else {
+        branch.id = here.id;
+        branch.parent = here.parent;
+        branch.name = here.name;
+        m_branches.change(branch);
+    }
+    m_undone.pop_back();
+}
+
+std::optional<RunSwitch::Undo> RunHistory::takeUndo()
+{
+    return std::exchange(m_lastUndo, std::nullopt);
+}
+
+std::optional<BranchArrival> RunHistory::takeArrival()
+{
+    return std::exchange(m_arrival, std::nullopt);
+}
+
+void RunHistory::report(const Backend &backend, Snapshot &now)
+{
+    if (endOfParent())
+        reportGap(*backend.engine(), now);
+    if (canUndo())
+        now.lastAct = lastAction(*backend.engine());
+    if (canRedo())
+        now.undoneAct = m_undone.back().undo.action;
+    now.branches = branches();
+    for (const Mark &mark : m_marks)
+        now.marks.push_back(mark.checkpoint->timeline.frontier());
+}
+
+} // namespace flotilla

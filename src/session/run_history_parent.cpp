@@ -1,0 +1,73 @@
+// A branch and its parent: what stays behind, the way back, and repeating later actions.
+
+#include "session/action_repeater.h"
+#include "session/run_history.h"
+
+namespace flotilla {
+
+namespace {
+
+RunPlace placeAfterLastAction(const Engine &engine)
+{
+    const Recording &done = engine.recording();
+    return {done.size(), done.empty() ? Instant{} : done.back().at, 0};
+}
+
+/// A child may have begun with the very action that its parent has there.
+RunPlace beginningOfChild(const BranchFacts &child, const BranchGap &gap, const Engine &live)
+{
+    return gap.parting().at > child.parting ? firstPlaceAt(child.parting, live.recording())
+                                            : gap.parting();
+}
+
+} // namespace
+
+BackendCheckpointPtr RunHistory::endOfParent() const
+{
+    const SessionCheckpoint *end = m_branches.left(currentBranch().parent);
+    return end != nullptr && end->backend->engine ? end->backend : nullptr;
+}
+
+void RunHistory::reportGap(const Engine &engine, Snapshot &now)
+{
+    if (!m_gap)
+        m_gap.emplace(*endOfParent(), engine);
+    m_gap->follow(engine, now.timeline);
+    now.behind = m_gap->behind();
+    now.parting = beginningOfChild(currentBranch(), *m_gap, engine);
+    now.hasLaterActions =
+        !now.hasUnplayedScript && m_gap->hasActionFrom(placeAfterLastAction(engine).at);
+}
+
+BranchArrival RunHistory::arrivalFrom(int child, const Engine &live) const
+{
+    const BranchGap gap(*m_branches.left(child)->backend, live);
+    const RunPlace began = beginningOfChild(*branches()->find(child), gap, live);
+    return {pointOf(live.timeline(), live.recording().size(), began), gap.behind()};
+}
+
+Result<RunSwitch> RunHistory::planRepeat(Backend &backend, const Driver &driver,
+                                         const BranchPoint &shown) const
+{
+    const BackendCheckpointPtr parent = endOfParent();
+    const Engine &engine = *backend.engine();
+    const RunPlace start = placeAfterLastAction(engine);
+    const auto from = stateAt(start, backend);
+    if (!from)
+        return from.error();
+    ActionRepeater repeater(parent, BranchGap(*parent, engine), currentBranch(), engine, driver);
+    const auto end = backend.simulate(
+        *from->backend, [&](Engine &simulation) { return repeater.playNext(simulation); });
+    if (!end)
+        return end.error();
+    const Timeline &timeline = (*end)->timeline;
+    const std::size_t added = (*end)->engine->state.recording.size() - start.actions;
+    const auto first = added > 0 ? pointBefore(timeline, added) : std::nullopt;
+    const bool isUnchanged = first && !(*first < shown);
+    BranchArrival arrival{isUnchanged ? shown : BranchPoint{timeline.lastUpTo(shown.at), shown.at},
+                          repeater.report()};
+    return RunSwitch{{*end, repeater.driver(), m_actions},
+                     RunSwitch::Repeat{start.actions, std::move(arrival)}};
+}
+
+} // namespace flotilla
