@@ -898,6 +898,14 @@
         <source>Postponed until a leader was ready: %1.</source>
         <translation>推迟到领导者就绪：%1。</translation>
     </message>
+    <message>
+        <source>Lost before a leader had committed it: %1.</source>
+        <translation>在领导者提交之前已丢失：%1。</translation>
+    </message>
+    <message>
+        <source>Not committed by the end of this branch: %1.</source>
+        <translation>到本分支结束时仍未提交：%1。</translation>
+    </message>
 </context>
 <context>
     <name>CanBeLostCase</name>
@@ -19682,6 +19690,22 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Step has let the servers run ahead. The picture showed %1 s, but your action takes effect at about %2 s.</source>
         <translation>“单步”已让服务器先行运行。画面显示的是 %1 秒，但你的操作约在 %2 秒生效。</translation>
+    </message>
+    <message>
+        <source>The change “%1” is lost. %2 has given it up.</source>
+        <translation>变更“%1”已丢失。%2 已放弃它。</translation>
+    </message>
+    <message>
+        <source>The change “%1” waits until %2 has committed an entry of its term. Send a command.</source>
+        <translation>变更“%1”要等到 %2 提交本任期的条目之后。请发送一条命令。</translation>
+    </message>
+    <message>
+        <source>The change “%1” is lost. %2 did not commit it in term %3, and the leader of term %4 does not continue it.</source>
+        <translation>变更“%1”已丢失。%2 未能在任期 %3 提交它，任期 %4 的领导者也不会继续它。</translation>
+    </message>
+    <message>
+        <source>Add %1 again</source>
+        <translation>再次添加 %1</translation>
     </message>
 </context>
 <context>

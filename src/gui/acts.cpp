@@ -115,8 +115,8 @@ Acts::Acts(SessionLink *session, Commands *commands, Selection *selection, QObje
             m_lastGiven = {};
         }
     });
-    connect(new MemberCommands(session, commands, selection, this),
-            &MemberCommands::resizeRequested, this, &Acts::resizeRequested);
+    m_members = new MemberCommands(session, commands, selection, this);
+    connect(m_members, &MemberCommands::resizeRequested, this, &Acts::resizeRequested);
     new DiskCommands(session, commands, selection, this);
     connectCluster();
     connectServer();

@@ -13,6 +13,8 @@
 
 namespace flotilla {
 
+class MemberCommands;
+
 /// What the commands do to a run: turns each, with the selection, into actions, and offers only those
 /// that can be done now.
 class Acts : public QObject {
@@ -26,6 +28,7 @@ public:
     void activate(const Hit &what);
     /// Rebuilds a server that is down from the leader, as soon as there is one.
     void rebuild(NodeId server);
+    [[nodiscard]] MemberCommands &members() const { return *m_members; }
     /// Lets a leader append a command such as x=1 at once, without a client.
     void giveCommand(NodeId leader);
 
@@ -58,6 +61,7 @@ private:
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
+    MemberCommands *m_members = nullptr;
     std::optional<NodeId> m_toRebuild; ///< waits for a leader
     std::uint64_t m_givenCommands = 0; ///< in this run
     std::pair<NodeId, Instant> m_lastGiven; ///< to whom, and when

@@ -1,7 +1,6 @@
 #include "gui/member_commands.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace flotilla {
 
@@ -13,9 +12,10 @@ MemberCommands::MemberCommands(SessionLink *session, Commands *commands, Selecti
     commands->when(CommandId::AddServer, this, &MemberCommands::add);
     commands->when(CommandId::RemoveServer, this, &MemberCommands::remove);
     connect(session, &SessionLink::frameChanged, this, &MemberCommands::update);
-    connect(session, &SessionLink::frameChanged, this, &MemberCommands::joinWaiting);
-    connect(session, &SessionLink::caughtUp, this, &MemberCommands::joinWaiting);
-    connect(session, &SessionLink::aboutToSwitch, this, &MemberCommands::reopenJoins);
+    connect(session, &SessionLink::aboutToSwitch, this, [this](const Snapshot &, bool isOtherRun) {
+        if (isOtherRun)
+            m_created.clear();
+    });
     connect(selection, &Selection::changed, this, &MemberCommands::update);
     update();
 }
@@ -24,47 +24,6 @@ bool MemberCommands::hasBegun() const
 {
     const Snapshot &shown = m_session->shown();
     return shown.turns > 0 || shown.can.isRealTime() || (view() && view()->now > Instant{});
-}
-
-/// An Undo of nothing but the change itself leaves it undone.
-void MemberCommands::reopenJoins(const Snapshot &next, bool isOtherRun)
-{
-    if (isOtherRun)
-        m_joins.clear();
-    for (auto &[name, join] : m_joins)
-        join.isOpen = !join.actsBefore || (join.hasActed && next.acts < *join.actsBefore);
-}
-
-void MemberCommands::joinWaiting()
-{
-    const Snapshot &shown = m_session->shown();
-    if (!view() || shown.past || m_session->isBehind())
-        return;
-    NodeSet joining;
-    for (const ServerView &server : view()->servers) {
-        const auto join = m_joins.find(server.name);
-        if (join == m_joins.end() || !join->second.isOpen)
-            continue;
-        const bool isRestartUndone = !server.up && !join->second.isCreated && shown.can.repeats;
-        if (server.voter || (isRestartUndone && shown.undoneAct.isEmpty()))
-            m_joins.erase(join);
-        else if (!isRestartUndone)
-            joining.insert(server.id);
-    }
-    const ServerView *by = leader();
-    if (joining.empty() || !by || by->paused || by->changesMembers)
-        return;
-    const Term term = by->status.currentTerm;
-    if (by->log.lastTerm() == term && by->log.termAt(by->status.commitIndex) != term)
-        return; // it has to commit an entry of its term first
-    bool endsClick = false;
-    joining.forEach([&](NodeId id) {
-        Join &join = m_joins[view()->server(id)->name];
-        join.isOpen = false;
-        join.actsBefore = shown.acts;
-        endsClick = endsClick || join.hasActed;
-    });
-    changeVoters(view()->members.voters | joining, endsClick);
 }
 
 const ServerView *MemberCommands::leader() const
@@ -111,26 +70,33 @@ void MemberCommands::add()
 {
     if (!hasBegun())
         return Q_EMIT resizeRequested(1);
-    if (const ServerView *server = chosen(); server && !server->voter) {
-        const NodeId id = server->id; // the view may be another after an action
-        m_joins[server->name] = {.hasActed = !server->up};
-        if (!server->up)
-            m_session->act(act::Restart{{id}});
-        else
-            joinWaiting();
-        return;
-    }
+    if (const ServerView *server = chosen(); server && !server->voter)
+        return addToCluster(server->id);
     const auto isTaken = [this](const std::string &name) {
         const bool mayBeComing = m_session->isBehind() || !m_session->shown().can.repeats;
-        return (mayBeComing && m_joins.contains(name))
+        return (mayBeComing && m_created.contains(name))
                || std::ranges::count(view()->servers, name, &ServerView::name) > 0;
     };
     std::size_t number = view()->servers.size() + 1;
     while (isTaken("S" + std::to_string(number)))
         ++number;
     const std::string name = "S" + std::to_string(number);
-    m_joins[name] = {.isCreated = true, .hasActed = true};
-    m_session->act(act::CreateServer{name, std::nullopt});
+    m_created.insert(name);
+    m_session->addVoter(QString::fromStdString(name), act::CreateServer{name, std::nullopt});
+}
+
+void MemberCommands::addToCluster(NodeId id)
+{
+    const ServerView *server = view() ? view()->server(id) : nullptr;
+    if (!server)
+        return;
+    const QString name = QString::fromStdString(server->name);
+    if (!server->up)
+        m_session->addVoter(name, act::Restart{{id}});
+    else if (!m_session->shown().past)
+        m_session->addVoter(name, std::nullopt);
+    else // only an action can start a branch
+        changeAtLeader(MemberChange::adding(id));
 }
 
 void MemberCommands::remove()
@@ -140,23 +106,13 @@ void MemberCommands::remove()
         return Q_EMIT resizeRequested(-1);
     if (!server)
         return;
-    m_joins.erase(server->name);
-    if (view()->members.learners.contains(server->id))
-        return m_session->act(act::Learner{act::Learner::How::Remove, server->id});
-    changeVoters(view()->members.voters - only(server->id), false);
+    changeAtLeader({{}, {}, only(server->id), view()->members.learners.contains(server->id)});
 }
 
-void MemberCommands::changeVoters(NodeSet voters, bool endsClick)
+void MemberCommands::changeAtLeader(const MemberChange &change)
 {
-    act::Reconfig change;
-    voters.forEach([&change](NodeId id) { change.voters.push_back(id); });
-    if (const ServerView *by = leader()) {
-        change.server = by->id;
-        if (endsClick)
-            m_session->actAlso(change);
-        else
-            m_session->act(change);
-    }
+    if (const auto action = leader() ? change.actionAt(*leader()) : std::nullopt)
+        m_session->act(*action);
 }
 
 void MemberCommands::update()
@@ -181,7 +137,9 @@ void MemberCommands::update()
     const std::size_t servers = view() ? view()->servers.size() : 0;
     const ServerView *joining = hasBegun() && chosen() && !chosen()->voter ? chosen() : nullptr;
     QAction *add = (*m_commands)[CommandId::AddServer];
-    add->setEnabled(servers > 0 && (joining || servers < kMaxServers));
+    const bool needsLeader = joining && joining->up && m_session->shown().past;
+    add->setEnabled(needsLeader ? leader() != nullptr
+                                : servers > 0 && (joining || servers < kMaxServers));
     add->setText(joining ? tr("A&dd %1 to the cluster").arg(nameOf(joining)) : tr("A&dd a server"));
     const ServerView *removed = leaving();
     QAction *remove = (*m_commands)[CommandId::RemoveServer];

@@ -6,8 +6,7 @@
 
 #include <QObject>
 
-#include <map>
-#include <optional>
+#include <set>
 #include <string>
 
 namespace flotilla {
@@ -20,28 +19,19 @@ class MemberCommands : public QObject {
 public:
     MemberCommands(SessionLink *session, Commands *commands, Selection *selection, QObject *parent);
 
+    /// Makes a server of the shown run a voter, and restarts it first if it is down.
+    void addToCluster(NodeId id);
+
 Q_SIGNALS:
     /// Emitted before the run has begun: a new run is to have so many servers more.
     void resizeRequested(int by);
 
 private:
-    /// The wish that a server becomes a voter as soon as a leader can do that. It outlasts an Undo,
-    /// since Redo and other branches bring the server back.
-    struct Join {
-        bool isCreated = false; ///< for this; otherwise the run had the server before
-        bool hasActed = false;  ///< it was created or restarted, so the change ends that click
-        bool isOpen = true;
-        std::optional<std::uint64_t> actsBefore = {}; ///< of the run, when a leader was asked
-    };
-
-    void reopenJoins(const Snapshot &next, bool isOtherRun);
     void update();
     void transfer();
     void add();
     void remove();
-    void joinWaiting();
-    /// endsClick: it is undone with the action before it.
-    void changeVoters(NodeSet voters, bool endsClick);
+    void changeAtLeader(const MemberChange &change);
     /// Returns nullptr if there is no run.
     [[nodiscard]] const ClusterView *view() const { return m_session->shown().view.get(); }
     [[nodiscard]] bool hasBegun() const;
@@ -56,7 +46,7 @@ private:
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
-    std::map<std::string, Join> m_joins; ///< by the server's name
+    std::set<std::string> m_created; ///< The names of the servers that were requested for this run.
 };
 
 } // namespace flotilla

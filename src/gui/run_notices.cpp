@@ -4,6 +4,7 @@
 #include "explain/violation_words.h"
 #include "gui/acts.h"
 #include "gui/files/run_loader.h"
+#include "gui/member_commands.h"
 #include "gui/widgets/message_bar.h"
 #include "gui/words.h"
 
@@ -49,6 +50,8 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
             m_bar->tell(MessageBar::Tone::Note, measured);
     });
     connect(session, &SessionLink::staysDown, this, &RunNotices::showDown);
+    connect(session, &SessionLink::memberChangeFailed, this, &RunNotices::showMemberChange);
+    connect(session, &SessionLink::aboutToSwitch, this, [this] { ++m_switches; });
     connect(session, &SessionLink::liveChanged, this, &RunNotices::showLive);
     connect(session, &SessionLink::frameChanged, bar, &MessageBar::check);
     connect(session, &SessionLink::switched, this, [this](const Snapshot &, bool isOtherRun) {
@@ -150,6 +153,40 @@ void RunNotices::showDown(NodeId server, const QString &name, const QString &why
         const ClusterView *view = m_session->live().view.get();
         const ServerView *now = view != nullptr ? view->server(server) : nullptr;
         return now != nullptr && now->up;
+    });
+}
+
+void RunNotices::showMemberChange(const MemberOutcome &outcome, const Names &names)
+{
+    const MemberChange change = outcome.change;
+    const QString words = QString::fromStdString(change.words(names));
+    const QString leader = QString::fromStdString(names.of(outcome.server));
+    QString text = tr("The change “%1” is lost. %2 has given it up.").arg(words, leader);
+    if (outcome.kind == MemberOutcome::Kind::Blocked)
+        text = tr("The change “%1” waits until %2 has committed an entry of its term. Send a "
+                  "command.")
+                   .arg(words, leader);
+    else if (outcome.lostInTerm != outcome.term)
+        text = tr("The change “%1” is lost. %2 did not commit it in term %3, and the leader of "
+                  "term %4 does not continue it.")
+                   .arg(words, leader, QString::number(outcome.term.value),
+                        QString::number(outcome.lostInTerm.value));
+    if (outcome.kind == MemberOutcome::Kind::Lost && change.voters.size() == 1
+        && (change.learners | change.leaving).empty())
+        m_bar->tell(MessageBar::Tone::Problem, text,
+                    tr("Add %1 again").arg(QString::fromStdString(names.of(change.voters, ""))),
+                    [this, change] {
+                        Q_EMIT m_session->instantRequested(Instant::never());
+                        change.voters.forEach(
+                            [this](NodeId id) { m_acts->members().addToCluster(id); });
+                    });
+    else
+        m_bar->tell(MessageBar::Tone::Problem, text);
+    m_bar->endWhen([this, change, switches = m_switches] {
+        const ClusterView *view = m_session->live().view.get();
+        const ServerView *now = view != nullptr ? view->leader() : nullptr;
+        return m_switches != switches
+               || (now != nullptr && !now->changesMembers && change.isDoneIn(now->members));
     });
 }
 

@@ -15,8 +15,8 @@ class Acts;
 class MessageBar;
 struct RunNotice;
 
-/// Tells the user of refusals, misspelt commands, servers that stay down and open ports, as long
-/// as they matter.
+/// Tells the user of refusals, misspelt commands, servers that stay down, lost changes of members
+/// and open ports, as long as they matter.
 class RunNotices : public QObject {
     Q_OBJECT
 
@@ -36,13 +36,15 @@ private:
     void showRefusal(const QString &message);
     void showInputRefusal(const QString &message, const std::function<bool()> &isObeyed);
     void showDown(NodeId server, const QString &name, const QString &why);
+    void showMemberChange(const MemberOutcome &outcome, const Names &names);
     void showLive(const Snapshot &live, const Snapshot &before);
 
     SessionLink *m_session;
     Acts *m_acts;
     MessageBar *m_bar;
     QElapsedTimer m_sinceClick;
-    int m_clicks = 0; ///< the user's actions, Undos and changes of branches
+    int m_clicks = 0;   ///< the user's actions, Undos and changes of branches
+    int m_switches = 0; ///< The number of switches to another run, branch or state.
     /// The messages since the run has opened; nothing after its next event or a click.
     std::optional<QStringList> m_saidAtStart;
 };

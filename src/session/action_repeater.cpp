@@ -77,6 +77,11 @@ std::optional<Action> withClientsOf(const Names &here, const Action &action, con
                                                                        : std::nullopt;
 }
 
+RepeatReport::Named namedChange(const MemberOutcome &outcome, const Engine &engine)
+{
+    return {outcome.requestedAt, outcome.change.words(engine.names())};
+}
+
 Role plainRoleOf(const ServerView &server)
 {
     return seeksVotes(server.status.role) ? Role::Candidate : server.status.role;
@@ -112,9 +117,9 @@ std::uint64_t ActionRepeater::EventCount::before(const RunPlace &place, const Re
 }
 
 ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchGap &gap,
-                               const BranchFacts &branch, const Engine &live, const Driver &driver)
-    : m_parent(std::move(parent)), m_there(m_parent->engine->state),
-      m_driver(driver.onlyRemovals()), m_end(std::max(m_there.now, live.now()))
+                               const BranchFacts &branch, const Engine &live, Driver driver)
+    : m_parent(std::move(parent)), m_there(m_parent->engine->state), m_driver(std::move(driver)),
+      m_end(std::max(m_there.now, live.now()))
 {
     for (const std::size_t number : gap.ownActions())
         m_changes.push_back(live.recording()[number].action);
@@ -187,11 +192,8 @@ void ActionRepeater::repeatPlainly(Engine &engine, std::size_t number, Action ac
     }
     if (const auto *restart = std::get_if<act::Restart>(&action))
         for (const auto &[server, stop] : m_openStops)
-            if (restart->servers.empty() || NodeSet::of(restart->servers).contains(server)) {
-                m_driver.keepRunning(only(server));
-                for (WaitingChange &waiting : m_waiting)
-                    waiting.stops.erase(server);
-            }
+            if (restart->servers.empty() || NodeSet::of(restart->servers).contains(server))
+                m_driver.members().keepRunning(only(server));
     if (!apply(engine, action))
         skip(number, Reason::Inapplicable);
     else if (role)
@@ -242,7 +244,7 @@ bool ActionRepeater::repeatMemberChange(Engine &engine, std::size_t number,
                                         const ClusterView &there)
 {
     const Action &action = m_there.recording[number].action;
-    const auto change = MemberChange::of(action, there);
+    const auto change = MemberChange::of(action, there.servers);
     const auto *reconfig = std::get_if<act::Reconfig>(&action);
     if (!change && reconfig == nullptr)
         return false;
@@ -253,8 +255,8 @@ bool ActionRepeater::repeatMemberChange(Engine &engine, std::size_t number,
             skip(number, Reason::Inapplicable);
         return true;
     }
-    m_waiting.push_back(
-        {engine.now(), *change, change->leaving - leftRunning(number, change->leaving)});
+    m_driver.members().request(*change, change->leaving - leftRunning(number, change->leaving),
+                               MemberChanges::Origin::Repeat, EngineBackend(engine));
     return true;
 }
 
@@ -280,47 +282,41 @@ bool ActionRepeater::repeatStop(Engine &engine, std::size_t number, const Cluste
     if (!m_openStops.emplace(server, number).second)
         skip(number, Reason::StillMember);
     if (leader != nullptr)
-        m_driver.stopWhenRemoved(only(server), *leader);
+        m_driver.members().expectRemoval(server, *leader, EngineBackend(engine));
     return true;
 }
 
 void ActionRepeater::tendMembers(Engine &engine)
 {
-    if (m_driver.awaitsRemoval()) {
-        std::size_t next = engine.recording().size();
-        EngineBackend backend(engine);
-        (void)m_driver.stopRemoved(backend);
-        for (; next < engine.recording().size(); ++next) {
-            const NodeId server = std::get<act::Crash>(engine.recording()[next].action).server;
-            if (m_openStops.erase(server) > 0)
-                ++m_report.repeated;
-            else
-                m_stopped.insert(server);
-        }
-    }
-    for (; !m_waiting.empty() && leaderAmong(engine.servers()) != nullptr; m_waiting.pop_front()) {
-        const WaitingChange &waiting = m_waiting.front();
-        const ServerView leader = *leaderAmong(engine.servers()); // as it is before the action
-        const auto action = waiting.change.actionAt(leader);
-        if (action ? !apply(engine, *action) : leader.changesMembers)
-            return;
-        const std::string words = waiting.change.words(m_there.names);
-        if (!action) {
-            m_report.skipped[Reason::Inapplicable].push_back({waiting.at, words});
-            continue;
-        }
-        m_driver.stopWhenRemoved(waiting.stops, leader);
-        if (waiting.at < engine.now())
-            m_report.postponed.push_back({engine.now(), words});
+    MemberChanges &members = m_driver.members();
+    if (members.isIdle())
+        return;
+    EngineBackend backend(engine);
+    (void)members.tend(backend);
+    for (const MemberOutcome &outcome : members.takeOutcomes()) {
+        using Kind = MemberOutcome::Kind;
+        const bool isRepeated = outcome.origin == MemberChanges::Origin::Repeat;
+        if (outcome.kind == Kind::Stopped && m_openStops.erase(outcome.server) == 0)
+            m_stopped.insert(outcome.server);
+        else if (outcome.kind == Kind::Stopped || (outcome.kind == Kind::Sent && isRepeated))
+            ++m_report.repeated;
+        else if (outcome.kind == Kind::Unneeded && isRepeated)
+            m_report.skipped[Reason::Inapplicable].push_back(namedChange(outcome, engine));
+        else if (outcome.kind == Kind::Lost)
+            m_report.lostChanges.push_back(namedChange(outcome, engine));
+        if (outcome.kind == Kind::Sent && isRepeated && outcome.requestedAt < engine.now())
+            m_report.postponed.push_back({engine.now(), namedChange(outcome, engine).words});
     }
 }
 
 void ActionRepeater::finish(Engine &engine)
 {
     catchUp(engine, m_there.place());
-    for (const WaitingChange &waiting : m_waiting)
-        m_report.skipped[Reason::NoLeader].push_back(
-            {waiting.at, waiting.change.words(m_there.names)});
+    for (const MemberOutcome &waiting :
+         m_driver.members().dropWaiting(MemberChanges::Origin::Repeat))
+        m_report.skipped[Reason::NoLeader].push_back(namedChange(waiting, engine));
+    for (const MemberOutcome &sent : m_driver.members().uncommitted())
+        m_report.openChanges.push_back(namedChange(sent, engine));
     for (const auto &[server, number] : m_openStops)
         skip(number, Reason::StillMember);
     for (auto &[reason, actions] : m_report.skipped)

@@ -3,11 +3,9 @@
 #include <utility>
 
 #include "session/backend/backend.h"
-#include "session/member_change.h"
 #include "session/player/driver.h"
 #include "session/what_if.h"
 
-#include <deque>
 #include <set>
 #include <span>
 #include <vector>
@@ -20,9 +18,9 @@ class BranchGap;
 /// does not say which actions were one click, so the parent's state before each action has to tell.
 class ActionRepeater {
 public:
-    /// live: the branch. driver: its driver, which still has to stop the servers that were removed.
+    /// `live` is the branch, and `driver` its driver right after the branch's last action.
     ActionRepeater(BackendCheckpointPtr parent, const BranchGap &gap, const BranchFacts &branch,
-                   const Engine &live, const Driver &driver);
+                   const Engine &live, Driver driver);
     ActionRepeater(const ActionRepeater &) = delete;
     ActionRepeater &operator=(const ActionRepeater &) = delete;
 
@@ -30,7 +28,7 @@ public:
     /// engine: begins right after the last action of the branch.
     bool playNext(Engine &engine);
     [[nodiscard]] const RepeatReport &report() const { return m_report; }
-    /// Returns the driver that stops the servers whose removal is not committed yet.
+    /// Returns the driver that follows the changes of members which are not committed yet.
     [[nodiscard]] const Driver &driver() const { return m_driver; }
 
 private:
@@ -44,12 +42,6 @@ private:
     private:
         RunPlace m_read; ///< its turnsFirst is the sum for that time
     };
-    /// A change of members that no leader has taken yet.
-    struct WaitingChange {
-        Instant at;
-        MemberChange change;
-        NodeSet stops; ///< as soon as they are removed
-    };
 
     // A number is that of an action in the parent, and `there` the parent's state before it.
 
@@ -62,7 +54,7 @@ private:
     void repeatPlainly(Engine &engine, std::size_t number, Action action,
                        const std::optional<ClusterView> &there);
 
-    /// Stops the removed servers, and offers the waiting changes to the leader.
+    /// Tends the changes of members, and adds their outcomes to the report.
     void tendMembers(Engine &engine);
     void finish(Engine &engine);
     /// Applies and counts an action. Returns false if it is refused.
@@ -87,7 +79,6 @@ private:
     std::span<const RecordedAction> m_pending;
     EventCount m_eventsThere;
     EventCount m_eventsHere;
-    std::deque<WaitingChange> m_waiting;
     std::map<NodeId, std::size_t> m_openStops; ///< the parent's, of servers that are members here
     NodeSet m_stopped;                         ///< by the driver, before the parent's stop was due
     std::set<std::pair<std::string, std::uint64_t>> m_external; ///< client and op of each write

@@ -4,12 +4,12 @@
 
 namespace flotilla {
 
-void ClickQueue::add(const Action &action)
+void ClickQueue::add(const Item &item)
 {
     const bool isJoined = std::exchange(m_joinsNext, false);
     m_isRefused = m_isRefused && isJoined;
     if (!m_isRefused)
-        m_waiting.push_back({action, isJoined});
+        m_waiting.push_back({item, isJoined});
 }
 
 void ClickQueue::dropLastClick()
@@ -24,12 +24,12 @@ void ClickQueue::clear(bool resumesClick)
     m_hasUndo = resumesClick;
 }
 
-Action ClickQueue::take()
+ClickQueue::Item ClickQueue::take()
 {
     Waiting oldest = std::move(m_waiting.front());
     m_waiting.pop_front();
     m_hasUndo = m_hasUndo && oldest.isJoined;
-    return std::move(oldest.action);
+    return std::move(oldest.item);
 }
 
 bool ClickQueue::claimUndo()

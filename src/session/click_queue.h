@@ -3,6 +3,8 @@
 #include "model/action.h"
 
 #include <deque>
+#include <string>
+#include <variant>
 
 namespace flotilla {
 
@@ -10,10 +12,17 @@ namespace flotilla {
 /// click. The actions of one click are refused together, and one Undo takes them back.
 class ClickQueue {
 public:
+    /// The wish that the server of this name becomes a voter. An earlier action may still have to
+    /// create the server, so it has no id yet.
+    struct NewVoter {
+        std::string name;
+    };
+    using Item = std::variant<Action, NewVoter>;
+
     /// Makes the next action that is added a part of the last click.
     void joinNext() { m_joinsNext = true; }
     /// Appends an action, unless it is a part of a click that was refused.
-    void add(const Action &action);
+    void add(const Item &item);
     /// Drops the further actions of the current click when they arrive.
     void refuseClick() { m_isRefused = true; }
     /// Removes the waiting actions of the last click.
@@ -24,14 +33,16 @@ public:
 
     [[nodiscard]] bool isEmpty() const { return m_waiting.empty(); }
     /// Removes and returns the oldest action.
-    [[nodiscard]] Action take();
+    [[nodiscard]] Item take();
     /// To be called when a taken action has been recorded. Returns true for the first such action
     /// of a click, which is the one that Undo goes back to.
     [[nodiscard]] bool claimUndo();
+    /// True if an action of the current click has been recorded.
+    [[nodiscard]] bool hasUndo() const { return m_hasUndo; }
 
 private:
     struct Waiting {
-        Action action;
+        Item item;
         bool isJoined = false; ///< True if it belongs to the same click as the action before it.
     };
 

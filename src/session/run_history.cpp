@@ -86,12 +86,13 @@ Result<SessionCheckpoint> RunHistory::currentState(Backend &backend, const Drive
     return SessionCheckpoint{*std::move(state), driver, m_actions};
 }
 
-Result<SessionCheckpoint> RunHistory::stateAt(const RunPlace &place, Backend &backend) const
+Result<SessionCheckpoint> RunHistory::stateAt(const RunPlace &place, Backend &backend,
+                                              const Driver &driver) const
 {
     auto state = backend.checkpoint(place);
     if (!state)
         return state.error();
-    SessionCheckpoint checkpoint{*std::move(state)};
+    SessionCheckpoint checkpoint{*std::move(state), driver.rewoundTo(place)};
     std::ranges::copy_if(m_actions, std::back_inserter(checkpoint.userActions),
                          [&](const UserAction &action) { return action.place < place.actions; });
     return checkpoint;
@@ -152,7 +153,7 @@ QString RunHistory::lastAction(const Engine &engine) const
         actionText(purposeOfClick(engine.recording(), last.place), engine.names()));
 }
 
-Result<RunSwitch> RunHistory::planUndo(Backend &backend) const
+Result<RunSwitch> RunHistory::planUndo(Backend &backend, const Driver &driver) const
 {
     const Engine &engine = *backend.engine();
     const Recording &done = engine.recording();
@@ -168,7 +169,7 @@ Result<RunSwitch> RunHistory::planUndo(Backend &backend) const
     if (undo.endsBranch)
         return RunSwitch{*m_branches.left(here.parent), std::move(undo)};
     undo.renamesBranch = isCause || (here.parent != 0 && place.at < here.parting);
-    auto before = last.beforeRepeat ? *last.beforeRepeat : stateAt(place, backend);
+    auto before = last.beforeRepeat ? *last.beforeRepeat : stateAt(place, backend, driver);
     if (!before)
         return before.error();
     if (last.driver)

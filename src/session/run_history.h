@@ -38,7 +38,8 @@ public:
     [[nodiscard]] Result<SessionCheckpoint> currentState(Backend &backend,
                                                          const Driver &driver) const;
     /// Returns the state at a place of the current branch. It has no script and no autopilot.
-    [[nodiscard]] Result<SessionCheckpoint> stateAt(const RunPlace &place, Backend &backend) const;
+    [[nodiscard]] Result<SessionCheckpoint> stateAt(const RunPlace &place, Backend &backend,
+                                                    const Driver &driver) const;
 
     /// Adds the first action of a click, and so ends the offer of Redo.
     void addAction(UserAction action);
@@ -54,7 +55,7 @@ public:
     /// Requires hasLeft(id).
     [[nodiscard]] RunSwitch planVisit(int id, bool showsParting) const;
     /// Requires canUndo().
-    [[nodiscard]] Result<RunSwitch> planUndo(Backend &backend) const;
+    [[nodiscard]] Result<RunSwitch> planUndo(Backend &backend, const Driver &driver) const;
     /// Requires canRedo().
     [[nodiscard]] RunSwitch planRedo() const;
     /// Simulates the later actions of the parent in the current branch, and requires endOfParent().

@@ -52,10 +52,11 @@ Result<RunSwitch> RunHistory::planRepeat(Backend &backend, const Driver &driver,
     const BackendCheckpointPtr parent = endOfParent();
     const Engine &engine = *backend.engine();
     const RunPlace start = placeAfterLastAction(engine);
-    const auto from = stateAt(start, backend);
+    const auto from = stateAt(start, backend, driver);
     if (!from)
         return from.error();
-    ActionRepeater repeater(parent, BranchGap(*parent, engine), currentBranch(), engine, driver);
+    ActionRepeater repeater(parent, BranchGap(*parent, engine), currentBranch(), engine,
+                            from->driver);
     const auto end = backend.simulate(
         *from->backend, [&](Engine &simulation) { return repeater.playNext(simulation); });
     if (!end)

@@ -1,6 +1,5 @@
 #include "session/session.h"
 
-#include "explain/action_words.h"
 #include "session/backend_list.h"
 #include "session/session_run.h"
 
@@ -21,18 +20,6 @@ constexpr std::chrono::milliseconds kServiceFrame{5};
 constexpr std::chrono::milliseconds kScriptPoll{2};
 /// So much virtual time passes between two looks for an interruption.
 constexpr Duration kInterruptibleSlice = Duration::millis(100);
-
-/// Returns the members that an action asks this leader to remove.
-NodeSet removedBy(const Action &action, const ServerView &leader)
-{
-    if (const auto *learner = std::get_if<act::Learner>(&action);
-        learner && learner->how == act::Learner::How::Remove)
-        return only(learner->server);
-    if (const auto *change = std::get_if<act::Reconfig>(&action))
-        return leader.members.voters - NodeSet::of(change->voters)
-               - NodeSet::of(change->learners.value_or(change->voters));
-    return {};
-}
 
 } // namespace
 
@@ -267,91 +254,6 @@ Result<ActionResult> Session::execute(const Statement &statement,
         if (isInterrupted())
             return Error{'"' + statement.text.toStdString() + "\" was interrupted", Fault::Refused};
     }
-}
-
-void Session::act(const Action &action)
-{
-    post([this, action] {
-        if (m_run)
-            m_run->clicks.add(action);
-        if (backend())
-            applyActions(*m_run);
-        update();
-    });
-}
-
-void Session::joinNextAction()
-{
-    post([this] {
-        if (m_run)
-            m_run->clicks.joinNext();
-    });
-}
-
-void Session::applyActions(SessionRun &run)
-{
-    while (!run.clicks.isEmpty() && run.backend->phase() != Backend::Phase::Busy) {
-        const Action action = run.clicks.take();
-        run.aheadFrom.reset();
-        if (const Engine *engine = run.backend->engine(); engine && engine->whyIgnored(action)) {
-            refuseAction(run, action, *engine->whyIgnored(action));
-            continue;
-        }
-        const auto recorded = [&run] {
-            return run.backend->engine() ? run.backend->engine()->recording().size() : 0;
-        };
-        const UserAction undo{recorded(), std::make_shared<const Driver>(run.driver)};
-        const ServerView *leads = leaderAmong(run.backend->state().servers);
-        const ServerView leader = leads ? *leads : ServerView(); // as it is before the action
-        if (run.isInteractive)
-            run.checkPlan();
-        const std::size_t stepsBefore = run.backend->timeline().story().stepCount();
-        const auto done = run.backend->applyAs(Author::Hand, action);
-        // A refused action is not recorded.
-        if (recorded() > undo.place && run.clicks.claimUndo())
-            run.history.addAction(undo);
-        if (done && run.can().repeats && run.isInteractive && !run.driver.script())
-            run.driver.stopWhenRemoved(removedBy(action, leader), leader);
-        const bool isFatal =
-            !done && done.error().fault == Fault::Environment && !startsServer(action);
-        if (!done && !isFatal)
-            refuseAction(run, action, done.error());
-        // A reader who has done a task wants to see the effect.
-        if ((done || recorded() > undo.place) && run.driver.takeAction(*run.backend))
-            setPlaying(true);
-        check(run, isFatal ? Result<Done>(done.error()) : Done{});
-        if (m_isStepping) // the action is a step of its own
-            setPlaying(false);
-        if (!m_isPlaying)
-            m_pacer.restart();
-        tellAction(run, action, stepsBefore);
-    }
-}
-
-void Session::refuseAction(SessionRun &run, const Action &action, const Error &error)
-{
-    const auto *restart = std::get_if<act::Restart>(&action);
-    const auto isStillDown = [&](const ServerView &server) {
-        return restart && !server.up
-               && (restart->servers.empty() || std::ranges::count(restart->servers, server.id) > 0);
-    };
-    const auto &servers = run.backend->state().servers;
-    const auto down = std::ranges::find_if(servers, isStillDown);
-    const bool isKeptDown = down != servers.end() && run.can().takes(act::Rebuild{})
-                            && run.backend->phase() != Backend::Phase::Broken;
-    QString why = QString::fromStdString(error.message);
-    const Names &names = run.backend->state().names;
-    const auto isKnown = [&](NodeId id) { return !names.of(id).empty(); };
-    if (run.isInteractive && run.can().repeats && std::ranges::all_of(namedIn(action), isKnown)) {
-        const std::string line = actionText(action, names);
-        why = QString::fromStdString(refusalReason(line, error.message));
-        if (!isKeptDown)
-            why = tr("You cannot %1: %2").arg(QString::fromStdString(actionWords(line)), why);
-    }
-    if (isKeptDown)
-        Q_EMIT staysDown(down->id, QString::fromStdString(down->name), why);
-    else
-        Q_EMIT refused(why);
 }
 
 void Session::refuse(const Error &error)

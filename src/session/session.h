@@ -4,6 +4,7 @@
 
 #include "model/branch_point.h"
 #include "session/backend/run_source.h"
+#include "session/click_queue.h"
 #include "session/pacer.h"
 #include "session/session_checkpoint.h"
 #include "session/snapshot.h"
@@ -86,6 +87,8 @@ public:
     /// Solves the current task of a lesson. isStep: plays only its first step.
     void help(bool isStep = false);
     void act(const Action &action);
+    /// Makes the server of this name a voter, as soon as a leader can do that.
+    void addVoter(const QString &name);
     /// The next action belongs to the same click as the last one, and is undone with it.
     void joinNextAction();
     void request(const BackendRequest &request);
@@ -135,6 +138,8 @@ Q_SIGNALS:
     void waitsForTask();
     /// Emitted if repeatLaterActions() has to skip every action, and so changes nothing.
     void nothingRepeated(const flotilla::RepeatReport &report);
+    /// Emitted if a change of members is lost, or cannot begin without a further action.
+    void memberChangeFailed(const flotilla::MemberOutcome &outcome, const flotilla::Names &names);
     /// Emitted if the run cannot start or continue.
     void failed(const QString &message);
     void answered();
@@ -167,13 +172,21 @@ private:
     [[nodiscard]] Result<std::unique_ptr<SessionRun>> makeRun(const RunSource &source);
     void connectTo(Backend *backend);
     void beginRun(SessionRun &run);
-    void applyActions(SessionRun &run);
-    void refuseAction(SessionRun &run, const Action &action, const Error &error);
     void refuse(const Error &error);
     /// Gives the back end its speed, starts or stops the frames, and sends a snapshot.
     void update();
     void offerSnapshot();
     [[nodiscard]] Snapshot snapshot();
+
+    // session_actions.cpp
+    void queueClick(const ClickQueue::Item &item);
+    /// Carries out the waiting clicks, until the back end is busy.
+    void applyActions(SessionRun &run);
+    void requestVoter(SessionRun &run, const std::string &name);
+    /// `driverForUndo` is the driver as it was before the action's click.
+    void applyAction(SessionRun &run, const Action &action, const Driver &driverForUndo);
+    void refuseAction(SessionRun &run, const Action &action, const Error &error);
+    void takeMemberOutcomes(SessionRun &run);
 
     // session_time.cpp
     /// Returns false, and says why, if the run's time cannot pass.

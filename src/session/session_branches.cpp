@@ -71,7 +71,7 @@ void Session::undo()
         if (run.waitsForFiles() && !run.clicks.isEmpty()) // the last click has not happened yet
             run.clicks.dropLastClick();
         else if (run.history.canUndo())
-            switchTo(run, run.history.planUndo(*run.backend));
+            switchTo(run, run.history.planUndo(*run.backend, run.driver));
     });
 }
 
@@ -97,7 +97,7 @@ void Session::branchAt(const BranchPoint &point, const Action &action, bool play
         if (point.moment < timeline.first() || point.moment >= timeline.end())
             return; // of an earlier run
         const RunPlace place = placeOf(timeline, engine.recording().size(), point);
-        const auto there = run.history.stateAt(place, *run.backend);
+        const auto there = run.history.stateAt(place, *run.backend, run.driver);
         if (const auto tried = there ? tryOut(action, *there->backend->engine) : there.error();
             !tried)
             return refuse(tried.error());
@@ -114,7 +114,8 @@ void Session::takeCheckpoint()
     withRun([this](SessionRun &run) {
         if (!run.can().repeats)
             return refuseHistory(run);
-        auto checkpoint = run.history.stateAt(run.backend->engine()->place(), *run.backend);
+        auto checkpoint =
+            run.history.stateAt(run.backend->engine()->place(), *run.backend, run.driver);
         if (!checkpoint)
             return refuse(checkpoint.error());
         Q_EMIT checkpointTaken(std::make_shared<const SessionCheckpoint>(*std::move(checkpoint)));
@@ -137,7 +138,7 @@ void Session::prepareReruns(const Wait &wait)
                             && std::holds_alternative<act::Submit>(done[start.actions - 1].action);
         if (isSent)
             start.turnsFirst = done[--start.actions].turnsFirst;
-        auto from = run.history.stateAt(start, *run.backend);
+        auto from = run.history.stateAt(start, *run.backend, run.driver);
         if (!from)
             return refuse(from.error());
         const EngineState &state = from->backend->engine->state;

@@ -13,9 +13,15 @@ void SessionLink::act(const Action &action)
     actAll({action});
 }
 
-void SessionLink::actAlso(const Action &action)
+void SessionLink::addVoter(const QString &name, const std::optional<Action> &preparation)
 {
-    afterSwitch([this, action] { requestJoined(action); });
+    afterSwitch([this, name, preparation] {
+        if (preparation) {
+            requestClick({*preparation});
+            Q_EMIT joinRequested();
+        }
+        Q_EMIT voterRequested(name);
+    });
 }
 
 void SessionLink::actAll(const std::vector<Action> &actions)
@@ -59,14 +65,10 @@ void SessionLink::requestClick(const std::vector<Action> &actions)
                                m_shown.playing && !m_shown.isStepping);
     else
         Q_EMIT actionRequested(actions.front());
-    for (std::size_t i = 1; i < actions.size(); ++i)
-        requestJoined(actions[i]);
-}
-
-void SessionLink::requestJoined(const Action &action)
-{
-    Q_EMIT joinRequested();
-    Q_EMIT actionRequested(action);
+    for (std::size_t i = 1; i < actions.size(); ++i) {
+        Q_EMIT joinRequested();
+        Q_EMIT actionRequested(actions[i]);
+    }
 }
 
 void SessionLink::setOpening(bool isOpening)
@@ -88,6 +90,7 @@ void SessionLink::expectAnswers()
         });
     };
     awaits(&SessionLink::actionRequested, false);
+    awaits(&SessionLink::voterRequested, false);
     awaits(&SessionLink::playRequested, false);
     awaits(&SessionLink::pauseRequested, false);
     awaits(&SessionLink::stepRequested, false);

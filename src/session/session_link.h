@@ -5,6 +5,7 @@
 #include "model/branch_point.h"
 #include "session/backend/backend_request.h"
 #include "session/backend/run_source.h"
+#include "session/player/member_change.h"
 #include "session/scripted_branch.h"
 #include "session/snapshot.h"
 
@@ -33,8 +34,9 @@ public:
     /// Requests a user's action at the time that the window shows. In the history, it starts a branch.
     /// From Snapshot::aheadFrom on, it goes to the live run.
     void act(const Action &action);
-    /// Requests a further action of the last click. One Undo takes back both.
-    void actAlso(const Action &action);
+    /// Requests that a server becomes a voter as soon as a leader can do that. `preparation` creates
+    /// or restarts the server, in the same click. Without it, the request goes to the live run.
+    void addVoter(const QString &name, const std::optional<Action> &preparation);
     /// Requests the actions of one click.
     void actAll(const std::vector<Action> &actions);
     void undo();
@@ -85,6 +87,7 @@ Q_SIGNALS:
     void autopilotRequested(const flotilla::Autopilot &autopilot);
     void helpRequested(bool isStep);
     void actionRequested(const flotilla::Action &action);
+    void voterRequested(const QString &name);
     void joinRequested();
     void backendRequested(const flotilla::BackendRequest &request);
     void snapshotShown();
@@ -127,6 +130,7 @@ Q_SIGNALS:
     void refused(const QString &message);
     void waitsForTask();
     void nothingRepeated(const flotilla::RepeatReport &report);
+    void memberChangeFailed(const flotilla::MemberOutcome &outcome, const flotilla::Names &names);
     void failed(const QString &message);
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
     void printed(const QString &text);
@@ -153,7 +157,6 @@ private:
     /// without the input that the window holds back, so their requests wait here.
     void afterSwitch(std::function<void()> request);
     void requestClick(const std::vector<Action> &actions);
-    void requestJoined(const Action &action);
     void catchUp();
 
     Snapshot m_live;

@@ -56,6 +56,7 @@ void SessionThread::serve(SessionLink &link)
     pass(&SessionLink::autopilotRequested, &Session::setAutopilot);
     pass(&SessionLink::helpRequested, &Session::help);
     pass(&SessionLink::actionRequested, &Session::act);
+    pass(&SessionLink::voterRequested, &Session::addVoter);
     pass(&SessionLink::backendRequested, &Session::request);
     pass(&SessionLink::snapshotShown, &Session::shown);
     pass(&SessionLink::undoRequested, &Session::undo);
@@ -82,6 +83,7 @@ void SessionThread::serve(SessionLink &link)
     show(&Session::refused, &SessionLink::refused);
     show(&Session::waitsForTask, &SessionLink::waitsForTask);
     show(&Session::nothingRepeated, &SessionLink::nothingRepeated);
+    show(&Session::memberChangeFailed, &SessionLink::memberChangeFailed);
     show(&Session::failed, &SessionLink::failed);
     show(&Session::staysDown, &SessionLink::staysDown);
     show(&Session::printed, &SessionLink::printed);

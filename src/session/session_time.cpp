@@ -338,6 +338,7 @@ void Session::playTo(SessionRun &run, Instant until)
 
 void Session::check(SessionRun &run, const Result<Done> &result)
 {
+    takeMemberOutcomes(run);
     const std::size_t violations = run.backend->state().violations.size();
     const bool isViolated =
         std::exchange(run.violationsSeen, violations) < violations && run.isInteractive;

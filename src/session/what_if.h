@@ -40,9 +40,11 @@ struct RepeatReport {
 
     std::size_t repeated = 0;
     std::map<Reason, std::vector<Named>> skipped;
-    std::vector<Named>
-        postponed;               ///< changes of members, with the times at which a leader took them
-    std::size_t uncommitted = 0; ///< commands of external clients
+    /// The changes of members that had to wait, with the times at which a leader took them.
+    std::vector<Named> postponed;
+    std::vector<Named> lostChanges; ///< The changes of members that will not be committed.
+    std::vector<Named> openChanges; ///< The changes that a leader is still pursuing at the end.
+    std::size_t uncommitted = 0;    ///< commands of external clients
     std::vector<OtherRole> otherRoles;
 };
 

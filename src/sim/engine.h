@@ -106,6 +106,8 @@ public:
     [[nodiscard]] const DiskOptions &diskOptions() const { return m_run.diskOptions; }
     /// True once `disk`, `powerfail` or `damage` was used.
     [[nodiscard]] bool usesDisks() const { return m_run.usesDisks; }
+    /// Returns why act() would refuse an action now; nothing if it would not.
+    [[nodiscard]] std::optional<Error> whyNot(const Action &action) const;
     /// Returns why an action would be recorded but have no effect; nothing in all other cases.
     [[nodiscard]] std::optional<Error> whyIgnored(const Action &action) const;
     /// Those that some server breaks.
@@ -298,8 +300,6 @@ private:
                                                      NodeSet learners) const;
     Result<ActionResult> changeMembers(NodeId leader, NodeSet voters, NodeSet learners);
     void noteMembers(const ServerView &changed);
-    /// The way back from an action that can't be done now; it leaves no trace.
-    [[nodiscard]] std::optional<Error> whyNot(const Action &action) const;
     [[nodiscard]] std::optional<Error> whyNotProposed(NodeId server) const;
     [[nodiscard]] std::optional<Error> whyNotInjected(const Message &message) const;
     [[nodiscard]] std::optional<Error> whyNotRebuilt(NodeId server) const;

@@ -210,13 +210,15 @@ private Q_SLOTS:
         QCOMPARE(asked.size(), std::size_t{2});
     }
 
-    /// A new server is created first, and gets its vote as soon as it is there.
+    /// A new server is created first, and the session is asked to give it a vote.
     void changesMembersThroughTheLog()
     {
         Snapshot snapshot = oneOfEach();
         auto view = std::make_shared<ClusterView>(*snapshot.view);
         view->now = Instant{1000};
         view->members.voters = view->voters;
+        for (ServerView &server : view->servers)
+            server.members = view->members;
         snapshot.view = view;
         m_window->showOpened(snapshot);
         std::vector<Action> asked;
@@ -226,17 +228,11 @@ private Q_SLOTS:
             const auto *change = std::get_if<act::Reconfig>(&asked.back());
             return change ? change->voters.size() : 0;
         };
+        const QSignalSpy wishes(&m_window->session(), &SessionLink::voterRequested);
         commands()[CommandId::AddServer]->trigger();
         const auto *created = std::get_if<act::CreateServer>(&asked.back());
         QVERIFY(created && created->name == "S4");
-        auto more = std::make_shared<ClusterView>(*view);
-        more->servers.push_back(view->servers.back());
-        more->servers.back().id = NodeId{3};
-        more->servers.back().name = "S4";
-        more->servers.back().voter = false;
-        snapshot.view = more;
-        m_window->showSnapshot(snapshot);
-        QCOMPARE(voters(), std::size_t{4});
+        QCOMPARE(wishes.value(0).value(0).toString(), u"S4");
         m_window->selection().choose(NodeId{2});
         commands()[CommandId::RemoveServer]->trigger();
         QCOMPARE(voters(), std::size_t{2});

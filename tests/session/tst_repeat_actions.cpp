@@ -229,6 +229,19 @@ private Q_SLOTS:
         QCOMPARE(run.report.postponed.at(0).words, "add S6");
     }
 
+    void aChangeAtACutOffLeaderIsReported()
+    {
+        for (const bool isSettled : {true, false}) {
+            Repeating run(recordWith("at 1010ms\ncreate S6\nreconfig S3 voters=S1,S2,S3,S4,S5,S6\n"
+                                     + QByteArray(isSettled ? "at 3s\n" : "at 1050ms\n")));
+            run.changeAt(kSecond, actionOf("isolate S3"));
+            run.repeat();
+            QCOMPARE(run.report.lostChanges.size() + run.report.openChanges.size(), std::size_t(1));
+            QCOMPARE((isSettled ? run.report.lostChanges : run.report.openChanges).at(0).words,
+                     "add S6");
+        }
+    }
+
     void aSplitVoteDeliversTheHeartbeatsOfTheBranch()
     {
         Repeating run(

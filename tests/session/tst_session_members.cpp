@@ -1,3 +1,4 @@
+#include "formats/scenario/parser.h"
 #include "session/watched.h"
 
 #include <QTest>
@@ -24,6 +25,27 @@ void openLed(Watched &watched)
     watched.session.act(act::Timeout{S1});
     stepFor(watched, Duration::millis(100));
 }
+
+void addNewServer(Watched &watched, const char *name)
+{
+    watched.session.act(act::CreateServer{name, std::nullopt});
+    watched.session.joinNextAction();
+    watched.session.addVoter(QLatin1StringView(name));
+}
+
+/// Collects the changes of members that a session reports as failed.
+struct FailedChanges : QObject {
+    explicit FailedChanges(const Session &session)
+    {
+        connect(&session, &Session::memberChangeFailed, this,
+                [this](const MemberOutcome &outcome, const Names &names) {
+                    all.push_back(outcome);
+                    words << QString::fromStdString(outcome.change.words(names));
+                });
+    }
+    std::vector<MemberOutcome> all;
+    QStringList words;
+};
 
 } // namespace
 
@@ -65,6 +87,7 @@ private Q_SLOTS:
     {
         Watched watched;
         openLed(watched);
+        const FailedChanges failed(watched.session);
         watched.session.act(act::Isolate{S1});
         watched.session.act(act::Reconfig{S1, {S1, S2, S3, S4}, {}});
         stepFor(watched, Duration::seconds(1));
@@ -72,6 +95,108 @@ private Q_SLOTS:
         stepFor(watched, Duration::seconds(1));
         QVERIFY(watched.last.view->server(S5)->up);
         QCOMPARE(watched.last.view->voters.size(), std::size_t{5});
+        QCOMPARE(failed.words.join(u'|'), u"remove S5");
+    }
+
+    void reportsAServerThatACutOffLeaderCannotAdd()
+    {
+        Watched watched;
+        openLed(watched);
+        const FailedChanges failed(watched.session);
+        watched.session.act(act::Isolate{S1});
+        addNewServer(watched, "S6");
+        stepFor(watched, Duration::seconds(1));
+        QCOMPARE(failed.words.join(u'|'), u"add S6");
+        QVERIFY(failed.all[0].server == S1 && failed.all[0].lostInTerm > failed.all[0].term);
+
+        watched.session.addVoter(QStringLiteral("S6"));
+        stepFor(watched, Duration::seconds(1));
+        QCOMPARE(watched.last.view->voters.size(), std::size_t{6});
+        QCOMPARE(failed.all.size(), std::size_t{1});
+    }
+
+    void addsSeveralServersOneAfterTheOther()
+    {
+        Watched watched;
+        openLed(watched);
+        const FailedChanges failed(watched.session);
+        watched.session.act(act::Crash{S1});
+        addNewServer(watched, "S6");
+        addNewServer(watched, "S7");
+        stepFor(watched, Duration::seconds(2));
+        QCOMPARE(watched.last.view->voters.size(), std::size_t{7});
+        QCOMPARE(watched.last.lastAct, u"create S7");
+        QCOMPARE(failed.words + watched.refused, QStringList());
+    }
+
+    void aBranchBetweenCreatingAndAddingStillAdds()
+    {
+        Watched watched;
+        openLed(watched);
+        const std::uint64_t created = watched.last.timeline.end();
+        const Instant at = watched.now();
+        addNewServer(watched, "S6");
+        stepFor(watched, Duration::millis(500));
+        watched.session.branchAt({created, at}, act::Crash{S2});
+        QCOMPARE(watched.session.backend()->engine()->recording().size(), std::size_t{3});
+        stepFor(watched, Duration::millis(500));
+        QCOMPARE(watched.last.view->voters.size(), std::size_t{6});
+    }
+
+    void aBranchDuringARemovalStillStopsTheServer()
+    {
+        Watched watched;
+        openLed(watched);
+        watched.session.act(act::Reconfig{S1, {S1, S2, S3, S4}, {}});
+        const Instant during = watched.now() + Duration::millis(1);
+        stepFor(watched, Duration::millis(500));
+        watched.session.branchAt({watched.last.timeline.lastUpTo(during), during}, act::Crash{S2});
+        stepFor(watched, Duration::millis(500));
+        QVERIFY(!watched.last.view->server(S5)->up);
+    }
+
+    void undoTakesBackAWishThatHadToWait()
+    {
+        Watched watched;
+        openLed(watched);
+        watched.session.act(act::CreateServer{"S6", std::nullopt});
+        watched.session.act(act::Crash{S1});
+        watched.session.addVoter(QStringLiteral("S6"));
+        stepFor(watched, Duration::seconds(1));
+        QCOMPARE(watched.last.view->voters.size(), std::size_t{6});
+        watched.session.undo();
+        stepFor(watched, Duration::seconds(1));
+        QCOMPARE(watched.last.view->voters.size(), std::size_t{5});
+        QCOMPARE(watched.last.lastAct, u"crash S1");
+    }
+
+    void aWaitingServerJoinsWhileAScriptPlays()
+    {
+        Watched watched;
+        RunSource source = RunSource::of(*parseScript(QStringLiteral("t"), "cluster 3\nrun 5s"), 1);
+        source.options.simulated = true;
+        watched.session.open(source);
+        addNewServer(watched, "S4");
+        stepFor(watched, Duration::seconds(1));
+        QCOMPARE(watched.last.view->voters.size(), std::size_t{4});
+    }
+
+    void saysThatALeaderWithoutANoOpNeedsACommand()
+    {
+        Watched watched;
+        RunSetup setup = clusterOf(3);
+        for (ServerSetup &server : setup.servers)
+            server.options.noop = false;
+        RunSource source = plainRun(setup);
+        source.options.simulated = true;
+        watched.session.open(source);
+        const FailedChanges failed(watched.session);
+        addNewServer(watched, "S4");
+        stepFor(watched, Duration::seconds(1));
+        QVERIFY(failed.all.size() == 1 && failed.all[0].kind == MemberOutcome::Kind::Blocked);
+        watched.session.act(act::Propose{watched.last.view->leader()->id, "Buy milk"});
+        stepFor(watched, Duration::seconds(1));
+        QCOMPARE(watched.last.view->voters.size(), std::size_t{4});
     }
 
     void refusesAChangeDuringATransfer()

@@ -298,6 +298,7 @@ void FileCommands::watchUnsavedActions()
         m_hasUnsavedActions = m_hasUnsavedActions || needsTraceToBeKept(m_session->live());
     };
     connect(m_session, &SessionLink::actionRequested, this, note);
+    connect(m_session, &SessionLink::voterRequested, this, note);
     connect(m_session, &SessionLink::backendRequested, this, [note](const BackendRequest &asked) {
         if (!std::holds_alternative<request::SaveTrace>(asked))
             note();

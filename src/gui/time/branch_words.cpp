@@ -149,6 +149,12 @@ QString repeatWords(const RepeatReport &report)
     if (!report.postponed.empty())
         lines << BranchWords::tr("Postponed until a leader was ready: %1.")
                      .arg(namedActionsWords(report.postponed));
+    if (!report.lostChanges.empty())
+        lines << BranchWords::tr("Lost before a leader had committed it: %1.")
+                     .arg(namedActionsWords(report.lostChanges));
+    if (!report.openChanges.empty())
+        lines << BranchWords::tr("Not committed by the end of this branch: %1.")
+                     .arg(namedActionsWords(report.openChanges));
     const std::size_t named = std::min(report.otherRoles.size(), kMostNamed);
     for (std::size_t i = 0; i < named; ++i) {
         const RepeatReport::OtherRole &one = report.otherRoles[i];

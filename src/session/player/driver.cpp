@@ -26,19 +26,6 @@ Duration pauseOf(std::uint64_t hash, double perSecond)
 
 } // namespace
 
-NodeSet removedAmong(const std::vector<ServerView> &servers, Index after)
-{
-    NodeSet removed;
-    for (const ServerView &server : servers)
-        if (const auto committed = server.log.membersAt(server.status.commitIndex);
-            server.up && committed && committed->index > after
-            && server.status.commitIndex >= committed->index) {
-            after = committed->index;
-            removed = NodeSet::first(servers.size()) - committed->configuration.members();
-        }
-    return removed;
-}
-
 void Driver::setAutopilot(const Autopilot &autopilot, Instant now)
 {
     const Autopilot before = std::exchange(m_autopilot, autopilot);
@@ -68,8 +55,11 @@ Duration Driver::workPause() const
 
 Result<Done> Driver::advance(Backend &backend, Instant until, std::uint64_t &events)
 {
-    if (Runner *running = script())
-        return running->advance(backend, until, events);
+    if (backend.can().isRealTime() && !m_members.isIdle()) // its events come between the calls
+        if (auto tended = tendMembers(backend); !tended)
+            return tended;
+    if (script())
+        return playScript(backend, until, events);
     if (m_autopilot.on && !std::exchange(m_isFlying, true)) {
         m_faults = m_work = {};
         m_faults.next = backend.state().now + Duration{faultPause().micros / kFirstFaultSooner};
@@ -89,55 +79,52 @@ Result<Done> Driver::advance(Backend &backend, Instant until, std::uint64_t &eve
     return pass(backend, until, events);
 }
 
-void Driver::stopWhenRemoved(NodeSet servers, const ServerView &leader)
+Driver Driver::rewoundTo(const RunPlace &place) const
 {
-    if (m_leaving.empty())
-        m_leavingAfter = leader.status.commitIndex;
-    m_leaving = m_leaving | servers;
+    Driver earlier;
+    earlier.m_members = m_members.rewoundTo(place);
+    return earlier;
 }
 
-Driver Driver::onlyRemovals() const
+Result<Done> Driver::tendMembers(Backend &backend)
 {
-    Driver plain;
-    plain.m_leaving = m_leaving;
-    plain.m_leavingAfter = m_leavingAfter;
-    return plain;
+    const auto hasSent = m_members.tend(backend);
+    if (!hasSent)
+        return hasSent.error();
+    if (*hasSent) // it is the user's action, and may be the task of a lesson
+        takeAction(backend);
+    return Done{};
+}
+
+Result<Done> Driver::playScript(Backend &backend, Instant until, std::uint64_t &events)
+{
+    while (!m_members.isIdle() && events > 0 && !backend.can().isRealTime()) {
+        std::uint64_t one = 1;
+        auto done = m_script->advance(backend, until, one);
+        if (!done || one > 0) // a further call would turn the page that the script has stopped at
+            return done;
+        events -= events == kAllEvents ? 0 : 1;
+        done = tendMembers(backend);
+        if (!done || !script())
+            return done;
+    }
+    return events > 0 ? m_script->advance(backend, until, events) : Done{};
 }
 
 Result<Done> Driver::pass(Backend &backend, Instant until, std::uint64_t &events)
 {
-    while (!m_leaving.empty() && events > 0) {
+    while (!m_members.isIdle() && events > 0 && !backend.can().isRealTime()) {
         std::uint64_t one = 1;
         auto done = passEvents(backend, until, one);
         if (done && one > 0)
             break;
         events -= events == kAllEvents ? 0 : 1;
         if (done)
-            done = stopRemoved(backend);
+            done = tendMembers(backend);
         if (!done)
             return done;
     }
     return passEvents(backend, until, events);
-}
-
-Result<Done> Driver::stopRemoved(Backend &backend)
-{
-    const std::vector<ServerView> &servers = backend.state().servers;
-    const NodeSet removed = m_leaving & removedAmong(servers, m_leavingAfter);
-    m_leaving = m_leaving - removed;
-    // A new leader that has committed its own entry has settled the change of the one before.
-    if (const ServerView *leader = leaderAmong(servers);
-        leader && !leader->changesMembers
-        && leader->log.termAt(leader->status.commitIndex) == leader->status.currentTerm)
-        m_leaving = {};
-    Result<Done> done = Done{};
-    removed.forEach([&](NodeId id) {
-        if (!done || !servers[id.value].up)
-            return;
-        if (const auto stopped = backend.apply(act::Crash{id}); !stopped)
-            done = stopped.error();
-    });
-    return done;
 }
 
 /// A refused action, and a server that cannot start, do not stop the autopilot.

@@ -3,16 +3,13 @@
 #include <utility>
 
 #include "session/player/autopilot.h"
+#include "session/player/member_changes.h"
 #include "session/player/runner.h"
 
 #include <cstdint>
 #include <optional>
 
 namespace flotilla {
-
-/// Returns the servers that the newest committed configuration lacks, as far as a running server
-/// knows it. The result is empty unless its entry follows the given index.
-[[nodiscard]] NodeSet removedAmong(const std::vector<ServerView> &servers, Index after = {});
 
 /// Moves a run's time, and applies the actions that do not come from the user: a script's, then the autopilot's.
 /// It is a value, so a copy can continue in another branch.
@@ -58,16 +55,10 @@ public:
     /// Returns the time of the autopilot's next action; never if it is off.
     [[nodiscard]] Instant nextAction() const;
 
-    /// Stops these members as soon as a configuration without them is committed. A removed server
-    /// does not learn of its removal, so it would start elections for ever (dissertation, 4.2.3).
-    void stopWhenRemoved(NodeSet servers, const ServerView &leader);
-    /// Takes that back.
-    void keepRunning(NodeSet servers) { m_leaving = m_leaving - servers; }
-    /// Returns a driver that does nothing else than to stop those members.
-    [[nodiscard]] Driver onlyRemovals() const;
-    [[nodiscard]] bool awaitsRemoval() const { return !m_leaving.empty(); }
-    /// Stops those whose time has come. advance() does that after each event.
-    Result<Done> stopRemoved(Backend &backend);
+    /// Returns the user's changes of members, which advance() tends after each event.
+    [[nodiscard]] MemberChanges &members() { return m_members; }
+    /// Returns the driver for an earlier place of the run. It has no script and no autopilot.
+    [[nodiscard]] Driver rewoundTo(const RunPlace &place) const;
 
 private:
     struct Stream {
@@ -77,7 +68,10 @@ private:
     [[nodiscard]] Duration faultPause() const;
     [[nodiscard]] Duration workPause() const;
     Result<Done> applyDueAction(Backend &backend, std::uint64_t &events);
-    /// As passEvents(), with a look after each event while a server is leaving.
+    /// As Runner::advance(), and tends the changes of members after each event.
+    Result<Done> playScript(Backend &backend, Instant until, std::uint64_t &events);
+    Result<Done> tendMembers(Backend &backend);
+    /// As passEvents(), and tends the changes of members after each event.
     Result<Done> pass(Backend &backend, Instant until, std::uint64_t &events);
 
     std::optional<Runner> m_script;
@@ -85,8 +79,7 @@ private:
     bool m_isFlying = false; ///< the streams have begun
     Stream m_faults;
     Stream m_work;
-    NodeSet m_leaving;
-    Index m_leavingAfter; ///< the entries that remove them follow this one
+    MemberChanges m_members;
 };
 
 } // namespace flotilla

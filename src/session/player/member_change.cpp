@@ -1,4 +1,4 @@
-#include "session/member_change.h"
+#include "session/player/member_change.h"
 
 #include "model/text/phrases.h"
 
@@ -17,7 +17,8 @@ std::vector<NodeId> listOfMembers(NodeSet members)
 
 } // namespace
 
-std::optional<MemberChange> MemberChange::of(const Action &action, const ClusterView &before)
+std::optional<MemberChange> MemberChange::of(const Action &action,
+                                             const std::vector<ServerView> &before)
 {
     MemberChange change;
     if (const auto *learner = std::get_if<act::Learner>(&action)) {
@@ -27,8 +28,9 @@ std::optional<MemberChange> MemberChange::of(const Action &action, const Cluster
          : learner->how == Promote ? change.voters
                                    : change.leaving)
             .insert(learner->server);
-    } else if (const auto *reconfig = std::get_if<act::Reconfig>(&action)) {
-        const Configuration &old = before.server(reconfig->server)->members;
+    } else if (const auto *reconfig = std::get_if<act::Reconfig>(&action);
+               reconfig != nullptr && reconfig->server.value < before.size()) {
+        const Configuration &old = before[reconfig->server.value].members;
         const NodeSet voters = NodeSet::of(reconfig->voters);
         const NodeSet learners =
             (reconfig->learners ? NodeSet::of(*reconfig->learners) : old.learners) - voters;
@@ -57,6 +59,12 @@ std::optional<Action> MemberChange::actionAt(const ServerView &leader) const
     if (wanted.learners != old.learners - wanted.voters)
         reconfig.learners = listOfMembers(wanted.learners);
     return reconfig;
+}
+
+bool MemberChange::isDoneIn(const Configuration &members) const
+{
+    return !members.isJoint() && (voters - members.voters).empty()
+           && (learners - members.learners).empty() && (leaving & members.members()).empty();
 }
 
 std::string MemberChange::words(const Names &names) const

@@ -1,0 +1,158 @@
+// The user's actions, and what becomes of their changes of members.
+
+#include "explain/action_words.h"
+#include "session/session.h"
+#include "session/session_run.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+/// Returns the server that a change of members goes to; nullptr if that is the leader, and none leads.
+const ServerView *leaderAskedBy(const Action &action, const std::vector<ServerView> &servers)
+{
+    const auto *reconfig = std::get_if<act::Reconfig>(&action);
+    return reconfig != nullptr ? &servers[reconfig->server.value] : leaderAmong(servers);
+}
+
+} // namespace
+
+void Session::act(const Action &action)
+{
+    queueClick(action);
+}
+
+void Session::addVoter(const QString &name)
+{
+    queueClick(ClickQueue::NewVoter{name.toStdString()});
+}
+
+void Session::joinNextAction()
+{
+    post([this] {
+        if (m_run)
+            m_run->clicks.joinNext();
+    });
+}
+
+void Session::queueClick(const ClickQueue::Item &item)
+{
+    post([this, item] {
+        if (m_run)
+            m_run->clicks.add(item);
+        if (backend() != nullptr)
+            applyActions(*m_run);
+        update();
+    });
+}
+
+void Session::applyActions(SessionRun &run)
+{
+    while (!run.clicks.isEmpty() && run.backend->phase() != Backend::Phase::Busy) {
+        const ClickQueue::Item item = run.clicks.take();
+        if (const auto *action = std::get_if<Action>(&item))
+            applyAction(run, *action, run.driver);
+        else
+            requestVoter(run, std::get<ClickQueue::NewVoter>(item).name);
+    }
+}
+
+void Session::requestVoter(SessionRun &run, const std::string &name)
+{
+    const std::vector<ServerView> &servers = run.backend->state().servers;
+    const auto server = std::ranges::find(servers, name, &ServerView::name);
+    // The action that was to create or restart it has been refused. etcd starts a member itself.
+    if (server == servers.end() || (!server->up && !server->traits.startsAfterAdding))
+        return;
+    const Driver before = run.driver;
+    MemberChanges &members = run.driver.members();
+    members.keepRunning(only(server->id));
+    members.request(MemberChange::adding(server->id), {},
+                    run.clicks.hasUndo() ? MemberChanges::Origin::PartOfClick
+                                         : MemberChanges::Origin::WholeClick,
+                    *run.backend);
+    run.dropPlan();
+    if (const auto action = members.dueAction(*run.backend))
+        applyAction(run, *action, before);
+}
+
+void Session::applyAction(SessionRun &run, const Action &action, const Driver &driverForUndo)
+{
+    run.aheadFrom.reset();
+    const Engine *engine = run.backend->engine();
+    if (const auto why = engine != nullptr ? engine->whyIgnored(action) : std::nullopt)
+        return refuseAction(run, action, *why);
+    const auto recorded = [engine] { return engine != nullptr ? engine->recording().size() : 0; };
+    const UserAction undo{recorded(), std::make_shared<const Driver>(driverForUndo)};
+    const std::vector<ServerView> &servers = run.backend->state().servers;
+    const auto change = run.isInteractive ? MemberChange::of(action, servers) : std::nullopt;
+    const ServerView *asked = change ? leaderAskedBy(action, servers) : nullptr;
+    const auto leader =
+        asked != nullptr ? std::optional(*asked) : std::nullopt; // before the action
+    if (run.isInteractive)
+        run.checkPlan();
+    const std::size_t stepsBefore = run.backend->timeline().story().stepCount();
+    const auto done = run.backend->applyAs(Author::Hand, action);
+    // A refused action is not recorded.
+    if (recorded() > undo.place && run.clicks.claimUndo())
+        run.history.addAction(undo);
+    if (done && change && leader) // a script stops its servers itself
+        run.driver.members().follow(*change,
+                                    run.driver.script() != nullptr ? NodeSet() : change->leaving,
+                                    *leader, *run.backend);
+    const bool isFatal = !done && done.error().fault == Fault::Environment && !startsServer(action);
+    if (!done && !isFatal)
+        refuseAction(run, action, done.error());
+    // A reader who has done a task wants to see the effect.
+    if ((done || recorded() > undo.place) && run.driver.takeAction(*run.backend))
+        setPlaying(true);
+    check(run, isFatal ? Result<Done>(done.error()) : Done{});
+    if (m_isStepping) // the action is a step of its own
+        setPlaying(false);
+    if (!m_isPlaying)
+        m_pacer.restart();
+    tellAction(run, action, stepsBefore);
+}
+
+void Session::refuseAction(SessionRun &run, const Action &action, const Error &error)
+{
+    const auto *restart = std::get_if<act::Restart>(&action);
+    const auto isStillDown = [&](const ServerView &server) {
+        return restart != nullptr && !server.up
+               && (restart->servers.empty() || std::ranges::count(restart->servers, server.id) > 0);
+    };
+    const auto &servers = run.backend->state().servers;
+    const auto down = std::ranges::find_if(servers, isStillDown);
+    const bool isKeptDown = down != servers.end() && run.can().takes(act::Rebuild{})
+                            && run.backend->phase() != Backend::Phase::Broken;
+    QString why = QString::fromStdString(error.message);
+    const Names &names = run.backend->state().names;
+    const auto isKnown = [&](NodeId id) { return !names.of(id).empty(); };
+    if (run.isInteractive && run.can().repeats && std::ranges::all_of(namedIn(action), isKnown)) {
+        const std::string line = actionText(action, names);
+        why = QString::fromStdString(refusalReason(line, error.message));
+        if (!isKeptDown)
+            why = tr("You cannot %1: %2").arg(QString::fromStdString(actionWords(line)), why);
+    }
+    if (isKeptDown)
+        Q_EMIT staysDown(down->id, QString::fromStdString(down->name), why);
+    else
+        Q_EMIT refused(why);
+}
+
+void Session::takeMemberOutcomes(SessionRun &run)
+{
+    using Kind = MemberOutcome::Kind;
+    for (const MemberOutcome &outcome : run.driver.members().takeOutcomes()) {
+        if (outcome.kind == Kind::Lost || outcome.kind == Kind::Blocked)
+            Q_EMIT memberChangeFailed(outcome, run.backend->state().names);
+        // The click has no other action that Undo could take back. That Undo would end a script.
+        if (outcome.kind == Kind::Sent && outcome.origin == MemberChanges::Origin::WholeClick
+            && run.can().repeats && run.driver.script() == nullptr)
+            run.history.addAction({outcome.action, {}});
+    }
+}
+
+} // namespace flotilla
