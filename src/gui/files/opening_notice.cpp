@@ -128,8 +128,7 @@ OpeningNotice openingNotice(const LoadedRun &run, const Snapshot &opened,
     const MessageBar::Tone tone = position.text.isEmpty() ? remark.tone : position.tone;
     if (remark.tone == MessageBar::Tone::Problem && failures.text.isEmpty())
         position.text.clear(); // the warning is to come first
-    const bool namesPrevious = !remark.action && !plan.start && !plan.offeredEnd;
-    const RunNotice previous = namesPrevious ? offers.previous : RunNotice();
+    const RunNotice previous = remark.action ? RunNotice() : offers.previous;
     return {joinedNotice(tone, {failures, position, remark, previous}),
             position.action ? previous.actionText : QString(),
             offersFirstBookmark(run, now) ? std::optional(BranchPoint{opened.moment(), now})

@@ -342,16 +342,22 @@ void RunOpener::tellOpened(const Snapshot &opened)
 
 void RunOpener::goToEnd()
 {
-    if (m_run.plan.isWhole())
+    if (m_run.plan.isWhole()) {
         Q_EMIT m_session->instantRequested(Instant::never());
-    else
+        keepWayBack();
+    } else {
         open(loadWhole(m_run));
+    }
 }
 
-/// The button has closed its notice, so the way back needs a new one.
 void RunOpener::showFirstBookmark()
 {
     Q_EMIT firstBookmarkRequested();
+    keepWayBack();
+}
+
+void RunOpener::keepWayBack()
+{
     if (!m_notice.wayBack.isEmpty())
         tell(m_notice.rest);
 }

@@ -163,6 +163,8 @@ private:
     void tellOpened(const Snapshot &opened);
     void goToEnd();
     void showFirstBookmark();
+    /// Offers the way back again after the first button has closed the notice of the opening.
+    void keepWayBack();
     void setState(State state);
     void tell(const RunNotice &notice);
     /// Tells the first failure to write the run's run.ini.
