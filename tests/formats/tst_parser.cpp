@@ -26,6 +26,7 @@ private Q_SLOTS:
             QTest::newRow(line) << QByteArray(line) << QString(QLatin1StringView(where))
                                 << QString(QLatin1StringView(says));
         };
+        row("promote S2", "f:3:1: ", "Write: learner promote S2");
         row("crsh S1", "f:3:1: ", "Did you mean \"crash\"?");
         row("crash S9", "f:3:7: ", "the server \"S9\" is unknown");
         row("crash S1 S2", "f:3:10: ", "is unexpected after");

@@ -192,6 +192,8 @@ QString adviceForUpkeep(const TypedLine &typed, const Names &names)
         return {};
     if (typed.verb == u"snapshot")
         return QStringLiteral("Write: compact ") + (isKnown ? target : QStringLiteral("leader"));
+    if (typed.verb == u"promote")
+        return QStringLiteral("Write: learner promote ") + (isKnown ? target : voters.back());
     const QString change =
         QStringLiteral("all servers that shall vote, as in: reconfig leader voters=");
     if (typed.isOneOf("remove rm leave") && voters.size() > 1) {
