@@ -95,6 +95,10 @@ private Q_SLOTS:
         addRow("remarks",
                "(c) (5 points)\nS1 (slow): 1 1 2   has an extra entry\nS2: 1 3* (old leader)",
                usual);
+        addRow("remarks after an emoji", "S1: [1][1][2]   ✅ matched\nS2: [1][3]  ⚠️ behind",
+               usual);
+        addRow("remarks after other emoji", "S1: 1 1 2 🎉 done\nS2: 1 3 ❌", usual);
+        addRow("an emoji as a command", "S1: [1:🍕] [1:a]", "S1: 1:🍕 1:a");
         addRow("values in a remark", "S1: 1 <- leader, commitIndex=1",
                "S1: 1 commitIndex=1 leader");
         addRow("only the leader is named", "leader for term 3: 1 3\n1 2",

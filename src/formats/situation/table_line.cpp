@@ -323,7 +323,10 @@ QString unescaped(QString text)
 Span remarkOf(const Span &line)
 {
     static const auto remark = wordPattern(
-        uR"([^\s|]\s*\K(?:(?<=\s)(?://|/\*|\*/|#(?!\d)|<[-=]|[←✓✔✗✘]|(?:--|[-=]+>|→)\s*(?=\p{L}{2})))"
+        uR"([^\s|]\s*\K(?:(?<=\s)(?://|/\*|\*/|#(?!\d)|<[-=]|[←✓✔✗✘]|(?:--|[-=]+>|→)\s*(?=\p{L}{2})|)"
+        // An emoji may also be a command, as in `1: 🍕`.
+        uR"((?<!:\s)(?:[✅❌⚠]|[\x{2600}-\x{27BF}⭐\x{1F300}-\x{1FAFF}])"
+        uR"([\x{FE0F}\x{200D}\x{2600}-\x{27BF}\x{1F300}-\x{1FAFF}]*\s*(?=\p{L}{2}))))"
         uR"((?![^(\[{]*[)\]}])|(?<=[\d\])])\.\s+(?=(?:\(\w\) )?\p{L}{2})).*$)"_s);
     const QRegularExpressionMatch match = remark.match(line.text);
     return match.hasMatch() ? line.part(match) : Span{line.end()};
