@@ -1032,6 +1032,10 @@
         <source>%1 receives %2 from %3</source>
         <translation>%1 收到来自 %3 的%2</translation>
     </message>
+    <message>
+        <source>%1 was turned away, and sends its command to the next server</source>
+        <translation>%1 被拒绝，将把命令发给下一台服务器</translation>
+    </message>
 </context>
 <context>
     <name>CommittedCase</name>

@@ -100,6 +100,20 @@ private Q_SLOTS:
         QVERIFY(m_user->pressButton(QStringLiteral("Play")) && stops() && shown.past);
     }
 
+    void theNextEventSaysWhyAClientWaits()
+    {
+        for (const bool isTurnedAway : {true, false}) {
+            QVERIFY(m_user->arrivesAt(
+                QStringLiteral("cluster 3 seed=12 electionTimeout=2s..3s\nclient C1 at=S1\n"
+                               "crash S%1\nsubmit C1 \"Milk is 99 cents\"\nrun 60ms\n")
+                    .arg(isTurnedAway ? 3 : 1),
+                Instant{60'000}));
+            const QString next = m_user->shown().nextEvent;
+            QVERIFY2(next.contains(isTurnedAway ? u"C1 was turned away" : u"C1 got no reply"),
+                     qPrintable(next));
+        }
+    }
+
     void theAutopilotStartsPlay()
     {
         QVERIFY(m_user->choose(QStringLiteral("Cluster > Autopilot")));

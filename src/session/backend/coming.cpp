@@ -65,16 +65,23 @@ Coming arrival(const Names &names, std::uint32_t id, const MessagePtr &message, 
             act::Deliver{std::move(match)}};
 }
 
-/// role: of a server.
+/// client: nullptr if the view lacks it.
+Coming clientTimer(const Names &names, NodeId id, const ClientView *client, Instant at)
+{
+    const bool isTurnedAway = client && client->status.redirectedFrom == client->status.server;
+    const QString words =
+        isTurnedAway
+            ? ComingText::tr("%1 was turned away, and sends its command to the next server")
+            : ComingText::tr("%1 got no reply in time and sends its command to the next server");
+    const QString who = QString::fromStdString(names.of(id));
+    return {at, id, 0, nullptr, words.arg(who), Coming::Waits::No, {}};
+}
+
 Coming timer(const Names &names, NodeId endpoint, Role role, Instant at)
 {
     const QString who = QString::fromStdString(names.of(endpoint));
     Coming coming{at, endpoint, 0, nullptr, {}, Coming::Waits::No, {}};
-    if (endpoint.isClient()) {
-        coming.words =
-            ComingText::tr("%1 got no reply in time and sends its command to the next server")
-                .arg(who);
-    } else if (role == Role::Leader) {
+    if (role == Role::Leader) {
         coming.words = ComingText::tr("%1 sends heartbeats").arg(who);
         coming.now = act::Heartbeat{endpoint};
     } else {
@@ -148,7 +155,7 @@ std::vector<Coming> comingOf(const Engine &engine, const ClusterView &view, std:
         if (next.message)
             all.push_back(arrival(names, next.messageId, next.message, at));
         else if (who.isClient())
-            all.push_back(timer(names, who, Role::Follower, at));
+            all.push_back(clientTimer(names, who, view.client(who), at));
         else if (auto ofDisk = comingOfDisk(engine.server(who), at))
             all.push_back(*std::move(ofDisk));
         else
