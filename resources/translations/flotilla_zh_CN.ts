@@ -17639,6 +17639,10 @@ Double-click: continue this branch</source>
         <source>Fast forward</source>
         <translation>快进</translation>
     </message>
+    <message>
+        <source>All messages are held.</source>
+        <translation>所有消息都被扣留。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::NetworkPanel</name>

@@ -114,6 +114,21 @@ private Q_SLOTS:
         }
     }
 
+    void playAfterAnActionInFigure8OffersToReleaseTheMessages()
+    {
+        QVERIFY(m_user->window().opener().openScenario(
+                    QStringLiteral(":/flotilla/scenarios/figure-8-d.flotilla"))
+                && m_user->isReady());
+        SessionLink &link = m_user->window().session();
+        link.actAll({act::Crash{NodeId{4}}, act::Timeout{NodeId{1}}});
+        Q_EMIT link.playRequested();
+        QTRY_COMPARE(pace(), u"All messages are held.");
+        QVERIFY(m_user->pressButton(QStringLiteral("Release all")));
+        Q_EMIT link.speedRequested(1);
+        QVERIFY(LiteralUser::awaits([this] { return m_user->view().leader() != nullptr; }));
+        QCOMPARE(pace(), QString());
+    }
+
     void theAutopilotStartsPlay()
     {
         QVERIFY(m_user->choose(QStringLiteral("Cluster > Autopilot")));

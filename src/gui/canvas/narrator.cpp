@@ -41,13 +41,22 @@ bool restsAfterAction(const Snapshot &snapshot)
     return snapshot.traceFile.isEmpty() && action && run.moment(*action).at == snapshot.view->now;
 }
 
-/// Says why time stands still or races, where the user would not expect it.
+/// True if messages wait for the user, because no script is left to deliver them.
+bool holdsAllMessages(const Snapshot &snapshot)
+{
+    return snapshot.view && snapshot.view->links.isManual() && !snapshot.view->inFlight.empty()
+           && !snapshot.past && !snapshot.hasUnplayedScript && snapshot.traceFile.isEmpty();
+}
+
+/// Says why time or messages stand still, or time races, where the user would not expect it.
 QString paceNoteOf(const Snapshot &snapshot)
 {
     if (!snapshot.playing)
         return restsAfterAction(snapshot) ? Narrator::tr("Paused: press Play or Step.") : QString();
     if (snapshot.isStill())
         return Narrator::tr("Time waits while you choose.");
+    if (holdsAllMessages(snapshot))
+        return Narrator::tr("All messages are held.");
     return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
 }
 

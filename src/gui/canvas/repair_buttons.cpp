@@ -105,7 +105,7 @@ void RepairButtons::update()
     placeInCorner(m_join, view && hasCutLinks(*view));
     placeInCorner(m_shortJoin, view && !m_isScripted && m_join->isHidden() && hasCutLinks(*view));
     placeInCorner(m_release,
-                  view && !m_isScripted && view->links.isManual() && !view->inFlight.empty());
+                  view && !m_deliversMessages && view->links.isManual() && !view->inFlight.empty());
     if (!view)
         return;
     for (const ServerView &server : view->servers) {

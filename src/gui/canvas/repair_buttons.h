@@ -21,9 +21,13 @@ public:
     /// The canvas's child.
     explicit RepairButtons(ClusterCanvas *canvas);
 
-    /// Hides the button for held messages, as in a lesson that delivers them itself. The short
-    /// button for Heal leaves its room to the lesson's labels.
-    void setScripted(bool isScripted) { m_isScripted = isScripted; }
+    /// In a lesson, the short button for Heal leaves its room to the lesson's labels. While the lesson
+    /// `deliversMessages` itself, the button for held messages is hidden.
+    void setScripted(bool isLesson, bool deliversMessages)
+    {
+        m_isScripted = isLesson;
+        m_deliversMessages = deliversMessages;
+    }
 
 Q_SIGNALS:
     void actionRequested(const flotilla::Action &action);
@@ -45,6 +49,7 @@ private:
     QToolButton *m_release;
     QToolButton *m_whole;
     bool m_isScripted = false;
+    bool m_deliversMessages = false;
 };
 
 } // namespace flotilla

@@ -35,6 +35,15 @@ QString nextEventWords(const Snapshot &snapshot)
     return isPreceded ? QString() : snapshot.nextEvent;
 }
 
+/// True until the reader has taken a lesson's run over: by straying from it, or by playing on after
+/// its last page.
+bool isLedByLesson(const Snapshot &snapshot)
+{
+    return snapshot.isLesson() && !snapshot.lesson->strayedAt
+           && (snapshot.hasUnplayedScript || !snapshot.view
+               || snapshot.view->now <= snapshot.lesson->pages.back().at);
+}
+
 } // namespace
 
 RunStage::RunStage(SessionLink *session, Selection *selection, const RunOpener *opener,
@@ -46,8 +55,9 @@ RunStage::RunStage(SessionLink *session, Selection *selection, const RunOpener *
     m_why = new WhyButton(session, selection, canvas);
     auto *repairs = new RepairButtons(canvas);
     connect(repairs, &RepairButtons::actionRequested, session, &SessionLink::act);
-    connect(session, &SessionLink::frameChanged, repairs,
-            [repairs](const Snapshot &snapshot) { repairs->setScripted(snapshot.isLesson()); });
+    connect(session, &SessionLink::frameChanged, repairs, [repairs](const Snapshot &snapshot) {
+        repairs->setScripted(snapshot.isLesson(), isLedByLesson(snapshot));
+    });
     connect(canvas, &ClusterCanvas::viewPainted, session, &SessionLink::snapshotShown);
     connect(lesson, &LessonPanel::stageTaskChanged, canvas,
             [canvas, lesson] { canvas->setTask(lesson->stageTask()); });
