@@ -41,11 +41,34 @@ std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment
 
 std::optional<NodeId> survivingLeaderOf(const Timeline &timeline, const Wait &wait)
 {
-    if (wait.client.isClient() || wait.cause <= timeline.first())
+    const RunStory &story = timeline.story();
+    const auto &reigns = story.reigns();
+    if (reigns.size() == 0)
         return std::nullopt;
-    const Reign before = timeline.story().reigns()[timeline.story().reignAt(wait.cause - 1)];
-    const bool runs = before.isLed() && timeline.at(wait.cause).server(before.leader)->up;
-    return runs ? std::optional(before.leader) : std::nullopt;
+    const std::size_t first = story.reignAt(wait.cause);
+    const std::size_t last = story.reignAt(wait.end.value_or(timeline.end() - 1));
+    for (std::size_t place = first; place <= last; ++place) {
+        const std::size_t begin = reigns[place].isLed() ? place : vacancyBegin(reigns, place);
+        const bool isAtWork = place == first && reigns[place].isLed();
+        if (isAtWork || begin == 0 || !reigns[begin - 1].isLed()
+            || reigns[begin].moment <= timeline.first())
+            continue;
+        const NodeId lost = reigns[begin - 1].leader;
+        if (timeline.at(reigns[begin].moment).server(lost)->up)
+            return lost;
+    }
+    return std::nullopt;
+}
+
+bool hasWait(const Timeline &timeline, const Wait &wait)
+{
+    if (wait.cause < timeline.first() || wait.cause >= timeline.end())
+        return false;
+    const auto here = wait.client.isClient() ? waitForAnswer(timeline, wait.cause, wait.client)
+                                             : waitForLeader(timeline, wait.cause);
+    if (!here || wait.end)
+        return here == wait;
+    return here->cause == wait.cause && here->from == wait.from && here->length >= wait.length;
 }
 
 std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment, NodeId client)

@@ -4,6 +4,7 @@
 #include "gui/panels/why_panel.h"
 #include "gui/side_panel.h"
 #include "gui/time/tape_view.h"
+#include "gui/time/time_cursor.h"
 #include "gui/words.h"
 #include "session/session_thread.h"
 
@@ -125,6 +126,43 @@ private Q_SLOTS:
         link().act(act::Set{{}, change});
         QTRY_VERIFY(luck()->histograms().words().contains(u"Repeat my later actions"));
         QVERIFY(!luck()->histograms().words().contains(u"pre-vote"));
+    }
+
+    void aChangeIsNotJudgedIfAClientHasWaitedForADeposedLeader()
+    {
+        QVERIFY(m_window->opener().open(loadWritten(
+            QStringLiteral("cluster 3\nclient C1 at=S1\ntimeout S1\nat 1s\nisolate S3\nat 2s\n"
+                           "call C1 put x 1\nat 3s\nheal\nat 3100ms\ncall C1 put x 2\nat 4s\n"),
+            QStringLiteral("test"))));
+        QTRY_VERIFY(link().live().view && link().live().view->now == Instant{4'000'000});
+        const Timeline timeline = link().live().timeline;
+        const NodeId client = Names::clientId(0);
+        const auto calm = waitForAnswer(timeline, timeline.lastUpTo(Instant{2'500'000}), client);
+        QVERIFY(calm && !survivingLeaderOf(timeline, *calm));
+        Q_EMIT link().luckRequested(
+            waitForAnswer(timeline, timeline.end() - 1, client).value_or(Wait{}));
+        QTRY_VERIFY(luck()->histograms().words().contains(u"longest"));
+        OptionsChange change;
+        change.preVote = true;
+        link().act(act::Set{{}, change});
+        QTRY_VERIFY(luck()->histograms().words().contains(u"Repeat my later actions"));
+        QVERIFY(!luck()->histograms().words().contains(u"pre-vote"));
+    }
+
+    void thePageClosesInABranchThatLacksItsWait()
+    {
+        const Wait wait = lastWait();
+        runUntil("1500ms");
+        press("luckButton");
+        int branches = 1;
+        for (const bool isBefore : {false, true}) {
+            m_window->cursor().lookAt(isBefore ? wait.from - Duration::millis(1)
+                                               : Instant{1'400'000});
+            link().act(act::Isolate{Names::serverId(0)});
+            ++branches;
+            QTRY_COMPARE(link().live().branches->current, branches);
+            QCOMPARE(luck()->isVisible(), !isBefore);
+        }
     }
 
     void theBarsOfADroppedSettingGoAtOnce()

@@ -66,6 +66,13 @@ void LuckView::forget()
     Q_EMIT forgotten();
 }
 
+void LuckView::forgetUnlessIn(const Snapshot &live)
+{
+    if (m_wait && live.branches && live.branches->find(live.branches->current)->own == 0
+        && !hasWait(live.timeline, *m_wait))
+        forget();
+}
+
 void LuckView::begin(const SessionReruns &reruns)
 {
     if (m_wait != reruns.reruns.wait || m_reruns.from)

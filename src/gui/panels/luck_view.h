@@ -29,6 +29,8 @@ public:
     void ask(const Wait &wait);
     /// Hides the view, and stops its work.
     void forget();
+    /// Calls forget() if the live branch is one of the user's own, and lacks the wait.
+    void forgetUnlessIn(const Snapshot &live);
     /// Plays the longest run of the newest settings.
     void playLongest();
     void setTheme(const Theme &theme);

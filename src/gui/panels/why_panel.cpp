@@ -169,6 +169,7 @@ void WhyPanel::setUpLuck()
     connect(&selection(), &Selection::changed, this, &WhyPanel::offerLuck);
     connect(m_luck, &LuckView::forgotten, this, closeLuck);
     connect(m_luckButton, &QPushButton::clicked, this, [this] { askLuck(*m_offered); });
+    connect(&session(), &SessionLink::switched, m_luck, &LuckView::forgetUnlessIn);
     connect(&session(), &SessionLink::luckRequested, this, &WhyPanel::askLuck);
 }
 
