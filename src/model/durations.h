@@ -29,8 +29,8 @@ struct Wait {
 /// Returns the time without a working leader (model/working_leader.h) that a moment is in, or else
 /// the one that its leader has ended.
 [[nodiscard]] std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment);
-/// Returns a leader that still ran, even paused or cut off, when it was lost before or during a wait.
-/// Other settings might have prevented that loss altogether.
+/// Returns a leader that still ran, even paused or cut off, when it was lost before or during a
+/// wait. Other settings might have prevented that loss altogether.
 [[nodiscard]] std::optional<NodeId> survivingLeaderOf(const Timeline &timeline, const Wait &wait);
 /// Returns the wait for the last command that a client has sent up to a moment.
 [[nodiscard]] std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment,

@@ -10,7 +10,7 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the server that a change of members goes to; nullptr if that is the leader, and none leads.
+/// Returns the server that a change of members goes to; nullptr if it needs a missing leader.
 const ServerView *leaderAskedBy(const Action &action, const std::vector<ServerView> &servers)
 {
     const auto *reconfig = std::get_if<act::Reconfig>(&action);

@@ -34,8 +34,8 @@ public:
     /// Requests a user's action at the time that the window shows. In the history, it starts a branch.
     /// From Snapshot::aheadFrom on, it goes to the live run.
     void act(const Action &action);
-    /// Requests that a server becomes a voter as soon as a leader can do that. `preparation` creates
-    /// or restarts the server, in the same click. Without it, the request goes to the live run.
+    /// Requests that a server becomes a voter as soon as a leader can do that. `preparation`
+    /// creates or restarts the server in the same click. Without it, the live run gets the request.
     void addVoter(const QString &name, const std::optional<Action> &preparation);
     /// Requests the actions of one click.
     void actAll(const std::vector<Action> &actions);

@@ -21,8 +21,8 @@ public:
     /// The canvas's child.
     explicit RepairButtons(ClusterCanvas *canvas);
 
-    /// In a lesson, the short button for Heal leaves its room to the lesson's labels. While the lesson
-    /// `deliversMessages` itself, the button for held messages is hidden.
+    /// In a lesson, the short button for Heal leaves its room to the lesson's labels. While the
+    /// lesson `deliversMessages` itself, the button for held messages is hidden.
     void setScripted(bool isLesson, bool deliversMessages)
     {
         m_isScripted = isLesson;

@@ -41,7 +41,7 @@ bool opensAtItsEnd(const Script &script)
     return endsWithTime;
 }
 
-/// Returns the point after the setup of the network and of the disks, which a record has as actions.
+/// Returns the point after the setup of network and disks, which a record has as actions.
 BranchPoint startOf(const Script &script)
 {
     BranchPoint start;

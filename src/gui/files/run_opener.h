@@ -139,7 +139,7 @@ Q_SIGNALS:
     /// Emitted when time runs for the first time in this run.
     void begun();
     void firstBookmarkRequested();
-    /// Emitted when the notice with this text has become untrue. `rest` replaces it, unless its text is empty.
+    /// Emitted when the notice with this text has become untrue, and `rest` is to replace it.
     void noticeOutdated(const QString &text, const flotilla::RunNotice &rest);
     /// Emitted after told() if that notice has a button, and is to offer openPrevious() too.
     void wayBackOffered(const QString &text);

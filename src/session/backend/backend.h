@@ -101,7 +101,7 @@ public:
     /// stays as it is. playNext: is called until it returns false.
     [[nodiscard]] virtual Result<BackendCheckpointPtr>
     simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext);
-    /// Returns the past of a SavedRun or a RecordedRun at the first call after start(); else nothing.
+    /// Returns the past of a SavedRun or a RecordedRun once, after start(); otherwise nothing.
     [[nodiscard]] virtual std::optional<OpenedPast> takeOpenedPast() { return std::nullopt; }
 
 Q_SIGNALS:

@@ -28,8 +28,8 @@ public:
     /// Adds a change that waits for a leader. `stops` are the servers to stop once it has removed
     /// them.
     void request(const MemberChange &change, NodeSet stops, Origin origin, const Backend &backend);
-    /// Follows a change that somebody else has just given to `leader`, whose state is the one before
-    /// that. An equal change that was waiting counts as sent.
+    /// Follows a change that somebody else has just given to `leader`, whose state is the one
+    /// before that. An equal change that was waiting counts as sent.
     void follow(const MemberChange &change, NodeSet stops, const ServerView &leader,
                 const Backend &backend);
     /// Stops a server if the change that is under way at `leader` removes it.
@@ -47,8 +47,8 @@ public:
     /// Returns the changes as they were at an earlier place of the run.
     [[nodiscard]] MemberChanges rewoundTo(const RunPlace &place) const;
 
-    /// Stops removed servers, closes settled changes, and sends the waiting ones that are due. To be
-    /// called after each event. Returns true if it has sent a change.
+    /// Stops removed servers, closes settled changes, and sends the waiting ones that are due. To
+    /// be called after each event. Returns true if it has sent a change.
     Result<bool> tend(Backend &backend);
     /// Returns the outcomes since the last call, in their order.
     [[nodiscard]] std::vector<MemberOutcome> takeOutcomes();
