@@ -265,8 +265,14 @@ void ClusterCanvas::openMenu(const Hit &what, QPoint at)
     if (m_diagram && what == Hit())
         m_commands->fill(m_menu, {CommandId::CopyMermaid, CommandId::Everything});
     const NodeId *id = std::get_if<NodeId>(&what);
-    if (const ServerView *server = id && m_view ? m_view->server(*id) : nullptr;
-        server && !server->up)
+    const ServerView *server = id && m_view ? m_view->server(*id) : nullptr;
+    if (server && !server->voter) {
+        QAction *remove = (*m_commands)[CommandId::RemoveServer];
+        m_menu->insertAction(remove, (*m_commands)[CommandId::AddServer]);
+        if (!m_view->members.learners.contains(server->id)) // it would name another server
+            m_menu->removeAction(remove);
+    }
+    if (server && !server->up)
         m_commands->fill(m_menu, {CommandId::RebuildServer});
     if (m_selection->server() && !(what == Hit()) && (*m_commands)[CommandId::WipeFile]->isVisible()) {
         using enum CommandId;
