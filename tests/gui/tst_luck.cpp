@@ -135,6 +135,7 @@ private Q_SLOTS:
                            "call C1 put x 1\nat 3s\nheal\nat 3100ms\ncall C1 put x 2\nat 4s\n"),
             QStringLiteral("test"))));
         QTRY_VERIFY(link().live().view && link().live().view->now == Instant{4'000'000});
+        m_window->cursor().toPresent();
         const Timeline timeline = link().live().timeline;
         const NodeId client = Names::clientId(0);
         const auto calm = waitForAnswer(timeline, timeline.lastUpTo(Instant{2'500'000}), client);
