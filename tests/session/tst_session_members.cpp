@@ -125,7 +125,7 @@ private Q_SLOTS:
         addNewServer(watched, "S7");
         stepFor(watched, Duration::seconds(2));
         QCOMPARE(watched.last.view->voters.size(), std::size_t{7});
-        QCOMPARE(watched.last.lastAct, u"create S7");
+        QCOMPARE(watched.last.lastAct, u"create S7 connect=all");
         QCOMPARE(failed.words + watched.refused, QStringList());
     }
 
