@@ -745,6 +745,37 @@
     </message>
 </context>
 <context>
+    <name>BranchFigures</name>
+    <message>
+        <source>Without a leader: %1</source>
+        <translation>无领导者：%1</translation>
+    </message>
+    <message>
+        <source>Longest wait: %1</source>
+        <translation>最长等待：%1</translation>
+    </message>
+    <message>
+        <source>The parent ends before this branch</source>
+        <translation>父分支在此分支开始前已结束</translation>
+    </message>
+    <message>
+        <source>%1 (parent: %2)</source>
+        <translation>%1（父分支：%2）</translation>
+    </message>
+    <message>
+        <source>Compared from %1 to %2 s</source>
+        <translation>比较 %1 至 %2 秒</translation>
+    </message>
+    <message>
+        <source>no command</source>
+        <translation>无命令</translation>
+    </message>
+    <message>
+        <source>over %1</source>
+        <translation>超过 %1</translation>
+    </message>
+</context>
+<context>
     <name>BranchWords</name>
     <message>
         <source>1 committed message</source>
@@ -6051,6 +6082,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>In your run, %1 could not get answers from a majority in term %2.</source>
         <translation>在你的运行中，%1 在任期 %2 无法得到多数派的回复。</translation>
     </message>
+    <message>
+        <source>In your run, a voter was down during the election of term %1.</source>
+        <translation>在你的运行中，任期 %1 选举期间有投票者宕机。</translation>
+    </message>
+    <message>
+        <source>In your run, the messages of term %1 were held.</source>
+        <translation>在你的运行中，任期 %1 的消息被扣留。</translation>
+    </message>
 </context>
 <context>
     <name>News</name>
@@ -7661,6 +7700,54 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%1 more tries followed.</source>
         <translation>随后又尝试了 %1 次。</translation>
+    </message>
+    <message>
+        <source>In term %1, %2 was down.</source>
+        <translation>在任期 %1，%2 处于宕机状态。</translation>
+    </message>
+    <message>
+        <source>In term %1, %2 were down.</source>
+        <translation>在任期 %1，%2 都处于宕机状态。</translation>
+    </message>
+    <message>
+        <source>Term %1 failed while messages were held.</source>
+        <translation>任期 %1 的选举在消息被扣留期间失败。</translation>
+    </message>
+    <message>
+        <source>Only servers with outdated logs reach a majority.</source>
+        <translation>只有日志落后的服务器能联系到多数派。</translation>
+    </message>
+    <message>
+        <source>No voter can get answers from a majority now.</source>
+        <translation>现在没有投票者能得到多数派的回复。</translation>
+    </message>
+    <message>
+        <source>No candidate can win.</source>
+        <translation>没有候选者能够当选。</translation>
+    </message>
+    <message>
+        <source>The messages are held.</source>
+        <translation>消息被扣留。</translation>
+    </message>
+    <message>
+        <source>Learners do not count.</source>
+        <translation>学习者不计入。</translation>
+    </message>
+    <message>
+        <source>So is %1.</source>
+        <translation>%1也已提交。</translation>
+    </message>
+    <message>
+        <source>%1 gives up and follows %2.</source>
+        <translation>%1 放弃竞选，跟随 %2。</translation>
+    </message>
+    <message>
+        <source>%1 give up and follow %2.</source>
+        <translation>%1 放弃竞选，跟随 %2。</translation>
+    </message>
+    <message>
+        <source>%1 voters</source>
+        <translation>%1 投票者</translation>
     </message>
 </context>
 <context>

@@ -31,7 +31,7 @@ std::string reasonInDefeat(const std::string &who, const fact::NotElected &defea
 {
     using enum fact::NotElected::Reason;
     const std::string term = numeral(defeat.term);
-    switch (defeat.reason) {
+    switch (defeat.isBehind ? LogBehind : defeat.reason) {
     case Split:
         return phrase("Luck", "In your run, the votes of term %1 were split.").arg(term);
     case Unreachable:
@@ -41,9 +41,14 @@ std::string reasonInDefeat(const std::string &who, const fact::NotElected &defea
         return phrase("Luck", "In your run, %1 was refused in term %2, because its log was behind.")
             .arg(who, term);
     case Lost:
+        if (!defeat.down.empty())
+            return phrase("Luck", "In your run, a voter was down during the election of term %1.")
+                .arg(term);
         return phrase("Luck", "In your run, messages of the election of term %1 were lost.")
             .arg(term);
     case Late:
+        if (defeat.isHeld)
+            return phrase("Luck", "In your run, the messages of term %1 were held.").arg(term);
         return phrase("Luck", "In your run, the votes of term %1 came too late.").arg(term);
     case Unknown:
     case Unsaved:
@@ -66,7 +71,7 @@ std::string reasonInElections(const Timeline &timeline, const Wait &wait)
             terms.insert(stood->term);
             begun = begun.value_or(one.at);
         } else if (const auto *defeat = one.as<fact::NotElected>()) {
-            if (defeat->reason == fact::NotElected::Reason::Split)
+            if (defeat->reason == fact::NotElected::Reason::Split && !defeat->isBehind)
                 splitTerms.insert(defeat->term);
             if (firstDefeat.empty())
                 firstDefeat = reasonInDefeat(timeline.names().of(one.who), *defeat);

@@ -6,7 +6,45 @@
 #include "model/text/phrases.h"
 #include "model/time_text.h"
 
+#include <algorithm>
+#include <array>
+#include <utility>
+#include <vector>
+
 namespace flotilla {
+
+namespace {
+
+/// Reads from the recorded states the waits of clients that end after `from`, and up to `to`.
+std::vector<AnsweredWait> waitsEndingBetween(const Timeline &timeline, Instant from, Instant to)
+{
+    struct OpenCommand {
+        std::uint64_t op = 0;
+        Instant sent = Instant::never();
+    };
+    std::array<OpenCommand, kMaxClients> commands;
+    std::vector<AnsweredWait> waits;
+    const std::uint64_t first = timeline.lastUpTo(from);
+    const auto follow = [&](const Moment &moment, const ClusterView &view) {
+        for (const ClientView &client : view.clients) {
+            OpenCommand &known = commands.at(client.id.clientPlace());
+            const ClientStatus &status = client.status;
+            if (!known.sent.isNever() && (!status.open || status.op != known.op))
+                waits.push_back({std::exchange(known.sent, Instant::never()), moment.at});
+            if (!status.open || status.op == known.op)
+                continue;
+            known = {status.op, moment.at};
+            if (const auto wait = moment.number == first ? waitForAnswer(timeline, first, client.id)
+                                                         : std::nullopt)
+                known.sent = wait->from;
+        }
+        return true;
+    };
+    timeline.forEachView(first, timeline.lastUpTo(to) + 1, follow);
+    return waits;
+}
+
+} // namespace
 
 std::string durationWords(Duration duration, bool isExact)
 {
@@ -92,6 +130,42 @@ std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment
     const Instant from = timeline.moment(cause).at;
     return Wait{client, cause, from, end,
                 (end ? timeline.moment(*end).at : timeline.frontier()) - from};
+}
+
+OutageFigures outagesBetween(const Timeline &timeline, Instant from, Instant to)
+{
+    OutageFigures figures;
+    const RunStory &story = timeline.story();
+    const auto &reigns = story.reigns();
+    for (std::size_t place = 0; place < reigns.size(); ++place) {
+        const Instant begin = std::max(from, reigns[place].from);
+        const Instant end = place + 1 < reigns.size() ? std::min(to, reigns[place + 1].from) : to;
+        if (!reigns[place].isLed() && begin < end)
+            figures.withoutLeader = figures.withoutLeader + (end - begin);
+    }
+    const auto take = [&](const AnsweredWait &wait) {
+        if (wait.from >= to)
+            return;
+        const Duration length = std::min(wait.to, to) - wait.from;
+        if (length > figures.longestWait.value_or(Duration{})) {
+            figures.longestWait = length;
+            figures.isWaitOpen = wait.to > to;
+        }
+    };
+    const auto &waits = story.waits();
+    const auto endsBefore = [from](const AnsweredWait &wait) { return wait.to <= from; };
+    const std::size_t earlier = waits.countWhile(endsBefore);
+    for (std::size_t place = earlier; place < waits.size(); ++place)
+        take(waits[place]);
+    take({story.oldestOpenWait(), Instant::never()});
+    if (earlier == 0)
+        return figures;
+    // The last wait before the range can hide shorter ones within it.
+    const AnsweredWait &hiding = waits[earlier - 1];
+    const Instant hiddenUntil = hiding.to + AnsweredWait::kOmissionWindow;
+    if (from < hiddenUntil && hiding.to - hiding.from > figures.longestWait.value_or(Duration{}))
+        std::ranges::for_each(waitsEndingBetween(timeline, from, hiddenUntil), take);
+    return figures;
 }
 
 } // namespace flotilla

@@ -39,4 +39,18 @@ struct Wait {
 /// to last as long there.
 [[nodiscard]] bool hasWait(const Timeline &timeline, const Wait &wait);
 
+/// What a run's outages have cost within a time range.
+struct OutageFigures {
+    Duration withoutLeader; ///< The total time without a working leader.
+    /// The longest wait of a client that overlaps the range, from the first sending of its command
+    /// up to the answer or to the end of the range. Empty if no client has waited.
+    std::optional<Duration> longestWait;
+    bool isWaitOpen = false; ///< That wait has not ended within the range.
+
+    bool operator==(const OutageFigures &) const = default;
+};
+
+/// Returns the figures of the time range that begins at `from` and ends at `to`.
+[[nodiscard]] OutageFigures outagesBetween(const Timeline &timeline, Instant from, Instant to);
+
 } // namespace flotilla

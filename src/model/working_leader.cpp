@@ -119,16 +119,4 @@ const ServerView *workingLeaderAmong(const std::vector<ServerView> &servers, con
     });
 }
 
-bool canHaveLeader(const std::vector<ServerView> &servers, const LinkTable &links,
-                   ServerOptions options)
-{
-    return std::ranges::any_of(servers, [&](const ServerView &server) {
-        const Configuration members = configurationOf(server, servers);
-        const auto tallies = talliesOf(members, contactsOf(server.id, servers, links),
-                                       optionsIn(options, server.id).broken);
-        return isRunning(server) && (server.leads() || members.allVoters().contains(server.id))
-               && weakestOf(tallies).missing() == 0;
-    });
-}
-
 } // namespace flotilla

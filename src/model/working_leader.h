@@ -52,9 +52,5 @@ using ServerOptions = std::span<const RaftOptions>;
 /// As connectedLeaderAmong(), but the leader and that majority also have to be able to act.
 [[nodiscard]] const ServerView *workingLeaderAmong(const std::vector<ServerView> &servers,
                                                    const LinkTable &links, ServerOptions options);
-/// True if a leader is connected, or a running voter can exchange messages with a majority. Without
-/// that, nothing is committed until an action changes it.
-[[nodiscard]] bool canHaveLeader(const std::vector<ServerView> &servers, const LinkTable &links,
-                                 ServerOptions options);
 
 } // namespace flotilla

@@ -92,6 +92,22 @@ class Cluster:
         is_voter = any(server in voters for voters in config) or self.leads(server)
         return is_voter and all(len(contacts & voters) * 2 > len(voters) for voters in config)
 
+    def is_electable(self, server: str) -> bool:
+        """True if it reaches a majority by all rules, among the servers whose logs are not ahead of its own."""
+        if "upToDate" in set().union(*self.rules_off.values()):
+            return self.has_true_majority(server)
+        ends = {one: (state["lastLogTerm"], state["lastLogIndex"]) for one, state in self.states.items()}
+        willing = {one for one in self.contacts(server) if ends[one] <= ends[server]}
+        config = self.last_entry(self.states[server]).config
+        return self.has_true_majority(server) and all(len(willing & voters) * 2 > len(voters) for voters in config)
+
+    def may_lack_majority(self) -> bool:
+        """False if a server is electable, and no leader is left that could change the logs before."""
+        running = self.running()
+        if any(self.leads(one) and not self.has_true_majority(one) for one in running):
+            return True
+        return not any(map(self.is_electable, running))
+
     def running(self) -> set[str]:
         return set(self.states) - self.down - self.paused
 

@@ -11,6 +11,7 @@ from typing import Any
 from traced_cluster import Ambiguous, Cluster, Entry, Json
 
 VOTERS = "voters", "newVoters"
+SHORTAGES = "tooFew", "noMajority", "outdated"
 BEGINS_TURN = "recv", "cmd", "timeout", "stepDown", "becomeLeader"
 
 
@@ -66,6 +67,7 @@ class Witness:
         self.given: dict[int, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
         self.refused: dict[tuple[str, int], dict[str, str]] = defaultdict(dict)
         self.lost: dict[tuple[str, int], set[str]] = defaultdict(set)
+        self.holds_messages = False
         self.before_action: dict[str, Json] = {}  # the states when the last one began
         self.heard: dict[str, tuple[str, int]] = {}  # which leader, and when
         self.entries_lost: dict[str, list[tuple[int, int]]] = defaultdict(list)  # last index, and id
@@ -160,6 +162,8 @@ class Witness:
         before = set(cluster.cut)
         self.before_action = dict(cluster.states)
         cluster.follow_action(text)
+        if mode := re.match(r"net (manual|auto)\b", text):
+            self.holds_messages = mode[1] == "manual"
         self.settled_at = self.line["t"] if text.startswith("settle") else -1
         self.may_have_changed = True
         self.note("action", None, text=text)
@@ -188,13 +192,15 @@ class Witness:
             )
 
     def note_outlook(self) -> None:
+        """Judges the present. mixing/tst_true_majority judges what an outlook says about the future."""
         cluster = self.cluster
-        able = [one for one in cluster.running() if cluster.has_true_majority(one)]
-        running = cluster.running()
+        running, may_lack = cluster.running(), cluster.may_lack_majority()
+        is_able = any(map(cluster.has_true_majority, running))
 
         def is_state(fact: Json) -> bool:
             lacks = [len(running & set(fact[key])) * 2 <= len(fact[key]) for key in VOTERS if key in fact]
-            return bool(fact["state"] == ("restored" if able else "tooFew" if any(lacks) else "divided"))
+            shortage = "tooFew" if any(lacks) else "outdated" if is_able else "divided"
+            return fact["state"] in ("uncertain", "restored" if is_able else "", shortage if may_lack else "")
 
         self.allow("outlook", None, state=is_state, running=running)
 
@@ -470,6 +476,11 @@ class Witness:
             self.allow("stall", node, cause="led", leader=self.leader, candidates={node})
         elif self.rounds > 2 and not self.leader:
             self.allow("stall", node, cause="noWinner")
+            if self.holds_messages:
+                self.allow("stall", node, cause="held")
+            if self.cluster.may_lack_majority():
+                running = self.cluster.running()
+                self.allow("stall", node, cause=lambda fact: fact["cause"] in SHORTAGES, contacts=running)
             if any(self.lost[one, term - 1] for one in self.cluster.states) and not self.winners[term - 1]:
                 self.mishaps.add(("lost", term - 1))
             self.allow_mishaps(node, term)
@@ -551,6 +562,8 @@ class Witness:
             cause = reasons.get(self.line.get("reason", ""), "unknown" if has_voted else "leader")
             cause = "removed" if self.line.get("msg", {}).get("removed") else cause
             voters = {voter for group in self.cluster.config(node) for voter in group}
+            if was["state"] != "Leader" and "msg" in self.line:
+                self.allow("concede", node, leader=self.line["msg"]["from"])
             self.note(
                 "stepDown",
                 node,
@@ -717,8 +730,7 @@ class Witness:
             self.truths[-1].keys.update(keys)
         else:
             named, before = self.last.get("msg", {}).get("leader"), self.asked[client]
-            is_able = any(map(cluster.has_true_majority, cluster.running()))
-            causes = ["noAnswer"] if self.leader else ["noLeader"] if is_able else ["tooFew", "noMajority"]
+            causes = ["noAnswer"] if self.leader else ["noLeader", *(SHORTAGES if cluster.may_lack_majority() else ())]
             self.allow("stall", client, cause=lambda fact: fact["cause"] in causes, contacts=cluster.running())
             self.note(
                 "send",

@@ -1,7 +1,7 @@
 #include "app/serve/serve_words.h"
 
+#include "model/prospect.h"
 #include "model/text/plain_text.h"
-#include "model/working_leader.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -73,7 +73,8 @@ std::string obstacleWords(const Engine &engine)
     const std::vector<ServerView> &servers = engine.servers();
     if (engine.links().isManual())
         return "Messages are delivered only by hand. Type: net auto";
-    if (canHaveLeader(servers, engine.links(), engine.options()))
+    if (prospectOf({servers, engine.links(), engine.options(), engine.setup().voters})
+        != Prospect::CannotCommit)
         return {};
     std::vector<std::string> cures;
     if (!std::ranges::all_of(servers, &ServerView::up))

@@ -27,10 +27,17 @@ std::string DeedTeller::defeatWords() const
     case Reason::Refused:
         return words(phrase("News", "In term %1, %2 did not vote for it."));
     case Reason::Lost:
+        if (!defeat->down.empty())
+            return (defeat->down.size() == 1 ? phrase("News", "In term %1, %2 was down.")
+                                             : phrase("News", "In term %1, %2 were down."))
+                .arg(numeral(defeat->term), names(defeat->down));
         return words(phrase("News", "In term %1, requests or votes were lost."));
     case Reason::Late:
-        return words(phrase("News", "In term %1, too few votes came in time."));
+        return words(defeat->isHeld ? phrase("News", "Term %1 failed while messages were held.")
+                                    : phrase("News", "In term %1, too few votes came in time."));
     case Reason::Split:
+        return defeat->isBehind ? words(phrase("News", "In term %1, its log was behind."))
+                                : std::string();
     case Reason::Unreachable:
     case Reason::Unknown:
         break;

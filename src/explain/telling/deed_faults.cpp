@@ -57,18 +57,27 @@ std::string DeedTeller::lossWords() const
     return words(phrase("News", "%1 loses %2."));
 }
 
-std::string DeedTeller::outlookWords() const
+std::string DeedTeller::shortageWords(const fact::Outlook &outlook) const
 {
     using State = fact::Outlook::State;
+    if (outlook.state == State::TooFew)
+        return phrase("News", "With %1 running, there is no majority.")
+            .arg(serverCountWords(outlook.quorum, outlook.running));
+    if (outlook.state == State::Outdated)
+        return phrase("News", "Only servers with outdated logs reach a majority.");
+    return hasNonVoters(outlook.quorum)
+               ? phrase("News", "No voter can get answers from a majority now.")
+               : phrase("News", "No server can get answers from a majority now.");
+}
+
+std::string DeedTeller::outlookWords() const
+{
     const auto *outlook = m_step.find<fact::Outlook>();
-    if (outlook == nullptr)
+    if (outlook == nullptr || outlook->state == fact::Outlook::State::Uncertain)
         return {};
-    if (outlook->state == State::Restored)
-        return phrase("News", "A majority can work again.");
-    if (outlook->state == State::Divided)
-        return phrase("News", "No server can get answers from a majority now.");
-    return phrase("News", "With %1 running, there is no majority.")
-        .arg(countWords(outlook->quorum, outlook->running));
+    if (outlook->lacksMajority())
+        return shortageWords(*outlook);
+    return phrase("News", "A majority can work again.");
 }
 
 std::string DeedTeller::titleOf(const fact::Health &health) const
@@ -130,7 +139,7 @@ std::string DeedTeller::failureWords(const fact::Health &health) const
                         phrase("News", "That ends the election of %1."))
             .arg(names(candidates));
     if (!hasHitLeader)
-        return health.change == fact::Health::Change::Crash
+        return health.change == fact::Health::Change::Crash && !m_step.find<fact::Outlook>()
                    ? rule(phrase("News", "A majority can go on."))
                    : std::string();
     return followedBy(phrase("News", "The heartbeats stop."),
@@ -204,7 +213,7 @@ std::string DeedTeller::titleOf(const fact::Network &network) const
 std::string DeedTeller::reasonOf(const fact::Network &network) const
 {
     const auto *outlook = m_step.find<fact::Outlook>();
-    if (outlook != nullptr && outlook->state != fact::Outlook::State::Restored)
+    if (outlook != nullptr && outlook->lacksMajority())
         return outlookWords();
     if (network.stranded.isServer())
         return phrase("News", "The leader %1 has no majority now.").arg(name(network.stranded));
@@ -231,64 +240,82 @@ std::string DeedTeller::vacancyWords(const fact::Stalled &stall) const
         .arg(name(stall.unanswered));
 }
 
-News DeedTeller::say(const fact::Stalled &stall) const
+/// Each title stays true if the try that has just begun succeeds.
+std::string DeedTeller::titleOf(const fact::Stalled &stall) const
 {
     using Cause = fact::Stalled::Cause;
-    const auto counted = [this](std::string detail) {
-        if (m_step.rounds < 2)
-            return detail;
-        return followedBy(detail,
-                          phrase("News", "%1 more tries followed.").arg(numeral(m_step.rounds)));
-    };
-    // Each sentence stays true while the round that has just begun succeeds.
-    const std::string open = phrase("News", "No candidate has won yet.");
-    const std::string tries = (stall.candidates.size() == 1 ? phrase("News", "%1 keeps trying.")
-                                                            : phrase("News", "%1 keep trying."))
-                                  .arg(names(stall.candidates));
-    const std::string command = commandNoun(stall.command.asCommand());
-    const std::string waits = phrase("News", "%1 waits for a majority.").arg(command);
-    const std::string asks = phrase("News", "%1 keeps sending %2.").arg(doer(), command);
+    const bool lacksMajority = stall.cause == Cause::TooFew || stall.cause == Cause::NoMajority
+                               || stall.cause == Cause::Outdated;
+    if (m_facts.back()->who.isClient()) {
+        const std::string command = commandNoun(stall.command.asCommand());
+        return lacksMajority ? phrase("News", "%1 waits for a majority.").arg(command)
+                             : phrase("News", "%1 keeps sending %2.").arg(doer(), command);
+    }
+    if (lacksMajority)
+        return phrase("News", "No candidate can win.");
+    if (stall.cause != Cause::Alone && stall.cause != Cause::Led)
+        return phrase("News", "No candidate has won yet.");
+    // The step counts the tries of all contacts, also of those that begin later.
+    if (stall.cause == Cause::Alone && stall.candidates != stall.contacts
+        && !stall.isContactElectable)
+        return phrase("News", "%1 alone cannot elect a leader.").arg(names(stall.contacts));
+    return (stall.candidates.size() == 1 ? phrase("News", "%1 keeps trying.")
+                                         : phrase("News", "%1 keep trying."))
+        .arg(names(stall.candidates));
+}
+
+std::string DeedTeller::reasonOf(const fact::Stalled &stall) const
+{
+    using Cause = fact::Stalled::Cause;
+    using State = fact::Outlook::State;
+    const std::string term = numeral(stall.term);
     switch (stall.cause) {
-    case Cause::Alone: // the step counts the tries of all contacts, also of those that begin later
-        return {stall.candidates == stall.contacts
-                    ? tries
-                    : phrase("News", "%1 alone cannot elect a leader.").arg(names(stall.contacts)),
-                counted((stall.unanswered.isServer() ? phrase(
-                             "News", "Requests get through, but too few answers can return.")
-                                                     : phrase("News", "%1 voters are too few."))
-                            .arg(countWords(stall.quorum, stall.contacts)))};
+    case Cause::Alone:
+        return (stall.unanswered.isServer()
+                    ? phrase("News", "Requests get through, but too few answers can return.")
+                    : phrase("News", "%1 voters are too few."))
+            .arg(countWords(stall.quorum, stall.contacts));
     case Cause::Led:
-        return {tries, counted(phrase("News", "But %1 still leads.").arg(name(stall.leader)))};
+        return phrase("News", "But %1 still leads.").arg(name(stall.leader));
     case Cause::Split:
-        return {open,
-                counted((stall.hasEqualTimeouts
-                             ? phrase("News",
-                                      "The timeouts are equal, so the votes of term %1 were split.")
-                             : phrase("News", "The votes of term %1 were split."))
-                            .arg(numeral(stall.term)))};
+        return (stall.hasEqualTimeouts
+                    ? phrase("News", "The timeouts are equal, so the votes of term %1 were split.")
+                    : phrase("News", "The votes of term %1 were split."))
+            .arg(term);
     case Cause::Late:
-        return {open, counted(phrase("News", "In term %1, too few votes came in time.")
-                                  .arg(numeral(stall.term)))};
+        return phrase("News", "In term %1, too few votes came in time.").arg(term);
     case Cause::Lost:
-        return {
-            open,
-            counted((stall.lost.empty() ? phrase("News", "In term %1, requests or votes were lost.")
-                     : stall.lost.size() == 1
-                         ? phrase("News", "In term %1, the vote of %3 for %2 was lost.")
-                         : phrase("News", "In term %1, the votes of %3 for %2 were lost."))
-                        .arg(numeral(stall.term), names(stall.candidates), names(stall.lost)))};
-    case Cause::NoWinner:
-        return {open, counted({})};
+        if (stall.lost.empty())
+            return phrase("News", "In term %1, requests or votes were lost.").arg(term);
+        return (stall.lost.size() == 1
+                    ? phrase("News", "In term %1, the vote of %3 for %2 was lost.")
+                    : phrase("News", "In term %1, the votes of %3 for %2 were lost."))
+            .arg(term, names(stall.candidates), names(stall.lost));
+    case Cause::Held:
+        return phrase("News", "The messages are held.");
     case Cause::TooFew:
-        return {waits, counted(phrase("News", "Too many servers are down. Restart them."))};
+        if (m_facts.back()->who.isClient())
+            return phrase("News", "Too many servers are down. Restart them.");
+        return shortageWords({State::TooFew, stall.contacts, stall.quorum});
     case Cause::NoMajority:
-        return {waits, counted(phrase("News", "No server can get answers from a majority now."))};
+        return shortageWords({State::Divided, stall.contacts, stall.quorum});
+    case Cause::Outdated:
+        return shortageWords({State::Outdated, stall.contacts, stall.quorum});
     case Cause::NoLeader:
-        return {asks, counted(vacancyWords(stall))};
+        return vacancyWords(stall);
+    case Cause::NoWinner:
     case Cause::NoAnswer:
         break;
     }
-    return {asks, counted({})};
+    return {};
+}
+
+News DeedTeller::say(const fact::Stalled &stall) const
+{
+    const std::string count =
+        m_step.rounds < 2 ? std::string()
+                          : phrase("News", "%1 more tries followed.").arg(numeral(m_step.rounds));
+    return {titleOf(stall), followedBy(reasonOf(stall), count)};
 }
 
 } // namespace flotilla

@@ -20,11 +20,13 @@ std::string DeedTeller::reasonOf(const fact::Appended &appended) const
     if (!m_isOurs)
         return {};
     if (!appended.quorum.isMetBy(appended.receivers))
-        return phrase("News", "Only %1 can store that, which is no majority.")
-            .arg(countWords(appended.quorum, appended.receivers));
+        return followedBy(phrase("News", "Only %1 can store that, which is no majority.")
+                              .arg(serverCountWords(appended.quorum, appended.receivers)),
+                          appended.learners.empty() ? std::string()
+                                                    : phrase("News", "Learners do not count."));
     if (!appended.quorum.isMetBy(appended.contacts))
         return phrase("News", "A majority can store that, but only %1 can confirm it.")
-            .arg(countWords(appended.quorum, appended.contacts));
+            .arg(serverCountWords(appended.quorum, appended.contacts));
     if (appended.entry.type == Type::Joint && !appended.quorum.newVoters.empty())
         return phrase("News", "Old and new voters each need a majority.");
     if (!appended.entry.learners.empty())
@@ -109,14 +111,27 @@ std::string DeedTeller::votersWords(const fact::Committed &commit) const
              listWords(commit.formerVoters - commit.members, m_names));
 }
 
+/// Says what a committed configuration changes. If the title names another entry of the same
+/// commit, the configuration is named first.
+std::string DeedTeller::changeWords(const fact::Committed &commit) const
+{
+    using Type = fact::EntryName::Type;
+    std::string result = m_step.find<fact::Yielded>() != nullptr
+                             ? phrase("News", "%1 is no voter now, and steps down.").arg(doer())
+                             : votersWords(commit);
+    if (commit.entry.type == Type::Members || commit.members.empty())
+        return result;
+    const fact::EntryName configuration{Type::Members, {}, {}, {}, commit.newLearners};
+    return followedBy(phrase("News", "So is %1.").arg(nounOf(configuration, m_names)),
+                      commit.members == commit.formerVoters ? std::string() : result);
+}
+
 std::string DeedTeller::reasonOf(const fact::Committed &commit) const
 {
     if (commit.entry.type == fact::EntryName::Type::Housekeeping)
         return phrase("News", "It logs its version and its members' addresses.");
-    if (m_step.find<fact::Yielded>() != nullptr)
-        return phrase("News", "%1 is no voter now, and steps down.").arg(doer());
-    if (!commit.members.empty())
-        return votersWords(commit);
+    if (m_step.find<fact::Yielded>() != nullptr || !commit.members.empty())
+        return changeWords(commit);
     if (commit.hasOlder && commit.countedTerm == commit.term)
         return phrase("News", "An entry of term %1 commits the older ones too.")
             .arg(numeral(commit.term));
@@ -124,7 +139,7 @@ std::string DeedTeller::reasonOf(const fact::Committed &commit) const
         return rule(phrase("News", "A leader begins with this empty entry."));
     if (commit.counted.empty() || !(teaches() || commit.quorum.members().isJoint()))
         return {};
-    const std::string count = countWords(commit.quorum, commit.counted);
+    const std::string count = serverCountWords(commit.quorum, commit.counted);
     if (!commit.down.empty() && (commit.down & commit.counted).empty()
         && commit.quorum.newVoters.empty())
         return phrase("News", "%1 are enough, even with %2 down.").arg(count, names(commit.down));
@@ -147,6 +162,7 @@ News DeedTeller::say(const fact::Committed &last) const
         commit.commands += earlier.commands;
         commit.hasOlder = earlier.hasOlder;
         commit.formerVoters = earlier.members.empty() ? commit.formerVoters : earlier.formerVoters;
+        commit.newLearners = commit.members.empty() ? earlier.newLearners : commit.newLearners;
         commit.members = commit.members.empty() ? earlier.members : commit.members;
     }
     if (commit.commands > 1)

@@ -81,7 +81,35 @@ News DeedTeller::tell() const
     else if (outlived != nullptr && m_step.find<fact::Deleted>() == nullptr)
         news.detail =
             phrase("News", "%1 sent the message while it still led.").arg(name(outlived->leader));
+    news.title = followedBy(concessionWords(), news.title);
     return news;
+}
+
+std::string DeedTeller::concessionWords() const
+{
+    const auto *last = m_step.find<fact::Conceded>();
+    if (last == nullptr)
+        return {};
+    NodeSet losers;
+    for (const StoryFact &one : m_step.facts)
+        if (one.isTold() && one.as<fact::Conceded>())
+            losers.insert(one.who);
+    return (losers.size() == 1 ? phrase("News", "%1 gives up and follows %2.")
+                               : phrase("News", "%1 give up and follow %2."))
+        .arg(names(losers), name(last->leader));
+}
+
+bool DeedTeller::hasNonVoters(const fact::Quorum &quorum) const
+{
+    return m_serverCount > quorum.members().allVoters().size();
+}
+
+std::string DeedTeller::serverCountWords(const fact::Quorum &quorum, NodeSet some) const
+{
+    std::string count = countWords(quorum, some);
+    if (hasNonVoters(quorum))
+        return phrase("News", "%1 voters").arg(count);
+    return count;
 }
 
 std::string DeedTeller::rule(std::string words) const

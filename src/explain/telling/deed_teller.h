@@ -42,6 +42,11 @@ private:
     [[nodiscard]] std::string namesOr(NodeSet some, const Phrase &allOthers) const;
     [[nodiscard]] std::string doers() const { return names(m_doers); }
     [[nodiscard]] std::string followers() const;
+    [[nodiscard]] bool hasNonVoters(const fact::Quorum &quorum) const;
+    /// Returns countWords(), followed by "voters" if the run has a server that is no voter.
+    [[nodiscard]] std::string serverCountWords(const fact::Quorum &quorum, NodeSet some) const;
+    /// Returns the sentence about the candidates that give up in this step; "" if there are none.
+    [[nodiscard]] std::string concessionWords() const;
     [[nodiscard]] const std::string &doer() const { return name(m_facts.back()->who); }
     [[nodiscard]] bool isOne() const { return m_doers.size() <= 1; }
     [[nodiscard]] const Phrase &byNumber(const Phrase &one, const Phrase &several) const
@@ -99,6 +104,7 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Committed &commit) const;
     [[nodiscard]] std::string reasonOf(const fact::Deleted &deleted) const;
     [[nodiscard]] static std::string reasonOf(const fact::Refused &refused);
+    [[nodiscard]] std::string changeWords(const fact::Committed &commit) const;
     [[nodiscard]] std::string votersWords(const fact::Committed &commit) const;
     /// Returns the servers of the step whose new entries are not saved yet.
     [[nodiscard]] NodeSet savers() const;
@@ -126,6 +132,10 @@ private:
     [[nodiscard]] std::string vacancyWords(const fact::Stalled &stall) const;
     [[nodiscard]] std::string lossWords() const;
     [[nodiscard]] std::string outlookWords() const;
+    /// Says why no majority can work. `outlook` must lack one.
+    [[nodiscard]] std::string shortageWords(const fact::Outlook &outlook) const;
+    [[nodiscard]] std::string titleOf(const fact::Stalled &stall) const;
+    [[nodiscard]] std::string reasonOf(const fact::Stalled &stall) const;
 
     // deed_rules.cpp
     [[nodiscard]] News say(const fact::Breach &breach) const;

@@ -228,6 +228,8 @@ const StoryRow &StoryModel::captionOf(std::size_t step) const
     if (!m_captions.contains(step)) {
         const StoryStep facts = shownStep(step);
         const News news = newsOfStep(facts);
+        if (facts.first().as<fact::Stalled>() && facts.rounds == 0)
+            m_uncounted.insert(step);
         const auto kind = facts.lead().as<fact::Violated>()  ? StoryRow::Kind::Violation
                           : facts.lead().as<fact::Elected>() ? StoryRow::Kind::Election
                                                              : StoryRow::Kind::Step;
@@ -252,7 +254,13 @@ void StoryModel::show(const Snapshot &snapshot, std::size_t told)
     m_stillAt = snapshot.isStill() ? std::optional(snapshot.moment()) : std::nullopt;
     const std::size_t seen = std::exchange(m_seen, std::min(m_news.steps, told));
     bool hasChanged = seen != m_seen || told > m_told;
-    // The last step can grow, and the one before it gets its count of rounds.
+    for (const std::size_t step : std::exchange(m_uncounted, {}))
+        if (const RetryCount *count = m_timeline.story().retryCountOf(step);
+            count && count->isFinal)
+            hasChanged = renew(step) || hasChanged;
+        else if (count != nullptr)
+            m_uncounted.insert(step);
+    // The last steps can grow.
     for (const std::size_t count : {m_told - 1, m_told, seen, m_seen})
         if (count > 0 && count <= m_told)
             hasChanged = renew(count - 1) || hasChanged;
@@ -299,6 +307,7 @@ void StoryModel::clear()
     m_allBookmarks.clear();
     m_bookmarks.clear();
     m_captions.clear();
+    m_uncounted.clear();
     m_unfolded.clear();
     m_matches.clear();
     endResetModel();

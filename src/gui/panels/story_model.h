@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace flotilla {
@@ -107,6 +108,8 @@ private:
     bool m_hidesReasons = false;
     std::optional<std::uint64_t> m_stillAt; ///< the moment that is shown; empty in Play
     mutable QCache<std::size_t, StoryRow> m_captions{512};
+    /// The steps whose captions were made while their tries still went on, and so lack the count.
+    mutable std::set<std::size_t> m_uncounted;
     std::map<std::size_t, std::vector<StoryRow>> m_unfolded; ///< by step; all of them are listed
 
     ShownBookmarks m_allBookmarks;

@@ -58,7 +58,7 @@ Chronicler::Chronicler(Scene scene, Instant now, Index committed)
 }
 
 Chronicler::Chronicler(Scene scene, const Timeline &before, std::uint64_t moment)
-    : m_scene(std::move(scene)), m_book(before.story(), moment)
+    : m_scene(std::move(scene)), m_book(before.story(), moment, before.moment(moment).at)
 {
     lookAround();
     if (const auto action = before.previous(moment + 1, Mark::Act))
@@ -79,8 +79,20 @@ void Chronicler::lookAround()
             m_heard.at(one.id.value) = {*one.leader, one.timer.set};
     }
     for (const ClientView &client : m_scene.clients)
-        m_clients.at(client.id.clientPlace()) = {client.status.server, client.status.redirectedFrom
-                                                                           == client.status.server};
+        m_clients.at(client.id.clientPlace()) = {.asked = client.status.server,
+                                                 .isPausing = client.status.redirectedFrom
+                                                              == client.status.server,
+                                                 .queued = client.status.waiting};
+}
+
+std::shared_ptr<const RunStory> Chronicler::story()
+{
+    Instant oldest = Instant::never();
+    for (const ClientView &client : m_scene.clients)
+        if (client.status.open)
+            oldest = std::min(oldest, m_clients.at(client.id.clientPlace()).opened);
+    m_book.setOldestOpenWait(oldest);
+    return m_book.publish();
 }
 
 const RaftOptions &Chronicler::optionsOf(NodeId id) const
@@ -146,7 +158,7 @@ void Chronicler::take(const Event &event)
     } else if (const auto *action = std::get_if<what::Act>(&event.body)) {
         takeAction(*action);
     } else if (const auto *drop = std::get_if<what::Drop>(&event.body)) {
-        takeVoteLost(*drop->message);
+        takeVoteLost(*drop);
         takeEntriesLost(*drop);
         if (auto *redirected = pending<fact::Redirected>();
             redirected && redirected->client == drop->message->to)
@@ -222,9 +234,32 @@ void Chronicler::leaveOutSideEffects()
     const bool hasOther = std::ranges::any_of(m_facts, [&](const StoryFact &one) {
         return one.isTold() && !one.isCompanion() && !isSmall(one) && !one.as<fact::Violated>();
     });
-    for (StoryFact &one : m_facts)
-        if (hasOther && isSmall(one))
-            one.part = StoryFact::Part::Aside;
+    if (!hasOther)
+        return;
+    std::vector<StoryFact> stepDowns;
+    for (StoryFact &one : m_facts) {
+        if (!isSmall(one))
+            continue;
+        if (one.isTold() && one.as<fact::Yielded>())
+            stepDowns.push_back(one);
+        one.part = StoryFact::Part::Aside;
+    }
+    for (const StoryFact &stepDown : stepDowns)
+        keepConcession(stepDown);
+}
+
+/// An election needs its ending. If the leader's message also makes the candidate store or refuse
+/// entries, the caption of that deed says that it has given up.
+void Chronicler::keepConcession(const StoryFact &stepDown)
+{
+    const auto deed = std::ranges::find_if(m_facts, [&](const StoryFact &one) {
+        return one.who == stepDown.who && one.isTold()
+               && (one.as<fact::Stored>() || one.as<fact::CaughtUp>() || one.as<fact::Refused>()
+                   || one.as<fact::Deleted>() || one.as<fact::Installed>());
+    });
+    if (deed != m_facts.end() && !m_turn.isForged)
+        m_facts.insert(deed + 1, {0, stepDown.at, stepDown.who, StoryFact::Part::Joins,
+                                  fact::Conceded{std::get<fact::Yielded>(stepDown.body).sender}});
 }
 
 /// The usual reasons assume a real sender, and the general rules hold only for our servers.

@@ -3,6 +3,7 @@
 #include "model/action.h"
 #include "model/author.h"
 #include "model/event.h"
+#include "model/prospect.h"
 #include "model/story/story_book.h"
 #include "model/view.h"
 
@@ -50,7 +51,7 @@ public:
     /// moment: of the timeline, that the events since the last call belong to.
     void endTurn(std::uint64_t moment);
 
-    [[nodiscard]] std::shared_ptr<const RunStory> story() { return m_book.publish(); }
+    [[nodiscard]] std::shared_ptr<const RunStory> story();
 
 private:
     /// One event of a server.
@@ -75,6 +76,8 @@ private:
         NodeId asked;
         bool isPausing = false; ///< that server has named no leader
         Instant opened = Instant::never();
+        /// The commands in its queue. They are counted here, since a trace does not show them.
+        std::size_t queued = 0;
     };
     /// The leader whose message has last restarted a follower's timer.
     struct Heard {
@@ -136,6 +139,7 @@ private:
     [[nodiscard]] fact::Quorum quorumOf(const ServerView &server, const Status &status) const;
     void takeOfServer(const Event &event);
     void leaveOutSideEffects();
+    void keepConcession(const StoryFact &stepDown);
     [[nodiscard]] StoryFact::Depth deepest() const;
     void followLeader(std::uint64_t moment);
 
@@ -148,6 +152,7 @@ private:
     }
     [[nodiscard]] bool isOfAutopilot() const;
     void takeAction(const what::Act &event);
+    [[nodiscard]] NodeSet requestedVoters() const;
     void countForAction(const Message &message);
     void takeForgery(const Message &message);
     void endTurnOfAction();
@@ -162,8 +167,14 @@ private:
     [[nodiscard]] std::optional<fact::Forgot> lossOf(const Change &change) const;
     void takeStake(const ServerView &leader);
     void compareLinks();
-    /// Returns the running servers that have a majority of their voters within reach.
+    /// Returns the running voters and leaders that reach a majority of their own configuration.
     [[nodiscard]] NodeSet ableServers() const;
+    /// Predicts whether a true majority can work, even if a rule lets servers count otherwise.
+    [[nodiscard]] Prospect prospect() const;
+    /// Says why no majority can work. Call it only if prospect() is CannotCommit.
+    [[nodiscard]] fact::Outlook shortage() const;
+    /// Returns shortage() as the cause of failed tries.
+    [[nodiscard]] fact::Stalled stallByShortage() const;
     /// Returns the voters by the most up-to-date log.
     [[nodiscard]] fact::Quorum latestQuorum() const;
     void takeOutlook();
@@ -175,14 +186,21 @@ private:
     [[nodiscard]] fact::Stood candidacyOf(const Change &change) const;
     [[nodiscard]] std::optional<fact::Stalled> repeatOf(const Change &change,
                                                         const fact::Stood &stood) const;
+    [[nodiscard]] std::optional<fact::Stalled> hopelessRepeatOf(NodeId candidate,
+                                                                const fact::Stood &stood) const;
+    [[nodiscard]] fact::Stalled failureOfRound(const Change &change, const fact::Stood &stood,
+                                               ElectionRounds rounds) const;
     void takeVictory(const Change &change);
     void takeWait(NodeId winner, fact::Elected &elected) const;
     void takeYield(const Change &change);
     void takeVote(const Change &change, const RequestVote &request);
-    void takeVoteLost(const Message &message);
+    void takeVoteLost(const what::Drop &drop);
     void followTimer(const Change &change);
     void followTransfer(const Change &change);
     [[nodiscard]] fact::NotElected defeatOf(const Change &change) const;
+    [[nodiscard]] fact::NotElected withMissingVotes(fact::NotElected defeat,
+                                                    const Change &change) const;
+    [[nodiscard]] bool isBehindItsRivals(NodeId candidate, const Ballot &ballot) const;
     [[nodiscard]] NodeSet splittersOf(NodeId candidate, const Ballot &ballot) const;
     [[nodiscard]] fact::Stalled splitOf(const Ballot &ballot) const;
     /// True if a leader's messages get to a majority that accepts them, but too few can answer.
@@ -224,6 +242,8 @@ private:
     void endTurnOfClient();
     [[nodiscard]] fact::Sent::Obstacle obstacleOn(NodeId client, NodeId to) const;
     [[nodiscard]] bool hasOpenCommand() const;
+    /// True if a series is told briefly. `commands` counts its members, except the queued ones.
+    [[nodiscard]] bool isLongSeries(std::size_t commands) const;
 
     Scene m_scene;
     StoryBook m_book;

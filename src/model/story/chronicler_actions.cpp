@@ -81,6 +81,9 @@ void Chronicler::takeAction(const what::Act &event)
     m_turn.followsAction = std::exchange(m_actedAt, m_now) == m_now;
     m_action = event.action;
     m_turn.isAction = true;
+    if (const auto *submit = std::get_if<act::Submit>(m_action.get());
+        submit && submit->client.isClient())
+        ++m_clients.at(submit->client.clientPlace()).queued;
     if (!m_action || isActing<act::Submit, act::Propose, act::AddClient>())
         return;
     m_turn.mayChangeLeader = true;
@@ -89,8 +92,24 @@ void Chronicler::takeAction(const what::Act &event)
             showsAll() ? optionsOf(transfer->from).electionTimeoutMax : Duration{};
         add(transfer->from, fact::Handover{transfer->to, limit});
     } else if (const auto kind = kindOfAction(*m_action)) {
-        add({}, fact::Acted{*kind, event.text, m_author == Author::Hand});
+        add({}, fact::Acted{.kind = *kind,
+                            .text = event.text,
+                            .isByHand = m_author == Author::Hand,
+                            .voters = requestedVoters()});
     }
+}
+
+/// Returns the voters that the current action asks for, or an empty set if it changes no voters.
+NodeSet Chronicler::requestedVoters() const
+{
+    NodeSet voters;
+    if (const auto *reconfig = std::get_if<act::Reconfig>(m_action.get()))
+        for (const NodeId id : reconfig->voters)
+            voters.insert(id);
+    if (const auto *learner = std::get_if<act::Learner>(m_action.get());
+        learner && learner->how == act::Learner::How::Promote)
+        voters = latestQuorum().voters | only(learner->server);
+    return voters;
 }
 
 void Chronicler::countForAction(const Message &message)

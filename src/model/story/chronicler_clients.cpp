@@ -16,6 +16,14 @@ bool Chronicler::hasOpenCommand() const
     });
 }
 
+bool Chronicler::isLongSeries(std::size_t commands) const
+{
+    for (const KnownClient &client : m_clients)
+        commands += client.queued;
+    return commands > StoryMemory::kLongestFullSeries || memory().isBusy || memory().isRoutine
+           || m_author == Author::Lesson;
+}
+
 fact::Sent::Obstacle Chronicler::obstacleOn(NodeId client, NodeId to) const
 {
     using Obstacle = fact::Sent::Obstacle;
@@ -35,6 +43,7 @@ void Chronicler::takeOfClient(const Event &event)
     KnownClient &known = m_clients.at(id.clientPlace());
     if (const auto *invoke = std::get_if<what::Invoke>(&event.body)) {
         known.opened = m_now;
+        known.queued -= std::min<std::size_t>(known.queued, 1);
         add(id, fact::Sent{.command = fact::Excerpt::ofCommand(invoke->command),
                            .to = m_scene.clients[id.clientPlace()].status.server,
                            .cause = pending<fact::Answered>() ? Cause::Queued : Cause::New,
@@ -87,18 +96,23 @@ void Chronicler::takeRetry(NodeId client, fact::Sent sent, bool isPlain)
     constexpr std::uint32_t kMostTold = 3;
     const ClientRounds &rounds = memory().clients.at(client.clientPlace());
     const bool isLed = workingLeader().isServer();
-    const bool hasMajority = !ableServers().empty();
-    if (isPlain && hasMajority)
+    const bool lacksMajority = !isLed && prospect() == Prospect::CannotCommit;
+    if (isPlain && !lacksMajority) {
+        if (rounds.isStalled) // It counts as a try of that step.
+            add(client, std::move(sent), false);
         return;
+    }
     if (!isPlain && rounds.retries < (isLed ? kMostTold : 1))
         return add(client, std::move(sent));
-    fact::Stalled stall{isLed ? Cause::NoAnswer : Cause::NoLeader, sent.command,
-                        runningAmong(m_scene.servers), latestQuorum()};
-    if (!isLed && !hasMajority) {
-        const bool isAnyPaused = std::ranges::any_of(m_scene.servers, &ServerView::paused);
-        stall.cause =
-            isAnyPaused || stall.quorum.isMetBy(stall.contacts) ? Cause::NoMajority : Cause::TooFew;
-    }
+    fact::Stalled stall = lacksMajority
+                              ? stallByShortage()
+                              : fact::Stalled{.cause = isLed ? Cause::NoAnswer : Cause::NoLeader,
+                                              .contacts = runningAmong(m_scene.servers),
+                                              .quorum = latestQuorum()};
+    stall.command = sent.command;
+    // The advice to restart servers would not fit.
+    if (stall.cause == Cause::TooFew && std::ranges::any_of(m_scene.servers, &ServerView::paused))
+        stall.cause = Cause::NoMajority;
     if (stall.cause == Cause::NoLeader)
         noteUnansweredLeader(stall);
     add(client, std::move(sent), false);
@@ -128,6 +142,8 @@ void Chronicler::takeAnswer(NodeId client, const what::Return &answer)
     fact::Answered answered{.command = fact::Excerpt::ofCommand(answer.command),
                             .took = opened.isNever() ? Duration{} : m_now - opened,
                             .op = answer.command ? answer.command->op : 0};
+    if (!opened.isNever())
+        m_book.add(AnsweredWait{opened, m_now});
     if (answer.outcome != Outcome::Ok) {
         answered.result = Kind::Unconfirmed;
     } else if (call && call->kind == Call::Kind::Get) {
@@ -197,7 +213,7 @@ void Chronicler::takeUnappended(const Message &message)
                                                                   : Rule::ConfirmRead});
 }
 
-/// Completes the facts of clients. Of the autopilot's commands, and of one in a row of others, only
+/// Completes the facts of clients. Of the autopilot's commands, and of those in a long series, only
 /// the commit is told.
 void Chronicler::endTurnOfClient()
 {
@@ -213,7 +229,14 @@ void Chronicler::endTurnOfClient()
     if (answered == nullptr)
         return;
     answered->hasMore = hasOpenCommand();
-    if (!isSmooth || answered->result != fact::Answered::Kind::Done)
+    const auto open =
+        std::ranges::count_if(m_scene.clients, &ClientStatus::open, &ClientView::status);
+    answered->isInLongSeries =
+        isLongSeries(memory().answersInRow + 1 + static_cast<std::size_t>(open));
+    const bool endsStall = std::ranges::any_of(m_facts, [this](const StoryFact &one) {
+        return one.as<fact::Answered>() && memory().clients.at(one.who.clientPlace()).isStalled;
+    });
+    if (!isSmooth || endsStall || answered->result != fact::Answered::Kind::Done)
         return;
     if (memory().isBusy && answered->hasMore)
         std::erase_if(m_facts, [](const StoryFact &fact) { return fact.who.isClient(); });

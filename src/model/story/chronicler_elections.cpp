@@ -146,7 +146,9 @@ fact::Stood Chronicler::candidacyOf(const Change &change) const
                       .quorum = quorumOf(change.server, change.is),
                       .receivers = receiversOf(id, m_scene.servers, m_scene.links)};
     const Ballot &before = memory().ballotOf(change.was.currentTerm);
-    const auto wasSplit = [&](NodeId one) { return !splittersOf(one, before).empty(); };
+    const auto wasSplit = [&](NodeId one) {
+        return !splittersOf(one, before).empty() && !isBehindItsRivals(one, before);
+    };
     stood.followsSplit = before.winners.empty() && memory().ballotOf(stood.term).winners.empty()
                          && !allServers().where(wasSplit).empty();
     const Heard &heard = m_heard.at(id.value);
@@ -178,36 +180,51 @@ fact::Stalled Chronicler::splitOf(const Ballot &ballot) const
 std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
                                                   const fact::Stood &stood) const
 {
-    using Cause = fact::Stalled::Cause;
     const NodeId id = change.server.id;
-    if (!stood.quorum.isMetBy(stood.contacts)) {
-        const NodeSet tried = memory().hopeless & stood.contacts;
-        const auto isOvertaken = [&](NodeId other) {
-            return !stood.isPreVote && memory().of(other).lastTry < stood.term;
-        };
-        if (!tried.contains(id) && tried.where(isOvertaken).empty()
-            && !memory().stalledHopeless.contains(id))
-            return std::nullopt;
-        return fact::Stalled{.cause = Cause::Alone,
-                             .contacts = stood.contacts,
-                             .quorum = stood.quorum,
-                             .candidates = tried | only(id),
-                             .unanswered = stood.quorum.isMetBy(stood.receivers) ? id : NodeId{}};
-    }
-    ElectionRounds rounds = memory().elections.with(id, stood);
+    if (!stood.quorum.isMetBy(stood.contacts))
+        return hopelessRepeatOf(id, stood);
+    const ElectionRounds rounds = memory().elections.with(id, stood);
     if (!rounds.areFolded())
         return std::nullopt;
-    if (workingLeader().isServer() && showsOutages(traits())) {
-        if (change.was.role == Role::Follower || stood.cause == fact::Stood::Cause::PreVote)
-            return std::nullopt;
-        return fact::Stalled{
-            .cause = Cause::Led, .candidates = only(id), .leader = workingLeader()};
-    }
-    if (stood.followsSplit)
-        return splitOf(memory().ballotOf(change.was.currentTerm));
-    if (change.was.role == Role::Candidate && showsAll())
-        rounds.noteDefeat(defeatOf(change));
+    if (!workingLeader().isServer() || !showsOutages(traits()))
+        return failureOfRound(change, stood, rounds);
+    if (change.was.role == Role::Follower || stood.cause == fact::Stood::Cause::PreVote)
+        return std::nullopt;
+    return fact::Stalled{
+        .cause = fact::Stalled::Cause::Led, .candidates = only(id), .leader = workingLeader()};
+}
+
+/// Works like repeatOf(), for a candidate that reaches no majority.
+std::optional<fact::Stalled> Chronicler::hopelessRepeatOf(NodeId candidate,
+                                                          const fact::Stood &stood) const
+{
+    const NodeSet tried = memory().hopeless & stood.contacts;
+    const auto isOvertaken = [&](NodeId other) {
+        return !stood.isPreVote && memory().of(other).lastTry < stood.term;
+    };
+    if (!tried.contains(candidate) && tried.where(isOvertaken).empty()
+        && !memory().stalledHopeless.contains(candidate))
+        return std::nullopt;
+    return fact::Stalled{.cause = fact::Stalled::Cause::Alone,
+                         .contacts = stood.contacts,
+                         .quorum = stood.quorum,
+                         .candidates = tried | only(candidate),
+                         .unanswered = stood.quorum.isMetBy(stood.receivers) ? candidate : NodeId{},
+                         .isContactElectable = !(ableServers() & stood.contacts).empty()};
+}
+
+/// Says why the round of elections before this candidacy has brought no leader.
+fact::Stalled Chronicler::failureOfRound(const Change &change, const fact::Stood &stood,
+                                         ElectionRounds rounds) const
+{
+    using Cause = fact::Stalled::Cause;
+    if (deepest() == StoryFact::Depth::Rule && prospect() == Prospect::CannotCommit)
+        return stallByShortage();
     const Ballot &before = memory().ballotOf(change.was.currentTerm);
+    if (stood.followsSplit)
+        return splitOf(before);
+    if (change.was.role == Role::Candidate && showsAll())
+        rounds.noteDefeat(withMissingVotes(defeatOf(change), change));
     const auto hasLostMajority = [&](NodeId one) {
         const Ballot::Candidacy &votes = before.of(one);
         return stood.quorum.isMetBy(votes.given) && !stood.quorum.isMetBy(votes.given - votes.lost);
@@ -215,18 +232,23 @@ std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
     if (const NodeSet losers = allServers().where(hasLostMajority);
         before.winners.empty() && !losers.empty())
         return lostVotesOf(losers, before);
-    if (rounds.mishap.term == Term{} || rounds.mishap.term.next() < change.was.currentTerm)
-        return fact::Stalled{Cause::NoWinner};
+    const fact::NotElected &mishap = rounds.mishap;
+    if (mishap.term == Term{} || mishap.term.next() < change.was.currentTerm)
+        return {m_scene.links.isManual() && stood.isPreVote ? Cause::Held : Cause::NoWinner};
+    if (mishap.isHeld)
+        return {Cause::Held};
     // On a slow network, the votes can be split before any refusal shows it.
-    const Ballot &failed = memory().ballotOf(rounds.mishap.term);
+    const Ballot &failed = memory().ballotOf(mishap.term);
     const auto couldWin = [&](NodeId one) {
         return quorumOf(server(one), server(one).status)
             .isMetBy(failed.of(one).given | (allServers() - failed.voters()));
     };
     if (failed.winners.empty() && allServers().where(couldWin).empty())
         return splitOf(failed);
-    const bool isLate = rounds.mishap.reason == fact::NotElected::Reason::Late;
-    return fact::Stalled{.cause = isLate ? Cause::Late : Cause::Lost, .term = rounds.mishap.term};
+    if (!mishap.down.empty()) // That was before the restart with which these rounds began.
+        return {Cause::NoWinner};
+    const bool isLate = mishap.reason == fact::NotElected::Reason::Late;
+    return {.cause = isLate ? Cause::Late : Cause::Lost, .term = mishap.term};
 }
 
 /// A cut-off candidate is left out while the majority has something to decide.
@@ -247,7 +269,7 @@ void Chronicler::takeCandidacy(const Change &change)
     add(id, stood, isTold);
     if (change.was.role == Role::Candidate && stood.cause != fact::Stood::Cause::Transfer
         && (showsAll() || memory().of(id).lastCandidacy == change.was.currentTerm))
-        add(id, defeatOf(change), isTold);
+        add(id, withMissingVotes(defeatOf(change), change), isTold);
     if (isTold)
         return checkCandidacy(id, stood, m_heard.at(id.value).leader);
     if (!repeat || isBeside)
@@ -282,6 +304,33 @@ NodeSet Chronicler::splittersOf(NodeId candidate, const Ballot &ballot) const
     return (allServers() - only(candidate)).where([&](NodeId other) {
         return !(ballot.of(other).given & own.contested).empty();
     });
+}
+
+/// True if a candidate needed voters that had voted for a rival, and would have refused it anyway.
+bool Chronicler::isBehindItsRivals(NodeId candidate, const Ballot &ballot) const
+{
+    const Ballot::Candidacy &own = ballot.of(candidate);
+    return !isOff(candidate, Rule::UpToDate)
+           && !quorumOf(server(candidate), server(candidate).status)
+                   .isMetBy(own.given | (own.contested - own.outranked));
+}
+
+/// Adds to a defeat what became of the votes that the candidate has lacked.
+fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat, const Change &change) const
+{
+    using Reason = fact::NotElected::Reason;
+    const NodeId id = change.server.id;
+    const Ballot &ballot = memory().ballotOf(defeat.term);
+    const Ballot::Candidacy &own = ballot.of(id);
+    const NodeSet down = own.down & defeat.others;
+    const NodeSet dropped = defeat.others - own.down;
+    const bool isDownDecisive =
+        !quorumOf(change.server, change.was).isMetBy(allServers() - own.refused - down);
+    if (defeat.reason == Reason::Lost && (dropped.empty() || isDownDecisive))
+        defeat.down = down;
+    defeat.isHeld = defeat.reason == Reason::Late && m_scene.links.isManual();
+    defeat.isBehind = defeat.reason == Reason::Split && isBehindItsRivals(id, ballot);
+    return defeat;
 }
 
 fact::NotElected Chronicler::defeatOf(const Change &change) const
@@ -471,12 +520,14 @@ void Chronicler::takeVote(const Change &change, const RequestVote &request)
         m_facts[place].part = StoryFact::Part::Joins;
 }
 
-void Chronicler::takeVoteLost(const Message &message)
+void Chronicler::takeVoteLost(const what::Drop &drop)
 {
+    const Message &message = *drop.message;
     if (!message.from.isServer() || !message.to.isServer() || isPreVote(message))
         return;
     if (std::holds_alternative<RequestVote>(message.body))
-        add(message.from, fact::VoteLost{message.term, message.to}, false);
+        add(message.from,
+            fact::VoteLost{message.term, message.to, drop.reason == DropReason::Crash}, false);
     else if (const auto *reply = std::get_if<RequestVoteReply>(&message.body);
              reply && reply->voteGranted)
         add(message.to, fact::VoteLost{message.term, message.from},

@@ -60,13 +60,15 @@ std::optional<fact::Forgot> sumOf(std::optional<fact::Forgot> earlier, const Sta
 
 } // namespace
 
+/// A leader of an older term does not decide, since it may have missed the removal.
 bool Chronicler::isMember(const Change &change) const
 {
     const NodeId id = change.server.id;
+    const ServerView &newest = mostUpToDate(m_scene.servers);
     const ServerView *leader = leaderAmong(m_scene.servers);
-    return change.server.voter || change.was.role == Role::Leader
-           || configurationOf(leader ? *leader : change.server, m_scene.servers)
-                  .learners.contains(id)
+    const bool isCurrent = leader && leader->status.currentTerm >= newest.status.lastLogTerm;
+    return id == workingLeader()
+           || configurationOf(isCurrent ? *leader : newest, m_scene.servers).members().contains(id)
            || isCommittedMember(id, m_scene.servers, memory().committed);
 }
 
@@ -188,24 +190,60 @@ fact::Quorum Chronicler::latestQuorum() const
     return fact::Quorum::of(configurationOf(mostUpToDate(m_scene.servers), m_scene.servers), {});
 }
 
+Prospect Chronicler::prospect() const
+{
+    std::vector<RaftOptions> options = m_scene.options;
+    for (RaftOptions &one : options) {
+        one.broken.erase(Rule::Majority);
+        one.broken.erase(Rule::JointMajorities);
+    }
+    return prospectOf(
+        {m_scene.servers, m_scene.links, options, m_scene.firstVoters, memory().requestedVoters});
+}
+
+fact::Outlook Chronicler::shortage() const
+{
+    using State = fact::Outlook::State;
+    fact::Outlook outlook{State::TooFew, runningAmong(m_scene.servers), latestQuorum()};
+    if (outlook.quorum.isMetBy(outlook.running))
+        outlook.state = ableServers().empty() ? State::Divided : State::Outdated;
+    return outlook;
+}
+
+fact::Stalled Chronicler::stallByShortage() const
+{
+    using Cause = fact::Stalled::Cause;
+    using State = fact::Outlook::State;
+    const fact::Outlook outlook = shortage();
+    fact::Stalled stall{
+        .cause = Cause::TooFew, .contacts = outlook.running, .quorum = outlook.quorum};
+    if (outlook.state != State::TooFew)
+        stall.cause = outlook.state == State::Divided ? Cause::NoMajority : Cause::Outdated;
+    return stall;
+}
+
 void Chronicler::takeOutlook()
 {
     using State = fact::Outlook::State;
     const auto *health = pending<fact::Health>();
-    const bool changesLinks = pending<fact::Network>() != nullptr
-                              || (m_turn.isAction && isActing<act::Net, act::NetLink>());
+    const auto *network = pending<fact::Network>();
+    const bool changesLinks =
+        network != nullptr || (m_turn.isAction && isActing<act::Net, act::NetLink>());
     if ((health == nullptr && !changesLinks) || !traits().showsCrashes)
         return;
-    fact::Outlook outlook{State::Restored, runningAmong(m_scene.servers), latestQuorum()};
-    const bool lacks = ableServers().empty();
-    if (lacks)
-        outlook.state = outlook.quorum.isMetBy(outlook.running) ? State::Divided : State::TooFew;
-    // Of links, it is said only when it changes, and when a repair is not enough.
-    const auto *network = pending<fact::Network>();
-    const bool isAboutIt = health != nullptr || (network != nullptr && network->healed > 0);
-    if (lacks == memory().lacksMajority && !(lacks && isAboutIt))
-        return;
-    if (!lacks && (!showsOutages(traits()) || (health != nullptr && !health->isReturn())))
+    const Prospect future = prospect();
+    fact::Outlook outlook{State::Uncertain, runningAmong(m_scene.servers), latestQuorum()};
+    bool isNews = health != nullptr; // An uncertain outlook keeps its caption from claiming more.
+    if (future == Prospect::CannotCommit) {
+        outlook = shortage();
+        // Of links, it is said only when it changes, and when a repair is not enough.
+        isNews = isNews || !memory().lacksMajority || (network != nullptr && network->healed > 0);
+    } else if (future == Prospect::CanCommit) {
+        outlook.state = State::Restored;
+        isNews = memory().lacksMajority && showsOutages(traits())
+                 && (health == nullptr || health->isReturn());
+    }
+    if (!isNews)
         return;
     // In a trace, later deeds of the same instant may be in this turn.
     const auto last =
@@ -236,7 +274,7 @@ void Chronicler::compareLinks()
     view.links = m_scene.links;
     if (std::vector<NodeSet> sides = partitionOf(view); sides != before)
         network.sides = std::move(sides);
-    const NodeSet able = ableServers();
+    const NodeSet able = prospect() == Prospect::CanCommit ? ableServers() : NodeSet();
     const Configuration latest = latestQuorum().members();
     const auto agrees = [&](NodeId id) {
         const Configuration members = configurationOf(server(id), m_scene.servers);

@@ -122,11 +122,13 @@ void Chronicler::takeAppend(const Change &change, Index at)
     const bool isShortened = !entry.configuration() && workingLeader() == leader.id
                              && (m_turn.isAction ? isOfAutopilot() : memory().isBrief());
     const std::size_t place = m_facts.size();
+    const NodeSet receivers = loyalReceiversOf(leader, m_scene.servers, m_scene.links);
+    const Configuration members = configurationOf(leader, m_scene.servers);
     add(leader.id, fact::Appended{fact::EntryName::of(leader.log, at),
                                   loyalContactsOf(leader, m_scene.servers, m_scene.links),
                                   quorumOf(leader, change.is),
-                                  m_turn.isAction ? isOfAutopilot() : memory().isRoutine,
-                                  loyalReceiversOf(leader, m_scene.servers, m_scene.links)});
+                                  m_turn.isAction ? isOfAutopilot() : memory().isRoutine, receivers,
+                                  (receivers & members.learners) - members.allVoters()});
     checkAppend(change, at);
     if (!isShortened || m_facts.size() > place + 1)
         return;
@@ -173,14 +175,21 @@ void Chronicler::takeCommit(const Change &change)
         return add(change.server.id, fact::Recommitted{term, at, counted, quorum});
     std::uint32_t commands = 0;
     std::optional<Configuration> members;
+    NodeSet newLearners;
     for (Index each = from; each <= at; each = each.next()) {
-        if (holdsCommandAt(change.server, each))
+        if (holdsCommandAt(change.server, each)) {
             ++commands;
-        else if (log.has(each) && log.at(each).configuration())
+        } else if (log.has(each) && log.at(each).configuration()) {
             members = log.at(each).configuration();
+            newLearners = fact::EntryName::of(log, each).learners;
+        }
     }
+    std::size_t following = 0;
+    while (following <= StoryMemory::kLongestFullSeries
+           && holdsCommandAt(change.server, at.plus(following + 1)))
+        ++following;
     const bool endsChange = members && !members->isJoint();
-    const bool isFollowed = commands > 0 && holdsCommandAt(change.server, at.next());
+    const bool isFollowed = commands > 0 && following > 0;
     add(change.server.id,
         fact::Committed{
             .from = from,
@@ -199,7 +208,9 @@ void Chronicler::takeCommit(const Change &change)
                 return traits().showsCrashes && allServers().contains(id) && !server(id).up;
             }),
             .isSafe = isSafe(),
-            .hasMore = isFollowed || (memory().isBusy && hasOpenCommand())});
+            .hasMore = isFollowed || (memory().isBusy && hasOpenCommand()),
+            .isInLongSeries = isLongSeries(memory().commitsInRow + commands + following),
+            .newLearners = newLearners});
     checkCount(change, counted, quorum);
     if (log.has(at) && log.termAt(at) < term)
         addBreach(change.server.id, {Rule::CurrentTermCommit, {}, log.termAt(at), at});

@@ -98,10 +98,11 @@ struct Answered {
 
     Excerpt command = {};
     Kind result = {};
-    Excerpt value = {};   ///< of a read
-    Duration took = {};   ///< 0 if that is not known
-    bool hasMore = false; ///< other commands are open
-    std::uint64_t op = 0; ///< the serial number of the command
+    Excerpt value = {};          ///< of a read
+    Duration took = {};          ///< 0 if that is not known
+    bool hasMore = false;        ///< other commands are open
+    std::uint64_t op = 0;        ///< the serial number of the command
+    bool isInLongSeries = false; ///< So many commands follow each other that they are told briefly.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -111,6 +112,7 @@ struct Answered {
         visit("took", it.took);
         visit("more", it.hasMore);
         visit("_op", it.op);
+        visit("_long", it.isInLongSeries);
     }
 };
 

@@ -66,6 +66,11 @@ struct NotElected {
     NodeSet others =
         {}; ///< by the reason: the rivals, those that refused, or whose votes were lost
     bool isOutside = false; ///< it is no member by the configuration of the term's leader
+    /// Lost: the voters that it has lacked because they were down. If this is empty, the network
+    /// has dropped a request or a vote.
+    NodeSet down = {};
+    bool isHeld = false;   ///< Late: messages are delivered only by hand.
+    bool isBehind = false; ///< Split: its log would have cost it the votes that its rivals got.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -74,6 +79,9 @@ struct NotElected {
         visit("counted", it.counted);
         visit("others", it.others);
         visit("outside", it.isOutside);
+        visit("_down", it.down);
+        visit("_held", it.isHeld);
+        visit("_behind", it.isBehind);
     }
 };
 
@@ -83,11 +91,13 @@ struct VoteLost {
 
     Term term = {};
     NodeId voter = {};
+    bool isVoterDown = false; ///< The request is dropped because the voter is down.
 
     static void fields(auto &it, auto &&visit)
     {
         visit("term", it.term);
         visit("voter", it.voter);
+        visit("_voterDown", it.isVoterDown);
     }
 };
 
@@ -196,6 +206,15 @@ struct Yielded {
         visit("sender", it.sender);
         visit("outsider", it.isByOutsider);
     }
+};
+
+/// A candidate becomes a follower by the message that also causes the deed of its step.
+struct Conceded {
+    static constexpr const char *kName = "concede";
+
+    NodeId leader = {};
+
+    static void fields(auto &it, auto &&visit) { visit("leader", it.leader); }
 };
 
 /// A leader begins to transfer its leadership.

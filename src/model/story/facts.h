@@ -18,13 +18,13 @@ namespace flotilla {
 /// one step, the last kind gives the title.
 using FactBody =
     std::variant<fact::NotElected, fact::VoteLost, fact::EntriesLost, fact::Outlived, fact::Forgot,
-                 fact::AtStake, fact::Outlook, fact::Breach, fact::Acted, fact::Stalled,
-                 fact::Compacted, fact::Learned, fact::Kept, fact::Sent, fact::Repeated, fact::Read,
-                 fact::Redirected, fact::Rejected, fact::Stored, fact::CaughtUp, fact::WentBack,
-                 fact::Answered, fact::Appended, fact::Stood, fact::Voted, fact::Handover,
-                 fact::GaveUp, fact::Refused, fact::Installed, fact::Deleted, fact::Yielded,
-                 fact::Recommitted, fact::Committed, fact::Elected, fact::Network, fact::Health,
-                 fact::Violated>;
+                 fact::AtStake, fact::Outlook, fact::Conceded, fact::Breach, fact::Acted,
+                 fact::Stalled, fact::Compacted, fact::Learned, fact::Kept, fact::Sent,
+                 fact::Repeated, fact::Read, fact::Redirected, fact::Rejected, fact::Stored,
+                 fact::CaughtUp, fact::WentBack, fact::Answered, fact::Appended, fact::Stood,
+                 fact::Voted, fact::Handover, fact::GaveUp, fact::Refused, fact::Installed,
+                 fact::Deleted, fact::Yielded, fact::Recommitted, fact::Committed, fact::Elected,
+                 fact::Network, fact::Health, fact::Violated>;
 
 /// One thing that happened in a run.
 struct StoryFact {

@@ -33,6 +33,7 @@ struct Acted {
     std::string changes =
         {}; ///< `text` without the settings that stay as they are; "" if that is the same
     bool isSenderDown = false; ///< of one of the messages that is no heartbeat
+    NodeSet voters = {};       ///< The voters that it asks the leader for; empty for other actions.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -44,6 +45,7 @@ struct Acted {
         visit("cargo", it.cargo);
         visit("changes", it.changes);
         visit("_senderDown", it.isSenderDown);
+        visit("_voters", it.voters);
     }
 };
 
@@ -154,15 +156,26 @@ struct Network {
     }
 };
 
-/// After a fault or a repair: no server has a majority within reach, or one has again.
+/// Says after a fault or a repair whether a majority can work (model/prospect.h).
 struct Outlook {
     static constexpr const char *kName = "outlook";
-    enum class State { Restored, TooFew, Divided };
-    friend constexpr auto namesOf(State) { return std::array{"restored", "tooFew", "divided"}; }
+    enum class State {
+        Restored,
+        Uncertain, ///< The caption claims nothing.
+        TooFew,    ///< Too few voters run.
+        Divided,   ///< Enough voters run, but no voter can exchange messages with a majority.
+        Outdated   ///< Only servers whose logs are behind reach a majority.
+    };
+    friend constexpr auto namesOf(State)
+    {
+        return std::array{"restored", "uncertain", "tooFew", "divided", "outdated"};
+    }
 
     State state = {};
     NodeSet running = {};
     Quorum quorum = {};
+
+    [[nodiscard]] bool lacksMajority() const { return state >= State::TooFew; }
 
     static void fields(auto &it, auto &&visit)
     {
@@ -181,31 +194,36 @@ struct Stalled {
         Split,
         Late,
         Lost,
+        Held,
         NoWinner,
         TooFew,
         NoMajority,
+        Outdated,
         NoLeader,
         NoAnswer
     };
     friend constexpr auto namesOf(Cause)
     {
-        return std::array{"alone",    "led",    "split",      "late",     "lost",
-                          "noWinner", "tooFew", "noMajority", "noLeader", "noAnswer"};
+        return std::array{"alone",    "led",    "split",      "late",     "lost",     "held",
+                          "noWinner", "tooFew", "noMajority", "outdated", "noLeader", "noAnswer"};
     }
 
     Cause cause = {};
     Excerpt command = {};  ///< of a client
-    NodeSet contacts = {}; ///< of the candidate; for a client, the running servers
+    NodeSet contacts = {}; ///< Alone: those of the candidate; else the running servers.
     Quorum quorum = {};
-    NodeSet candidates = {};  ///< Alone, Led: those that have tried; Lost: whom the vote was for
-    NodeId leader = {};       ///< Led: the working one
-    Term term = {};           ///< Split, Late, Lost: in which that happened to the votes
-    std::uint32_t rounds = 0; ///< since its step began
-    NodeSet lost = {};        ///< Lost: the servers whose votes for `candidates` were dropped
+    NodeSet candidates = {}; ///< Alone, Led: those that have tried; Lost: whom the vote was for
+    NodeId leader = {};      ///< Led: the working one
+    Term term = {};          ///< Split, Late, Lost: in which that happened to the votes
+    /// The rounds since its step began, until another step begins. RetryCounter has the total.
+    std::uint32_t rounds = 0;
+    NodeSet lost = {}; ///< Lost: the servers whose votes for `candidates` were dropped
     /// Alone: the candidate; NoLeader: a leader. Its messages get to a majority, but too few answers can return.
     NodeId unanswered = {};
     bool preventsElection = false; ///< that leader's heartbeats get to all running voters
     bool hasEqualTimeouts = false; ///< Split: the candidates have the same fixed timeout
+    /// Alone: one of the contacts has a majority, by other links or another configuration.
+    bool isContactElectable = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -221,6 +239,7 @@ struct Stalled {
         visit("_unanswered", it.unanswered);
         visit("_preventsElection", it.preventsElection);
         visit("_equalTimeouts", it.hasEqualTimeouts);
+        visit("_contactElectable", it.isContactElectable);
     }
 };
 

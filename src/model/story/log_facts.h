@@ -14,6 +14,7 @@ struct Appended {
     Quorum quorum = {};
     bool isRoutine = false; ///< the autopilot has proposed it
     NodeSet receivers = {}; ///< as of loyalReceiversOf()
+    NodeSet learners = {};  ///< The learners among the receivers.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -22,6 +23,7 @@ struct Appended {
         Quorum::fields(it.quorum, visit);
         visit("routine", it.isRoutine);
         visit("_receivers", it.receivers);
+        visit("_storingLearners", it.learners);
     }
 };
 
@@ -109,8 +111,10 @@ struct Committed {
         {};            ///< then those before that change; empty if the log does not show them
     NodeSet down = {}; ///< the voters that are down
     bool isInLedger = false;
-    bool isSafe = false;  ///< Raft's assumptions have held so far
-    bool hasMore = false; ///< other commands are under way
+    bool isSafe = false;         ///< Raft's assumptions have held so far
+    bool hasMore = false;        ///< other commands are under way
+    bool isInLongSeries = false; ///< So many commands follow each other that they are told briefly.
+    NodeSet newLearners = {};    ///< The learners that the configuration among the entries adds.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -130,6 +134,8 @@ struct Committed {
         visit("ledger", it.isInLedger);
         visit("safe", it.isSafe);
         visit("more", it.hasMore);
+        visit("_long", it.isInLongSeries);
+        visit("_newLearners", it.newLearners);
     }
 };
 

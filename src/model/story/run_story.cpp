@@ -74,21 +74,17 @@ std::size_t RunStory::stepsUpTo(std::uint64_t moment) const
            + static_cast<std::size_t>(std::ranges::count_if(page(last, room), hasBegun));
 }
 
-std::uint32_t RunStory::roundsBefore(std::size_t step) const
+const RetryCount *RunStory::retryCountOf(std::size_t step) const
 {
-    constexpr std::size_t kMostPages = 16; // if they ended long before, there is no count
-    const std::size_t last = pageOfStep(step);
-    std::uint32_t rounds = 0;
-    std::vector<StoryFact> room;
-    for (std::size_t back = 0; rounds == 0 && back <= std::min(last, kMostPages); ++back) {
-        std::size_t begun = stepsBeforePage(last - back);
-        for (const StoryFact &fact : page(last - back, room)) {
-            begun += fact.part == StoryFact::Part::Opens ? 1 : 0;
-            if (const auto *stall = fact.as<fact::Stalled>(); stall && begun == step)
-                rounds = stall->rounds;
-        }
+    const RetryCount *latest = nullptr;
+    for (std::size_t place = pageOfStep(step); place <= m_pages.size(); ++place) {
+        const auto &counts = place < m_pages.size() ? m_pages[place]->retries : m_openRetries;
+        const auto found = std::ranges::find(counts, step, &RetryCount::step);
+        if (found == counts.end())
+            break;
+        latest = &*found;
     }
-    return rounds;
+    return latest;
 }
 
 StoryStep RunStory::step(std::size_t number) const
@@ -106,7 +102,8 @@ StoryStep RunStory::step(std::size_t number) const
                 begun <= number || (begun == number + 1 && fact.at - step.last().at < kStepLinger);
         }
     if (step.first().as<fact::Stalled>() && number + 1 < m_stepCount)
-        step.rounds = roundsBefore(number + 1);
+        if (const RetryCount *count = retryCountOf(number); count && count->isFinal)
+            step.rounds = count->tries;
     return step;
 }
 
@@ -124,8 +121,8 @@ void RunStory::forEachStep(const std::function<void(const StoryStep &)> &visit) 
             step = {{}, step.number + 1};
         }
         asides.push_back(fact);
-        if (const auto *stall = fact.as<fact::Stalled>())
-            step.rounds = stall->rounds;
+        if (fact.as<fact::Stalled>() && fact.part == StoryFact::Part::Opens)
+            step.rounds = retryCountOf(step.number)->tries;
         if (fact.isTold() || fact.as<fact::Stalled>())
             takeAsides();
         return true;

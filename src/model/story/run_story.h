@@ -3,6 +3,7 @@
 #include "model/series.h"
 #include "model/story/fact_formats.h"
 #include "model/story/facts.h"
+#include "model/story/retry_counter.h"
 
 #include <cstdint>
 #include <functional>
@@ -22,7 +23,7 @@ inline constexpr Duration kStepLinger = Duration::millis(50);
 struct StoryStep {
     std::vector<StoryFact> facts;
     std::size_t number = 0;   ///< from 0
-    std::uint32_t rounds = 0; ///< of a fact::Stalled, once they are over; else 0
+    std::uint32_t rounds = 0; ///< The tries of a fact::Stalled once they are over; else 0.
 
     /// Returns the fact that gives the title.
     [[nodiscard]] const StoryFact &lead() const;
@@ -37,6 +38,15 @@ struct StoryStep {
                 return body;
         return nullptr;
     }
+};
+
+/// The time from the first sending of a client's command to its answer.
+struct AnsweredWait {
+    Instant from;
+    Instant to;
+
+    /// For this time after a wait has ended, the story omits waits that are not longer.
+    static constexpr Duration kOmissionWindow = Duration::seconds(1);
 };
 
 /// The facts, steps and working leaders of a run, as Chronicler has found them. It never changes,
@@ -59,12 +69,21 @@ public:
     /// rounds of a fact::Stalled or the last elections.
     void forEachStep(const std::function<void(const StoryStep &)> &visit) const;
 
+    /// Returns the count of a step with a fact::Stalled, or nullptr for another step.
+    [[nodiscard]] const RetryCount *retryCountOf(std::size_t step) const;
+
     /// Returns the fact with which an index was first committed, if that was in this run.
     [[nodiscard]] std::optional<StoryFact> commitOf(Index at) const;
 
     [[nodiscard]] const Series<Reign>::Published &reigns() const { return m_reigns; }
     /// Returns the place in reigns(), which must not be empty, of the one after a moment.
     [[nodiscard]] std::size_t reignAt(std::uint64_t moment) const;
+
+    /// Returns the waits of clients, in the order of their ends. To save memory, some are omitted
+    /// (see AnsweredWait::kOmissionWindow).
+    [[nodiscard]] const Series<AnsweredWait>::Published &waits() const { return m_waits; }
+    /// Returns when the oldest command without an answer was first sent; never if there is none.
+    [[nodiscard]] Instant oldestOpenWait() const { return m_oldestOpenWait; }
 
     [[nodiscard]] std::size_t bytes() const { return m_bytes; }
 
@@ -76,6 +95,7 @@ private:
         Index committed;       ///< after its facts
         std::size_t steps = 0; ///< likewise
         PackedFacts facts;
+        std::vector<RetryCount> retries; ///< The counts that continue or end on this page.
         std::shared_ptr<const StoryMemory> memory; ///< after its facts; most pages have none
     };
     using Pages = Series<std::shared_ptr<const Page>, 64>;
@@ -85,16 +105,17 @@ private:
     /// Returns the page on which a step begins.
     [[nodiscard]] std::size_t pageOfStep(std::size_t number) const;
     [[nodiscard]] std::size_t stepsBeforePage(std::size_t number) const;
-    /// Returns the rounds that end where a step begins.
-    [[nodiscard]] std::uint32_t roundsBefore(std::size_t step) const;
     /// room: takes the facts if they have to be unpacked.
     [[nodiscard]] const std::vector<StoryFact> &page(std::size_t number,
                                                      std::vector<StoryFact> &room) const;
 
     Pages::Published m_pages;
     std::vector<StoryFact> m_open;
+    std::vector<RetryCount> m_openRetries;
     std::shared_ptr<const StoryMemory> m_firstMemory;
     Series<Reign>::Published m_reigns;
+    Series<AnsweredWait>::Published m_waits;
+    Instant m_oldestOpenWait = Instant::never();
     std::size_t m_stepCount = 0;
     std::size_t m_bytes = 0;
 };

@@ -18,6 +18,7 @@ std::size_t bytesOfPage(const auto &page)
     for (const CommandPtr &whole : page.facts.wholes)
         texts += sizeof(CommandPtr) + (whole->client.empty() ? whole->text.size() : 0);
     return sizeof page + page.facts.bytes.capacity() + texts
+           + page.retries.size() * sizeof(RetryCount)
            + (page.memory ? sizeof(StoryMemory) + page.memory->ballots.size() * sizeof(Ballot) : 0);
 }
 
@@ -53,8 +54,10 @@ StoryBook::StoryBook(StoryMemory first)
 {
 }
 
-StoryBook::StoryBook(const RunStory &before, std::uint64_t moment)
-    : m_firstMemory(before.m_firstMemory), m_reigns(before.m_reigns, before.reignAt(moment) + 1)
+StoryBook::StoryBook(const RunStory &before, std::uint64_t moment, Instant at)
+    : m_firstMemory(before.m_firstMemory), m_reigns(before.m_reigns, before.reignAt(moment) + 1),
+      m_waits(before.m_waits,
+              before.m_waits.countWhile([at](const AnsweredWait &wait) { return wait.to <= at; }))
 {
     const std::size_t last = before.pageBefore(moment + 1);
     const std::size_t shared = last - last % kPagesPerMemory;
@@ -121,6 +124,24 @@ void StoryBook::add(const Reign &reign)
     m_reigns.push(reign);
 }
 
+void StoryBook::add(const AnsweredWait &wait)
+{
+    if (!m_waits.empty()) {
+        const AnsweredWait &last = m_waits.back();
+        if (wait.to - wait.from <= last.to - last.from
+            && wait.to < last.to + AnsweredWait::kOmissionWindow)
+            return;
+    }
+    m_published.reset();
+    m_waits.push(wait);
+}
+
+void StoryBook::setOldestOpenWait(Instant since)
+{
+    if (std::exchange(m_oldestOpenWait, since) != since)
+        m_published.reset();
+}
+
 void StoryBook::write(StoryFact fact)
 {
     m_published.reset();
@@ -128,8 +149,9 @@ void StoryBook::write(StoryFact fact)
     m_open.push_back(std::move(fact));
     if (m_open.size() < kFactsPerPage)
         return;
-    RunStory::Page page{
-        m_open.front().moment, m_memory.committed, m_memory.steps, packFacts(m_open), {}};
+    RunStory::Page page{m_open.front().moment, m_memory.committed,        m_memory.steps,
+                        packFacts(m_open),     m_memory.retries.counts(), {}};
+    m_memory.retries.forgetFinal();
     if ((m_pages.size() + 1) % kPagesPerMemory == 0)
         page.memory = std::make_shared<const StoryMemory>(m_memory);
     m_pageBytes += bytesOfPage(page);
@@ -144,11 +166,14 @@ std::shared_ptr<const RunStory> StoryBook::publish()
     auto story = std::make_shared<RunStory>();
     story->m_pages = m_pages.publish();
     story->m_open = m_open;
+    story->m_openRetries = m_memory.retries.counts();
     story->m_stepCount = m_memory.steps;
     story->m_firstMemory = m_firstMemory;
     story->m_reigns = m_reigns.publish();
-    story->m_bytes =
-        m_pageBytes + m_pages.bytes() + m_reigns.bytes() + m_open.size() * sizeof(StoryFact);
+    story->m_waits = m_waits.publish();
+    story->m_oldestOpenWait = m_oldestOpenWait;
+    story->m_bytes = m_pageBytes + m_pages.bytes() + m_reigns.bytes() + m_waits.bytes()
+                     + m_open.size() * sizeof(StoryFact);
     m_published = std::move(story);
     return m_published;
 }

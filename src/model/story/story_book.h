@@ -12,12 +12,15 @@ namespace flotilla {
 class StoryBook {
 public:
     explicit StoryBook(StoryMemory first);
-    /// Continues another story right after a moment.
-    StoryBook(const RunStory &before, std::uint64_t moment);
+    /// Continues the story `before` right after `moment`, whose time is `at`.
+    StoryBook(const RunStory &before, std::uint64_t moment, Instant at);
 
     /// Adds the facts of one event or action, and empties the list. most: that their captions may say.
     void add(std::vector<StoryFact> &facts, StoryFact::Depth most);
     void add(const Reign &reign);
+    void add(const AnsweredWait &wait);
+    /// Sets the value of RunStory::oldestOpenWait().
+    void setOldestOpenWait(Instant since);
 
     [[nodiscard]] const StoryMemory &memory() const { return m_memory; }
     [[nodiscard]] const Series<Reign> &reigns() const { return m_reigns; }
@@ -32,6 +35,8 @@ private:
     RunStory::Pages m_pages;
     std::vector<StoryFact> m_open;
     Series<Reign> m_reigns;
+    Series<AnsweredWait> m_waits;
+    Instant m_oldestOpenWait = Instant::never();
     std::size_t m_pageBytes = 0;
     std::shared_ptr<const RunStory> m_published; ///< null after a change
 };

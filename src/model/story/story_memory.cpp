@@ -87,7 +87,8 @@ void ElectionRounds::noteDefeat(const fact::NotElected &defeat)
 bool ElectionRounds::isNews(fact::Stalled::Cause cause) const
 {
     using Cause = fact::Stalled::Cause;
-    return (cause == Cause::Late && !isLatenessTold) || (cause == Cause::Lost && !isLossTold);
+    return (cause == Cause::Late || cause == Cause::Lost || cause == Cause::Held)
+           && !toldCauses.test(static_cast<std::size_t>(cause));
 }
 
 const Ballot &StoryMemory::ballotOf(Term term) const
@@ -121,7 +122,9 @@ void StoryMemory::remember(const StoryFact &fact)
 {
     if (fact.isTold())
         rememberStep(fact);
+    const std::uint32_t roundsBefore = elections.count;
     rememberOfElections(fact);
+    retries.take(fact, steps - 1, elections.count > roundsBefore);
     rememberOfLogs(fact);
     rememberOfClients(fact);
     rememberOfFaults(fact);
@@ -148,6 +151,13 @@ void StoryMemory::beginRounds()
 {
     elections = {};
     clients = {};
+    retries.endAtChange();
+}
+
+void StoryMemory::forgetHopeless()
+{
+    hopeless = stalledHopeless = {};
+    retries.end(RetryCount::Kind::Hopeless);
 }
 
 void StoryMemory::rememberVote(NodeId voter, const fact::Voted &vote)
@@ -158,8 +168,12 @@ void StoryMemory::rememberVote(NodeId voter, const fact::Voted &vote)
     Ballot::Candidacy &candidate = openBallot(vote.term).candidates.at(vote.candidate.value);
     candidate.asked.insert(voter);
     (vote.answer == Answer::Granted ? candidate.given : candidate.refused).insert(voter);
-    if (vote.answer == Answer::AlreadyVoted)
+    if (vote.answer == Answer::AlreadyVoted) {
         candidate.contested.insert(voter);
+        if (endOf(vote.lastLogTerm, vote.lastLogIndex)
+            > endOf(vote.candidateLogTerm, vote.candidateLogIndex))
+            candidate.outranked.insert(voter);
+    }
     if (vote.answer == Answer::LogBehind)
         candidate.ahead.insert(voter);
 }
@@ -191,7 +205,10 @@ void StoryMemory::rememberOfElections(const StoryFact &fact)
         rememberVote(who, *vote);
         elections.isStalled = elections.isStalled && !fact.isTold();
     } else if (const auto *lost = fact.as<fact::VoteLost>()) {
-        openBallot(lost->term).candidates.at(who.value).lost.insert(lost->voter);
+        Ballot::Candidacy &candidate = openBallot(lost->term).candidates.at(who.value);
+        candidate.lost.insert(lost->voter);
+        if (lost->isVoterDown)
+            candidate.down.insert(lost->voter);
     } else if (const auto *elected = fact.as<fact::Elected>()) {
         openBallot(elected->term).winners.insert(who);
         for (Server &server : servers) {
@@ -200,16 +217,20 @@ void StoryMemory::rememberOfElections(const StoryFact &fact)
         }
         servers.at(who.value).lastChange = fact.moment;
         isBusy = lacksMajority = false;
+        requestedVoters = {};
         transfer = {};
         beginRounds();
     } else if (const auto *yielded = fact.as<fact::Yielded>(); yielded && yielded->wasLeader) {
         beginRounds();
     } else if (yielded && yielded->cause == fact::Yielded::Cause::Leader && fact.isTold()) {
         elections = {};
+        retries.end(RetryCount::Kind::Rounds);
     } else if (const auto *handover = fact.as<fact::Handover>()) {
         transfer = {who, handover->to, fact.at + handover->limit};
     } else if (const auto *givenUp = fact.as<fact::GaveUp>(); givenUp && givenUp->isTransfer) {
         transfer = {};
+    } else if (givenUp) {
+        requestedVoters = {};
     }
 }
 
@@ -221,10 +242,14 @@ void StoryMemory::rememberOfLogs(const StoryFact &fact)
     if (const auto *commit = fact.as<fact::Committed>()) {
         committed = commit->index;
         lastCommit = fact.moment;
-        isBusy = commit->hasMore;
+        isBusy = commit->hasMore && commit->isInLongSeries;
+        commitsInRow = commit->hasMore ? commitsInRow + commit->commands : 0;
         lacksMajority = false;
     } else if (const auto *appended = fact.as<fact::Appended>()) {
         isRoutine = appended->isRoutine;
+        if (requestedVoters == appended->quorum.voters
+            || requestedVoters == appended->quorum.newVoters)
+            requestedVoters = {};
     } else if (const auto *lost = fact.as<fact::EntriesLost>()) {
         server.lost = *lost;
     } else if (const auto *refused = fact.as<fact::Refused>()) {
@@ -260,7 +285,8 @@ void StoryMemory::rememberOfClients(const StoryFact &fact)
     } else if (const auto *read = fact.as<fact::Read>()) {
         clients.at(read->client.clientPlace()).wasRepeated = true;
     } else if (const auto *answered = fact.as<fact::Answered>()) {
-        isBusy = answered->hasMore;
+        isBusy = answered->hasMore && answered->isInLongSeries;
+        answersInRow = answered->hasMore ? answersInRow + 1 : 0;
     }
 }
 
@@ -288,6 +314,8 @@ void StoryMemory::rememberAction(const StoryFact &fact, const fact::Acted &acted
             server.timerMovedAt = fact.at;
     if (acted.kind == Kind::Timers)
         transfer = {};
+    if (!acted.voters.empty())
+        requestedVoters = acted.voters;
     if (fact.isTold())
         beginRounds();
 }
@@ -295,8 +323,7 @@ void StoryMemory::rememberAction(const StoryFact &fact, const fact::Acted &acted
 void StoryMemory::rememberStall(const StoryFact &fact, const fact::Stalled &stall)
 {
     step.rounds = stall.rounds;
-    elections.isLatenessTold |= stall.cause == fact::Stalled::Cause::Late;
-    elections.isLossTold |= stall.cause == fact::Stalled::Cause::Lost;
+    elections.toldCauses.set(static_cast<std::size_t>(stall.cause));
     if (fact.who.isClient())
         clients.at(fact.who.clientPlace()).isStalled = true;
     else if (stall.cause == fact::Stalled::Cause::Alone)
@@ -310,7 +337,7 @@ void StoryMemory::rememberOfFaults(const StoryFact &fact)
     if (fact.as<fact::Health>() || fact.as<fact::Network>()) {
         const auto *network = fact.as<fact::Network>();
         if (network != nullptr ? network->healed > 0 : fact.as<fact::Health>()->isReturn())
-            hopeless = stalledHopeless = {};
+            forgetHopeless();
         isBusy = false;
         beginRounds();
     }
@@ -323,9 +350,10 @@ void StoryMemory::rememberOfFaults(const StoryFact &fact)
     } else if (const auto *acted = fact.as<fact::Acted>()) {
         rememberAction(fact, *acted);
     } else if (const auto *outlook = fact.as<fact::Outlook>()) {
-        lacksMajority = outlook->state != fact::Outlook::State::Restored;
-        if (!lacksMajority)
-            hopeless = stalledHopeless = {};
+        const bool isRestored = outlook->state == fact::Outlook::State::Restored;
+        lacksMajority = outlook->lacksMajority() || (lacksMajority && !isRestored);
+        if (isRestored)
+            forgetHopeless();
     } else if (const auto *stall = fact.as<fact::Stalled>()) {
         rememberStall(fact, *stall);
     } else if (fact.as<fact::Breach>()) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/story/facts.h"
+#include "model/story/retry_counter.h"
 
 #include <array>
 #include <bitset>
@@ -17,7 +18,9 @@ struct Ballot {
         NodeSet refused;   ///< for any reason
         NodeSet contested; ///< of those: they had voted for a rival
         NodeSet ahead;     ///< of those: their logs were more up to date
+        NodeSet outranked; ///< The contested voters whose logs were more up to date too.
         NodeSet lost;      ///< the request or the vote was dropped
+        NodeSet down;      ///< The lost voters that were down, so that the request was dropped.
         NodeSet forgotten; ///< they have lost their vote for it
     };
 
@@ -40,8 +43,8 @@ struct ElectionRounds {
     NodeSet candidates;           ///< of the last round
     bool isStalled = false;       ///< a step has said that they repeat
     fact::NotElected mishap = {}; ///< the last defeat by votes that were late or lost, if any
-    bool isLatenessTold = false;  ///< by a step that says that they repeat
-    bool isLossTold = false;      ///< likewise
+    /// The causes that a step has given for their repetition, by fact::Stalled::Cause.
+    std::bitset<namesOf(fact::Stalled::Cause{}).size()> toldCauses = {};
 
     void noteDefeat(const fact::NotElected &defeat);
     /// True if a fold has a cause that no fold of these rounds has told.
@@ -65,6 +68,9 @@ struct ClientRounds {
 /// The part of a run's past that later facts and steps depend on. It follows from the facts alone,
 /// so a branch can continue the story at any moment.
 struct StoryMemory {
+    /// Up to so many commands in a row get all their steps.
+    static constexpr std::size_t kLongestFullSeries = 3;
+
     struct Server {
         /// The entry for whose lack it has refused the latest leader; 0 once it has got entries.
         Index lacking;
@@ -92,20 +98,26 @@ struct StoryMemory {
         std::uint32_t untoldRounds = 0; ///< since it began
     };
 
-    Index committed;              ///< the highest commitIndex of any leader
-    std::uint64_t lastCommit = 0; ///< its moment
-    bool isSafe = true;           ///< no violation, forgery or lost state so far
-    bool isBusy = false;          ///< commands follow each other
-    bool isRoutine = false;       ///< the last command is the autopilot's
+    Index committed;                ///< the highest commitIndex of any leader
+    std::uint64_t lastCommit = 0;   ///< its moment
+    bool isSafe = true;             ///< no violation, forgery or lost state so far
+    bool isBusy = false;            ///< A long series of commands is under way.
+    std::uint32_t commitsInRow = 0; ///< The commands that were committed while others followed.
+    std::uint32_t answersInRow =
+        0;                  ///< The answers that clients got while other commands were open.
+    bool isRoutine = false; ///< the last command is the autopilot's
     bool lacksMajority = false;
     std::vector<Ballot> ballots; ///< of the latest terms
     std::array<Server, kMaxServers> servers = {};
     Transfer transfer;
+    /// The voters that the leader was asked for, until it appends their configuration.
+    NodeSet requestedVoters;
 
     ElectionRounds elections;
     NodeSet hopeless;        ///< a step has told their candidacy without a majority within reach
     NodeSet stalledHopeless; ///< a step has said that their elections repeat
     std::array<ClientRounds, kMaxClients> clients = {};
+    RetryCounter retries;
 
     LastStep step;
     std::size_t steps = 0;
@@ -132,6 +144,7 @@ private:
     void rememberAction(const StoryFact &fact, const fact::Acted &acted);
     void rememberStall(const StoryFact &fact, const fact::Stalled &stall);
     void beginRounds();
+    void forgetHopeless();
 
     std::bitset<64> m_taught;
 };

@@ -1,7 +1,7 @@
 #include "servers/cluster/client_ports.h"
 
 #include "model/text/plain_text.h"
-#include "model/working_leader.h"
+#include "model/prospect.h"
 
 #include <QRandomGenerator>
 
@@ -263,7 +263,9 @@ void ClientPorts::tellOfMajority(NodeId who, const Engine &engine)
         return;
     const auto link =
         std::ranges::find_if(place.links, [](PeerLink *one) { return one != nullptr; });
-    const bool lacks = !canHaveLeader(engine.servers(), engine.links(), engine.options());
+    const bool lacks =
+        prospectOf({engine.servers(), engine.links(), engine.options(), engine.setup().voters})
+        == Prospect::CannotCommit;
     if (link != place.links.end() && std::exchange(place.knowsOfNoMajority, lacks) != lacks)
         sendReply(*link, {0, lacks ? Outcome::Fail : Outcome::Unknown, {}, std::nullopt});
 }

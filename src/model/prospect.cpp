@@ -1,0 +1,274 @@
+#include "model/prospect.h"
+
+#include <array>
+
+namespace flotilla {
+
+namespace {
+
+/// The properties of a log that decide elections.
+struct ElectoralLog {
+    LogEnd end;
+    Configuration members;
+    NodeSet candidates; ///< The servers that start elections if they have this log.
+};
+
+/// The log of each server, by id, after the entries that are under way have arrived or not.
+using AssumedLogs = std::array<ElectoralLog, kMaxServers>;
+
+class ProspectFinder {
+public:
+    explicit ProspectFinder(const ProspectInput &cluster)
+        : m_cluster(cluster), m_running(runningAmong(cluster.servers))
+    {
+        for (const ServerView &one : cluster.servers) {
+            m_receivers.at(one.id.value) = receiversOf(one.id, cluster.servers, cluster.links);
+            m_contacts.at(one.id.value) = contactsOf(one.id, cluster.servers, cluster.links);
+            m_logs.at(one.id.value) = electoralLogOf(one);
+        }
+    }
+
+    /// Entries that are under way can change who is electable, and by which configuration. The
+    /// result is certain only if it is the same whether they reach all, one or no receiver, and
+    /// whether or not a leader gets to append its next configuration.
+    [[nodiscard]] Prospect find() const
+    {
+        AssumedLogs logs = m_logs;
+        runningLeaders().forEach([&](NodeId leader) {
+            logs = withLogOf(leader, m_contacts.at(leader.value) & laggingBehind(leader), logs);
+        });
+        const Prospect prospect = judge(logs);
+        const auto differsAfterChange = [&](NodeId leader) {
+            const Configuration next = nextMembersOf(leader);
+            return next != m_logs.at(leader.value).members
+                   && judge(withConfiguration(leader, next, logs)) != prospect;
+        };
+        if (!runningLeaders().where(differsAfterChange).empty())
+            return Prospect::Uncertain;
+        for (const ServerView &sender : m_cluster.servers) {
+            const NodeSet lagging = laggingBehind(sender.id).where(
+                [&](NodeId id) { return logs.at(id.value).end < m_logs.at(sender.id.value).end; });
+            const auto differs = [&](NodeSet receivers) {
+                return judge(withLogOf(sender.id, receivers, logs)) != prospect;
+            };
+            const auto differsAlone = [&](NodeId id) { return differs(only(id)); };
+            if (!lagging.empty() && (differs(lagging) || !lagging.where(differsAlone).empty()))
+                return Prospect::Uncertain;
+        }
+        return prospect;
+    }
+
+private:
+    [[nodiscard]] const ServerView &server(NodeId id) const { return m_cluster.servers[id.value]; }
+    [[nodiscard]] Term termOf(NodeId id) const { return server(id).status.currentTerm; }
+    [[nodiscard]] const RaftOptions &optionsOf(NodeId id) const
+    {
+        return optionsIn(m_cluster.options, id);
+    }
+    [[nodiscard]] NodeSet runningLeaders() const
+    {
+        return m_running.where([this](NodeId id) { return server(id).leads(); });
+    }
+
+    [[nodiscard]] ElectoralLog electoralLogOf(const ServerView &owner) const
+    {
+        const Configuration members = configurationOf(owner, m_cluster.servers);
+        NodeSet candidates = members.allVoters();
+        // A server that loses its vote starts elections until it knows that this is committed.
+        if (const auto latest = owner.log.members();
+            latest && latest->index > owner.status.commitIndex && owner.traits == ServerTraits{}) {
+            const auto former = owner.log.membersAt(latest->index.previous());
+            candidates =
+                candidates | (former ? former->configuration.allVoters() : m_cluster.firstVoters);
+        }
+        return {endOf(owner.status.lastLogTerm, owner.status.lastLogIndex), members, candidates};
+    }
+
+    /// Returns the running servers that would still accept entries of `sender` that they lack.
+    /// A leader that has crashed may have sent such entries before.
+    [[nodiscard]] NodeSet laggingBehind(NodeId sender) const
+    {
+        const Status &status = server(sender).status;
+        const bool mayHaveLed =
+            status.votedFor == sender && status.lastLogTerm == status.currentTerm;
+        if (!server(sender).leads() && !mayHaveLed)
+            return {};
+        const ElectoralLog &log = m_logs.at(sender.value);
+        return (m_running & m_receivers.at(sender.value) & log.members.members())
+            .where([&](NodeId id) {
+                return termOf(id) <= status.currentTerm && m_logs.at(id.value).end < log.end;
+            });
+    }
+
+    [[nodiscard]] AssumedLogs withLogOf(NodeId sender, NodeSet receivers, AssumedLogs logs) const
+    {
+        const ElectoralLog &sent = m_logs.at(sender.value);
+        receivers.forEach([&](NodeId id) {
+            if (logs.at(id.value).end < sent.end)
+                logs.at(id.value) = sent;
+        });
+        return logs;
+    }
+
+    /// Returns the configuration that `leader` may reach even without a majority. The
+    /// confirmations of a joint configuration may be under way, and a single change needs none.
+    [[nodiscard]] Configuration nextMembersOf(NodeId leader) const
+    {
+        const Configuration &members = m_logs.at(leader.value).members;
+        const NodeSet holders = NodeSet::first(m_cluster.servers.size()).where([&](NodeId id) {
+            return m_logs.at(id.value).members == members
+                   || m_contacts.at(leader.value).contains(id);
+        });
+        if (members.isJoint())
+            return isEnough(leader, members, holders) ? Configuration{members.next} : members;
+        if (optionsOf(leader).membership == Membership::Single)
+            return {finalVotersOf(leader, members), {}, members.learners};
+        return members;
+    }
+
+    /// Returns `logs` after `leader` has appended `members`, and its followers have stored that.
+    [[nodiscard]] AssumedLogs withConfiguration(NodeId leader, const Configuration &members,
+                                                AssumedLogs logs) const
+    {
+        ElectoralLog longer = m_logs.at(leader.value);
+        longer.members = members;
+        longer.end = endOf(termOf(leader), server(leader).status.lastLogIndex.next());
+        const NodeSet followers =
+            loyalContactsOf(server(leader), m_cluster.servers, m_cluster.links)
+            & longer.members.members();
+        (followers | only(leader)).forEach([&](NodeId id) { logs.at(id.value) = longer; });
+        return logs;
+    }
+
+    [[nodiscard]] bool isEnough(NodeId counter, const Configuration &members, NodeSet some) const
+    {
+        return weakestOf(talliesOf(members, some, optionsOf(counter).broken)).missing() == 0;
+    }
+
+    /// True if `candidate` starts elections, and `voters` alone can elect it.
+    [[nodiscard]] bool canWin(NodeId candidate, NodeSet voters, const AssumedLogs &logs) const
+    {
+        const ElectoralLog &own = logs.at(candidate.value);
+        const NodeSet willing = (voters & m_contacts.at(candidate.value)).where([&](NodeId id) {
+            return logs.at(id.value).end <= own.end || optionsOf(id).isOff(Rule::UpToDate);
+        });
+        return own.candidates.contains(candidate) && isEnough(candidate, own.members, willing);
+    }
+
+    /// Returns the servers that adopt the higher term of `candidate`, which does not follow the
+    /// leader. `followers` are the servers that do.
+    [[nodiscard]] NodeSet disruptedBy(NodeId candidate, NodeSet followers,
+                                      const AssumedLogs &logs) const
+    {
+        const ElectoralLog &own = logs.at(candidate.value);
+        if (!own.candidates.contains(candidate)
+            || (optionsOf(candidate).preVote && !canWin(candidate, m_running - followers, logs)))
+            return {};
+        const auto listens = [&](NodeId id) {
+            const RaftOptions &options = optionsOf(id);
+            return !(options.checkQuorum && followers.contains(id))
+                   && !(options.quietWhenRemoved
+                        && !logs.at(id.value).members.allVoters().contains(candidate));
+        };
+        return only(candidate)
+               | (m_receivers.at(candidate.value) & own.members.allVoters()).where(listens);
+    }
+
+    /// Returns `leader` and the servers whose election timers it restarts for good. The set is
+    /// empty if a higher term will reach the leader.
+    [[nodiscard]] NodeSet lastingFollowersOf(NodeId leader, const AssumedLogs &logs) const
+    {
+        const auto peersOf = [&](NodeId id) {
+            return m_receivers.at(id.value) & (logs.at(id.value).members.members() | only(id));
+        };
+        NodeSet inHigherTerm =
+            m_running.where([&](NodeId id) { return termOf(id) > termOf(leader); });
+        (inHigherTerm & runningLeaders()).forEach([&](NodeId rival) {
+            inHigherTerm = inHigherTerm | peersOf(rival);
+        });
+        const NodeSet listeners = peersOf(leader).where(
+            [&](NodeId id) { return id == leader || !optionsOf(id).isOff(Rule::HeartbeatReset); });
+        NodeSet followers;
+        while (followers != listeners - inHigherTerm) {
+            followers = listeners - inHigherTerm;
+            (m_running - followers).forEach([&](NodeId id) {
+                if (!server(id).leads())
+                    inHigherTerm = inHigherTerm | disruptedBy(id, followers, logs);
+            });
+        }
+        const bool isDeposed =
+            !(inHigherTerm & peersOf(leader) & m_contacts.at(leader.value)).empty();
+        return isDeposed ? NodeSet() : followers;
+    }
+
+    /// Returns the voters that `leader` will have after its change of members, if there is one.
+    [[nodiscard]] NodeSet finalVotersOf(NodeId leader, const Configuration &members) const
+    {
+        if (members.isJoint())
+            return members.next;
+        const Status &status = server(leader).status;
+        const NodeSet unreachable =
+            m_cluster.requestedVoters - members.voters - m_contacts.at(leader.value);
+        const auto blocksChange = [&](NodeId id) {
+            return server(id).status.lastLogIndex < status.commitIndex;
+        };
+        const bool changes = server(leader).leads() && !m_cluster.requestedVoters.empty()
+                             && unreachable.where(blocksChange).empty();
+        return changes ? m_cluster.requestedVoters : members.voters;
+    }
+
+    /// True if the cluster can still commit once `leader` has finished its change of members. A
+    /// leader that removes itself needs a successor.
+    [[nodiscard]] bool survivesChange(NodeId leader, const AssumedLogs &logs) const
+    {
+        const NodeSet voters = finalVotersOf(leader, logs.at(leader.value).members);
+        const auto hasMajority = [&](NodeId id) {
+            return isEnough(id, {voters}, m_contacts.at(id.value));
+        };
+        return hasMajority(leader)
+               && !(voters & m_contacts.at(leader.value)).where(hasMajority).empty();
+    }
+
+    [[nodiscard]] Prospect judge(const AssumedLogs &logs) const
+    {
+        NodeSet workingLeaders;
+        NodeSet lastingLeaders;
+        NodeSet idleFollowers; // They follow a leader without a majority, and start no election.
+        runningLeaders().forEach([&](NodeId leader) {
+            const Configuration &members = logs.at(leader.value).members;
+            const NodeSet followers = lastingFollowersOf(leader, logs);
+            if (isEnough(leader, members,
+                         loyalContactsOf(server(leader), m_cluster.servers, m_cluster.links)))
+                workingLeaders.insert(leader);
+            if (isEnough(leader, members, followers & m_contacts.at(leader.value)))
+                lastingLeaders.insert(leader);
+            else if (!optionsOf(leader).checkQuorum)
+                idleFollowers = idleFollowers | followers;
+        });
+        const auto electableAmong = [&](NodeSet some) {
+            return some.where([&](NodeId id) { return canWin(id, some, logs); });
+        };
+        const NodeSet leaders =
+            lastingLeaders.empty() ? electableAmong(m_running - idleFollowers) : lastingLeaders;
+        const auto survives = [&](NodeId id) { return survivesChange(id, logs); };
+        if (!leaders.empty() && leaders.where(survives) == leaders)
+            return Prospect::CanCommit;
+        return (workingLeaders | electableAmong(m_running)).empty() ? Prospect::CannotCommit
+                                                                    : Prospect::Uncertain;
+    }
+
+    const ProspectInput &m_cluster;
+    NodeSet m_running;
+    std::array<NodeSet, kMaxServers> m_receivers; ///< The results of receiversOf(), by server.
+    std::array<NodeSet, kMaxServers> m_contacts;  ///< The results of contactsOf(), by server.
+    AssumedLogs m_logs;                           ///< The logs as they are now.
+};
+
+} // namespace
+
+Prospect prospectOf(const ProspectInput &cluster)
+{
+    return ProspectFinder(cluster).find();
+}
+
+} // namespace flotilla

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "model/working_leader.h"
+
+#include <vector>
+
+namespace flotilla {
+
+/// Whether a cluster can commit new entries, if no further fault or repair happens.
+enum class Prospect {
+    CanCommit,   ///< A running server can keep or win the lead, and a majority can follow it.
+    Uncertain,   ///< That depends on timing, or a leader without a majority prevents elections.
+    CannotCommit ///< No running server can get a majority.
+};
+
+/// The parts of a cluster's state that decide its Prospect.
+struct ProspectInput {
+    const std::vector<ServerView> &servers;
+    const LinkTable &links;
+    ServerOptions options;
+    NodeSet firstVoters; ///< The voters of a server whose log has no configuration.
+    /// The voters that the leader was asked for, while it waits for new servers to catch up.
+    /// Empty if there is no such request, or if it is not known.
+    NodeSet requestedVoters = {};
+};
+
+/// Predicts whether the cluster can commit. Each server counts by the newest configuration in its
+/// own log, committed or not, and gets no vote from a server whose log is more up to date.
+/// Delays, partial loss and held messages are ignored, since they only postpone the result.
+[[nodiscard]] Prospect prospectOf(const ProspectInput &cluster);
+
+} // namespace flotilla
