@@ -13,6 +13,7 @@ namespace {
 void tellEnd(BranchFacts &branch, const Timeline &timeline)
 {
     const ClusterView view = timeline.at(timeline.end() - 1);
+    branch.timeline = timeline;
     branch.end = timeline.frontier();
     branch.leader.clear();
     branch.term = std::max(branch.term, highestTermOf(view.servers));

@@ -6,6 +6,7 @@
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
 #include "gui/words.h"
+#include "model/durations.h"
 #include "session/session_thread.h"
 
 #include <QLineEdit>
@@ -98,6 +99,34 @@ private Q_SLOTS:
         QTest::keyClick(tree(), Qt::Key_Return); // by the keyboard alone
         QTRY_COMPARE(view().now, present);
         QVERIFY(view().servers[0].up);
+    }
+
+    void aBranchIsComparedWithItsParentOverTheTimeThatBothHave()
+    {
+        const auto figures = [this](int id) {
+            return row(id).data(BranchesModel::FiguresRole).toStringList();
+        };
+        const auto words = [](Instant end) {
+            return QString::fromStdString(durationWords(end - Instant{}));
+        };
+        const Instant parentEnd = view().now; // Its leader has just been elected.
+        QTRY_COMPARE(figures(1), QStringList({QStringLiteral("Without a leader: ") + words(parentEnd),
+                                              QStringLiteral("Longest wait: no command")}));
+        runTo(CommandId::RunToCommit);
+        const Instant commonEnd = view().now;
+        action(CommandId::ToBeginning)->trigger();
+        for (const std::size_t place : {0U, 1U, 2U}) {
+            m_window->selection().choose(Names::serverId(place));
+            action(CommandId::ToggleServer)->trigger();
+            QTRY_VERIFY(!view().servers[place].up);
+        }
+        while (view().now <= commonEnd)
+            runTo(CommandId::RunToElection);
+        QTRY_COMPARE(figures(2),
+                     QStringList({QStringLiteral("Compared from 0.000 to %1 s").arg(clockWords(commonEnd)),
+                                  QStringLiteral("Without a leader: %1 (parent: %2)")
+                                      .arg(words(commonEnd), words(parentEnd)),
+                                  QStringLiteral("Longest wait: no command (parent: no command)")}));
     }
 
     /// No event is handled between the actions, so the window still shows the first branch.

@@ -1,5 +1,6 @@
 #include "gui/panels/branches_model.h"
 
+#include "gui/panels/branch_figures.h"
 #include "gui/widgets/plain_tip.h"
 #include "gui/words.h"
 
@@ -11,8 +12,10 @@ namespace flotilla {
 namespace {
 
 /// With what the view of the present tells.
-BranchFacts livedNow(BranchFacts facts, const ClusterView &view)
+BranchFacts livedNow(BranchFacts facts, const Snapshot &live)
 {
+    const ClusterView &view = *live.view;
+    facts.timeline = live.timeline;
     facts.end = view.now;
     facts.leader.clear();
     facts.term = highestTermOf(view.servers);
@@ -45,14 +48,21 @@ QModelIndex BranchesModel::indexOf(int id) const
     return found.isEmpty() ? QModelIndex() : found.front();
 }
 
-void BranchesModel::show(const BranchesPtr &branches, const ClusterView &live)
+void BranchesModel::show(const BranchesPtr &branches, const Snapshot &live)
 {
     const QScopedValueRollback writing(m_isWriting, true);
-    if (m_branches != branches) {
+    const bool isNew = m_branches != branches;
+    if (isNew) {
         m_branches = branches;
         build(*m_branches);
     }
-    write(livedNow(*m_branches->find(m_branches->current), live), true);
+    const BranchFacts current = livedNow(*m_branches->find(m_branches->current), live);
+    write(current, m_branches->parent(), true);
+    for (const BranchFacts &other : m_branches->all)
+        if (other.parent == current.id) // The time range that they share may have grown.
+            write(other, &current, false);
+        else if (isNew && other.id != current.id)
+            write(other, m_branches->find(other.parent), false);
 }
 
 void BranchesModel::build(const Branches &branches)
@@ -63,12 +73,11 @@ void BranchesModel::build(const Branches &branches)
         item->setData(branch.id, IdRole);
         QStandardItem *parent = itemFromIndex(indexOf(branch.parent));
         (parent ? parent : invisibleRootItem())->appendRow(item);
-        write(branch, branch.id == branches.current);
     }
 }
 
 /// Only what differs, since every change is told to who reads screens.
-void BranchesModel::write(const BranchFacts &branch, bool isCurrent)
+void BranchesModel::write(const BranchFacts &branch, const BranchFacts *parent, bool isCurrent)
 {
     QStandardItem *item = itemFromIndex(indexOf(branch.id));
     const auto set = [item](const QVariant &value, int role) {
@@ -83,12 +92,16 @@ void BranchesModel::write(const BranchFacts &branch, bool isCurrent)
     const QString brief = span + QStringLiteral(" · ") + leader;
     const QString line = brief + QStringLiteral(" · ")
                          + tr("%1 committed").arg(QLocale().toString(branch.committed.value));
+    const QStringList figures = branchFigureLines(branch, parent);
+    const QString all = line + u'\n' + figures.join(u'\n');
     set(title, Qt::DisplayRole);
+    set(figures, FiguresRole);
     set(brief, WordsRole);
     set(isCurrent, IsCurrentRole);
     set(tr("%1: %2").arg(title, line), Qt::AccessibleTextRole);
-    set(plainTip(isCurrent ? tr("%1\n%2").arg(title, line)
-                           : tr("%1\n%2\nDouble-click: continue this branch").arg(title, line)),
+    set(figures.join(u'\n'), Qt::AccessibleDescriptionRole);
+    set(plainTip(isCurrent ? tr("%1\n%2").arg(title, all)
+                           : tr("%1\n%2\nDouble-click: continue this branch").arg(title, all)),
         Qt::ToolTipRole);
 }
 

@@ -11,12 +11,12 @@ class BranchesModel : public QStandardItemModel {
     Q_OBJECT
 
 public:
-    enum Role { IdRole = Qt::UserRole, WordsRole, IsCurrentRole };
+    enum Role { IdRole = Qt::UserRole, WordsRole, IsCurrentRole, FiguresRole };
 
     explicit BranchesModel(QObject *parent);
 
-    /// live: the state of the current branch.
-    void show(const BranchesPtr &branches, const ClusterView &live);
+    /// `live` is the newest snapshot of the current branch.
+    void show(const BranchesPtr &branches, const Snapshot &live);
     void forget();
     [[nodiscard]] QModelIndex indexOf(int id) const;
 
@@ -26,7 +26,7 @@ Q_SIGNALS:
 
 private:
     void build(const Branches &branches);
-    void write(const BranchFacts &branch, bool isCurrent);
+    void write(const BranchFacts &branch, const BranchFacts *parent, bool isCurrent);
 
     BranchesPtr m_branches;
     bool m_isWriting = false;

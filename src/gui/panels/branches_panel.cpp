@@ -11,12 +11,19 @@ namespace flotilla {
 
 namespace {
 
-/// Its title, and below what it has come to.
-Row describeBranch(const QModelIndex &index)
+/// From this width on, in font sizes, the figures of a branch fit into one line.
+constexpr int kWideRow = 60;
+
+/// Returns the title of a branch, its state, and its figures. A wide row has the figures in one line.
+Row describeBranch(const QModelIndex &index, bool isWide)
 {
     using enum RowPart::Ink;
-    return {{{index.data().toString(), Plain, index.data(BranchesModel::IsCurrentRole).toBool()}},
+    Row row{{{index.data().toString(), Plain, index.data(BranchesModel::IsCurrentRole).toBool()}},
             {{index.data(BranchesModel::WordsRole).toString(), Quiet}}};
+    const QStringList figures = index.data(BranchesModel::FiguresRole).toStringList();
+    for (const QString &line : isWide ? QStringList{figures.join(QStringLiteral(" · "))} : figures)
+        row.further.push_back({line, Quiet});
+    return row;
 }
 
 } // namespace
@@ -24,7 +31,9 @@ Row describeBranch(const QModelIndex &index)
 BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *commands,
                              QWidget *parent)
     : Panel(link, selection, commands, parent), m_model(new BranchesModel(this)),
-      m_delegate(new RowDelegate(RowDelegate::Lines::Two, describeBranch, this)),
+      m_delegate(new RowDelegate(
+          RowDelegate::Lines::Two,
+          [this](const QModelIndex &index) { return describeBranch(index, m_isWide); }, this)),
       m_tree(new QTreeView(this)), m_hint(new QLabel(this)), m_whatIf(new QWidget(this)),
       m_buttons(columnIn(m_whatIf, {}, 6)), m_foot(new QVBoxLayout)
 {
@@ -95,7 +104,7 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
     const bool isNew = m_branches != snapshot.branches;
     const int before = markedId();
     m_branches = snapshot.branches;
-    m_model->show(snapshot.branches, *session().live().view);
+    m_model->show(snapshot.branches, session().live());
     if (!isNew)
         return;
     m_isWhatIf = snapshot.can.repeats && m_branches->parent();
@@ -114,6 +123,9 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
 void BranchesPanel::resizeEvent(QResizeEvent *event)
 {
     Panel::resizeEvent(event);
+    const bool isWide = width() >= kWideRow * fontInfo().pixelSize();
+    if (std::exchange(m_isWide, isWide) != isWide)
+        m_tree->doItemsLayout();
     fitIndentation();
     arrangeFoot();
 }

@@ -43,6 +43,7 @@ private:
     QBoxLayout *m_foot; ///< the hint and the buttons
     BranchesPtr m_branches;
     bool m_isWhatIf = false;
+    bool m_isWide = false; ///< A row has its figures in one line.
 };
 
 } // namespace flotilla

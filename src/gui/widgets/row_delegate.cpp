@@ -114,10 +114,11 @@ int RowDelegate::heightOf(const QModelIndex &index, int width) const
     return static_cast<int>(lineHeight() * (1 + (lines - 1) * kLeading + 2 * kWrappedSpace));
 }
 
-QSize RowDelegate::sizeHint(const QStyleOptionViewItem &, const QModelIndex &) const
+QSize RowDelegate::sizeHint(const QStyleOptionViewItem &, const QModelIndex &index) const
 {
-    return {100,
-            static_cast<int>(lineHeight() * ((m_lines == Lines::Two ? 2 : 1) + 2 * kRowSpace))};
+    const std::size_t lines =
+        m_lines == Lines::Two ? 2 + (index.isValid() ? m_describe(index).further.size() : 0) : 1;
+    return {100, static_cast<int>(lineHeight() * (static_cast<qreal>(lines) + 2 * kRowSpace))};
 }
 
 void RowDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
@@ -144,6 +145,11 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     line.setHeight(height);
     write(*painter, line.translated(0, height), row.second);
     write(*painter, line, row.first);
+    line.translate(0, height);
+    for (const RowPart &part : row.further) {
+        line.translate(0, height);
+        write(*painter, line, {part});
+    }
     painter->restore();
 }
 

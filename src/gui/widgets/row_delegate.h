@@ -31,6 +31,7 @@ struct Row {
     std::vector<RowPart> first;
     std::vector<RowPart> second = {}; ///< below
     bool isFaint = false;
+    std::vector<RowPart> further = {}; ///< With Lines::Two, each part adds a line below the second.
 };
 
 /// Paints the rows of all lists that are not drawings: one line or two of texts, terms and signs.

@@ -27,6 +27,8 @@ struct BranchFacts {
     Index committed;     ///< the highest
     /// Of a branch that Flotilla has made up, such as one of "Was that luck?": the user's own. Not stored.
     int own = 0;
+    /// The branch as it was left; empty if it has never been left. Not stored.
+    Timeline timeline = {};
 };
 
 /// All ways that a run has gone.

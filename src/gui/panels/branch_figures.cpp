@@ -1,0 +1,58 @@
+#include "gui/panels/branch_figures.h"
+
+#include "gui/words.h"
+#include "model/durations.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+class BranchFigures {
+    Q_DECLARE_TR_FUNCTIONS(BranchFigures)
+
+public:
+    static QStringList linesOf(const BranchFacts &branch, const BranchFacts *parent)
+    {
+        const bool compares = parent != nullptr && parent->end > branch.parting;
+        const Instant to = compares ? std::min(branch.end, parent->end) : branch.end;
+        const OutageFigures own = outagesBetween(branch.timeline, branch.parting, to);
+        QStringList lines{tr("Without a leader: %1").arg(lengthWords(own.withoutLeader)),
+                          tr("Longest wait: %1").arg(waitWords(own))};
+        if (parent == nullptr)
+            return lines;
+        if (!compares)
+            return QStringList{tr("The parent ends before this branch")} + lines;
+        const OutageFigures other = outagesBetween(parent->timeline, branch.parting, to);
+        const QString both = tr("%1 (parent: %2)");
+        return {tr("Compared from %1 to %2 s").arg(clockWords(branch.parting), clockWords(to)),
+                both.arg(lines.first(), lengthWords(other.withoutLeader)),
+                both.arg(lines.last(), waitWords(other))};
+    }
+
+private:
+    static QString lengthWords(Duration length)
+    {
+        return QString::fromStdString(durationWords(length));
+    }
+
+    static QString waitWords(const OutageFigures &figures)
+    {
+        if (!figures.longestWait)
+            return tr("no command");
+        const QString length = lengthWords(*figures.longestWait);
+        return figures.isWaitOpen ? tr("over %1").arg(length) : length;
+    }
+};
+
+} // namespace
+
+QStringList branchFigureLines(const BranchFacts &branch, const BranchFacts *parent)
+{
+    return BranchFigures::linesOf(branch, parent);
+}
+
+} // namespace flotilla
