@@ -12,7 +12,7 @@
 namespace {
 
 /// Adds what is visible below an element of the window, as a screen reader would find it.
-void add(QJsonArray &all, QAccessibleInterface *element)
+void appendVisibleElements(QJsonArray &all, QAccessibleInterface *element)
 {
     if (!element || element->state().invisible)
         return;
@@ -30,7 +30,7 @@ void add(QJsonArray &all, QAccessibleInterface *element)
         {QStringLiteral("height"), place.height()},
     });
     for (int i = 0; i < element->childCount(); ++i)
-        add(all, element->child(i));
+        appendVisibleElements(all, element->child(i));
 }
 
 /// Returns all visible elements of the window as JSON. Tests of the page know so where to click and what is shown.
@@ -39,7 +39,7 @@ std::string visibleElements()
     QJsonArray all;
     for (QWidget *window : QApplication::topLevelWidgets()) {
         if (window->isVisible())
-            add(all, QAccessible::queryAccessibleInterface(window));
+            appendVisibleElements(all, QAccessible::queryAccessibleInterface(window));
     }
     return QJsonDocument(all).toJson(QJsonDocument::Compact).toStdString();
 }

@@ -43,7 +43,7 @@ CliVerb gradeVerb(const GradeChoices &choices)
                        "table cannot be written.")};
 }
 
-std::optional<Error> whyNotGraded(const CliVerb &verb, const GradeChoices &choices)
+std::optional<Error> gradeUsageError(const CliVerb &verb, const GradeChoices &choices)
 {
     if (verb.files().size() != 2)
         return verb.wrong(
@@ -67,7 +67,7 @@ std::optional<Error> whyNotGraded(const CliVerb &verb, const GradeChoices &choic
 
 /// True if a table would replace a file among the hand-ins. An earlier table may be replaced: it
 /// begins with the same cell, and has no hand-in.
-bool replacesHandIn(const QString &file, const QByteArray &table, const QString &handIns)
+bool wouldReplaceHandIn(const QString &file, const QByteArray &table, const QString &handIns)
 {
     if (!isFileIn(file, handIns))
         return false;
@@ -98,7 +98,7 @@ bool reportGrades(const practice::Assignment &assignment,
 {
     std::size_t graded = 0;
     std::size_t missing = 0;
-    bool needsLook = false;
+    bool needsAttention = false;
     for (const practice::GradedFile &file : files)
         graded += file.marks.empty() ? 0U : 1U;
     for (const QString &line : graded > 0 ? taskReport(assignment, files) : QStringList())
@@ -112,7 +112,7 @@ bool reportGrades(const practice::Assignment &assignment,
             ++missing;
             say(stderr, "missing: " + file.handIn.student.toStdString());
         } else if (!file.note.isEmpty()) {
-            needsLook = true;
+            needsAttention = true;
             complain(QStringLiteral("%1: %2: %3")
                          .arg(file.file, stateId(file.state), file.note)
                          .toStdString());
@@ -120,7 +120,7 @@ bool reportGrades(const practice::Assignment &assignment,
     }
     say(stderr,
         std::to_string(graded) + " of " + std::to_string(files.size() - missing) + " files graded");
-    return needsLook;
+    return needsAttention;
 }
 
 } // namespace
@@ -131,7 +131,7 @@ int runGrade(const QStringList &arguments)
     CliVerb verb = gradeVerb(choices);
     if (const auto code = verb.start(arguments, "grade ASSIGNMENT FOLDER|ZIP|FILE [options]"))
         return *code;
-    if (const auto error = whyNotGraded(verb, choices))
+    if (const auto error = gradeUsageError(verb, choices))
         return fail(*error);
     const auto assignment = practice::Assignment::load(verb.files().at(0));
     if (!assignment)
@@ -154,7 +154,7 @@ int runGrade(const QStringList &arguments)
     const auto files =
         gradeHandIns(*assignment, verb.files().at(1),
                      {verb.files().at(0), verb.value(choices.roster), out, gradebook}, roster,
-                     progressOnTerminal());
+                     terminalProgressReporter());
     if (!files)
         return fail(files.error());
     const QChar separator = verb.value(choices.separator) == u"comma" ? u',' : u';';
@@ -163,7 +163,7 @@ int runGrade(const QStringList &arguments)
     if (!gradebook.isEmpty())
         tables.append({gradebook, gradebookCsv(*assignment, *files, *listed, *column)});
     for (const auto &[file, table] : std::as_const(tables))
-        if (replacesHandIn(file, table, verb.files().at(1)))
+        if (wouldReplaceHandIn(file, table, verb.files().at(1)))
             return fail(wouldOverwrite(file));
     for (const auto &[file, table] : std::as_const(tables))
         if (const auto written = saveOutput(file, table); !written)

@@ -15,7 +15,7 @@ QCommandLineOption languageOption()
     return cliOption("language", "Language of the texts: en (default) or zh_CN.", "NAME", "en");
 }
 
-Result<Done> useLanguage(const CliVerb &verb)
+Result<Done> installChosenTranslation(const CliVerb &verb)
 {
     const QString language = verb.value(languageOption());
     if (language == u"en")
@@ -28,15 +28,15 @@ Result<Done> useLanguage(const CliVerb &verb)
     return Done{};
 }
 
-practice::ProgressReport progressOnTerminal()
+practice::ProgressReport terminalProgressReporter()
 {
-    constexpr qint64 kPauseMillis = 1000;
+    constexpr qint64 kReportIntervalMillis = 1000;
     constexpr qsizetype kManySteps = 50;
-    return [pause = QDeadlineTimer(kPauseMillis)](const char *what, qsizetype done,
-                                                  qsizetype all) mutable {
+    return [pause = QDeadlineTimer(kReportIntervalMillis)](const char *what, qsizetype done,
+                                                           qsizetype all) mutable {
         if (!pause.hasExpired() && (done > 0 || all < kManySteps))
             return;
-        pause.setRemainingTime(kPauseMillis);
+        pause.setRemainingTime(kReportIntervalMillis);
         say(stderr, what + (": " + std::to_string(done) + " of " + std::to_string(all)));
     };
 }

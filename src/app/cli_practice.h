@@ -8,9 +8,9 @@ namespace flotilla {
 /// Returns the option --language.
 [[nodiscard]] QCommandLineOption languageOption();
 /// Installs the translation that this option names.
-[[nodiscard]] Result<Done> useLanguage(const CliVerb &verb);
+[[nodiscard]] Result<Done> installChosenTranslation(const CliVerb &verb);
 /// Returns a function that prints "files read: 12 of 200" on standard error, once a second. A task
 /// of many steps is also announced at its start.
-[[nodiscard]] practice::ProgressReport progressOnTerminal();
+[[nodiscard]] practice::ProgressReport terminalProgressReporter();
 
 } // namespace flotilla

@@ -43,7 +43,8 @@ CliVerb questionVerb(const QuestionChoices &choices)
                              "run cannot be written.")};
 }
 
-Result<practice::Question> wantedQuestion(const CliVerb &verb, const QuestionChoices &choices)
+Result<practice::Question> questionFromArguments(const CliVerb &verb,
+                                                 const QuestionChoices &choices)
 {
     const QStringList kinds = practice::questionKindIds();
     if (verb.files().size() != 1)
@@ -63,13 +64,13 @@ Result<practice::Question> wantedQuestion(const CliVerb &verb, const QuestionCho
         return verb.wrong(QStringLiteral("use only one of --json, --answer and --solution"));
     if (responses == 0 && verb.isSet(choices.out))
         return verb.wrong(QStringLiteral("--out needs --answer or --solution"));
-    if (auto language = useLanguage(verb); !language)
+    if (auto language = installChosenTranslation(verb); !language)
         return language.error();
     return practice::makeQuestion(kind, *grade, *seed);
 }
 
 /// Returns the form of an answer, with an example that says nothing about the right one.
-QString answerForm(const practice::Question &question)
+QString answerSyntaxHint(const practice::Question &question)
 {
     using Way = practice::Part::Way;
     QStringList forms;
@@ -121,7 +122,7 @@ void printQuestion(const practice::Question &question)
                 << (option.id == option.label ? QString() : QStringLiteral(": ") + option.label)
                 << '\n';
     }
-    out << '\n' << answerForm(question) << '\n';
+    out << '\n' << answerSyntaxHint(question) << '\n';
 }
 
 } // namespace
@@ -132,7 +133,7 @@ int runQuestion(const QStringList &arguments)
     CliVerb verb = questionVerb(choices);
     if (const auto code = verb.start(arguments, "question KIND [options]"))
         return *code;
-    const auto question = wantedQuestion(verb, choices);
+    const auto question = questionFromArguments(verb, choices);
     const auto out = verb.nameIn(choices.out);
     if (!question || !out)
         return fail(question ? out.error() : question.error());
@@ -150,7 +151,7 @@ int runQuestion(const QStringList &arguments)
     const auto answer = readAnswer(*question, verb.value(choices.answer).remove(u' '));
     if (isAnswered && !answer)
         return fail(verb.wrong(QStringLiteral("\"%1\" is not an answer to this question; write %2")
-                                   .arg(verb.value(choices.answer), answerForm(*question))));
+                                   .arg(verb.value(choices.answer), answerSyntaxHint(*question))));
     const practice::Feedback feedback =
         isAnswered ? judge(*question, *answer) : solution(*question);
     QTextStream(verb.reportStream({choices.out})) << feedback.verdict << '\n'

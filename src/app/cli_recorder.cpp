@@ -29,11 +29,11 @@ constexpr const char *kRecorderHelp =
     "  flotilla-cli check runs\n\n"
     "Exit code: 0 written, 2 invalid usage, 4 the file cannot be written.\n";
 
-struct Language {
+struct RecorderLanguage {
     const char *name;
     const char *file;
 };
-constexpr std::array<Language, 3> kLanguages{
+constexpr std::array<RecorderLanguage, 3> kLanguages{
     {{"go", "flotilla.go"}, {"cpp", "flotilla_recorder.h"}, {"python", "flotilla_recorder.py"}}};
 
 /// Returns the recorder's Go files as one: the head of the first, all imports, and all code.
@@ -61,7 +61,7 @@ QByteArray joinedGoFiles()
 }
 
 /// All files of a folder belong to one package, and so has the recorder to.
-QByteArray inPackageOf(const QDir &folder, QByteArray recorder)
+QByteArray withGoPackageOf(const QDir &folder, QByteArray recorder)
 {
     static const QRegularExpression package(QStringLiteral("^package (\\w+)"),
                                             QRegularExpression::MultilineOption);
@@ -76,7 +76,7 @@ QByteArray inPackageOf(const QDir &folder, QByteArray recorder)
 
 /// The first recorders for Go had numbers of type int in Seen, and a program may compute with them.
 /// No type allows both that and all other integers, so a recorder keeps those of the one it replaces.
-QByteArray withTypesOf(const QByteArray &replaced, QByteArray recorder)
+QByteArray withLegacyGoTypesOf(const QByteArray &replaced, QByteArray recorder)
 {
     static const QRegularExpression hasInts(QStringLiteral("\\n\\tTerm, Vote +int\\b"));
     if (!hasInts.match(QString::fromUtf8(replaced)).hasMatch())
@@ -96,20 +96,21 @@ QByteArray withTypesOf(const QByteArray &replaced, QByteArray recorder)
         "\tTimer             time.Time   // changes when the election timer is set\n");
 }
 
-Result<Done> writeRecorder(const Language &language, const QDir &folder, bool prints)
+Result<Done> writeRecorder(const RecorderLanguage &language, const QDir &folder, bool toStdout)
 {
     const QString name = QString::fromLatin1(language.file);
     const QFile file(folder.filePath(name));
     const QByteArray replaced = bytesOfFile(file.fileName());
-    const QByteArray recorder = name.endsWith(u".go")
-                                    ? withTypesOf(replaced, inPackageOf(folder, joinedGoFiles()))
-                                    : bytesOfFile(QStringLiteral(":/flotilla/recorders/") + name);
-    if (!prints && file.exists() && !replaced.left(2000).contains("Flotilla's recorder"))
+    const QByteArray recorder =
+        name.endsWith(u".go")
+            ? withLegacyGoTypesOf(replaced, withGoPackageOf(folder, joinedGoFiles()))
+            : bytesOfFile(QStringLiteral(":/flotilla/recorders/") + name);
+    if (!toStdout && file.exists() && !replaced.left(2000).contains("Flotilla's recorder"))
         return Error{
             file.fileName().toStdString()
                 + ": there is another file of this name; move it, or choose another folder",
             Fault::BadInput};
-    return saveOutput(prints ? QStringLiteral("-") : file.fileName(), recorder);
+    return saveOutput(toStdout ? QStringLiteral("-") : file.fileName(), recorder);
 }
 
 } // namespace
@@ -121,19 +122,20 @@ int runRecorder(const QStringList &arguments)
         return 0;
     }
     const QString wanted = arguments.value(0);
-    const auto language = std::ranges::find_if(
-        kLanguages, [&](const Language &known) { return wanted == QLatin1StringView(known.name); });
+    const auto language = std::ranges::find_if(kLanguages, [&](const RecorderLanguage &known) {
+        return wanted == QLatin1StringView(known.name);
+    });
     if (language == kLanguages.end() || arguments.size() > 2)
         return fail({"recorder needs a language: go, cpp or python, for example: flotilla-cli "
                      "recorder go",
                      Fault::BadInput});
-    const bool prints = arguments.value(1) == u"-";
-    const QDir folder(prints ? QStringLiteral(".") : arguments.value(1, QStringLiteral(".")));
+    const bool toStdout = arguments.value(1) == u"-";
+    const QDir folder(toStdout ? QStringLiteral(".") : arguments.value(1, QStringLiteral(".")));
     if (!folder.exists())
         return fail({"there is no folder " + folder.path().toStdString(), Fault::BadInput});
-    if (const auto written = writeRecorder(*language, folder, prints); !written)
+    if (const auto written = writeRecorder(*language, folder, toStdout); !written)
         return fail(written.error());
-    if (prints)
+    if (toStdout)
         return 0;
     say(stdout, folder.filePath(QString::fromLatin1(language->file)).toStdString()
                     + " is written. Its first lines show how to use it");

@@ -21,7 +21,7 @@ namespace flotilla {
 
 namespace {
 
-std::string headlineOf(const RecordedTest &test)
+std::string recordedTestHeadline(const RecordedTest &test)
 {
     const Diagnosis &diagnosis = test.diagnosis;
     const std::string name =
@@ -36,7 +36,7 @@ std::string headlineOf(const RecordedTest &test)
            + ':' + std::to_string(first.line) + ')';
 }
 
-void printRows(const std::vector<FindingDetail> &rows)
+void printDetailRows(const std::vector<FindingDetail> &rows)
 {
     for (const FindingDetail &row : rows)
         say(stdout, "      " + recordedTimeWords(row.at.micros) + "  " + row.text);
@@ -55,7 +55,7 @@ void printFinding(const RecordedFinding &finding, bool withDetails)
                                      : "."));
     if (!finding.place.callers.empty())
         say(stdout, "    " + callersWords(finding.place));
-    printRows(finding.details);
+    printDetailRows(finding.details);
     if (!finding.advice.empty())
         say(stdout, "    " + adviceWords(finding));
 }
@@ -66,20 +66,20 @@ std::size_t printFailure(const Diagnosis &diagnosis, const FailureChain &failure
     const std::size_t causes = diagnosis.isUnexplained() ? 0 : 1;
     if (!failure.complaint.empty())
         say(stdout, "  The test printed: " + failure.complaint);
-    printRows(failure.links);
+    printDetailRows(failure.links);
     say(stdout, "  " + verdictWords(failure) + (causes > 0 ? ':' : '.'));
     if (causes > 0)
         printFinding(diagnosis.findings.front(), true);
     if (!failure.exchanges.empty())
         say(stdout, "  The last exchanges:");
-    printRows(failure.exchanges);
+    printDetailRows(failure.exchanges);
     if (diagnosis.findings.size() > causes)
         say(stdout, "  Also found:");
     return causes;
 }
 
 /// explained: the findings whose details have been printed for an earlier test.
-void printTest(const RecordedTest &test, std::set<std::string> &explained)
+void printTest(const RecordedTest &test, std::set<std::string> &alreadyPrinted)
 {
     const Diagnosis &diagnosis = test.diagnosis;
     if (!test.problem.isEmpty())
@@ -87,24 +87,24 @@ void printTest(const RecordedTest &test, std::set<std::string> &explained)
                    test.name.toStdString() + ": cannot be read: " + test.problem.toStdString());
     if (test.isCutOff)
         say(stdout, test.file.toStdString() + ": the last line is incomplete and was ignored");
-    const std::set<std::string> earlier = explained;
-    say(stdout, headlineOf(test));
+    const std::set<std::string> earlier = alreadyPrinted;
+    say(stdout, recordedTestHeadline(test));
     const std::size_t printed = diagnosis.failure ? printFailure(diagnosis, *diagnosis.failure) : 0;
     for (std::size_t place = 0; place < diagnosis.findings.size(); ++place) {
         const RecordedFinding &finding = diagnosis.findings[place];
         const std::string key = finding.id + finding.place.at;
-        explained.insert(key);
+        alreadyPrinted.insert(key);
         if (place >= printed)
             printFinding(finding, diagnosis.failure || !earlier.contains(key));
     }
     if (const std::string rules = leftOutWords(diagnosis);
-        !rules.empty() && explained.insert(rules).second)
+        !rules.empty() && alreadyPrinted.insert(rules).second)
         say(stdout, "  Not checked, or only in part: " + rules);
     if (!diagnosis.ending.empty())
         say(stdout, "  " + diagnosis.ending);
 }
 
-void writeRows(JsonWriter &json, const char *key, const std::vector<FindingDetail> &rows)
+void writeDetailRows(JsonWriter &json, const char *key, const std::vector<FindingDetail> &rows)
 {
     json.key(key).array([&] {
         for (const FindingDetail &row : rows)
@@ -117,8 +117,8 @@ void writeFailure(JsonWriter &json, const FailureChain &failure)
     constexpr std::array<std::string_view, 3> kCauses{"unknown", "possible", "found"};
     json.field("complaint", failure.complaint)
         .field("cause", kCauses.at(static_cast<std::size_t>(failure.cause)));
-    writeRows(json, "chain", failure.links);
-    writeRows(json, "exchanges", failure.exchanges);
+    writeDetailRows(json, "chain", failure.links);
+    writeDetailRows(json, "exchanges", failure.exchanges);
 }
 
 void writeFinding(JsonWriter &json, const RecordedFinding &finding)
@@ -139,7 +139,7 @@ void writeFinding(JsonWriter &json, const RecordedFinding &finding)
         .field("server", finding.server)
         .field("count", finding.count)
         .field("advice", finding.advice);
-    writeRows(json, "details", finding.details);
+    writeDetailRows(json, "details", finding.details);
 }
 
 void printTestAsJson(const RecordedTest &test)
@@ -171,7 +171,7 @@ void printTestAsJson(const RecordedTest &test)
     std::puts(line.c_str());
 }
 
-Result<QStringList> recordingsNamed(const QStringList &names)
+Result<QStringList> expandRecordingPaths(const QStringList &names)
 {
     QStringList all;
     for (const QString &name : names) {
@@ -195,7 +195,7 @@ bool holdsRecordings(const QString &name)
 
 int checkRecordings(const RecordingsCheck &check)
 {
-    const auto files = recordingsNamed(check.names);
+    const auto files = expandRecordingPaths(check.names);
     if (!files)
         return fail(files.error());
     QList<RecordedTest> tests;
@@ -205,12 +205,12 @@ int checkRecordings(const RecordingsCheck &check)
     if (isOneFile && !check.isJson && !tests.front().problem.isEmpty())
         return fail({tests.front().problem.toStdString(), Fault::BadInput});
     sortByVerdict(tests);
-    std::set<std::string> explained;
+    std::set<std::string> alreadyPrinted;
     int broken = 0;
     int failed = 0;
     bool isRead = true;
     for (const RecordedTest &test : tests) {
-        check.isJson ? printTestAsJson(test) : printTest(test, explained);
+        check.isJson ? printTestAsJson(test) : printTest(test, alreadyPrinted);
         broken += test.diagnosis.hasFault() ? 1 : 0;
         failed += test.diagnosis.result == TestResult::Failed ? 1 : 0;
         isRead = isRead && test.problem.isEmpty();

@@ -30,7 +30,7 @@ namespace {
 
 constexpr int kMostRuns = 100'000;
 /// Of the output of a failed run, this many bytes at its end go into the recording.
-constexpr qint64 kKeptOutput = 12'000;
+constexpr qint64 kKeptOutputBytes = 12'000;
 
 struct RepeatOptions {
     QCommandLineOption jobs =
@@ -39,11 +39,11 @@ struct RepeatOptions {
         cliOption("out", "Folder for the recordings. Default: runs.", "FOLDER", "runs");
 };
 
-QString endOfOutput(const QDir &folder)
+QString readOutputTail(const QDir &folder)
 {
     QFile file(folder.filePath(QStringLiteral("output.txt")));
     if (!file.open(QIODevice::ReadOnly)
-        || !file.seek(std::max<qint64>(0, file.size() - kKeptOutput)))
+        || !file.seek(std::max<qint64>(0, file.size() - kKeptOutputBytes)))
         return {};
     return QString::fromUtf8(file.readAll());
 }
@@ -98,7 +98,7 @@ QList<RecordedTest> checkRun(const QDir &folder, bool hasFailed)
         return tests;
     };
     QList<RecordedTest> tests = checkAll();
-    const QString output = hasFailed ? endOfOutput(folder) : QString();
+    const QString output = hasFailed ? readOutputTail(folder) : QString();
     QStringList unknown = hasFailed ? failedRecordings(tests, output) : QStringList();
     for (const RecordedTest &test : tests)
         if (!hasFailed && test.diagnosis.result == TestResult::Unknown
@@ -110,22 +110,22 @@ QList<RecordedTest> checkRun(const QDir &folder, bool hasFailed)
     return unknown.isEmpty() ? tests : checkAll();
 }
 
-std::string ruleAndPlace(const RecordedFinding &finding)
+std::string ruleAndSourceLocation(const RecordedFinding &finding)
 {
     return joinedWords({finding.rule, placeWords(finding.place)}) + " ("
            + findingKindWords(finding.kind) + ')';
 }
 
 /// Returns the same text for runs that fail for the same reason.
-std::string causeOf(const Diagnosis &worst, const std::string &printed)
+std::string failureGroupKey(const Diagnosis &worst, const std::string &printed)
 {
     // If the test's words are understood, a finding that does not explain them is not the reason.
-    const bool areOthers =
+    const bool areFindingsUnrelated =
         worst.isUnexplained() && complaintIn(worst.output).kind != TestComplaint::Kind::Unknown;
     for (const RecordedFinding &finding : worst.findings)
         if (finding.kind != RecordedFinding::Kind::Setup
-            && (!areOthers || finding.id == "no-leader" || finding.id == "entry-stuck"))
-            return ruleAndPlace(finding);
+            && (!areFindingsUnrelated || finding.id == "no-leader" || finding.id == "entry-stuck"))
+            return ruleAndSourceLocation(finding);
     static const QRegularExpression number(QStringLiteral("(?<![\\w:])\\d[\\d.:/]*"));
     return printed.empty()
                ? "no finding and no output"
@@ -136,35 +136,39 @@ std::string causeOf(const Diagnosis &worst, const std::string &printed)
 }
 
 /// Runs of one command, some side by side, each with a folder of its own for its recordings.
-class Repeater {
+class CommandRepeater {
 public:
-    Repeater(QStringList command, const QDir &folder)
+    CommandRepeater(QStringList command, const QDir &folder)
         : m_command(std::move(command)), m_folder(folder)
     {
     }
 
     Result<Done> run(int runs, int jobs);
     void printSummary() const;
-    [[nodiscard]] int exitCode() const { return m_broken > 0 ? 3 : m_failed > 0 ? 1 : 0; }
+    [[nodiscard]] int exitCode() const
+    {
+        return m_ruleBreakingRuns > 0 ? 3 : m_failedRuns > 0 ? 1 : 0;
+    }
 
 private:
-    void start(int number);
-    void end(int number, const QProcess &process);
+    void startRun(int number);
+    void finishRun(int number, const QProcess &process);
 
     QStringList m_command;
     QDir m_folder;
     QEventLoop m_loop;
-    std::map<int, std::unique_ptr<QProcess>> m_running;
-    QString m_problem; ///< the command cannot be started
-    int m_runs = 0;
-    int m_broken = 0;
-    int m_failed = 0;
-    int m_recorded = 0;
-    std::map<std::string, int> m_rules;               ///< runs, by broken rule with its source line
-    std::map<std::string, std::vector<int>> m_causes; ///< the runs that have failed
+    std::map<int, std::unique_ptr<QProcess>> m_runningProcesses;
+    QString m_startError; ///< the command cannot be started
+    int m_finishedRuns = 0;
+    int m_ruleBreakingRuns = 0;
+    int m_failedRuns = 0;
+    int m_runsWithRecordings = 0;
+    std::map<std::string, int>
+        m_runCountByBrokenRule; ///< runs, by broken rule with its source line
+    std::map<std::string, std::vector<int>> m_failedRunsByCause; ///< the runs that have failed
 };
 
-void Repeater::start(int number)
+void CommandRepeater::startRun(int number)
 {
     const QString name = QString::number(number);
     m_folder.mkpath(name);
@@ -179,29 +183,29 @@ void Repeater::start(int number)
     QObject::connect(process.get(), &QProcess::finished, &m_loop, stop, Qt::QueuedConnection);
     QObject::connect(process.get(), &QProcess::errorOccurred, &m_loop, stop, Qt::QueuedConnection);
     process->start(m_command.front(), m_command.mid(1));
-    m_running.emplace(number, std::move(process));
+    m_runningProcesses.emplace(number, std::move(process));
 }
 
-void Repeater::end(int number, const QProcess &process)
+void CommandRepeater::finishRun(int number, const QProcess &process)
 {
     if (process.error() == QProcess::FailedToStart) {
-        m_problem = process.errorString();
+        m_startError = process.errorString();
         return;
     }
-    ++m_runs;
+    ++m_finishedRuns;
     QDir folder(m_folder.filePath(QString::number(number)));
     const bool hasFailed = process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0;
     const QList<RecordedTest> tests = checkRun(folder, hasFailed);
-    m_recorded += tests.isEmpty() ? 0 : 1;
+    m_runsWithRecordings += tests.isEmpty() ? 0 : 1;
     std::set<std::string> rules;
     for (const RecordedTest &test : tests)
         for (const RecordedFinding &finding : test.diagnosis.findings)
             if (finding.isFault())
-                rules.insert(ruleAndPlace(finding));
+                rules.insert(ruleAndSourceLocation(finding));
     for (const std::string &rule : rules)
-        ++m_rules[rule];
-    m_broken += rules.empty() ? 0 : 1;
-    m_failed += hasFailed ? 1 : 0;
+        ++m_runCountByBrokenRule[rule];
+    m_ruleBreakingRuns += rules.empty() ? 0 : 1;
+    m_failedRuns += hasFailed ? 1 : 0;
     if (rules.empty() && !hasFailed) {
         removeFolder(folder.path());
         return;
@@ -212,9 +216,10 @@ void Repeater::end(int number, const QProcess &process)
     const std::string printed =
         !hasFailed
             ? std::string()
-            : complaintIn(isBlamed ? diagnosis.output : endOfOutput(folder).toStdString()).line;
+            : complaintIn(isBlamed ? diagnosis.output : readOutputTail(folder).toStdString()).line;
     if (hasFailed)
-        m_causes[causeOf(isBlamed ? diagnosis : Diagnosis(), printed)].push_back(number);
+        m_failedRunsByCause[failureGroupKey(isBlamed ? diagnosis : Diagnosis(), printed)].push_back(
+            number);
     say(stdout,
         folder.path().toStdString() + ": "
             + (hasFailed ? "the command failed" : "the command succeeded")
@@ -228,60 +233,62 @@ void Repeater::end(int number, const QProcess &process)
     std::fflush(stdout);
 }
 
-Result<Done> Repeater::run(int runs, int jobs)
+Result<Done> CommandRepeater::run(int runs, int jobs)
 {
     int started = 0;
-    while (m_problem.isEmpty() && (started < runs || !m_running.empty())) {
-        while (started < runs && static_cast<int>(m_running.size()) < jobs)
-            start(++started);
+    while (m_startError.isEmpty() && (started < runs || !m_runningProcesses.empty())) {
+        while (started < runs && static_cast<int>(m_runningProcesses.size()) < jobs)
+            startRun(++started);
         const auto isOver = [](const auto &running) {
             return running.second->state() == QProcess::NotRunning;
         };
-        const auto over = std::find_if(m_running.begin(), m_running.end(), isOver);
-        if (over == m_running.end()) {
+        const auto over =
+            std::find_if(m_runningProcesses.begin(), m_runningProcesses.end(), isOver);
+        if (over == m_runningProcesses.end()) {
             m_loop.exec();
             continue;
         }
         const auto [number, process] = std::move(*over);
-        m_running.erase(over);
-        end(number, *process);
+        m_runningProcesses.erase(over);
+        finishRun(number, *process);
     }
-    if (m_problem.isEmpty())
+    if (m_startError.isEmpty())
         return Done{};
     removeFolder(m_folder.path());
     return inputError(QStringLiteral("%1 cannot be started (%2); check its name")
-                          .arg(m_command.front(), m_problem));
+                          .arg(m_command.front(), m_startError));
 }
 
-void Repeater::printSummary() const
+void CommandRepeater::printSummary() const
 {
-    std::vector<std::pair<std::string, std::vector<int>>> causes(m_causes.begin(), m_causes.end());
+    std::vector<std::pair<std::string, std::vector<int>>> causes(m_failedRunsByCause.begin(),
+                                                                 m_failedRunsByCause.end());
     std::ranges::stable_sort(
         causes, [](const auto &a, const auto &b) { return a.second.size() > b.second.size(); });
     for (const auto &[cause, runs] : causes)
-        say(stdout, "failed in " + std::to_string(runs.size()) + " of " + std::to_string(m_runs)
-                        + " runs: " + cause + "; see "
+        say(stdout, "failed in " + std::to_string(runs.size()) + " of "
+                        + std::to_string(m_finishedRuns) + " runs: " + cause + "; see "
                         + m_folder.filePath(QString::number(std::ranges::min(runs))).toStdString());
     std::vector<std::pair<int, std::string>> byCount;
-    byCount.reserve(m_rules.size());
-    for (const auto &[rule, count] : m_rules)
+    byCount.reserve(m_runCountByBrokenRule.size());
+    for (const auto &[rule, count] : m_runCountByBrokenRule)
         byCount.emplace_back(-count, rule);
     std::sort(byCount.begin(), byCount.end());
     for (const auto &[count, rule] : byCount)
-        say(stdout, "broken in " + std::to_string(-count) + " of " + std::to_string(m_runs)
+        say(stdout, "broken in " + std::to_string(-count) + " of " + std::to_string(m_finishedRuns)
                         + " runs: " + rule);
-    say(stdout, std::to_string(m_runs) + " runs, " + std::to_string(m_failed) + " failed, "
-                    + std::to_string(m_broken) + " broke a rule"
-                    + (m_failed + m_broken > 0
+    say(stdout, std::to_string(m_finishedRuns) + " runs, " + std::to_string(m_failedRuns)
+                    + " failed, " + std::to_string(m_ruleBreakingRuns) + " broke a rule"
+                    + (m_failedRuns + m_ruleBreakingRuns > 0
                            ? "; their recordings are in " + m_folder.path().toStdString()
                            : ""));
-    if (m_recorded == 0)
+    if (m_runsWithRecordings == 0)
         say(stdout, "No run wrote a recording: has the program a recorder? (see flotilla-cli "
                     "recorder --help)");
 }
 
 /// A new folder in that one: recordings of earlier repetitions are kept.
-Result<QDir> newFolderIn(const QString &name)
+Result<QDir> createRepeatFolder(const QString &name)
 {
     QDir folder(name);
     int number = 1;
@@ -318,10 +325,10 @@ int runRepeat(const QStringList &arguments)
         return fail(verb.wrong(QStringLiteral("repeat needs a number of runs and a command, for "
                                               "example: flotilla-cli repeat 200 -- go test -run "
                                               "2B")));
-    const auto folder = newFolderIn(verb.value(options.out));
+    const auto folder = createRepeatFolder(verb.value(options.out));
     if (!folder)
         return fail(folder.error());
-    Repeater repeater(command, *folder);
+    CommandRepeater repeater(command, *folder);
     if (auto done = repeater.run(runs, jobs); !done)
         return fail(done.error());
     repeater.printSummary();

@@ -29,7 +29,7 @@ namespace {
 
 using SeedOutcome = ManyRuns::Outcome;
 
-struct Played {
+struct ScenarioSeedResults {
     QString file;
     ManyRuns runs;
 };
@@ -62,7 +62,7 @@ void printHistogram(const Distribution &all)
                 : (' ' + std::string((counts[i] * kLongestBar - 1) / highest + 1, '#')).c_str());
 }
 
-void printTable(const Played &played)
+void printMeasureTables(const ScenarioSeedResults &played)
 {
     const ManyRuns &runs = played.runs;
     say(stdout, played.file.toStdString() + ": " + std::to_string(runs.outcomes.size())
@@ -93,7 +93,7 @@ void printTable(const Played &played)
     }
 }
 
-QByteArray jsonOf(const Played &played)
+QByteArray jsonOf(const ScenarioSeedResults &played)
 {
     const ManyRuns &runs = played.runs;
     const auto millis = [](std::optional<Duration> length) {
@@ -128,11 +128,11 @@ QByteArray jsonOf(const Played &played)
 }
 
 /// A measure's cell is empty if the run has not reached it.
-void printCsv(const std::vector<Played> &all)
+void printCsv(const std::vector<ScenarioSeedResults> &all)
 {
     constexpr std::array kOutcomes{"ok", "not reached", "failed", "violated"};
     QStringList names;
-    for (const Played &played : all)
+    for (const ScenarioSeedResults &played : all)
         names += played.runs.names;
     names.removeDuplicates();
     QString header = QStringLiteral("seed,");
@@ -155,13 +155,15 @@ void printCsv(const std::vector<Played> &all)
     }
 }
 
-Result<Done> savePlot(const std::vector<Played> &all, const QString &plot)
+Result<Done> savePlot(const std::vector<ScenarioSeedResults> &all, const QString &plot)
 {
     constexpr int kWidth = 760;
     constexpr int kMargin = 20;
     std::vector<Histograms::Row> rows;
-    const auto nameOf = [](const Played &one) { return QFileInfo(one.file).completeBaseName(); };
-    for (const Played &played : all)
+    const auto nameOf = [](const ScenarioSeedResults &one) {
+        return QFileInfo(one.file).completeBaseName();
+    };
+    for (const ScenarioSeedResults &played : all)
         for (std::size_t i = 0; i < played.runs.measures.size(); ++i) {
             const bool isShared = std::ranges::count(all, nameOf(played), nameOf) > 1;
             const Distribution one(played.runs.measures[i]);
@@ -185,7 +187,7 @@ Result<Done> savePlot(const std::vector<Played> &all, const QString &plot)
 }
 
 /// Names the seeds of the runs that ended early. Returns the exit code.
-int tellEndings(const ManyRuns &runs)
+int reportEarlyEndings(const ManyRuns &runs)
 {
     constexpr qsizetype kMostSeeds = 10;
     for (const auto &[outcome, error] : runs.errors) {
@@ -240,7 +242,7 @@ int runSeeds(const SeedsOptions &options)
             return fail(script.error());
         scripts.push_back(*std::move(script));
     }
-    std::vector<Played> all;
+    std::vector<ScenarioSeedResults> all;
     int code = 0;
     catchInterruption();
     for (const Script &script : scripts) {
@@ -248,18 +250,18 @@ int runSeeds(const SeedsOptions &options)
             if (!options.quiet)
                 showProgress("runs", done, options.count);
         };
-        const Played &played =
-            all.emplace_back(Played{options.files[std::ssize(all)],
-                                    ManyRuns(script, options.first, options.count, 0, progress,
-                                             [] { return interruption() != 0; })});
+        const ScenarioSeedResults &played = all.emplace_back(
+            ScenarioSeedResults{options.files[std::ssize(all)],
+                                ManyRuns(script, options.first, options.count, 0, progress,
+                                         [] { return interruption() != 0; })});
         if (options.json) {
             std::puts(jsonOf(played).constData());
         } else if (!options.csv && !options.quiet) {
             std::fputs(all.size() > 1 ? "\n" : "", stdout);
-            printTable(played);
+            printMeasureTables(played);
         }
         std::fflush(stdout);
-        code = std::max(code, tellEndings(played.runs));
+        code = std::max(code, reportEarlyEndings(played.runs));
         if (interruption() != 0) {
             const std::size_t done = played.runs.outcomes.size();
             complain("interrupted after " + std::to_string(done) + " of "

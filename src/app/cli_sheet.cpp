@@ -39,7 +39,7 @@ CliVerb sheetVerb(const SheetChoices &choices)
                            "file cannot be written.")};
 }
 
-Result<QStringList> sheetStudents(const CliVerb &verb, const SheetChoices &choices)
+Result<QStringList> sheetStudentNames(const CliVerb &verb, const SheetChoices &choices)
 {
     QStringList names = verb.values(choices.student);
     for (const QString &name : names.filter(u","))
@@ -63,7 +63,7 @@ Result<QStringList> sheetStudents(const CliVerb &verb, const SheetChoices &choic
 }
 
 /// Sets the par of the teacher's own levels. Refused if one has no solution.
-Result<Done> solveOwnPuzzles(const QString &fileName, practice::Assignment &assignment)
+Result<Done> solveCustomPuzzles(const QString &fileName, practice::Assignment &assignment)
 {
     int number = 0;
     for (practice::Task &task : assignment.tasks) {
@@ -103,30 +103,30 @@ Result<Done> writeSheets(const CliVerb &verb, const SheetChoices &choices)
             checkOutputs({out, key}, {verb.files().constFirst(), verb.value(choices.students)});
         !distinct)
         return distinct;
-    const auto students = sheetStudents(verb, choices);
+    const auto students = sheetStudentNames(verb, choices);
     if (!students)
         return students.error();
-    if (auto language = useLanguage(verb); !language)
+    if (auto language = installChosenTranslation(verb); !language)
         return language;
     auto assignment = practice::Assignment::load(verb.files().constFirst());
     if (!assignment)
         return assignment.error();
     for (const QString &doubt : std::as_const(assignment->doubts))
         complain(doubt.toStdString());
-    if (auto solved = solveOwnPuzzles(verb.files().constFirst(), *assignment); !solved)
+    if (auto solved = solveCustomPuzzles(verb.files().constFirst(), *assignment); !solved)
         return solved;
     const SheetPdfs pdfs = sheetPdfsOf(
         *assignment, *students, QPageSize(paper == u"a4" ? QPageSize::A4 : QPageSize::Letter),
-        progressOnTerminal());
+        terminalProgressReporter());
     if (auto saved = saveOutput(out, pdfs.questions); !saved)
         return saved;
     if (auto saved = saveOutput(key, pdfs.key); !saved)
         return saved;
-    if (!pdfs.unprintable.isEmpty())
+    if (!pdfs.unprintableCharacter.isEmpty())
         complain(
             QStringLiteral("no installed font has the character %1, so it is printed as a box; "
                            "install a font for its script, such as Noto")
-                .arg(pdfs.unprintable)
+                .arg(pdfs.unprintableCharacter)
                 .toStdString());
     say(verb.reportStream({choices.out, choices.key}),
         QStringLiteral("written: %1 and %2").arg(out, key).toStdString());

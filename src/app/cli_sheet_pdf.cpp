@@ -26,9 +26,9 @@ class SheetText {
 };
 
 /// A PDF of blocks of rich text, none of which is split between pages.
-class SheetPages {
+class SheetPdfWriter {
 public:
-    SheetPages(QByteArray *bytes, const QString &title, const QPageSize &paper)
+    SheetPdfWriter(QByteArray *bytes, const QString &title, const QPageSize &paper)
         : m_buffer(bytes), m_writer(&m_buffer)
     {
         constexpr int kDotsPerInch = 96;
@@ -44,35 +44,34 @@ public:
     }
 
     /// Begins a new page. heading: rich text for the top of this page and those that follow.
-    void begin(const QString &heading)
+    void beginSection(const QString &heading)
     {
         m_heading = heading;
-        m_page = 0;
-        turn();
+        m_pageNumber = 0;
+        startPage();
     }
 
-    void add(const QString &html)
+    void addBlock(const QString &html)
     {
         QTextDocument block;
         layOut(block, html);
-        if (m_top + block.size().height() > m_writer.height())
-            turn();
+        if (m_nextBlockY + block.size().height() > m_writer.height())
+            startPage();
         draw(block);
     }
 
-    [[nodiscard]] const QString &unprintable() const { return m_unprintable; }
+    [[nodiscard]] const QString &unprintableCharacter() const { return m_unprintableCharacter; }
 
 private:
-    void turn()
+    void startPage()
     {
-        if (m_top > 0)
+        if (m_nextBlockY > 0)
             m_writer.newPage();
-        m_top = 0;
+        m_nextBlockY = 0;
         QTextDocument heading;
-        layOut(
-            heading,
-            QStringLiteral("<table width='100%'><tr><td>") + m_heading
-                + QStringLiteral("</td><td align='right'>%1</td></tr></table><hr>").arg(++m_page));
+        layOut(heading, QStringLiteral("<table width='100%'><tr><td>") + m_heading
+                            + QStringLiteral("</td><td align='right'>%1</td></tr></table><hr>")
+                                  .arg(++m_pageNumber));
         draw(heading);
     }
 
@@ -96,38 +95,38 @@ private:
         QAbstractTextDocumentLayout::PaintContext context;
         context.palette.setColor(QPalette::Text, Qt::black);
         m_painter.save();
-        m_painter.translate(0, m_top);
+        m_painter.translate(0, m_nextBlockY);
         block.documentLayout()->draw(&m_painter, context);
         m_painter.restore();
-        m_top += block.size().height() + kGap;
+        m_nextBlockY += block.size().height() + kGap;
         const QFontMetrics metrics(block.defaultFont());
         for (const char32_t character : block.toPlainText().toUcs4())
-            if (m_unprintable.isEmpty() && QChar::isLetter(character)
+            if (m_unprintableCharacter.isEmpty() && QChar::isLetter(character)
                 && !metrics.inFontUcs4(character))
-                m_unprintable = QString::fromUcs4(&character, 1);
+                m_unprintableCharacter = QString::fromUcs4(&character, 1);
     }
 
     QBuffer m_buffer;
     QPdfWriter m_writer;
     QPainter m_painter;
     QString m_heading;
-    QString m_unprintable;
-    int m_page = 0;
-    qreal m_top = 0;
+    QString m_unprintableCharacter;
+    int m_pageNumber = 0;
+    qreal m_nextBlockY = 0;
 };
 
-QString sheetTag(const char *tag, const QString &text)
+QString sheetHtmlElement(const char *tag, const QString &text)
 {
     return QStringLiteral("<%1>%2</%1>")
         .arg(QLatin1StringView(tag), text.toHtmlEscaped().replace(u'\n', QStringLiteral("<br>")));
 }
 
-QString sheetTitle(const QString &number, const QString &title)
+QString sheetTitleHtml(const QString &number, const QString &title)
 {
     return QStringLiteral("<p><b>%1 %2</b></p>").arg(number, title.toHtmlEscaped());
 }
 
-QString sheetTable(const practice::Question &question)
+QString sheetLogTableHtml(const practice::Question &question)
 {
     const auto [rows, firstEntry] = practice::tableOf(question);
     QString html =
@@ -154,13 +153,14 @@ QString sheetTable(const practice::Question &question)
     return html + QStringLiteral("</table>");
 }
 
-QString sheetPart(const practice::Part &part)
+QString sheetQuestionPartHtml(const practice::Part &part)
 {
-    constexpr qsizetype kShortLabel = 20;
-    QString html = QStringLiteral("<p>") + sheetTag("i", part.prompt);
-    const bool isInOneLine = std::all_of(
-        part.options.begin(), part.options.end(),
-        [](const practice::Part::Option &option) { return option.label.size() <= kShortLabel; });
+    constexpr qsizetype kMostInlineLabelLength = 20;
+    QString html = QStringLiteral("<p>") + sheetHtmlElement("i", part.prompt);
+    const bool isInOneLine = std::all_of(part.options.begin(), part.options.end(),
+                                         [](const practice::Part::Option &option) {
+                                             return option.label.size() <= kMostInlineLabelLength;
+                                         });
     for (const practice::Part::Option &option : part.options)
         html += QLatin1StringView(isInOneLine ? " &nbsp; &nbsp; " : "<br>")
                 + QStringLiteral("[&nbsp;&nbsp;&nbsp;]&nbsp;")
@@ -169,34 +169,34 @@ QString sheetPart(const practice::Part &part)
            + QStringLiteral("</p>");
 }
 
-QString sheetQuestion(const QString &number, const practice::Question &question)
+QString sheetQuestionHtml(const QString &number, const practice::Question &question)
 {
-    QString html =
-        sheetTitle(number, question.headline) + sheetTable(question) + sheetTag("p", question.text);
+    QString html = sheetTitleHtml(number, question.headline) + sheetLogTableHtml(question)
+                   + sheetHtmlElement("p", question.text);
     if (!question.facts.isEmpty()) {
         html += QStringLiteral("<ul>");
         for (const QString &fact : question.facts)
-            html += sheetTag("li", fact);
+            html += sheetHtmlElement("li", fact);
         html += QStringLiteral("</ul>");
     }
     for (const practice::Part &part : question.parts)
-        html += sheetPart(part);
+        html += sheetQuestionPartHtml(part);
     return html;
 }
 
 /// Returns the blocks of one student's tasks.
-class SheetTasks {
+class SheetTaskFormatter {
 public:
     struct Blocks {
         QString sheet;
         QString key;
     };
 
-    [[nodiscard]] Blocks of(const practice::Task &task, int number, bool showsPoints)
+    [[nodiscard]] Blocks format(const practice::Task &task, int number, bool showsPoints)
     {
-        m_number = m_lead = QStringLiteral("%1.").arg(number);
+        m_number = m_numberWithPoints = QStringLiteral("%1.").arg(number);
         if (showsPoints)
-            m_lead += u' ' + SheetText::tr("(points: %1)").arg(task.points);
+            m_numberWithPoints += u' ' + SheetText::tr("(points: %1)").arg(task.points);
         m_title = task.title();
         return std::visit([this](const auto &what) { return this->blocksOf(what); }, task.what);
     }
@@ -204,9 +204,9 @@ public:
 private:
     [[nodiscard]] Blocks blocksOf(const practice::Question &question, const QString &reason) const
     {
-        return {sheetQuestion(m_lead, question),
-                sheetTitle(m_number, answerWords(question, question.right))
-                    + sheetTag("p", reason)};
+        return {sheetQuestionHtml(m_numberWithPoints, question),
+                sheetTitleHtml(m_number, answerWords(question, question.right))
+                    + sheetHtmlElement("p", reason)};
     }
     [[nodiscard]] Blocks blocksOf(const practice::QuestionTask &task) const
     {
@@ -225,7 +225,7 @@ private:
     }
     [[nodiscard]] Blocks blocksOf(const practice::RoleTask &task)
     {
-        std::unique_ptr<practice::Quiz> &run = m_runs[task.seed];
+        std::unique_ptr<practice::Quiz> &run = m_roleQuizzes[task.seed];
         if (!run)
             run = practice::makeRoleQuiz(task.seed);
         practice::Question question = run->turnTo(task.place % run->size());
@@ -235,47 +235,48 @@ private:
     [[nodiscard]] Blocks blocksOf(const practice::PredictionTask &task) const
     {
         const practice::Prediction &asked = task.prediction();
-        return {sheetTitle(m_lead, m_title)
-                    + sheetTag("p", SheetText::tr("Read this lesson in Flotilla.")),
-                sheetTitle(m_number, asked.rightWords()) + sheetTag("p", asked.text)
-                    + sheetTag("p", asked.reason)};
+        return {sheetTitleHtml(m_numberWithPoints, m_title)
+                    + sheetHtmlElement("p", SheetText::tr("Read this lesson in Flotilla.")),
+                sheetTitleHtml(m_number, asked.rightWords()) + sheetHtmlElement("p", asked.text)
+                    + sheetHtmlElement("p", asked.reason)};
     }
     [[nodiscard]] Blocks blocksOf(const practice::PuzzleTask &task) const
     {
-        const QString title = sheetTitle(m_lead, task.puzzle->title);
-        return {title + sheetTag("p", SheetText::tr("Solve this puzzle in Flotilla.")),
+        const QString title = sheetTitleHtml(m_numberWithPoints, task.puzzle->title);
+        return {title + sheetHtmlElement("p", SheetText::tr("Solve this puzzle in Flotilla.")),
                 title
-                    + sheetTag("p", SheetText::tr("Moves in a shortest solution: %1")
-                                        .arg(task.puzzle->par.value_or(0)))};
+                    + sheetHtmlElement("p", SheetText::tr("Moves in a shortest solution: %1")
+                                                .arg(task.puzzle->par.value_or(0)))};
     }
 
     QString m_number;
-    QString m_lead; ///< the number, with the points
+    QString m_numberWithPoints; ///< the number, with the points
     QString m_title;
-    std::map<std::uint64_t, std::unique_ptr<practice::Quiz>> m_runs; ///< of "You are S2", by seed
+    std::map<std::uint64_t, std::unique_ptr<practice::Quiz>>
+        m_roleQuizzes; ///< of "You are S2", by seed
 };
 
 void addStudentsSheet(const practice::Assignment &assignment, const QString &student,
-                      SheetPages &sheet, SheetPages &key)
+                      SheetPdfWriter &sheet, SheetPdfWriter &key)
 {
-    const QString title = sheetTag("b", assignment.title) + QStringLiteral("<br>");
+    const QString title = sheetHtmlElement("b", assignment.title) + QStringLiteral("<br>");
     const QString name = student.isEmpty() ? QString(40, u'_') : student;
-    sheet.begin(title + SheetText::tr("Name: %1").arg(name).toHtmlEscaped());
-    key.begin(title
-              + SheetText::tr("Key: %1")
-                    .arg(student.isEmpty() ? assignment.id() : student)
-                    .toHtmlEscaped());
-    sheet.add(
-        sheetTag("p", SheetText::tr("Each box is a log entry, and shows its term. The indexes "
-                                    "of the entries are above them.")));
+    sheet.beginSection(title + SheetText::tr("Name: %1").arg(name).toHtmlEscaped());
+    key.beginSection(title
+                     + SheetText::tr("Key: %1")
+                           .arg(student.isEmpty() ? assignment.id() : student)
+                           .toHtmlEscaped());
+    sheet.addBlock(sheetHtmlElement(
+        "p", SheetText::tr("Each box is a log entry, and shows its term. The indexes "
+                           "of the entries are above them.")));
     const bool showsPoints = std::ranges::any_of(
         assignment.tasks, [](const practice::Task &task) { return task.points != 1; });
-    SheetTasks tasks;
+    SheetTaskFormatter tasks;
     int place = 0;
     for (const practice::Task &task : assignment.tasksOf(student)) {
-        const SheetTasks::Blocks blocks = tasks.of(task, ++place, showsPoints);
-        sheet.add(blocks.sheet);
-        key.add(blocks.key);
+        const SheetTaskFormatter::Blocks blocks = tasks.format(task, ++place, showsPoints);
+        sheet.addBlock(blocks.sheet);
+        key.addBlock(blocks.key);
     }
 }
 
@@ -286,13 +287,13 @@ SheetPdfs sheetPdfsOf(const practice::Assignment &assignment, const QStringList 
 {
     SheetPdfs pdfs;
     {
-        SheetPages sheet(&pdfs.questions, assignment.title, paper);
-        SheetPages key(&pdfs.key, assignment.title, paper);
+        SheetPdfWriter sheet(&pdfs.questions, assignment.title, paper);
+        SheetPdfWriter key(&pdfs.key, assignment.title, paper);
         for (qsizetype done = 0; done < students.size(); ++done) {
             progress("sheets made", done, students.size());
             addStudentsSheet(assignment, students[done], sheet, key);
         }
-        pdfs.unprintable = sheet.unprintable();
+        pdfs.unprintableCharacter = sheet.unprintableCharacter();
     }
     return pdfs;
 }

@@ -11,7 +11,8 @@ namespace flotilla {
 struct SheetPdfs {
     QByteArray questions;
     QByteArray key;
-    QString unprintable; ///< a character of the questions that no installed font has, or ""
+    QString
+        unprintableCharacter; ///< a character of the questions that no installed font has, or ""
 };
 
 /// Returns an assignment on paper, in black and white. Each student begins a page; the name "" leaves

@@ -17,7 +17,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr qint64 kMillisBetweenDepths = 2'000;
+constexpr qint64 kDepthReportIntervalMillis = 2'000;
 
 std::string boundsSentence(const search::Breaking &breaking)
 {
@@ -71,7 +71,7 @@ std::string shortestAsJson(const WantedShortest &wanted, const search::Answer &a
     return text;
 }
 
-Result<Done> writeShortest(const search::StagedRun &run, const QString &name)
+Result<Done> saveShortestScenario(const search::StagedRun &run, const QString &name)
 {
     const std::string title =
         run.violations.front().property + " is violated in " + numeral(run.moves.size()) + " moves";
@@ -89,13 +89,13 @@ int cannotWriteRun(const QString &name, const QString &why)
 
 int runShortest(const WantedShortest &wanted)
 {
-    QElapsedTimer sinceTold;
-    sinceTold.start();
+    QElapsedTimer sinceLastReport;
+    sinceLastReport.start();
     search::Effort effort;
     effort.bytes = wanted.megabytes << 20;
     effort.goOn = [&](const search::Progress &progress) {
-        if (!wanted.quiet && sinceTold.hasExpired(kMillisBetweenDepths)) {
-            sinceTold.start();
+        if (!wanted.quiet && sinceLastReport.hasExpired(kDepthReportIntervalMillis)) {
+            sinceLastReport.start();
             say(stderr, depthSentence(progress));
         }
         return interruption() == 0;
@@ -108,7 +108,7 @@ int runShortest(const WantedShortest &wanted)
                      "please report this with the command line",
                      Fault::Environment});
     const QString file = wanted.out.isEmpty() ? QStringLiteral("shortest.flotilla") : wanted.out;
-    if (const auto saved = isFound ? writeShortest(run, file) : Done{}; !saved)
+    if (const auto saved = isFound ? saveShortestScenario(run, file) : Done{}; !saved)
         return cannotWriteRun(file, whyUnsaved(saved));
 
     std::FILE *const report = file == u"-" ? stderr : stdout;

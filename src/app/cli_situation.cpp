@@ -39,7 +39,7 @@ struct SituationChoices {
     }
 };
 
-void writeRow(JsonWriter &json, const Situation &situation, const Row &row)
+void writeServerRow(JsonWriter &json, const Situation &situation, const Row &row)
 {
     json.field("name", row.name).key("log").array([&] {
         for (const Cell &cell : row.log)
@@ -57,15 +57,15 @@ void writeRow(JsonWriter &json, const Situation &situation, const Row &row)
         json.field("crashed", true);
 }
 
-void writeRows(JsonWriter &json, const Situation &situation)
+void writeServerRows(JsonWriter &json, const Situation &situation)
 {
     json.array([&] {
         for (const Row &row : situation.rows)
-            json.object([&] { writeRow(json, situation, row); });
+            json.object([&] { writeServerRow(json, situation, row); });
     });
 }
 
-std::string verdictOn(const Reading &reading, const Verdicts &verdicts)
+std::string verdictHeadlineWithDoubt(const Reading &reading, const Verdicts &verdicts)
 {
     return reading.doubts.isEmpty() ? headlineOf(verdicts) : doubted(headlineOf(verdicts));
 }
@@ -76,21 +76,23 @@ std::string jsonOf(const Reading &reading, const Verdicts &verdicts)
     std::string text;
     JsonWriter json(text);
     json.object([&] {
-        writeRows(json.key("servers"), situation);
+        writeServerRows(json.key("servers"), situation);
         json.key("doubts").array([&] {
             for (const QString &doubt : reading.doubts)
                 json.value(doubt.toStdString());
         });
         if (reading.other)
-            writeRows(json.key("otherReading"), reading.other->situation);
-        json.field("verdict", verdictOn(reading, verdicts));
+            writeServerRows(json.key("otherReading"), reading.other->situation);
+        json.field("verdict", verdictHeadlineWithDoubt(reading, verdicts));
         json.key("possible");
         if (verdicts.origin.isPossible)
             json.value(*verdicts.origin.isPossible);
         else
             text += "null";
         if (verdicts.third)
-            json.key("possibleWith").object([&] { writeRow(json, situation, *verdicts.third); });
+            json.key("possibleWith").object([&] {
+                writeServerRow(json, situation, *verdicts.third);
+            });
         if (verdicts.isImpossible())
             return (void)json.field("reason", verdicts.flaw.text);
         if (verdicts.lowestTerm)
@@ -110,7 +112,7 @@ std::string jsonOf(const Reading &reading, const Verdicts &verdicts)
     return text;
 }
 
-void sayLines(std::FILE *to, const QString &text)
+void printMultilineText(std::FILE *to, const QString &text)
 {
     for (const QString &line : text.split(u'\n'))
         say(to, line.toStdString());
@@ -119,10 +121,10 @@ void sayLines(std::FILE *to, const QString &text)
 void printAnswers(std::FILE *to, const Reading &reading, const Verdicts &verdicts)
 {
     const Situation &situation = verdicts.situation;
-    sayLines(to, textOf(situation));
+    printMultilineText(to, textOf(situation));
     for (const QString &doubt : reading.doubts)
         say(to, doubt.toStdString());
-    say(to, verdictOn(reading, verdicts));
+    say(to, verdictHeadlineWithDoubt(reading, verdicts));
     say(to, verdicts.isImpossible() ? verdicts.flaw.text : existenceOf(verdicts));
     if (verdicts.third)
         say(to, existenceOf(verdicts));
@@ -138,8 +140,8 @@ void printAnswers(std::FILE *to, const Reading &reading, const Verdicts &verdict
     }
 }
 
-Result<Demonstration> wantedRun(const CliVerb &verb, const QCommandLineOption &show,
-                                const Verdicts &verdicts)
+Result<Demonstration> demonstrationToShow(const CliVerb &verb, const QCommandLineOption &show,
+                                          const Verdicts &verdicts)
 {
     const QString wanted = verb.value(show);
     const QString kind = wanted.section(u'=', 0, 0);
@@ -167,7 +169,8 @@ Result<Demonstration> wantedRun(const CliVerb &verb, const QCommandLineOption &s
     return showFate(verdicts, *entry, kind == u"commit");
 }
 
-Result<QString> convertedText(const CliVerb &verb, const QString &form, const Situation &situation)
+Result<QString> situationInFormat(const CliVerb &verb, const QString &form,
+                                  const Situation &situation)
 {
     if (form == u"text")
         return textOf(situation).chopped(1);
@@ -178,7 +181,7 @@ Result<QString> convertedText(const CliVerb &verb, const QString &form, const Si
     return verb.wrong(QStringLiteral("--as must be text, markdown or link, not \"%1\"").arg(form));
 }
 
-Result<Reading> wantedSituation(const CliVerb &verb, const SituationChoices &choices)
+Result<Reading> situationFromArguments(const CliVerb &verb, const SituationChoices &choices)
 {
     if (verb.files().size() != 1)
         return verb.wrong(
@@ -193,7 +196,7 @@ Result<Reading> wantedSituation(const CliVerb &verb, const SituationChoices &cho
             checkOutputs({verb.value(choices.figure), verb.value(choices.out)}, verb.files());
         !distinct)
         return distinct.error();
-    if (auto language = useLanguage(verb); !language)
+    if (auto language = installChosenTranslation(verb); !language)
         return language.error();
     const QString file = verb.files().constFirst();
     if (!isLink(file) || QFile::exists(file)) {
@@ -209,8 +212,8 @@ Result<Reading> wantedSituation(const CliVerb &verb, const SituationChoices &cho
 }
 
 /// Writes the files of --figure and --out.
-Result<Done> writeFiles(const CliVerb &verb, const SituationChoices &choices,
-                        const Reading &reading, const Verdicts &verdicts)
+Result<Done> writeFigureAndScenario(const CliVerb &verb, const SituationChoices &choices,
+                                    const Reading &reading, const Verdicts &verdicts)
 {
     constexpr qreal kFigureScale = 3;
     const auto figure = verb.nameIn(choices.figure);
@@ -220,7 +223,7 @@ Result<Done> writeFiles(const CliVerb &verb, const SituationChoices &choices,
     if (!figure->isEmpty()) {
         Annotation answers = verb.isSet(choices.answers) ? annotationOf(verdicts) : Annotation{};
         if (verb.isSet(choices.answers))
-            answers.headline = verdictOn(reading, verdicts);
+            answers.headline = verdictHeadlineWithDoubt(reading, verdicts);
         if (auto saved = exportPicture(logFigureOf(verdicts.situation, answers, QFont()), *figure,
                                        kFigureScale);
             !saved)
@@ -232,7 +235,7 @@ Result<Done> writeFiles(const CliVerb &verb, const SituationChoices &choices,
         complain(out->toStdString() + " is not written: no run to these logs was found");
         return Done{};
     }
-    const auto run = wantedRun(verb, choices.show, verdicts);
+    const auto run = demonstrationToShow(verb, choices.show, verdicts);
     return run ? saveOutput(*out, scenarioOf(*run).toUtf8()) : run.error();
 }
 
@@ -250,7 +253,7 @@ int runSituation(const QStringList &arguments)
                                 "unreadable or wrong usage, 4 a file cannot be written."));
     if (const auto code = verb.start(arguments, "situation FILE|LINK|- [options]"))
         return *code;
-    const auto reading = wantedSituation(verb, choices);
+    const auto reading = situationFromArguments(verb, choices);
     if (!reading)
         return fail(reading.error());
     const auto verdicts = judge(reading->situation);
@@ -259,22 +262,22 @@ int runSituation(const QStringList &arguments)
         complain(note.toStdString());
     if (reading->other) {
         complain("the other reading:");
-        sayLines(stderr, textOf(reading->other->situation));
+        printMultilineText(stderr, textOf(reading->other->situation));
     }
     if (!verdicts)
         return fail(verdicts.error());
     std::FILE *const report = verb.reportStream({choices.out, choices.figure});
     if (verb.isSet(choices.as)) {
-        const auto text = convertedText(verb, verb.value(choices.as), reading->situation);
+        const auto text = situationInFormat(verb, verb.value(choices.as), reading->situation);
         if (!text)
             return fail(text.error());
-        sayLines(report, *text);
+        printMultilineText(report, *text);
     } else if (verb.isSet(choices.json)) {
         say(report, jsonOf(*reading, *verdicts));
     } else {
         printAnswers(report, *reading, *verdicts);
     }
-    if (const auto written = writeFiles(verb, choices, *reading, *verdicts); !written)
+    if (const auto written = writeFigureAndScenario(verb, choices, *reading, *verdicts); !written)
         return fail(written.error());
     return verdicts->isImpossible() ? 1 : 0;
 }

@@ -15,18 +15,20 @@ namespace {
 
 /// Returns the step from its next crash, restart or pause on, so that "S1 crashes" is not followed
 /// by "S1 and S2 crash". Other steps stay whole.
-StoryStep withoutToldFaults(StoryStep step, std::size_t toldFacts)
+StoryStep withoutReportedFaults(StoryStep step, std::size_t reportedFactCount)
 {
-    if (toldFacts < step.facts.size() && step.facts[toldFacts].as<fact::Health>() != nullptr
-        && step.facts[toldFacts].deed() == step.lead().deed())
+    if (reportedFactCount < step.facts.size()
+        && step.facts[reportedFactCount].as<fact::Health>() != nullptr
+        && step.facts[reportedFactCount].deed() == step.lead().deed())
         step.facts.erase(step.facts.begin(),
-                         step.facts.begin() + static_cast<std::ptrdiff_t>(toldFacts));
+                         step.facts.begin() + static_cast<std::ptrdiff_t>(reportedFactCount));
     return step;
 }
 
 } // namespace
 
-void printStory(const Timeline &timeline, bool isJson, Telling how, const StoryInserts &inserts)
+void printStory(const Timeline &timeline, bool isJson, Telling captionContext,
+                const StoryInserts &inserts)
 {
     auto next = inserts.begin();
     const auto insertUpTo = [&](std::size_t steps) {
@@ -40,7 +42,7 @@ void printStory(const Timeline &timeline, bool isJson, Telling how, const StoryI
     timeline.story().forEachStep([&](const StoryStep &step) {
         insertUpTo(step.number);
         const SentenceRoom room(isJson ? kShownCharacters : SentenceRoom::kTerminal);
-        const News news = newsOf(step, timeline, how);
+        const News news = newsOf(step, timeline, captionContext);
         if (isJson)
             std::puts(stepJson(step, news, timeline.names()).c_str());
         else
@@ -49,29 +51,30 @@ void printStory(const Timeline &timeline, bool isJson, Telling how, const StoryI
     insertUpTo(SIZE_MAX);
 }
 
-PrintedLines LiveStory::newLines(Backend &backend, bool isLast)
+PrintedLines LiveStory::newLines(Backend &backend, bool includesOpenStep)
 {
     const Timeline timeline = backend.timeline();
-    if (timeline.isEmpty() && !std::exchange(m_isOver, true)) // Engine::letGoOfPast()
+    if (timeline.isEmpty() && !std::exchange(m_hasReportedEnd, true)) // Engine::letGoOfPast()
         return {"The story ends here, since it would take ever more memory. The servers continue."};
     const RunStory &story = timeline.story();
     PrintedLines lines;
-    for (; m_told < story.stepCount(); ++m_told) {
-        const StoryStep step = story.step(m_told);
-        const bool isOpen =
-            m_told + 1 == story.stepCount() && timeline.frontier() - step.last().at < kStepLinger;
-        if (isOpen && !isLast)
+    for (; m_nextStep < story.stepCount(); ++m_nextStep) {
+        const StoryStep step = story.step(m_nextStep);
+        const bool isOpen = m_nextStep + 1 == story.stepCount()
+                            && timeline.frontier() - step.last().at < kStepLinger;
+        if (isOpen && !includesOpenStep)
             break;
-        const Telling how{.isLedgerBehind = !backend.realParts().hasAllRows(),
-                          .isScriptYours = true};
+        const Telling captionContext{.isLedgerBehind = !backend.realParts().hasAllRows(),
+                                     .isScriptYours = true};
         const auto lineOf = [&](const StoryStep &part) {
             const SentenceRoom room(SentenceRoom::kTerminal);
-            return stepLine(part, newsOf(part, timeline, how));
+            return stepLine(part, newsOf(part, timeline, captionContext));
         };
         const std::string line = lineOf(step);
-        const std::size_t told = std::exchange(m_earlyFacts, isOpen ? step.facts.size() : 0);
-        if (line != std::exchange(m_earlyLine, isOpen ? line : std::string()))
-            lines.push_back(lineOf(withoutToldFaults(step, told)));
+        const std::size_t reportedFactCount =
+            std::exchange(m_provisionalFactCount, isOpen ? step.facts.size() : 0);
+        if (line != std::exchange(m_provisionalLine, isOpen ? line : std::string()))
+            lines.push_back(lineOf(withoutReportedFaults(step, reportedFactCount)));
         if (isOpen)
             break;
     }

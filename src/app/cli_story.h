@@ -12,7 +12,7 @@ using StoryInserts = std::map<std::size_t, PrintedLines>;
 
 /// Prints a line for each step of a run's story: its time and both sentences, or an object of JSON
 /// with its facts too.
-void printStory(const Timeline &timeline, bool isJson, Telling how,
+void printStory(const Timeline &timeline, bool isJson, Telling captionContext,
                 const StoryInserts &inserts = {});
 
 /// The story of a run that is still playing.
@@ -20,13 +20,13 @@ class LiveStory {
 public:
     /// Returns the lines of the steps that have ended since the last call. isLast: also the line of
     /// a step that more servers could join. If they do, a further line follows later.
-    [[nodiscard]] PrintedLines newLines(Backend &backend, bool isLast);
+    [[nodiscard]] PrintedLines newLines(Backend &backend, bool includesOpenStep);
 
 private:
-    std::size_t m_told = 0;
-    std::string m_earlyLine;      ///< of the step m_told, if that was told before its end
-    std::size_t m_earlyFacts = 0; ///< the facts of that step that have been told
-    bool m_isOver = false;
+    std::size_t m_nextStep = 0;
+    std::string m_provisionalLine;          ///< of the step m_told, if that was told before its end
+    std::size_t m_provisionalFactCount = 0; ///< the facts of that step that have been told
+    bool m_hasReportedEnd = false;
 };
 
 } // namespace flotilla

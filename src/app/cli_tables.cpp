@@ -20,7 +20,7 @@ namespace {
 using TableCells = std::vector<std::vector<std::string>>;
 
 /// Returns the lines with a table after them. All rows have the same number of cells.
-PrintedLines withTable(PrintedLines lines, const TableCells &rows)
+PrintedLines withTableAppended(PrintedLines lines, const TableCells &rows)
 {
     std::vector<qsizetype> widths(rows.front().size());
     for (const auto &row : rows)
@@ -35,7 +35,7 @@ PrintedLines withTable(PrintedLines lines, const TableCells &rows)
     return lines;
 }
 
-std::string stateCell(const ServerView &server, const ClusterState &state)
+std::string serverStateCell(const ServerView &server, const ClusterState &state)
 {
     if (!server.up)
         return "down";
@@ -61,10 +61,10 @@ PrintedLines statusTable(const ClusterState &state)
 {
     TableCells rows{{"server", "state", "term", "last entry", "commitIndex"}};
     for (const ServerView &server : state.servers)
-        rows.push_back({server.name, stateCell(server, state), server.termText(),
+        rows.push_back({server.name, serverStateCell(server, state), server.termText(),
                         std::to_string(server.log.lastIndex().value),
                         server.up ? std::to_string(server.status.commitIndex.value) : "-"});
-    PrintedLines lines = withTable({}, rows);
+    PrintedLines lines = withTableAppended({}, rows);
     for (const ClientView &client : state.clients)
         if (!client.status.done())
             lines.push_back(unansweredWords(client) + '.');
@@ -86,7 +86,7 @@ PrintedLines realPartsTable(Backend &backend)
             {server.name, port == 0 ? "closed" : "127.0.0.1:" + std::to_string(port),
              QFileInfo(folder.serverFile(state.names, server.id)).fileName().toStdString()});
     }
-    return withTable(
+    return withTableAppended(
         {"The servers are real threads of process "
              + std::to_string(QCoreApplication::applicationPid())
              + ". Their clock is virtual, so the run can be repeated.",
@@ -110,7 +110,7 @@ Result<PrintedLines> commitsTable(const QString &ledgerFile)
     const std::string which = stored->size() > kMostRows
                                   ? "The last " + std::to_string(kMostRows) + " committed rows"
                                   : "The committed rows";
-    return withTable({which + ", read from " + file}, rows);
+    return withTableAppended({which + ", read from " + file}, rows);
 }
 
 QString ledgerFileOf(Backend &backend)

@@ -32,7 +32,7 @@ struct WatchChoices {
 };
 
 /// As with etcdctl, ETCDCTL_CACERT stands for --cacert. The option overrides it.
-QString givenOrInherited(const CliVerb &verb, const QCommandLineOption &option)
+QString optionOrEnvironmentValue(const CliVerb &verb, const QCommandLineOption &option)
 {
     const QString variable = QStringLiteral("ETCDCTL_") + option.names().front().toUpper();
     if (!verb.isSet(option))
@@ -41,7 +41,7 @@ QString givenOrInherited(const CliVerb &verb, const QCommandLineOption &option)
                                                   : verb.value(option);
 }
 
-void tellUnusedVariables()
+void warnAboutUnusedVariables()
 {
     const QStringList known{QStringLiteral("ENDPOINTS"), QStringLiteral("CACERT"),
                             QStringLiteral("CERT"), QStringLiteral("KEY"), QStringLiteral("API")};
@@ -52,7 +52,7 @@ void tellUnusedVariables()
                        "and ETCDCTL_KEY");
 }
 
-bool isConfirmed(const QList<QUrl> &endpoints)
+bool askToConfirmEndpoints(const QList<QUrl> &endpoints)
 {
     say(stderr, "Flotilla will send one status request per second (GET /debug/vars) to each of:");
     for (const QUrl &endpoint : endpoints)
@@ -87,18 +87,19 @@ int runWatch(const QStringList &arguments)
     if (!verb.files().isEmpty())
         return fail(
             verb.wrong(QStringLiteral("unexpected argument \"%1\"").arg(verb.files().front())));
-    tellUnusedVariables();
-    const CertificateFiles files{givenOrInherited(verb, choices.cacert),
-                                 givenOrInherited(verb, choices.cert),
-                                 givenOrInherited(verb, choices.key)};
+    warnAboutUnusedVariables();
+    const CertificateFiles files{optionOrEnvironmentValue(verb, choices.cacert),
+                                 optionOrEnvironmentValue(verb, choices.cert),
+                                 optionOrEnvironmentValue(verb, choices.key)};
     const auto security = readCertificates(files);
     if (!security)
         return fail(security.error());
     const bool isSecure = !files.authority.isEmpty() || !files.certificate.isEmpty();
-    const auto endpoints = readEndpoints(givenOrInherited(verb, choices.endpoints), isSecure);
+    const auto endpoints =
+        readEndpoints(optionOrEnvironmentValue(verb, choices.endpoints), isSecure);
     if (!endpoints)
         return fail(verb.wrong(QString::fromStdString(endpoints.error().message)));
-    if (!verb.isSet(choices.yes) && !isConfirmed(*endpoints)) {
+    if (!verb.isSet(choices.yes) && !askToConfirmEndpoints(*endpoints)) {
         complain("not confirmed: nothing was sent");
         return 1;
     }

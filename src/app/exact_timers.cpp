@@ -18,7 +18,7 @@ namespace {
 
 /// Calls a method that returns an object. On arm64 the function needs the exact types.
 template <typename... Arguments>
-id callMethod(void *receiver, const char *method, Arguments... arguments)
+id callObjcMethod(void *receiver, const char *method, Arguments... arguments)
 {
     using Call = id (*)(void *, SEL, Arguments...);
     return reinterpret_cast<Call>(objc_msgSend)(receiver, sel_registerName(method), arguments...);
@@ -29,13 +29,14 @@ id callMethod(void *receiver, const char *method, Arguments... arguments)
 void keepTimersExact()
 {
     // NSActivityUserInitiatedAllowingIdleSystemSleep
-    constexpr std::uint64_t kUserIsWaiting = 0x00EF'FFFF;
-    id reason = callMethod(callMethod(objc_getClass("NSString"), "alloc"),
-                           "initWithUTF8String:", "Servers run in real time");
-    id process = callMethod(objc_getClass("NSProcessInfo"), "processInfo");
+    constexpr std::uint64_t kUserInitiatedActivity = 0x00EF'FFFF;
+    id reason = callObjcMethod(callObjcMethod(objc_getClass("NSString"), "alloc"),
+                               "initWithUTF8String:", "Servers run in real time");
+    id process = callObjcMethod(objc_getClass("NSProcessInfo"), "processInfo");
     // The activity lasts as long as its object, which is never released.
-    callMethod(callMethod(process, "beginActivityWithOptions:reason:", kUserIsWaiting, reason),
-               "retain");
+    callObjcMethod(
+        callObjcMethod(process, "beginActivityWithOptions:reason:", kUserInitiatedActivity, reason),
+        "retain");
 }
 
 #elif defined(Q_OS_WIN)
@@ -45,8 +46,8 @@ void keepTimersExact()
     // PROCESS_POWER_THROTTLING_STATE and its constants, which older MinGW lacks.
     struct Throttling {
         ULONG version = 1;
-        ULONG controlled = 4; ///< PROCESS_POWER_THROTTLING_IGNORE_TIMER_RESOLUTION
-        ULONG enabled = 0;
+        ULONG controlMask = 4; ///< PROCESS_POWER_THROTTLING_IGNORE_TIMER_RESOLUTION
+        ULONG stateMask = 0;
     } throttling;
     // Windows 10 refuses the request, and does not need it.
     SetProcessInformation(GetCurrentProcess(), ProcessPowerThrottling, &throttling,

@@ -16,17 +16,18 @@ void measureWithEtcd(MainWindow &window)
     constexpr qint64 kMinuteMillis = 60'000;
     constexpr qint64 kWritesPerMinute = 10'200;
     struct Counts {
-        QElapsedTimer wall; ///< since there is a leader
+        QElapsedTimer wallTimer; ///< since there is a leader
         bool isOpened = false;
         qint64 frames = 0;
-        qint64 sent = 0;
-        qint64 written = 0;
+        qint64 sentWrites = 0;
+        qint64 confirmedWrites = 0;
     };
     const auto counts = std::make_shared<Counts>();
     QObject::connect(&window.session(), &SessionLink::snapshotShown, &window,
                      [counts] { ++counts->frames; });
-    QObject::connect(&window.session(), &SessionLink::printed, &window,
-                     [counts](const QString &reply) { counts->written += reply == u"OK" ? 1 : 0; });
+    QObject::connect(
+        &window.session(), &SessionLink::printed, &window,
+        [counts](const QString &reply) { counts->confirmedWrites += reply == u"OK" ? 1 : 0; });
     const auto prepare = [counts, &window] {
         if (counts->frames == 0 || window.opener().isOpening())
             return;
@@ -41,21 +42,21 @@ void measureWithEtcd(MainWindow &window)
         Q_EMIT window.session().playRequested();
         if (const auto view = window.shown().view; view && view->leader()) {
             counts->frames = 0;
-            counts->wall.start();
+            counts->wallTimer.start();
         }
     };
     auto *timer = new QTimer(&window);
     QObject::connect(timer, &QTimer::timeout, &window, [=, &window] {
-        if (!counts->wall.isValid())
+        if (!counts->wallTimer.isValid())
             return prepare();
-        while (counts->sent < counts->wall.elapsed() * kWritesPerMinute / kMinuteMillis)
+        while (counts->sentWrites < counts->wallTimer.elapsed() * kWritesPerMinute / kMinuteMillis)
             Q_EMIT window.session().backendRequested(
-                request::Type{QStringLiteral("put x %1").arg(++counts->sent)});
-        if (!counts->wall.hasExpired(kMinuteMillis))
+                request::Type{QStringLiteral("put x %1").arg(++counts->sentWrites)});
+        if (!counts->wallTimer.hasExpired(kMinuteMillis))
             return;
         timer->stop();
         const QJsonObject found{{QStringLiteral("frames"), counts->frames},
-                                {QStringLiteral("writes"), counts->written}};
+                                {QStringLiteral("writes"), counts->confirmedWrites}};
         QTextStream(stdout) << QJsonDocument(found).toJson(QJsonDocument::Compact) << '\n';
         window.close();
     });

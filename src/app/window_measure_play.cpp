@@ -10,16 +10,16 @@ namespace flotilla {
 
 namespace {
 
-constexpr int kWarmingFrames = 20;
+constexpr int kWarmUpFrames = 20;
 constexpr int kMeasuredFrames = 240;
 
 /// Plays in steps and then in real time.
-class PlayMeasure : public QObject {
+class PlaybackCpuMeasurement : public QObject {
 public:
-    explicit PlayMeasure(MainWindow &window) : QObject(&window), m_window(window)
+    explicit PlaybackCpuMeasurement(MainWindow &window) : QObject(&window), m_window(window)
     {
-        connect(&window.session(), &SessionLink::snapshotShown, this, &PlayMeasure::countFrame,
-                Qt::QueuedConnection);
+        connect(&window.session(), &SessionLink::snapshotShown, this,
+                &PlaybackCpuMeasurement::countFrame, Qt::QueuedConnection);
     }
 
 private:
@@ -27,30 +27,32 @@ private:
     {
         if (++m_frames == 1)
             Q_EMIT m_window.session().playRequested();
-        if (m_frames == kWarmingFrames)
+        if (m_frames == kWarmUpFrames)
             m_cpuBefore = bench::cpuMillis();
-        if (m_frames != kWarmingFrames + kMeasuredFrames)
+        if (m_frames != kWarmUpFrames + kMeasuredFrames)
             return;
-        m_millis.append((bench::cpuMillis() - m_cpuBefore) / kMeasuredFrames);
-        if (m_millis.size() == 1) {
+        m_cpuMillisPerFrame.append((bench::cpuMillis() - m_cpuBefore) / kMeasuredFrames);
+        if (m_cpuMillisPerFrame.size() == 1) {
             m_frames = 0;
             return Q_EMIT m_window.session().speedRequested(1);
         }
-        QTextStream(stdout) << QJsonDocument(m_millis).toJson(QJsonDocument::Compact) << '\n';
+        QTextStream(stdout) << QJsonDocument(m_cpuMillisPerFrame).toJson(QJsonDocument::Compact)
+                            << '\n';
         m_window.close();
     }
 
     MainWindow &m_window;
     int m_frames = 0;
     double m_cpuBefore = 0;
-    QJsonArray m_millis;
+    QJsonArray m_cpuMillisPerFrame;
 };
 
 } // namespace
 
 void measurePlay(MainWindow &window)
 {
-    new PlayMeasure(window); // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the window's child
+    new PlaybackCpuMeasurement(
+        window); // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the window's child
 }
 
 } // namespace flotilla

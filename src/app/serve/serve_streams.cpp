@@ -50,12 +50,12 @@ void ServeStreams::tellProblem(std::string_view why)
         complain(why);
 }
 
-void ServeStreams::tellStory(Backend &backend, bool isLast)
+void ServeStreams::tellStory(Backend &backend, bool includesOpenStep)
 {
     if (m_terminal)
-        tell(m_story.newLines(backend, isLast));
+        tell(m_story.newLines(backend, includesOpenStep));
     else if (m_errors)
-        for (const std::string &line : m_story.newLines(backend, isLast))
+        for (const std::string &line : m_story.newLines(backend, includesOpenStep))
             m_errors->print(line);
 }
 

@@ -24,7 +24,7 @@ public:
     void answer(const std::string &json, bool isEvident);
     void tellProblem(std::string_view why);
     /// Prints the new steps. isLast: as of LiveStory.
-    void tellStory(Backend &backend, bool isLast);
+    void tellStory(Backend &backend, bool includesOpenStep);
 
 private:
     std::optional<BackgroundPrinter> m_errors;   ///< only with a story
