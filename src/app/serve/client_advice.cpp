@@ -8,9 +8,9 @@ namespace flotilla {
 
 namespace {
 
-constexpr const char *kOptionForm = R"(--?[a-z][\w-]*(=\S*)?)";
+constexpr const char *kCliOptionPattern = R"(--?[a-z][\w-]*(=\S*)?)";
 
-QRegularExpression wholeLine(const std::string &pattern)
+QRegularExpression wholeLineRegex(const std::string &pattern)
 {
     return QRegularExpression(QRegularExpression::anchoredPattern(QString::fromStdString(pattern)),
                               QRegularExpression::CaseInsensitiveOption);
@@ -20,33 +20,35 @@ QRegularExpression wholeLine(const std::string &pattern)
 
 bool ClientAdvice::looksLikeOption(const QString &text)
 {
-    return wholeLine(kOptionForm).match(text).hasMatch();
+    return wholeLineRegex(kCliOptionPattern).match(text).hasMatch();
 }
 
 std::string ClientAdvice::adviceFor(const std::string &text)
 {
-    struct Guess {
-        QRegularExpression form;
+    struct AdviceRule {
+        QRegularExpression pattern;
         const char *advice;
     };
-    static const std::array<Guess, 5> kGuesses{{
-        {wholeLine(R"((crash|kill|stop|start|restart|isolate|heal|pause|resume|powerfail|timeout))"
-                   R"(( (the )?(leader|all|(s|n|node ?|server ?)?\d+))+|status|commits|logs|heal)"),
+    static const std::array<AdviceRule, 5> kAdviceRules{{
+        {wholeLineRegex(
+             R"((crash|kill|stop|start|restart|isolate|heal|pause|resume|powerfail|timeout))"
+             R"(( (the )?(leader|all|(s|n|node ?|server ?)?\d+))+|status|commits|logs|heal)"),
          "A client cannot control or inspect the servers. Type that line into flotilla-cli serve, "
          "or use the window."},
-        {wholeLine(R"((del|delete|rm|remove|unset) \S+)"),
+        {wholeLineRegex(R"((del|delete|rm|remove|unset) \S+)"),
          R"(The store cannot delete a key. To empty its value, write: put KEY "")"},
-        {wholeLine(kOptionForm + std::string("|help")),
+        {wholeLineRegex(kCliOptionPattern + std::string("|help")),
          "The client takes no options. See flotilla-cli client --help; for answers in JSON, pipe "
          "your lines into flotilla-cli serve."},
-        {wholeLine("quit|exit"), "To leave, end the input with Ctrl+D, or with Ctrl+Z on Windows."},
-        {wholeLine(R"(send (\S+|".*"))"),
+        {wholeLineRegex("quit|exit"),
+         "To leave, end the input with Ctrl+D, or with Ctrl+Z on Windows."},
+        {wholeLineRegex(R"(send (\S+|".*"))"),
          R"(The client sends each whole line, so leave out the word "send".)"},
     }};
     const QString line = QString::fromStdString(text).simplified();
-    for (const Guess &guess : kGuesses)
-        if (guess.form.match(line).hasMatch())
-            return m_given.insert(guess.advice).second ? guess.advice : "";
+    for (const AdviceRule &rule : kAdviceRules)
+        if (rule.pattern.match(line).hasMatch())
+            return m_givenAdvice.insert(rule.advice).second ? rule.advice : "";
     return {};
 }
 

@@ -17,7 +17,7 @@ public:
     [[nodiscard]] static bool looksLikeOption(const QString &text);
 
 private:
-    std::set<std::string> m_given;
+    std::set<std::string> m_givenAdvice;
 };
 
 } // namespace flotilla

@@ -23,35 +23,37 @@ namespace {
 /// No bytes mean the end of the stream.
 InputBatch batchOf(const std::string &bytes)
 {
-    return {.bytes = bytes, .isUnedited = readsUneditedLines(), .isLast = bytes.empty()};
+    return {.bytes = bytes,
+            .isFromCanonicalTerminal = readsUneditedLines(),
+            .isEndOfInput = bytes.empty()};
 }
 
 #ifdef Q_OS_UNIX
 
 class PlainInput final : public InputSource {
 public:
-    void start(Take take) override
+    void start(BatchHandler handler) override
     {
         std::signal(SIGTTIN, SIG_IGN); // a background job that reads would be stopped
-        m_take = std::move(take);
+        m_handler = std::move(handler);
         QObject::connect(&m_notifier, &QSocketNotifier::activated, [this] { readBatch(); });
     }
     void readOn() override { m_notifier.setEnabled(!m_hasEnded); }
 
 private:
-    static constexpr std::chrono::milliseconds kBackgroundPoll{200};
+    static constexpr std::chrono::milliseconds kBackgroundRetryDelay{200};
 
     void readBatch()
     {
         m_notifier.setEnabled(false);
         const std::optional<std::string> bytes = readInput();
         if (!bytes)
-            return QTimer::singleShot(kBackgroundPoll, &m_notifier, [this] { readOn(); });
+            return QTimer::singleShot(kBackgroundRetryDelay, &m_notifier, [this] { readOn(); });
         m_hasEnded = bytes->empty();
-        m_take(batchOf(*bytes));
+        m_handler(batchOf(*bytes));
     }
 
-    Take m_take;
+    BatchHandler m_handler;
     QSocketNotifier m_notifier{0, QSocketNotifier::Read};
     bool m_hasEnded = false;
 };
@@ -63,23 +65,23 @@ class PlainInput final : public InputSource {
 public:
     ~PlainInput() override
     {
-        const std::lock_guard lock(m_shared->mutex);
-        m_shared->take = nullptr;
+        const std::lock_guard lock(m_readerState->mutex);
+        m_readerState->handler = nullptr;
     }
-    void start(Take take) override
+    void start(BatchHandler handler) override
     {
-        m_shared->take = std::move(take);
-        std::thread(&Shared::readAll, m_shared).detach();
+        m_readerState->handler = std::move(handler);
+        std::thread(&ReaderState::readAll, m_readerState).detach();
     }
     void readOn() override
     {
-        const std::lock_guard lock(m_shared->mutex);
-        m_shared->isTaken = true;
-        m_shared->taken.notify_all();
+        const std::lock_guard lock(m_readerState->mutex);
+        m_readerState->isBatchHandled = true;
+        m_readerState->batchHandled.notify_all();
     }
 
 private:
-    struct Shared {
+    struct ReaderState {
         void readAll()
         {
             for (bool hasEnded = false; !hasEnded;) {
@@ -88,27 +90,27 @@ private:
                     continue;
                 hasEnded = bytes->empty();
                 std::unique_lock lock(mutex);
-                if (!take)
+                if (!handler)
                     return;
-                take(batchOf(*bytes));
-                taken.wait(lock, [this] { return std::exchange(isTaken, false); });
+                handler(batchOf(*bytes));
+                batchHandled.wait(lock, [this] { return std::exchange(isBatchHandled, false); });
             }
         }
 
         std::mutex mutex;
-        std::condition_variable taken;
-        Take take;
-        bool isTaken = false;
+        std::condition_variable batchHandled;
+        BatchHandler handler;
+        bool isBatchHandled = false;
     };
 
-    std::shared_ptr<Shared> m_shared = std::make_shared<Shared>();
+    std::shared_ptr<ReaderState> m_readerState = std::make_shared<ReaderState>();
 };
 
 #endif
 
 } // namespace
 
-std::unique_ptr<InputSource> plainInput()
+std::unique_ptr<InputSource> makeInputWithoutEditor()
 {
     return std::make_unique<PlainInput>();
 }
@@ -132,16 +134,16 @@ std::optional<InputLine> awaitLine(LineDecoder &decoder)
 std::string faultOfUnedited(std::string_view line)
 {
 #ifdef Q_OS_LINUX
-    constexpr std::size_t kLineBuffer = 4095;
+    constexpr std::size_t kTerminalLineBytes = 4095;
 #else
-    constexpr std::size_t kLineBuffer = 1023;
+    constexpr std::size_t kTerminalLineBytes = 1023;
 #endif
     if (line.find('\x1b') != std::string_view::npos)
         return "the line contains a cursor key, which this terminal stores as characters. Type it "
                "again, and correct with Backspace";
-    if (line.size() >= kLineBuffer)
+    if (line.size() >= kTerminalLineBytes)
         return "the terminal has dropped what follows the line's first "
-               + std::to_string(kLineBuffer) + " bytes. Send such a line through a pipe";
+               + std::to_string(kTerminalLineBytes) + " bytes. Send such a line through a pipe";
     return {};
 }
 

@@ -12,26 +12,26 @@ namespace flotilla {
 /// The bytes that have come from standard input at once.
 struct InputBatch {
     std::string bytes;
-    bool isFollowed = false; ///< more input is there already, as in the middle of a paste
-    bool isUnedited = false; ///< it comes from a terminal without a line editor
-    bool isLast = false;     ///< the input has ended
+    bool hasMoreInput = false; ///< more input is there already, as in the middle of a paste
+    bool isFromCanonicalTerminal = false; ///< it comes from a terminal without a line editor
+    bool isEndOfInput = false;            ///< the input has ended
 };
 
 /// Hands over standard input as it comes. The next batch may wait for readOn().
 class InputSource {
 public:
     /// Called in any thread.
-    using Take = std::function<void(InputBatch)>;
+    using BatchHandler = std::function<void(InputBatch)>;
 
     virtual ~InputSource() = default;
 
-    virtual void start(Take take) = 0;
+    virtual void start(BatchHandler handler) = 0;
     /// To be called once for each batch, when its lines have been taken.
     virtual void readOn() = 0;
 };
 
 /// Returns standard input as the system delivers it. It needs an event loop.
-[[nodiscard]] std::unique_ptr<InputSource> plainInput();
+[[nodiscard]] std::unique_ptr<InputSource> makeInputWithoutEditor();
 
 /// Waits for the next line of standard input. Returns nothing at its end, and after an interruption().
 [[nodiscard]] std::optional<InputLine> awaitLine(LineDecoder &decoder);

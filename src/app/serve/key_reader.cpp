@@ -16,38 +16,38 @@ namespace flotilla {
 namespace {
 
 /// The bytes of one key come within so many milliseconds.
-constexpr int kKeyMillis = 250;
-constexpr std::size_t kMostWaiting = std::size_t{16} << 20U;
+constexpr int kKeyByteTimeoutMillis = 250;
+constexpr std::size_t kMostBufferedKeyBytes = std::size_t{16} << 20U;
 /// A byte that is no UTF-8 is edited as this number plus the byte, which is no character.
-constexpr wchar_t kStrayByte = 0xDC00;
+constexpr wchar_t kInvalidByteBase = 0xDC00;
 
 } // namespace
 
 void KeyReader::readAhead(int millis)
 {
     std::array<char, 4096> bytes{};
-    for (pollfd input{STDIN_FILENO, POLLIN, 0}; wantsMore() && poll(&input, 1, millis) > 0;
+    for (pollfd input{STDIN_FILENO, POLLIN, 0}; canReadMore() && poll(&input, 1, millis) > 0;
          millis = 0) {
         // After Ctrl+C, the bytes that poll() has seen are gone.
         const auto count = read(STDIN_FILENO, bytes.data(), bytes.size());
         if (count <= 0) {
-            m_hasEnded = (input.revents & (POLLHUP | POLLERR | POLLNVAL)) != 0;
+            m_hasHungUp = (input.revents & (POLLHUP | POLLERR | POLLNVAL)) != 0;
             return;
         }
-        m_bytes.insert(m_bytes.end(), bytes.begin(), bytes.begin() + count);
+        m_buffer.insert(m_buffer.end(), bytes.begin(), bytes.begin() + count);
     }
 }
 
-bool KeyReader::wantsMore() const
+bool KeyReader::canReadMore() const
 {
-    return !m_hasEnded && m_bytes.size() < kMostWaiting;
+    return !m_hasHungUp && m_buffer.size() < kMostBufferedKeyBytes;
 }
 
-std::size_t KeyReader::waitingLines() const
+std::size_t KeyReader::bufferedLineCount() const
 {
     std::size_t lines = 0;
     bool isEmpty = true;
-    for (const char byte : m_bytes) {
+    for (const char byte : m_buffer) {
         const bool isEnd = byte == '\n' || byte == '\r';
         lines += isEnd && !isEmpty ? 1 : 0;
         isEmpty = isEnd;
@@ -57,37 +57,37 @@ std::size_t KeyReader::waitingLines() const
 
 std::optional<char> KeyReader::takeByte()
 {
-    if (m_bytes.empty())
-        readAhead(kKeyMillis);
-    if (m_bytes.empty())
+    if (m_buffer.empty())
+        readAhead(kKeyByteTimeoutMillis);
+    if (m_buffer.empty())
         return std::nullopt;
-    const char byte = m_bytes.front();
-    m_bytes.pop_front();
+    const char byte = m_buffer.front();
+    m_buffer.pop_front();
     return byte;
 }
 
-std::wstring KeyReader::takeEscaped()
+std::wstring KeyReader::takeEscapeSequence()
 {
-    constexpr std::size_t kLongest = 32;
+    constexpr std::size_t kMostSequenceLength = 32;
     std::wstring key = L"\033";
-    const auto isOpen = [&] {
+    const auto isIncomplete = [&] {
         const bool isSequence = key.size() > 1 && (key[1] == L'[' || key[1] == L'O');
         return key.size() == 1 || (isSequence && (key.size() == 2 || key.back() < L'@'));
     };
-    while (isOpen()) {
-        const auto byte = key.size() < kLongest ? takeByte() : std::nullopt;
+    while (isIncomplete()) {
+        const auto byte = key.size() < kMostSequenceLength ? takeByte() : std::nullopt;
         if (!byte)
             return {};
         key += static_cast<wchar_t>(static_cast<unsigned char>(*byte));
     }
-    return key.size() == 2 || m_isKnown(key) ? key : std::wstring();
+    return key.size() == 2 || m_isKnownSequence(key) ? key : std::wstring();
 }
 
 std::wstring KeyReader::takeKey()
 {
     const char first = takeByte().value_or('\033');
     if (first == '\033')
-        return takeEscaped();
+        return takeEscapeSequence();
     const auto lead = static_cast<unsigned char>(first);
     const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : lead >= 0xC0 ? 2 : 1;
     std::string bytes(1, first);
@@ -106,19 +106,19 @@ std::wstring KeyReader::takeKey()
     key.clear();
     for (const char c : bytes) {
         const auto byte = static_cast<unsigned char>(c);
-        key += static_cast<wchar_t>(byte < 0x80 ? byte : kStrayByte + byte);
+        key += static_cast<wchar_t>(byte < 0x80 ? byte : kInvalidByteBase + byte);
     }
     return key;
 }
 
-std::string KeyReader::bytesOf(std::wstring_view line)
+std::string KeyReader::typedBytesOf(std::wstring_view line)
 {
     std::string bytes;
     for (const wchar_t c : line) {
         std::array<char, MB_LEN_MAX> part{};
         std::mbstate_t state{};
-        if (c >= kStrayByte && c <= kStrayByte + 0xFF)
-            bytes += static_cast<char>(c - kStrayByte);
+        if (c >= kInvalidByteBase && c <= kInvalidByteBase + 0xFF)
+            bytes += static_cast<char>(c - kInvalidByteBase);
         else if (const std::size_t count = std::wcrtomb(part.data(), c, &state);
                  count <= part.size())
             bytes.append(part.data(), count);

@@ -32,10 +32,10 @@ namespace {
 constexpr std::wstring_view kPrompt = L"> ";
 constexpr int kHistoryLines = 1000;
 /// How often it looks whether the shell has given the terminal back, and at the terminal's size.
-constexpr int kClaimMillis = 200;
+constexpr int kTerminalPollMillis = 200;
 
 /// libedit would insert the end of any other sequence that begins with ESC [ or ESC O.
-constexpr std::array<std::pair<const wchar_t *, const wchar_t *>, 25> kBindings{{
+constexpr std::array<std::pair<const wchar_t *, const wchar_t *>, 25> kLibeditKeyBindings{{
     {L"\033[A", L"ed-prev-history"},
     {L"\033OA", L"ed-prev-history"},
     {L"\033[B", L"ed-next-history"},
@@ -65,7 +65,8 @@ constexpr std::array<std::pair<const wchar_t *, const wchar_t *>, 25> kBindings{
 
 bool isBound(const std::wstring &key)
 {
-    return std::ranges::any_of(kBindings, [&](const auto &one) { return key == one.first; });
+    return std::ranges::any_of(kLibeditKeyBindings,
+                               [&](const auto &one) { return key == one.first; });
 }
 
 winsize screenSize()
@@ -77,7 +78,7 @@ winsize screenSize()
 }
 
 /// Returns how many rows the cursor is below the prompt, as libedit draws the text before it.
-int rowsAbove(std::wstring_view text, int columns)
+int cursorRowsBelowPrompt(std::wstring_view text, int columns)
 {
     int rows = 0;
     auto column = static_cast<int>(kPrompt.size());
@@ -103,37 +104,37 @@ int rowsAbove(std::wstring_view text, int columns)
 class LibeditEditor final : public LineEditor {
 public:
     explicit LibeditEditor(BackgroundPrinter &screen)
-        : m_screen(screen), m_master(posix_openpt(O_RDWR | O_NOCTTY)),
-          m_drawn(open_memstream(&m_drawnBytes, &m_drawnSize))
+        : m_screen(screen), m_ptyMaster(posix_openpt(O_RDWR | O_NOCTTY)),
+          m_editorOutput(open_memstream(&m_editorOutputBytes, &m_editorOutputSize))
     {
         for (const char *name : {"C.UTF-8", "en_US.UTF-8"})
             if (m_locale == locale_t{})
                 m_locale = newlocale(LC_CTYPE_MASK, name, locale_t{});
-        if (m_master >= 0 && grantpt(m_master) == 0 && unlockpt(m_master) == 0)
-            m_standIn = ::open(ptsname(m_master), O_RDWR | O_NOCTTY);
+        if (m_ptyMaster >= 0 && grantpt(m_ptyMaster) == 0 && unlockpt(m_ptyMaster) == 0)
+            m_ptySlave = ::open(ptsname(m_ptyMaster), O_RDWR | O_NOCTTY);
         termios modes{};
-        if (m_locale != locale_t{} && m_drawn != nullptr && pipe(m_wakeUp.data()) == 0
-            && fcntl(m_wakeUp[1], F_SETFL, O_NONBLOCK) == 0 && tcgetattr(STDIN_FILENO, &modes) == 0
-            && tcsetattr(m_standIn, TCSANOW, &modes) == 0)
+        if (m_locale != locale_t{} && m_editorOutput != nullptr && pipe(m_wakeUpPipe.data()) == 0
+            && fcntl(m_wakeUpPipe[1], F_SETFL, O_NONBLOCK) == 0
+            && tcgetattr(STDIN_FILENO, &modes) == 0 && tcsetattr(m_ptySlave, TCSANOW, &modes) == 0)
             m_terminal.emplace();
     }
     ~LibeditEditor() override
     {
-        change([this] { m_isClosing = true; });
+        updateSharedState([this] { m_isClosing = true; });
         if (m_thread.joinable())
             m_thread.join();
         m_terminal.reset();
-        for (const std::string &line : m_lines)
+        for (const std::string &line : m_pendingLines)
             m_screen.print(line);
-        if (const std::size_t count = m_reader.waitingLines(); count > 0)
+        if (const std::size_t count = m_reader.bufferedLineCount(); count > 0)
             m_screen.print("Further lines that were not carried out: " + std::to_string(count)
                            + '.');
-        for (const int descriptor : {m_master, m_standIn, m_wakeUp[0], m_wakeUp[1]})
+        for (const int descriptor : {m_ptyMaster, m_ptySlave, m_wakeUpPipe[0], m_wakeUpPipe[1]})
             if (descriptor >= 0)
                 close(descriptor);
-        if (m_drawn != nullptr)
-            std::fclose(m_drawn);
-        std::free(m_drawnBytes);
+        if (m_editorOutput != nullptr)
+            std::fclose(m_editorOutput);
+        std::free(m_editorOutputBytes);
         if (m_locale != locale_t{})
             freelocale(m_locale);
     }
@@ -141,62 +142,62 @@ public:
     LibeditEditor &operator=(const LibeditEditor &) = delete;
 
     [[nodiscard]] bool isReady() const { return m_terminal.has_value(); }
-    void start(Take take) override
+    void start(BatchHandler handler) override
     {
-        m_thread = std::thread([this, take = std::move(take)] { editLines(take); });
+        m_thread = std::thread([this, handler = std::move(handler)] { editLines(handler); });
     }
     void readOn() override
     {
-        change([this] { --m_untaken; });
+        updateSharedState([this] { --m_unhandledBatches; });
     }
     void print(const std::string &line) override
     {
-        change([&] { m_lines.push_back(line); });
+        updateSharedState([&] { m_pendingLines.push_back(line); });
     }
 
 private:
-    enum class Awaited { Key, Taking, Closing };
+    enum class WaitTarget { Key, BatchesHandled, Closing };
 
-    void change(const std::function<void()> &shared)
+    void updateSharedState(const std::function<void()> &update)
     {
         const std::lock_guard lock(m_mutex);
-        shared();
-        if (m_wakeUp[1] >= 0 && ::write(m_wakeUp[1], "", 1) < 0)
+        update();
+        if (m_wakeUpPipe[1] >= 0 && ::write(m_wakeUpPipe[1], "", 1) < 0)
             return; // the pipe is full, so the thread wakes anyway
     }
 
-    void editLines(const Take &take)
+    void editLines(const BatchHandler &handler)
     {
         uselocale(m_locale);
         HistoryW *const history = history_winit();
         setUp(history);
         for (bool hasEnded = false; !hasEnded;) {
-            printLines();
-            copySize();
-            m_hasPrompt = true;
+            printPendingLines();
+            copyScreenSizeToPty();
+            m_isPromptVisible = true;
             int count = 0;
             const wchar_t *const line = el_wgets(m_editor, &count);
             InputBatch batch;
-            hasEnded = batch.isLast = line == nullptr || count <= 0;
+            hasEnded = batch.isEndOfInput = line == nullptr || count <= 0;
             if (hasEnded) {
                 erasePrompt();
             } else {
                 std::wstring text(line, static_cast<std::size_t>(count));
-                batch.bytes = KeyReader::bytesOf(text);
+                batch.bytes = KeyReader::typedBytesOf(text);
                 text.pop_back();
                 if (HistEventW event{}; !text.empty())
                     history_w(history, &event, H_ENTER, text.c_str());
             }
-            m_hasPrompt = false;
+            m_isPromptVisible = false;
             // The next line of a paste appears when this one has its answer, as in a shell.
             m_reader.readAhead();
-            const bool isFollowed = batch.isFollowed = !hasEnded && m_reader.hasKey();
-            change([this] { ++m_untaken; });
-            take(std::move(batch));
-            if (isFollowed && !await(Awaited::Taking))
+            const bool hasMoreInput = batch.hasMoreInput = !hasEnded && m_reader.hasKey();
+            updateSharedState([this] { ++m_unhandledBatches; });
+            handler(std::move(batch));
+            if (hasMoreInput && !waitFor(WaitTarget::BatchesHandled))
                 break;
         }
-        (void)await(Awaited::Closing);
+        (void)waitFor(WaitTarget::Closing);
         el_end(m_editor);
         history_wend(history);
         uselocale(LC_GLOBAL_LOCALE);
@@ -207,16 +208,16 @@ private:
         HistEventW event{};
         history_w(history, &event, H_SETSIZE, kHistoryLines);
         history_w(history, &event, H_SETUNIQUE, 1);
-        m_editor =
-            el_init_fd("flotilla-cli", stdin, m_drawn, m_drawn, m_standIn, m_standIn, m_standIn);
+        m_editor = el_init_fd("flotilla-cli", stdin, m_editorOutput, m_editorOutput, m_ptySlave,
+                              m_ptySlave, m_ptySlave);
         el_wset(m_editor, EL_CLIENTDATA, this);
         el_wset(m_editor, EL_EDITOR, L"emacs");
         el_wset(m_editor, EL_HIST, history_w, history);
         el_wset(m_editor, EL_PROMPT, &prompt);
         el_wset(m_editor, EL_GETCFN, &nextKey);
-        for (const auto &[key, command] : kBindings)
+        for (const auto &[key, command] : kLibeditKeyBindings)
             el_wset(m_editor, EL_BIND, key, command, nullptr);
-        std::fseek(m_drawn, 0, SEEK_SET); // drops its warning about an unknown terminal
+        std::fseek(m_editorOutput, 0, SEEK_SET); // drops its warning about an unknown terminal
     }
 
     static const wchar_t *prompt(EditLine *) { return kPrompt.data(); }
@@ -226,16 +227,17 @@ private:
         void *data = nullptr;
         el_wget(editor, EL_CLIENTDATA, &data);
         auto &self = *static_cast<LibeditEditor *>(data);
-        while (self.m_keys.empty()) {
-            if (!self.await(Awaited::Key) || self.m_reader.hasEnded())
+        while (self.m_pendingCharacters.empty()) {
+            if (!self.waitFor(WaitTarget::Key) || self.m_reader.hasEnded())
                 return 0;
-            self.m_keys = self.m_reader.takeKey();
+            self.m_pendingCharacters = self.m_reader.takeKey();
             // ESC ends libedit's search, which would take that of a cursor key and insert the rest.
-            if ((self.m_keys.empty() || self.m_keys.front() == L'\033') && self.isSearching())
-                self.m_keys.insert(0, 1, L'\033');
+            if ((self.m_pendingCharacters.empty() || self.m_pendingCharacters.front() == L'\033')
+                && self.isSearching())
+                self.m_pendingCharacters.insert(0, 1, L'\033');
         }
-        *key = self.m_keys.front();
-        self.m_keys.erase(0, 1);
+        *key = self.m_pendingCharacters.front();
+        self.m_pendingCharacters.erase(0, 1);
         return 1;
     }
 
@@ -249,42 +251,45 @@ private:
     }
 
     /// Prints lines meanwhile. Returns false if the editor is closed first.
-    bool await(Awaited awaited)
+    bool waitFor(WaitTarget target)
     {
         while (true) {
-            const RawTerminal::State state = m_terminal->claim();
-            const bool mayRead = awaited == Awaited::Key && state != RawTerminal::State::Lent;
-            m_hasPrompt = m_hasPrompt && state == RawTerminal::State::Ours;
+            const RawTerminal::Ownership state = m_terminal->claim();
+            const bool mayRead =
+                target == WaitTarget::Key && state != RawTerminal::Ownership::Background;
+            m_isPromptVisible = m_isPromptVisible && state == RawTerminal::Ownership::Owned;
             if (screenSize().ws_col != m_columns)
                 erasePrompt();
-            printLines();
-            if (mayRead && !std::exchange(m_hasPrompt, true)) {
-                copySize();
+            printPendingLines();
+            if (mayRead && !std::exchange(m_isPromptVisible, true)) {
+                copyScreenSizeToPty();
                 el_resize(m_editor);
                 el_wset(m_editor, EL_REFRESH);
             }
-            showDrawn();
+            flushEditorOutput();
             if (const std::lock_guard lock(m_mutex); m_isClosing)
                 return false;
-            else if (awaited == Awaited::Taking && m_untaken == 0)
+            else if (target == WaitTarget::BatchesHandled && m_unhandledBatches == 0)
                 return true;
             if (mayRead && (m_reader.hasKey() || m_reader.hasEnded()))
                 return true;
-            const bool listens = state != RawTerminal::State::Lent && m_reader.wantsMore();
-            std::array<pollfd, 2> ends{{{m_wakeUp[0], POLLIN, 0}, {STDIN_FILENO, POLLIN, 0}}};
+            const bool listens =
+                state != RawTerminal::Ownership::Background && m_reader.canReadMore();
+            std::array<pollfd, 2> ends{{{m_wakeUpPipe[0], POLLIN, 0}, {STDIN_FILENO, POLLIN, 0}}};
             std::array<char, 256> wakeUps{};
-            if (poll(ends.data(), listens ? 2 : 1, kClaimMillis) <= 0
-                || (ends[0].revents != 0 && read(m_wakeUp[0], wakeUps.data(), wakeUps.size()) < 0))
+            if (poll(ends.data(), listens ? 2 : 1, kTerminalPollMillis) <= 0
+                || (ends[0].revents != 0
+                    && read(m_wakeUpPipe[0], wakeUps.data(), wakeUps.size()) < 0))
                 continue;
             if (ends[1].revents != 0)
                 m_reader.readAhead();
         }
     }
 
-    void printLines()
+    void printPendingLines()
     {
         std::unique_lock lock(m_mutex);
-        const std::deque<std::string> lines = std::exchange(m_lines, {});
+        const std::deque<std::string> lines = std::exchange(m_pendingLines, {});
         lock.unlock();
         if (!lines.empty())
             erasePrompt();
@@ -294,39 +299,40 @@ private:
 
     void erasePrompt()
     {
-        showDrawn();
-        if (!std::exchange(m_hasPrompt, false))
+        flushEditorOutput();
+        if (!std::exchange(m_isPromptVisible, false))
             return;
         const LineInfoW *const line = el_wline(m_editor);
         // Only some terminals wrap their rows again after a resize. Too few rows leave a part of
         // the old prompt, while too many would erase the story.
         const std::wstring_view text(line->buffer, line->cursor);
-        const int rows = std::min(rowsAbove(text, m_columns), rowsAbove(text, screenSize().ws_col));
-        m_screen.draw((rows > 0 ? "\033[" + std::to_string(rows) + "A" : "") + "\r\033[J");
+        const int rows = std::min(cursorRowsBelowPrompt(text, m_columns),
+                                  cursorRowsBelowPrompt(text, screenSize().ws_col));
+        m_screen.writeRaw((rows > 0 ? "\033[" + std::to_string(rows) + "A" : "") + "\r\033[J");
     }
 
-    void showDrawn()
+    void flushEditorOutput()
     {
-        std::fflush(m_drawn);
-        if (const long size = std::ftell(m_drawn); size > 0)
-            m_screen.draw({m_drawnBytes, static_cast<std::size_t>(size)});
-        std::fseek(m_drawn, 0, SEEK_SET);
+        std::fflush(m_editorOutput);
+        if (const long size = std::ftell(m_editorOutput); size > 0)
+            m_screen.writeRaw({m_editorOutputBytes, static_cast<std::size_t>(size)});
+        std::fseek(m_editorOutput, 0, SEEK_SET);
     }
 
-    void copySize()
+    void copyScreenSizeToPty()
     {
         const winsize size = screenSize();
-        ioctl(m_standIn, TIOCSWINSZ, &size);
+        ioctl(m_ptySlave, TIOCSWINSZ, &size);
         m_columns = size.ws_col;
     }
 
     BackgroundPrinter &m_screen;
-    int m_master;
-    int m_standIn = -1;
-    std::array<int, 2> m_wakeUp{-1, -1};
-    char *m_drawnBytes = nullptr;
-    std::size_t m_drawnSize = 0;
-    std::FILE *m_drawn; ///< what libedit has written since showDrawn()
+    int m_ptyMaster;
+    int m_ptySlave = -1;
+    std::array<int, 2> m_wakeUpPipe{-1, -1};
+    char *m_editorOutputBytes = nullptr;
+    std::size_t m_editorOutputSize = 0;
+    std::FILE *m_editorOutput; ///< what libedit has written since flushEditorOutput()
     locale_t m_locale{};
     std::optional<RawTerminal> m_terminal;
     std::thread m_thread;
@@ -334,13 +340,13 @@ private:
     // Of that thread alone.
     EditLine *m_editor = nullptr;
     KeyReader m_reader{isBound};
-    std::wstring m_keys; ///< read, and not given to libedit yet
+    std::wstring m_pendingCharacters; ///< read, and not given to libedit yet
     int m_columns = 80;
-    bool m_hasPrompt = false; ///< on the screen, with the text behind it
+    bool m_isPromptVisible = false; ///< on the screen, with the text behind it
 
     std::mutex m_mutex; ///< of the following
-    std::deque<std::string> m_lines;
-    int m_untaken = 0; ///< batches
+    std::deque<std::string> m_pendingLines;
+    int m_unhandledBatches = 0; ///< batches
     bool m_isClosing = false;
 };
 

@@ -13,9 +13,9 @@ namespace flotilla {
 
 struct BackgroundPrinter::Queue {
     static constexpr std::size_t kMostLines = 2000;
-    static constexpr std::chrono::seconds kLastWait{2};
+    static constexpr std::chrono::seconds kCloseTimeout{2};
 
-    void printTo(int descriptor)
+    void writeLinesTo(int descriptor)
     {
         std::unique_lock lock(mutex);
         while (true) {
@@ -24,14 +24,14 @@ struct BackgroundPrinter::Queue {
                 break;
             std::string text = std::move(lines.front());
             lines.pop_front();
-            if (leftOut > 0)
+            if (droppedLineCount > 0)
                 text.insert(0, "Lines left out while the output was held up: "
-                                   + std::to_string(std::exchange(leftOut, 0)) + ".\n");
+                                   + std::to_string(std::exchange(droppedLineCount, 0)) + ".\n");
             lock.unlock();
             writeUnbuffered(descriptor, text);
             lock.lock();
         }
-        isDone = true;
+        isThreadDone = true;
         changed.notify_all();
     }
 
@@ -42,7 +42,7 @@ struct BackgroundPrinter::Queue {
         isClosed = true;
         changed.notify_all();
         std::size_t before = lines.size();
-        while (!changed.wait_for(lock, kLastWait, [this] { return isDone; }))
+        while (!changed.wait_for(lock, kCloseTimeout, [this] { return isThreadDone; }))
             if (std::exchange(before, lines.size()) == lines.size())
                 return false;
         return true;
@@ -51,13 +51,13 @@ struct BackgroundPrinter::Queue {
     std::mutex mutex;
     std::condition_variable changed;
     std::deque<std::string> lines;
-    std::size_t leftOut = 0; ///< before the first line
+    std::size_t droppedLineCount = 0; ///< before the first line
     bool isClosed = false;
-    bool isDone = false;
+    bool isThreadDone = false;
 };
 
 BackgroundPrinter::BackgroundPrinter(std::FILE *stream)
-    : m_queue(std::make_shared<Queue>()), m_thread(&Queue::printTo, m_queue, fileno(stream))
+    : m_queue(std::make_shared<Queue>()), m_thread(&Queue::writeLinesTo, m_queue, fileno(stream))
 {
 }
 
@@ -74,13 +74,13 @@ void BackgroundPrinter::print(const std::string &line)
     const std::lock_guard lock(m_queue->mutex);
     if (m_queue->lines.size() == Queue::kMostLines) {
         m_queue->lines.pop_front();
-        ++m_queue->leftOut;
+        ++m_queue->droppedLineCount;
     }
     m_queue->lines.push_back(plainText(line) + '\n');
     m_queue->changed.notify_all();
 }
 
-void BackgroundPrinter::draw(std::string_view bytes)
+void BackgroundPrinter::writeRaw(std::string_view bytes)
 {
     const std::lock_guard lock(m_queue->mutex);
     if (m_queue->lines.empty())

@@ -21,7 +21,7 @@ public:
     /// Prints one line, as say() does.
     void print(const std::string &line);
     /// Writes bytes as they are, behind the lines so far.
-    void draw(std::string_view bytes);
+    void writeRaw(std::string_view bytes);
 
 private:
     struct Queue;

@@ -19,42 +19,43 @@ namespace flotilla {
 namespace {
 
 /// They end or stop the program.
-constexpr std::array kSignals{SIGHUP,  SIGQUIT, SIGTSTP, SIGPIPE, SIGALRM,
-                              SIGUSR1, SIGUSR2, SIGXCPU, SIGXFSZ, SIGABRT,
-                              SIGBUS,  SIGFPE,  SIGILL,  SIGSEGV, SIGTRAP};
+constexpr std::array kFatalAndStopSignals{SIGHUP,  SIGQUIT, SIGTSTP, SIGPIPE, SIGALRM,
+                                          SIGUSR1, SIGUSR2, SIGXCPU, SIGXFSZ, SIGABRT,
+                                          SIGBUS,  SIGFPE,  SIGILL,  SIGSEGV, SIGTRAP};
 
-termios usualModes;
+termios originalModes;
 std::atomic<bool> isRaw = false;
 std::atomic<bool> areModesLocked = false;
 
 /// Lets one thread at a time change the modes. Unlike a mutex, it works in a signal's handler.
-class ModesLock {
+class TerminalModesLock {
 public:
-    ModesLock()
+    TerminalModesLock()
     {
         sigset_t handled{};
         sigemptyset(&handled);
-        for (const int number : kSignals)
+        for (const int number : kFatalAndStopSignals)
             sigaddset(&handled, number);
-        pthread_sigmask(SIG_BLOCK, &handled, &m_blocked); // a handler would wait for its own thread
+        pthread_sigmask(SIG_BLOCK, &handled,
+                        &m_previousSignalMask); // a handler would wait for its own thread
         while (areModesLocked.exchange(true))
             poll(nullptr, 0, 1);
     }
-    ~ModesLock()
+    ~TerminalModesLock()
     {
         areModesLocked = false;
-        pthread_sigmask(SIG_SETMASK, &m_blocked, nullptr);
+        pthread_sigmask(SIG_SETMASK, &m_previousSignalMask, nullptr);
     }
-    ModesLock(const ModesLock &) = delete;
-    ModesLock &operator=(const ModesLock &) = delete;
+    TerminalModesLock(const TerminalModesLock &) = delete;
+    TerminalModesLock &operator=(const TerminalModesLock &) = delete;
 
 private:
-    sigset_t m_blocked{};
+    sigset_t m_previousSignalMask{};
 };
 
-void enterRaw()
+void enterRawMode()
 {
-    termios modes = usualModes;
+    termios modes = originalModes;
     modes.c_lflag &= ~static_cast<tcflag_t>(ICANON | ECHO | IEXTEN);
     modes.c_cc[VMIN] = 0; // so that no read() waits
     modes.c_cc[VTIME] = 0;
@@ -63,18 +64,19 @@ void enterRaw()
 }
 
 /// It does not wait for the output, which Ctrl+S may have stopped.
-void leaveRaw()
+void leaveRawMode()
 {
     if (isRaw.exchange(false) && isInForeground())
-        tcsetattr(STDIN_FILENO, TCSANOW, &usualModes);
+        tcsetattr(STDIN_FILENO, TCSANOW, &originalModes);
 }
 
 /// Lets a signal do what it usually does. Only a stop returns.
-void leaveRawBefore(int number)
+void leaveRawModeAndReraise(int number)
 {
     const int error = errno;
-    const ModesLock lock; // or claim() could take the terminal again before the program has ended
-    leaveRaw();
+    const TerminalModesLock
+        lock; // or claim() could take the terminal again before the program has ended
+    leaveRawMode();
     struct sigaction usual = {};
     struct sigaction own = {};
     usual.sa_handler = SIG_DFL;
@@ -93,37 +95,37 @@ void leaveRawBefore(int number)
 
 RawTerminal::RawTerminal()
 {
-    const ModesLock lock;
-    tcgetattr(STDIN_FILENO, &usualModes);
+    const TerminalModesLock lock;
+    tcgetattr(STDIN_FILENO, &originalModes);
     std::signal(SIGTTIN, SIG_IGN);
-    for (const int number : kSignals) {
+    for (const int number : kFatalAndStopSignals) {
         struct sigaction action = {};
         if (sigaction(number, nullptr, &action) != 0 || action.sa_handler != SIG_DFL)
             continue;
-        action.sa_handler = leaveRawBefore;
+        action.sa_handler = leaveRawModeAndReraise;
         action.sa_flags = SA_RESTART;
         sigaction(number, &action, nullptr);
     }
-    enterRaw();
+    enterRawMode();
 }
 
 RawTerminal::~RawTerminal()
 {
-    const ModesLock lock;
-    leaveRaw();
+    const TerminalModesLock lock;
+    leaveRawMode();
 }
 
-RawTerminal::State RawTerminal::claim()
+RawTerminal::Ownership RawTerminal::claim()
 {
-    const ModesLock lock;
+    const TerminalModesLock lock;
     if (!isInForeground()) {
         isRaw = false;
-        return State::Lent;
+        return Ownership::Background;
     }
     if (isRaw)
-        return State::Ours;
-    enterRaw();
-    return State::Regained;
+        return Ownership::Owned;
+    enterRawMode();
+    return Ownership::Regained;
 }
 
 } // namespace flotilla

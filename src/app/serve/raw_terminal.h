@@ -11,13 +11,13 @@ public:
     RawTerminal(const RawTerminal &) = delete;
     RawTerminal &operator=(const RawTerminal &) = delete;
 
-    enum class State {
-        Ours,
-        Regained, ///< a shell has used it since the last call
-        Lent,     ///< this is a background job, which must not read
+    enum class Ownership {
+        Owned,
+        Regained,   ///< a shell has used it since the last call
+        Background, ///< this is a background job, which must not read
     };
     /// Takes the terminal again after Ctrl+Z and `fg`. To be called before each key.
-    [[nodiscard]] State claim();
+    [[nodiscard]] Ownership claim();
 };
 
 } // namespace flotilla

@@ -26,45 +26,49 @@ QString addresseeOf(const QString &text, const Names &names)
 
 } // namespace
 
-void ServeAdvice::noteFailure(int line)
+void ServeAdvice::noteFailedLine(int line)
 {
-    if (m_failures++ == 0)
-        m_firstFailure = line;
+    if (m_failedLineCount++ == 0)
+        m_firstFailedLineNumber = line;
 }
 
-void ServeAdvice::noteMissedTime(int line)
+void ServeAdvice::suggestNoWaitOption(int line)
 {
-    if (m_hasWaited && !m_streams.isForPerson() && !std::exchange(m_hasNamedNoWait, true))
+    if (m_hasTimePassedInWait && !m_streams.isForPerson()
+        && !std::exchange(m_hasSuggestedNoWait, true))
         m_streams.tellProblem("line " + std::to_string(line)
                               + " has failed, and time has passed while an earlier line waited. If "
                                 "your script moves time itself, add --no-wait");
 }
 
-void ServeAdvice::noteMessage(const std::string &text, NodeId client, const Names &names)
+void ServeAdvice::suggestSubmitIfNamesServer(const std::string &text, NodeId client,
+                                             const Names &names)
 {
-    if (m_hasNamedSubmit)
+    if (m_hasSuggestedSubmit)
         return;
     const std::string server = addresseeOf(QString::fromStdString(text), names).toStdString();
     if (server.empty())
         return;
-    m_hasNamedSubmit = true;
+    m_hasSuggestedSubmit = true;
     m_streams.tellProblem("the whole text is the message. To send one to " + server
                           + " first, write: submit " + names.of(client) + " \"TEXT\" at=" + server);
 }
 
 void ServeAdvice::tellFailures()
 {
-    if (m_streams.isForPerson() || std::exchange(m_toldFailures, m_failures) == m_failures)
+    if (m_streams.isForPerson()
+        || std::exchange(m_reportedFailedLineCount, m_failedLineCount) == m_failedLineCount)
         return;
     m_streams.tellProblem(
-        (m_failures == 1 ? "1 line has failed: line "
-                         : std::to_string(m_failures) + " lines have failed; the first is line ")
-        + std::to_string(m_firstFailure)
+        (m_failedLineCount == 1
+             ? "1 line has failed: line "
+             : std::to_string(m_failedLineCount) + " lines have failed; the first is line ")
+        + std::to_string(m_firstFailedLineNumber)
         + ". The exit code of serve ignores failed lines. For CI, play a scenario with "
           "flotilla-cli run");
 }
 
-void ServeAdvice::tellEndOfInput()
+void ServeAdvice::reportEndOfInput()
 {
     tellFailures();
     m_streams.tellProblem("the input has ended without \"quit\", so the cluster keeps serving "

@@ -10,27 +10,27 @@ public:
     explicit ServeAdvice(ServeStreams &streams) : m_streams(streams) {}
 
     /// Notes that virtual time has passed while a line waited.
-    void noteWait() { m_hasWaited = true; }
+    void noteTimePassedInWait() { m_hasTimePassedInWait = true; }
     /// Counts a line whose answer has an error.
-    void noteFailure(int line);
+    void noteFailedLine(int line);
     /// Names --no-wait once, if a wait may be why this line has missed its time or condition.
-    void noteMissedTime(int line);
+    void suggestNoWaitOption(int line);
     /// Says once how to write to one server, if a message reads like an attempt at that.
-    void noteMessage(const std::string &text, NodeId client, const Names &names);
+    void suggestSubmitIfNamesServer(const std::string &text, NodeId client, const Names &names);
 
     /// Tells a program's user how many lines have failed, unless that number has been told.
     void tellFailures();
     /// Says that the servers outlive the input, and how to end them.
-    void tellEndOfInput();
+    void reportEndOfInput();
 
 private:
     ServeStreams &m_streams;
-    int m_failures = 0;
-    int m_toldFailures = 0;
-    int m_firstFailure = 0; ///< the number of its line
-    bool m_hasWaited = false;
-    bool m_hasNamedNoWait = false;
-    bool m_hasNamedSubmit = false;
+    int m_failedLineCount = 0;
+    int m_reportedFailedLineCount = 0;
+    int m_firstFailedLineNumber = 0; ///< the number of its line
+    bool m_hasTimePassedInWait = false;
+    bool m_hasSuggestedNoWait = false;
+    bool m_hasSuggestedSubmit = false;
 };
 
 } // namespace flotilla

@@ -12,21 +12,21 @@ namespace flotilla {
 namespace {
 
 /// Enough for several elections, and for a client to try each of seven crashed servers.
-constexpr Duration kLongestWait = Duration::seconds(5);
+constexpr Duration kLongestVirtualWait = Duration::seconds(5);
 /// A program in slow motion gets its answer after so many seconds of real time at the latest.
-constexpr qint64 kLongestRealWait = 10;
-constexpr Duration kHurriedSlice = Duration::millis(5);
+constexpr qint64 kLongestRealWaitSeconds = 10;
+constexpr Duration kFastForwardSlice = Duration::millis(5);
 
 /// Returns after how many milliseconds a line counts as a reaction, and not as the rest of a script.
 /// In slow motion, people watch for the moment to act.
-qint64 reactionMillis(double speed)
+qint64 pasteThresholdMillis(double speed)
 {
     return speed < 1 ? 50 : 1000;
 }
 
 /// Returns the first client that is not another program. It is added only now, so that its name is
 /// free for those who add their own.
-Result<NodeId> ownClientOf(Session &session)
+Result<NodeId> findOrAddOwnClient(Session &session)
 {
     const Engine &engine = *session.backend()->engine();
     for (const ClientView &client : engine.clients())
@@ -41,14 +41,14 @@ Result<NodeId> ownClientOf(Session &session)
 }
 
 /// True for an empty line and a comment.
-bool asksNothing(const InputLine &line)
+bool isBlankOrCommentLine(const InputLine &line)
 {
     const QByteArray text = line.text.trimmed();
     return line.flaw == InputLine::Flaw::None
            && (text.isEmpty() || (text.startsWith('#') && text.isValidUtf8()));
 }
 
-bool isRead(const CommandPtr &command)
+bool isGetCommand(const CommandPtr &command)
 {
     const auto call = command ? callIn(command->text) : std::nullopt;
     return call && call->kind == Call::Kind::Get;
@@ -73,113 +73,119 @@ ServeDialogue::ServeDialogue(Session &session, Drive &drive, ServeStreams &strea
 {
 }
 
-void ServeDialogue::begin(double speed, bool waits)
+void ServeDialogue::begin(double speed, bool isWaitingEnabled)
 {
-    m_waits = waits;
+    m_isWaitingEnabled = isWaitingEnabled;
     m_speed = speed;
     m_session.setSpeed(speed);
     m_session.play();
-    m_sinceLine.start();
+    m_sinceLastLine.start();
 }
 
 void ServeDialogue::take(const InputBatch &batch)
 {
-    m_input.add(batch.bytes);
-    if (batch.isLast)
-        m_input.end();
-    takeLines(batch);
-    m_hasOutlivedInput = batch.isLast && !m_drive.ended() && !m_isInterrupted();
+    m_lineDecoder.add(batch.bytes);
+    if (batch.isEndOfInput)
+        m_lineDecoder.end();
+    handleBatchLines(batch);
+    m_mustReportEndOfInput = batch.isEndOfInput && !m_drive.ended() && !m_isInterrupted();
 }
 
-void ServeDialogue::takeLines(const InputBatch &batch)
+void ServeDialogue::handleBatchLines(const InputBatch &batch)
 {
-    const bool isPasted = m_isFollowed || !m_sinceLine.hasExpired(reactionMillis(m_speed));
-    std::optional<InputLine> next = m_input.next();
-    for (; next && !isPasted && asksNothing(*next); next = m_input.next())
-        (void)m_drive.textOf(*next);                            // it is counted, and ends no wait
-    const bool isEnd = batch.isLast && m_streams.isForPerson(); // a program's cluster runs on
+    const bool isPasted =
+        m_hasNextLineArrived || !m_sinceLastLine.hasExpired(pasteThresholdMillis(m_speed));
+    std::optional<InputLine> next = m_lineDecoder.next();
+    for (; next && !isPasted && isBlankOrCommentLine(*next); next = m_lineDecoder.next())
+        (void)m_drive.textOf(*next); // it is counted, and ends no wait
+    const bool isEnd = batch.isEndOfInput && m_streams.isForPerson(); // a program's cluster runs on
     if (!next && !isEnd)
         return;
 
-    m_isPasted = isPasted;
+    m_isCurrentLinePasted = isPasted;
     look();
-    if (m_isPasted)
-        hurry();
+    if (m_isCurrentLinePasted)
+        fastForwardWait();
     stopWaiting();
     while (next && !m_drive.ended()) {
         if (m_isInterrupted())
             return m_streams.tellProblem("interrupted; the remaining lines were not carried out");
-        const InputLine line = *std::exchange(next, m_input.next());
-        m_isFollowed = batch.isFollowed || next.has_value();
+        const InputLine line = *std::exchange(next, m_lineDecoder.next());
+        m_hasNextLineArrived = batch.hasMoreInput || next.has_value();
         const auto text = m_drive.textOf(line);
         m_lineNumber = m_drive.lineNumber();
-        const std::string fault = batch.isUnedited ? faultOfUnedited(line.text.toStdString()) : "";
+        const std::string fault =
+            batch.isFromCanonicalTerminal ? faultOfUnedited(line.text.toStdString()) : "";
         if (!fault.empty())
-            answer(m_drive.reply("not carried out: " + fault), false);
+            printAnswer(m_drive.reply("not carried out: " + fault), false);
         else if (!text)
-            answer(m_drive.reply(text.error().message), false);
+            printAnswer(m_drive.reply(text.error().message), false);
         else
-            carryOut(*text);
-        if (m_isFollowed)
-            hurry();
-        m_isPasted = true;
+            executeLine(*text);
+        if (m_hasNextLineArrived)
+            fastForwardWait();
+        m_isCurrentLinePasted = true;
     }
     if (isEnd && !m_drive.ended()) {
         stopWaiting();
         quit();
     }
-    m_sinceLine.start();
+    m_sinceLastLine.start();
 }
 
-void ServeDialogue::carryOut(const QString &line)
+void ServeDialogue::executeLine(const QString &line)
 {
     std::visit(Overload{
-                   [this](const ServeLine::Send &message) { send(message); },
-                   [this](const ServeLine::Show &what) { show(what); },
-                   [this](const ServeLine::Play &lines) { play(lines); },
+                   [this](const ServeLine::Send &message) { executeSend(message); },
+                   [this](const ServeLine::Show &what) { executeShow(what); },
+                   [this](const ServeLine::ScenarioLines &lines) { executeScenarioLines(lines); },
                    [this](const ServeLine::Quit &word) {
                        quit();
-                       answer(word.isScenarioLine ? m_drive.reply() : m_drive.replyWith({}), true);
+                       printAnswer(word.isScenarioEndCommand ? m_drive.reply()
+                                                             : m_drive.replyWith({}),
+                                   true);
                    },
-                   [this](const ServeLine::Pace &pace) {
+                   [this](const ServeLine::SetSpeed &pace) {
                        m_speed = pace.speed;
                        m_session.setSpeed(m_speed);
-                       answer(m_drive.reply(), false);
+                       printAnswer(m_drive.reply(), false);
                    },
-                   [this](const Error &error) { answer(m_drive.reply(error.message), false); },
+                   [this](const Error &error) { printAnswer(m_drive.reply(error.message), false); },
                },
-               readServeLine(line, engine().names(), m_drive).what);
+               parseServeLine(line, engine().names(), m_drive).what);
 }
 
-void ServeDialogue::send(const ServeLine::Send &message)
+void ServeDialogue::executeSend(const ServeLine::Send &message)
 {
-    const auto client = message.client ? Result<NodeId>(*message.client) : ownClientOf(m_session);
+    const auto client =
+        message.client ? Result<NodeId>(*message.client) : findOrAddOwnClient(m_session);
     if (!client)
-        return answer(m_drive.reply(client.error().message), false);
+        return printAnswer(m_drive.reply(client.error().message), false);
     const ClientView before = engine().clients()[client->clientPlace()];
     const auto sent =
         m_session.execute({0, {}, line::Do{act::Submit{*client, message.command, {}}}});
     if (!sent)
-        return answer(m_drive.reply(sent.error().message), false);
-    if (!message.isLiteral)
-        m_advice.noteMessage(message.command, *client, engine().names());
+        return printAnswer(m_drive.reply(sent.error().message), false);
+    if (!message.isQuotedOrKeyValueCall)
+        m_advice.suggestSubmitIfNamesServer(message.command, *client, engine().names());
     PrintedLines behind;
     if (!before.status.done())
         behind.push_back(unansweredWords(before) + ", so this message waits.");
-    if (!m_waits) {
+    if (!m_isWaitingEnabled) {
         const auto unanswered = [](std::string &out) { JsonWriter(out).field("answered", false); };
-        return answer(m_drive.replyWith(behind, unanswered), true);
+        return printAnswer(m_drive.replyWith(behind, unanswered), true);
     }
-    m_senders[*client].answersDue = before.status.answered + before.status.unanswered() + 1;
-    wait([this, id = *client] { return isAnswered(id); },
-         [this, id = *client](const std::string &why) { answerSend(id, why); });
-    if (m_wait && !m_isFollowed && m_streams.isForPerson())
+    m_sendingClients[*client].expectedAnswerCount =
+        before.status.answered + before.status.unanswered() + 1;
+    startWait([this, id = *client] { return isAnswered(id); },
+              [this, id = *client](const std::string &why) { printSendAnswer(id, why); });
+    if (m_wait && !m_hasNextLineArrived && m_streams.isForPerson())
         m_streams.tell(behind);
 }
 
-void ServeDialogue::answerSend(NodeId client, const std::string &why)
+void ServeDialogue::printSendAnswer(NodeId client, const std::string &why)
 {
-    const Sender &sender = m_senders[client];
+    const SendingClientState &sender = m_sendingClients[client];
     const bool hasAnswer = isAnswered(client);
     PrintedLines lines;
     if (!hasAnswer && (!why.empty() || !m_streams.isForPerson()))
@@ -188,33 +194,33 @@ void ServeDialogue::answerSend(NodeId client, const std::string &why)
     const auto writeAnswer = [&](std::string &out) {
         JsonWriter(out).field("answered", hasAnswer);
         if (hasAnswer)
-            appendAnswer(out, sender.lastAnswer, sender.lastRow);
+            appendSendResultFields(out, sender.lastAnswer, sender.lastLedgerRow);
     };
     const bool hasStory = !m_session.backend()->timeline().isEmpty();
     const std::string &value = sender.lastAnswer.value;
-    if (hasAnswer && m_streams.isForPerson() && isRead(sender.lastAnswer.command)
+    if (hasAnswer && m_streams.isForPerson() && isGetCommand(sender.lastAnswer.command)
         && (!hasStory
             || shortenedText(plainText(value), SentenceRoom::kTerminal) != plainText(value)))
         lines.push_back("The whole value is " + wholeValue(value));
-    answer(m_drive.replyWith(lines, writeAnswer), hasStory || !hasAnswer);
+    printAnswer(m_drive.replyWith(lines, writeAnswer), hasStory || !hasAnswer);
 }
 
-void ServeDialogue::show(const ServeLine::Show &what)
+void ServeDialogue::executeShow(const ServeLine::Show &what)
 {
     const auto print = [this, what](const std::string &why) {
-        auto lines = shownLines(what, *m_session.backend());
+        auto lines = showCommandOutput(what, *m_session.backend());
         if (!lines)
-            return answer(m_drive.reply(lines.error().message), false);
-        if (!why.empty() && why != obstacleWords(engine())) // `status` says that itself
+            return printAnswer(m_drive.reply(lines.error().message), false);
+        if (!why.empty() && why != commitObstacleWords(engine())) // `status` says that itself
             lines->push_back("The cluster is not at rest. " + why);
-        answer(m_drive.replyWith(*lines), false);
+        printAnswer(m_drive.replyWith(*lines), false);
     };
-    if (what == ServeLine::Show::Help || !m_isPasted)
+    if (what == ServeLine::Show::Help || !m_isCurrentLinePasted)
         return print({});
     // What the lines before have begun is to end. Other programs may go on sending.
     const auto isAtRest = [this, due = std::optional<Index>()]() mutable {
         const ServerView *leader = connectedLeader();
-        if (leader == nullptr || !areAllAnswered())
+        if (leader == nullptr || !areAllClientsAnswered())
             return false;
         due = std::min(due.value_or(committableIndexOf(*leader)), committableIndexOf(*leader));
         const auto lags = [&](NodeId id) {
@@ -225,16 +231,16 @@ void ServeDialogue::show(const ServeLine::Show &what)
             .where(lags)
             .empty();
     };
-    wait(isAtRest, print);
-    hurry();
+    startWait(isAtRest, print);
+    fastForwardWait();
 }
 
-void ServeDialogue::play(const ServeLine::Play &lines)
+void ServeDialogue::executeScenarioLines(const ServeLine::ScenarioLines &lines)
 {
     const auto playAll = [this, lines](const std::string &why) {
         const auto steps = [this] { return m_session.backend()->timeline().story().stepCount(); };
         const std::size_t before = steps();
-        if (!why.empty() && why != obstacleWords(engine()))
+        if (!why.empty() && why != commitObstacleWords(engine()))
             m_streams.tellProblem("no leader was elected. " + why);
         std::string json;
         for (const QString &line : lines.texts) {
@@ -243,76 +249,77 @@ void ServeDialogue::play(const ServeLine::Play &lines)
                 break;
         }
         if (!json.empty())
-            answer(json, steps() > before);
+            printAnswer(json, steps() > before);
         if (lines.dependsOnTime && m_drive.hasRefused() && m_drive.exitCode() == 0
             && !m_isInterrupted())
-            m_advice.noteMissedTime(m_lineNumber);
+            m_advice.suggestNoWaitOption(m_lineNumber);
     };
-    if (lines.needs == ServeLine::Needs::Nothing)
+    if (lines.requiredLeader == ServeLine::RequiredLeader::Nothing)
         return playAll({});
-    const auto hasLeader = [this, needs = lines.needs] {
-        return needs == ServeLine::Needs::ConnectedLeader ? connectedLeader()
-                                                          : leaderAmong(engine().servers());
+    const auto hasLeader = [this, requiredLeader = lines.requiredLeader] {
+        return requiredLeader == ServeLine::RequiredLeader::ConnectedLeader
+                   ? connectedLeader()
+                   : leaderAmong(engine().servers());
     };
-    wait(hasLeader, playAll);
-    if (m_wait && m_speed < 1 && !m_isFollowed && m_streams.isForPerson())
+    startWait(hasLeader, playAll);
+    if (m_wait && m_speed < 1 && !m_hasNextLineArrived && m_streams.isForPerson())
         m_streams.tell({"This line waits for the election of a leader."});
 }
 
 void ServeDialogue::quit()
 {
     // The messages that stay unanswered are named when the servers have stopped.
-    wait([this] { return areAllAnswered(); }, [](const std::string &) {});
-    hurry();
+    startWait([this] { return areAllClientsAnswered(); }, [](const std::string &) {});
+    fastForwardWait();
     (void)m_drive.finish();
 }
 
-void ServeDialogue::answer(const std::string &json, bool isEvident)
+void ServeDialogue::printAnswer(const std::string &json, bool isResultVisible)
 {
     // The story of a paste has to come before the next line, and before this answer.
     m_streams.tellStory(*m_session.backend(),
-                        m_streams.isForPerson() && (m_isFollowed || !isEvident));
-    m_streams.answer(json, isEvident);
+                        m_streams.isForPerson() && (m_hasNextLineArrived || !isResultVisible));
+    m_streams.printAnswer(json, isResultVisible);
     if (m_drive.hasRefused())
-        m_advice.noteFailure(m_lineNumber);
+        m_advice.noteFailedLine(m_lineNumber);
 }
 
-void ServeDialogue::wait(std::function<bool()> isMet, AfterWait then)
+void ServeDialogue::startWait(std::function<bool()> isMet, WaitEndHandler onEnd)
 {
-    if (!m_waits)
-        return then({});
-    m_wait = Wait{std::move(isMet), std::move(then), engine().now()};
-    m_wait->lasted.start();
+    if (!m_isWaitingEnabled)
+        return onEnd({});
+    m_wait = Wait{std::move(isMet), std::move(onEnd), engine().now()};
+    m_wait->realTimeTimer.start();
     look();
 }
 
 void ServeDialogue::look()
 {
     if (!m_wait) {
-        if (std::exchange(m_hasOutlivedInput, false))
-            m_advice.tellEndOfInput();
+        if (std::exchange(m_mustReportEndOfInput, false))
+            m_advice.reportEndOfInput();
         return;
     }
     if (m_wait->isMet())
         endWait({});
-    else if (const std::string obstacle = obstacleWords(engine()); !obstacle.empty())
+    else if (const std::string obstacle = commitObstacleWords(engine()); !obstacle.empty())
         endWait(obstacle);
-    else if (engine().now() >= m_wait->since + kLongestWait)
-        endWait("The wait has ended after " + std::to_string(kLongestWait.micros / 1'000'000)
+    else if (engine().now() >= m_wait->startedAt + kLongestVirtualWait)
+        endWait("The wait has ended after " + std::to_string(kLongestVirtualWait.micros / 1'000'000)
                 + " s of virtual time.");
-    else if ((m_isFollowed || !m_streams.isForPerson())
-             && m_wait->lasted.hasExpired(kLongestRealWait * 1000))
-        endWait("The wait has ended after " + std::to_string(kLongestRealWait) + " s.");
+    else if ((m_hasNextLineArrived || !m_streams.isForPerson())
+             && m_wait->realTimeTimer.hasExpired(kLongestRealWaitSeconds * 1000))
+        endWait("The wait has ended after " + std::to_string(kLongestRealWaitSeconds) + " s.");
 }
 
-void ServeDialogue::hurry()
+void ServeDialogue::fastForwardWait()
 {
     Backend &backend = *m_session.backend();
     while (m_wait) {
         backend.maintain();
         if (m_isInterrupted())
             endWait({});
-        else if (const auto ran = backend.run(engine().now() + kHurriedSlice); !ran)
+        else if (const auto ran = backend.run(engine().now() + kFastForwardSlice); !ran)
             endWait("Time has stopped: " + ran.error().message);
         look();
     }
@@ -326,22 +333,22 @@ void ServeDialogue::stopWaiting()
 
 void ServeDialogue::endWait(const std::string &why)
 {
-    if (engine().now() > m_wait->since)
-        m_advice.noteWait();
-    const AfterWait then = std::move(m_wait->then);
+    if (engine().now() > m_wait->startedAt)
+        m_advice.noteTimePassedInWait();
+    const WaitEndHandler onEnd = std::move(m_wait->onEnd);
     m_wait.reset();
-    then(why);
+    onEnd(why);
 }
 
 bool ServeDialogue::isAnswered(NodeId client) const
 {
     return engine().clients()[client.clientPlace()].status.answered
-           >= m_senders.at(client).answersDue;
+           >= m_sendingClients.at(client).expectedAnswerCount;
 }
 
-bool ServeDialogue::areAllAnswered() const
+bool ServeDialogue::areAllClientsAnswered() const
 {
-    return std::ranges::all_of(m_senders,
+    return std::ranges::all_of(m_sendingClients,
                                [this](const auto &one) { return isAnswered(one.first); });
 }
 
@@ -353,12 +360,12 @@ const ServerView *ServeDialogue::connectedLeader() const
 void ServeDialogue::take(const Event &event, const Names &names)
 {
     if (const auto *answer = std::get_if<what::Return>(&event.body)) {
-        if (const auto sender = m_senders.find(event.node); sender != m_senders.end())
+        if (const auto sender = m_sendingClients.find(event.node); sender != m_sendingClients.end())
             sender->second.lastAnswer = *answer;
     } else if (const auto *row = std::get_if<what::Ledger>(&event.body)) {
-        for (auto &[client, sender] : m_senders)
+        for (auto &[client, sender] : m_sendingClients)
             if (row->entry.fromClient() && row->entry.command->client == names.of(client))
-                sender.lastRow = *row;
+                sender.lastLedgerRow = *row;
     }
 }
 

@@ -23,7 +23,7 @@ public:
 
     /// Lets time run, after the run has begun. speed: as of Session::setSpeed().
     /// waits: if false, each line is carried out and answered at once.
-    void begin(double speed, bool waits);
+    void begin(double speed, bool isWaitingEnabled);
     void take(const InputBatch &batch);
     [[nodiscard]] bool isWaiting() const { return m_wait.has_value(); }
     /// Ends the current wait if it is over. To be called regularly.
@@ -38,35 +38,35 @@ public:
 
 private:
     /// Gets why it has given up; "" if it has not, or if a person needs no reason.
-    using AfterWait = std::function<void(const std::string &why)>;
+    using WaitEndHandler = std::function<void(const std::string &why)>;
     struct Wait {
         std::function<bool()> isMet;
-        AfterWait then;
-        Instant since;
-        QElapsedTimer lasted = {};
+        WaitEndHandler onEnd;
+        Instant startedAt;
+        QElapsedTimer realTimeTimer = {};
     };
     /// A client through which `send` has sent messages.
-    struct Sender {
-        std::uint64_t answersDue = 0; ///< ClientStatus::answered after the last of them
+    struct SendingClientState {
+        std::uint64_t expectedAnswerCount = 0; ///< ClientStatus::answered after the last of them
         what::Return lastAnswer = {};
-        what::Ledger lastRow = {};
+        what::Ledger lastLedgerRow = {};
     };
 
-    void takeLines(const InputBatch &batch);
-    void carryOut(const QString &line);
-    void send(const ServeLine::Send &message);
-    void answerSend(NodeId client, const std::string &why);
-    void show(const ServeLine::Show &what);
-    void play(const ServeLine::Play &lines);
+    void handleBatchLines(const InputBatch &batch);
+    void executeLine(const QString &line);
+    void executeSend(const ServeLine::Send &message);
+    void printSendAnswer(NodeId client, const std::string &why);
+    void executeShow(const ServeLine::Show &what);
+    void executeScenarioLines(const ServeLine::ScenarioLines &lines);
     void quit();
-    void answer(const std::string &json, bool isEvident);
+    void printAnswer(const std::string &json, bool isResultVisible);
 
-    void wait(std::function<bool()> isMet, AfterWait then);
+    void startWait(std::function<bool()> isMet, WaitEndHandler onEnd);
     /// Runs virtual time until the wait is over.
-    void hurry();
+    void fastForwardWait();
     void endWait(const std::string &why);
     [[nodiscard]] bool isAnswered(NodeId client) const;
-    [[nodiscard]] bool areAllAnswered() const;
+    [[nodiscard]] bool areAllClientsAnswered() const;
     [[nodiscard]] const ServerView *connectedLeader() const;
     [[nodiscard]] const Engine &engine() const { return *m_session.backend()->engine(); }
 
@@ -75,16 +75,17 @@ private:
     ServeStreams &m_streams;
     std::function<bool()> m_isInterrupted;
     ServeAdvice m_advice;
-    LineDecoder m_input;
+    LineDecoder m_lineDecoder;
     int m_lineNumber = 0; ///< of the line that is carried out, or waits
     double m_speed = 1;
-    bool m_waits = true;
-    bool m_hasOutlivedInput = false; ///< and that has not been said yet
+    bool m_isWaitingEnabled = true;
+    bool m_mustReportEndOfInput = false; ///< and that has not been said yet
     std::optional<Wait> m_wait;
-    std::map<NodeId, Sender> m_senders;
-    QElapsedTimer m_sinceLine;
-    bool m_isPasted = false;   ///< the current line has come right behind the one before it
-    bool m_isFollowed = false; ///< and the next one is there already
+    std::map<NodeId, SendingClientState> m_sendingClients;
+    QElapsedTimer m_sinceLastLine;
+    bool m_isCurrentLinePasted =
+        false;                         ///< the current line has come right behind the one before it
+    bool m_hasNextLineArrived = false; ///< and the next one is there already
 };
 
 } // namespace flotilla

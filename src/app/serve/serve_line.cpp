@@ -10,38 +10,39 @@ namespace flotilla {
 
 namespace {
 
-ServeLine refusedLine(const QString &why)
+ServeLine makeErrorLine(const QString &why)
 {
     return {Error{why.toStdString(), Fault::BadInput}};
 }
 
-ServeLine sendLine(std::optional<NodeId> client, std::string command, bool isLiteral = true)
+ServeLine makeSendLine(std::optional<NodeId> client, std::string command,
+                       bool isQuotedOrKeyValueCall = true)
 {
     if (command.empty())
-        return refusedLine(QStringLiteral("the message is missing. Write: send hello"));
+        return makeErrorLine(QStringLiteral("the message is missing. Write: send hello"));
     if (command.size() > kMaxCommandBytes)
-        return refusedLine(QStringLiteral("a message can have at most %1 bytes; shorten it")
-                               .arg(kMaxCommandBytes));
-    return {ServeLine::Send{client, std::move(command), isLiteral}};
+        return makeErrorLine(QStringLiteral("a message can have at most %1 bytes; shorten it")
+                                 .arg(kMaxCommandBytes));
+    return {ServeLine::Send{client, std::move(command), isQuotedOrKeyValueCall}};
 }
 
 ServeLine readSend(const TypedLine &typed, const Names &names)
 {
     TypedLine named = typed; // as in: send C1 "hello"
     const auto client = names.find(named.takeClient(names).toStdString());
-    return client && named.isQuoted() ? sendLine(client, named.command())
-                                      : sendLine({}, typed.command(), typed.isQuoted());
+    return client && named.isQuoted() ? makeSendLine(client, named.command())
+                                      : makeSendLine({}, typed.command(), typed.isQuoted());
 }
 
 ServeLine readCall(const TypedLine &typed, Call::Kind kind)
 {
     if (typed.isCall())
-        return sendLine({}, typed.command());
+        return makeSendLine({}, typed.command());
     if (const auto call = callMeantBy((typed.verb + u' ' + typed.rest).toStdString());
         call && (kind == Call::Kind::Put || kind == Call::Kind::Append)
         && typed.rest.contains(QString::fromStdString(call->value)) && !call->key.starts_with('"'))
-        return sendLine({}, callText(*call)); // put x=1, put dish pea soup
-    return refusedLine(
+        return makeSendLine({}, callText(*call)); // put x=1, put dish pea soup
+    return makeErrorLine(
         QStringLiteral("this line does not fit the form \"%1\", with quotes around a long value. "
                        "To store it as text, begin it with "
                        "\"send\"")
@@ -49,7 +50,7 @@ ServeLine readCall(const TypedLine &typed, Call::Kind kind)
 }
 
 /// Returns nothing for a line that is none of serve's own.
-std::optional<ServeLine> readOwnWord(const QString &line, const Names &names)
+std::optional<ServeLine> readServeOnlyCommand(const QString &line, const Names &names)
 {
     const TypedLine typed(line);
     if (typed.verb == u"send")
@@ -57,43 +58,44 @@ std::optional<ServeLine> readOwnWord(const QString &line, const Names &names)
     if (const auto kind = callKindNamed(typed.verb.toStdString()))
         return readCall(typed, *kind);
     if (std::string call = typedCommand(line.trimmed().toStdString()); callIn(call))
-        return sendLine({}, std::move(call)); // x=1, status = ok
+        return makeSendLine({}, std::move(call)); // x=1, status = ok
     if (typed.verb == u"status")
         return ServeLine{ServeLine::Show::Status};
     if (typed.verb == u"commits" || (typed.isOneOf("logs log") && typed.rest.isEmpty()))
         return ServeLine{ServeLine::Show::Commits};
     if (typed.isOneOf("logs log"))
-        return refusedLine(QStringLiteral("\"%1\" alone shows leader_logs.db. For the log of one "
-                                          "server, write: query SERVER")
-                               .arg(typed.verb));
+        return makeErrorLine(QStringLiteral("\"%1\" alone shows leader_logs.db. For the log of one "
+                                            "server, write: query SERVER")
+                                 .arg(typed.verb));
     if (typed.isOneOf("help ?"))
         return ServeLine{ServeLine::Show::Help};
     if (typed.isOneOf("quit exit"))
         return typed.rest.isEmpty()
                    ? ServeLine{ServeLine::Quit{}}
-                   : refusedLine(QStringLiteral("to leave, write \"%1\" alone").arg(typed.verb));
+                   : makeErrorLine(QStringLiteral("to leave, write \"%1\" alone").arg(typed.verb));
     if (typed.isOneOf("kill stop") && typed.rest.isEmpty())
-        return refusedLine(
+        return makeErrorLine(
             QStringLiteral("a server is missing. Write \"%1 leader\" or \"%1 %2\", or "
                            "\"quit\" to leave")
                 .arg(typed.verb, QString::fromStdString(names.servers.front())));
     return std::nullopt;
 }
 
-ServeLine readPlayed(const QStringList &texts, const Drive &drive)
+ServeLine readAsScenarioLines(const QStringList &texts, const Drive &drive)
 {
-    ServeLine::Play play{texts};
+    ServeLine::ScenarioLines play{texts};
     for (const QString &text : texts) {
         const auto read = drive.preview(text);
         if (!read)
-            return {ServeLine::Play{{text}}}; // for its error, before any other is carried out
+            return {
+                ServeLine::ScenarioLines{{text}}}; // for its error, before any other is carried out
         if (!*read)
             continue;
         const Statement &statement = **read;
         if (statement.is<line::End>())
             return {ServeLine::Quit{true}};
         if (const auto *pace = statement.as<line::Speed>())
-            return {ServeLine::Pace{std::min(pace->speed, kMostServeSpeed)}};
+            return {ServeLine::SetSpeed{std::min(pace->speed, kMostServeSpeed)}};
         play.dependsOnTime = statement.is<line::RunUntil>() || statement.is<line::Expect>()
                              || statement.is<line::At>();
         const auto *act = statement.as<line::Do>();
@@ -101,14 +103,14 @@ ServeLine readPlayed(const QStringList &texts, const Drive &drive)
             || std::holds_alternative<act::Restart>(act->action))
             continue;
         // A leader that is cut off is being replaced. Other actions may be meant for just that one.
-        play.needs = std::holds_alternative<act::Crash>(act->action)
-                         ? ServeLine::Needs::ConnectedLeader
-                         : ServeLine::Needs::AnyLeader;
+        play.requiredLeader = std::holds_alternative<act::Crash>(act->action)
+                                  ? ServeLine::RequiredLeader::ConnectedLeader
+                                  : ServeLine::RequiredLeader::AnyLeader;
     }
     return {play};
 }
 
-ServeLine unknownLine(const QString &line, const Names &names, const Drive &drive)
+ServeLine unknownCommandError(const QString &line, const Names &names, const Drive &drive)
 {
     const QStringList known =
         QStringLiteral("send put get append cas status commits logs help quit exit kill stop start")
@@ -126,38 +128,38 @@ ServeLine unknownLine(const QString &line, const Names &names, const Drive &driv
 
 } // namespace
 
-ServeLine readServeLine(const QString &line, const Names &names, const Drive &drive)
+ServeLine parseServeLine(const QString &line, const Names &names, const Drive &drive)
 {
     const TypedLine typed(line);
     const bool isCommand = Parser::commandNames().contains(typed.verb);
-    if (auto own = readOwnWord(line, names))
+    if (auto own = readServeOnlyCommand(line, names))
         return *std::move(own);
     const auto isGood = [&](const QString &text) { return drive.preview(text).ok(); };
     if (isGood(line))
-        return readPlayed({line}, drive);
+        return readAsScenarioLines({line}, drive);
     if (const QStringList meant = linesMeantBy(typed, names, isGood); !meant.isEmpty()) {
         const bool namesNoServer =
             !isCommand && std::ranges::none_of(meant, isGood)
             && std::ranges::none_of(typed.rest, [](QChar c) { return c.isDigit(); });
-        return namesNoServer ? refusedLine(
+        return namesNoServer ? makeErrorLine(
                    QStringLiteral("\"%1\" needs a server, such as %2. To send this "
                                   "line as a message, begin it with \"send\"")
                        .arg(typed.verb, QString::fromStdString(names.servers.front())))
-                             : readPlayed(meant, drive);
+                             : readAsScenarioLines(meant, drive);
     }
     // With an equals sign, it may be an option of the scenario's `set`.
     if (const auto call = line.contains(u'=') ? std::nullopt : callMeantBy(line.toStdString());
         call && typed.rest.count(u' ') < 2 && !names.find(call->key))
-        return refusedLine(QStringLiteral("the store has put and get. Write: ")
-                           + QString::fromStdString(callText(*call)));
+        return makeErrorLine(QStringLiteral("the store has put and get. Write: ")
+                             + QString::fromStdString(callText(*call)));
     if (!isCommand)
-        return unknownLine(line, names, drive);
+        return unknownCommandError(line, names, drive);
     // The options are tried alone first, since a number elsewhere may be a value.
     const QString options = withServersInOptions(line, names);
     for (const QString &named : {options, withServerNames(options, names)})
         if (isGood(named))
-            return readPlayed({named}, drive);
-    return readPlayed({line}, drive);
+            return readAsScenarioLines({named}, drive);
+    return readAsScenarioLines({line}, drive);
 }
 
 } // namespace flotilla

@@ -16,27 +16,28 @@ struct ServeLine {
     struct Send {
         std::optional<NodeId> client; ///< if the line names one
         std::string command;
-        bool isLiteral = false; ///< it was in quotes, so no word of it is meant for `send`
+        bool isQuotedOrKeyValueCall =
+            false; ///< it was in quotes, so no word of it is meant for `send`
     };
     enum class Show : std::uint8_t { Status, Commits, Help };
-    enum class Needs : std::uint8_t { Nothing, AnyLeader, ConnectedLeader };
+    enum class RequiredLeader : std::uint8_t { Nothing, AnyLeader, ConnectedLeader };
     /// Lines of the scenario language, which get one answer. They may be wrong.
-    struct Play {
+    struct ScenarioLines {
         QStringList texts;
-        Needs needs = Needs::Nothing;
+        RequiredLeader requiredLeader = RequiredLeader::Nothing;
         bool dependsOnTime = false; ///< a valid `measure`, `expect`, `at` or `run until`
     };
-    struct Pace {
+    struct SetSpeed {
         double speed = 1;
     };
     struct Quit {
-        bool isScenarioLine = false; ///< `end`, whose answer has no key `lines`
+        bool isScenarioEndCommand = false; ///< `end`, whose answer has no key `lines`
     };
 
-    std::variant<Send, Show, Play, Pace, Quit, Error> what;
+    std::variant<Send, Show, ScenarioLines, SetSpeed, Quit, Error> what;
 };
 
 /// Reads a line as its author means it, such as `kill 2` for `crash S2`. It changes nothing.
-[[nodiscard]] ServeLine readServeLine(const QString &line, const Names &names, const Drive &drive);
+[[nodiscard]] ServeLine parseServeLine(const QString &line, const Names &names, const Drive &drive);
 
 } // namespace flotilla

@@ -5,20 +5,20 @@
 
 namespace flotilla {
 
-ServeStreams::ServeStreams(bool isForPerson, bool tellsStory)
+ServeStreams::ServeStreams(bool isForPerson, bool printsStory)
 {
-    if (isForPerson || tellsStory)
-        m_errors.emplace(stderr);
+    if (isForPerson || printsStory)
+        m_stderrPrinter.emplace(stderr);
     if (isForPerson)
-        m_editor = LineEditor::open(m_terminal.emplace(stdout));
+        m_editor = LineEditor::open(m_interactiveStdoutPrinter.emplace(stdout));
     if (!m_editor)
-        m_plainInput = plainInput();
+        m_inputWithoutEditor = makeInputWithoutEditor();
 }
 
 void ServeStreams::closeInput()
 {
     m_editor.reset();
-    m_plainInput.reset();
+    m_inputWithoutEditor.reset();
 }
 
 void ServeStreams::tell(const PrintedLines &lines)
@@ -26,37 +26,38 @@ void ServeStreams::tell(const PrintedLines &lines)
     for (const std::string &line : lines)
         if (m_editor)
             m_editor->print(line);
-        else if (m_terminal)
-            m_terminal->print(line);
+        else if (m_interactiveStdoutPrinter)
+            m_interactiveStdoutPrinter->print(line);
         else
             std::puts(line.c_str());
     std::fflush(stdout);
 }
 
-void ServeStreams::answer(const std::string &json, bool isEvident)
+void ServeStreams::printAnswer(const std::string &json, bool isResultVisible)
 {
-    const PrintedLines lines = m_terminal ? answerForPerson(json) : PrintedLines{json};
-    tell(lines.empty() && !isEvident ? PrintedLines{"ok"} : lines);
+    const PrintedLines lines =
+        m_interactiveStdoutPrinter ? humanReadableAnswer(json) : PrintedLines{json};
+    tell(lines.empty() && !isResultVisible ? PrintedLines{"ok"} : lines);
 }
 
 void ServeStreams::tellProblem(std::string_view why)
 {
     const std::string line = "flotilla-cli: " + std::string(why);
-    if (m_terminal && isTerminal(stderr)) // in its place among the other lines
+    if (m_interactiveStdoutPrinter && isTerminal(stderr)) // in its place among the other lines
         tell({line});
-    else if (m_errors)
-        m_errors->print(line);
+    else if (m_stderrPrinter)
+        m_stderrPrinter->print(line);
     else
         complain(why);
 }
 
 void ServeStreams::tellStory(Backend &backend, bool includesOpenStep)
 {
-    if (m_terminal)
+    if (m_interactiveStdoutPrinter)
         tell(m_story.newLines(backend, includesOpenStep));
-    else if (m_errors)
+    else if (m_stderrPrinter)
         for (const std::string &line : m_story.newLines(backend, includesOpenStep))
-            m_errors->print(line);
+            m_stderrPrinter->print(line);
 }
 
 } // namespace flotilla

@@ -11,26 +11,26 @@ namespace flotilla {
 class ServeStreams {
 public:
     /// tellsStory: a program gets the story too, on standard error.
-    ServeStreams(bool isForPerson, bool tellsStory);
+    ServeStreams(bool isForPerson, bool printsStory);
 
-    [[nodiscard]] bool isForPerson() const { return m_terminal.has_value(); }
-    [[nodiscard]] InputSource &input() { return m_editor ? *m_editor : *m_plainInput; }
+    [[nodiscard]] bool isForPerson() const { return m_interactiveStdoutPrinter.has_value(); }
+    [[nodiscard]] InputSource &input() { return m_editor ? *m_editor : *m_inputWithoutEditor; }
     /// Reads no more, and leaves the terminal as it was.
     void closeInput();
 
     /// Prints on standard output, at once.
     void tell(const PrintedLines &lines);
-    /// Prints an answer of Drive. isEvident: a person sees the result anyway.
-    void answer(const std::string &json, bool isEvident);
+    /// Prints an answer of Drive. isResultVisible: a person sees the result anyway.
+    void printAnswer(const std::string &json, bool isResultVisible);
     void tellProblem(std::string_view why);
     /// Prints the new steps. isLast: as of LiveStory.
     void tellStory(Backend &backend, bool includesOpenStep);
 
 private:
-    std::optional<BackgroundPrinter> m_errors;   ///< only with a story
-    std::optional<BackgroundPrinter> m_terminal; ///< only for a person
-    std::unique_ptr<LineEditor> m_editor;        ///< null if m_plainInput reads
-    std::unique_ptr<InputSource> m_plainInput;
+    std::optional<BackgroundPrinter> m_stderrPrinter;            ///< only with a story
+    std::optional<BackgroundPrinter> m_interactiveStdoutPrinter; ///< only for a person
+    std::unique_ptr<LineEditor> m_editor;                        ///< null if m_plainInput reads
+    std::unique_ptr<InputSource> m_inputWithoutEditor;
     LiveStory m_story;
 };
 

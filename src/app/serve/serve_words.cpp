@@ -13,7 +13,7 @@ namespace flotilla {
 
 namespace {
 
-PrintedLines firstLinesToTry()
+PrintedLines shortServeHelp()
 {
     return {"Type one of these lines:",
             "  send hello      send a message to the cluster",
@@ -25,9 +25,9 @@ PrintedLines firstLinesToTry()
             "  quit            stop the servers and leave"};
 }
 
-PrintedLines allLinesToTry(const Names &names)
+PrintedLines fullServeHelp(const Names &names)
 {
-    PrintedLines lines = firstLinesToTry();
+    PrintedLines lines = shortServeHelp();
     const std::string &server = names.servers.front();
     lines.insert(lines.end(),
                  {"  send x=1        set a value", "  send get x      read it",
@@ -43,32 +43,32 @@ PrintedLines allLinesToTry(const Names &names)
 
 } // namespace
 
-PrintedLines serveGreeting(const QString &ledgerFile, bool isKept)
+PrintedLines serveGreeting(const QString &ledgerFile, bool isFolderKept)
 {
     PrintedLines lines{"Committed messages go to "
                        + QDir::toNativeSeparators(ledgerFile).toStdString()};
-    if (!isKept)
+    if (!isFolderKept)
         lines.emplace_back("That folder is deleted at the end. To keep one, add --data DIR.");
     lines.emplace_back();
-    for (std::string &line : firstLinesToTry())
+    for (std::string &line : shortServeHelp())
         lines.push_back(std::move(line));
     lines.emplace_back();
     return lines;
 }
 
-Result<PrintedLines> shownLines(ServeLine::Show what, Backend &backend)
+Result<PrintedLines> showCommandOutput(ServeLine::Show what, Backend &backend)
 {
     if (what == ServeLine::Show::Help)
-        return allLinesToTry(backend.state().names);
+        return fullServeHelp(backend.state().names);
     if (what == ServeLine::Show::Commits)
         return commitsTable(ledgerFileOf(backend));
     PrintedLines lines = statusTable(backend.state());
-    if (std::string obstacle = obstacleWords(*backend.engine()); !obstacle.empty())
+    if (std::string obstacle = commitObstacleWords(*backend.engine()); !obstacle.empty())
         lines.push_back(std::move(obstacle));
     return lines;
 }
 
-std::string obstacleWords(const Engine &engine)
+std::string commitObstacleWords(const Engine &engine)
 {
     const std::vector<ServerView> &servers = engine.servers();
     if (engine.links().isManual())
@@ -76,24 +76,24 @@ std::string obstacleWords(const Engine &engine)
     if (prospectOf({servers, engine.links(), engine.options(), engine.setup().voters})
         != Prospect::CannotCommit)
         return {};
-    std::vector<std::string> cures;
+    std::vector<std::string> remedies;
     if (!std::ranges::all_of(servers, &ServerView::up))
-        cures.emplace_back("restart all");
+        remedies.emplace_back("restart all");
     for (const ServerView &server : servers)
         if (server.up && server.paused)
-            cures.push_back("resume " + server.name);
+            remedies.push_back("resume " + server.name);
     const auto isCut = [&](const ServerView &one) {
         return std::ranges::any_of(servers, [&](const ServerView &other) {
             return one.id != other.id && !engine.links().isUp(one.id, other.id);
         });
     };
     if (std::ranges::any_of(servers, isCut))
-        cures.emplace_back("heal");
+        remedies.emplace_back("heal");
     return "No majority of the servers is up and connected."
-           + (cures.empty() ? "" : " Type: " + joinedWords(cures, ", then "));
+           + (remedies.empty() ? "" : " Type: " + joinedWords(remedies, ", then "));
 }
 
-void appendAnswer(std::string &json, const what::Return &answer, const what::Ledger &row)
+void appendSendResultFields(std::string &json, const what::Return &answer, const what::Ledger &row)
 {
     JsonWriter fields(json);
     if (!answer.command)
@@ -107,7 +107,7 @@ void appendAnswer(std::string &json, const what::Return &answer, const what::Led
         fields.field(call->kind == Call::Kind::Get ? "value" : "result", answer.value);
 }
 
-PrintedLines answerForPerson(const std::string &json)
+PrintedLines humanReadableAnswer(const std::string &json)
 {
     static const QRegularExpression place(QStringLiteral("^stdin:\\d+:\\d+: "));
     const QJsonObject answer = QJsonDocument::fromJson(QByteArray::fromStdString(json)).object();
@@ -119,9 +119,9 @@ PrintedLines answerForPerson(const std::string &json)
     for (const auto &gap : answer[u"unchecked"].toArray())
         lines.push_back(gap.toObject().value(u"text").toString().toStdString());
     if (QString error = answer[u"error"].toString(); !error.isEmpty()) {
-        const bool isUnread = error.contains(place);
+        const bool isParseError = error.contains(place);
         lines.push_back(error.remove(place).toStdString());
-        if (isUnread)
+        if (isParseError)
             lines.emplace_back("Type help for lines to try.");
     }
     return lines;
