@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-bool isCandidateBy(const Identity &identity, const Log &log, Index commitIndex)
+bool mayStartElections(const Identity &identity, const Log &log, Index commitIndex)
 {
     const auto isVoterBy = [&](const std::optional<Log::Members> &members) {
         return (members ? members->configuration.allVoters() : identity.voters)
@@ -18,7 +18,7 @@ bool isCandidateBy(const Identity &identity, const Log &log, Index commitIndex)
 
 bool Raft::mayStand() const
 {
-    return !m_isRemoved && isCandidateBy(m_identity, m_log, m_status.commitIndex);
+    return !m_isRemoved && mayStartElections(m_identity, m_log, m_status.commitIndex);
 }
 
 void Raft::adoptMembers()

@@ -30,7 +30,7 @@ void Raft::dismissDeparting()
 void Raft::keepOwnRemoval()
 {
     if (isVoter() || m_membersIndex > m_status.commitIndex
-        || !isCandidateBy(m_identity, m_log, m_status.snapshotIndex))
+        || !mayStartElections(m_identity, m_log, m_status.snapshotIndex))
         return;
     compact();
     resetElectionTimer(); // to never

@@ -15,27 +15,30 @@ class SharedQueue {
 public:
     [[nodiscard]] std::size_t size() const
     {
-        return m_full.size() * kBlockSize + m_open.size() - m_taken;
+        return m_fullBlocks.size() * kBlockSize + m_partlyFilledBlock.size()
+               - m_takenFromOldestBlock;
     }
     [[nodiscard]] bool empty() const { return size() == 0; }
 
     void push(Item item)
     {
-        m_open.push_back(std::move(item));
-        if (m_open.size() == kBlockSize)
-            m_full.push_back(std::make_shared<const Block>(std::exchange(m_open, {})));
+        m_partlyFilledBlock.push_back(std::move(item));
+        if (m_partlyFilledBlock.size() == kBlockSize)
+            m_fullBlocks.push_back(
+                std::make_shared<const Block>(std::exchange(m_partlyFilledBlock, {})));
     }
 
     /// Removes and returns the oldest item. The queue must not be empty.
     [[nodiscard]] Item take()
     {
-        Item item = (m_full.empty() ? m_open : *m_full.front())[m_taken++];
-        if (m_taken == kBlockSize) {
-            m_full.pop_front();
-            m_taken = 0;
+        Item item = (m_fullBlocks.empty() ? m_partlyFilledBlock
+                                          : *m_fullBlocks.front())[m_takenFromOldestBlock++];
+        if (m_takenFromOldestBlock == kBlockSize) {
+            m_fullBlocks.pop_front();
+            m_takenFromOldestBlock = 0;
         } else if (empty()) {
-            m_open.clear();
-            m_taken = 0;
+            m_partlyFilledBlock.clear();
+            m_takenFromOldestBlock = 0;
         }
         return item;
     }
@@ -44,9 +47,9 @@ private:
     using Block = std::vector<Item>;
     static constexpr std::size_t kBlockSize = 256;
 
-    std::deque<std::shared_ptr<const Block>> m_full;
-    Block m_open;
-    std::size_t m_taken = 0; ///< from the oldest block
+    std::deque<std::shared_ptr<const Block>> m_fullBlocks;
+    Block m_partlyFilledBlock;
+    std::size_t m_takenFromOldestBlock = 0; ///< from the oldest block
 };
 
 } // namespace flotilla

@@ -13,77 +13,79 @@ namespace {
 
 constexpr std::size_t kNumberBytes = 8;
 
-void putField(std::string &out, std::uint64_t number)
+void appendSnapshotField(std::string &out, std::uint64_t number)
 {
     for (std::size_t i = 0; i < kNumberBytes; ++i)
         out += static_cast<char>(number >> (8 * i) & 0xffU);
 }
 
-void putField(std::string &out, std::string_view text)
+void appendSnapshotField(std::string &out, std::string_view text)
 {
-    putField(out, text.size());
+    appendSnapshotField(out, text.size());
     out += text;
 }
 
-/// Reads what putField() wrote; past the end it reads zeros, and is broken.
+/// Reads what appendSnapshotField() wrote; past the end it reads zeros, and is broken.
 class SnapshotReader {
 public:
-    explicit SnapshotReader(std::string_view bytes) : m_left(bytes) {}
+    explicit SnapshotReader(std::string_view bytes) : m_remaining(bytes) {}
 
-    std::uint64_t number()
+    std::uint64_t readNumber()
     {
         std::uint64_t value = 0;
-        const std::string_view bytes = take(kNumberBytes);
+        const std::string_view bytes = takeBytes(kNumberBytes);
         for (std::size_t i = bytes.size(); i-- > 0;)
             value = value << 8 | static_cast<unsigned char>(bytes[i]);
         return value;
     }
-    std::string text() { return std::string(take(number())); }
-    NodeSet servers()
+    std::string readText() { return std::string(takeBytes(readNumber())); }
+    NodeSet readServerSet()
     {
-        return NodeSet::ofBits(static_cast<std::uint32_t>(number() & ((1U << kMaxServers) - 1)));
+        return NodeSet::ofBits(
+            static_cast<std::uint32_t>(readNumber() & ((1U << kMaxServers) - 1)));
     }
     /// Calls read() as often as the next number says, unless something is missing.
     template <typename Read>
-    void repeat(Read read)
+    void readList(Read read)
     {
-        for (std::uint64_t count = number(); count > 0 && !m_isBroken; --count)
+        for (std::uint64_t count = readNumber(); count > 0 && !m_hasOverrun; --count)
             read();
     }
-    [[nodiscard]] bool isWhole() const { return !m_isBroken && m_left.empty(); }
+    [[nodiscard]] bool hasReadExactlyAll() const { return !m_hasOverrun && m_remaining.empty(); }
 
 private:
-    std::string_view take(std::uint64_t size)
+    std::string_view takeBytes(std::uint64_t size)
     {
-        m_isBroken = m_isBroken || size > m_left.size();
-        if (m_isBroken)
+        m_hasOverrun = m_hasOverrun || size > m_remaining.size();
+        if (m_hasOverrun)
             return {};
-        const std::string_view taken = m_left.substr(0, size);
-        m_left.remove_prefix(size);
+        const std::string_view taken = m_remaining.substr(0, size);
+        m_remaining.remove_prefix(size);
         return taken;
     }
 
-    std::string_view m_left;
-    bool m_isBroken = false;
+    std::string_view m_remaining;
+    bool m_hasOverrun = false;
 };
 
 /// Nothing if these are not the bytes of a snapshot.
-std::optional<StateMachine> read(std::string_view data, LogSnapshot &facts)
+std::optional<StateMachine> decodeSnapshotData(std::string_view data, LogSnapshot &metadata)
 {
     StateMachine state;
     SnapshotReader reader(data);
-    facts.logHash = reader.number();
-    facts.configuration = {reader.servers(), reader.servers(), reader.servers()};
-    reader.repeat([&] {
-        StateMachine::Session &session = state.sessions[reader.text()];
-        session.op = reader.number();
-        session.answer = reader.text();
+    metadata.logHash = reader.readNumber();
+    metadata.configuration = {reader.readServerSet(), reader.readServerSet(),
+                              reader.readServerSet()};
+    reader.readList([&] {
+        StateMachine::Session &session = state.sessions[reader.readText()];
+        session.op = reader.readNumber();
+        session.answer = reader.readText();
     });
-    reader.repeat([&] {
-        std::string key = reader.text();
-        state.values.apply({Call::Kind::Put, std::move(key), reader.text(), {}});
+    reader.readList([&] {
+        std::string key = reader.readText();
+        state.values.apply({Call::Kind::Put, std::move(key), reader.readText(), {}});
     });
-    return reader.isWhole() ? std::optional(std::move(state)) : std::nullopt;
+    return reader.hasReadExactlyAll() ? std::optional(std::move(state)) : std::nullopt;
 }
 
 } // namespace
@@ -92,21 +94,21 @@ SnapshotData::SnapshotData(std::uint64_t logHash, const Configuration &configura
                            StateMachine state)
     : m_state(std::move(state))
 {
-    putField(m_head, logHash);
+    appendSnapshotField(m_headerBytes, logHash);
     for (const NodeSet set : {configuration.voters, configuration.next, configuration.learners})
-        putField(m_head, std::uint64_t{set.bits()});
-    putField(m_head, m_state.sessions.size());
+        appendSnapshotField(m_headerBytes, std::uint64_t{set.bits()});
+    appendSnapshotField(m_headerBytes, m_state.sessions.size());
     for (const auto &[client, session] : m_state.sessions) {
-        putField(m_head, client);
-        putField(m_head, session.op);
-        putField(m_head, session.answer);
+        appendSnapshotField(m_headerBytes, client);
+        appendSnapshotField(m_headerBytes, session.op);
+        appendSnapshotField(m_headerBytes, session.answer);
     }
-    putField(m_head, m_state.values.all().size());
-    m_size = m_head.size();
-    m_pairs.reserve(m_state.values.all().size());
+    appendSnapshotField(m_headerBytes, m_state.values.all().size());
+    m_size = m_headerBytes.size();
+    m_keyValuePositions.reserve(m_state.values.all().size());
     for (const auto &pair : m_state.values.all()) {
         m_size += 2 * kNumberBytes + pair.first.size() + pair.second.view().size();
-        m_pairs.push_back({m_size, &pair});
+        m_keyValuePositions.push_back({m_size, &pair});
     }
 }
 
@@ -120,14 +122,15 @@ std::string SnapshotData::substr(std::size_t offset, std::size_t count) const
         const std::size_t begin = end - part.size();
         bytes += part.substr(offset + bytes.size() - begin, count - bytes.size());
     };
-    if (offset < m_head.size())
-        addPart(m_head, m_head.size());
-    auto pair = std::partition_point(m_pairs.begin(), m_pairs.end(),
-                                     [&](const Pair &each) { return each.end <= offset; });
+    if (offset < m_headerBytes.size())
+        addPart(m_headerBytes, m_headerBytes.size());
+    auto pair =
+        std::partition_point(m_keyValuePositions.begin(), m_keyValuePositions.end(),
+                             [&](const KeyValuePosition &each) { return each.end <= offset; });
     for (std::string part; bytes.size() < count; ++pair) {
         part.clear();
-        putField(part, pair->keyAndValue->first);
-        putField(part, pair->keyAndValue->second.view());
+        appendSnapshotField(part, pair->keyAndValue->first);
+        appendSnapshotField(part, pair->keyAndValue->second.view());
         addPart(part, pair->end);
     }
     return bytes;
@@ -136,25 +139,25 @@ std::string SnapshotData::substr(std::size_t offset, std::size_t count) const
 std::size_t SnapshotData::digest() const
 {
     const std::hash<std::string_view> hash;
-    std::uint64_t all = hash(m_head);
+    std::uint64_t all = hash(m_headerBytes);
     for (const auto &[key, value] : m_state.values.all())
         all = hashOf(all, hash(key), hash(value.view()));
     return static_cast<std::size_t>(all);
 }
 
-SnapshotPtr makeSnapshot(LogSnapshot facts, const StateMachine &state)
+SnapshotPtr makeSnapshot(LogSnapshot metadata, const StateMachine &state)
 {
-    facts.data = SnapshotData(facts.logHash, facts.configuration, state);
-    return std::make_shared<const LogSnapshot>(std::move(facts));
+    metadata.data = SnapshotData(metadata.logHash, metadata.configuration, state);
+    return std::make_shared<const LogSnapshot>(std::move(metadata));
 }
 
 SnapshotPtr readSnapshot(Index lastIncludedIndex, Term lastIncludedTerm, std::string_view data)
 {
-    LogSnapshot facts{lastIncludedIndex, lastIncludedTerm, 0, {}, {}};
+    LogSnapshot metadata{lastIncludedIndex, lastIncludedTerm, 0, {}, {}};
     if (data.empty())
-        return std::make_shared<const LogSnapshot>(std::move(facts));
-    const auto state = read(data, facts);
-    return state ? makeSnapshot(std::move(facts), *state) : nullptr;
+        return std::make_shared<const LogSnapshot>(std::move(metadata));
+    const auto state = decodeSnapshotData(data, metadata);
+    return state ? makeSnapshot(std::move(metadata), *state) : nullptr;
 }
 
 } // namespace flotilla

@@ -28,14 +28,14 @@ public:
     [[nodiscard]] const StateMachine &state() const { return m_state; }
 
 private:
-    struct Pair {
+    struct KeyValuePosition {
         std::size_t end = 0; ///< offset of the byte after it
         const KeyValueStore::Values::value_type *keyAndValue = nullptr; ///< in m_state
     };
 
     StateMachine m_state;
-    std::string m_head; ///< the bytes before the first key
-    std::vector<Pair> m_pairs;
+    std::string m_headerBytes; ///< the bytes before the first key
+    std::vector<KeyValuePosition> m_keyValuePositions;
     std::size_t m_size = 0;
 };
 
@@ -52,7 +52,7 @@ struct LogSnapshot {
 using SnapshotPtr = std::shared_ptr<const LogSnapshot>;
 
 /// Returns a snapshot of this state; its data is made here.
-[[nodiscard]] SnapshotPtr makeSnapshot(LogSnapshot facts, const StateMachine &state);
+[[nodiscard]] SnapshotPtr makeSnapshot(LogSnapshot metadata, const StateMachine &state);
 /// Returns the snapshot whose data this is, or nullptr if it is none's. No data at all stands for a state
 /// with nothing in it.
 [[nodiscard]] SnapshotPtr readSnapshot(Index lastIncludedIndex, Term lastIncludedTerm,

@@ -334,7 +334,7 @@ private:
                 return Done{}; // it can start with what is left
         for (const NodeId id : m_names.serverIds())
             if (const ServerSetup &server = m_run.setup.servers[id.value];
-                !server.isLost && isCandidateBy({id, m_run.setup.voters}, server.state.log, {})
+                !server.isLost && mayStartElections({id, m_run.setup.voters}, server.state.log, {})
                 && withoutMajority(server).empty())
                 return Done{};
         const NodeSet voters = withoutMajority(withNewestLog());
