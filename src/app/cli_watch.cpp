@@ -94,9 +94,9 @@ int runWatch(const QStringList &arguments)
     const auto security = readCertificates(files);
     if (!security)
         return fail(security.error());
-    const bool isSecure = !files.authority.isEmpty() || !files.certificate.isEmpty();
+    const bool isSecure = !files.caCertificate.isEmpty() || !files.certificate.isEmpty();
     const auto endpoints =
-        readEndpoints(optionOrEnvironmentValue(verb, choices.endpoints), isSecure);
+        parseEndpoints(optionOrEnvironmentValue(verb, choices.endpoints), isSecure);
     if (!endpoints)
         return fail(verb.wrong(QString::fromStdString(endpoints.error().message)));
     if (!verb.isSet(choices.yes) && !askToConfirmEndpoints(*endpoints)) {
@@ -113,9 +113,9 @@ int runWatch(const QStringList &arguments)
         if (std::fflush(stdout) != 0)
             QCoreApplication::exit(0); // main() reports it
     };
-    QObject::connect(&watch, &ClusterWatch::changed, print);
-    QObject::connect(&watch, &ClusterWatch::noted, print);
-    QObject::connect(&watch, &ClusterWatch::answered, [&] {
+    QObject::connect(&watch, &ClusterWatch::memberChanged, print);
+    QObject::connect(&watch, &ClusterWatch::noticeReported, print);
+    QObject::connect(&watch, &ClusterWatch::updated, [&] {
         if (!once)
             return;
         const bool haveReplied = std::ranges::all_of(

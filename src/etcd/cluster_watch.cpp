@@ -20,12 +20,12 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::chrono::seconds kBetweenRequests{1};
-constexpr std::chrono::seconds kBetweenLists{10};
-constexpr int kWatchPatienceMillis = 5000;
+constexpr std::chrono::seconds kWatchPollInterval{1};
+constexpr std::chrono::seconds kMemberListInterval{10};
+constexpr int kWatchTimeoutMillis = 5000;
 constexpr qint64 kMostWatchedBytes = 4LL * 1024 * 1024;
 
-Error badFile(const QString &name, const std::string &why)
+Error badPemFileError(const QString &name, const std::string &why)
 {
     return {phrase("Etcd", "cannot use \"%1\": %2").arg(name.toStdString(), why), Fault::BadInput};
 }
@@ -34,7 +34,7 @@ Result<QByteArray> readPem(const QString &name)
 {
     QFile file(name);
     if (!file.open(QIODevice::ReadOnly))
-        return badFile(name, file.errorString().toStdString());
+        return badPemFileError(name, file.errorString().toStdString());
     return file.read(kMostWatchedBytes);
 }
 
@@ -45,11 +45,11 @@ Result<QList<QSslCertificate>> certificatesIn(const QString &name)
         return pem.error();
     auto certificates = QSslCertificate::fromData(*pem);
     if (certificates.isEmpty())
-        return badFile(name, phrase("Etcd", "it has no certificate in PEM format"));
+        return badPemFileError(name, phrase("Etcd", "it has no certificate in PEM format"));
     return certificates;
 }
 
-Error noTls()
+Error noTlsError()
 {
     return {phrase("Etcd", "this installation of Flotilla cannot use TLS; install OpenSSL 3 "
                            "(Debian and Ubuntu: apt install libssl3)")
@@ -57,7 +57,7 @@ Error noTls()
             Fault::Environment};
 }
 
-QSslKey keyIn(const QByteArray &pem)
+QSslKey privateKeyIn(const QByteArray &pem)
 {
     for (const QSsl::KeyAlgorithm algorithm : {QSsl::Rsa, QSsl::Ec}) {
         QSslKey key(pem, algorithm);
@@ -71,36 +71,37 @@ QSslKey keyIn(const QByteArray &pem)
 
 Result<QSslConfiguration> readCertificates(const CertificateFiles &files)
 {
-    QSslConfiguration security = QSslConfiguration::defaultConfiguration();
+    QSslConfiguration sslConfig = QSslConfiguration::defaultConfiguration();
     if (files.certificate.isEmpty() != files.key.isEmpty())
         return Error{
             phrase("Etcd", "a client certificate and its key belong together: give both").arg(),
             Fault::BadInput};
-    if (!(files.authority + files.certificate).isEmpty() && !QSslSocket::supportsSsl())
-        return noTls();
-    if (!files.authority.isEmpty()) {
-        const auto authorities = certificatesIn(files.authority);
+    if (!(files.caCertificate + files.certificate).isEmpty() && !QSslSocket::supportsSsl())
+        return noTlsError();
+    if (!files.caCertificate.isEmpty()) {
+        const auto authorities = certificatesIn(files.caCertificate);
         if (!authorities)
             return authorities.error();
-        security.setCaCertificates(*authorities);
+        sslConfig.setCaCertificates(*authorities);
     }
     if (files.certificate.isEmpty())
-        return security;
+        return sslConfig;
     const auto certificates = certificatesIn(files.certificate);
     if (!certificates)
         return certificates.error();
     const auto pem = readPem(files.key);
     if (!pem)
         return pem.error();
-    const QSslKey key = keyIn(*pem);
+    const QSslKey key = privateKeyIn(*pem);
     if (key.isNull())
-        return badFile(files.key, phrase("Etcd", "it has no key in PEM format without a password"));
-    security.setLocalCertificateChain(*certificates);
-    security.setPrivateKey(key);
-    return security;
+        return badPemFileError(files.key,
+                               phrase("Etcd", "it has no key in PEM format without a password"));
+    sslConfig.setLocalCertificateChain(*certificates);
+    sslConfig.setPrivateKey(key);
+    return sslConfig;
 }
 
-Result<QList<QUrl>> readEndpoints(const QString &text, bool isSecure)
+Result<QList<QUrl>> parseEndpoints(const QString &text, bool isSecure)
 {
     QList<QUrl> endpoints;
     const QString plain =
@@ -115,7 +116,7 @@ Result<QList<QUrl>> readEndpoints(const QString &text, bool isSecure)
                              .arg(word.toStdString()),
                          Fault::BadInput};
         if (url.scheme() == u"https" && !QSslSocket::supportsSsl())
-            return noTls();
+            return noTlsError();
         if (endpoints.contains(url.adjusted(QUrl::RemovePath)))
             return Error{phrase("Etcd", "\"%1\" is named twice").arg(word.toStdString()),
                          Fault::BadInput};
@@ -126,30 +127,30 @@ Result<QList<QUrl>> readEndpoints(const QString &text, bool isSecure)
     return endpoints;
 }
 
-ClusterWatch::ClusterWatch(const QList<QUrl> &endpoints, const QSslConfiguration &security)
-    : m_security(security)
+ClusterWatch::ClusterWatch(const QList<QUrl> &endpoints, const QSslConfiguration &sslConfig)
+    : m_sslConfig(sslConfig)
 {
     m_network.setProxy(QNetworkProxy::NoProxy);
     m_network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
     for (const QUrl &endpoint : endpoints)
         m_members.push_back({endpoint, {}, {}});
-    connect(&m_timer, &QTimer::timeout, this, &ClusterWatch::ask);
+    connect(&m_pollTimer, &QTimer::timeout, this, &ClusterWatch::requestStatuses);
 }
 
 void ClusterWatch::start()
 {
-    m_timer.setTimerType(Qt::PreciseTimer); // a coarse one may be early
-    m_timer.start(kBetweenRequests);
-    if (!std::exchange(m_hasAsked, true))
-        ask();
+    m_pollTimer.setTimerType(Qt::PreciseTimer); // a coarse one may be early
+    m_pollTimer.start(kWatchPollInterval);
+    if (!std::exchange(m_hasStartedOnce, true))
+        requestStatuses();
 }
 
 /// etcd's JSON gateway, below /v3/, takes only POST, also for requests that read.
-void ClusterWatch::send(const QUrl &endpoint, const QString &path, const Replied &done)
+void ClusterWatch::send(const QUrl &endpoint, const QString &path, const ReplyHandler &done)
 {
     QNetworkRequest request(endpoint.resolved(QUrl(path)));
-    request.setSslConfiguration(m_security);
-    request.setTransferTimeout(kWatchPatienceMillis);
+    request.setSslConfiguration(m_sslConfig);
+    request.setTransferTimeout(kWatchTimeoutMillis);
     request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
     request.setHeader(QNetworkRequest::ContentTypeHeader, QStringLiteral("application/json"));
     QNetworkReply *reply =
@@ -168,49 +169,49 @@ void ClusterWatch::send(const QUrl &endpoint, const QString &path, const Replied
         if (reply->error() == QNetworkReply::NoError)
             done(reply->readAll());
         else
-            done(Error{watchFailure(*reply, *errors), Fault::Environment});
+            done(Error{describeWatchFailure(*reply, *errors), Fault::Environment});
     });
 }
 
-void ClusterWatch::ask()
+void ClusterWatch::requestStatuses()
 {
     for (std::size_t i = 0; i < m_members.size(); ++i)
-        if (!std::exchange(m_members[i].isAsked, true))
+        if (!std::exchange(m_members[i].awaitsReply, true))
             send(m_members[i].endpoint, QStringLiteral("/debug/vars"),
                  [this, i](const Result<QByteArray> &vars) {
-                     take(i, vars ? readMemberStatus(*vars) : vars.error());
+                     handleStatus(i, vars ? parseMemberStatus(*vars) : vars.error());
                  });
 }
 
-void ClusterWatch::askForList(const QUrl &endpoint)
+void ClusterWatch::requestMemberList(const QUrl &endpoint)
 {
-    m_awaitsList = true;
-    m_listIsDue.setRemainingTime(kBetweenLists);
+    m_awaitsMemberList = true;
+    m_nextMemberListRequest.setRemainingTime(kMemberListInterval);
     send(endpoint, QStringLiteral("/v3/cluster/member/list"),
          [this](const Result<QByteArray> &got) {
              const QJsonArray listed =
                  QJsonDocument::fromJson(got ? *got : "")[u"members"].toArray();
-             m_awaitsList = false;
-             m_listFailure =
+             m_awaitsMemberList = false;
+             m_memberListFailure =
                  !listed.isEmpty()
                      ? QString()
                      : QString::fromStdString(
                          phrase("Etcd", "cannot be read, so a learner is shown as a follower"));
              if (!listed.isEmpty())
-                 m_list.clear();
+                 m_listedMembers.clear();
              for (const QJsonValue member : listed)
-                 m_list[member[u"ID"].toString().toULongLong()] = {
+                 m_listedMembers[member[u"ID"].toString().toULongLong()] = {
                      member[u"name"].toString(), member[u"clientURLs"][0].toString(),
                      member[u"isLearner"].toBool()};
-             tell();
+             reportChanges();
          });
 }
 
-void ClusterWatch::take(std::size_t place, const Result<MemberStatus> &status)
+void ClusterWatch::handleStatus(std::size_t memberIndex, const Result<MemberStatus> &status)
 {
-    Watched &member = m_members[place];
-    member.isAsked = false;
-    member.earlierCommit = member.status ? member.status->commit : 0;
+    WatchedMember &member = m_members[memberIndex];
+    member.awaitsReply = false;
+    member.previousCommitIndex = member.status ? member.status->commit : 0;
     member.status.reset();
     if (status) {
         member.status = *status;
@@ -220,40 +221,44 @@ void ClusterWatch::take(std::size_t place, const Result<MemberStatus> &status)
             QString::fromStdString(phrase("Etcd", "no status: %1").arg(status.error().message));
     }
     // A learner does not give the list; one that has voted is none.
-    const auto rank = [](const Watched &each) {
+    const auto rank = [](const WatchedMember &each) {
         return !each.status                        ? 0
                : each.status->role == Role::Leader ? 3
                : each.status->vote != 0            ? 2
                                                    : 1;
     };
-    const Watched &best = *std::ranges::max_element(m_members, {}, rank);
-    const bool haveAllEnded = std::ranges::all_of(m_members, &Watched::hasResult);
-    if (haveAllEnded && best.status && !m_awaitsList && m_listIsDue.hasExpired() && isRunning())
-        askForList(best.endpoint);
-    tell();
+    const WatchedMember &best = *std::ranges::max_element(m_members, {}, rank);
+    const bool haveAllEnded = std::ranges::all_of(m_members, &WatchedMember::hasRepliedOrFailed);
+    if (haveAllEnded && best.status && !m_awaitsMemberList && m_nextMemberListRequest.hasExpired()
+        && isRunning())
+        requestMemberList(best.endpoint);
+    reportChanges();
 }
 
-bool ClusterWatch::isComplete() const
+bool ClusterWatch::hasPolledEveryMemberOnce() const
 {
-    return !(m_awaitsList && !m_listFailure) && std::ranges::all_of(m_members, &Watched::hasResult);
+    return !(m_awaitsMemberList && !m_memberListFailure)
+           && std::ranges::all_of(m_members, &WatchedMember::hasRepliedOrFailed);
 }
 
 bool ClusterWatch::knowsLeader() const
 {
-    return std::ranges::any_of(m_members, [](const Watched &member) {
-        return member.status && (member.status->lead != 0 || member.status->role == Role::Leader);
+    return std::ranges::any_of(m_members, [](const WatchedMember &member) {
+        return member.status
+               && (member.status->leaderId != 0 || member.status->role == Role::Leader);
     });
 }
 
 bool ClusterWatch::isLearner(std::uint64_t memberId) const
 {
-    return m_list.contains(memberId) && m_list.at(memberId).isLearner;
+    return m_listedMembers.contains(memberId) && m_listedMembers.at(memberId).isLearner;
 }
 
 bool ClusterWatch::isWatched(std::uint64_t memberId) const
 {
-    const QUrl address(m_list.contains(memberId) ? m_list.at(memberId).address : QString());
-    return std::ranges::any_of(m_members, [&](const Watched &member) {
+    const QUrl address(m_listedMembers.contains(memberId) ? m_listedMembers.at(memberId).address
+                                                          : QString());
+    return std::ranges::any_of(m_members, [&](const WatchedMember &member) {
         return member.id == memberId || member.endpoint == address;
     });
 }
@@ -262,25 +267,26 @@ QString ClusterWatch::nameOf(std::uint64_t memberId) const
 {
     if (memberId == 0)
         return QStringLiteral("none");
-    if (const auto found = std::ranges::find(m_members, memberId, &Watched::id);
+    if (const auto found = std::ranges::find(m_members, memberId, &WatchedMember::id);
         found != m_members.end())
         return found->endpoint.authority();
-    const bool isNamed = m_list.contains(memberId) && !m_list.at(memberId).name.isEmpty();
-    return isNamed ? m_list.at(memberId).name : QString::number(memberId, 16);
+    const bool isNamed =
+        m_listedMembers.contains(memberId) && !m_listedMembers.at(memberId).name.isEmpty();
+    return isNamed ? m_listedMembers.at(memberId).name : QString::number(memberId, 16);
 }
 
 ClusterWatch::Lag ClusterWatch::lagOf(std::uint64_t memberId) const
 {
-    const Watched *leader = nullptr;
-    for (const Watched &each : m_members)
+    const WatchedMember *leader = nullptr;
+    for (const WatchedMember &each : m_members)
         if (each.status && each.status->role == Role::Leader
             && (!leader || each.status->term > leader->status->term))
             leader = &each;
-    if (!leader || leader->id == memberId || !leader->status->match.contains(memberId))
+    if (!leader || leader->id == memberId || !leader->status->matchIndex.contains(memberId))
         return {};
-    const std::uint64_t match = leader->status->match.at(memberId);
-    return {leader->status->commit - std::min(match, leader->status->commit),
-            match < leader->earlierCommit};
+    const std::uint64_t matchIndex = leader->status->matchIndex.at(memberId);
+    return {leader->status->commit - std::min(matchIndex, leader->status->commit),
+            matchIndex < leader->previousCommitIndex};
 }
 
 QString ClusterWatch::lagWords(Lag lag)
@@ -290,21 +296,21 @@ QString ClusterWatch::lagWords(Lag lag)
     return lag.entries == 0 ? QString() : QStringLiteral("  %1 entries behind").arg(lag.entries);
 }
 
-bool ClusterWatch::isNews(const QString &subject, const QString &state)
+bool ClusterWatch::updateReportedState(const QString &subject, const QString &state)
 {
-    return std::exchange(m_told[subject], state) != state;
+    return std::exchange(m_lastReportBySubject[subject], state) != state;
 }
 
 /// Members are told together, when all have answered or failed: they name each other.
-void ClusterWatch::tell()
+void ClusterWatch::reportChanges()
 {
-    if (!isComplete())
+    if (!hasPolledEveryMemberOnce())
         return;
-    for (const Watched &member : m_members) {
+    for (const WatchedMember &member : m_members) {
         const QString name = member.endpoint.authority();
         if (!member.status) {
-            if (isNews(name, member.failure))
-                Q_EMIT changed(name, member.failure);
+            if (updateReportedState(name, member.failure))
+                Q_EMIT memberChanged(name, member.failure);
             continue;
         }
         const MemberStatus &status = *member.status;
@@ -314,48 +320,50 @@ void ClusterWatch::tell()
                                       QString::number(status.term), nameOf(status.vote));
         const QString leader = status.role == Role::Leader
                                    ? QString()
-                                   : QStringLiteral("  leader ") + nameOf(status.lead);
+                                   : QStringLiteral("  leader ") + nameOf(status.leaderId);
         const Lag lag = lagOf(status.id);
-        if (isNews(name, role + leader + QString::number(int{lag.isLasting})))
-            Q_EMIT changed(name, role + QStringLiteral("  commit %1").arg(status.commit)
-                                     + lagWords(lag) + leader);
+        if (updateReportedState(name, role + leader + QString::number(int{lag.hasLastedASecond})))
+            Q_EMIT memberChanged(name, role + QStringLiteral("  commit %1").arg(status.commit)
+                                           + lagWords(lag) + leader);
     }
-    tellOthers();
-    Q_EMIT answered();
+    reportUnwatchedMembers();
+    Q_EMIT updated();
 }
 
-void ClusterWatch::tellOthers()
+void ClusterWatch::reportUnwatchedMembers()
 {
     std::set<std::uint64_t> ids;
-    for (const auto &[id, listed] : m_list)
+    for (const auto &[id, listed] : m_listedMembers)
         ids.insert(id);
-    for (const Watched &member : m_members) {
+    for (const WatchedMember &member : m_members) {
         if (!member.status)
             continue;
-        ids.insert(member.status->lead);
-        for (const auto &[id, match] : member.status->match)
+        ids.insert(member.status->leaderId);
+        for (const auto &[id, matchIndex] : member.status->matchIndex)
             ids.insert(id);
     }
     for (const std::uint64_t id : ids) {
         if (id == 0 || isWatched(id))
             continue;
-        const auto listed = m_list.find(id);
+        const auto listed = m_listedMembers.find(id);
         const std::string address =
-            listed == m_list.end() ? "" : listed->second.address.toStdString();
+            listed == m_listedMembers.end() ? "" : listed->second.address.toStdString();
         const std::string kind =
             isLearner(id) ? phrase("Etcd", "a learner") : phrase("Etcd", "a member");
         const QString words = QString::fromStdString(
-            (listed == m_list.end() ? phrase("Etcd", "is %1 that is not watched")
-             : address.empty()      ? phrase("Etcd", "is %1 that has never started")
+            (listed == m_listedMembers.end() ? phrase("Etcd", "is %1 that is not watched")
+             : address.empty()               ? phrase("Etcd", "is %1 that has never started")
                                : phrase("Etcd", "is %1 that is not watched; its address is %2"))
                 .arg(kind, address));
         const Lag lag = lagOf(id);
-        if (isNews(QString::number(id), words + QString::number(int{lag.isLasting})))
-            Q_EMIT noted(nameOf(id), words + lagWords(lag));
+        if (updateReportedState(QString::number(id),
+                                words + QString::number(int{lag.hasLastedASecond})))
+            Q_EMIT noticeReported(nameOf(id), words + lagWords(lag));
     }
     const QString list = QString::fromStdString(phrase("Etcd", "The list of members"));
-    if (isNews(list, m_listFailure.value_or(QString())) && !m_listFailure->isEmpty())
-        Q_EMIT noted(list, *m_listFailure);
+    if (updateReportedState(list, m_memberListFailure.value_or(QString()))
+        && !m_memberListFailure->isEmpty())
+        Q_EMIT noticeReported(list, *m_memberListFailure);
 }
 
 } // namespace flotilla

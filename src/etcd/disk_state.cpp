@@ -10,22 +10,23 @@ namespace flotilla {
 
 namespace {
 
-enum class WalRecord : std::uint8_t { Entry = 2, HardState = 3, Snapshot = 5 };
+enum class WalRecordType : std::uint8_t { Entry = 2, HardState = 3, Snapshot = 5 };
 
 /// A log that is being read.
 struct WalState : DiskState {
-    WireSnapshot snapshot; ///< the last that was saved; it counts once it is committed
+    WireIndexAndTerm snapshot; ///< the last that was saved; it counts once it is committed
 
     /// A member's own snapshot is of entries that it has. One of a leader replaces the log.
-    void takeSnapshot()
+    void applySnapshot()
     {
-        const WireSnapshot last = std::exchange(snapshot, {});
-        const bool isInLog = last.index <= before.index
-                             || (last.index <= lastIndex()
-                                 && entries[last.index - before.index - 1].term == last.term);
+        const WireIndexAndTerm last = std::exchange(snapshot, {});
+        const bool isInLog =
+            last.index <= snapshotLastIncluded.index
+            || (last.index <= lastIndex()
+                && entries[last.index - snapshotLastIncluded.index - 1].term == last.term);
         if (isInLog)
             return;
-        before = last;
+        snapshotLastIncluded = last;
         entries.clear();
     }
 };
@@ -34,40 +35,40 @@ struct WalState : DiskState {
 bool addEntry(WalState &state, WireEntry entry)
 {
     if (entry.index > state.lastIndex() + 1)
-        state.takeSnapshot();
-    if (entry.index <= state.before.index || entry.index > state.lastIndex() + 1)
+        state.applySnapshot();
+    if (entry.index <= state.snapshotLastIncluded.index || entry.index > state.lastIndex() + 1)
         return false;
     // A later entry of an index replaces all from there on.
-    state.entries.resize(entry.index - state.before.index - 1);
+    state.entries.resize(entry.index - state.snapshotLastIncluded.index - 1);
     state.entries.push_back(std::move(entry));
     return true;
 }
 
-bool takeRecord(WalState &state, std::uint64_t type, std::string_view data)
+bool applyWalRecord(WalState &state, std::uint64_t type, std::string_view data)
 {
-    if (type == static_cast<std::uint64_t>(WalRecord::Entry)) {
+    if (type == static_cast<std::uint64_t>(WalRecordType::Entry)) {
         auto entry = readWireEntry(data);
         return std::holds_alternative<WireEntry>(entry)
                && addEntry(state, std::get<WireEntry>(std::move(entry)));
     }
-    WireFields fields(data);
-    if (type == static_cast<std::uint64_t>(WalRecord::Snapshot)) {
+    WireFieldReader fields(data);
+    if (type == static_cast<std::uint64_t>(WalRecordType::Snapshot)) {
         while (const auto field = fields.next())
             if (field->number <= 2)
                 (field->number == 1 ? state.snapshot.index : state.snapshot.term) = field->value;
-    } else if (type == static_cast<std::uint64_t>(WalRecord::HardState)) {
+    } else if (type == static_cast<std::uint64_t>(WalRecordType::HardState)) {
         while (const auto field = fields.next())
             (field->number == 1   ? state.term
              : field->number == 2 ? state.vote
                                   : state.commit) = field->value;
     }
     if (state.snapshot.index <= state.commit)
-        state.takeSnapshot();
+        state.applySnapshot();
     return true;
 }
 
 /// Takes the records up to the first that is not whole.
-bool takeFile(WalState &state, std::string_view bytes)
+bool applyWalFile(WalState &state, std::string_view bytes)
 {
     constexpr std::size_t kWord = 8;
     constexpr unsigned kLengthBits = 56;
@@ -81,15 +82,15 @@ bool takeFile(WalState &state, std::string_view bytes)
             return true;
         std::uint64_t type = 0;
         std::string_view data;
-        WireFields fields(bytes.substr(0, length));
+        WireFieldReader fields(bytes.substr(0, length));
         while (const auto field = fields.next())
             if (field->number == 1)
                 type = field->value;
             else if (field->number == 3)
                 data = field->bytes;
-        if (fields.misfit())
+        if (fields.decodeError())
             return true; // it was being written
-        if (!takeRecord(state, type, data))
+        if (!applyWalRecord(state, type, data))
             return false;
         bytes.remove_prefix(length + padding);
     }
@@ -113,7 +114,7 @@ Result<DiskState> readDiskState(const QString &dataFolder)
                          Fault::Environment};
         const std::string_view text(reinterpret_cast<const char *>(bytes),
                                     bytes ? static_cast<std::size_t>(file.size()) : 0);
-        if (!takeFile(state, text))
+        if (!applyWalFile(state, text))
             return Error{"cannot read the log in \"" + file.fileName().toStdString()
                              + "\": an entry does not follow the one before it",
                          Fault::Environment};

@@ -16,9 +16,13 @@ struct DiskState {
     std::uint64_t vote = 0; ///< a member's id; 0: none
     std::uint64_t commit = 0;
     std::vector<WireEntry> entries;
-    WireSnapshot before = {}; ///< the entry before the first, which came with a leader's snapshot
+    WireIndexAndTerm snapshotLastIncluded =
+        {}; ///< the entry before the first, which came with a leader's snapshot
 
-    [[nodiscard]] std::uint64_t lastIndex() const { return before.index + entries.size(); }
+    [[nodiscard]] std::uint64_t lastIndex() const
+    {
+        return snapshotLastIncluded.index + entries.size();
+    }
 };
 
 /// Reads the write-ahead log of a member that is down, stopped, or at rest. dataFolder: its --data-dir.

@@ -29,7 +29,7 @@ std::optional<Configuration> membersAfter(Configuration members, const act::Lear
 }
 
 /// True of an action that needs a member's process, or its proxy.
-bool needsOwnMember(const Action &action)
+bool needsManagedMember(const Action &action)
 {
     return std::holds_alternative<act::Crash>(action) || std::holds_alternative<act::Pause>(action)
            || std::holds_alternative<act::Isolate>(action)
@@ -42,25 +42,25 @@ bool needsOwnMember(const Action &action)
 
 Result<Done> EtcdCluster::apply(const Action &action)
 {
-    if (const auto why = whyNot(action))
+    if (const auto why = whyUnsupported(action))
         return Error{*why};
     for (const NodeId id : namedIn(action)) {
         if (id.isServer() && id.value >= m_members.size())
             return Error{phrase("Etcd", "there is no such server")};
-        if (needsOwnMember(action) && m_recorder.isOutside(id))
+        if (needsManagedMember(action) && m_recorder.isExternal(id))
             return Error{phrase("Etcd", "%1 was not started by Flotilla, which therefore cannot "
                                         "stop it or change its links")
                              .arg(member(id).name)};
     }
-    return carryOut(action);
+    return dispatchAction(action);
 }
 
 template <typename Do>
-Result<Done> EtcdCluster::forMatching(const Action &action, const Match &match, Do act)
+Result<Done> EtcdCluster::forMatchingMessages(const Action &action, const Match &match, Do act)
 {
-    m_recorder.acted(action);
+    m_recorder.recordAction(action);
     std::vector<std::uint32_t> ids;
-    for (const auto &[id, waiting] : m_traffic.waiting()) {
+    for (const auto &[id, queued] : m_traffic.queued()) {
         const MessagePtr message = state().message(id);
         if (message && match.matches(id, *message, state().names())
             && ids.size() < match.max.value_or(~std::uint32_t{}))
@@ -71,15 +71,15 @@ Result<Done> EtcdCluster::forMatching(const Action &action, const Match &match, 
     return Done{};
 }
 
-Result<Done> EtcdCluster::carryOut(const Action &action)
+Result<Done> EtcdCluster::dispatchAction(const Action &action)
 {
     const auto isUp = [&](NodeId id) { return state().servers()[id.value].up; };
     const auto name = [&](NodeId id) { return state().names().of(id); };
-    const auto tell = [&] { m_recorder.acted(action); };
+    const auto tell = [&] { m_recorder.recordAction(action); };
     const auto changeLinks = [&] {
         tell();
         applyToLinks(action, state().names(), m_traffic.links());
-        m_traffic.applyLinks();
+        m_traffic.dropOnCutLinks();
         return Result<Done>(Done{});
     };
     return std::visit(
@@ -119,17 +119,18 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                      return Done{};
                  },
                  [&](const act::Deliver &deliver) {
-                     return forMatching(action, deliver.match,
-                                        [&](std::uint32_t id) { m_traffic.release(id); });
+                     return forMatchingMessages(action, deliver.match,
+                                                [&](std::uint32_t id) { m_traffic.release(id); });
                  },
                  [&](const act::Drop &drop) {
-                     return forMatching(action, drop.match, [&](std::uint32_t id) {
+                     return forMatchingMessages(action, drop.match, [&](std::uint32_t id) {
                          m_traffic.drop(id, DropReason::User);
                      });
                  },
                  [&](const act::Delay &delay) {
-                     return forMatching(action, delay.match,
-                                        [&](std::uint32_t id) { m_traffic.delay(id, delay.by); });
+                     return forMatchingMessages(action, delay.match, [&](std::uint32_t id) {
+                         m_traffic.delay(id, delay.by);
+                     });
                  },
                  [&](const act::Crash &crash) -> Result<Done> {
                      if (!isUp(crash.server))
@@ -142,7 +143,7 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                  [&](const act::Wipe &wiped) { return wipe(wiped.server); },
                  [&](const act::Damage &wiped) { return wipe(wiped.server); },
                  [&](const act::Rebuild &rebuilt) { return rebuild(rebuilt.server); },
-                 [&](const act::CreateServer &server) { return create(server); },
+                 [&](const act::CreateServer &server) { return createServer(server); },
                  [&](const act::Reconfig &change) {
                      const NodeSet voters = NodeSet::of(change.voters);
                      const NodeSet learners =
@@ -158,21 +159,21 @@ Result<Done> EtcdCluster::carryOut(const Action &action)
                      if (!isUp(pause.server))
                          return Error{phrase("Etcd", "%1 is down").arg(name(pause.server))};
                      tell();
-                     m_recorder.paused(pause.server);
-                     signalMembers();
+                     m_recorder.recordPause(pause.server);
+                     stopOrResumeMembers();
                      return Done{};
                  },
                  [&](const act::Resume &resume) -> Result<Done> {
                      if (!state().servers()[resume.server.value].paused)
                          return Error{phrase("Etcd", "%1 is not paused").arg(name(resume.server))};
                      tell();
-                     m_recorder.resumed(resume.server);
-                     signalMembers();
+                     m_recorder.recordResume(resume.server);
+                     stopOrResumeMembers();
                      return Done{};
                  },
                  [&](const act::Submit &submission) { return submit(submission); },
                  [&](const act::Transfer &handed) { return transfer(handed); },
-                 [&](const act::Set &set) { return renew(set); },
+                 [&](const act::Set &set) { return restartWithOptions(set); },
                  [&](const act::SetLink &) { return changeLinks(); },
                  [&](const act::Isolate &) { return changeLinks(); },
                  [&](const act::Heal &) { return changeLinks(); },
@@ -195,10 +196,10 @@ Result<Done> EtcdCluster::restart(const act::Restart &restarts)
             return Error{phrase("Etcd", "%1 starts when it is added to the cluster; use "
                                         "\"learner add %1\" or \"reconfig\"")
                              .arg(member(id).name)};
-        if (auto connected = member(id).proxy ? Done{} : connectMember(id); !connected)
+        if (auto connected = member(id).proxy ? Done{} : setUpPortsAndProxy(id); !connected)
             return connected;
     }
-    m_recorder.acted(restarts);
+    m_recorder.recordAction(restarts);
     for (const NodeId id : down)
         startProcess(id);
     return Done{};
@@ -208,58 +209,58 @@ Result<Done> EtcdCluster::transfer(const act::Transfer &transfer)
 {
     if (transfer.from == transfer.to)
         return Done{};
-    m_recorder.acted(transfer);
+    m_recorder.recordAction(transfer);
     m_requests.post(clientPort(transfer.from), "maintenance/transfer-leadership",
                     {{QStringLiteral("targetID"), QString::number(memberId(transfer.to))}},
-                    [this, from = transfer.from, run = m_run](const MemberReply &reply) {
-                        if (reply.isOk() || run != m_run)
+                    [this, from = transfer.from, run = m_restoreCount](const MemberReply &reply) {
+                        if (reply.isOk() || run != m_restoreCount)
                             return;
                         const std::string text =
                             phrase("Etcd", "%1 has not confirmed the transfer: %2")
                                 .arg(member(from).name, reply.reason().toStdString());
-                        m_recorder.noted(text);
-                        Q_EMIT refusedLater(QString::fromStdString(text));
+                        m_recorder.recordNote(text);
+                        Q_EMIT actionFailedLater(QString::fromStdString(text));
                     });
     return Done{};
 }
 
 Result<Done> EtcdCluster::submit(const act::Submit &submit)
 {
-    m_recorder.acted(submit);
+    m_recorder.recordAction(submit);
     EtcdClient &client = m_clients[submit.client];
     const std::string &name = state().names().of(submit.client);
-    client.waiting.push_back({makeCommand(submit.text, name, ++client.op), submit.at});
+    client.queue.push_back({makeCommand(submit.text, name, ++client.commandCount), submit.at});
     if (!client.isBusy)
-        askNext(submit.client);
+        sendNextCommand(submit.client);
     return Done{};
 }
 
 /// It asks the member that it was told to, or the leader, or any that is up.
-void EtcdCluster::askNext(NodeId id)
+void EtcdCluster::sendNextCommand(NodeId id)
 {
     EtcdClient &client = m_clients[id];
-    client.isBusy = !client.waiting.empty();
+    client.isBusy = !client.queue.empty();
     if (!client.isBusy)
         return;
-    const Request request = client.waiting.front();
-    client.waiting.pop_front();
+    const QueuedCommand request = client.queue.front();
+    client.queue.pop_front();
     if (request.at)
         client.at = request.at;
     const NodeId to = client.at.value_or(memberToAsk());
-    m_recorder.asked(id, request.command, to);
+    m_recorder.recordClientRequest(id, request.command, to);
     m_requests.call(clientPort(to), *callIn(request.command->text),
-                    [this, id, run = m_run](const CallResult &result) {
-                        if (run != m_run)
+                    [this, id, run = m_restoreCount](const CallResult &result) {
+                        if (run != m_restoreCount)
                             return; // of a time before a mark was gone back to
-                        m_recorder.answered(id, result);
-                        askNext(id);
+                        m_recorder.recordClientResult(id, result);
+                        sendNextCommand(id);
                     });
 }
 
-bool EtcdCluster::isBetweenCalls() const
+bool EtcdCluster::isClientBetweenCommands() const
 {
     return std::ranges::any_of(m_clients, [this](const auto &each) {
-        return !each.second.waiting.empty() && !state().openCommand(each.first);
+        return !each.second.queue.empty() && !state().openCommand(each.first);
     });
 }
 
@@ -276,17 +277,17 @@ NodeId EtcdCluster::memberToAsk() const
 }
 
 /// etcd reads its options when it starts, so all members are restarted.
-Result<Done> EtcdCluster::renew(const act::Set &set)
+Result<Done> EtcdCluster::restartWithOptions(const act::Set &set)
 {
-    const EtcdOptions options = changed(m_options, set.change);
+    const EtcdOptions options = optionsAfter(m_options, set.change);
     if (const auto flags = m_program.flagsFor(options); !flags)
         return flags.error();
     m_options = options;
-    m_recorder.setHeartbeat(options.heartbeat);
-    m_recorder.acted(set);
+    m_recorder.setHeartbeatInterval(options.heartbeat);
+    m_recorder.recordAction(set);
     for (const ServerView &server : state().servers())
         if (member(server.id).process.isRunning()) {
-            m_renewed.insert(server.id);
+            m_toRestartAfterKill.insert(server.id);
             killProcess(server.id);
         }
     return Done{};
@@ -294,14 +295,14 @@ Result<Done> EtcdCluster::renew(const act::Set &set)
 
 void EtcdCluster::hold(std::uint32_t id)
 {
-    m_recorder.noted("hold id=" + std::to_string(id));
+    m_recorder.recordNote("hold id=" + std::to_string(id));
     m_traffic.hold(id);
 }
 
-void EtcdCluster::hold(Traffic::Link link, bool held)
+void EtcdCluster::hold(TrafficShaper::Link link, bool held)
 {
-    m_recorder.noted((held ? "hold " : "release ") + state().names().of(link.first) + ' '
-                     + state().names().of(link.second));
+    m_recorder.recordNote((held ? "hold " : "release ") + state().names().of(link.first) + ' '
+                          + state().names().of(link.second));
     m_traffic.hold(link, held);
 }
 

@@ -8,7 +8,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::size_t kMostListed = 100;
+constexpr std::size_t kMostUpcomingEvents = 100;
 
 struct EtcdMark : BackendCheckpoint {
     QString name;
@@ -27,7 +27,7 @@ Action forKeyValueStore(const Action &action)
                        submit->at};
 }
 
-Result<EtcdOptions> optionsOf(const RunSource &source)
+Result<EtcdOptions> etcdOptionsOfSource(const RunSource &source)
 {
     if (const Script *script = source.script())
         return etcdOptionsOf(*script);
@@ -47,11 +47,11 @@ Result<EtcdOptions> optionsOf(const RunSource &source)
 /// The command line has its own words for this, in EtcdCluster::make().
 QString whyNoEtcd(const QString &program)
 {
-    if (!kCanRunMembers)
+    if (!kPlatformCanRunEtcd)
         return EtcdBackend::tr(
             "etcd members can be started on Linux and macOS only, because Windows "
             "cannot pause them. You can watch a cluster that runs elsewhere.");
-    const auto found = findEtcd(program);
+    const auto found = findEtcdExecutable(program);
     if (!found && (program.contains(u'/') || qEnvironmentVariableIsSet("FLATPAK_ID")))
         return QString::fromStdString(found.error().message);
     if (!found)
@@ -66,7 +66,7 @@ QString whyNoEtcd(const QString &program)
 
 Result<std::unique_ptr<Backend>> EtcdBackend::make(const RunSource &source)
 {
-    auto options = optionsOf(source);
+    auto options = etcdOptionsOfSource(source);
     if (!options)
         return options.error();
     if (source.options.resume)
@@ -80,7 +80,7 @@ Result<std::unique_ptr<Backend>> EtcdBackend::make(const RunSource &source)
         return checked.error();
     auto made = std::make_unique<EtcdBackend>(
         *std::move(options), std::get<NewRun>(source.run).setup, source.isInteractive);
-    made->m_tellsStory = source.settings.value(QStringLiteral("story")).toBool();
+    made->m_printsStory = source.settings.value(QStringLiteral("story")).toBool();
     return {std::move(made)};
 }
 
@@ -90,17 +90,17 @@ EtcdBackend::EtcdBackend(EtcdOptions options, const RunSetup &setup, bool isInte
                .holds = true,
                .terminal = true,
                .marks = true,
-               .takes = [](const Action &action) { return !EtcdCluster::whyNot(action); }}),
+               .takes = [](const Action &action) { return !EtcdCluster::whyUnsupported(action); }}),
       m_options(std::move(options)), m_isInteractive(isInteractive)
 {
     for (const ClientSetup &client : setup.clients)
-        m_clients.emplace_back(
+        m_addClientActions.emplace_back(
             act::AddClient{client.name, client.isAtChosen ? std::optional(client.at) : std::nullopt,
                            client.outside, client.options});
     for (const NodeId from : setup.names().serverIds())
         for (const NodeId to : setup.names().serverIds())
             if (!setup.links.isUp(from, to))
-                m_links.emplace_back(act::SetLink{from, to, false, true});
+                m_cutLinkActions.emplace_back(act::SetLink{from, to, false, true});
     connect(&m_terminal, &EtcdTerminal::printed, this, &Backend::printed);
 }
 
@@ -114,21 +114,21 @@ Result<Done> EtcdBackend::start()
     if (!made)
         return made.error();
     m_cluster = *std::move(made);
-    connectCluster();
+    connectClusterSignals();
     if (m_isInteractive)
         setSpeed(0);
     m_cluster->start();
     return Done{};
 }
 
-void EtcdBackend::connectCluster()
+void EtcdBackend::connectClusterSignals()
 {
     EtcdCluster *cluster = m_cluster.get();
-    if (m_isInteractive || m_tellsStory)
+    if (m_isInteractive || m_printsStory)
         cluster->addSink(this);
     for (TraceSink *sink : sinks())
         cluster->addSink(sink);
-    connect(cluster, &EtcdCluster::began, this, &EtcdBackend::finishStart);
+    connect(cluster, &EtcdCluster::started, this, &EtcdBackend::finishStart);
     connect(
         cluster, &EtcdCluster::failed, this,
         [this](const QString &why) {
@@ -138,26 +138,26 @@ void EtcdBackend::connectCluster()
             Q_EMIT failed(why);
         },
         Qt::QueuedConnection);
-    connect(cluster, &EtcdCluster::told, this, [this] {
+    connect(cluster, &EtcdCluster::eventRecorded, this, [this] {
         if (m_history)
             m_history->look();
         Q_EMIT changed();
     });
-    connect(cluster, &EtcdCluster::misfitMet, this, [this](const QString &what) {
+    connect(cluster, &EtcdCluster::decodeFailed, this, [this](const QString &what) {
         Q_EMIT logged(QStringLiteral("a message was not understood, and was passed on: ") + what);
         Q_EMIT warned(
             tr("A message was not understood. It was passed on, but is not shown: %1").arg(what));
     });
-    connect(cluster, &EtcdCluster::memberLost, this,
+    connect(cluster, &EtcdCluster::memberEndedUnexpectedly, this,
             [this](const QString &name, const QString &reason) {
                 Q_EMIT logged(name + QStringLiteral(" has ended unexpectedly: ") + reason);
                 Q_EMIT warned(tr("%1 has ended: %2").arg(name, reason));
             });
-    connect(cluster, &EtcdCluster::refusedLater, this, [this](const QString &text) {
+    connect(cluster, &EtcdCluster::actionFailedLater, this, [this](const QString &text) {
         Q_EMIT logged(text);
         Q_EMIT warned(text);
     });
-    connect(cluster, &EtcdCluster::wrote, this, [this](const OutputLine &line) {
+    connect(cluster, &EtcdCluster::outputLineRead, this, [this](const OutputLine &line) {
         if (m_history)
             m_history->addOutput(line);
     });
@@ -165,7 +165,7 @@ void EtcdBackend::connectCluster()
 
 void EtcdBackend::begin(const TraceHeader &header)
 {
-    m_history.emplace(*m_cluster, ++m_branches);
+    m_history.emplace(*m_cluster, ++m_branchCount);
     m_history->begin(header);
 }
 
@@ -173,11 +173,11 @@ void EtcdBackend::finishStart()
 {
     if (!m_isInteractive) {
         Q_EMIT printed(QStringLiteral("clients can connect: ") + m_cluster->clientCommand());
-        Q_EMIT printed(m_cluster->settingWords());
+        Q_EMIT printed(m_cluster->versionAndOptionsWords());
     }
-    std::vector<Action> first = std::exchange(m_clients, {});
-    first.insert(first.end(), m_links.begin(), m_links.end());
-    m_links.clear();
+    std::vector<Action> first = std::exchange(m_addClientActions, {});
+    first.insert(first.end(), m_cutLinkActions.begin(), m_cutLinkActions.end());
+    m_cutLinkActions.clear();
     for (const Action &action : first)
         if (const auto done = apply(action); !done)
             return Q_EMIT m_cluster->failed(QString::fromStdString(done.error().message));
@@ -195,7 +195,7 @@ Result<ActionResult> EtcdBackend::apply(const Action &action)
     const Action meant = forKeyValueStore(action);
     const auto done = m_cluster->apply(meant);
     if (done && std::holds_alternative<act::AddClient>(meant))
-        m_clients.push_back(meant);
+        m_addClientActions.push_back(meant);
     if (done)
         return ActionResult{};
     if (!m_isInteractive)
@@ -214,21 +214,22 @@ void EtcdBackend::setSpeed(double speed)
     m_hasRun = m_hasRun || speed > 0;
     if (std::exchange(m_speed, speed) != speed)
         m_cluster->setSpeed(speed);
-    if (m_hasStarted && m_cluster->contradiction() && !std::exchange(m_isIncomplete, true))
+    if (m_hasStarted && m_cluster->firstInconsistency()
+        && !std::exchange(m_hasLoggedMissingEvent, true))
         Q_EMIT logged(QString::fromStdString("an event is missing in the trace: "
-                                             + *m_cluster->contradiction()));
+                                             + *m_cluster->firstInconsistency()));
 }
 
 Result<Done> EtcdBackend::run(Instant)
 {
-    if (std::exchange(m_hasStepped, false))
+    if (std::exchange(m_isClockStoppedByStep, false))
         m_cluster->setSpeed(m_speed);
     return Done{};
 }
 
 Result<bool> EtcdBackend::step(Instant)
 {
-    m_hasRun = m_hasStepped = true;
+    m_hasRun = m_isClockStoppedByStep = true;
     m_cluster->step();
     return true;
 }
@@ -250,7 +251,7 @@ Timeline EtcdBackend::timeline()
 Result<Done> EtcdBackend::handle(const BackendRequest &request)
 {
     if (const auto *message = std::get_if<request::HoldMessage>(&request)) {
-        if (!m_cluster->traffic().waiting().contains(message->id))
+        if (!m_cluster->traffic().queued().contains(message->id))
             return Error{tr("This message has reached its receiver already. Choose one that is "
                             "still on its way.")
                              .toStdString()};
@@ -260,7 +261,7 @@ Result<Done> EtcdBackend::handle(const BackendRequest &request)
     } else if (const auto *typed = std::get_if<request::Type>(&request)) {
         if (m_speed == 0)
             Q_EMIT printed(tr("(The members are paused. Press Play or Step to get a reply.)"));
-        m_terminal.type(typed->line, m_cluster->clientPort(m_cluster->memberToAsk()));
+        m_terminal.runCommand(typed->line, m_cluster->clientPort(m_cluster->memberToAsk()));
     } else if (const auto *save = std::get_if<request::SaveTrace>(&request)) {
         if (const auto done = m_history->saveTrace(save->file); !done)
             return Error{tr("%1 cannot be written: %2. Choose another place.")
@@ -274,10 +275,10 @@ Result<Done> EtcdBackend::handle(const BackendRequest &request)
 Result<BackendCheckpointPtr> EtcdBackend::checkpoint(std::optional<RunPlace>)
 {
     auto mark = std::make_shared<EtcdMark>();
-    mark->name = QString::number(m_marks);
-    if (const auto kept = m_cluster->keepMark(mark->name); !kept)
+    mark->name = QString::number(m_markCount);
+    if (const auto kept = m_cluster->saveMark(mark->name); !kept)
         return kept.error();
-    ++m_marks;
+    ++m_markCount;
     mark->timeline = timeline();
     return {std::move(mark)};
 }
@@ -287,7 +288,8 @@ Result<Done> EtcdBackend::restore(const BackendCheckpoint &checkpoint)
     setSpeed(0);
     m_hasStarted = false;
     m_history.reset();
-    if (const auto gone = m_cluster->goBack(static_cast<const EtcdMark &>(checkpoint).name); !gone)
+    if (const auto gone = m_cluster->restoreMark(static_cast<const EtcdMark &>(checkpoint).name);
+        !gone)
         Q_EMIT m_cluster->failed(QString::fromStdString(gone.error().message));
     return Done{};
 }
@@ -296,14 +298,14 @@ void EtcdBackend::report(BackendReport &report)
 {
     Backend::report(report);
     report.feed = m_history->feed.takeLines();
-    report.upNext = comingOf(*report.view, report.timeline.names(), kMostListed);
+    report.upNext = comingOf(*report.view, report.timeline.names(), kMostUpcomingEvents);
     const bool isDue = !report.upNext.empty() && report.upNext.front().waits == Coming::Waits::No;
     report.nextEvent =
         isDue ? report.upNext.front().words : tr("The members run for one heartbeat interval");
     report.turns = m_hasRun ? report.timeline.end() : 0;
     report.dataFolder = m_cluster->dataFolder();
     report.options.assign(report.view->servers.size(), m_cluster->raftOptions());
-    report.engineWords = m_cluster->settingWords();
+    report.engineWords = m_cluster->versionAndOptionsWords();
     report.output = m_history->output();
     report.clientCommand = m_cluster->clientCommand();
     const auto &held = m_cluster->traffic().heldLinks();

@@ -27,7 +27,7 @@ public:
     [[nodiscard]] Timeline timeline() override;
     void report(BackendReport &report) override;
     [[nodiscard]] Phase phase() const override;
-    [[nodiscard]] bool hasOpenAction() const override { return m_cluster->changesMembers(); }
+    [[nodiscard]] bool hasOpenAction() const override { return m_cluster->isChangingMembers(); }
     void setSpeed(double speed) override;
     void suspend() override { setSpeed(0); }
     Result<Done> handle(const BackendRequest &request) override;
@@ -37,24 +37,25 @@ public:
 private:
     void begin(const TraceHeader &header) override;
     void take(const Event &event, const Names &names) override { m_history->take(event, names); }
-    void connectCluster();
+    void connectClusterSignals();
     void finishStart();
 
     EtcdOptions m_options;
     bool m_isInteractive;
-    bool m_tellsStory = false;     ///< so it keeps the history also without a window
-    std::vector<Action> m_clients; ///< add the clients, at the start and after each restore()
-    std::vector<Action> m_links;   ///< cut links, at the start
+    bool m_printsStory = false; ///< so it keeps the history also without a window
+    std::vector<Action>
+        m_addClientActions; ///< add the clients, at the start and after each restore()
+    std::vector<Action> m_cutLinkActions; ///< cut links, at the start
     std::unique_ptr<EtcdCluster> m_cluster;
     std::optional<EtcdHistory> m_history; ///< empty unless the run is interactive and has started
     EtcdTerminal m_terminal;
-    int m_branches = 0;
-    int m_marks = 0;
+    int m_branchCount = 0;
+    int m_markCount = 0;
     double m_speed = 1;
     bool m_hasStarted = false;
     bool m_hasRun = false;
-    bool m_hasStepped = false;   ///< which has stopped the clock
-    bool m_isIncomplete = false; ///< an event is missing in the trace, and that was logged
+    bool m_isClockStoppedByStep = false;  ///< which has stopped the clock
+    bool m_hasLoggedMissingEvent = false; ///< an event is missing in the trace, and that was logged
 };
 
 } // namespace flotilla

@@ -15,29 +15,29 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr auto kPollEvery = 50ms;
-constexpr auto kLookEvery = 10ms;
-constexpr qint64 kStartPatience = 60'000;
+constexpr auto kMemberPollInterval = 50ms;
+constexpr auto kStartupCheckInterval = 10ms;
+constexpr qint64 kStartupTimeoutMillis = 60'000;
 /// What a killed member sent last is read within this time.
-constexpr auto kLastMessages = 30ms;
+constexpr auto kLastMessagesWait = 30ms;
 
-QString local(quint16 port)
+QString loopbackUrl(quint16 port)
 {
     return QStringLiteral("http://127.0.0.1:%1").arg(port);
 }
 
 /// Returns the id that etcd gives to a member of a new cluster.
-std::uint64_t memberIdOf(quint16 advertisedPort)
+std::uint64_t founderMemberId(quint16 advertisedPort)
 {
-    const QByteArray named = local(advertisedPort).toLatin1() + "etcd-cluster";
+    const QByteArray named = loopbackUrl(advertisedPort).toLatin1() + "etcd-cluster";
     const QByteArray hash = QCryptographicHash::hash(named, QCryptographicHash::Sha1);
-    return bigEndian(std::string_view(hash.constData(), 8));
+    return readBigEndian(std::string_view(hash.constData(), 8));
 }
 
 /// Returns different free ports of 127.0.0.1. They are below those that the system hands out, because any new
 /// connection could get one of these while its member is not running.
 /// They are even, and the owner holds the odd ones after them, which keeps other Flotillas from choosing them.
-Result<std::vector<quint16>> freePorts(std::size_t count, QObject *owner)
+Result<std::vector<quint16>> claimFreePorts(std::size_t count, QObject *owner)
 {
     std::vector<quint16> ports;
     for (int tries = 0; ports.size() < count; ++tries) {
@@ -68,7 +68,7 @@ Result<std::unique_ptr<EtcdCluster>> EtcdCluster::make(EtcdOptions options)
                      Fault::BadInput};
     if (const auto checked = checkEtcdTimers(options); !checked)
         return checked.error();
-    if (!kCanRunMembers)
+    if (!kPlatformCanRunEtcd)
         return Error{"etcd members can be started on Linux and macOS only: on this system they "
                      "could not be stopped, nor ended with Flotilla",
                      Fault::Environment};
@@ -77,53 +77,56 @@ Result<std::unique_ptr<EtcdCluster>> EtcdCluster::make(EtcdOptions options)
         return program.error();
     if (const auto flags = program->flagsFor(options); !flags)
         return flags.error();
-    auto files = RunFiles::make(options.dataFolder);
+    auto files = EtcdDataFolder::make(options.dataFolder);
     if (!files)
         return files.error();
     std::unique_ptr<EtcdCluster> cluster(
         new EtcdCluster(std::move(options), *std::move(program), *std::move(files)));
-    std::vector<LogBook::Identity> founders;
+    std::vector<EntryCatalog::Identity> founders;
     for (const std::string &name : cluster->m_options.names) {
         Member &member = cluster->addMember(name);
-        if (const auto done = cluster->connectMember(Names::serverId(founders.size())); !done)
+        if (const auto done = cluster->setUpPortsAndProxy(Names::serverId(founders.size())); !done)
             return done.error();
-        member.identity = {memberIdOf(member.proxy->port()), true};
+        member.identity = {founderMemberId(member.proxy->port()), true};
         founders.push_back({member.identity.id, member.peerUrl.toStdString()});
     }
-    cluster->m_firstBook = LogBook(founders);
+    cluster->m_catalogAtTraceStart = EntryCatalog(founders);
     return cluster;
 }
 
-EtcdCluster::EtcdCluster(EtcdOptions options, EtcdProgram program, std::unique_ptr<RunFiles> files)
-    : m_options(std::move(options)), m_program(std::move(program)), m_files(std::move(files)),
+EtcdCluster::EtcdCluster(EtcdOptions options, EtcdProgram program,
+                         std::unique_ptr<EtcdDataFolder> files)
+    : m_options(std::move(options)), m_program(std::move(program)), m_dataFolder(std::move(files)),
       m_recorder({[this] { return m_clock.now(); },
                   [this](NodeId id) { return readDiskState(member(id).folder); },
                   [this] {
-                      if (!isBetweenCalls())
-                          Q_EMIT told();
+                      if (!isClientBetweenCommands())
+                          Q_EMIT eventRecorded();
                   },
-                  [this](const LogBook::Identity &identity) { return place(identity); }}),
+                  [this](const EntryCatalog::Identity &identity) {
+                      return serverForNewMember(identity);
+                  }}),
       m_traffic(m_clock,
-                {[this](std::uint32_t id) { m_recorder.passed(id); },
-                 [this](std::uint32_t id, DropReason why) { m_recorder.dropped(id, why); }},
+                {[this](std::uint32_t id) { m_recorder.recordForwarded(id); },
+                 [this](std::uint32_t id, DropReason why) { m_recorder.recordDropped(id, why); }},
                 m_options.seed)
 {
     m_traffic.links().setTraits({m_options.delay, m_options.delay});
-    for (QTimer *timer : {&m_ticking, &m_resting}) {
+    for (QTimer *timer : {&m_tickTimer, &m_suspendAwakeMembersTimer}) {
         timer->setSingleShot(true);
         timer->setTimerType(Qt::PreciseTimer);
     }
-    connect(&m_ticking, &QTimer::timeout, this, &EtcdCluster::tick);
-    connect(&m_resting, &QTimer::timeout, this, [this] { wake({}); });
-    connect(&m_asking, &QTimer::timeout, this, &EtcdCluster::poll);
-    connect(&m_awaiting, &QTimer::timeout, this, &EtcdCluster::awaitMembers);
+    connect(&m_tickTimer, &QTimer::timeout, this, &EtcdCluster::tickMembers);
+    connect(&m_suspendAwakeMembersTimer, &QTimer::timeout, this, [this] { wakeMembers({}); });
+    connect(&m_pollTimer, &QTimer::timeout, this, &EtcdCluster::poll);
+    connect(&m_startupCheckTimer, &QTimer::timeout, this, &EtcdCluster::checkMembersReady);
 }
 
 /// Nobody is to hear of what ends now.
 EtcdCluster::~EtcdCluster()
 {
-    m_asking.stop();
-    m_awaiting.stop();
+    m_pollTimer.stop();
+    m_startupCheckTimer.stop();
     m_members.clear();
 }
 
@@ -131,19 +134,19 @@ Member &EtcdCluster::addMember(const std::string &name)
 {
     const NodeId id = Names::serverId(m_members.size());
     Member &added = m_members.emplace_back(
-        name, m_files->path() + QStringLiteral("/member%1").arg(id.value + 1));
-    connect(&added.process, &MemberProcess::began, this, [this, id] {
-        if (!m_hasBegun)
+        name, m_dataFolder->path() + QStringLiteral("/member%1").arg(id.value + 1));
+    connect(&added.process, &MemberProcess::started, this, [this, id] {
+        if (!m_hasTraceBegun)
             return;
-        m_recorder.restarted(id);
-        m_starting.erase(id);
-        signalMembers();
+        m_recorder.recordRestart(id);
+        m_startingMembers.erase(id);
+        stopOrResumeMembers();
     });
-    connect(&added.process, &MemberProcess::ended, this, [this, id] { hasEnded(id); });
+    connect(&added.process, &MemberProcess::ended, this, [this, id] { handleProcessEnded(id); });
     return added;
 }
 
-Result<Done> EtcdCluster::connectMember(NodeId id)
+Result<Done> EtcdCluster::setUpPortsAndProxy(NodeId id)
 {
     Member &own = member(id);
     const QUrl given(own.peerUrl);
@@ -153,32 +156,34 @@ Result<Done> EtcdCluster::connectMember(NodeId id)
         return Error{phrase("Etcd", "%1 was added with the peer address %2; Flotilla starts only "
                                     "members with http://127.0.0.1:PORT")
                          .arg(own.name, own.peerUrl.toStdString())};
-    const auto ports = freePorts(2, this);
+    const auto ports = claimFreePorts(2, this);
     if (!ports)
         return ports.error();
-    auto proxy = std::make_unique<PeerProxy>(ParcelTaker{
-        [this](Parcel parcel) { take(std::move(parcel)); },
+    auto proxy = std::make_unique<PeerProxy>(ProxyCallbacks{
+        [this](InterceptedMessage intercepted) { handleIntercepted(std::move(intercepted)); },
         [this](const std::string &text) {
-            if (m_hasBegun)
-                m_recorder.noted(text);
-            Q_EMIT misfitMet(QString::fromStdString(text));
+            if (m_hasTraceBegun)
+                m_recorder.recordNote(text);
+            Q_EMIT decodeFailed(QString::fromStdString(text));
         },
-        [this, id](Dialler &dialler, bool isStream) { return isCut(id, dialler, isStream); }});
+        [this, id](DiallerIdentity &dialler, bool isStream) {
+            return isLinkCut(id, dialler, isStream);
+        }});
     if (auto listens = proxy->listen((*ports)[1], static_cast<quint16>(given.port(0))); !listens)
         return listens;
     own.clientPort = (*ports)[0];
     own.peerPort = (*ports)[1];
     if (own.peerUrl.isEmpty())
-        own.peerUrl = local(proxy->port());
+        own.peerUrl = loopbackUrl(proxy->port());
     own.proxy = std::move(proxy);
     return Done{};
 }
 
 /// etcd uses the initial cluster only if it finds no data.
-QStringList EtcdCluster::argumentsOf(NodeId id) const
+QStringList EtcdCluster::etcdArgumentsOf(NodeId id) const
 {
     const Member &own = m_members[id.value];
-    const NodeSet members = m_hasBegun ? configuration().members() : NodeSet();
+    const NodeSet members = m_hasTraceBegun ? configuration().members() : NodeSet();
     QStringList cluster;
     for (std::size_t i = 0; i < m_members.size(); ++i)
         if (own.identity.isFounder ? i < m_options.names.size()
@@ -186,9 +191,9 @@ QStringList EtcdCluster::argumentsOf(NodeId id) const
             cluster.append(QString::fromStdString(m_members[i].name) + u'=' + m_members[i].peerUrl);
     return QStringList{QStringLiteral("--name=") + QString::fromStdString(own.name),
                        QStringLiteral("--data-dir=") + own.folder,
-                       QStringLiteral("--listen-client-urls=") + local(own.clientPort),
-                       QStringLiteral("--advertise-client-urls=") + local(own.clientPort),
-                       QStringLiteral("--listen-peer-urls=") + local(own.peerPort),
+                       QStringLiteral("--listen-client-urls=") + loopbackUrl(own.clientPort),
+                       QStringLiteral("--advertise-client-urls=") + loopbackUrl(own.clientPort),
+                       QStringLiteral("--listen-peer-urls=") + loopbackUrl(own.peerPort),
                        QStringLiteral("--initial-advertise-peer-urls=") + own.peerUrl,
                        QStringLiteral("--initial-cluster=") + cluster.join(u','),
                        own.identity.isFounder ? QStringLiteral("--initial-cluster-state=new")
@@ -199,37 +204,37 @@ QStringList EtcdCluster::argumentsOf(NodeId id) const
 void EtcdCluster::startProcess(NodeId id)
 {
     Member &own = member(id);
-    if (m_hasBegun) {
+    if (m_hasTraceBegun) {
         if (m_recorder.hasLostData(id)) // by the user's own hand
-            m_recorder.acted(act::Wipe{id});
-        m_starting.insert(id);
+            m_recorder.recordAction(act::Wipe{id});
+        m_startingMembers.insert(id);
     }
-    own.output.restart();
-    own.process.start(m_program.path, argumentsOf(id), own.output.file());
+    own.output.skipToEnd();
+    own.process.start(m_program.path, etcdArgumentsOf(id), own.output.file());
 }
 
 void EtcdCluster::killProcess(NodeId id)
 {
-    m_killed.insert(id);
+    m_membersBeingKilled.insert(id);
     member(id).process.kill();
 }
 
 void EtcdCluster::start()
 {
-    m_startClock.start();
-    m_awaiting.start(kLookEvery);
+    m_timeSinceStart.start();
+    m_startupCheckTimer.start(kStartupCheckInterval);
     for (std::size_t i = 0; i < m_members.size(); ++i)
-        if (!m_unstarted.contains(Names::serverId(i)))
+        if (!m_serversDownAtTraceStart.contains(Names::serverId(i)))
             startProcess(Names::serverId(i));
 }
 
 /// The run begins when each founder has saved its first state; until then no message arrives.
-void EtcdCluster::awaitMembers()
+void EtcdCluster::checkMembersReady()
 {
     std::vector<DiskState> disks;
     for (const Member &member : m_members) {
         auto disk = readDiskState(member.folder);
-        const bool isWanted = !m_unstarted.contains(Names::serverId(disks.size()));
+        const bool isWanted = !m_serversDownAtTraceStart.contains(Names::serverId(disks.size()));
         const std::size_t first =
             isWanted && member.identity.isFounder ? m_options.names.size() : 0;
         if (!disk || disk->commit < first || (isWanted && !member.process.isRunning()))
@@ -237,13 +242,13 @@ void EtcdCluster::awaitMembers()
         disks.push_back(*std::move(disk));
     }
     if (disks.size() == m_members.size()) {
-        m_awaiting.stop();
-        begin(disks);
-    } else if (m_startClock.hasExpired(kStartPatience)) {
-        m_awaiting.stop();
+        m_startupCheckTimer.stop();
+        beginTrace(disks);
+    } else if (m_timeSinceStart.hasExpired(kStartupTimeoutMillis)) {
+        m_startupCheckTimer.stop();
         Q_EMIT failed(QStringLiteral("the etcd members did not begin within a minute; their output "
                                      "is in \"%1\"")
-                          .arg(m_files->path()));
+                          .arg(m_dataFolder->path()));
     }
 }
 
@@ -262,7 +267,7 @@ RaftOptions EtcdCluster::raftOptions() const
     return options;
 }
 
-QString EtcdCluster::settingWords() const
+QString EtcdCluster::versionAndOptionsWords() const
 {
     const RaftOptions options = raftOptions();
     const auto millis = [](Duration time) { return std::to_string(time.micros / 1000); };
@@ -277,7 +282,7 @@ QString EtcdCluster::settingWords() const
     return words;
 }
 
-void EtcdCluster::begin(const std::vector<DiskState> &disks)
+void EtcdCluster::beginTrace(const std::vector<DiskState> &disks)
 {
     TraceHeader header;
     for (const Member &member : m_members)
@@ -286,105 +291,105 @@ void EtcdCluster::begin(const std::vector<DiskState> &disks)
     header.options = raftOptions();
     header.seed = m_options.seed;
     header.etcdVersion = m_program.version.toStdString();
-    m_clock.set(m_beginsAt);
-    m_nextTick = m_beginsAt;
-    m_recorder.begin(std::move(header), m_firstBook, disks);
-    m_hasBegun = true;
+    m_clock.set(m_traceStartTime);
+    m_nextTick = m_traceStartTime;
+    m_recorder.begin(std::move(header), m_catalogAtTraceStart, disks);
+    m_hasTraceBegun = true;
     for (const NodeId id : state().names().serverIds())
         readOutput(id);
-    m_unstarted.forEach([this](NodeId id) { m_recorder.crashed(id); });
-    signalMembers();
-    tellLinks();
-    m_asking.start(kPollEvery);
-    Q_EMIT began();
-    for (Parcel &parcel : std::exchange(m_early, {}))
-        take(std::move(parcel));
+    m_serversDownAtTraceStart.forEach([this](NodeId id) { m_recorder.recordCrash(id); });
+    stopOrResumeMembers();
+    recordInitialLinks();
+    m_pollTimer.start(kMemberPollInterval);
+    Q_EMIT started();
+    for (InterceptedMessage &intercepted : std::exchange(m_messagesBeforeTrace, {}))
+        handleIntercepted(std::move(intercepted));
 }
 
 /// After a mark was gone back to, links may be cut from the beginning.
-void EtcdCluster::tellLinks()
+void EtcdCluster::recordInitialLinks()
 {
     const auto &names = state().names();
     const LinkTable &links = m_traffic.links();
     if (links.isManual())
-        m_recorder.acted(act::Net{true, {}});
+        m_recorder.recordAction(act::Net{true, {}});
     for (const NodeId from : names.serverIds())
         for (const NodeId to : names.serverIds())
             if (!links.isUp(from, to))
-                m_recorder.acted(act::SetLink{from, to, false, true});
+                m_recorder.recordAction(act::SetLink{from, to, false, true});
 }
 
-void EtcdCluster::take(Parcel parcel)
+void EtcdCluster::handleIntercepted(InterceptedMessage intercepted)
 {
-    if (!m_hasBegun) {
-        m_early.push_back(std::move(parcel));
+    if (!m_hasTraceBegun) {
+        m_messagesBeforeTrace.push_back(std::move(intercepted));
         return;
     }
-    const auto from = m_recorder.memberOf(parcel.message.from);
-    const auto to = m_recorder.memberOf(parcel.message.to);
+    const auto from = m_recorder.serverOfMemberId(intercepted.message.from);
+    const auto to = m_recorder.serverOfMemberId(intercepted.message.to);
     if (!from || !to) {
-        (void)parcel.pass();
+        (void)intercepted.forward();
         return;
     }
     if (!member(*to).proxy) // it has opened a stream
-        m_recorder.runsOutside(*to);
-    const std::uint32_t id = m_recorder.sent(parcel.message);
-    m_traffic.take(id, *from, *to, std::move(parcel));
+        m_recorder.recordExternalStart(*to);
+    const std::uint32_t id = m_recorder.recordSent(intercepted.message);
+    m_traffic.enqueue(id, *from, *to, std::move(intercepted));
 }
 
 /// Requests such as a lease's keep-alive do not name their sender, but their connection belongs to its process.
-bool EtcdCluster::isCut(NodeId dialled, Dialler &dialler, bool isStream) const
+bool EtcdCluster::isLinkCut(NodeId dialled, DiallerIdentity &dialler, bool isStream) const
 {
     const LinkTable &links = m_traffic.links();
     const auto isCutFrom = [&](NodeId other) {
         return other.isServer()
                && (!links.isUp(dialled, other) || (!isStream && !links.isUp(other, dialled)));
     };
-    if (!m_hasBegun || std::ranges::none_of(state().names().serverIds(), isCutFrom))
+    if (!m_hasTraceBegun || std::ranges::none_of(state().names().serverIds(), isCutFrom))
         return false;
     if (!dialler.server)
-        dialler.server = m_recorder.memberOf(dialler.id);
+        dialler.server = m_recorder.serverOfMemberId(dialler.memberId);
     if (!dialler.server) {
         QList<qint64> pids;
         for (const Member &member : m_members)
             pids << member.process.pid();
-        const qint64 owner = socketOwner(dialler.fromPort, dialler.toPort, pids);
+        const qint64 owner = socketOwnerPid(dialler.fromPort, dialler.toPort, pids);
         dialler.server =
             owner == 0 ? NodeId{} : Names::serverId(static_cast<std::size_t>(pids.indexOf(owner)));
     }
     return isCutFrom(*dialler.server);
 }
 
-void EtcdCluster::hasEnded(NodeId id)
+void EtcdCluster::handleProcessEnded(NodeId id)
 {
     const auto reason = [this, id] {
-        const QString error = member(id).process.startError();
-        return error.isEmpty() ? member(id).output.reason() : error;
+        const QString error = member(id).process.shellStartError();
+        return error.isEmpty() ? member(id).output.exitReason() : error;
     };
     const QString name = QString::fromStdString(member(id).name);
-    if (!m_hasBegun) {
-        (void)member(id).output.read();
-        if (m_awaiting.isActive()) {
-            m_awaiting.stop();
+    if (!m_hasTraceBegun) {
+        (void)member(id).output.readNewLines();
+        if (m_startupCheckTimer.isActive()) {
+            m_startupCheckTimer.stop();
             Q_EMIT failed(QStringLiteral("the etcd member %1 has ended: %2").arg(name, reason()));
         }
         return;
     }
-    QTimer::singleShot(kLastMessages, this, [=, this, run = m_run] {
-        if (run != m_run)
+    QTimer::singleShot(kLastMessagesWait, this, [=, this, run = m_restoreCount] {
+        if (run != m_restoreCount)
             return;
         readOutput(id);
-        m_starting.erase(id);
-        if (m_killed.erase(id) == 0) {
-            m_recorder.noted(
+        m_startingMembers.erase(id);
+        if (m_membersBeingKilled.erase(id) == 0) {
+            m_recorder.recordNote(
                 phrase("Etcd", "%1 has ended: %2").arg(member(id).name, reason().toStdString()));
             if (configuration().members().contains(id)
                 && !reason().contains(u"permanently removed"))
-                Q_EMIT memberLost(name, reason());
+                Q_EMIT memberEndedUnexpectedly(name, reason());
         }
         if (state().servers()[id.value].up)
-            m_recorder.crashed(id);
-        if (m_renewed.erase(id) > 0)
+            m_recorder.recordCrash(id);
+        if (m_toRestartAfterKill.erase(id) > 0)
             startProcess(id);
     });
 }
@@ -395,7 +400,7 @@ QString EtcdCluster::clientCommand() const
     QStringList addresses;
     members.forEach([&](NodeId id) {
         if (clientPort(id) != 0)
-            addresses.append(local(clientPort(id)));
+            addresses.append(loopbackUrl(clientPort(id)));
     });
     return QStringLiteral("etcdctl --endpoints ") + addresses.join(u',');
 }

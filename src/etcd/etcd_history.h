@@ -34,16 +34,16 @@ public:
     std::vector<Violation> violations;
 
 private:
-    [[nodiscard]] std::optional<Instant> arrivalOf(std::uint32_t id) const;
+    [[nodiscard]] std::optional<Instant> arrivalTimeOf(std::uint32_t id) const;
 
     const EtcdCluster &m_cluster;
-    TimelineSink m_moments;
+    TimelineSink m_timelineSink;
     TraceChecker m_checker;
-    QFile m_file;
-    QString m_writeError; ///< "": the file has all events
+    QFile m_traceFile;
+    QString m_traceWriteError; ///< "": the file has all events
     TraceWriter m_writer;
     std::vector<std::shared_ptr<const OutputLine>> m_output;
-    std::shared_ptr<const decltype(m_output)> m_shownOutput; ///< a copy; null after a change
+    std::shared_ptr<const decltype(m_output)> m_cachedOutputCopy; ///< a copy; null after a change
 };
 
 } // namespace flotilla

@@ -18,16 +18,16 @@ struct EtcdOptions {
     Duration electionTimeout =
         Duration::millis(1000); ///< the shortest; members choose up to twice that
     bool preVote = false;
-    std::optional<std::uint32_t> snapshotCount;  ///< nothing: etcd's default
-    std::optional<std::uint32_t> catchUpEntries; ///< nothing: etcd's default
-    std::uint64_t seed = 1;                      ///< of the delays and losses of messages
-    Duration delay;                              ///< of each message between members
-    QString dataFolder;                          ///< new or empty, and kept; "": a temporary one
+    std::optional<std::uint32_t> snapshotCount;             ///< nothing: etcd's default
+    std::optional<std::uint32_t> entriesKeptBehindSnapshot; ///< nothing: etcd's default
+    std::uint64_t seed = 1; ///< of the delays and losses of messages
+    Duration delay;         ///< of each message between members
+    QString dataFolder;     ///< new or empty, and kept; "": a temporary one
 };
 
 /// Files in PEM format; "": none.
 struct CertificateFiles {
-    QString authority;
+    QString caCertificate;
     QString certificate;
     QString key;
 };

@@ -10,58 +10,58 @@ namespace flotilla {
 void EtcdCluster::poll()
 {
     constexpr unsigned kPollsPerStatus = 4;
-    const bool asksStatus = ++m_polls % kPollsPerStatus == 0;
+    const bool asksStatus = ++m_pollCount % kPollsPerStatus == 0;
     for (const NodeId id : state().names().serverIds())
         readOutput(id);
-    m_recorder.tick();
-    continueChange();
+    m_recorder.expireUnconfirmedDeliveries();
+    continueMembershipChange();
     if (m_clock.isStopped())
         return;
     for (const ServerView &server : state().servers()) {
         Member &own = member(server.id);
         if (!server.up || server.paused || (own.proxy && !own.process.isRunning()))
             continue;
-        if (asksStatus && !std::exchange(own.isAskedStatus, true))
-            own.clientPort == 0 ? askClientPort(server.id) : askStatus(server.id);
+        if (asksStatus && !std::exchange(own.awaitsStatusReply, true))
+            own.clientPort == 0 ? requestClientPort(server.id) : requestStatus(server.id);
         if (server.status.lastApplied >= server.status.commitIndex || own.clientPort == 0
-            || std::exchange(own.isAskedApplied, true))
+            || std::exchange(own.awaitsAppliedIndexReply, true))
             continue;
-        m_requests.askApplied(own.clientPort, [this, id = server.id, asked = now(),
-                                               run = m_run](std::uint64_t index) {
-            if (run != m_run)
+        m_requests.requestAppliedIndex(own.clientPort, [this, id = server.id, asked = now(),
+                                                        run = m_restoreCount](std::uint64_t index) {
+            if (run != m_restoreCount)
                 return;
-            member(id).isAskedApplied = false;
+            member(id).awaitsAppliedIndexReply = false;
             if (asked > state().servers()[id.value].downSince)
-                m_recorder.applied(id, indexOf(index));
+                m_recorder.recordApplied(id, toIndex(index));
         });
     }
 }
 
-void EtcdCluster::askStatus(NodeId id)
+void EtcdCluster::requestStatus(NodeId id)
 {
-    const auto take = [this, id, asked = now(), run = m_run](const MemberReply &reply) {
-        if (run != m_run)
+    const auto take = [this, id, asked = now(), run = m_restoreCount](const MemberReply &reply) {
+        if (run != m_restoreCount)
             return;
-        member(id).isAskedStatus = false;
-        const auto status = readMemberStatus(reply.body);
-        if (status && m_recorder.memberOf(status->id) == id) {
-            m_recorder.observed(id, *status, asked);
+        member(id).awaitsStatusReply = false;
+        const auto status = parseMemberStatus(reply.body);
+        if (status && m_recorder.serverOfMemberId(status->id) == id) {
+            m_recorder.recordStatus(id, *status, asked);
         } else if (!reply.wasSent && !member(id).proxy && state().servers()[id.value].up) {
-            m_recorder.noted(phrase("Etcd", "%1 refuses connections").arg(member(id).name));
-            m_recorder.crashed(id);
+            m_recorder.recordNote(phrase("Etcd", "%1 refuses connections").arg(member(id).name));
+            m_recorder.recordCrash(id);
             member(id).clientPort = 0;
         }
     };
-    m_requests.askStatus(clientPort(id), take);
+    m_requests.requestStatus(clientPort(id), take);
 }
 
 /// A member that Flotilla has not started tells the others its client address.
-void EtcdCluster::askClientPort(NodeId id)
+void EtcdCluster::requestClientPort(NodeId id)
 {
-    const auto take = [this, id, run = m_run](const MemberReply &reply) {
-        if (run != m_run)
+    const auto take = [this, id, run = m_restoreCount](const MemberReply &reply) {
+        if (run != m_restoreCount)
             return;
-        member(id).isAskedStatus = false;
+        member(id).awaitsStatusReply = false;
         for (const QJsonValue listed : reply.json().value(u"members").toArray()) {
             const QUrl url(listed[u"clientURLs"][0].toString());
             if (listed[u"ID"].toString().toULongLong() == memberId(id) && !member(id).proxy
@@ -75,9 +75,9 @@ void EtcdCluster::askClientPort(NodeId id)
 
 void EtcdCluster::readOutput(NodeId id)
 {
-    for (MemberLine &line : member(id).output.read()) {
-        m_recorder.wrote(id, line.text);
-        for (const auto &[memberId, server] : m_recorder.book().servers())
+    for (MemberOutputLine &line : member(id).output.readNewLines()) {
+        m_recorder.recordOutputLine(id, line.text);
+        for (const auto &[memberId, server] : m_recorder.catalog().serversByMemberId())
             line.text.replace(QString::number(memberId, 16),
                               QString::fromStdString(member(server).name));
         const qint64 age =
@@ -85,8 +85,8 @@ void EtcdCluster::readOutput(NodeId id)
         const Instant at = now()
                            - Duration{std::llround(static_cast<double>(std::max(age, 0LL)) * 1000
                                                    * m_clock.speed())};
-        Q_EMIT wrote({std::max(at, m_beginsAt), id, line.level, line.text.toStdString(),
-                      line.raw.toStdString()});
+        Q_EMIT outputLineRead({std::max(at, m_traceStartTime), id, line.level,
+                               line.text.toStdString(), line.raw.toStdString()});
     }
 }
 

@@ -11,10 +11,10 @@ namespace flotilla {
 
 namespace {
 
-constexpr int kVersionPatienceMillis = 20'000;
-constexpr std::uint32_t kUsualCatchUpEntries = 5000;
+constexpr int kVersionTimeoutMillis = 20'000;
+constexpr std::uint32_t kDefaultCatchUpEntries = 5000;
 
-Error badTimers(const std::string &what)
+Error badTimersError(const std::string &what)
 {
     return {"etcd does not accept these timers: " + what + ". Change heartbeat or electionTimeout",
             Fault::BadInput};
@@ -34,7 +34,7 @@ Phrase whyNoProgram(const QString &program)
 
 } // namespace
 
-Result<QString> findEtcd(const QString &program)
+Result<QString> findEtcdExecutable(const QString &program)
 {
     const bool isPath = program.contains(u'/');
     QString found =
@@ -64,7 +64,7 @@ QProcessEnvironment memberEnvironment()
 
 Result<EtcdProgram> EtcdProgram::inspect(const QString &program)
 {
-    const auto path = findEtcd(program);
+    const auto path = findEtcdExecutable(program);
     if (!path)
         return path.error();
     QProcess process;
@@ -72,7 +72,7 @@ Result<EtcdProgram> EtcdProgram::inspect(const QString &program)
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.setStandardInputFile(QProcess::nullDevice());
     process.start(*path, {QStringLiteral("--version")});
-    if (!process.waitForFinished(kVersionPatienceMillis))
+    if (!process.waitForFinished(kVersionTimeoutMillis))
         return Error{phrase("Etcd", "\"%1\" cannot be run: %2. Name another etcd server")
                          .arg(path->toStdString(), process.errorString().toStdString()),
                      Fault::Environment};
@@ -91,13 +91,13 @@ Result<EtcdProgram> EtcdProgram::inspect(const QString &program)
 Result<Done> checkEtcdTimers(const EtcdOptions &options)
 {
     if (options.heartbeat < Duration::millis(1))
-        return badTimers("the heartbeat interval must be at least 1 ms");
+        return badTimersError("the heartbeat interval must be at least 1 ms");
     if (options.heartbeat.micros % 1000 != 0 || options.electionTimeout.micros % 1000 != 0)
-        return badTimers("both must be whole milliseconds");
+        return badTimersError("both must be whole milliseconds");
     if (options.electionTimeout < options.heartbeat * 5)
-        return badTimers("the election timeout must be at least 5 heartbeat intervals");
+        return badTimersError("the election timeout must be at least 5 heartbeat intervals");
     if (options.electionTimeout > Duration::seconds(50))
-        return badTimers("the election timeout must be at most 50 s");
+        return badTimersError("the election timeout must be at most 50 s");
     return Done{};
 }
 
@@ -112,7 +112,8 @@ Result<QStringList> EtcdProgram::flagsFor(const EtcdOptions &options) const
         QStringLiteral("--logger=zap"), QStringLiteral("--log-outputs=stderr")};
     if (options.snapshotCount)
         flags << QStringLiteral("--snapshot-count=%1").arg(*options.snapshotCount);
-    if (options.catchUpEntries.value_or(kUsualCatchUpEntries) == kUsualCatchUpEntries)
+    if (options.entriesKeptBehindSnapshot.value_or(kDefaultCatchUpEntries)
+        == kDefaultCatchUpEntries)
         return flags;
     const QVersionNumber number = QVersionNumber::fromString(version);
     if (number < QVersionNumber(3, 5, 14))
@@ -123,7 +124,7 @@ Result<QStringList> EtcdProgram::flagsFor(const EtcdOptions &options) const
     return flags << (number < QVersionNumber(3, 6)
                          ? QStringLiteral("--experimental-snapshot-catchup-entries=%1")
                          : QStringLiteral("--snapshot-catchup-entries=%1"))
-                        .arg(*options.catchUpEntries);
+                        .arg(*options.entriesKeptBehindSnapshot);
 }
 
 } // namespace flotilla

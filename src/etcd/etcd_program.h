@@ -22,7 +22,7 @@ struct EtcdProgram {
 };
 
 /// Returns the absolute path of a program. A name without a slash is looked for in PATH and in Homebrew's folders.
-[[nodiscard]] Result<QString> findEtcd(const QString &program);
+[[nodiscard]] Result<QString> findEtcdExecutable(const QString &program);
 /// Refused if etcd does not accept these timers.
 [[nodiscard]] Result<Done> checkEtcdTimers(const EtcdOptions &options);
 /// Returns the few variables that members get. Others could name a configuration file, a data folder or a proxy.

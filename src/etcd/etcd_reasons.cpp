@@ -13,26 +13,26 @@ bool isOneOf(const Action &action)
     return (std::holds_alternative<Acts>(action) || ...);
 }
 
-constexpr const char *kOverTcp =
+constexpr const char *kTcpOrderReason =
     "members talk over TCP, which neither copies nor reorders messages";
 
 /// Returns why real members cannot do what an action asks for.
-struct ReasonAgainst {
+struct UnsupportedReason {
     using Reason = std::optional<std::string>;
 
     Reason operator()(const act::Set &set) const
     {
         if (!set.servers.empty())
             return "all members are started with the same options";
-        return EtcdCluster::whyNot(set.change);
+        return EtcdCluster::whyUnsupported(set.change);
     }
-    Reason operator()(const act::Net &net) const { return ofTraits(net.change); }
+    Reason operator()(const act::Net &net) const { return forTraits(net.change); }
     Reason operator()(const act::NetLink &net) const
     {
-        const Reason why = ofLink(net.from, net.to);
-        return why ? why : ofTraits(net.change);
+        const Reason why = forLink(net.from, net.to);
+        return why ? why : forTraits(net.change);
     }
-    Reason operator()(const act::SetLink &link) const { return ofLink(link.from, link.to); }
+    Reason operator()(const act::SetLink &link) const { return forLink(link.from, link.to); }
     Reason operator()(const act::Damage &damage) const
     {
         if (damage.how == act::Damage::How::Wipe)
@@ -57,13 +57,13 @@ struct ReasonAgainst {
     Reason operator()(const auto &) const { return "etcd has no such command"; }
 
 private:
-    static Reason ofTraits(const TraitsChange &change)
+    static Reason forTraits(const TraitsChange &change)
     {
         if (change.dup > 0 || change.reorder > 0 || change.longReorder == true)
-            return kOverTcp;
+            return kTcpOrderReason;
         return std::nullopt;
     }
-    static Reason ofLink(NodeId a, NodeId b)
+    static Reason forLink(NodeId a, NodeId b)
     {
         if (a.isServer() && b.isServer())
             return std::nullopt;
@@ -73,7 +73,7 @@ private:
 
 } // namespace
 
-std::optional<std::string> EtcdCluster::whyNot(const Action &action)
+std::optional<std::string> EtcdCluster::whyUnsupported(const Action &action)
 {
     if (isOneOf<act::Isolate, act::Heal, act::Partition, act::DeliverRound, act::Deliver, act::Drop,
                 act::Delay, act::Crash, act::Restart, act::Pause, act::Resume, act::Transfer,
@@ -88,7 +88,7 @@ std::optional<std::string> EtcdCluster::whyNot(const Action &action)
         {isOneOf<act::DeliverAll>(action),
          "members answer as long as they run, so there is always another message; use "
          "\"deliver round\" or \"net auto\""},
-        {isOneOf<act::Duplicate>(action), kOverTcp},
+        {isOneOf<act::Duplicate>(action), kTcpOrderReason},
         {isOneOf<act::Inject>(action), "members get only messages of other members"},
         {isOneOf<act::Compact>(action),
          "etcd has no command that compacts its log; use the option compactAfter"},
@@ -102,11 +102,11 @@ std::optional<std::string> EtcdCluster::whyNot(const Action &action)
     for (const auto &[applies, why] : reasons)
         if (applies)
             return why;
-    return std::visit(ReasonAgainst{}, static_cast<const AnyAct &>(action));
+    return std::visit(UnsupportedReason{}, static_cast<const AnyAct &>(action));
 }
 
 /// An option that says what etcd does anyway is accepted.
-std::optional<std::string> EtcdCluster::whyNot(const OptionsChange &change)
+std::optional<std::string> EtcdCluster::whyUnsupported(const OptionsChange &change)
 {
     const auto &timeout = change.electionTimeout;
     const std::pair<bool, const char *> reasons[] = {
@@ -135,7 +135,7 @@ std::optional<std::string> EtcdCluster::whyNot(const OptionsChange &change)
     return std::nullopt;
 }
 
-EtcdOptions EtcdCluster::changed(EtcdOptions options, const OptionsChange &change)
+EtcdOptions EtcdCluster::optionsAfter(EtcdOptions options, const OptionsChange &change)
 {
     options.heartbeat = change.heartbeat.value_or(options.heartbeat);
     options.preVote = change.preVote.value_or(options.preVote);
@@ -144,7 +144,7 @@ EtcdOptions EtcdCluster::changed(EtcdOptions options, const OptionsChange &chang
     if (change.compactAfter)
         options.snapshotCount = change.compactAfter;
     if (change.keepEntries)
-        options.catchUpEntries = change.keepEntries;
+        options.entriesKeptBehindSnapshot = change.keepEntries;
     return options;
 }
 

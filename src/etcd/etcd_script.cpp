@@ -8,7 +8,7 @@ namespace flotilla {
 namespace {
 
 /// The set-up line that has this word, or the first line.
-const Statement &lineWith(const Script &script, const char *word)
+const Statement &setUpLineWith(const Script &script, const char *word)
 {
     const auto found =
         std::find_if(script.statements.begin(), script.statements.end(), [&](const auto &each) {
@@ -18,12 +18,12 @@ const Statement &lineWith(const Script &script, const char *word)
     return found == script.statements.end() ? script.statements.front() : *found;
 }
 
-std::optional<std::string> whyNot(const Condition &condition)
+std::optional<std::string> whyUnsupported(const Condition &condition)
 {
     if (std::holds_alternative<condition::RuleIs>(condition.what))
         return "etcd's rules cannot be disabled";
     if (const auto *ofLeader = std::get_if<condition::OfLeader>(&condition.what))
-        return whyNot(ofLeader->byServer->front());
+        return whyUnsupported(ofLeader->byServer->front());
     if (const auto *server = std::get_if<condition::ServerIs>(&condition.what))
         for (const condition::Field &field : server->fields)
             if (field.name == u"saved" || field.name == u"flushed")
@@ -33,37 +33,38 @@ std::optional<std::string> whyNot(const Condition &condition)
     return std::nullopt;
 }
 
-std::optional<std::string> whyNot(const line::Do &act)
+std::optional<std::string> whyUnsupported(const line::Do &act)
 {
     if (!act.leader)
-        return EtcdCluster::whyNot(act.action);
+        return EtcdCluster::whyUnsupported(act.action);
     for (const Result<Action> &action : act.byLeader)
         if (action)
-            return EtcdCluster::whyNot(*action);
+            return EtcdCluster::whyUnsupported(*action);
     return std::nullopt;
 }
 
-std::optional<std::string> whyNot(const line::Ask &ask)
+std::optional<std::string> whyUnsupported(const line::Ask &ask)
 {
-    return ask.conditions.empty() ? std::nullopt : whyNot(ask.conditions.front());
+    return ask.conditions.empty() ? std::nullopt : whyUnsupported(ask.conditions.front());
 }
 
-std::optional<std::string> whyNot(const Statement &statement)
+std::optional<std::string> whyUnsupported(const Statement &statement)
 {
     return std::visit(
-        Overload{[](const line::SetUp &setUp) { return EtcdCluster::whyNot(setUp.options); },
-                 [](const line::Do &act) { return whyNot(act); },
-                 [](const line::Answer &answer) { return whyNot(answer.act); },
-                 [](const line::RunUntil &until) { return whyNot(until.condition); },
-                 [](const line::Try &task) { return whyNot(task.until.condition); },
-                 [](const line::Ask &ask) { return whyNot(ask); },
-                 [](const line::Expect &expect) { return whyNot(expect.condition); },
-                 [](const auto &) -> std::optional<std::string> { return std::nullopt; }},
+        Overload{
+            [](const line::SetUp &setUp) { return EtcdCluster::whyUnsupported(setUp.options); },
+            [](const line::Do &act) { return whyUnsupported(act); },
+            [](const line::Answer &answer) { return whyUnsupported(answer.act); },
+            [](const line::RunUntil &until) { return whyUnsupported(until.condition); },
+            [](const line::Try &task) { return whyUnsupported(task.until.condition); },
+            [](const line::Ask &ask) { return whyUnsupported(ask); },
+            [](const line::Expect &expect) { return whyUnsupported(expect.condition); },
+            [](const auto &) -> std::optional<std::string> { return std::nullopt; }},
         statement.what);
 }
 
 /// Returns what is wrong with a line, as FILE:LINE: the line: why.
-Error wrongLine(const Script &script, const Statement &statement, const std::string &why)
+Error statementError(const Script &script, const Statement &statement, const std::string &why)
 {
     return {QStringLiteral("%1:%2: %3: ")
                     .arg(script.fileName)
@@ -82,30 +83,30 @@ Result<EtcdOptions> etcdOptionsOf(const Script &script)
     if (script.statements.empty())
         return Error{script.fileName.toStdString() + ": the scenario is empty", Fault::BadInput};
     if (script.hasPresets)
-        return wrongLine(script, lineWith(script, "preset"),
-                         "etcd members begin with an empty log");
+        return statementError(script, setUpLineWith(script, "preset"),
+                              "etcd members begin with an empty log");
     const auto hasOwnOptions = [&](const ServerSetup &server) {
         return server.options != setup.options;
     };
     if (setup.voters.size() != setup.servers.size())
-        return wrongLine(script, lineWith(script, "voters"),
-                         "all members of a new etcd cluster vote; add others with create");
+        return statementError(script, setUpLineWith(script, "voters"),
+                              "all members of a new etcd cluster vote; add others with create");
     if (!setup.ledger.empty())
-        return wrongLine(script, lineWith(script, "ledger"),
-                         "a new etcd cluster has no earlier entries");
+        return statementError(script, setUpLineWith(script, "ledger"),
+                              "a new etcd cluster has no earlier entries");
     if (std::ranges::any_of(setup.servers, hasOwnOptions))
-        return wrongLine(script, lineWith(script, "set"),
-                         "all members are started with the same options");
+        return statementError(script, setUpLineWith(script, "set"),
+                              "all members are started with the same options");
     for (const Statement &statement : script.statements)
-        if (const auto why = whyNot(statement))
-            return wrongLine(script, statement, *why);
+        if (const auto why = whyUnsupported(statement))
+            return statementError(script, statement, *why);
     // The paper's timers are too short for etcd; a scenario without timers gets etcd's own.
     EtcdOptions options;
     options.names = setup.names().servers;
     options.seed = setup.seed;
     for (const Statement &statement : script.statements)
         if (const auto *setUp = std::get_if<line::SetUp>(&statement.what))
-            options = EtcdCluster::changed(std::move(options), setUp->options);
+            options = EtcdCluster::optionsAfter(std::move(options), setUp->options);
     return options;
 }
 

@@ -10,13 +10,13 @@ namespace {
 
 constexpr int kMostKeys = 100;
 
-QString encoded(const QByteArray &bytes)
+QString base64Text(const QByteArray &bytes)
 {
     return QString::fromLatin1(bytes.toBase64());
 }
 
 /// Returns "key = value", or the key of a deleted one.
-QString pairWords(const QJsonValue &pair)
+QString keyValueWords(const QJsonValue &pair)
 {
     const auto text = [&](QStringView field) {
         return QString::fromUtf8(QByteArray::fromBase64(pair[field].toString().toLatin1()));
@@ -27,16 +27,16 @@ QString pairWords(const QJsonValue &pair)
 
 QJsonObject keyRange(QByteArray key, bool isPrefix)
 {
-    QJsonObject range{{QStringLiteral("key"), encoded(key)}};
+    QJsonObject range{{QStringLiteral("key"), base64Text(key)}};
     if (isPrefix) {
         ++key.back(); // UTF-8 has no byte 0xff
-        range[u"range_end"] = encoded(key);
+        range[u"range_end"] = base64Text(key);
     }
     return range;
 }
 
 /// People write the id of a lease in hexadecimal, the gateway in decimal. Returns "" if it is none.
-QString leaseId(const QString &id, int from, int to)
+QString convertLeaseId(const QString &id, int from, int to)
 {
     bool ok = false;
     const qlonglong number = id.toLongLong(&ok, from);
@@ -45,7 +45,7 @@ QString leaseId(const QString &id, int from, int to)
 
 } // namespace
 
-void EtcdTerminal::type(const QString &line, quint16 port)
+void EtcdTerminal::runCommand(const QString &line, quint16 port)
 {
     m_port = port;
     QStringList words;
@@ -57,8 +57,8 @@ void EtcdTerminal::type(const QString &line, quint16 port)
         words.removeFirst();
     if (words == QStringList{QStringLiteral("unwatch")} && m_watch)
         return m_watch->abort();
-    if (words.value(0) == u"lease" ? options.isEmpty() && useLease(words.mid(1))
-                                   : useKey(words, options))
+    if (words.value(0) == u"lease" ? options.isEmpty() && runLeaseCommand(words.mid(1))
+                                   : runKeyCommand(words, options))
         return;
     Q_EMIT printed(
         tr("Write one of these, with \"quotes\" around a text with spaces:")
@@ -67,90 +67,93 @@ void EtcdTerminal::type(const QString &line, quint16 port)
             "  lease grant SECONDS\n  lease timetolive|keep-alive|revoke ID\n  lease list"));
 }
 
-bool EtcdTerminal::useKey(const QStringList &words, const QStringList &options)
+bool EtcdTerminal::runKeyCommand(const QStringList &words, const QStringList &options)
 {
     if (words.value(1).isEmpty() || options.size() > 1)
         return false;
     const QString option = options.value(0);
     QJsonObject body = keyRange(words[1].toUtf8(), option == u"--prefix");
     if (words[0] == u"put" && words.size() == 3) {
-        const QString lease =
-            option.startsWith(u"--lease=") ? leaseId(option.section(u'=', 1), 16, 10) : QString();
+        const QString lease = option.startsWith(u"--lease=")
+                                  ? convertLeaseId(option.section(u'=', 1), 16, 10)
+                                  : QString();
         if (lease.isEmpty() != option.isEmpty())
             return false;
         if (!lease.isEmpty())
             body[u"lease"] = lease;
-        body[u"value"] = encoded(words[2].toUtf8());
-        ask("kv/put", body, [](const QJsonObject &) { return QStringLiteral("OK"); });
+        body[u"value"] = base64Text(words[2].toUtf8());
+        postAndPrint("kv/put", body, [](const QJsonObject &) { return QStringLiteral("OK"); });
         return true;
     }
     if (words.size() != 2 || !(option.isEmpty() || option == u"--prefix"))
         return false;
     if (words[0] == u"get") {
         body[u"limit"] = kMostKeys;
-        ask("kv/range", body, [](const QJsonObject &reply) {
+        postAndPrint("kv/range", body, [](const QJsonObject &reply) {
             QStringList lines;
             for (const QJsonValue pair : reply[u"kvs"].toArray())
-                lines << pairWords(pair);
+                lines << keyValueWords(pair);
             if (reply[u"more"].toBool())
                 lines << tr("(%1 keys in all)").arg(reply[u"count"].toString());
             return lines.isEmpty() ? tr("(no such key)") : lines.join(u'\n');
         });
     } else if (words[0] == u"del") {
-        ask("kv/deleterange", body, [](const QJsonObject &reply) {
+        postAndPrint("kv/deleterange", body, [](const QJsonObject &reply) {
             return tr("%1 deleted").arg(reply[u"deleted"].toString(QStringLiteral("0")));
         });
     } else if (words[0] == u"watch") {
-        watch(words[1], body);
+        startWatch(words[1], body);
     } else {
         return false;
     }
     return true;
 }
 
-bool EtcdTerminal::useLease(const QStringList &words)
+bool EtcdTerminal::runLeaseCommand(const QStringList &words)
 {
     const auto timeLeft = [](const QJsonObject &reply) {
         const QJsonObject lease = reply[u"result"].toObject(reply);
-        const QString id = leaseId(lease[u"ID"].toString(), 10, 16);
+        const QString id = convertLeaseId(lease[u"ID"].toString(), 10, 16);
         const qlonglong seconds = lease[u"TTL"].toString().toLongLong();
         return seconds > 0 ? tr("lease %1 expires in %2 s").arg(id).arg(seconds)
                            : tr("lease %1 has expired").arg(id);
     };
     if (words == QStringList{QStringLiteral("list")}) {
-        ask("lease/leases", {}, [](const QJsonObject &reply) {
+        postAndPrint("lease/leases", {}, [](const QJsonObject &reply) {
             QStringList ids;
             for (const QJsonValue lease : reply[u"leases"].toArray())
-                ids << leaseId(lease[u"ID"].toString(), 10, 16);
+                ids << convertLeaseId(lease[u"ID"].toString(), 10, 16);
             return ids.isEmpty() ? tr("(no lease)") : ids.join(u'\n');
         });
         return true;
     }
-    const QString id = leaseId(words.value(1), 16, 10);
+    const QString id = convertLeaseId(words.value(1), 16, 10);
     if (words.size() != 2 || id.isEmpty())
         return false;
     const QJsonObject named{{QStringLiteral("ID"), id}};
     if (words[0] == u"grant" && words[1].toInt() > 0)
-        ask("lease/grant", {{QStringLiteral("TTL"), words[1].toInt()}}, timeLeft);
+        postAndPrint("lease/grant", {{QStringLiteral("TTL"), words[1].toInt()}}, timeLeft);
     else if (words[0] == u"timetolive")
-        ask("lease/timetolive", named, timeLeft);
+        postAndPrint("lease/timetolive", named, timeLeft);
     else if (words[0] == u"keep-alive")
-        ask("lease/keepalive", named, timeLeft);
+        postAndPrint("lease/keepalive", named, timeLeft);
     else if (words[0] == u"revoke")
-        ask("lease/revoke", named, [](const QJsonObject &) { return QStringLiteral("OK"); });
+        postAndPrint("lease/revoke", named,
+                     [](const QJsonObject &) { return QStringLiteral("OK"); });
     else
         return false;
     return true;
 }
 
-void EtcdTerminal::ask(const char *path, const QJsonObject &body, const Words &words)
+void EtcdTerminal::postAndPrint(const char *path, const QJsonObject &body,
+                                const ReplyFormatter &format)
 {
-    m_requests.post(m_port, path, body, [this, words](const MemberReply &reply) {
-        Q_EMIT printed(reply.isOk() ? words(reply.json()) : tr("Error: %1").arg(reply.reason()));
+    m_requests.post(m_port, path, body, [this, format](const MemberReply &reply) {
+        Q_EMIT printed(reply.isOk() ? format(reply.json()) : tr("Error: %1").arg(reply.reason()));
     });
 }
 
-void EtcdTerminal::watch(const QString &key, const QJsonObject &range)
+void EtcdTerminal::startWatch(const QString &key, const QJsonObject &range)
 {
     if (m_watch)
         m_watch->abort();
@@ -167,7 +170,7 @@ void EtcdTerminal::watch(const QString &key, const QJsonObject &range)
                         Q_EMIT printed(tr("Watching %1 until you type unwatch").arg(key));
                     for (const QJsonValue event : result[u"events"].toArray())
                         Q_EMIT printed(event[u"type"].toString(QStringLiteral("PUT")) + u' '
-                                       + pairWords(event[u"kv"]));
+                                       + keyValueWords(event[u"kv"]));
                 }
             });
     connect(m_watch, &MemberCall::finished, this,

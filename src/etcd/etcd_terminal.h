@@ -14,18 +14,18 @@ class EtcdTerminal : public QObject {
 
 public:
     /// Sends a command to a member's client port. Its reply, or what is wrong with the line, is printed.
-    void type(const QString &line, quint16 port);
+    void runCommand(const QString &line, quint16 port);
 
 Q_SIGNALS:
     void printed(const QString &text);
 
 private:
-    using Words = std::function<QString(const QJsonObject &)>;
+    using ReplyFormatter = std::function<QString(const QJsonObject &)>;
 
-    bool useKey(const QStringList &words, const QStringList &options);
-    bool useLease(const QStringList &words);
-    void ask(const char *path, const QJsonObject &body, const Words &words);
-    void watch(const QString &key, const QJsonObject &range);
+    bool runKeyCommand(const QStringList &words, const QStringList &options);
+    bool runLeaseCommand(const QStringList &words);
+    void postAndPrint(const char *path, const QJsonObject &body, const ReplyFormatter &format);
+    void startWatch(const QString &key, const QJsonObject &range);
 
     MemberRequests m_requests;
     quint16 m_port = 0;

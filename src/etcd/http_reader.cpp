@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::string_view kLineEnd = "\r\n";
 
-bool sameWord(std::string_view a, std::string_view b)
+bool equalsIgnoringAsciiCase(std::string_view a, std::string_view b)
 {
     const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; };
     return std::equal(a.begin(), a.end(), b.begin(), b.end(),
@@ -27,11 +27,11 @@ std::string_view trimmed(std::string_view text)
     return text;
 }
 
-std::string_view wordAt(std::string_view text, int place)
+std::string_view wordAt(std::string_view text, int wordIndex)
 {
     if (text.empty())
         return text;
-    for (; place > 0; --place)
+    for (; wordIndex > 0; --wordIndex)
         text.remove_prefix(std::min(text.find(' '), text.size() - 1) + 1);
     return text.substr(0, text.find(' '));
 }
@@ -40,123 +40,123 @@ std::string_view wordAt(std::string_view text, int place)
 
 std::string_view HttpHead::method() const
 {
-    return wordAt(start, 0);
+    return wordAt(startLine, 0);
 }
 
 std::string_view HttpHead::path() const
 {
-    return wordAt(start, 1);
+    return wordAt(startLine, 1);
 }
 
 int HttpHead::status() const
 {
     return static_cast<int>(
-        std::min<std::uint64_t>(leadingNumber<std::uint64_t>(wordAt(start, 1), 10), 999));
+        std::min<std::uint64_t>(leadingNumber<std::uint64_t>(wordAt(startLine, 1), 10), 999));
 }
 
 std::string_view HttpHead::field(std::string_view name) const
 {
-    std::string_view rest = fields;
+    std::string_view rest = headerFieldLines;
     while (!rest.empty()) {
         const std::size_t end = std::min(rest.find('\n'), rest.size() - 1);
         const std::string_view line = rest.substr(0, end);
         rest.remove_prefix(end + 1);
         const std::size_t colon = line.find(':');
-        if (colon != std::string_view::npos && sameWord(line.substr(0, colon), name))
+        if (colon != std::string_view::npos && equalsIgnoringAsciiCase(line.substr(0, colon), name))
             return trimmed(line.substr(colon + 1));
     }
     return {};
 }
 
 /// With its end.
-std::optional<std::string> HttpReader::line()
+std::optional<std::string> HttpReader::takeLine()
 {
-    const std::size_t end = m_bytes.find(kLineEnd);
+    const std::size_t end = m_buffer.find(kLineEnd);
     if (end == std::string::npos)
         return std::nullopt;
-    std::string line = m_bytes.substr(0, end + kLineEnd.size());
-    m_bytes.erase(0, line.size());
+    std::string line = m_buffer.substr(0, end + kLineEnd.size());
+    m_buffer.erase(0, line.size());
     return line;
 }
 
-HttpReader::Piece HttpReader::take(std::size_t most)
+HttpReader::Piece HttpReader::takeBytes(std::size_t mostBytes)
 {
     Piece piece;
-    piece.body = m_bytes.substr(0, most);
+    piece.body = m_buffer.substr(0, mostBytes);
     piece.raw = piece.body;
-    m_bytes.erase(0, piece.raw.size());
+    m_buffer.erase(0, piece.raw.size());
     return piece;
 }
 
 std::optional<HttpReader::Piece> HttpReader::nextHead()
 {
-    const std::size_t end = m_bytes.find("\r\n\r\n");
+    const std::size_t end = m_buffer.find("\r\n\r\n");
     if (end == std::string::npos) {
-        if (m_bytes.size() <= kMostHeadBytes)
+        if (m_buffer.size() <= kMostHeadBytes)
             return std::nullopt;
-        m_part = Part::All; // it is no HTTP: passed on as it is
-        return take(m_bytes.size());
+        m_state = State::Passthrough; // it is no HTTP: passed on as it is
+        return takeBytes(m_buffer.size());
     }
-    Piece piece = take(end + 4);
+    Piece piece = takeBytes(end + 4);
     std::string text = std::exchange(piece.body, {});
     const std::size_t first = text.find(kLineEnd) + kLineEnd.size();
     piece.head = HttpHead{text.substr(0, first - kLineEnd.size()), text.substr(first)};
     const HttpHead &head = *piece.head;
-    const int status = m_responses ? head.status() : 0;
+    const int status = m_readsResponses ? head.status() : 0;
     const std::string_view length = head.field("Content-Length");
-    if (sameWord(head.field("Transfer-Encoding"), "chunked")) {
-        m_part = Part::Size;
+    if (equalsIgnoringAsciiCase(head.field("Transfer-Encoding"), "chunked")) {
+        m_state = State::ChunkSize;
     } else if (!length.empty() && length != "0") {
-        m_part = Part::Length;
-        m_left = leadingNumber<std::uint64_t>(length, 10);
-    } else if (status == 204 || status == 304 || (status >= 100 && status < 200) || !m_responses
-               || !length.empty()) {
-        piece.isEnd = status < 100 || status >= 200;
+        m_state = State::SizedBody;
+        m_bodyOrChunkBytesLeft = leadingNumber<std::uint64_t>(length, 10);
+    } else if (status == 204 || status == 304 || (status >= 100 && status < 200)
+               || !m_readsResponses || !length.empty()) {
+        piece.isLastOfMessage = status < 100 || status >= 200;
     } else {
-        m_part = Part::All;
+        m_state = State::Passthrough;
     }
     return piece;
 }
 
 std::optional<HttpReader::Piece> HttpReader::next()
 {
-    if (m_bytes.empty())
+    if (m_buffer.empty())
         return std::nullopt;
-    switch (m_part) {
-    case Part::Head:
+    switch (m_state) {
+    case State::Head:
         return nextHead();
-    case Part::All:
-        return take(m_bytes.size());
-    case Part::Length:
-    case Part::Chunk: {
-        Piece piece = take(m_left);
-        m_left -= piece.raw.size();
-        if (m_left == 0) {
-            piece.isEnd = m_part == Part::Length;
-            m_part = piece.isEnd ? Part::Head : Part::ChunkEnd;
+    case State::Passthrough:
+        return takeBytes(m_buffer.size());
+    case State::SizedBody:
+    case State::ChunkData: {
+        Piece piece = takeBytes(m_bodyOrChunkBytesLeft);
+        m_bodyOrChunkBytesLeft -= piece.raw.size();
+        if (m_bodyOrChunkBytesLeft == 0) {
+            piece.isLastOfMessage = m_state == State::SizedBody;
+            m_state = piece.isLastOfMessage ? State::Head : State::ChunkEnd;
         }
         return piece;
     }
-    case Part::Size:
-    case Part::ChunkEnd:
-    case Part::Trailer:
+    case State::ChunkSize:
+    case State::ChunkEnd:
+    case State::Trailer:
         break;
     }
-    auto text = line();
-    if (!text && m_bytes.size() > kMostHeadBytes)
-        m_part = Part::All; // it is no HTTP: passed on as it is
+    auto text = takeLine();
+    if (!text && m_buffer.size() > kMostHeadBytes)
+        m_state = State::Passthrough; // it is no HTTP: passed on as it is
     if (!text)
         return std::nullopt;
     Piece piece;
     piece.raw = *std::move(text);
-    if (m_part == Part::Size) {
-        m_left = leadingNumber<std::uint64_t>(piece.raw, 16);
-        m_part = m_left == 0 ? Part::Trailer : Part::Chunk;
-    } else if (m_part == Part::ChunkEnd) {
-        m_part = Part::Size;
+    if (m_state == State::ChunkSize) {
+        m_bodyOrChunkBytesLeft = leadingNumber<std::uint64_t>(piece.raw, 16);
+        m_state = m_bodyOrChunkBytesLeft == 0 ? State::Trailer : State::ChunkData;
+    } else if (m_state == State::ChunkEnd) {
+        m_state = State::ChunkSize;
     } else if (piece.raw == kLineEnd) {
-        m_part = Part::Head;
-        piece.isEnd = true;
+        m_state = State::Head;
+        piece.isLastOfMessage = true;
     }
     return piece;
 }

@@ -10,8 +10,8 @@ namespace flotilla {
 
 /// The first lines of an HTTP request or response.
 struct HttpHead {
-    std::string start; ///< its first line: "GET /version HTTP/1.1", "HTTP/1.1 200 OK"
-    std::string fields;
+    std::string startLine; ///< its first line: "GET /version HTTP/1.1", "HTTP/1.1 200 OK"
+    std::string headerFieldLines;
 
     /// Returns the method and the path of a request.
     [[nodiscard]] std::string_view method() const;
@@ -31,27 +31,27 @@ public:
         std::string raw;              ///< the bytes as they came
         std::optional<HttpHead> head; ///< the piece is a head
         std::string body;             ///< a part of the body, without what chunks add
-        bool isEnd = false;           ///< of the request or response
+        bool isLastOfMessage = false; ///< of the request or response
     };
 
-    explicit HttpReader(bool responses) : m_responses(responses) {}
+    explicit HttpReader(bool readsResponses) : m_readsResponses(readsResponses) {}
 
-    void add(std::string_view bytes) { m_bytes += bytes; }
+    void add(std::string_view bytes) { m_buffer += bytes; }
     /// Returns nothing if more bytes are needed.
     [[nodiscard]] std::optional<Piece> next();
 
 private:
     /// Where the next byte belongs.
-    enum class Part { Head, Length, Size, Chunk, ChunkEnd, Trailer, All };
+    enum class State { Head, SizedBody, ChunkSize, ChunkData, ChunkEnd, Trailer, Passthrough };
 
     [[nodiscard]] std::optional<Piece> nextHead();
-    [[nodiscard]] std::optional<std::string> line();
-    [[nodiscard]] Piece take(std::size_t most);
+    [[nodiscard]] std::optional<std::string> takeLine();
+    [[nodiscard]] Piece takeBytes(std::size_t mostBytes);
 
-    bool m_responses;
-    std::string m_bytes;
-    Part m_part = Part::Head;
-    std::uint64_t m_left = 0; ///< of the body, or of a chunk
+    bool m_readsResponses;
+    std::string m_buffer;
+    State m_state = State::Head;
+    std::uint64_t m_bodyOrChunkBytesLeft = 0; ///< of the body, or of a chunk
 };
 
 } // namespace flotilla

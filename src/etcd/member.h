@@ -20,8 +20,9 @@ struct Member {
         bool isFounder = false; ///< that id is one of the new cluster
     };
 
-    Member(std::string ownName, const QString &dataFolder)
-        : name(std::move(ownName)), folder(dataFolder), output(dataFolder + QStringLiteral(".log"))
+    Member(std::string memberName, const QString &dataFolder)
+        : name(std::move(memberName)), folder(dataFolder),
+          output(dataFolder + QStringLiteral(".log"))
     {
     }
 
@@ -35,8 +36,8 @@ struct Member {
         proxy; ///< null if another program has added it, until Flotilla starts it
     MemberProcess process;
     MemberOutput output;
-    bool isAskedStatus = false; ///< and has not replied
-    bool isAskedApplied = false;
+    bool awaitsStatusReply = false; ///< and has not replied
+    bool awaitsAppliedIndexReply = false;
 };
 
 } // namespace flotilla

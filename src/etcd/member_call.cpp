@@ -39,26 +39,26 @@ QString MemberReply::reason() const
 }
 
 MemberCall::MemberCall(quint16 port, const QByteArray &path, const std::optional<QJsonObject> &body,
-                       std::chrono::milliseconds patience, QObject *parent)
-    : QObject(parent), m_isStream(patience.count() == 0)
+                       std::chrono::milliseconds timeout, QObject *parent)
+    : QObject(parent), m_isStream(timeout.count() == 0)
 {
     m_socket.setProxy(QNetworkProxy::NoProxy);
     connect(&m_socket, &QTcpSocket::connected, this, [this, bytes = httpRequest(port, path, body)] {
         m_reply.wasSent = true;
         m_socket.write(bytes);
     });
-    connect(&m_socket, &QTcpSocket::readyRead, this, &MemberCall::read);
+    connect(&m_socket, &QTcpSocket::readyRead, this, &MemberCall::readReply);
     const auto broken = [this] {
-        read();
+        readReply();
         finish(QString::fromStdString(m_reply.wasSent
                                           ? phrase("Etcd", "the connection closed before a reply")
                                           : phrase("Etcd", "the connection was refused")));
     };
     connect(&m_socket, &QTcpSocket::errorOccurred, this, broken, Qt::QueuedConnection);
-    connect(&m_patience, &QTimer::timeout, this,
+    connect(&m_timeoutTimer, &QTimer::timeout, this,
             [this] { finish(QString::fromStdString(phrase("Etcd", "no reply in time"))); });
     if (!m_isStream)
-        m_patience.start(patience);
+        m_timeoutTimer.start(timeout);
     m_socket.connectToHost(QHostAddress::LocalHost, port);
 }
 
@@ -72,7 +72,7 @@ void MemberCall::abort()
     finish(QStringLiteral("aborted"));
 }
 
-void MemberCall::read()
+void MemberCall::readReply()
 {
     if (m_isFinished || m_socket.bytesAvailable() == 0)
         return;
@@ -84,7 +84,7 @@ void MemberCall::read()
             Q_EMIT received(QByteArray::fromStdString(piece->body));
         else
             m_reply.body += QByteArray::fromStdString(piece->body);
-        if (piece->isEnd)
+        if (piece->isLastOfMessage)
             finish({});
         else if (m_reply.body.size() > kMostReplyBytes)
             finish(QStringLiteral("the reply has more than 256 MiB"));
@@ -95,7 +95,7 @@ void MemberCall::finish(const QString &failure)
 {
     if (std::exchange(m_isFinished, true))
         return;
-    m_patience.stop();
+    m_timeoutTimer.stop();
     m_socket.abort();
     m_reply.failure = failure;
     if (!failure.isEmpty())

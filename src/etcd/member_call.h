@@ -37,7 +37,7 @@ class MemberCall : public QObject {
 public:
     /// body: makes it a POST. patience: 0 for a stream, which may stay silent, and whose body is not kept.
     MemberCall(quint16 port, const QByteArray &path, const std::optional<QJsonObject> &body,
-               std::chrono::milliseconds patience, QObject *parent);
+               std::chrono::milliseconds timeout, QObject *parent);
     ~MemberCall() override;
 
     void abort();
@@ -49,11 +49,11 @@ Q_SIGNALS:
     void finished(const flotilla::MemberReply &reply);
 
 private:
-    void read();
+    void readReply();
     void finish(const QString &failure);
 
     QTcpSocket m_socket;
-    QTimer m_patience;
+    QTimer m_timeoutTimer;
     HttpReader m_reader{true};
     MemberReply m_reply;
     bool m_isStream;

@@ -10,7 +10,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr qsizetype kMostLineLetters = 4000;
+constexpr qsizetype kMostLineCharacters = 4000;
 
 QString fieldText(const QJsonValue &value)
 {
@@ -22,15 +22,15 @@ QString fieldText(const QJsonValue &value)
 
 } // namespace
 
-MemberLine MemberLine::of(const QByteArray &bytes)
+MemberOutputLine MemberOutputLine::parse(const QByteArray &bytes)
 {
-    MemberLine line;
-    line.raw = line.text = QString::fromUtf8(bytes).trimmed().left(kMostLineLetters);
+    MemberOutputLine line;
+    line.raw = line.text = QString::fromUtf8(bytes).trimmed().left(kMostLineCharacters);
     QJsonObject fields = QJsonDocument::fromJson(bytes).object();
     if (!fields.contains(u"msg")) {
         if (line.text.startsWith(u"panic:") || line.text.startsWith(u"fatal error:")) {
             line.level = OutputLine::Level::Error;
-            line.reason = line.text;
+            line.exitReason = line.text;
         }
         return line;
     }
@@ -42,49 +42,51 @@ MemberLine MemberLine::of(const QByteArray &bytes)
     line.time = QDateTime::fromString(fields.take(u"ts").toString(), Qt::ISODateWithMs);
     line.text = fields.take(u"msg").toString();
     if (level == u"fatal" || level == u"panic")
-        line.reason = error.isEmpty() ? line.text : line.text + QStringLiteral(": ") + error;
+        line.exitReason = error.isEmpty() ? line.text : line.text + QStringLiteral(": ") + error;
     else if (line.text == u"server error")
-        line.reason = error;
+        line.exitReason = error;
     for (const char *unshown : {"caller", "logger", "stacktrace", "local-member-id"})
         fields.remove(QLatin1StringView(unshown));
     for (auto field = fields.begin(); field != fields.end(); ++field)
         line.text += QStringLiteral("  %1=%2").arg(field.key(), fieldText(field.value()));
-    line.text.truncate(kMostLineLetters);
+    line.text.truncate(kMostLineCharacters);
     return line;
 }
 
-std::vector<MemberLine> MemberOutput::read()
+std::vector<MemberOutputLine> MemberOutput::readNewLines()
 {
-    std::vector<MemberLine> lines;
+    std::vector<MemberOutputLine> lines;
     QFile file(m_file);
-    if (file.size() <= m_offset || !file.open(QIODevice::ReadOnly) || !file.seek(m_offset))
+    if (file.size() <= m_readOffset || !file.open(QIODevice::ReadOnly) || !file.seek(m_readOffset))
         return lines;
     for (QByteArray bytes = file.readLine(); bytes.endsWith('\n'); bytes = file.readLine()) {
-        m_offset += bytes.size();
-        MemberLine line = MemberLine::of(bytes);
-        if (m_reason.isEmpty())
-            m_reason = line.reason;
+        m_readOffset += bytes.size();
+        MemberOutputLine line = MemberOutputLine::parse(bytes);
+        if (m_exitReason.isEmpty())
+            m_exitReason = line.exitReason;
         if (line.raw.startsWith(u"exit status "))
-            m_exit = line.raw;
-        else if (m_firstPlain.isEmpty() && !bytes.startsWith('{'))
-            m_firstPlain = line.raw;
+            m_exitStatusLine = line.raw;
+        else if (m_firstNonJsonLine.isEmpty() && !bytes.startsWith('{'))
+            m_firstNonJsonLine = line.raw;
         if (!line.raw.isEmpty())
             lines.push_back(std::move(line));
     }
     return lines;
 }
 
-void MemberOutput::restart()
+void MemberOutput::skipToEnd()
 {
-    m_offset = QFileInfo(m_file).size();
-    m_reason = m_firstPlain = m_exit = QString();
+    m_readOffset = QFileInfo(m_file).size();
+    m_exitReason = m_firstNonJsonLine = m_exitStatusLine = QString();
 }
 
-QString MemberOutput::reason() const
+QString MemberOutput::exitReason() const
 {
-    if (!m_reason.isEmpty())
-        return m_reason;
-    return m_firstPlain.isEmpty() ? m_exit : QStringLiteral("%1 (%2)").arg(m_firstPlain, m_exit);
+    if (!m_exitReason.isEmpty())
+        return m_exitReason;
+    return m_firstNonJsonLine.isEmpty()
+               ? m_exitStatusLine
+               : QStringLiteral("%1 (%2)").arg(m_firstNonJsonLine, m_exitStatusLine);
 }
 
 } // namespace flotilla

@@ -11,15 +11,15 @@
 namespace flotilla {
 
 /// One line of a member's log output.
-struct MemberLine {
+struct MemberOutputLine {
     OutputLine::Level level = OutputLine::Level::Info;
     QDateTime time; ///< invalid if the line has none
     QString text;   ///< its message, followed by its fields as key=value
     QString raw;
-    QString reason; ///< if the member ends with this line: why; else ""
+    QString exitReason; ///< if the member ends with this line: why; else ""
 
     /// Reads a line of JSON. Any other line, such as one of a Go panic, is kept as text.
-    [[nodiscard]] static MemberLine of(const QByteArray &bytes);
+    [[nodiscard]] static MemberOutputLine parse(const QByteArray &bytes);
 };
 
 /// Follows the file that a member writes its log output to.
@@ -29,18 +29,18 @@ public:
 
     [[nodiscard]] const QString &file() const { return m_file; }
     /// Returns the whole lines that were written since the last call.
-    [[nodiscard]] std::vector<MemberLine> read();
+    [[nodiscard]] std::vector<MemberOutputLine> readNewLines();
     /// Forgets what was written so far. To be called before each start of the member.
-    void restart();
+    void skipToEnd();
     /// Returns why the member has ended, in its own words, by the lines that were read.
-    [[nodiscard]] QString reason() const;
+    [[nodiscard]] QString exitReason() const;
 
 private:
     QString m_file;
-    qint64 m_offset = 0;
-    QString m_reason;     ///< of the first line that has one
-    QString m_firstPlain; ///< the first line that is no JSON
-    QString m_exit;       ///< "exit status 1"
+    qint64 m_readOffset = 0;
+    QString m_exitReason;       ///< of the first line that has one
+    QString m_firstNonJsonLine; ///< the first line that is no JSON
+    QString m_exitStatusLine;   ///< "exit status 1"
 };
 
 } // namespace flotilla

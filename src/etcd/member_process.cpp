@@ -14,7 +14,7 @@ namespace flotilla {
 namespace {
 
 /// Runs a server and says its number. Standard input ends when Flotilla does; then the server is killed.
-constexpr const char *kShell = R"(log=$1; shift
+constexpr const char *kMemberWrapperScript = R"(log=$1; shift
 exec 3<&0
 "$@" </dev/null >>"$log" 2>&1 3<&- &
 server=$!
@@ -26,27 +26,27 @@ wait $server
 echo "exit status $?" >>"$log"
 kill -KILL $guard)";
 
-constexpr int kPatienceMillis = 5000;
+constexpr int kMemberExitTimeoutMillis = 5000;
 
 } // namespace
 
 MemberProcess::MemberProcess()
 {
-    m_shell.setProcessEnvironment(memberEnvironment());
+    m_wrapperShell.setProcessEnvironment(memberEnvironment());
 #ifdef Q_OS_UNIX
-    m_shell.setChildProcessModifier([] { ::setsid(); }); // Ctrl+C is for Flotilla alone
+    m_wrapperShell.setChildProcessModifier([] { ::setsid(); }); // Ctrl+C is for Flotilla alone
 #endif
-    connect(&m_shell, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+    connect(&m_wrapperShell, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart)
             Q_EMIT ended();
     });
-    connect(&m_shell, &QProcess::readyReadStandardOutput, this, [this] {
-        if (m_shell.canReadLine()) {
-            m_pid = m_shell.readLine().trimmed().toLongLong();
-            Q_EMIT began();
+    connect(&m_wrapperShell, &QProcess::readyReadStandardOutput, this, [this] {
+        if (m_wrapperShell.canReadLine()) {
+            m_pid = m_wrapperShell.readLine().trimmed().toLongLong();
+            Q_EMIT started();
         }
     });
-    connect(&m_shell, &QProcess::finished, this, [this] {
+    connect(&m_wrapperShell, &QProcess::finished, this, [this] {
         m_pid = 0;
         m_isStopped = false;
         Q_EMIT ended();
@@ -55,29 +55,30 @@ MemberProcess::MemberProcess()
 
 MemberProcess::~MemberProcess()
 {
-    end();
-    disconnect(&m_shell, nullptr, this, nullptr);
+    killAndWait();
+    disconnect(&m_wrapperShell, nullptr, this, nullptr);
 }
 
-void MemberProcess::end()
+void MemberProcess::killAndWait()
 {
     const QSignalBlocker silence(this);
-    m_shell.closeWriteChannel(); // which kills the server
-    if (m_shell.state() != QProcess::NotRunning)
-        m_shell.waitForFinished(kPatienceMillis);
+    m_wrapperShell.closeWriteChannel(); // which kills the server
+    if (m_wrapperShell.state() != QProcess::NotRunning)
+        m_wrapperShell.waitForFinished(kMemberExitTimeoutMillis);
 }
 
 void MemberProcess::start(const QString &program, const QStringList &arguments,
                           const QString &logFile)
 {
-    m_shell.setWorkingDirectory(QFileInfo(logFile).path());
-    m_shell.start(QStringLiteral("/bin/sh"),
-                  QStringList{QStringLiteral("-c"), QString::fromLatin1(kShell),
-                              QStringLiteral("sh"), logFile, program}
-                      + arguments);
+    m_wrapperShell.setWorkingDirectory(QFileInfo(logFile).path());
+    m_wrapperShell.start(QStringLiteral("/bin/sh"),
+                         QStringList{QStringLiteral("-c"),
+                                     QString::fromLatin1(kMemberWrapperScript),
+                                     QStringLiteral("sh"), logFile, program}
+                             + arguments);
 }
 
-void MemberProcess::signal([[maybe_unused]] int number) const
+void MemberProcess::sendSignal([[maybe_unused]] int number) const
 {
 #ifdef Q_OS_UNIX
     if (m_pid > 0)
@@ -88,29 +89,30 @@ void MemberProcess::signal([[maybe_unused]] int number) const
 void MemberProcess::kill()
 {
 #ifdef Q_OS_UNIX
-    signal(SIGKILL);
+    sendSignal(SIGKILL);
 #endif
 }
 
 void MemberProcess::stop()
 {
 #ifdef Q_OS_UNIX
-    signal(SIGSTOP);
+    sendSignal(SIGSTOP);
     m_isStopped = isRunning();
 #endif
 }
 
-void MemberProcess::goOn()
+void MemberProcess::resume()
 {
 #ifdef Q_OS_UNIX
-    signal(SIGCONT);
+    sendSignal(SIGCONT);
     m_isStopped = false;
 #endif
 }
 
-QString MemberProcess::startError() const
+QString MemberProcess::shellStartError() const
 {
-    return m_shell.error() == QProcess::FailedToStart ? m_shell.errorString() : QString();
+    return m_wrapperShell.error() == QProcess::FailedToStart ? m_wrapperShell.errorString()
+                                                             : QString();
 }
 
 } // namespace flotilla

@@ -9,16 +9,16 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::chrono::seconds kStatusPatience{5};
+constexpr std::chrono::seconds kMemberGetTimeout{5};
 /// Longer than any member's own: what it answers is known, what we give up is not.
-constexpr std::chrono::seconds kCallPatience{120};
+constexpr std::chrono::seconds kMemberPostTimeout{120};
 
-std::uint64_t idIn(const QJsonValue &hex)
+std::uint64_t memberIdFromJson(const QJsonValue &hex)
 {
     return hex.toString().toULongLong(nullptr, 16);
 }
 
-std::uint64_t numberOf(const QJsonValue &value)
+std::uint64_t unsignedFromJson(const QJsonValue &value)
 {
     return static_cast<std::uint64_t>(value.toInteger());
 }
@@ -28,14 +28,14 @@ QString base64(const std::string &text)
     return QString::fromLatin1(QByteArray::fromStdString(text).toBase64());
 }
 
-QJsonObject putOf(const Call &call)
+QJsonObject putRequestBody(const Call &call)
 {
     return {{QStringLiteral("key"), base64(call.key)},
             {QStringLiteral("value"), base64(call.value)}};
 }
 
 /// If the key has the expected value, or none where "" is expected.
-QJsonObject casOf(const Call &call)
+QJsonObject casRequestBody(const Call &call)
 {
     QJsonObject compare{{QStringLiteral("key"), base64(call.key)},
                         {QStringLiteral("result"), QStringLiteral("EQUAL")}};
@@ -48,10 +48,10 @@ QJsonObject casOf(const Call &call)
     }
     return {{QStringLiteral("compare"), QJsonArray{compare}},
             {QStringLiteral("success"),
-             QJsonArray{QJsonObject{{QStringLiteral("requestPut"), putOf(call)}}}}};
+             QJsonArray{QJsonObject{{QStringLiteral("requestPut"), putRequestBody(call)}}}}};
 }
 
-QString valueIn(const Call &call, const QJsonObject &answer)
+QString callResultValue(const Call &call, const QJsonObject &answer)
 {
     if (call.kind == Call::Kind::Cas)
         return answer[QStringLiteral("succeeded")].toBool() ? QStringLiteral("ok")
@@ -65,7 +65,7 @@ QString valueIn(const Call &call, const QJsonObject &answer)
 
 /// True of gRPC's InvalidArgument, PermissionDenied and Unauthenticated. After any other error, also "database space
 /// exceeded", the write may have been applied.
-bool isRefused(const MemberReply &reply)
+bool isDefiniteRefusal(const MemberReply &reply)
 {
     const int code = reply.status == 0 ? 0 : reply.json().value(u"code").toInt();
     return code == 3 || code == 7 || code == 16;
@@ -73,7 +73,7 @@ bool isRefused(const MemberReply &reply)
 
 } // namespace
 
-Result<MemberStatus> readMemberStatus(const QByteArray &vars)
+Result<MemberStatus> parseMemberStatus(const QByteArray &vars)
 {
     const QJsonObject raft =
         QJsonDocument::fromJson(vars).object()[QStringLiteral("raft.status")].toObject();
@@ -81,12 +81,12 @@ Result<MemberStatus> readMemberStatus(const QByteArray &vars)
     if (role.isEmpty())
         return Error{"/debug/vars has no \"raft.status\"; is this an etcd client port?"};
     MemberStatus status;
-    status.id = idIn(raft[QStringLiteral("id")]);
-    status.term = numberOf(raft[QStringLiteral("term")]);
-    status.vote = idIn(raft[QStringLiteral("vote")]);
-    status.commit = numberOf(raft[QStringLiteral("commit")]);
-    status.applied = numberOf(raft[QStringLiteral("applied")]);
-    status.lead = idIn(raft[QStringLiteral("lead")]);
+    status.id = memberIdFromJson(raft[QStringLiteral("id")]);
+    status.term = unsignedFromJson(raft[QStringLiteral("term")]);
+    status.vote = memberIdFromJson(raft[QStringLiteral("vote")]);
+    status.commit = unsignedFromJson(raft[QStringLiteral("commit")]);
+    status.applied = unsignedFromJson(raft[QStringLiteral("applied")]);
+    status.leaderId = memberIdFromJson(raft[QStringLiteral("lead")]);
     status.role = role == u"StateLeader"         ? Role::Leader
                   : role == u"StateCandidate"    ? Role::Candidate
                   : role == u"StatePreCandidate" ? Role::PreCandidate
@@ -94,33 +94,34 @@ Result<MemberStatus> readMemberStatus(const QByteArray &vars)
     const QJsonObject progress = raft[QStringLiteral("progress")].toObject();
     for (auto each = progress.begin(); each != progress.end(); ++each) {
         const std::uint64_t id = each.key().toULongLong(nullptr, 16);
-        status.match[id] = numberOf(each.value().toObject().value(u"match"));
-        status.next[id] = numberOf(each.value().toObject().value(u"next"));
+        status.matchIndex[id] = unsignedFromJson(each.value().toObject().value(u"match"));
+        status.nextIndex[id] = unsignedFromJson(each.value().toObject().value(u"next"));
     }
     return status;
 }
 
-void MemberRequests::get(quint16 port, const char *path, const Replied &done)
+void MemberRequests::get(quint16 port, const char *path, const ReplyHandler &done)
 {
-    connect(new MemberCall(port, path, std::nullopt, kStatusPatience, this), &MemberCall::finished,
-            this, done);
-}
-
-void MemberRequests::post(quint16 port, const char *path, const QJsonObject &body,
-                          const Replied &done)
-{
-    connect(new MemberCall(port, QByteArray("/v3/") + path, body, kCallPatience, this),
+    connect(new MemberCall(port, path, std::nullopt, kMemberGetTimeout, this),
             &MemberCall::finished, this, done);
 }
 
-void MemberRequests::askStatus(quint16 port, const Replied &done)
+void MemberRequests::post(quint16 port, const char *path, const QJsonObject &body,
+                          const ReplyHandler &done)
+{
+    connect(new MemberCall(port, QByteArray("/v3/") + path, body, kMemberPostTimeout, this),
+            &MemberCall::finished, this, done);
+}
+
+void MemberRequests::requestStatus(quint16 port, const ReplyHandler &done)
 {
     get(port, "/debug/vars", done);
 }
 
 /// "applied" of /debug/vars counts entries that were only handed to the store. The metrics are larger than the
 /// status, but need no login.
-void MemberRequests::askApplied(quint16 port, const std::function<void(std::uint64_t)> &done)
+void MemberRequests::requestAppliedIndex(quint16 port,
+                                         const std::function<void(std::uint64_t)> &done)
 {
     const auto inMetrics = [done](const MemberReply &reply) {
         const QByteArray name = "\netcd_server_proposals_applied_total ";
@@ -140,17 +141,19 @@ void MemberRequests::call(quint16 port, const Call &call,
 {
     const auto replied = [call, done](const MemberReply &reply) {
         if (reply.isOk())
-            return done({Outcome::Ok, valueIn(call, reply.json()).toStdString(), true, true});
-        const bool hasNoEffect = !reply.wasSent || isRefused(reply) || call.kind == Call::Kind::Get;
+            return done(
+                {Outcome::Ok, callResultValue(call, reply.json()).toStdString(), true, true});
+        const bool hasNoEffect =
+            !reply.wasSent || isDefiniteRefusal(reply) || call.kind == Call::Kind::Get;
         done({hasNoEffect ? Outcome::Fail : Outcome::Unknown, reply.reason().toStdString(),
               reply.status != 0, reply.wasSent});
     };
     if (call.kind == Call::Kind::Get)
         post(port, "kv/range", {{QStringLiteral("key"), base64(call.key)}}, replied);
     else if (call.kind == Call::Kind::Cas)
-        post(port, "kv/txn", casOf(call), replied);
+        post(port, "kv/txn", casRequestBody(call), replied);
     else
-        post(port, "kv/put", putOf(call), replied);
+        post(port, "kv/put", putRequestBody(call), replied);
 }
 
 } // namespace flotilla

@@ -18,7 +18,7 @@
 namespace flotilla {
 
 /// Returns what `/debug/vars` says of Raft; an error if it says nothing of it.
-[[nodiscard]] Result<MemberStatus> readMemberStatus(const QByteArray &vars);
+[[nodiscard]] Result<MemberStatus> parseMemberStatus(const QByteArray &vars);
 
 /// What became of a put, get or cas.
 struct CallResult {
@@ -33,18 +33,18 @@ class MemberRequests : public QObject {
     Q_OBJECT
 
 public:
-    using Replied = std::function<void(const MemberReply &)>;
+    using ReplyHandler = std::function<void(const MemberReply &)>;
 
     /// Sends `GET /debug/vars`, for readMemberStatus().
-    void askStatus(quint16 port, const Replied &done);
+    void requestStatus(quint16 port, const ReplyHandler &done);
     /// done: gets the last entry that the member has applied to its store; 0 if it does not say.
-    void askApplied(quint16 port, const std::function<void(std::uint64_t)> &done);
+    void requestAppliedIndex(quint16 port, const std::function<void(std::uint64_t)> &done);
     void call(quint16 port, const Call &call, const std::function<void(const CallResult &)> &done);
     /// Sends any request of etcd's JSON gateway. path: what follows /v3/.
-    void post(quint16 port, const char *path, const QJsonObject &body, const Replied &done);
+    void post(quint16 port, const char *path, const QJsonObject &body, const ReplyHandler &done);
 
 private:
-    void get(quint16 port, const char *path, const Replied &done);
+    void get(quint16 port, const char *path, const ReplyHandler &done);
 };
 
 } // namespace flotilla

@@ -14,11 +14,11 @@ struct MemberStatus {
     std::uint64_t vote = 0;
     std::uint64_t commit = 0;
     std::uint64_t applied = 0;
-    std::uint64_t lead = 0;
+    std::uint64_t leaderId = 0;
     Role role = Role::Follower;
     std::map<std::uint64_t, std::uint64_t>
-        match; ///< of a leader: the last entry that each member has
-    std::map<std::uint64_t, std::uint64_t> next; ///< of a leader: nextIndex of each member
+        matchIndex; ///< of a leader: the last entry that each member has
+    std::map<std::uint64_t, std::uint64_t> nextIndex; ///< of a leader: nextIndex of each member
 };
 
 } // namespace flotilla

@@ -10,10 +10,10 @@ namespace flotilla {
 
 namespace {
 
-constexpr int kCutLookMillis = 25;
-constexpr std::string_view kPost = "/raft";
-constexpr std::string_view kSnapshot = "/raft/snapshot";
-constexpr std::string_view kStreams = "/raft/stream/";
+constexpr int kCutLinkRetryMillis = 25;
+constexpr std::string_view kRaftMessagePath = "/raft";
+constexpr std::string_view kRaftSnapshotPath = "/raft/snapshot";
+constexpr std::string_view kRaftStreamPathPrefix = "/raft/stream/";
 
 void write(QTcpSocket *socket, std::string_view bytes)
 {
@@ -27,248 +27,257 @@ std::string readAll(QTcpSocket *socket)
     return socket->readAll().toStdString();
 }
 
-std::uint64_t memberId(std::string_view hex)
+std::uint64_t parseMemberId(std::string_view hex)
 {
     return leadingNumber<std::uint64_t>(hex, 16);
 }
 
 } // namespace
 
-PeerConnection::PeerConnection(QTcpSocket *dialler, quint16 port, const ParcelTaker &taker,
+PeerConnection::PeerConnection(QTcpSocket *dialler, quint16 port, const ProxyCallbacks &callbacks,
                                QObject *parent)
-    : QObject(parent), m_taker(taker), m_dialler(dialler), m_dialled(new QTcpSocket(this))
+    : QObject(parent), m_callbacks(callbacks), m_diallerSocket(dialler),
+      m_targetSocket(new QTcpSocket(this))
 {
-    m_dialler->setParent(this);
-    m_who.fromPort = m_dialler->peerPort();
-    m_who.toPort = m_dialler->localPort();
-    m_retry.setSingleShot(true);
-    m_retry.setInterval(kCutLookMillis);
-    connect(&m_retry, &QTimer::timeout, this, &PeerConnection::passRequest);
-    for (QTcpSocket *socket : {m_dialler, m_dialled}) {
+    m_diallerSocket->setParent(this);
+    m_diallerIdentity.fromPort = m_diallerSocket->peerPort();
+    m_diallerIdentity.toPort = m_diallerSocket->localPort();
+    m_heldRequestRetryTimer.setSingleShot(true);
+    m_heldRequestRetryTimer.setInterval(kCutLinkRetryMillis);
+    connect(&m_heldRequestRetryTimer, &QTimer::timeout, this, &PeerConnection::forwardHeldRequest);
+    for (QTcpSocket *socket : {m_diallerSocket, m_targetSocket}) {
         socket->setProxy(QNetworkProxy::NoProxy);
         connect(socket, &QTcpSocket::disconnected, this, &PeerConnection::closeWhenDone);
         connect(socket, &QTcpSocket::errorOccurred, this, &PeerConnection::closeWhenDone);
     }
-    connect(m_dialled, &QTcpSocket::connected, this, [this] {
-        for (QTcpSocket *socket : {m_dialler, m_dialled})
+    connect(m_targetSocket, &QTcpSocket::connected, this, [this] {
+        for (QTcpSocket *socket : {m_diallerSocket, m_targetSocket})
             socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
-        connect(m_dialler, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
+        connect(m_diallerSocket, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
         readRequests();
     });
-    connect(m_dialled, &QTcpSocket::readyRead, this, &PeerConnection::readResponses);
-    m_dialled->connectToHost(QHostAddress::LocalHost, port);
+    connect(m_targetSocket, &QTcpSocket::readyRead, this, &PeerConnection::readResponses);
+    m_targetSocket->connectToHost(QHostAddress::LocalHost, port);
 }
 
 /// A member that is gone is gone for both sides; its last messages may still be on their way.
 void PeerConnection::closeWhenDone()
 {
-    const bool diallerIsGone = m_dialler->state() == QAbstractSocket::UnconnectedState;
-    const bool dialledIsGone = m_dialled->state() == QAbstractSocket::UnconnectedState;
-    if (!diallerIsGone && dialledIsGone && m_waiting == 0)
-        m_dialler->disconnectFromHost();
+    const bool diallerIsGone = m_diallerSocket->state() == QAbstractSocket::UnconnectedState;
+    const bool dialledIsGone = m_targetSocket->state() == QAbstractSocket::UnconnectedState;
+    if (!diallerIsGone && dialledIsGone && m_undecidedMessageCount == 0)
+        m_diallerSocket->disconnectFromHost();
     if (diallerIsGone) {
-        m_dialled->abort();
+        m_targetSocket->abort();
         deleteLater();
     }
 }
 
 void PeerConnection::readRequests()
 {
-    m_requests.add(readAll(m_dialler));
-    while (auto piece = m_requests.next())
-        takeRequest(*std::move(piece));
+    m_requestReader.add(readAll(m_diallerSocket));
+    while (auto piece = m_requestReader.next())
+        handleRequestPiece(*std::move(piece));
 }
 
-void PeerConnection::takeRequest(HttpReader::Piece piece)
+void PeerConnection::handleRequestPiece(HttpReader::Piece piece)
 {
     if (piece.head) {
-        m_request = *piece.head;
-        const std::string_view path = m_request.path();
-        m_purpose = path.starts_with(kStreams)                          ? Purpose::Stream
-                    : path == kPost && m_request.method() == "POST"     ? Purpose::Message
-                    : path == kSnapshot && m_request.method() == "POST" ? Purpose::Snapshot
-                                                                        : Purpose::Other;
-        m_flows = m_awaitsSnapshot = false;
-        if (m_who.id == 0)
-            m_who.id = memberId(m_request.field("X-Server-From"));
+        m_requestHead = *piece.head;
+        const std::string_view path = m_requestHead.path();
+        m_requestKind =
+            path.starts_with(kRaftStreamPathPrefix)                         ? RequestKind::Stream
+            : path == kRaftMessagePath && m_requestHead.method() == "POST"  ? RequestKind::Message
+            : path == kRaftSnapshotPath && m_requestHead.method() == "POST" ? RequestKind::Snapshot
+                                                                            : RequestKind::Other;
+        m_isForwardingSnapshot = m_isSnapshotHandedOver = false;
+        if (m_diallerIdentity.memberId == 0)
+            m_diallerIdentity.memberId = parseMemberId(m_requestHead.field("X-Server-From"));
     }
-    if (m_flows) {
-        write(m_dialled, piece.raw);
+    if (m_isForwardingSnapshot) {
+        write(m_targetSocket, piece.raw);
         return;
     }
-    if (m_purpose == Purpose::Other || m_purpose == Purpose::Stream) {
-        m_held += piece.raw;
-        return passRequest();
+    if (m_requestKind == RequestKind::Other || m_requestKind == RequestKind::Stream) {
+        m_heldRequestBytes += piece.raw;
+        return forwardHeldRequest();
     }
-    m_raw += piece.raw;
-    if (m_awaitsSnapshot)
+    m_rawRequest += piece.raw;
+    if (m_isSnapshotHandedOver)
         return;
-    m_body += piece.body;
-    if (m_purpose == Purpose::Snapshot)
-        takeSnapshot();
-    else if (piece.isEnd)
-        takePost();
+    m_requestBody += piece.body;
+    if (m_requestKind == RequestKind::Snapshot)
+        interceptSnapshot();
+    else if (piece.isLastOfMessage)
+        interceptPostedMessage();
 }
 
 /// As with TCP, a request over a cut link waits until the link is healed or its sender gives up.
-void PeerConnection::passRequest()
+void PeerConnection::forwardHeldRequest()
 {
-    if (m_taker.isCut(m_who, m_purpose == Purpose::Stream))
-        m_retry.start();
+    if (m_callbacks.isLinkCut(m_diallerIdentity, m_requestKind == RequestKind::Stream))
+        m_heldRequestRetryTimer.start();
     else
-        write(m_dialled, std::exchange(m_held, {}));
+        write(m_targetSocket, std::exchange(m_heldRequestBytes, {}));
 }
 
 /// Has the message decided on. What is passed on or refused later than its connection lives is lost.
-void PeerConnection::hand(WireMessage message, std::function<bool()> pass,
-                          std::function<void(bool)> refuse)
+void PeerConnection::handMessageToCallback(WireMessage message, std::function<bool()> forward,
+                                           std::function<void(bool)> discard)
 {
-    ++m_waiting;
+    ++m_undecidedMessageCount;
     const auto done = [self = QPointer(this)](const auto &act) {
-        if (!self || self->m_dialler->state() != QAbstractSocket::ConnectedState)
+        if (!self || self->m_diallerSocket->state() != QAbstractSocket::ConnectedState)
             return false;
-        --self->m_waiting;
+        --self->m_undecidedMessageCount;
         act();
-        if (self->m_waiting == 0 && self->m_dialled->state() == QAbstractSocket::UnconnectedState)
+        if (self->m_undecidedMessageCount == 0
+            && self->m_targetSocket->state() == QAbstractSocket::UnconnectedState)
             self->closeWhenDone();
         return true;
     };
-    m_taker.take(
-        {std::move(message),
-         [done, pass = std::move(pass)] {
-             bool isPassed = false;
-             return done([&] { isPassed = pass(); }) && isPassed;
-         },
-         [done, refuse = std::move(refuse)](bool isCut) { done([&] { refuse(isCut); }); }});
+    m_callbacks.onMessage({std::move(message),
+                           [done, forward = std::move(forward)] {
+                               bool isPassed = false;
+                               return done([&] { isPassed = forward(); }) && isPassed;
+                           },
+                           [done, discard = std::move(discard)](bool isLinkCut) {
+                               done([&] { discard(isLinkCut); });
+                           }});
 }
 
-void PeerConnection::takePost()
+void PeerConnection::interceptPostedMessage()
 {
-    std::string raw = std::exchange(m_raw, {});
-    const auto read = readWireMessage(std::exchange(m_body, {}));
-    const auto pass = [this, raw] {
-        if (m_dialled->state() != QAbstractSocket::ConnectedState)
+    std::string raw = std::exchange(m_rawRequest, {});
+    const auto read = readWireMessage(std::exchange(m_requestBody, {}));
+    const auto forward = [this, raw] {
+        if (m_targetSocket->state() != QAbstractSocket::ConnectedState)
             return false;
-        write(m_dialled, raw);
+        write(m_targetSocket, raw);
         return true;
     };
-    if (const auto *misfit = std::get_if<Misfit>(&read)) {
-        tellMisfit(*misfit, "POST /raft");
-        (void)pass();
+    if (const auto *decodeError = std::get_if<DecodeError>(&read)) {
+        reportDecodeError(*decodeError, "POST /raft");
+        (void)forward();
         return;
     }
-    hand(std::get<WireMessage>(read), pass, [this](bool isCut) {
-        if (isCut)
-            m_dialler->abort();
+    handMessageToCallback(std::get<WireMessage>(read), forward, [this](bool isLinkCut) {
+        if (isLinkCut)
+            m_diallerSocket->abort();
         else
-            write(m_dialler, "HTTP/1.1 204 No Content\r\n\r\n");
+            write(m_diallerSocket, "HTTP/1.1 204 No Content\r\n\r\n");
     });
 }
 
 /// The message is at the beginning, the database follows.
-void PeerConnection::takeSnapshot()
+void PeerConnection::interceptSnapshot()
 {
     constexpr std::size_t kLength = 8;
-    if (m_body.size() < kLength || m_body.size() - kLength < bigEndian(m_body))
+    if (m_requestBody.size() < kLength
+        || m_requestBody.size() - kLength < readBigEndian(m_requestBody))
         return;
-    const auto read =
-        readWireMessage(std::string_view(m_body).substr(kLength, bigEndian(m_body)), kLength);
-    m_body.clear();
-    const auto pass = [this] {
-        m_flows = true;
-        write(m_dialled, std::exchange(m_raw, {}));
+    const auto read = readWireMessage(
+        std::string_view(m_requestBody).substr(kLength, readBigEndian(m_requestBody)), kLength);
+    m_requestBody.clear();
+    const auto forward = [this] {
+        m_isForwardingSnapshot = true;
+        write(m_targetSocket, std::exchange(m_rawRequest, {}));
         readRequests();
         return true;
     };
-    if (const auto *misfit = std::get_if<Misfit>(&read)) {
-        tellMisfit(*misfit, "POST /raft/snapshot");
-        m_flows = true;
-        write(m_dialled, std::exchange(m_raw, {}));
+    if (const auto *decodeError = std::get_if<DecodeError>(&read)) {
+        reportDecodeError(*decodeError, "POST /raft/snapshot");
+        m_isForwardingSnapshot = true;
+        write(m_targetSocket, std::exchange(m_rawRequest, {}));
         return;
     }
-    m_awaitsSnapshot = true;
+    m_isSnapshotHandedOver = true;
     // Nothing more is read until it is decided; then the sender sees a broken connection, or goes on.
-    disconnect(m_dialler, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
-    m_dialler->setReadBufferSize(HttpReader::kMostHeadBytes);
-    const auto goOn = [this, pass] {
-        m_dialler->setReadBufferSize(0);
-        connect(m_dialler, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
-        return pass();
+    disconnect(m_diallerSocket, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
+    m_diallerSocket->setReadBufferSize(HttpReader::kMostHeadBytes);
+    const auto goOn = [this, forward] {
+        m_diallerSocket->setReadBufferSize(0);
+        connect(m_diallerSocket, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
+        return forward();
     };
-    hand(std::get<WireMessage>(read), goOn, [this](bool) { m_dialler->abort(); });
+    handMessageToCallback(std::get<WireMessage>(read), goOn,
+                          [this](bool) { m_diallerSocket->abort(); });
 }
 
 void PeerConnection::readResponses()
 {
-    m_responses.add(readAll(m_dialled));
-    while (auto piece = m_responses.next())
-        takeResponse(*std::move(piece));
+    m_responseReader.add(readAll(m_targetSocket));
+    while (auto piece = m_responseReader.next())
+        handleResponsePiece(*std::move(piece));
 }
 
-void PeerConnection::takeResponse(HttpReader::Piece piece)
+void PeerConnection::handleResponsePiece(HttpReader::Piece piece)
 {
-    if (piece.head && m_purpose == Purpose::Stream && piece.head->status() == 200) {
-        const bool isAppend = m_request.path().starts_with("/raft/stream/msgapp/");
-        const PeerStream kind = isAppend ? PeerStream::Append : PeerStream::Message;
-        m_reader.emplace(kind, memberId(m_request.field("X-Raft-To")),
-                         memberId(m_request.field("X-Server-From")));
-        m_writer.emplace(kind);
-        ++m_streams;
+    if (piece.head && m_requestKind == RequestKind::Stream && piece.head->status() == 200) {
+        const bool isAppend = m_requestHead.path().starts_with("/raft/stream/msgapp/");
+        const PeerStreamKind kind = isAppend ? PeerStreamKind::Append : PeerStreamKind::Message;
+        m_streamReader.emplace(kind, parseMemberId(m_requestHead.field("X-Raft-To")),
+                               parseMemberId(m_requestHead.field("X-Server-From")));
+        m_streamWriter.emplace(kind);
+        ++m_streamCount;
     }
-    if (m_reader && piece.isEnd) {
-        m_reader.reset();
-        m_writer.reset();
-        write(m_dialler, "0\r\n\r\n");
-    } else if (!m_reader || piece.head)
-        write(m_dialler, piece.raw);
+    if (m_streamReader && piece.isLastOfMessage) {
+        m_streamReader.reset();
+        m_streamWriter.reset();
+        write(m_diallerSocket, "0\r\n\r\n");
+    } else if (!m_streamReader || piece.head)
+        write(m_diallerSocket, piece.raw);
     else if (!piece.body.empty())
         readStream(piece.body);
 }
 
 void PeerConnection::readStream(const std::string &bytes)
 {
-    const bool couldRead = !m_reader->misfit();
-    m_reader->add(bytes);
-    while (auto frame = m_reader->next()) {
+    const bool couldRead = !m_streamReader->decodeError();
+    m_streamReader->add(bytes);
+    while (auto frame = m_streamReader->next()) {
         if (!frame->message) {
-            passStreamHeartbeat(frame->bytes);
+            forwardStreamHeartbeat(frame->bytes);
             continue;
         }
         WireMessage message = *frame->message;
-        hand(
+        handMessageToCallback(
             std::move(message),
-            [this, frame = *std::move(frame), stream = m_streams] {
-                if (!m_writer || stream != m_streams)
+            [this, frame = *std::move(frame), stream = m_streamCount] {
+                if (!m_streamWriter || stream != m_streamCount)
                     return false; // it has ended
-                writeChunk(m_writer->write(frame));
+                writeHttpChunkToDialler(m_streamWriter->write(frame));
                 return true;
             },
             [](bool) {});
     }
-    if (!m_reader->misfit())
+    if (!m_streamReader->decodeError())
         return;
     if (couldRead)
-        tellMisfit(*m_reader->misfit(), m_request.start);
-    writeChunk(m_reader->takeRest());
+        reportDecodeError(*m_streamReader->decodeError(), m_requestHead.startLine);
+    writeHttpChunkToDialler(m_streamReader->takeUndecodedBytes());
 }
 
 /// A stream has three heartbeats within etcd's read timeout of 5 s. Not every version ends a silent stream itself.
-void PeerConnection::passStreamHeartbeat(const std::string &bytes)
+void PeerConnection::forwardStreamHeartbeat(const std::string &bytes)
 {
-    m_missed = m_taker.isCut(m_who, true) ? m_missed + 1 : 0;
-    if (m_missed == 0)
-        writeChunk(bytes);
-    else if (m_missed >= 3)
-        m_dialler->abort();
+    m_droppedStreamHeartbeats =
+        m_callbacks.isLinkCut(m_diallerIdentity, true) ? m_droppedStreamHeartbeats + 1 : 0;
+    if (m_droppedStreamHeartbeats == 0)
+        writeHttpChunkToDialler(bytes);
+    else if (m_droppedStreamHeartbeats >= 3)
+        m_diallerSocket->abort();
 }
 
-void PeerConnection::tellMisfit(const Misfit &misfit, const std::string &where) const
+void PeerConnection::reportDecodeError(const DecodeError &decodeError,
+                                       const std::string &where) const
 {
-    m_taker.misfit(where + " from member " + std::string(m_request.field("X-Server-From"))
-                   + ", byte " + std::to_string(misfit.at) + ": " + misfit.why);
+    m_callbacks.onDecodeError(where + " from member "
+                              + std::string(m_requestHead.field("X-Server-From")) + ", byte "
+                              + std::to_string(decodeError.at) + ": " + decodeError.why);
 }
 
-void PeerConnection::writeChunk(const std::string &bytes)
+void PeerConnection::writeHttpChunkToDialler(const std::string &bytes)
 {
     if (bytes.empty())
         return;
@@ -278,7 +287,7 @@ void PeerConnection::writeChunk(const std::string &bytes)
     chunk += "\r\n";
     chunk += bytes;
     chunk += "\r\n";
-    write(m_dialler, chunk);
+    write(m_diallerSocket, chunk);
 }
 
 } // namespace flotilla

@@ -9,11 +9,11 @@ namespace flotilla {
 
 Result<Done> PeerProxy::listen(quint16 memberPort, quint16 port)
 {
-    m_memberPort = memberPort;
+    m_targetPeerPort = memberPort;
     m_server.setProxy(QNetworkProxy::NoProxy);
     connect(&m_server, &QTcpServer::newConnection, this, [this] {
         while (QTcpSocket *dialler = m_server.nextPendingConnection())
-            new PeerConnection(dialler, m_memberPort, m_taker, this);
+            new PeerConnection(dialler, m_targetPeerPort, m_callbacks, this);
     });
     if (!m_server.listen(QHostAddress::LocalHost, port))
         return Error{"cannot listen on 127.0.0.1: " + m_server.errorString().toStdString(),

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/result.h"
-#include "etcd/parcel.h"
+#include "etcd/intercepted_message.h"
 
 #include <QObject>
 #include <QTcpServer>
@@ -16,16 +16,16 @@ class PeerProxy : public QObject {
 
 public:
     /// taker: must not be called before all that it uses exists.
-    explicit PeerProxy(ParcelTaker taker) : m_taker(std::move(taker)) {}
+    explicit PeerProxy(ProxyCallbacks callbacks) : m_callbacks(std::move(callbacks)) {}
 
     /// Listens on a port of 127.0.0.1, and passes on to the member's port. port: 0 for a free one.
     Result<Done> listen(quint16 memberPort, quint16 port = 0);
     [[nodiscard]] quint16 port() const { return m_server.serverPort(); }
 
 private:
-    ParcelTaker m_taker;
+    ProxyCallbacks m_callbacks;
     QTcpServer m_server;
-    quint16 m_memberPort = 0;
+    quint16 m_targetPeerPort = 0;
 };
 
 } // namespace flotilla

@@ -9,7 +9,7 @@ namespace {
 constexpr std::size_t kNumberBytes = 8;
 
 /// The first byte of a frame of "msgapp".
-enum class AppendFrame : std::uint8_t { Heartbeat = 0, Short = 1, Long = 2 };
+enum class AppendFrameKind : std::uint8_t { Heartbeat = 0, Short = 1, Long = 2 };
 
 /// The index that the next short message goes on from.
 std::uint64_t lastIndexOf(const WireMessage &message)
@@ -20,143 +20,147 @@ std::uint64_t lastIndexOf(const WireMessage &message)
 } // namespace
 
 /// A frame that is being read.
-struct PeerStreamReader::Cut {
-    std::string_view bytes; ///< from the frame's first byte on
-    std::size_t at;         ///< of that byte in the stream
-    std::size_t used = 0;
-    bool isWhole = true; ///< so far
-    std::optional<Misfit> misfit = {};
+struct PeerStreamReader::FrameCursor {
+    std::string_view bytes;   ///< from the frame's first byte on
+    std::size_t streamOffset; ///< of that byte in the stream
+    std::size_t consumed = 0;
+    bool isComplete = true; ///< so far
+    std::optional<DecodeError> decodeError = {};
 
     [[nodiscard]] std::string_view take(std::uint64_t count)
     {
-        if (count > kMostFrameBytes - used && !misfit)
-            misfit = {at + used, "a message of more than 64 MiB"};
-        if (misfit || count > bytes.size() - used) {
-            isWhole = false;
+        if (count > kMostFrameBytes - consumed && !decodeError)
+            decodeError = {streamOffset + consumed, "a message of more than 64 MiB"};
+        if (decodeError || count > bytes.size() - consumed) {
+            isComplete = false;
             return {};
         }
-        const std::string_view taken = bytes.substr(used, count);
-        used += count;
+        const std::string_view taken = bytes.substr(consumed, count);
+        consumed += count;
         return taken;
     }
-    [[nodiscard]] std::uint64_t number() { return bigEndian(take(kNumberBytes)); }
+    [[nodiscard]] std::uint64_t takeNumber() { return readBigEndian(take(kNumberBytes)); }
 };
 
-std::optional<PeerFrame> PeerStreamReader::take(std::variant<WireMessage, Misfit> read,
-                                                const Cut &cut)
+std::optional<PeerFrame> PeerStreamReader::makeFrame(std::variant<WireMessage, DecodeError> read,
+                                                     const FrameCursor &cursor)
 {
-    if (const auto *misfit = std::get_if<Misfit>(&read)) {
-        m_misfit = *misfit;
+    if (const auto *decodeError = std::get_if<DecodeError>(&read)) {
+        m_decodeError = *decodeError;
         return std::nullopt;
     }
-    PeerFrame frame{std::string(cut.bytes.substr(0, cut.used)), {}, false};
+    PeerFrame frame{std::string(cursor.bytes.substr(0, cursor.consumed)), {}, false};
     auto &message = std::get<WireMessage>(read);
-    const bool isHeartbeat = m_kind == PeerStream::Message && message.type == WireType::Heartbeat
-                             && message.from == 0 && message.to == 0;
+    const bool isHeartbeat = m_kind == PeerStreamKind::Message
+                             && message.type == WireType::Heartbeat && message.from == 0
+                             && message.to == 0;
     if (!isHeartbeat)
         frame.message = std::move(message);
     return frame;
 }
 
-std::optional<PeerFrame> PeerStreamReader::nextMessage(Cut &cut)
+std::optional<PeerFrame> PeerStreamReader::nextMessage(FrameCursor &cursor)
 {
-    const std::uint64_t length = cut.number();
-    const std::size_t begin = cut.at + cut.used;
-    const std::string_view bytes = cut.take(length);
-    if (!cut.isWhole)
+    const std::uint64_t length = cursor.takeNumber();
+    const std::size_t begin = cursor.streamOffset + cursor.consumed;
+    const std::string_view bytes = cursor.take(length);
+    if (!cursor.isComplete)
         return std::nullopt;
-    auto frame = take(readWireMessage(bytes, begin), cut);
-    if (frame && m_kind == PeerStream::Append) {
+    auto frame = makeFrame(readWireMessage(bytes, begin), cursor);
+    if (frame && m_kind == PeerStreamKind::Append) {
         if (frame->message->type != WireType::App) {
-            m_misfit = {begin, std::string(wireTypeName(frame->message->type))
-                                   + " in the stream for MsgApp"};
+            m_decodeError = {begin, std::string(wireTypeName(frame->message->type))
+                                        + " in the stream for MsgApp"};
             return std::nullopt;
         }
-        m_term = frame->message->term;
-        m_index = lastIndexOf(*frame->message);
+        m_previousAppendTerm = frame->message->term;
+        m_previousAppendLastIndex = lastIndexOf(*frame->message);
     }
     return frame;
 }
 
-std::optional<PeerFrame> PeerStreamReader::nextShortAppend(Cut &cut)
+std::optional<PeerFrame> PeerStreamReader::nextShortAppend(FrameCursor &cursor)
 {
     WireMessage message;
     message.from = m_from;
     message.to = m_to;
-    message.term = message.logTerm = m_term;
-    message.index = m_index;
-    const std::uint64_t count = cut.number();
-    for (std::uint64_t i = 0; i < count && cut.isWhole; ++i) {
-        const std::uint64_t length = cut.number();
-        const std::size_t begin = cut.at + cut.used;
-        auto read = readWireEntry(cut.take(length), begin);
-        if (const auto *misfit = std::get_if<Misfit>(&read)) {
-            m_misfit = *misfit;
+    message.term = message.logTerm = m_previousAppendTerm;
+    message.index = m_previousAppendLastIndex;
+    const std::uint64_t count = cursor.takeNumber();
+    for (std::uint64_t i = 0; i < count && cursor.isComplete; ++i) {
+        const std::uint64_t length = cursor.takeNumber();
+        const std::size_t begin = cursor.streamOffset + cursor.consumed;
+        auto read = readWireEntry(cursor.take(length), begin);
+        if (const auto *decodeError = std::get_if<DecodeError>(&read)) {
+            m_decodeError = *decodeError;
             return std::nullopt;
         }
-        if (cut.isWhole)
+        if (cursor.isComplete)
             message.entries.push_back(std::move(std::get<WireEntry>(read)));
     }
-    message.commit = cut.number();
-    if (!cut.isWhole)
+    message.commit = cursor.takeNumber();
+    if (!cursor.isComplete)
         return std::nullopt;
-    m_index += count;
-    auto frame = take(std::move(message), cut);
-    frame->isShort = true;
+    m_previousAppendLastIndex += count;
+    auto frame = makeFrame(std::move(message), cursor);
+    frame->isShortFormAppend = true;
     return frame;
 }
 
 std::optional<PeerFrame> PeerStreamReader::next()
 {
-    if (m_misfit || m_used == m_bytes.size())
+    if (m_decodeError || m_consumedBytes == m_buffer.size())
         return std::nullopt;
-    Cut cut{std::string_view(m_bytes).substr(m_used), m_at + m_used};
+    FrameCursor cursor{std::string_view(m_buffer).substr(m_consumedBytes),
+                       m_bufferStartInStream + m_consumedBytes};
     std::optional<PeerFrame> frame;
-    if (m_kind == PeerStream::Message) {
-        frame = nextMessage(cut);
+    if (m_kind == PeerStreamKind::Message) {
+        frame = nextMessage(cursor);
     } else {
-        const auto kind = static_cast<std::uint8_t>(cut.take(1).front());
-        if (kind == static_cast<std::uint8_t>(AppendFrame::Heartbeat))
-            frame = PeerFrame{std::string(cut.bytes.substr(0, 1)), {}, false};
-        else if (kind == static_cast<std::uint8_t>(AppendFrame::Short))
-            frame = nextShortAppend(cut);
-        else if (kind == static_cast<std::uint8_t>(AppendFrame::Long))
-            frame = nextMessage(cut);
+        const auto kind = static_cast<std::uint8_t>(cursor.take(1).front());
+        if (kind == static_cast<std::uint8_t>(AppendFrameKind::Heartbeat))
+            frame = PeerFrame{std::string(cursor.bytes.substr(0, 1)), {}, false};
+        else if (kind == static_cast<std::uint8_t>(AppendFrameKind::Short))
+            frame = nextShortAppend(cursor);
+        else if (kind == static_cast<std::uint8_t>(AppendFrameKind::Long))
+            frame = nextMessage(cursor);
         else
-            m_misfit = {cut.at, "a frame of the unknown kind " + std::to_string(kind)};
+            m_decodeError = {cursor.streamOffset,
+                             "a frame of the unknown kind " + std::to_string(kind)};
     }
-    if (!m_misfit)
-        m_misfit = cut.misfit;
+    if (!m_decodeError)
+        m_decodeError = cursor.decodeError;
     if (!frame)
         return std::nullopt;
-    m_used += cut.used;
-    if (m_used == m_bytes.size() || m_used > m_bytes.size() / 2) {
-        m_bytes.erase(0, m_used);
-        m_at += std::exchange(m_used, 0);
+    m_consumedBytes += cursor.consumed;
+    if (m_consumedBytes == m_buffer.size() || m_consumedBytes > m_buffer.size() / 2) {
+        m_buffer.erase(0, m_consumedBytes);
+        m_bufferStartInStream += std::exchange(m_consumedBytes, 0);
     }
     return frame;
 }
 
-std::string PeerStreamReader::takeRest()
+std::string PeerStreamReader::takeUndecodedBytes()
 {
-    std::string rest = std::exchange(m_bytes, {}).substr(m_used);
-    m_at += m_used + rest.size();
-    m_used = 0;
+    std::string rest = std::exchange(m_buffer, {}).substr(m_consumedBytes);
+    m_bufferStartInStream += m_consumedBytes + rest.size();
+    m_consumedBytes = 0;
     return rest;
 }
 
 std::string PeerStreamWriter::write(const PeerFrame &frame)
 {
-    if (m_kind == PeerStream::Message || !frame.message)
+    if (m_kind == PeerStreamKind::Message || !frame.message)
         return frame.bytes;
     const WireMessage &message = *frame.message;
-    const bool follows = message.term == m_term && message.index == m_index;
-    m_term = message.term;
-    m_index = lastIndexOf(message);
-    if (!frame.isShort || follows)
+    const bool follows =
+        message.term == m_previousAppendTerm && message.index == m_previousAppendLastIndex;
+    m_previousAppendTerm = message.term;
+    m_previousAppendLastIndex = lastIndexOf(message);
+    if (!frame.isShortFormAppend || follows)
         return frame.bytes;
-    const std::string bytes = wireBytes(message);
-    std::string out(1, static_cast<char>(AppendFrame::Long));
+    const std::string bytes = encodeForWire(message);
+    std::string out(1, static_cast<char>(AppendFrameKind::Long));
     appendBigEndian(out, bytes.size());
     return out + bytes;
 }

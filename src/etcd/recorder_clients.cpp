@@ -8,41 +8,42 @@
 
 namespace flotilla {
 
-void Recorder::asked(NodeId client, const CommandPtr &command, NodeId member)
+void Recorder::recordClientRequest(NodeId client, const CommandPtr &command, NodeId member)
 {
-    const auto step = oneStep();
+    const auto step = sameTimestampScope();
     const Call call = callIn(command->text).value_or(Call());
-    Asked &request = m_asked[client] = {
-        m_fold->lastId() + 1,
+    OpenClientRequest &request = m_openRequestByClient[client] = {
+        m_traceState->lastId() + 1,
         member,
         call.kind == Call::Kind::Get ? std::string(kReadIndexCommand) : callText(call),
         {}};
-    request.committed = highestCommitOf(m_fold->servers());
-    tell(client, nullptr, what::Invoke{command});
-    tell(client, nullptr,
-         what::Send{request.id, makeMessage(client, member, {}, ClientRequest{command})});
+    request.commitIndexAtSend = highestCommitOf(m_traceState->servers());
+    recordEvent(client, nullptr, what::Invoke{command});
+    recordEvent(client, nullptr,
+                what::Send{request.id, makeMessage(client, member, {}, ClientRequest{command})});
 }
 
-void Recorder::showRequest(NodeId member, std::string_view words)
+void Recorder::inferRequestReceived(NodeId member, std::string_view words)
 {
-    const auto found = std::ranges::find_if(m_asked, [&](const auto &each) {
-        const Asked &request = each.second;
-        return request.member == member && request.words == words && m_fold->message(request.id);
+    const auto found = std::ranges::find_if(m_openRequestByClient, [&](const auto &each) {
+        const OpenClientRequest &request = each.second;
+        return request.member == member && request.words == words
+               && m_traceState->message(request.id);
     });
     const Status status = server(member).status;
-    if (found != m_asked.end())
-        receive(member, found->second.id, status);
+    if (found != m_openRequestByClient.end())
+        recordReceive(member, found->second.id, status);
 }
 
 /// A member answers a write when it has applied it. Its entry is the first such one that was not committed before, or
 /// a later one.
-void Recorder::showWritten(const Asked &request)
+void Recorder::inferWriteApplied(const OpenClientRequest &request)
 {
     const ServerView &member = server(request.member);
     const bool leads = member.status.role == Role::Leader;
     if (leads && member.members.members().size() == 1)
-        showDisk(member.id, {std::numeric_limits<std::uint32_t>::max()});
-    Index at = request.committed.next();
+        inferLeaderEntries(member.id, {std::numeric_limits<std::uint32_t>::max()});
+    Index at = request.commitIndexAtSend.next();
     while (member.log.has(at) && member.log.at(at).value() != request.words)
         at = at.next();
     if (!member.log.has(at))
@@ -53,33 +54,34 @@ void Recorder::showWritten(const Asked &request)
     if (leads && isMajorityOf(member.members, holders))
         commit(member.id, at);
     if (at <= member.status.commitIndex)
-        applied(member.id, at);
+        recordApplied(member.id, at);
 }
 
 /// Where nothing else has shown when the request arrived, that is told together with the answer.
-void Recorder::answered(NodeId client, const CallResult &result)
+void Recorder::recordClientResult(NodeId client, const CallResult &result)
 {
-    const auto step = oneStep();
-    const Asked request = m_asked.at(client);
-    const CommandPtr command = m_fold->openCommand(client);
+    const auto step = sameTimestampScope();
+    const OpenClientRequest request = m_openRequestByClient.at(client);
+    const CommandPtr command = m_traceState->openCommand(client);
     const NodeId member = request.member;
     if (result.isAnswered && server(member).up) {
         if (result.outcome == Outcome::Ok && request.words != kReadIndexCommand)
-            showWritten(request);
+            inferWriteApplied(request);
         const Status status = server(member).status;
-        receive(member, request.id, status);
-        const std::uint32_t id = m_fold->lastId() + 1;
-        tell(member, &status,
-             what::Send{id,
-                        makeMessage(member, client, status.currentTerm,
-                                    ClientReply{command->op, result.outcome, result.value, {}})});
-        if (MessagePtr reply = m_fold->message(id))
-            tell(client, nullptr, what::Receive{id, std::move(reply), Verdict::Plain});
+        recordReceive(member, request.id, status);
+        const std::uint32_t id = m_traceState->lastId() + 1;
+        recordEvent(
+            member, &status,
+            what::Send{id,
+                       makeMessage(member, client, status.currentTerm,
+                                   ClientReply{command->op, result.outcome, result.value, {}})});
+        if (MessagePtr reply = m_traceState->message(id))
+            recordEvent(client, nullptr, what::Receive{id, std::move(reply), Verdict::Plain});
     } else {
-        dropped(request.id, result.wasSent ? DropReason::Unanswered : DropReason::Closed);
+        recordDropped(request.id, result.wasSent ? DropReason::Unanswered : DropReason::Closed);
     }
-    m_asked.erase(client);
-    tell(client, nullptr, what::Return{command, result.outcome, result.value});
+    m_openRequestByClient.erase(client);
+    recordEvent(client, nullptr, what::Return{command, result.outcome, result.value});
 }
 
 } // namespace flotilla

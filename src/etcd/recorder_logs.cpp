@@ -9,96 +9,97 @@ namespace flotilla {
 
 std::optional<Log> Recorder::logOf(const DiskState &disk)
 {
-    m_book.add(disk.before, disk.entries, m_sources.place);
-    auto log = m_book.logUpTo(disk.before);
+    m_catalog.add(disk.snapshotLastIncluded, disk.entries, m_callbacks.resolveServer);
+    auto log = m_catalog.logUpTo(disk.snapshotLastIncluded);
     if (log)
         for (const WireEntry &entry : disk.entries)
-            log->append(m_book.entryOf(entry));
+            log->append(m_catalog.toLogEntry(entry));
     return log;
 }
 
 /// Of a member that Flotilla has not started: the entries that its status says it has.
-std::optional<Log> Recorder::savedLog(NodeId member)
+std::optional<Log> Recorder::logOnDisk(NodeId member)
 {
-    if (!isOutside(member)) {
-        const auto disk = m_sources.disk(member);
+    if (!isExternal(member)) {
+        const auto disk = m_callbacks.disk(member);
         return disk ? logOf(*disk) : std::nullopt;
     }
-    const MemberStatus &status = m_observed[member.value];
-    const Log *ofTerm = m_book.logOfTerm({status.term});
+    const MemberStatus &status = m_lastPolledStatus[member.value];
+    const Log *ofTerm = m_catalog.leaderLogOfTerm({status.term});
     if (ofTerm == nullptr)
         return std::nullopt;
     if (status.role == Role::Leader)
         return *ofTerm;
-    return ofTerm->prefix(std::min(indexOf(status.commit), ofTerm->lastIndex()));
+    return ofTerm->prefix(std::min(toIndex(status.commit), ofTerm->lastIndex()));
 }
 
-void Recorder::propose(NodeId leader, const Entry &entry)
+void Recorder::recordProposal(NodeId leader, const Entry &entry)
 {
-    showRequest(leader, entry.value());
+    inferRequestReceived(leader, entry.value());
     Status status = server(leader).status;
     status.lastLogIndex = status.lastLogIndex.next();
     status.lastLogTerm = entry.term;
-    tell(leader, &status, what::Propose{status.lastLogIndex, entry});
+    recordEvent(leader, &status, what::Propose{status.lastLogIndex, entry});
 }
 
-void Recorder::showDisk(NodeId leader, Index upTo)
+void Recorder::inferLeaderEntries(NodeId leader, Index upTo)
 {
     const ServerView &known = server(leader);
-    const auto saved = upTo > known.log.lastIndex() ? savedLog(leader) : std::nullopt;
+    const auto saved = upTo > known.log.lastIndex() ? logOnDisk(leader) : std::nullopt;
     if (!saved || saved->hashAt(known.log.lastIndex()) != known.log.hash())
         return;
     for (Index next = known.log.lastIndex().next();
          next <= upTo && saved->has(next) && saved->termAt(next) <= known.status.currentTerm;
          next = next.next())
-        propose(leader, saved->at(next));
+        recordProposal(leader, saved->at(next));
 }
 
 /// The member's log equals that of a term's leader up to an entry.
-void Recorder::showLog(NodeId member, Index upTo, NodeId leader, Term term)
+void Recorder::inferLogFromLeader(NodeId member, Index upTo, NodeId leader, Term term)
 {
     const ServerView &known = server(member);
     if (!known.up || upTo <= known.status.commitIndex || term < known.status.currentTerm
         || known.log.termAt(upTo) == term)
         return;
-    if (const Log *ofTerm = m_book.logOfTerm(term); ofTerm != nullptr && ofTerm->has(upTo))
-        catchUp(member, upTo, *ofTerm, leader, term);
-    else if (const auto saved = savedLog(member))
-        catchUp(member, upTo, *saved, leader, term);
+    if (const Log *ofTerm = m_catalog.leaderLogOfTerm(term); ofTerm != nullptr && ofTerm->has(upTo))
+        injectMissingEntries(member, upTo, *ofTerm, leader, term);
+    else if (const auto saved = logOnDisk(member))
+        injectMissingEntries(member, upTo, *saved, leader, term);
 }
 
 /// A request for votes names its sender's last entry.
-void Recorder::showLastEntry(NodeId member, const WireMessage &request)
+void Recorder::inferCandidateLog(NodeId member, const WireMessage &request)
 {
-    const Index last = indexOf(request.index);
+    const Index last = toIndex(request.index);
     if (server(member).log.termAt(last).value != request.logTerm)
-        if (const auto saved = savedLog(member); saved && saved->has(last))
-            showSaved(member, saved->prefix(last));
+        if (const auto saved = logOnDisk(member); saved && saved->has(last))
+            inferEntriesFromDisk(member, saved->prefix(last));
 }
 
 /// Entries on a member's disk that no message has shown: a leader's own, or those of the leader of their term.
-void Recorder::showSaved(NodeId member, const Log &saved)
+void Recorder::inferEntriesFromDisk(NodeId member, const Log &saved)
 {
     const ServerView &known = server(member);
     if (known.status.role == Role::Leader && saved.lastTerm() <= known.status.currentTerm) {
         for (Index next = known.log.lastIndex().next(); saved.has(next); next = next.next())
-            propose(member, saved.at(next));
+            recordProposal(member, saved.at(next));
         return;
     }
     // Their leader is unknown only if the member is a founder that has made its first entries again.
-    NodeId from = Names::serverId((member.value + 1U) % m_fold->servers().size());
+    NodeId from = Names::serverId((member.value + 1U) % m_traceState->servers().size());
     const Term term = std::max(saved.lastTerm(), known.status.currentTerm);
-    for (const auto &[ofTerm, leader] : m_leaders)
+    for (const auto &[ofTerm, leader] : m_leaderByTerm)
         if (ofTerm <= term && leader != member)
             from = leader;
-    if (const MemberStatus &status = m_observed[member.value]; status.term == term.value)
-        if (const auto lead = memberOf(status.lead); lead && lead != member)
-            from = *lead;
-    catchUp(member, saved.lastIndex(), saved, from, saved.lastTerm());
+    if (const MemberStatus &status = m_lastPolledStatus[member.value]; status.term == term.value)
+        if (const auto leaderId = serverOfMemberId(status.leaderId); leaderId && leaderId != member)
+            from = *leaderId;
+    injectMissingEntries(member, saved.lastIndex(), saved, from, saved.lastTerm());
 }
 
 /// Entries whose message was not seen. The trace has a made-up message for them.
-void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from, Term term)
+void Recorder::injectMissingEntries(NodeId member, Index upTo, const Log &source, NodeId from,
+                                    Term term)
 {
     const Log &log = server(member).log;
     Index same = std::min(log.lastIndex(), source.lastIndex());
@@ -109,69 +110,73 @@ void Recorder::catchUp(NodeId member, Index upTo, const Log &source, NodeId from
     Status status = server(member).status;
     AppendEntries append{same, source.termAt(same),
                          source.slice(same.next(), upTo.value - same.value), status.commitIndex};
-    learnTerm(status, term.value);
+    adoptHigherTerm(status, term.value);
     status.role = Role::Follower;
     status.votesGranted = {};
     status.lastLogIndex = upTo;
     status.lastLogTerm = source.termAt(upTo);
-    const std::uint32_t id = m_fold->lastId() + 1;
-    const auto step = oneStep(); // it is received when it is made up
-    if (tell(member, nullptr,
-             what::Inject{id, makeMessage(from, member, status.currentTerm, std::move(append))}))
-        receive(member, id, status);
+    const std::uint32_t id = m_traceState->lastId() + 1;
+    const auto step = sameTimestampScope(); // it is received when it is made up
+    if (recordEvent(
+            member, nullptr,
+            what::Inject{id, makeMessage(from, member, status.currentTerm, std::move(append))}))
+        recordReceive(member, id, status);
 }
 
 /// The answers of members that Flotilla has not started are not seen. If a majority needs all of them, all have the
 /// entries.
-bool Recorder::showMajority(const Log &log, Index committed, Term term)
+bool Recorder::inferExternalMembersEntries(const Log &log, Index committed, Term term)
 {
-    if (m_outside.empty())
+    if (m_externalMembers.empty())
         return true;
     const auto members = log.membersAt(committed.previous());
     const NodeSet voters = members ? members->configuration.voters : m_founders;
     const NodeSet holders = voters.where(
         [&](NodeId id) { return server(id).log.mayHold(committed, log.hashAt(committed)); });
-    const NodeSet unknown = (voters & m_outside) - holders;
+    const NodeSet unknown = (voters & m_externalMembers) - holders;
     const std::size_t majority = majorityOf(voters.size());
-    const auto leader = m_leaders.find(term);
+    const auto leader = m_leaderByTerm.find(term);
     if (holders.size() >= majority || unknown.empty())
         return true;
-    if (holders.size() + unknown.size() != majority || leader == m_leaders.end())
+    if (holders.size() + unknown.size() != majority || leader == m_leaderByTerm.end())
         return false;
     bool isShown = true;
     unknown.forEach([&](NodeId id) {
         if (id == leader->second)
-            showDisk(id, committed);
+            inferLeaderEntries(id, committed);
         else
-            showLog(id, committed, leader->second, term);
+            inferLogFromLeader(id, committed, leader->second, term);
         isShown = isShown && server(id).log.mayHold(committed, log.hashAt(committed));
     });
     return isShown;
 }
 
-void Recorder::crashed(NodeId member)
+void Recorder::recordCrash(NodeId member)
 {
     const ServerView &known = server(member);
-    const auto disk = m_sources.disk(member);
+    const auto disk = m_callbacks.disk(member);
     // A folder that was deleted under a running member does not show what that had saved.
     const bool isThere = disk && (disk->lastIndex() > 0 || known.log.lastIndex() == Index{});
-    const auto saved = isThere && !isOutside(member) ? logOf(*disk) : std::nullopt;
-    for (const Pending &message : std::exchange(m_pending[member.value], {}))
-        if (!saved || message.wire.term > disk->term || !showIfSaved(member, message, *saved))
-            dropped(message.id, DropReason::Crash);
+    const auto saved = isThere && !isExternal(member) ? logOf(*disk) : std::nullopt;
+    for (const UnconfirmedDelivery &message :
+         std::exchange(m_unconfirmedByReceiver[member.value], {}))
+        if (!saved || message.wire.term > disk->term
+            || !recordHandledIfOnDisk(member, message, *saved))
+            recordDropped(message.id, DropReason::Crash);
     Status status;
     if (saved) {
-        showSaved(member, *saved);
+        inferEntriesFromDisk(member, *saved);
         status.currentTerm = {disk->term};
-        status.votedFor = memberOf(disk->vote);
+        status.votedFor = serverOfMemberId(disk->vote);
         status.lastLogIndex = std::min(saved->lastIndex(), known.log.lastIndex());
-        status.commitIndex = std::min(std::max(indexOf(disk->commit), known.status.snapshotIndex),
+        status.commitIndex = std::min(std::max(toIndex(disk->commit), known.status.snapshotIndex),
                                       status.lastLogIndex);
     } else {
-        if (!isOutside(member))
-            noted(phrase("Etcd", "%1 keeps its last known state here, because its log on the disk "
-                                 "cannot be read")
-                      .arg(known.name));
+        if (!isExternal(member))
+            recordNote(phrase("Etcd",
+                              "%1 keeps its last known state here, because its log on the disk "
+                              "cannot be read")
+                           .arg(known.name));
         status.currentTerm = known.status.currentTerm;
         status.votedFor = known.status.votedFor;
         status.lastLogIndex = known.log.lastIndex();
@@ -179,15 +184,15 @@ void Recorder::crashed(NodeId member)
     }
     status.lastLogTerm = known.log.termAt(status.lastLogIndex);
     status.lastApplied = known.status.snapshotIndex;
-    tell(member, &status, what::Crash{});
+    recordEvent(member, &status, what::Crash{});
 }
 
 bool Recorder::hasLostData(NodeId member) const
 {
-    const auto disk = m_sources.disk(member);
+    const auto disk = m_callbacks.disk(member);
     const Status &known = server(member).status;
     return disk
-           && (indexOf(disk->lastIndex()) < known.commitIndex
+           && (toIndex(disk->lastIndex()) < known.commitIndex
                || disk->term < known.currentTerm.value);
 }
 

@@ -12,7 +12,7 @@ namespace {
 /// Fields of etcd's InternalRaftRequest, other than its header and its number.
 enum class RequestField : std::uint8_t { V2 = 2, Range = 3, Put = 4, Delete = 5, Txn = 6 };
 
-const char *plainRequest(std::uint64_t field)
+const char *requestKindName(std::uint64_t field)
 {
     static const std::map<std::uint64_t, const char *> kWords = {{7, "compaction"},
                                                                  {8, "lease grant"},
@@ -44,37 +44,38 @@ const char *plainRequest(std::uint64_t field)
 }
 
 /// The fields of a part by number; of a repeated one the last.
-std::map<std::uint64_t, WireField> fieldsOf(std::string_view bytes)
+std::map<std::uint64_t, WireField> wireFieldsByNumber(std::string_view bytes)
 {
     std::map<std::uint64_t, WireField> byNumber;
-    WireFields fields(bytes);
+    WireFieldReader fields(bytes);
     while (const auto field = fields.next())
         byNumber[field->number] = *field;
     return byNumber;
 }
 
 /// A part of what the fields were read from.
-std::string_view partIn(const std::map<std::uint64_t, WireField> &fields, std::uint64_t number)
+std::string_view fieldBytesView(const std::map<std::uint64_t, WireField> &fields,
+                                std::uint64_t number)
 {
     const auto found = fields.find(number);
     return found == fields.end() ? std::string_view() : found->second.bytes;
 }
 
-std::string bytesIn(const std::map<std::uint64_t, WireField> &fields, std::uint64_t number)
+std::string fieldBytesCopy(const std::map<std::uint64_t, WireField> &fields, std::uint64_t number)
 {
-    return std::string(partIn(fields, number));
+    return std::string(fieldBytesView(fields, number));
 }
 
 std::string putWords(std::string_view bytes)
 {
-    const auto put = fieldsOf(bytes);
-    return callText({Call::Kind::Put, bytesIn(put, 1), bytesIn(put, 2), {}});
+    const auto put = wireFieldsByNumber(bytes);
+    return callText({Call::Kind::Put, fieldBytesCopy(put, 1), fieldBytesCopy(put, 2), {}});
 }
 
 /// A request of etcd 2, by which members still tell of themselves: "PUT /0/version".
-std::string oldWords(const std::map<std::uint64_t, WireField> &request)
+std::string v2RequestWords(const std::map<std::uint64_t, WireField> &request)
 {
-    return bytesIn(request, 2) + ' ' + bytesIn(request, 3);
+    return fieldBytesCopy(request, 2) + ' ' + fieldBytesCopy(request, 3);
 }
 
 /// A transaction with one comparison of a value and one put is a `cas`.
@@ -82,32 +83,33 @@ std::string txnWords(std::string_view bytes)
 {
     constexpr std::uint64_t kValue = 3; // what the comparison is about
     std::size_t parts = 0;
-    WireFields counted(bytes);
+    WireFieldReader counted(bytes);
     while (counted.next())
         ++parts;
-    const auto txn = fieldsOf(bytes);
-    const auto compare = fieldsOf(partIn(txn, 1));
-    const auto then = fieldsOf(partIn(txn, 2));
+    const auto txn = wireFieldsByNumber(bytes);
+    const auto compare = wireFieldsByNumber(fieldBytesView(txn, 1));
+    const auto then = wireFieldsByNumber(fieldBytesView(txn, 2));
     const bool isEqual = !compare.contains(1) || compare.at(1).value == 0;
     const std::uint64_t target = compare.contains(2) ? compare.at(2).value : 0;
     const bool isNew = target == 0 && (!compare.contains(4) || compare.at(4).value == 0);
     if (parts != 2 || !txn.contains(1) || !txn.contains(2) || !then.contains(2) || !isEqual
         || (target != kValue && !isNew))
         return "txn";
-    const auto put = fieldsOf(then.at(2).bytes);
-    if (bytesIn(put, 1) != bytesIn(compare, 3))
+    const auto put = wireFieldsByNumber(then.at(2).bytes);
+    if (fieldBytesCopy(put, 1) != fieldBytesCopy(compare, 3))
         return "txn";
-    return callText({Call::Kind::Cas, bytesIn(put, 1), bytesIn(put, 2), bytesIn(compare, 7)});
+    return callText({Call::Kind::Cas, fieldBytesCopy(put, 1), fieldBytesCopy(put, 2),
+                     fieldBytesCopy(compare, 7)});
 }
 
 /// No longer than a command may be.
-std::string shortened(std::string text)
+std::string truncatedCommand(std::string text)
 {
-    constexpr std::size_t kMostWords = 4096;
-    if (text.size() <= kMostWords)
+    constexpr std::size_t kMostTextBytes = 4096;
+    if (text.size() <= kMostTextBytes)
         return text;
     const std::string more = " .. (" + std::to_string(text.size()) + " bytes)";
-    text.resize(kMostWords - more.size());
+    text.resize(kMostTextBytes - more.size());
     return text + more;
 }
 
@@ -115,31 +117,32 @@ std::string shortened(std::string text)
 
 std::string requestWords(std::string_view data)
 {
-    const auto fields = fieldsOf(data);
-    if (bytesIn(fields, 3).starts_with('/')) // without an envelope
-        return shortened(oldWords(fields));
+    const auto fields = wireFieldsByNumber(data);
+    if (fieldBytesCopy(fields, 3).starts_with('/')) // without an envelope
+        return truncatedCommand(v2RequestWords(fields));
     for (const auto &[number, field] : fields) {
         if (!field.isBytes || number == 100) // its header
             continue;
         const std::string_view bytes = field.bytes;
         switch (static_cast<RequestField>(number)) {
         case RequestField::V2:
-            return shortened(oldWords(fieldsOf(bytes)));
+            return truncatedCommand(v2RequestWords(wireFieldsByNumber(bytes)));
         case RequestField::Range:
-            return shortened(callText({Call::Kind::Get, bytesIn(fieldsOf(bytes), 1), {}, {}}));
+            return truncatedCommand(
+                callText({Call::Kind::Get, fieldBytesCopy(wireFieldsByNumber(bytes), 1), {}, {}}));
         case RequestField::Put:
-            return shortened(putWords(bytes));
+            return truncatedCommand(putWords(bytes));
         case RequestField::Delete:
-            return shortened("delete " + bytesIn(fieldsOf(bytes), 1));
+            return truncatedCommand("delete " + fieldBytesCopy(wireFieldsByNumber(bytes), 1));
         case RequestField::Txn:
-            return shortened(txnWords(bytes));
+            return truncatedCommand(txnWords(bytes));
         }
-        return plainRequest(number);
+        return requestKindName(number);
     }
     return "request";
 }
 
-Entry entryOf(const WireEntry &entry)
+Entry toLogEntry(const WireEntry &entry)
 {
     static const char *const kChanges[] = {"member add", "member remove", "member update",
                                            "member add as learner"};
@@ -149,7 +152,7 @@ Entry entryOf(const WireEntry &entry)
         return {{entry.term}, makeCommand(requestWords(entry.data))};
     if (entry.type == 2)
         return {{entry.term}, makeCommand("members")};
-    const auto change = fieldsOf(entry.data);
+    const auto change = wireFieldsByNumber(entry.data);
     const std::uint64_t kind = change.contains(2) ? change.at(2).value : 0;
     return {{entry.term}, makeCommand(kind < std::size(kChanges) ? kChanges[kind] : "members")};
 }

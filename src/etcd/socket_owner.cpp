@@ -31,20 +31,20 @@ qint64 ownerByProc(const QByteArray &table, quint16 fromPort, quint16 toPort,
 
 qint64 ownerByLsof(quint16 fromPort, const QList<qint64> &pids)
 {
-    constexpr int kLsofPatienceMillis = 1000;
+    constexpr int kLsofTimeoutMillis = 1000;
     QStringList list;
     for (const qint64 pid : pids)
         list << QString::number(pid);
     QProcess lsof;
     lsof.start(QStringLiteral("lsof"), {QStringLiteral("-tnPa"), QStringLiteral("-p"),
                                         list.join(u','), QStringLiteral("-iTCP:%1").arg(fromPort)});
-    lsof.waitForFinished(kLsofPatienceMillis);
+    lsof.waitForFinished(kLsofTimeoutMillis);
     return lsof.readLine().trimmed().toLongLong();
 }
 
 } // namespace
 
-qint64 socketOwner(quint16 fromPort, quint16 toPort, const QList<qint64> &pids)
+qint64 socketOwnerPid(quint16 fromPort, quint16 toPort, const QList<qint64> &pids)
 {
     QFile table(QStringLiteral("/proc/net/tcp"));
     return table.open(QIODevice::ReadOnly) ? ownerByProc(table.readAll(), fromPort, toPort, pids)

@@ -12,7 +12,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::size_t kMostChanges = 10'000;
+constexpr std::size_t kMostWatchFeedLines = 10'000;
 
 /// Returns 0, which is not drawn, for an index that is too large for the timeline.
 Index shownIndex(std::uint64_t index)
@@ -36,23 +36,23 @@ Result<std::unique_ptr<Backend>> WatchBackend::make(const RunSource &source)
                               : tr("Enter at least one address, such as https://HOST:2379."));
     if (files.certificate.isEmpty() != files.key.isEmpty())
         return inputError(tr("A client certificate needs its key. Choose both files."));
-    const auto security = readCertificates(files);
-    if (!security)
-        return security.error();
-    const auto urls = readEndpoints(setting("endpoints"),
-                                    !files.authority.isEmpty() || !files.certificate.isEmpty());
+    const auto sslConfig = readCertificates(files);
+    if (!sslConfig)
+        return sslConfig.error();
+    const auto urls = parseEndpoints(setting("endpoints"), !files.caCertificate.isEmpty()
+                                                               || !files.certificate.isEmpty());
     if (!urls)
         return urls.error();
     if (urls->size() > static_cast<qsizetype>(kMaxServers))
         return inputError(tr("The window shows at most %1 members.").arg(kMaxServers));
-    return {std::make_unique<WatchBackend>(*urls, *security)};
+    return {std::make_unique<WatchBackend>(*urls, *sslConfig)};
 }
 
-WatchBackend::WatchBackend(const QList<QUrl> &endpoints, const QSslConfiguration &security)
+WatchBackend::WatchBackend(const QList<QUrl> &endpoints, const QSslConfiguration &sslConfig)
     : Backend({.clock = Capabilities::Clock::Wall,
                .safety = Capabilities::Safety::None,
                .takes = [](const Action &) { return false; }}),
-      m_watch(endpoints, security), m_options(static_cast<std::size_t>(endpoints.size()))
+      m_watch(endpoints, sslConfig), m_options(static_cast<std::size_t>(endpoints.size()))
 {
     for (const QUrl &endpoint : endpoints) {
         ServerView server;
@@ -70,10 +70,10 @@ WatchBackend::WatchBackend(const QList<QUrl> &endpoints, const QSslConfiguration
                           server.name,
                           tr("is %1").arg(endpoint.authority()).toStdString()});
     }
-    connect(&m_watch, &ClusterWatch::answered, this, &WatchBackend::update);
-    connect(&m_watch, &ClusterWatch::noted, this,
+    connect(&m_watch, &ClusterWatch::updated, this, &WatchBackend::update);
+    connect(&m_watch, &ClusterWatch::noticeReported, this,
             [this](const QString &subject, const QString &words) {
-                addLine({m_seq,
+                addLine({m_eventCount,
                          m_view.now,
                          {},
                          {},
@@ -86,7 +86,7 @@ WatchBackend::WatchBackend(const QList<QUrl> &endpoints, const QSslConfiguration
 Result<Done> WatchBackend::start()
 {
     m_watch.start();
-    m_newLines = m_feed.size();
+    m_unreportedFeedLineCount = m_feed.size();
     return Done{};
 }
 
@@ -106,35 +106,35 @@ Result<ActionResult> WatchBackend::apply(const Action &)
 void WatchBackend::update()
 {
     for (const ServerView &server : m_view.servers) {
-        const ClusterWatch::Watched &member = m_watch.members()[server.id.value];
+        const ClusterWatch::WatchedMember &member = m_watch.members()[server.id.value];
         if (member.status)
-            m_ids[member.status->id] = server.id;
+            m_serversByMemberId[member.status->id] = server.id;
     }
     if (!m_recorder)
-        return begin();
+        return beginTimeline();
     m_view.now = {m_clock.nsecsElapsed() / 1000};
     for (const ServerView &server : m_view.servers)
-        if (const ServerView now = viewOf(server); !(now == server))
-            record(now);
+        if (const ServerView now = updatedView(server); !(now == server))
+            recordServerChange(now);
     Q_EMIT changed();
 }
 
-void WatchBackend::begin()
+void WatchBackend::beginTimeline()
 {
     if (!m_watch.isRunning())
         return;
-    if (m_ids.empty()) {
+    if (m_serversByMemberId.empty()) {
         m_watch.stop();
-        const ClusterWatch::Watched &first = m_watch.members().front();
+        const ClusterWatch::WatchedMember &first = m_watch.members().front();
         return Q_EMIT failed(
             tr("no member replied (%1: %2)").arg(first.endpoint.authority(), first.failure));
     }
     m_clock.start();
     for (ServerView &server : m_view.servers) {
-        server = viewOf(server);
+        server = updatedView(server);
         if (!server.voter)
             m_view.voters.erase(server.id);
-        list(server);
+        addServerFeedLine(server);
     }
     m_recorder.emplace(m_view.voters);
     m_recorder->begin(facts(), {});
@@ -144,49 +144,49 @@ void WatchBackend::begin()
     Q_EMIT started();
 }
 
-std::optional<NodeId> WatchBackend::memberOf(std::uint64_t id) const
+std::optional<NodeId> WatchBackend::serverOfMemberId(std::uint64_t id) const
 {
-    const auto found = m_ids.find(id);
-    return found == m_ids.end() ? std::nullopt : std::optional(found->second);
+    const auto found = m_serversByMemberId.find(id);
+    return found == m_serversByMemberId.end() ? std::nullopt : std::optional(found->second);
 }
 
-ServerView WatchBackend::viewOf(ServerView server) const
+ServerView WatchBackend::updatedView(ServerView server) const
 {
-    const auto &told = m_watch.members()[server.id.value].status;
-    if (std::exchange(server.up, told.has_value()) && !told)
+    const auto &polled = m_watch.members()[server.id.value].status;
+    if (std::exchange(server.up, polled.has_value()) && !polled)
         server.downSince = m_view.now;
-    if (!told)
+    if (!polled)
         return server;
     Status &status = server.status = {};
-    status.currentTerm = {told->term};
-    status.role = told->role;
-    status.votedFor = memberOf(told->vote);
-    status.commitIndex = shownIndex(told->commit);
-    status.lastApplied = shownIndex(told->applied);
-    server.leader = memberOf(told->lead);
-    server.voter = !m_watch.isLearner(told->id);
-    for (const auto &[id, match] : told->match)
-        if (const auto peer = memberOf(id); peer && *peer != server.id) {
+    status.currentTerm = {polled->term};
+    status.role = polled->role;
+    status.votedFor = serverOfMemberId(polled->vote);
+    status.commitIndex = shownIndex(polled->commit);
+    status.lastApplied = shownIndex(polled->applied);
+    server.leader = serverOfMemberId(polled->leaderId);
+    server.voter = !m_watch.isLearner(polled->id);
+    for (const auto &[id, matchIndex] : polled->matchIndex)
+        if (const auto peer = serverOfMemberId(id); peer && *peer != server.id) {
             status.peers.insert(*peer);
-            status.matchIndex[peer->value] = shownIndex(match);
+            status.matchIndex[peer->value] = shownIndex(matchIndex);
         }
     return server;
 }
 
-void WatchBackend::record(const ServerView &now)
+void WatchBackend::recordServerChange(const ServerView &now)
 {
     const ServerView before = std::exchange(m_view.servers[now.id.value], now);
     const bool isNewRole = before.status.role != now.status.role
                            || before.status.currentTerm != now.status.currentTerm;
-    ++m_seq;
+    ++m_eventCount;
     if (isNewRole || before.up != now.up || before.voter != now.voter
         || before.status.votedFor != now.status.votedFor)
-        list(now);
+        addServerFeedLine(now);
     if (isNewRole && now.status.role == Role::Leader)
         m_recorder->noted(now.id, NoteBecameLeader{});
     else if (isNewRole && now.status.role == Role::Candidate)
         m_recorder->noted(now.id, NoteTimeout{});
-    Event seen{m_seq, m_view.now, now.id, &now.status, what::Persisted{}};
+    Event seen{m_eventCount, m_view.now, now.id, &now.status, what::Persisted{}};
     if (before.up != now.up)
         seen.body = now.up ? EventBody(what::Restart{}) : what::Crash{};
     m_chronicler->take(seen);
@@ -194,14 +194,14 @@ void WatchBackend::record(const ServerView &now)
     if (before.up != now.up)
         return m_recorder->acted(facts());
     m_recorder->turn(now, false, 0, m_view.now);
-    m_recorder->endTurn(m_seq);
+    m_recorder->endTurn(m_eventCount);
 }
 
 /// With the time of day, for a comparison with the members' own output.
-void WatchBackend::list(const ServerView &server)
+void WatchBackend::addServerFeedLine(const ServerView &server)
 {
     const Status &status = server.status;
-    const auto &told = m_watch.members()[server.id.value].status;
+    const auto &polled = m_watch.members()[server.id.value].status;
     QString words = (status.role == Role::Leader      ? tr("leads term %1")
                      : !server.voter                  ? tr("is a learner in term %1")
                      : status.role == Role::Follower  ? tr("is a follower in term %1")
@@ -213,33 +213,34 @@ void WatchBackend::list(const ServerView &server)
     else if (status.votedFor && status.votedFor != server.id)
         words = tr("%1, and voted for %2")
                     .arg(words, QString::fromStdString(m_names.of(*status.votedFor)));
-    if (told && told->lead != 0 && !server.leader)
-        words =
-            tr("%1; its leader is %2, which is not watched").arg(words, m_watch.nameOf(told->lead));
+    if (polled && polled->leaderId != 0 && !server.leader)
+        words = tr("%1; its leader is %2, which is not watched")
+                    .arg(words, m_watch.nameOf(polled->leaderId));
     words += QStringLiteral(" (%1)").arg(QTime::currentTime().toString());
-    addLine({m_seq, m_view.now, server.id, status.currentTerm,
+    addLine({m_eventCount, m_view.now, server.id, status.currentTerm,
              server.up ? FeedKind::Election : FeedKind::Fault, server.name, words.toStdString()});
 }
 
 void WatchBackend::addLine(FeedLine line)
 {
     m_feed.push_back(std::move(line));
-    if (m_feed.size() > kMostChanges)
+    if (m_feed.size() > kMostWatchFeedLines)
         m_feed.pop_front();
-    m_newLines = std::min(m_newLines + 1, m_feed.size());
+    m_unreportedFeedLineCount = std::min(m_unreportedFeedLineCount + 1, m_feed.size());
 }
 
 RunFacts WatchBackend::facts() const
 {
-    return {m_view.now,     m_seq,        0,         m_names, m_view.servers,
+    return {m_view.now,     m_eventCount, 0,         m_names, m_view.servers,
             m_view.clients, m_view.links, m_options, {}};
 }
 
 void WatchBackend::report(BackendReport &report)
 {
     Backend::report(report);
-    report.feed.assign(m_feed.end() - static_cast<std::ptrdiff_t>(std::exchange(m_newLines, 0)),
-                       m_feed.end());
+    report.feed.assign(
+        m_feed.end() - static_cast<std::ptrdiff_t>(std::exchange(m_unreportedFeedLineCount, 0)),
+        m_feed.end());
     report.turns = report.timeline.end();
     report.engineWords = m_watch.isRunning()
                              ? tr("Read only: one status request per second to each member")

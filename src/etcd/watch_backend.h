@@ -22,7 +22,7 @@ class WatchBackend final : public Backend {
 
 public:
     [[nodiscard]] static Result<std::unique_ptr<Backend>> make(const RunSource &source);
-    WatchBackend(const QList<QUrl> &endpoints, const QSslConfiguration &security);
+    WatchBackend(const QList<QUrl> &endpoints, const QSslConfiguration &sslConfig);
 
     Result<Done> start() override;
     Result<ActionResult> apply(const Action &action) override;
@@ -45,25 +45,25 @@ public:
     void suspend() override { m_watch.stop(); }
 
 private:
-    void begin();
+    void beginTimeline();
     void update();
-    void record(const ServerView &now);
-    void list(const ServerView &server);
+    void recordServerChange(const ServerView &now);
+    void addServerFeedLine(const ServerView &server);
     void addLine(FeedLine line);
-    [[nodiscard]] ServerView viewOf(ServerView server) const;
-    [[nodiscard]] std::optional<NodeId> memberOf(std::uint64_t id) const;
+    [[nodiscard]] ServerView updatedView(ServerView server) const;
+    [[nodiscard]] std::optional<NodeId> serverOfMemberId(std::uint64_t id) const;
     [[nodiscard]] RunFacts facts() const;
 
     ClusterWatch m_watch;
-    std::map<std::uint64_t, NodeId> m_ids; ///< of all members that have ever replied
+    std::map<std::uint64_t, NodeId> m_serversByMemberId; ///< of all members that have ever replied
     Names m_names;
     ClusterView m_view;
     std::vector<RaftOptions> m_options;
     std::optional<TimelineRecorder> m_recorder; ///< empty until all members have replied or failed
     std::optional<Chronicler> m_chronicler;     ///< likewise
     std::deque<FeedLine> m_feed;
-    std::uint64_t m_seq = 0;
-    std::size_t m_newLines = 0; ///< at the end of the feed
+    std::uint64_t m_eventCount = 0;
+    std::size_t m_unreportedFeedLineCount = 0; ///< at the end of the feed
     QElapsedTimer m_clock;
 };
 

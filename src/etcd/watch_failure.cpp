@@ -61,7 +61,7 @@ std::string tlsFailure(const QNetworkReply &reply)
 
 } // namespace
 
-std::string watchFailure(QNetworkReply &reply, const QList<QSslError> &errors)
+std::string describeWatchFailure(QNetworkReply &reply, const QList<QSslError> &errors)
 {
     const QNetworkReply::NetworkError error = reply.error();
     if (!errors.isEmpty())

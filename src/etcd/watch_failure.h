@@ -9,6 +9,7 @@
 namespace flotilla {
 
 /// Returns why a request to a watched member has failed, and what to change. errors: of the member's certificate.
-[[nodiscard]] std::string watchFailure(QNetworkReply &reply, const QList<QSslError> &errors);
+[[nodiscard]] std::string describeWatchFailure(QNetworkReply &reply,
+                                               const QList<QSslError> &errors);
 
 } // namespace flotilla

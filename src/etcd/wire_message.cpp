@@ -9,101 +9,101 @@ namespace flotilla {
 namespace {
 
 /// Reads the fields that a part of a message may have; the first that does not fit ends it.
-class PartReader {
+class CheckedFieldReader {
 public:
-    PartReader(std::string_view bytes, std::size_t at) : m_fields(bytes, at) {}
+    CheckedFieldReader(std::string_view bytes, std::size_t offset) : m_fields(bytes, offset) {}
 
     [[nodiscard]] bool next()
     {
-        if (m_misfit)
+        if (m_decodeError)
             return false;
         const auto field = m_fields.next();
-        m_misfit = m_fields.misfit();
+        m_decodeError = m_fields.decodeError();
         if (field)
             m_field = *field;
         return field.has_value();
     }
     [[nodiscard]] const WireField &field() const { return m_field; }
-    void take(std::uint64_t &value)
+    void readValue(std::uint64_t &value)
     {
         if (m_field.isBytes)
-            refuse("must be a number");
+            fail("must be a number");
         value = m_field.value;
     }
-    void take(bool &value)
+    void readValue(bool &value)
     {
         std::uint64_t number = 0;
-        take(number);
+        readValue(number);
         if (number > 1)
-            refuse("must be 0 or 1");
+            fail("must be 0 or 1");
         value = number == 1;
     }
-    void take(std::string &value)
+    void readValue(std::string &value)
     {
         if (!m_field.isBytes)
-            refuse("must be bytes");
+            fail("must be bytes");
         value = m_field.bytes;
     }
-    void refuse(const std::string &why)
+    void fail(const std::string &why)
     {
-        if (!m_misfit)
-            m_misfit = {m_field.at, "field " + std::to_string(m_field.number) + " " + why};
+        if (!m_decodeError)
+            m_decodeError = {m_field.at, "field " + std::to_string(m_field.number) + " " + why};
     }
     /// Takes over what does not fit in a part of this part.
     template <typename Part>
-    [[nodiscard]] Part part(std::variant<Part, Misfit> read)
+    [[nodiscard]] Part part(std::variant<Part, DecodeError> read)
     {
         if (auto *part = std::get_if<Part>(&read); part && m_field.isBytes)
             return std::move(*part);
         if (!m_field.isBytes)
-            refuse("must be bytes");
+            fail("must be bytes");
         else
-            m_misfit = std::get<Misfit>(read);
+            m_decodeError = std::get<DecodeError>(read);
         return {};
     }
     template <typename Part>
-    [[nodiscard]] std::variant<Part, Misfit> result(Part part)
+    [[nodiscard]] std::variant<Part, DecodeError> result(Part part)
     {
-        if (m_misfit)
-            return *m_misfit;
+        if (m_decodeError)
+            return *m_decodeError;
         return part;
     }
 
 private:
-    WireFields m_fields;
+    WireFieldReader m_fields;
     WireField m_field;
-    std::optional<Misfit> m_misfit;
+    std::optional<DecodeError> m_decodeError;
 };
 
-std::variant<WireSnapshot, Misfit> readMetadata(const WireField &from)
+std::variant<WireIndexAndTerm, DecodeError> readSnapshotMetadata(const WireField &from)
 {
-    WireSnapshot snapshot;
-    PartReader part(from.bytes, from.bytesAt);
+    WireIndexAndTerm snapshot;
+    CheckedFieldReader part(from.bytes, from.payloadOffset);
     while (part.next())
         switch (part.field().number) {
         case 1: // conf_state, which the log has too
             break;
         case 2:
-            part.take(snapshot.index);
+            part.readValue(snapshot.index);
             break;
         case 3:
-            part.take(snapshot.term);
+            part.readValue(snapshot.term);
             break;
         default:
-            part.refuse("of a snapshot's metadata is unknown");
+            part.fail("of a snapshot's metadata is unknown");
         }
     return part.result(snapshot);
 }
 
-std::variant<WireSnapshot, Misfit> readSnapshot(const WireField &from)
+std::variant<WireIndexAndTerm, DecodeError> readSnapshot(const WireField &from)
 {
-    WireSnapshot snapshot;
-    PartReader part(from.bytes, from.bytesAt);
+    WireIndexAndTerm snapshot;
+    CheckedFieldReader part(from.bytes, from.payloadOffset);
     while (part.next())
         if (part.field().number == 2)
-            snapshot = part.part(readMetadata(part.field()));
+            snapshot = part.part(readSnapshotMetadata(part.field()));
         else if (part.field().number != 1) // data
-            part.refuse("of a snapshot is unknown");
+            part.fail("of a snapshot is unknown");
     return part.result(snapshot);
 }
 
@@ -132,93 +132,93 @@ const char *wireTypeName(WireType type)
     return "";
 }
 
-std::variant<WireEntry, Misfit> readWireEntry(std::string_view bytes, std::size_t at)
+std::variant<WireEntry, DecodeError> readWireEntry(std::string_view bytes, std::size_t offset)
 {
     WireEntry entry;
-    PartReader part(bytes, at);
+    CheckedFieldReader part(bytes, offset);
     while (part.next())
         switch (part.field().number) {
         case 1:
-            part.take(entry.type);
+            part.readValue(entry.type);
             if (entry.type > 2)
-                part.refuse("is " + std::to_string(entry.type) + ", an unknown type of entry");
+                part.fail("is " + std::to_string(entry.type) + ", an unknown type of entry");
             break;
         case 2:
-            part.take(entry.term);
+            part.readValue(entry.term);
             break;
         case 3:
-            part.take(entry.index);
+            part.readValue(entry.index);
             break;
         case 4:
-            part.take(entry.data);
+            part.readValue(entry.data);
             break;
         default:
-            part.refuse("of an entry is unknown");
+            part.fail("of an entry is unknown");
         }
     return part.result(std::move(entry));
 }
 
-std::variant<WireMessage, Misfit> readWireMessage(std::string_view bytes, std::size_t at)
+std::variant<WireMessage, DecodeError> readWireMessage(std::string_view bytes, std::size_t offset)
 {
     WireMessage message;
-    PartReader part(bytes, at);
+    CheckedFieldReader part(bytes, offset);
     std::uint64_t type = 0; // which etcd never sends: a message without a type is refused
     while (part.next())
         switch (part.field().number) {
         case 1:
-            part.take(type);
+            part.readValue(type);
             if (type > std::numeric_limits<std::uint8_t>::max()
                 || *wireTypeName(static_cast<WireType>(type)) == '\0')
-                part.refuse("is " + std::to_string(type) + ", an unknown type of message");
+                part.fail("is " + std::to_string(type) + ", an unknown type of message");
             message.type = static_cast<WireType>(type);
             break;
         case 2:
-            part.take(message.to);
+            part.readValue(message.to);
             break;
         case 3:
-            part.take(message.from);
+            part.readValue(message.from);
             break;
         case 4:
-            part.take(message.term);
+            part.readValue(message.term);
             break;
         case 5:
-            part.take(message.logTerm);
+            part.readValue(message.logTerm);
             break;
         case 6:
-            part.take(message.index);
+            part.readValue(message.index);
             break;
         case 7:
             message.entries.push_back(
-                part.part(readWireEntry(part.field().bytes, part.field().bytesAt)));
+                part.part(readWireEntry(part.field().bytes, part.field().payloadOffset)));
             break;
         case 8:
-            part.take(message.commit);
+            part.readValue(message.commit);
             break;
         case 9:
             message.snapshot = part.part(readSnapshot(part.field()));
             break;
         case 10:
-            part.take(message.reject);
+            part.readValue(message.reject);
             break;
         case 11:
-            part.take(message.rejectHint);
+            part.readValue(message.rejectHint);
             break;
         case 12:
-            part.take(message.context);
+            part.readValue(message.context);
             break;
         case 13: // a vote and responses, for the member's own use
         case 14:
             break;
         default:
-            part.refuse("of a message is unknown");
+            part.fail("of a message is unknown");
         }
     auto read = part.result(std::move(message));
     if (type == 0 && std::holds_alternative<WireMessage>(read))
-        return Misfit{at, "a message without a type"};
+        return DecodeError{offset, "a message without a type"};
     return read;
 }
 
-std::string wireBytes(const WireEntry &entry)
+std::string encodeForWire(const WireEntry &entry)
 {
     std::string out;
     appendField(out, 1, entry.type);
@@ -229,7 +229,7 @@ std::string wireBytes(const WireEntry &entry)
     return out;
 }
 
-std::string wireBytes(const WireMessage &message)
+std::string encodeForWire(const WireMessage &message)
 {
     std::string out;
     appendField(out, 1, static_cast<std::uint64_t>(message.type));
@@ -239,9 +239,9 @@ std::string wireBytes(const WireMessage &message)
     appendField(out, 5, message.logTerm);
     appendField(out, 6, message.index);
     for (const WireEntry &entry : message.entries)
-        appendField(out, 7, wireBytes(entry));
+        appendField(out, 7, encodeForWire(entry));
     appendField(out, 8, message.commit);
-    if (message.snapshot != WireSnapshot{}) {
+    if (message.snapshot != WireIndexAndTerm{}) {
         std::string metadata;
         appendField(metadata, 2, message.snapshot.index);
         appendField(metadata, 3, message.snapshot.term);

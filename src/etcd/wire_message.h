@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/types.h"
-#include "etcd/wire_fields.h"
+#include "etcd/wire_field_reader.h"
 
 #include <cstdint>
 #include <string>
@@ -32,7 +32,7 @@ enum class WireType : std::uint8_t {
 [[nodiscard]] const char *wireTypeName(WireType type);
 
 /// Returns an index of a cluster that Flotilla has started, whose logs are short.
-[[nodiscard]] inline Index indexOf(std::uint64_t index)
+[[nodiscard]] inline Index toIndex(std::uint64_t index)
 {
     return {static_cast<std::uint32_t>(index)};
 }
@@ -46,11 +46,11 @@ struct WireEntry {
     bool operator==(const WireEntry &) const = default;
 };
 
-struct WireSnapshot {
+struct WireIndexAndTerm {
     std::uint64_t index = 0;
     std::uint64_t term = 0;
 
-    bool operator==(const WireSnapshot &) const = default;
+    bool operator==(const WireIndexAndTerm &) const = default;
 };
 
 /// A Raft message as etcd's members send it.
@@ -63,7 +63,7 @@ struct WireMessage {
     std::uint64_t index = 0;
     std::vector<WireEntry> entries;
     std::uint64_t commit = 0;
-    WireSnapshot snapshot; ///< of MsgSnap
+    WireIndexAndTerm snapshot; ///< of MsgSnap
     bool reject = false;
     std::uint64_t rejectHint = 0;
     std::string context;
@@ -73,12 +73,12 @@ struct WireMessage {
 
 /// Reads a message. at: the place of its first byte, for misfits. Fields and types that etcd does not send are
 /// refused.
-[[nodiscard]] std::variant<WireMessage, Misfit> readWireMessage(std::string_view bytes,
-                                                                std::size_t at = 0);
-[[nodiscard]] std::variant<WireEntry, Misfit> readWireEntry(std::string_view bytes,
-                                                            std::size_t at = 0);
+[[nodiscard]] std::variant<WireMessage, DecodeError> readWireMessage(std::string_view bytes,
+                                                                     std::size_t offset = 0);
+[[nodiscard]] std::variant<WireEntry, DecodeError> readWireEntry(std::string_view bytes,
+                                                                 std::size_t offset = 0);
 /// Returns a message's bytes.
-[[nodiscard]] std::string wireBytes(const WireMessage &message);
-[[nodiscard]] std::string wireBytes(const WireEntry &entry);
+[[nodiscard]] std::string encodeForWire(const WireMessage &message);
+[[nodiscard]] std::string encodeForWire(const WireEntry &entry);
 
 } // namespace flotilla

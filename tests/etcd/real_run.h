@@ -46,9 +46,9 @@ public:
         cluster->addSink(this);
         QObject::connect(cluster.get(), &EtcdCluster::failed, cluster.get(),
                          [](const QString &why) { qFatal("%s", qPrintable(why)); });
-        QObject::connect(cluster.get(), &EtcdCluster::misfitMet, cluster.get(),
+        QObject::connect(cluster.get(), &EtcdCluster::decodeFailed, cluster.get(),
                          [](const QString &what) { qFatal("%s", qPrintable(what)); });
-        QObject::connect(cluster.get(), &EtcdCluster::memberLost, cluster.get(),
+        QObject::connect(cluster.get(), &EtcdCluster::memberEndedUnexpectedly, cluster.get(),
                          [this](const QString &name, const QString &reason) {
                              lost << name + QStringLiteral(": ") + reason;
                          });
@@ -105,7 +105,7 @@ public:
     /// True if all members are up, and have committed the same log.
     [[nodiscard]] bool areAlike() const
     {
-        return leader() != nullptr && !cluster->changesMembers()
+        return leader() != nullptr && !cluster->isChangingMembers()
                && std::ranges::all_of(cluster->state().servers(), [&](const ServerView &each) {
                       return !leader()->members.members().contains(each.id)
                              || (each.up && each.log == leader()->log
@@ -137,7 +137,7 @@ public:
         std::optional<MemberReply> got;
         const auto keep = [&](const MemberReply &reply) { got = reply; };
         if (path == nullptr)
-            requests.askStatus(cluster->clientPort(member), keep);
+            requests.requestStatus(cluster->clientPort(member), keep);
         else
             requests.post(cluster->clientPort(member), path, body, keep);
         return QTest::qWaitFor([&] { return got.has_value(); }, kEtcdPatience) ? *got
@@ -165,7 +165,7 @@ public:
     void ends()
     {
         m_writer->flush();
-        QCOMPARE(cluster->contradiction().value_or("").c_str(), "");
+        QCOMPARE(cluster->firstInconsistency().value_or("").c_str(), "");
         QCOMPARE(lost, QStringList());
         for (const std::string &trace : traces) {
             const auto checked = checkTrace(trace);
@@ -197,7 +197,7 @@ private:
     }
     [[nodiscard]] std::string differenceOf(NodeId id) const
     {
-        const auto told = readMemberStatus(ask(id, nullptr).body);
+        const auto told = parseMemberStatus(ask(id, nullptr).body);
         const auto disk = readDiskState(cluster->memberFolder(id));
         if (!told || !disk)
             return "no status, or no log";
@@ -208,24 +208,24 @@ private:
             return who ? cluster->memberId(*who) : 0;
         };
         const auto isInLog = [&](const WireEntry &entry) {
-            const Index at = indexOf(entry.index);
+            const Index at = toIndex(entry.index);
             return shown.log.isForgotten(at) || shown.log.termAt(at).value == entry.term;
         };
         bool matches =
-            told->match.size() == (status.role == Role::Leader ? status.peers.size() + 1 : 0);
+            told->matchIndex.size() == (status.role == Role::Leader ? status.peers.size() + 1 : 0);
         status.peers.forEach([&](NodeId peer) {
-            const auto match = told->match.find(idOf(peer));
+            const auto matchIndex = told->matchIndex.find(idOf(peer));
             matches = matches
                       && (status.role != Role::Leader
-                          || (match != told->match.end()
-                              && match->second == status.matchIndex[peer.value].value));
+                          || (matchIndex != told->matchIndex.end()
+                              && matchIndex->second == status.matchIndex[peer.value].value));
         });
         const std::pair<bool, const char *> claims[] = {
             {told->term == status.currentTerm.value, "term"},
             {told->role == status.role, "role"},
             {(told->vote == 0) == !status.votedFor, "vote"},
-            {told->vote == idOf(status.votedFor) || told->vote != told->lead, "voted for"},
-            {told->lead == idOf(shown.leader), "leader"},
+            {told->vote == idOf(status.votedFor) || told->vote != told->leaderId, "voted for"},
+            {told->leaderId == idOf(shown.leader), "leader"},
             {told->commit == status.commitIndex.value, "commitIndex"},
             {applied.toString().toUInt() == status.lastApplied.value, "lastApplied"},
             {matches, "matchIndex"},

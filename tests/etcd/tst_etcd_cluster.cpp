@@ -130,7 +130,7 @@ void TestEtcdCluster::doesWhatItIsTold()
     run.does(act::AddClient{"C1", {}, false});
     run.does(act::Submit{client, "put x 1", {}});
     QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->state().openCommand(client), kPatience);
-    QVERIFY(run.cluster->keepMark(QStringLiteral("a")));
+    QVERIFY(run.cluster->saveMark(QStringLiteral("a")));
 
     const NodeId first = run.leader()->id;
     run.does(act::Crash{first});
@@ -153,9 +153,9 @@ void TestEtcdCluster::doesWhatItIsTold()
     run.does(act::Net{true, {}});
     run.does(act::Submit{client, "put x 4", run.leader()->id});
     const auto isHeld = [&] {
-        const auto &waiting = run.cluster->traffic().waiting();
-        return std::any_of(waiting.begin(), waiting.end(), [](const auto &each) {
-            return !each.second.parcel.message.entries.empty();
+        const auto &queued = run.cluster->traffic().queued();
+        return std::any_of(queued.begin(), queued.end(), [](const auto &each) {
+            return !each.second.intercepted.message.entries.empty();
         });
     };
     QTRY_VERIFY_WITH_TIMEOUT(isHeld(), kPatience);
@@ -182,7 +182,7 @@ void TestEtcdCluster::doesWhatItIsTold()
     run.cluster->setSpeed(1);
     QTRY_VERIFY_WITH_TIMEOUT(run.cluster->sentCount() > sent, kPatience);
 
-    QVERIFY(run.cluster->goBack(QStringLiteral("a")));
+    QVERIFY(run.cluster->restoreMark(QStringLiteral("a")));
     QTRY_VERIFY_WITH_TIMEOUT(run.leader(), kPatience);
     QVERIFY(!run.has("put x 2"));
     QVERIFY(run.has("put x 1"));
@@ -219,9 +219,9 @@ void TestEtcdCluster::survivesFaults()
         etcdOptionsFor(seed % 4 == 0 ? 5 : 3, Duration::millis(seconds > 0 ? 50 : 20));
     options.preVote = seed % 2 == 1;
     options.snapshotCount = 20;
-    options.catchUpEntries = 5;
+    options.entriesKeptBehindSnapshot = 5;
     if (!EtcdProgram::inspect(options.program)->flagsFor(options))
-        options.catchUpEntries.reset(); // then only new members need a snapshot
+        options.entriesKeptBehindSnapshot.reset(); // then only new members need a snapshot
     EtcdTestRun run(options);
     QTRY_VERIFY_WITH_TIMEOUT(run.leader(), kPatience);
     const NodeId client = Names::clientId(0);
@@ -245,12 +245,13 @@ void TestEtcdCluster::survivesFaults()
     QElapsedTimer clock;
     clock.start();
     for (int i = 0; seconds == 0 ? i < 16 : !clock.hasExpired(1000LL * seconds); ++i) {
-        QCOMPARE(run.cluster->contradiction().value_or("").c_str(), "");
+        QCOMPARE(run.cluster->firstInconsistency().value_or("").c_str(), "");
         if (seconds > 0 && i % 16 == 8 && run.cluster->state().servers().size() < 8) {
             faults.repair();
-            QTRY_VERIFY_WITH_TIMEOUT(run.leader() && !run.cluster->changesMembers(), 5 * kPatience);
+            QTRY_VERIFY_WITH_TIMEOUT(run.leader() && !run.cluster->isChangingMembers(),
+                                     5 * kPatience);
             faults.changeMembers();
-            QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->changesMembers(), 5 * kPatience);
+            QTRY_VERIFY_WITH_TIMEOUT(!run.cluster->isChangingMembers(), 5 * kPatience);
         } else {
             faults.next();
         }

@@ -34,11 +34,11 @@ struct MadeUpMembers {
         header.voters = NodeSet::ofBits(7);
         header.etcdVersion = "3.4.0";
         recorder.addSink(&writer);
-        recorder.begin(header, LogBook({{1, "a"}, {2, "b"}, {3, "c"}}), disks);
+        recorder.begin(header, EntryCatalog({{1, "a"}, {2, "b"}, {3, "c"}}), disks);
     }
 
     void send(WireType type, std::uint64_t from, std::uint64_t to, std::uint64_t term,
-              WireSnapshot after, const Terms &entries = {})
+              WireIndexAndTerm after, const Terms &entries = {})
     {
         WireMessage wire;
         wire.type = type;
@@ -50,7 +50,7 @@ struct MadeUpMembers {
         wire.commit = commit;
         for (const std::uint64_t each : entries)
             wire.entries.push_back({0, each, after.index + wire.entries.size() + 1, data});
-        recorder.passed(recorder.sent(wire));
+        recorder.recordForwarded(recorder.recordSent(wire));
     }
     /// S2 wins term 3 and sends its first entry to S1, which stores it. No answer shows.
     void replaceUnseen()
@@ -59,13 +59,13 @@ struct MadeUpMembers {
         send(WireType::VoteResp, 3, 2, 3, {});
         send(WireType::App, 2, 1, 3, {1, 1}, {3});
         now = now + Duration::seconds(60);
-        recorder.tick();
+        recorder.expireUnconfirmedDeliveries();
         disks[0] = diskWith(3, {1, 3});
     }
     /// S1 has entries of these terms, and the trace is whole and right.
     void expect(const Terms &terms)
     {
-        QCOMPARE(recorder.contradiction().value_or("").c_str(), "");
+        QCOMPARE(recorder.firstInconsistency().value_or("").c_str(), "");
         const Log &log = recorder.state().servers()[0].log;
         Terms told;
         for (Index at{1}; log.has(at); at = at.next())
@@ -127,7 +127,7 @@ private Q_SLOTS:
         MemberStatus status;
         status.term = 3;
         status.vote = 2;
-        members.recorder.observed(Names::serverId(1), status, members.now);
+        members.recorder.recordStatus(Names::serverId(1), status, members.now);
         members.writer.flush();
         const QByteArray story = test::toldStory(members.trace);
         QVERIFY2(story.endsWith("The no-op is committed. \n"
@@ -143,21 +143,21 @@ private Q_SLOTS:
         members.send(WireType::VoteResp, 3, 2, 3, {});
         members.send(WireType::App, 2, 3, 3, {1, 1}, {3});
         const NodeId client = members.recorder.addClient("C1");
-        members.recorder.asked(client, makeCommand("put x y"), Names::serverId(1));
+        members.recorder.recordClientRequest(client, makeCommand("put x y"), Names::serverId(1));
         members.data = "\x22\x06\x0a\x01x\x12\x01y"; // that request
         members.send(WireType::App, 2, 3, 3, {2, 3}, {3});
         members.send(WireType::AppResp, 3, 2, 3, {3, 0});
         CallResult written;
         written.outcome = Outcome::Ok;
         written.isAnswered = true;
-        members.recorder.answered(client, written);
+        members.recorder.recordClientResult(client, written);
         QCOMPARE(members.recorder.state().servers()[1].status.commitIndex.value, 3U);
     }
     static void crashShowsReplacedEntries()
     {
         MadeUpMembers members;
         members.replaceUnseen();
-        members.recorder.crashed(Names::serverId(0));
+        members.recorder.recordCrash(Names::serverId(0));
         members.expect({1, 3});
     }
     static void candidacyShowsReplacedEntries()
@@ -181,7 +181,7 @@ private Q_SLOTS:
         members.replaceUnseen();
         members.disks[1] = diskWith(3, {1});
         members.disks[1].vote = 2;
-        members.recorder.crashed(Names::serverId(1));
+        members.recorder.recordCrash(Names::serverId(1));
         members.send(WireType::AppResp, 1, 2, 3, {2, 0});
         members.expect({1, 3});
     }
@@ -192,9 +192,9 @@ private Q_SLOTS:
         members.replaceUnseen();
         members.send(WireType::Vote, 3, 1, 4, {1, 1});
         members.disks[2] = {4, 3, 1, members.disks[2].entries};
-        members.recorder.crashed(Names::serverId(2));
+        members.recorder.recordCrash(Names::serverId(2));
         members.now = members.now + Duration::seconds(60);
-        members.recorder.tick();
+        members.recorder.expireUnconfirmedDeliveries();
         QCOMPARE(members.recorder.state().servers()[0].status.currentTerm.value, 2U);
         members.send(WireType::App, 2, 1, 3, {1, 1}, {3, 3});
         members.send(WireType::AppResp, 1, 2, 3, {3, 0});
@@ -213,7 +213,7 @@ private Q_SLOTS:
         members.replaceUnseen();
         members.send(WireType::AppResp, 1, 2, 3, {2, 0});
         members.isReadable = false;
-        members.recorder.crashed(Names::serverId(0));
+        members.recorder.recordCrash(Names::serverId(0));
         members.expect({1, 3});
     }
     static void reasonOfAnIgnoredVoteComesFromTheLog()
@@ -221,15 +221,15 @@ private Q_SLOTS:
         MadeUpMembers members;
         members.send(WireType::Vote, 2, 1, 3, {1, 1});
         members.now = members.now + Duration::seconds(60);
-        members.recorder.tick();
+        members.recorder.expireUnconfirmedDeliveries();
         members.writer.flush();
         QVERIFY(members.trace.find("\"cause\":\"unanswered\"") != std::string::npos);
         QVERIFY(members.trace.find("lease") == std::string::npos);
         members.send(WireType::Vote, 2, 1, 4, {1, 1});
-        members.recorder.wrote(Names::serverId(0),
-                               QStringLiteral("1 [logterm: 2, index: 2, vote: 3] ignored MsgVote "
-                                              "from 2 [logterm: 1, index: 1] at term 2: lease is "
-                                              "not expired (remaining ticks: 9)"));
+        members.recorder.recordOutputLine(
+            Names::serverId(0), QStringLiteral("1 [logterm: 2, index: 2, vote: 3] ignored MsgVote "
+                                               "from 2 [logterm: 1, index: 1] at term 2: lease is "
+                                               "not expired (remaining ticks: 9)"));
         members.expect({1, 2});
         QVERIFY(members.trace.find("\"ignored\":\"lease\"") != std::string::npos);
     }
@@ -241,9 +241,9 @@ private Q_SLOTS:
             members.send(WireType::App, 2, 1, 3, {1, 1}, {3});
             members.disks[0] = diskWith(3, saved);
             members.disks[1] = diskWith(3, {1, 3});
-            members.recorder.crashed(Names::serverId(1));
+            members.recorder.recordCrash(Names::serverId(1));
             members.now = members.now + Duration::seconds(1);
-            members.recorder.tick();
+            members.recorder.expireUnconfirmedDeliveries();
             members.expect(saved);
             QCOMPARE(members.trace.find("\"recv\"") != std::string::npos, saved.back() == 3);
         }

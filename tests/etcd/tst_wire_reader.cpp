@@ -82,7 +82,7 @@ std::string shortFrame(const WireMessage &message)
     std::string out(1, '\1');
     appendBigEndian(out, message.entries.size());
     for (const WireEntry &entry : message.entries) {
-        const std::string bytes = wireBytes(entry);
+        const std::string bytes = encodeForWire(entry);
         appendBigEndian(out, bytes.size());
         out += bytes;
     }
@@ -92,7 +92,7 @@ std::string shortFrame(const WireMessage &message)
 
 std::string longFrame(const WireMessage &message)
 {
-    const std::string bytes = wireBytes(message);
+    const std::string bytes = encodeForWire(message);
     std::string out(1, '\2');
     appendBigEndian(out, bytes.size());
     return out + bytes;
@@ -118,7 +118,7 @@ private Q_SLOTS:
 /// Streams of etcd 3.4.23, between a leader and a follower.
 void TestWireReader::readsWhatMembersSent()
 {
-    PeerStreamReader appends(PeerStream::Append, kLeader, kFollower);
+    PeerStreamReader appends(PeerStreamKind::Append, kLeader, kFollower);
     appends.add(recorded("msgapp.bin"));
     std::uint64_t last = 0;
     std::vector<std::string> commands;
@@ -130,23 +130,24 @@ void TestWireReader::readsWhatMembersSent()
         for (const WireEntry &entry : frame.message->entries)
             if (entry.index > last) {
                 last = entry.index;
-                commands.emplace_back(entryOf(entry).value());
+                commands.emplace_back(toLogEntry(entry).value());
             }
     }
-    QVERIFY2(!appends.misfit(), appends.misfit() ? appends.misfit()->why.c_str() : "");
-    QVERIFY(appends.takeRest().empty());
+    QVERIFY2(!appends.decodeError(),
+             appends.decodeError() ? appends.decodeError()->why.c_str() : "");
+    QVERIFY(appends.takeUndecodedBytes().empty());
     QCOMPARE(commands.front(), std::string()); // the new leader's
     QCOMPARE(std::count(commands.begin(), commands.end(), "put k7 v2"), 1);
     QCOMPARE(std::count(commands.begin(), commands.end(), "PUT /0/version"), 1);
 
-    PeerStreamReader others(PeerStream::Message, kFollower, kLeader);
+    PeerStreamReader others(PeerStreamKind::Message, kFollower, kLeader);
     others.add(recorded("message.bin"));
     std::map<WireType, int> types;
     for (const PeerFrame &frame : framesIn(others))
         if (frame.message)
             ++types[frame.message->type];
-    QVERIFY2(!others.misfit(), others.misfit() ? others.misfit()->why.c_str() : "");
-    QVERIFY(others.takeRest().empty());
+    QVERIFY2(!others.decodeError(), others.decodeError() ? others.decodeError()->why.c_str() : "");
+    QVERIFY(others.takeUndecodedBytes().empty());
     QVERIFY(types[WireType::AppResp] > 30);
     QVERIFY(types[WireType::HeartbeatResp] > 10);
     QVERIFY(types[WireType::Prop] > 0);
@@ -157,7 +158,7 @@ void TestWireReader::readsEveryMessageBack()
     std::mt19937_64 random(1);
     for (int i = 0; i < 2000; ++i) {
         const WireMessage message = someMessage(random);
-        const auto read = readWireMessage(wireBytes(message));
+        const auto read = readWireMessage(encodeForWire(message));
         QVERIFY(std::holds_alternative<WireMessage>(read));
         QCOMPARE(std::get<WireMessage>(read) == message, true);
     }
@@ -166,8 +167,8 @@ void TestWireReader::readsEveryMessageBack()
 /// In whatever pieces they come, frames are read the same, and their bytes are passed on untouched.
 void TestWireReader::passesOnTheSameStream()
 {
-    for (const auto &[name, kind] : {std::pair("msgapp.bin", PeerStream::Append),
-                                     std::pair("message.bin", PeerStream::Message)}) {
+    for (const auto &[name, kind] : {std::pair("msgapp.bin", PeerStreamKind::Append),
+                                     std::pair("message.bin", PeerStreamKind::Message)}) {
         const std::string stream = recorded(name);
         std::mt19937_64 random(2);
         PeerStreamReader reader(kind, kLeader, kFollower);
@@ -191,12 +192,12 @@ void TestWireReader::writesLongFramesAfterAGap()
     std::mt19937_64 random(3);
     for (int run = 0; run < 200; ++run) {
         const auto messages = someAppends(random, 12);
-        PeerStreamReader reader(PeerStream::Append, kLeader, kFollower);
+        PeerStreamReader reader(PeerStreamKind::Append, kLeader, kFollower);
         reader.add(longFrame(messages.front()));
         for (std::size_t i = 1; i < messages.size(); ++i)
             reader.add(shortFrame(messages[i]));
-        PeerStreamReader follower(PeerStream::Append, kLeader, kFollower);
-        PeerStreamWriter writer(PeerStream::Append);
+        PeerStreamReader follower(PeerStreamKind::Append, kLeader, kFollower);
+        PeerStreamWriter writer(PeerStreamKind::Append);
         std::vector<WireMessage> passed;
         for (const PeerFrame &frame : framesIn(reader))
             if (random() % 3 != 0) {
@@ -236,9 +237,9 @@ void TestWireReader::refusesWithThePlace()
     QFETCH(const int, at);
     QFETCH(const QString, why);
     const auto read = readWireMessage(bytes.toStdString(), 100);
-    QVERIFY(std::holds_alternative<Misfit>(read));
-    QCOMPARE(QString::fromStdString(std::get<Misfit>(read).why), why);
-    QCOMPARE(std::get<Misfit>(read).at, std::size_t(100 + at));
+    QVERIFY(std::holds_alternative<DecodeError>(read));
+    QCOMPARE(QString::fromStdString(std::get<DecodeError>(read).why), why);
+    QCOMPARE(std::get<DecodeError>(read).at, std::size_t(100 + at));
 }
 
 /// Recorded bytes with random faults: what can't be read is handed out untouched, whole, and in its place.
@@ -248,7 +249,7 @@ void TestWireReader::survivesAnyBytes()
     int misfits = 0;
     for (int run = 0; run < 3000; ++run) {
         const bool isAppend = random() % 2 == 0;
-        const PeerStream kind = isAppend ? PeerStream::Append : PeerStream::Message;
+        const PeerStreamKind kind = isAppend ? PeerStreamKind::Append : PeerStreamKind::Message;
         static const std::string kStreams[] = {recorded("message.bin"), recorded("msgapp.bin")};
         std::string stream = kStreams[isAppend ? 1 : 0].substr(0, 1200);
         for (std::uint64_t faults = 1 + random() % 4; faults > 0; --faults)
@@ -258,10 +259,11 @@ void TestWireReader::survivesAnyBytes()
         std::string out;
         for (const PeerFrame &frame : framesIn(reader))
             out += frame.bytes;
-        misfits += reader.misfit() ? 1 : 0;
-        if (reader.misfit())
-            QVERIFY(reader.misfit()->at >= out.size() && reader.misfit()->at <= stream.size());
-        QCOMPARE(out + reader.takeRest() == stream, true);
+        misfits += reader.decodeError() ? 1 : 0;
+        if (reader.decodeError())
+            QVERIFY(reader.decodeError()->at >= out.size()
+                    && reader.decodeError()->at <= stream.size());
+        QCOMPARE(out + reader.takeUndecodedBytes() == stream, true);
     }
     QVERIFY(misfits > 1000);
 }
@@ -284,7 +286,7 @@ void TestWireReader::readsHttpInPieces()
                 bodies += piece->body;
                 if (piece->head)
                     statuses.push_back(piece->head->status());
-                if (piece->isEnd)
+                if (piece->isLastOfMessage)
                     bodies += '|';
             }
         }
@@ -302,8 +304,8 @@ void TestWireReader::readsRequests()
     std::string request;
     appendField(request, 4, put);
     QCOMPARE(requestWords(request), std::string("put \"a key\" 1"));
-    QCOMPARE(entryOf({1, 3, 4, {}}).value(), std::string_view("member add"));
-    QCOMPARE(entryOf({0, 3, 4, {}}).command, nullptr);
+    QCOMPARE(toLogEntry({1, 3, 4, {}}).value(), std::string_view("member add"));
+    QCOMPARE(toLogEntry({0, 3, 4, {}}).command, nullptr);
     // A value longer than people read.
     std::string longPut;
     appendField(longPut, 1, std::string_view("k"));

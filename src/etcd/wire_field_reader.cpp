@@ -1,4 +1,4 @@
-#include "etcd/wire_fields.h"
+#include "etcd/wire_field_reader.h"
 
 #include <utility>
 
@@ -6,7 +6,7 @@ namespace flotilla {
 
 namespace {
 
-enum WireKind : std::uint8_t { Varint = 0, Bytes = 2 };
+enum ProtobufWireType : std::uint8_t { Varint = 0, Bytes = 2 };
 
 void appendVarint(std::string &out, std::uint64_t value)
 {
@@ -17,20 +17,20 @@ void appendVarint(std::string &out, std::uint64_t value)
 
 } // namespace
 
-std::nullopt_t WireFields::fail(std::size_t at, std::string why)
+std::nullopt_t WireFieldReader::fail(std::size_t offset, std::string why)
 {
-    m_misfit = {m_begin + at, std::move(why)};
+    m_decodeError = {m_baseOffset + offset, std::move(why)};
     return std::nullopt;
 }
 
-std::optional<std::uint64_t> WireFields::varint()
+std::optional<std::uint64_t> WireFieldReader::readVarint()
 {
-    const std::size_t begin = m_at;
+    const std::size_t begin = m_position;
     std::uint64_t value = 0;
     for (unsigned shift = 0; shift < 64; shift += 7) {
-        if (m_at == m_bytes.size())
+        if (m_position == m_bytes.size())
             return fail(begin, "a number is cut off");
-        const auto byte = static_cast<std::uint8_t>(m_bytes[m_at++]);
+        const auto byte = static_cast<std::uint8_t>(m_bytes[m_position++]);
         value |= std::uint64_t{byte & 0x7fU} << shift;
         if (byte < 0x80)
             return value;
@@ -38,14 +38,14 @@ std::optional<std::uint64_t> WireFields::varint()
     return fail(begin, "a number has more than 10 bytes");
 }
 
-std::optional<WireField> WireFields::next()
+std::optional<WireField> WireFieldReader::next()
 {
-    if (m_misfit || m_at == m_bytes.size())
+    if (m_decodeError || m_position == m_bytes.size())
         return std::nullopt;
     WireField field;
-    field.at = m_begin + m_at;
-    const std::size_t begin = m_at;
-    const auto key = varint();
+    field.at = m_baseOffset + m_position;
+    const std::size_t begin = m_position;
+    const auto key = readVarint();
     if (!key)
         return std::nullopt;
     field.number = *key >> 3U;
@@ -53,18 +53,18 @@ std::optional<WireField> WireFields::next()
     if (kind != Varint && kind != Bytes)
         return fail(begin, "field " + std::to_string(field.number)
                                + " has the unexpected wire type " + std::to_string(kind));
-    const auto value = varint();
+    const auto value = readVarint();
     if (!value)
         return std::nullopt;
     field.value = *value;
     field.isBytes = kind == Bytes;
     if (!field.isBytes)
         return field;
-    if (*value > m_bytes.size() - m_at)
+    if (*value > m_bytes.size() - m_position)
         return fail(begin, "field " + std::to_string(field.number) + " is cut off");
-    field.bytesAt = m_begin + m_at;
-    field.bytes = m_bytes.substr(m_at, *value);
-    m_at += *value;
+    field.payloadOffset = m_baseOffset + m_position;
+    field.bytes = m_bytes.substr(m_position, *value);
+    m_position += *value;
     return field;
 }
 
@@ -81,7 +81,7 @@ void appendField(std::string &out, std::uint32_t number, std::string_view bytes)
     out += bytes;
 }
 
-std::uint64_t bigEndian(std::string_view bytes)
+std::uint64_t readBigEndian(std::string_view bytes)
 {
     std::uint64_t value = 0;
     for (const char byte : bytes.substr(0, 8))

@@ -9,11 +9,11 @@
 namespace flotilla {
 
 /// Why bytes cannot be read, and where they stand.
-struct Misfit {
+struct DecodeError {
     std::size_t at = 0; ///< of the first byte that does not fit
     std::string why;
 
-    bool operator==(const Misfit &) const = default;
+    bool operator==(const DecodeError &) const = default;
 };
 
 /// A field of a protobuf message: a number, or bytes.
@@ -23,27 +23,30 @@ struct WireField {
     std::uint64_t value = 0;
     std::string_view bytes; ///< as long as the message's bytes last
     std::size_t at = 0;     ///< where the field begins
-    std::size_t bytesAt = 0;
+    std::size_t payloadOffset = 0;
 };
 
 /// Reads the fields of a protobuf message in their order.
-class WireFields {
+class WireFieldReader {
 public:
     /// at: the place of the first byte, for misfits.
-    explicit WireFields(std::string_view bytes, std::size_t at = 0) : m_bytes(bytes), m_begin(at) {}
+    explicit WireFieldReader(std::string_view bytes, std::size_t offset = 0)
+        : m_bytes(bytes), m_baseOffset(offset)
+    {
+    }
 
     /// Returns nothing at the end, and if the rest cannot be read (misfit()).
     [[nodiscard]] std::optional<WireField> next();
-    [[nodiscard]] const std::optional<Misfit> &misfit() const { return m_misfit; }
+    [[nodiscard]] const std::optional<DecodeError> &decodeError() const { return m_decodeError; }
 
 private:
-    [[nodiscard]] std::optional<std::uint64_t> varint();
-    std::nullopt_t fail(std::size_t at, std::string why);
+    [[nodiscard]] std::optional<std::uint64_t> readVarint();
+    std::nullopt_t fail(std::size_t offset, std::string why);
 
     std::string_view m_bytes;
-    std::size_t m_begin;
-    std::size_t m_at = 0;
-    std::optional<Misfit> m_misfit;
+    std::size_t m_baseOffset;
+    std::size_t m_position = 0;
+    std::optional<DecodeError> m_decodeError;
 };
 
 /// Appends a field that is a number, or bytes.
@@ -51,7 +54,7 @@ void appendField(std::string &out, std::uint32_t number, std::uint64_t value);
 void appendField(std::string &out, std::uint32_t number, std::string_view bytes);
 
 /// A number of 8 bytes, the highest first.
-[[nodiscard]] std::uint64_t bigEndian(std::string_view bytes);
+[[nodiscard]] std::uint64_t readBigEndian(std::string_view bytes);
 void appendBigEndian(std::string &out, std::uint64_t value);
 
 } // namespace flotilla

@@ -1,4 +1,4 @@
-#include "etcd/run_files.h"
+#include "etcd/etcd_data_folder.h"
 
 #include "formats/files/held_files.h"
 #include "model/text/phrases.h"
@@ -13,7 +13,7 @@ namespace flotilla {
 namespace {
 
 /// The servers may write until they have ended.
-constexpr const char *kRemover = R"(trap "" INT HUP TERM
+constexpr const char *kFolderCleanupScript = R"(trap "" INT HUP TERM
 read -r _
 for try in 1 2 3 4 5 6 7 8 9 10; do
     rm -rf -- "$1"
@@ -27,7 +27,7 @@ Error cannotWrite(const QString &path, const QString &why)
             Fault::Environment};
 }
 
-Result<Done> copyFile(const QString &from, const QString &to)
+Result<Done> copySparseFile(const QString &from, const QString &to)
 {
     constexpr qint64 kBlock = 64LL * 1024;
     QFile source(from);
@@ -53,17 +53,18 @@ Result<Done> copyFile(const QString &from, const QString &to)
 
 } // namespace
 
-Result<std::unique_ptr<RunFiles>> RunFiles::make(const QString &folder)
+Result<std::unique_ptr<EtcdDataFolder>> EtcdDataFolder::make(const QString &folder)
 {
     if (folder.isEmpty()) {
         QTemporaryDir made(QDir::tempPath() + QStringLiteral("/flotilla-etcd-XXXXXX"));
         if (!made.isValid())
             return cannotWrite(QDir::tempPath(), made.errorString());
         made.setAutoRemove(false);
-        std::unique_ptr<RunFiles> files(new RunFiles(made.path()));
-        files->m_remover.start(QStringLiteral("/bin/sh"),
-                               {QStringLiteral("-c"), QString::fromLatin1(kRemover),
-                                QStringLiteral("sh"), made.path()});
+        std::unique_ptr<EtcdDataFolder> files(new EtcdDataFolder(made.path()));
+        files->m_cleanupShell.start(QStringLiteral("/bin/sh"),
+                                    {QStringLiteral("-c"),
+                                     QString::fromLatin1(kFolderCleanupScript),
+                                     QStringLiteral("sh"), made.path()});
         return files;
     }
     const QDir wanted(folder);
@@ -74,17 +75,17 @@ Result<std::unique_ptr<RunFiles>> RunFiles::make(const QString &folder)
             Fault::BadInput};
     if (!wanted.mkpath(QStringLiteral(".")))
         return cannotWrite(folder, QStringLiteral("the folder cannot be created"));
-    return std::unique_ptr<RunFiles>(new RunFiles(wanted.absolutePath()));
+    return std::unique_ptr<EtcdDataFolder>(new EtcdDataFolder(wanted.absolutePath()));
 }
 
-RunFiles::~RunFiles()
+EtcdDataFolder::~EtcdDataFolder()
 {
-    m_remover.closeWriteChannel();
-    if (m_remover.state() != QProcess::NotRunning)
-        m_remover.waitForFinished();
+    m_cleanupShell.closeWriteChannel();
+    if (m_cleanupShell.state() != QProcess::NotRunning)
+        m_cleanupShell.waitForFinished();
 }
 
-Result<Done> RunFiles::copy(const QString &from, const QString &to)
+Result<Done> EtcdDataFolder::copy(const QString &from, const QString &to)
 {
     removeFolder(to);
     QDirIterator each(from, QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot | QDir::Hidden,
@@ -100,7 +101,7 @@ Result<Done> RunFiles::copy(const QString &from, const QString &to)
             continue;
         }
         QDir().mkpath(QFileInfo(copy).path());
-        if (auto copied = copyFile(path, copy); !copied)
+        if (auto copied = copySparseFile(path, copy); !copied)
             return copied;
         QFile::setPermissions(copy, each.fileInfo().permissions());
     }

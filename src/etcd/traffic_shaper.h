@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "etcd/intercepted_message.h"
 #include "etcd/member_clock.h"
-#include "etcd/parcel.h"
 #include "model/event.h"
 #include "model/link_table.h"
 
@@ -19,41 +19,41 @@
 namespace flotilla {
 
 /// Decides when each message between members is passed on: at once, after a delay, or when it is released.
-class Traffic : public QObject {
+class TrafficShaper : public QObject {
     Q_OBJECT
 
 public:
-    struct Waiting {
+    struct QueuedMessage {
         NodeId from;
         NodeId to;
-        Parcel parcel;
+        InterceptedMessage intercepted;
         Instant due; ///< never: it is held
     };
     using Link = std::pair<NodeId, NodeId>; ///< from, to
 
     struct Listener {
-        std::function<void(std::uint32_t id)> passed;
+        std::function<void(std::uint32_t id)> forwarded;
         std::function<void(std::uint32_t id, DropReason)> dropped;
     };
 
-    Traffic(const MemberClock &clock, Listener listener, std::uint64_t seed);
+    TrafficShaper(const MemberClock &clock, Listener listener, std::uint64_t seed);
 
     /// A message has come. id: higher than those before.
-    void take(std::uint32_t id, NodeId from, NodeId to, Parcel parcel);
+    void enqueue(std::uint32_t id, NodeId from, NodeId to, InterceptedMessage intercepted);
 
     /// Cuts, delays and loses. With setManual(true), all messages from now on are held.
     [[nodiscard]] LinkTable &links() { return m_links; }
     [[nodiscard]] const LinkTable &links() const { return m_links; }
     /// To be called after a change of links(): messages of links that were cut are dropped.
-    void applyLinks();
+    void dropOnCutLinks();
     /// Holds the messages of a link from now on, or releases them.
     void hold(Link link, bool held);
-    [[nodiscard]] const std::set<Link> &heldLinks() const { return m_held; }
+    [[nodiscard]] const std::set<Link> &heldLinks() const { return m_heldLinks; }
     /// To be called when the clock has changed its speed. While it is stopped, only release() passes messages on.
-    void schedule();
+    void updateTimer();
 
     /// Returns what is neither passed on nor dropped, by id.
-    [[nodiscard]] const std::map<std::uint32_t, Waiting> &waiting() const { return m_waiting; }
+    [[nodiscard]] const std::map<std::uint32_t, QueuedMessage> &queued() const { return m_queued; }
     void hold(std::uint32_t id);
     void release(std::uint32_t id);
     void drop(std::uint32_t id, DropReason reason);
@@ -61,18 +61,18 @@ public:
     /// Sends on all that is held; what comes later is delayed as its link says.
     void releaseAll();
     /// Lets go of all messages without a word.
-    void forget();
+    void clear();
 
 private:
-    void passDue();
-    [[nodiscard]] Duration delayOf(const LinkTraits &traits);
+    void forwardDueMessages();
+    [[nodiscard]] Duration randomDelay(const LinkTraits &traits);
 
     const MemberClock &m_clock;
     Listener m_listener;
     LinkTable m_links;
-    std::map<std::uint32_t, Waiting> m_waiting;
-    std::map<Link, Instant> m_last; ///< due time of each link's last message
-    std::set<Link> m_held;
+    std::map<std::uint32_t, QueuedMessage> m_queued;
+    std::map<Link, Instant> m_lastDueByLink; ///< due time of each link's last message
+    std::set<Link> m_heldLinks;
     QTimer m_timer;
     std::mt19937_64 m_random;
 };

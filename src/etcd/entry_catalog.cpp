@@ -1,4 +1,4 @@
-#include "etcd/log_book.h"
+#include "etcd/entry_catalog.h"
 
 #include "etcd/request_words.h"
 #include "model/names.h"
@@ -21,7 +21,7 @@ struct ConfChange {
 
     explicit ConfChange(std::string_view data)
     {
-        WireFields fields(data);
+        WireFieldReader fields(data);
         while (const auto field = fields.next()) {
             if (field->number == 2) {
                 kind = static_cast<Kind>(field->value);
@@ -37,69 +37,72 @@ struct ConfChange {
     }
 
     Kind kind = Kind::Add;
-    LogBook::Identity member;
+    EntryCatalog::Identity member;
     bool promotes = false;
 };
 
 } // namespace
 
-LogBook::LogBook(const std::vector<Identity> &founders)
+EntryCatalog::EntryCatalog(const std::vector<Identity> &founders)
 {
     for (const Identity &founder : founders) {
-        m_servers[founder.id] = Names::serverId(m_founders.size());
+        m_serversByMemberId[founder.id] = Names::serverId(m_founders.size());
         m_founders[founder.id] = {founder.peerUrl, false};
     }
 }
 
-const Log *LogBook::logOfTerm(Term term) const
+const Log *EntryCatalog::leaderLogOfTerm(Term term) const
 {
-    const auto found = m_logs.find(term);
-    return found == m_logs.end() ? nullptr : &found->second;
+    const auto found = m_logsByTerm.find(term);
+    return found == m_logsByTerm.end() ? nullptr : &found->second;
 }
 
-std::optional<Log> LogBook::logUpTo(WireSnapshot last) const
+std::optional<Log> EntryCatalog::logUpTo(WireIndexAndTerm last) const
 {
     if (last.index == 0)
         return Log();
-    const Log *log = logOfTerm({last.term});
-    if (log == nullptr || !log->has(indexOf(last.index)))
+    const Log *log = leaderLogOfTerm({last.term});
+    if (log == nullptr || !log->has(toIndex(last.index)))
         return std::nullopt;
-    return log->prefix(indexOf(last.index));
+    return log->prefix(toIndex(last.index));
 }
 
-bool LogBook::add(WireSnapshot before, const std::vector<WireEntry> &entries, const Place &place)
+bool EntryCatalog::add(WireIndexAndTerm before, const std::vector<WireEntry> &entries,
+                       const NewMemberResolver &resolveServer)
 {
     for (const WireEntry &entry : entries) {
-        if (logOfTerm({entry.term}) == nullptr) {
+        if (leaderLogOfTerm({entry.term}) == nullptr) {
             const auto earlier = logUpTo(before);
             if (!earlier)
                 return false;
-            m_logs[{entry.term}] = *earlier;
+            m_logsByTerm[{entry.term}] = *earlier;
         }
-        Log &log = m_logs[{entry.term}];
-        if (log.lastIndex() < indexOf(before.index))
+        Log &log = m_logsByTerm[{entry.term}];
+        if (log.lastIndex() < toIndex(before.index))
             return false;
-        if (log.lastIndex() == indexOf(before.index))
-            log.append(entry.type == kConfChangeEntry ? change(log, entry, place)
-                                                      : flotilla::entryOf(entry));
+        if (log.lastIndex() == toIndex(before.index))
+            log.append(entry.type == kConfChangeEntry ? applyConfChange(log, entry, resolveServer)
+                                                      : flotilla::toLogEntry(entry));
         before = {entry.index, entry.term};
     }
     return true;
 }
 
-Entry LogBook::entryOf(const WireEntry &entry) const
+Entry EntryCatalog::toLogEntry(const WireEntry &entry) const
 {
-    const Log *log = entry.type == kConfChangeEntry ? logOfTerm({entry.term}) : nullptr;
-    return log != nullptr && log->has(indexOf(entry.index)) ? log->at(indexOf(entry.index))
-                                                            : flotilla::entryOf(entry);
+    const Log *log = entry.type == kConfChangeEntry ? leaderLogOfTerm({entry.term}) : nullptr;
+    return log != nullptr && log->has(toIndex(entry.index)) ? log->at(toIndex(entry.index))
+                                                            : flotilla::toLogEntry(entry);
 }
 
 /// etcd checks a change when it applies it. One that it refuses then stays in the log, without an effect. The same
 /// holds here for the first entries, which add the founders.
-Entry LogBook::change(const Log &log, const WireEntry &entry, const Place &place)
+Entry EntryCatalog::applyConfChange(const Log &log, const WireEntry &entry,
+                                    const NewMemberResolver &resolveServer)
 {
     const auto last = log.members();
-    MemberList members = last ? m_lists.at({last->index, log.termAt(last->index)}) : m_founders;
+    MemberList members =
+        last ? m_membersAfterEntry.at({last->index, log.termAt(last->index)}) : m_founders;
     const ConfChange wanted(entry.data);
     const std::uint64_t id = wanted.member.id;
     const bool isLearner = wanted.kind == ConfChange::Kind::AddLearner;
@@ -113,19 +116,20 @@ Entry LogBook::change(const Log &log, const WireEntry &entry, const Place &place
         members[id].isLearner = false;
     } else if ((wanted.kind == ConfChange::Kind::Add || isLearner) && !wanted.promotes
                && isAddable) {
-        const auto server = m_servers.contains(id) ? m_servers[id] : place(wanted.member);
+        const auto server = m_serversByMemberId.contains(id) ? m_serversByMemberId[id]
+                                                             : resolveServer(wanted.member);
         if (!server)
-            return flotilla::entryOf(entry);
-        m_servers[id] = *server;
+            return flotilla::toLogEntry(entry);
+        m_serversByMemberId[id] = *server;
         members[id] = {wanted.member.peerUrl, isLearner};
     } else {
-        return flotilla::entryOf(entry);
+        return flotilla::toLogEntry(entry);
     }
     Configuration configuration;
     for (const auto &[each, listed] : members)
         (listed.isLearner ? configuration.learners : configuration.voters)
-            .insert(m_servers.at(each));
-    m_lists[{indexOf(entry.index), {entry.term}}] = std::move(members);
+            .insert(m_serversByMemberId.at(each));
+    m_membersAfterEntry[{toIndex(entry.index), {entry.term}}] = std::move(members);
     return {{entry.term}, makeCommand(configuration)};
 }
 

@@ -13,15 +13,15 @@ namespace flotilla {
 
 /// The folder that a cluster's members keep their files in. A temporary one is removed with this object, or after
 /// Flotilla has crashed.
-class RunFiles {
+class EtcdDataFolder {
 public:
     /// folder: new or empty, and kept; "": a temporary one.
-    static Result<std::unique_ptr<RunFiles>> make(const QString &folder);
-    ~RunFiles();
-    RunFiles(const RunFiles &) = delete;
-    RunFiles &operator=(const RunFiles &) = delete;
-    RunFiles(RunFiles &&) = delete;
-    RunFiles &operator=(RunFiles &&) = delete;
+    static Result<std::unique_ptr<EtcdDataFolder>> make(const QString &folder);
+    ~EtcdDataFolder();
+    EtcdDataFolder(const EtcdDataFolder &) = delete;
+    EtcdDataFolder &operator=(const EtcdDataFolder &) = delete;
+    EtcdDataFolder(EtcdDataFolder &&) = delete;
+    EtcdDataFolder &operator=(EtcdDataFolder &&) = delete;
 
     [[nodiscard]] const QString &path() const { return m_path; }
 
@@ -29,10 +29,10 @@ public:
     static Result<Done> copy(const QString &from, const QString &to);
 
 private:
-    explicit RunFiles(QString path) : m_path(std::move(path)) {}
+    explicit EtcdDataFolder(QString path) : m_path(std::move(path)) {}
 
     QString m_path;
-    QProcess m_remover; ///< of a temporary folder, when its input ends
+    QProcess m_cleanupShell; ///< of a temporary folder, when its input ends
 };
 
 } // namespace flotilla
