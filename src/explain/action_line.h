@@ -19,15 +19,15 @@ struct ActionLine {
     explicit ActionLine(std::string_view line)
     {
         while (!line.empty())
-            takeWord(line);
+            consumeWord(line);
         if (!words.empty()) {
             verb = words.front();
             words.erase(words.begin());
         }
     }
-    [[nodiscard]] std::string word(std::size_t place) const
+    [[nodiscard]] std::string word(std::size_t position) const
     {
-        return place < words.size() ? words[place] : std::string();
+        return position < words.size() ? words[position] : std::string();
     }
     [[nodiscard]] std::string option(std::string_view name) const
     {
@@ -36,7 +36,7 @@ struct ActionLine {
     }
 
 private:
-    void takeWord(std::string_view &line)
+    void consumeWord(std::string_view &line)
     {
         std::string name;
         std::string text;

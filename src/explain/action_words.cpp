@@ -14,7 +14,7 @@ namespace flotilla {
 
 namespace {
 
-std::string replacedIn(std::string text, std::string_view old, std::string_view by)
+std::string withAllReplaced(std::string text, std::string_view old, std::string_view by)
 {
     for (auto at = text.find(old); at != std::string::npos; at = text.find(old, at + by.size()))
         text.replace(at, old.size(), by);
@@ -22,21 +22,22 @@ std::string replacedIn(std::string text, std::string_view old, std::string_view 
 }
 
 /// Of "S1,S2".
-std::string spacedList(const std::string &list)
+std::string withSpacesAfterCommas(const std::string &list)
 {
-    return replacedIn(list, ",", ", ");
+    return withAllReplaced(list, ",", ", ");
 }
 
 /// Of "150ms..300ms".
-std::string spacedTimes(std::string times)
+std::string readableDurations(std::string times)
 {
     if (const auto dots = times.find("..");
         dots != std::string::npos && times.substr(0, dots) == times.substr(dots + 2))
         times.resize(dots);
-    return replacedIn(replacedIn(replacedIn(times, "..", " – "), "ms", " ms"), "us", " µs");
+    return withAllReplaced(withAllReplaced(withAllReplaced(times, "..", " – "), "ms", " ms"), "us",
+                           " µs");
 }
 
-std::string settingWords(const std::string &name, const std::string &value)
+std::string settingChangeWords(const std::string &name, const std::string &value)
 {
     if (name == "read")
         return value == "lease"   ? phrase("Action", "let leaders answer reads by lease")
@@ -58,51 +59,53 @@ std::string settingWords(const std::string &name, const std::string &value)
     if (value == "on" || value == "off")
         return (value == "on" ? phrase("Action", "turn on %1") : phrase("Action", "turn off %1"))
             .arg(settingNoun(name));
-    return phrase("Action", "set %1 to %2").arg(settingNoun(name), settingValue(name, value));
+    return phrase("Action", "set %1 to %2").arg(settingNoun(name), settingValueWords(name, value));
 }
 
-std::string settingsWords(const ActionLine &line, decltype(&settingWords) wordsOfOne = settingWords)
+std::string
+allSettingChangesWords(const ActionLine &line,
+                       decltype(&settingChangeWords) describeSetting = settingChangeWords)
 {
     std::vector<std::string> changes;
     changes.reserve(line.options.size());
     for (const auto &[name, value] : line.options)
-        changes.push_back(wordsOfOne(name, value));
+        changes.push_back(describeSetting(name, value));
     return changes.empty() ? phrase("Action", "change nothing") : listWords(changes);
 }
 
 /// Names the messages that a match selects.
-std::string matchNoun(const ActionLine &line)
+std::string selectedMessagesNoun(const ActionLine &line)
 {
     const std::string ids = line.option("id");
     const bool isOne = !ids.empty() && ids.find(',') == std::string::npos;
-    const std::string types = spacedList(line.option("type"));
+    const std::string types = withSpacesAfterCommas(line.option("type"));
     std::string noun =
         (types.empty() ? isOne ? phrase("Action", "a message") : phrase("Action", "messages")
          : isOne ? phrase("Action", "the %1")
                        : phrase("Action", "%1 messages"))
             .arg(types);
-    const auto isUnnamed = [](const auto &option) {
+    const auto isOtherFilter = [](const auto &option) {
         return option.first != "type" && option.first != "from" && option.first != "to"
                && option.first != "by";
     };
-    if (!isOne && std::ranges::any_of(line.options, isUnnamed))
+    if (!isOne && std::ranges::any_of(line.options, isOtherFilter))
         noun = phrase("Action", "certain %1").arg(noun);
     if (const std::string from = line.option("from"); !from.empty())
-        noun = phrase("Action", "%1 from %2").arg(noun, spacedList(from));
+        noun = phrase("Action", "%1 from %2").arg(noun, withSpacesAfterCommas(from));
     if (const std::string to = line.option("to"); !to.empty())
-        noun = phrase("Action", "%1 addressed to %2").arg(noun, spacedList(to));
+        noun = phrase("Action", "%1 addressed to %2").arg(noun, withSpacesAfterCommas(to));
     return noun;
 }
 
-std::string networkWords(const ActionLine &line)
+std::string networkActionWords(const ActionLine &line)
 {
     const std::string first = line.word(0);
     if (line.verb == "net" && line.words.size() > 1)
-        return phrase("Action", "%1 on %2").arg(settingsWords(line), linkNoun(line));
+        return phrase("Action", "%1 on %2").arg(allSettingChangesWords(line), linkNoun(line));
     if (line.verb == "net")
         return first == "manual" ? phrase("Action", "hold all messages")
                : first == "auto" ? phrase("Action", "let messages arrive automatically")
-                                 : settingsWords(line);
+                                 : allSettingChangesWords(line);
     if (line.verb == "link" && line.words.size() > 2)
         return (line.word(2) == "up" ? phrase("Action", "heal %1") : phrase("Action", "cut %1"))
             .arg(linkNoun(line));
@@ -114,26 +117,26 @@ std::string networkWords(const ActionLine &line)
         for (const std::string &word : line.words)
             groups += (groups.empty() ? "" : word.starts_with('{') ? " | " : ", ") + word;
         return phrase("Action", "divide the network: %1")
-            .arg(replacedIn(replacedIn(groups, "{", ""), "}", ""));
+            .arg(withAllReplaced(withAllReplaced(groups, "{", ""), "}", ""));
     }
     if (line.verb == "deliver")
         return first == "all" ? phrase("Action", "deliver all messages")
-                              : phrase("Action", "deliver %1").arg(matchNoun(line));
+                              : phrase("Action", "deliver %1").arg(selectedMessagesNoun(line));
     if (line.verb == "drop")
         return first == "all" ? phrase("Action", "drop all messages")
-                              : phrase("Action", "drop %1").arg(matchNoun(line));
+                              : phrase("Action", "drop %1").arg(selectedMessagesNoun(line));
     if (line.verb == "dup")
-        return phrase("Action", "duplicate %1").arg(matchNoun(line));
+        return phrase("Action", "duplicate %1").arg(selectedMessagesNoun(line));
     if (line.verb == "delay")
         return phrase("Action", "delay %1 by %2")
-            .arg(matchNoun(line), spacedTimes(line.option("by")));
+            .arg(selectedMessagesNoun(line), readableDurations(line.option("by")));
     if (line.verb == "inject")
         return phrase("Action", "give %1 one %2 in the name of %3")
             .arg(first, line.word(1), line.option("from"));
     return {};
 }
 
-std::string timeWords(const ActionLine &line)
+std::string timeActionWords(const ActionLine &line)
 {
     const std::string first = line.word(0);
     const std::string rest =
@@ -142,7 +145,7 @@ std::string timeWords(const ActionLine &line)
         return (rest.empty()            ? phrase("Action", "move all clocks forward by %1")
                 : line.words.size() > 2 ? phrase("Action", "move the clocks of %2 forward by %1")
                                         : phrase("Action", "move the clock of %2 forward by %1"))
-            .arg(spacedTimes(first), rest);
+            .arg(readableDurations(first), rest);
     if (line.verb == "timers")
         return first == "align"
                    ? phrase("Action", "set election timers to expire together")
@@ -154,11 +157,11 @@ std::string timeWords(const ActionLine &line)
     return {};
 }
 
-std::string memberWords(const ActionLine &line)
+std::string memberActionWords(const ActionLine &line)
 {
     if (line.verb == "reconfig")
         return phrase("Action", "ask %1 to make %2 the voters")
-            .arg(line.word(0), spacedList(line.option("voters")));
+            .arg(line.word(0), withSpacesAfterCommas(line.option("voters")));
     if (line.verb == "learner")
         return (line.word(0) == "add"       ? phrase("Action", "add %1 as a learner")
                 : line.word(0) == "promote" ? phrase("Action", "make the learner %1 a voter")
@@ -168,23 +171,23 @@ std::string memberWords(const ActionLine &line)
         return line.word(0) == "all" ? phrase("Action", "restart all crashed servers")
                                      : phrase("Action", "restart %1").arg(listWords(line.words));
     if (line.verb == "set")
-        return line.words.empty()
-                   ? settingsWords(line)
-                   : phrase("Action", "%1 on %2").arg(settingsWords(line), listWords(line.words));
+        return line.words.empty() ? allSettingChangesWords(line)
+                                  : phrase("Action", "%1 on %2")
+                                        .arg(allSettingChangesWords(line), listWords(line.words));
     return {};
 }
 
-std::string diskSettingWords(const std::string &name, const std::string &value)
+std::string diskSettingChangeWords(const std::string &name, const std::string &value)
 {
     if (name == "blocking")
         return value == "on" ? phrase("Action", "let saves block")
                              : phrase("Action", "let saves run in the background");
     if (name == "flush")
-        return value == "0ms"
-                   ? phrase("Action", "let every save be flushed at once")
-                   : phrase("Action", "let the cache be flushed every %1").arg(spacedTimes(value));
+        return value == "0ms" ? phrase("Action", "let every save be flushed at once")
+                              : phrase("Action", "let the cache be flushed every %1")
+                                    .arg(readableDurations(value));
     return value == "0ms" ? phrase("Action", "let saves take no time")
-                          : phrase("Action", "let saves take %1").arg(spacedTimes(value));
+                          : phrase("Action", "let saves take %1").arg(readableDurations(value));
 }
 
 std::string diskActionWords(const ActionLine &line)
@@ -204,13 +207,13 @@ std::string diskActionWords(const ActionLine &line)
     }
     if (line.verb != "disk" || line.options.empty())
         return {};
-    const std::string changes = settingsWords(line, diskSettingWords);
+    const std::string changes = allSettingChangesWords(line, diskSettingChangeWords);
     return first.empty() ? changes
                          : phrase("Action", "%1 on %2").arg(changes, listWords(line.words));
 }
 
 /// whole: the line, since a call is not quoted.
-std::string commandActionWords(const ActionLine &line, std::string_view whole)
+std::string commandActionWords(const ActionLine &line, std::string_view rawLine)
 {
     if (line.verb == "propose")
         return phrase("Action", "give %1 the command %2")
@@ -219,8 +222,9 @@ std::string commandActionWords(const ActionLine &line, std::string_view whole)
         return {};
     std::string command = line.word(1);
     if (line.verb == "call") {
-        whole.remove_prefix(std::min(whole.size(), line.verb.size() + line.word(0).size() + 2));
-        command = whole.substr(0, line.option("at").empty() ? whole.size() : whole.rfind(" at="));
+        rawLine.remove_prefix(std::min(rawLine.size(), line.verb.size() + line.word(0).size() + 2));
+        command =
+            rawLine.substr(0, line.option("at").empty() ? rawLine.size() : rawLine.rfind(" at="));
     }
     return phrase("Action", "let %1 send %2").arg(line.word(0), commandPhrase(command));
 }
@@ -281,10 +285,10 @@ std::string settingNoun(const std::string &name)
     return name;
 }
 
-std::string settingValue(const std::string &name, const std::string &value)
+std::string settingValueWords(const std::string &name, const std::string &value)
 {
     if (name != "loss" && name != "dup" && name != "reorder")
-        return spacedTimes(value);
+        return readableDurations(value);
     // The point is moved in the text, since the C library reads numbers by the user's locale.
     const std::size_t point = std::min(value.find('.'), value.size());
     std::string digits = value.substr(std::min(point + 1, value.size()));
@@ -304,8 +308,8 @@ std::string linkNoun(const ActionLine &line)
 std::string actionWords(std::string_view line)
 {
     const ActionLine parts(line);
-    for (const auto words :
-         {serverActionWords, memberWords, networkWords, timeWords, diskActionWords})
+    for (const auto words : {serverActionWords, memberActionWords, networkActionWords,
+                             timeActionWords, diskActionWords})
         if (const std::string text = words(parts); !text.empty())
             return plainText(text);
     const std::string text = commandActionWords(parts, line);
@@ -314,10 +318,10 @@ std::string actionWords(std::string_view line)
 
 std::string briefActionWords(std::string_view line)
 {
-    constexpr std::size_t kLongest = 90;
+    constexpr std::size_t kMostCaptionCharacters = 90;
     const ActionLine parts(line);
     std::string whole = actionWords(line);
-    if (beginningOf(whole, kLongest) == whole || parts.options.size() < 2
+    if (beginningOf(whole, kMostCaptionCharacters) == whole || parts.options.size() < 2
         || (parts.verb != "set" && parts.verb != "net" && parts.verb != "disk"))
         return whole;
     const bool enablesRules = std::ranges::all_of(parts.options, [](const auto &option) {

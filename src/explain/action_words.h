@@ -10,7 +10,7 @@ struct ActionLine;
 /// Returns the name that the window has for an option, or else the option's own.
 [[nodiscard]] std::string settingNoun(const std::string &name);
 /// Returns "30 %" or "150 ms – 300 ms".
-[[nodiscard]] std::string settingValue(const std::string &name, const std::string &value);
+[[nodiscard]] std::string settingValueWords(const std::string &name, const std::string &value);
 /// Returns "the link between S1 and S2" for a `link` or a `net` line that names one.
 [[nodiscard]] std::string linkNoun(const ActionLine &line);
 

@@ -3,8 +3,8 @@
 #include "explain/disk_facts.h"
 #include "explain/majorities.h"
 #include "explain/message_words.h"
-#include "explain/story_focus.h"
 #include "explain/tally.h"
+#include "explain/violation_focus.h"
 #include "explain/why.h"
 #include "model/check/broken_rules.h"
 #include "model/committed.h"
@@ -18,45 +18,45 @@ namespace flotilla {
 
 namespace {
 
-Argument::Group electedGroup(const Timeline &timeline, const Majority &votes)
+Argument::Group electionVotersGroup(const Timeline &timeline, const Majority &votes)
 {
-    const Phrase label = trueVotersOf(timeline, votes) == votes.servers
+    const Phrase label = verifiedVotersOf(timeline, votes) == votes.servers
                              ? phrase("Argument", "elected %1")
                              : phrase("Argument", "counted by %1");
     return {votes.servers, votes.term, label.arg(timeline.names().of(votes.leader))};
 }
 
-Argument::Group storedGroup(NodeSet servers, Term term, Index at)
+Argument::Group storedEntryGroup(NodeSet servers, Term term, Index at)
 {
     return {servers, term, phrase("Argument", "stored entry %1").arg(numeral(at))};
 }
 
 /// Returns a majority that stands alone, with its count. label: has %1 for "3 of 5".
-Argument::Group countedGroup(const Majority &majority, const Phrase &label)
+Argument::Group groupWithTally(const Majority &majority, const Phrase &label)
 {
     return {majority.servers, majority.term,
             label.arg(talliesWords(talliesOf(majority.members, majority.servers)))};
 }
 
-Argument::Group committedGroup(const Majority &copies)
+Argument::Group commitTallyGroup(const Majority &copies)
 {
-    return countedGroup(copies, phrase("Argument", "%1: committed"));
+    return groupWithTally(copies, phrase("Argument", "%1: committed"));
 }
 
-Argument::Group wonGroup(const Majority &votes)
+Argument::Group voteTallyGroup(const Majority &votes)
 {
-    return countedGroup(votes, phrase("Argument", "%1 votes"));
+    return groupWithTally(votes, phrase("Argument", "%1 votes"));
 }
 
 /// A group that was asked for may be of another term than the headline, so it names its own.
-Argument::Group withItsTerm(Argument::Group group)
+Argument::Group withTermInLabel(Argument::Group group)
 {
     group.label = phrase("Argument", "%1 in term %2").arg(group.label, numeral(group.term));
     return group;
 }
 
 /// True of an action of the view's own time that the view is still before.
-bool isYetToCome(const StoryFact &one, const ClusterView &view)
+bool isActionAfterView(const StoryFact &one, const ClusterView &view)
 {
     if (one.at != view.now)
         return false;
@@ -66,19 +66,19 @@ bool isYetToCome(const StoryFact &one, const ClusterView &view)
            && !view.client(one.who)->status.open;
 }
 
-bool isAppendedIn(const ClusterView &view, NodeId server, Index at)
+bool logReachesIndex(const ClusterView &view, NodeId server, Index at)
 {
     return view.server(server) != nullptr && view.server(server)->log.lastIndex() >= at;
 }
 
 /// While later entries wait, the label says which one is committed.
-Argument::Group newCommitGroup(const Majority &copies, const fact::Committed &commit,
-                               const ServerView &leader)
+Argument::Group recentCommitGroup(const Majority &copies, const fact::Committed &commit,
+                                  const ServerView &leader)
 {
     if (commit.countsNoop)
-        return countedGroup(copies, phrase("Argument", "%1: no-op committed"));
+        return groupWithTally(copies, phrase("Argument", "%1: no-op committed"));
     if (leader.log.lastIndex() <= commit.index)
-        return committedGroup(copies);
+        return commitTallyGroup(copies);
     return {
         copies.servers, copies.term,
         phrase("Argument", "%1: entry %2 committed")
@@ -86,7 +86,7 @@ Argument::Group newCommitGroup(const Majority &copies, const fact::Committed &co
 }
 
 /// Returns the majority of the last decision, until a step begins that does not follow from it.
-std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Timeline &timeline)
+std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const Timeline &timeline)
 {
     std::vector<Argument::Group> groups;
     bool hasNextCommand = false;
@@ -95,18 +95,18 @@ std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Timeli
             return false;
         const auto *appended = one.as<fact::Appended>();
         // The next command is under way, even if one step tells it together with the last answer.
-        const bool isNextCommand = appended
-                                       ? appended->entry.type == fact::EntryName::Type::Command
-                                             && isAppendedIn(view, one.who, appended->entry.index)
-                                       : one.as<fact::Sent>() && !isYetToCome(one, view);
+        const bool isNextCommand =
+            appended ? appended->entry.type == fact::EntryName::Type::Command
+                           && logReachesIndex(view, one.who, appended->entry.index)
+                     : one.as<fact::Sent>() && !isActionAfterView(one, view);
         hasNextCommand = hasNextCommand || isNextCommand;
         // The commit of a change of members begins its next part.
         const bool follows =
             one.as<fact::Answered>() || one.as<fact::Violated>()
             || (appended && appended->entry.type != fact::EntryName::Type::Command);
         if (!one.as<fact::Elected>() && !one.as<fact::Committed>())
-            return follows || one.part != StoryFact::Part::Opens || isYetToCome(one, view);
-        const auto majority = majorityIn(one);
+            return follows || one.part != StoryFact::Part::Opens || isActionAfterView(one, view);
+        const auto majority = majorityOfDecision(one);
         const auto *commit = one.as<fact::Committed>();
         const ServerView *leader = view.server(one.who);
         // The view may be of an earlier event of the same time.
@@ -114,25 +114,25 @@ std::vector<Argument::Group> newMajorityOf(const ClusterView &view, const Timeli
             || (commit ? leader->status.commitIndex < commit->index : !leader->leads()))
             return !commit || majority;
         if (!commit)
-            groups = {wonGroup(*majority)};
+            groups = {voteTallyGroup(*majority)};
         else if (!hasNextCommand)
-            groups = {newCommitGroup(*majority, *commit, *leader)};
+            groups = {recentCommitGroup(*majority, *commit, *leader)};
         return false;
     });
     return groups;
 }
 
-std::string votedWords(const ClusterView &view, NodeId candidate)
+std::string votedForWords(const ClusterView &view, NodeId candidate)
 {
     return phrase("Argument", "voted %1").arg(view.server(candidate)->name);
 }
 
-void noteVoters(Argument &argument, const Timeline &timeline, const ClusterView &view,
-                const Majority &votes)
+void addVoterNotes(Argument &argument, const Timeline &timeline, const ClusterView &view,
+                   const Majority &votes)
 {
-    trueVotersOf(timeline, votes).forEach([&](NodeId voter) {
+    verifiedVotersOf(timeline, votes).forEach([&](NodeId voter) {
         if (voter != votes.leader && !argument.stressed.contains(voter))
-            argument.notes.push_back({voter, votedWords(view, votes.leader)});
+            argument.notes.push_back({voter, votedForWords(view, votes.leader)});
     });
 }
 
@@ -149,7 +149,7 @@ bool isNewLeader(const ClusterView &view, const ServerView &leader, ServerOption
            && (leader.log.lastTerm() == term || std::ranges::any_of(view.servers, isAboutToFollow));
 }
 
-void noteOpenVotes(Argument &argument, const ClusterView &view, ServerOptions options)
+void addCurrentVoteNotes(Argument &argument, const ClusterView &view, ServerOptions options)
 {
     for (const ServerView &voter : view.servers) {
         const ServerView *chosen = view.server(voter.status.votedFor.value_or(NodeId{}));
@@ -162,17 +162,17 @@ void noteOpenVotes(Argument &argument, const ClusterView &view, ServerOptions op
         const bool isInTerm = chosen->up && chosen->status.currentTerm == term;
         if (awaitsLeader || (isInTerm && chosen->status.role == Role::Candidate)
             || (isInTerm && chosen->leads() && isNewLeader(view, *chosen, options)))
-            argument.notes.push_back({voter.id, votedWords(view, chosen->id)});
+            argument.notes.push_back({voter.id, votedForWords(view, chosen->id)});
     }
 }
 
 /// Adds the old and the new voters, with how many of each agree to the election or the next entry.
-void addJointGroups(Argument &argument, const ClusterView &view)
+void addJointConsensusGroups(Argument &argument, const ClusterView &view)
 {
     const ServerView *leader = view.leader();
     NodeSet agreeing;
     if (leader != nullptr)
-        agreeing = confirmersOf(
+        agreeing = confirmedHoldersOf(
             *leader, std::min(leader->status.commitIndex.next(), leader->log.lastIndex()));
     for (const ServerView &server : view.servers)
         if (server.up && server.status.role == Role::Candidate
@@ -184,11 +184,11 @@ void addJointGroups(Argument &argument, const ClusterView &view)
     };
     add(view.members.voters, phrase("Argument", "old voters: %1 of %2 agree"));
     add(view.members.next, phrase("Argument", "new voters: %1 of %2 agree"));
-    argument.groups.back().isSupposed = true;
+    argument.groups.back().isHypothetical = true;
 }
 
 /// Returns the majority that has the fewest servers of this one.
-NodeSet leastSharing(NodeSet voters, NodeSet stored, NodeId avoided)
+NodeSet leastOverlappingMajority(NodeSet voters, NodeSet stored, NodeId avoided)
 {
     NodeSet chosen = voters - stored;
     for (const bool mayBeAvoided : {false, true})
@@ -199,7 +199,7 @@ NodeSet leastSharing(NodeSet voters, NodeSet stored, NodeId avoided)
     return chosen;
 }
 
-void markHolders(Argument &argument, const ClusterView &view, NodeSet holders, Index at)
+void addCellsOfHolders(Argument &argument, const ClusterView &view, NodeSet holders, Index at)
 {
     holders.forEach([&](NodeId id) {
         if (view.server(id)->log.has(at))
@@ -207,21 +207,21 @@ void markHolders(Argument &argument, const ClusterView &view, NodeSet holders, I
     });
 }
 
-void addTwoElections(Argument &argument, const Timeline &timeline, std::uint64_t moment,
-                     const ClusterView &view, Term term)
+void addTwoLeadersEvidence(Argument &argument, const Timeline &timeline, std::uint64_t moment,
+                           const ClusterView &view, Term term)
 {
     std::vector<Majority> won;
     for (const ServerView &server : view.servers)
-        if (const auto votes = electorsOf(timeline, moment, server.id, term))
+        if (const auto votes = electionMajorityOf(timeline, moment, server.id, term))
             won.push_back(*votes);
     if (won.size() < 2)
         return;
     std::ranges::sort(won, {}, &Majority::moment);
     const Majority &first = won.front();
     const Majority &second = won.back();
-    argument.groups = {electedGroup(timeline, first), electedGroup(timeline, second)};
+    argument.groups = {electionVotersGroup(timeline, first), electionVotersGroup(timeline, second)};
     const NodeSet common = first.servers & second.servers;
-    argument.stressed = trueVotersOf(timeline, first) & trueVotersOf(timeline, second);
+    argument.stressed = verifiedVotersOf(timeline, first) & verifiedVotersOf(timeline, second);
     argument.stressed.forEach([&](NodeId voter) {
         argument.notes.push_back(
             {voter,
@@ -229,8 +229,8 @@ void addTwoElections(Argument &argument, const Timeline &timeline, std::uint64_t
                  .arg(view.server(first.leader)->name, view.server(second.leader)->name),
              true});
     });
-    noteVoters(argument, timeline, view, first);
-    noteVoters(argument, timeline, view, second);
+    addVoterNotes(argument, timeline, view, first);
+    addVoterNotes(argument, timeline, view, second);
     if (common.empty())
         argument.sentence = phrase("Argument", "Their voters have no server in common.");
     else if (!argument.stressed.empty())
@@ -238,19 +238,19 @@ void addTwoElections(Argument &argument, const Timeline &timeline, std::uint64_t
                                 .arg(listWords(argument.stressed, timeline.names()));
 }
 
-void addLackingLeader(Argument &argument, const Timeline &timeline, std::uint64_t moment,
-                      const ClusterView &view, const StoryFocus &focus)
+void addMissingEntryEvidence(Argument &argument, const Timeline &timeline, std::uint64_t moment,
+                             const ClusterView &view, const ViolationFocus &focus)
 {
     const Index at = focus.indexes.front();
-    const auto copies = storersOf(timeline, moment, at);
-    const auto votes = electorsOf(timeline, moment, focus.server, focus.term);
+    const auto copies = commitMajorityOf(timeline, moment, at);
+    const auto votes = electionMajorityOf(timeline, moment, focus.server, focus.term);
     if (copies)
-        argument.groups.push_back(storedGroup(copies->servers, copies->term, at));
+        argument.groups.push_back(storedEntryGroup(copies->servers, copies->term, at));
     if (votes)
-        argument.groups.push_back(electedGroup(timeline, *votes));
+        argument.groups.push_back(electionVotersGroup(timeline, *votes));
     if (!copies || !votes)
         return;
-    argument.stressed = copies->servers & trueVotersOf(timeline, *votes);
+    argument.stressed = copies->servers & verifiedVotersOf(timeline, *votes);
     const auto row = view.history.ledger.row(at);
     argument.stressed.forEach([&](NodeId id) {
         const Log &log = view.server(id)->log;
@@ -258,7 +258,7 @@ void addLackingLeader(Argument &argument, const Timeline &timeline, std::uint64_
             row && !log.isForgotten(at) && !(log.has(at) && log.at(at) == row->entry);
         argument.notes.push_back({id,
                                   hasLost ? phrase("Argument", "lost entry %1").arg(numeral(at))
-                                          : votedWords(view, votes->leader),
+                                          : votedForWords(view, votes->leader),
                                   true});
     });
     if ((copies->servers & votes->servers).empty())
@@ -266,7 +266,7 @@ void addLackingLeader(Argument &argument, const Timeline &timeline, std::uint64_
 }
 
 /// Returns the answer that fits no order of the calls, or nullptr. Those before it were right.
-const CalledSpan *lastAnswerOf(const Violation &violation)
+const CalledSpan *lastAnsweredCallOf(const Violation &violation)
 {
     const CalledSpan *last = nullptr;
     for (const CalledSpan &call : violation.calls)
@@ -281,12 +281,12 @@ Argument argumentOfState(const ClusterView &view, const Timeline *timeline,
                          std::span<const RaftOptions> options)
 {
     Argument argument;
-    argument.isOfState = true;
-    noteOpenVotes(argument, view, options);
+    argument.isShownByDefault = true;
+    addCurrentVoteNotes(argument, view, options);
     if (view.members.isJoint())
-        addJointGroups(argument, view);
+        addJointConsensusGroups(argument, view);
     else if (timeline != nullptr && !timeline->isEmpty())
-        argument.groups = newMajorityOf(view, *timeline);
+        argument.groups = recentMajorityGroups(view, *timeline);
     return argument;
 }
 
@@ -297,12 +297,13 @@ Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment, NodeId
     Argument argument;
     if (server == nullptr || !server->up || server->status.role != Role::Leader)
         return argument;
-    if (const auto votes = electorsOf(timeline, moment, leader, server->status.currentTerm)) {
-        argument.groups = {withItsTerm(wonGroup(*votes))};
+    if (const auto votes =
+            electionMajorityOf(timeline, moment, leader, server->status.currentTerm)) {
+        argument.groups = {withTermInLabel(voteTallyGroup(*votes))};
         for (const ServerView &voter : view.servers) // also those whose vote came too late to count
             if (voter.id != leader && voter.status.currentTerm == votes->term
                 && voter.status.votedFor == leader)
-                argument.notes.push_back({voter.id, votedWords(view, leader)});
+                argument.notes.push_back({voter.id, votedForWords(view, leader)});
     }
     return argument;
 }
@@ -315,8 +316,8 @@ Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment, NodeId 
     if (owner != nullptr && !owner->log.has(at))
         return argument;
     if (owner == nullptr || isCommitted(view, *owner, at)) {
-        if (const auto copies = storersOf(timeline, moment, at))
-            argument.groups = {withItsTerm(committedGroup(*copies))};
+        if (const auto copies = commitMajorityOf(timeline, moment, at))
+            argument.groups = {withTermInLabel(commitTallyGroup(*copies))};
         return argument;
     }
     NodeSet holders;
@@ -335,31 +336,33 @@ Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment, NodeId 
 Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index at)
 {
     const ClusterView view = timeline.at(moment);
-    const auto copies = storersOf(timeline, moment, at);
+    const auto copies = commitMajorityOf(timeline, moment, at);
     if (!copies || copies->members != Configuration{view.members.voters} || view.members.isJoint()
         || !isMajorityOf(view.members, copies->servers)
         || !brokenIn(timeline.options(moment)).empty() || savesToCache(view)
         || timeline.previous(moment + 1, Mark::Violation))
         return {};
     const ServerView *leader = view.leader();
-    const auto votes = leader != nullptr && leader->status.currentTerm > copies->term
-                           ? electorsOf(timeline, moment, leader->id, leader->status.currentTerm)
-                           : std::nullopt;
+    const auto votes =
+        leader != nullptr && leader->status.currentTerm > copies->term
+            ? electionMajorityOf(timeline, moment, leader->id, leader->status.currentTerm)
+            : std::nullopt;
     const bool isPast = votes && votes->members == copies->members;
     Argument argument;
     argument.groups = {
-        withItsTerm(
+        withTermInLabel(
             {copies->servers, copies->term, phrase("Argument", "had entry %1").arg(numeral(at))}),
-        isPast ? withItsTerm(electedGroup(timeline, *votes))
-               : Argument::Group{leastSharing(view.members.voters, copies->servers, copies->leader),
-                                 {},
-                                 phrase("Argument", "any later voters"),
-                                 true}};
+        isPast ? withTermInLabel(electionVotersGroup(timeline, *votes))
+               : Argument::Group{
+                   leastOverlappingMajority(view.members.voters, copies->servers, copies->leader),
+                   {},
+                   phrase("Argument", "any later voters"),
+                   true}};
     argument.stressed = argument.groups.front().servers & argument.groups.back().servers;
     argument.stressed.forEach([&](NodeId id) {
         argument.notes.push_back({id, phrase("Argument", "in both"), true});
     });
-    markHolders(argument, view, argument.stressed, at);
+    addCellsOfHolders(argument, view, argument.stressed, at);
     argument.sentence =
         phrase("Argument",
                "The copies on %1 committed entry %3. Every later leader needs the vote of one of "
@@ -377,13 +380,13 @@ Argument argumentOfViolation(const Timeline &timeline, const Violation &violatio
     argument.isBroken = true;
     const std::uint64_t moment = momentOfEvent(timeline, violation.at, violation.seq);
     const ClusterView view = timeline.at(moment);
-    const StoryFocus focus = focusOf(violation, timeline.names(), view);
+    const ViolationFocus focus = violationFocusOf(violation, timeline.names(), view);
     const ServerView *server = view.server(focus.server);
     if (violation.kind == ViolationKind::TwoLeaders)
-        addTwoElections(argument, timeline, moment, view, focus.term);
+        addTwoLeadersEvidence(argument, timeline, moment, view, focus.term);
     else if (violation.kind == ViolationKind::LeaderLacksEntries
              || violation.kind == ViolationKind::LeaderLackedEntries)
-        addLackingLeader(argument, timeline, moment, view, focus);
+        addMissingEntryEvidence(argument, timeline, moment, view, focus);
     else if (violation.kind == ViolationKind::SecondVoteSent && violation.arguments.size() > 3)
         argument.notes.push_back({focus.server,
                                   phrase("Argument", "voted %1 and %2")
@@ -391,7 +394,7 @@ Argument argumentOfViolation(const Timeline &timeline, const Violation &violatio
                                   true});
     if (argument.groups.empty() && server != nullptr)
         argument.stressed.insert(server->id);
-    if (const CalledSpan *wrong = lastAnswerOf(violation); wrong && wrong->client.isClient())
+    if (const CalledSpan *wrong = lastAnsweredCallOf(violation); wrong && wrong->client.isClient())
         argument.stressed.insert(wrong->client);
     for (const Index at : focus.indexes) {
         if (server != nullptr)

@@ -17,7 +17,7 @@ struct Argument {
         NodeSet servers;
         Term term; ///< its colour; 0 for none
         std::string label;
-        bool isSupposed = false; ///< it may come about, and has not
+        bool isHypothetical = false; ///< it may come about, and has not
 
         bool operator==(const Group &) const = default;
     };
@@ -40,10 +40,10 @@ struct Argument {
     std::vector<Group> groups = {};
     std::vector<Note> notes = {};
     std::vector<Cell> cells = {};
-    NodeSet stressed = {};     ///< servers and clients on which it turns
-    bool isBroken = false;     ///< what is stressed contradicts each other
-    bool isOfState = false;    ///< nobody has asked for it
-    std::string sentence = {}; ///< says what two groups show; may be empty
+    NodeSet stressed = {};         ///< servers and clients on which it turns
+    bool isBroken = false;         ///< what is stressed contradicts each other
+    bool isShownByDefault = false; ///< nobody has asked for it
+    std::string sentence = {};     ///< says what two groups show; may be empty
 
     [[nodiscard]] bool isEmpty() const { return *this == Argument{}; }
     bool operator==(const Argument &) const = default;

@@ -7,8 +7,8 @@ namespace flotilla {
 
 namespace {
 
-std::optional<ClientWait> waitOf(const ClusterView &view, const ClientView &client,
-                                 ServerOptions options)
+std::optional<ClientWait> waitOfClient(const ClusterView &view, const ClientView &client,
+                                       ServerOptions options)
 {
     const ClientStatus &status = client.status;
     const ServerView *asked = view.server(status.server);
@@ -55,10 +55,10 @@ std::optional<ClientWait> waitOf(const ClusterView &view, const ClientView &clie
 
 } // namespace
 
-std::optional<ClientWait> clientWaitOf(const ClusterView &view, ServerOptions options)
+std::optional<ClientWait> firstClientWaitOf(const ClusterView &view, ServerOptions options)
 {
     for (const ClientView &client : view.clients)
-        if (auto wait = waitOf(view, client, options))
+        if (auto wait = waitOfClient(view, client, options))
             return wait;
     return std::nullopt;
 }

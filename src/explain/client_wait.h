@@ -15,7 +15,7 @@ struct ClientWait {
 };
 
 /// Returns the wait of the first client that has one: for its timer, or for a second or third server.
-[[nodiscard]] std::optional<ClientWait> clientWaitOf(const ClusterView &view,
-                                                     ServerOptions options);
+[[nodiscard]] std::optional<ClientWait> firstClientWaitOf(const ClusterView &view,
+                                                          ServerOptions options);
 
 } // namespace flotilla

@@ -10,7 +10,7 @@ namespace flotilla {
 namespace {
 
 /// Returns the nextIndex with which a leader has begun its term.
-Index firstGuessOf(const ServerView &leader)
+Index initialNextIndexOf(const ServerView &leader)
 {
     const Log &log = leader.log;
     return log.lastTerm() == leader.status.currentTerm && log.has(log.lastIndex())
@@ -18,7 +18,7 @@ Index firstGuessOf(const ServerView &leader)
                : log.lastIndex().next();
 }
 
-bool areTalking(const ClusterView &view, NodeId one, NodeId other)
+bool hasMessageBetween(const ClusterView &view, NodeId one, NodeId other)
 {
     return std::ranges::any_of(view.inFlight, [&](const MessageView &flying) {
         return std::minmax(flying.message->from, flying.message->to) == std::minmax(one, other);
@@ -26,7 +26,8 @@ bool areTalking(const ClusterView &view, NodeId one, NodeId other)
 }
 
 /// True from the request until the end of the election, unless a term or another vote decides.
-bool comparesLogs(const ClusterView &view, const ServerView &candidate, const ServerView &voter)
+bool isVoteDecidedByLogs(const ClusterView &view, const ServerView &candidate,
+                         const ServerView &voter)
 {
     for (const MessageView &flying : view.inFlight) {
         const Message &message = *flying.message;
@@ -47,7 +48,7 @@ bool comparesLogs(const ClusterView &view, const ServerView &candidate, const Se
 
 } // namespace
 
-std::vector<LogProbe> probesOf(const ClusterView &view, const ServerView &leader)
+std::vector<LogProbe> logProbesOf(const ClusterView &view, const ServerView &leader)
 {
     std::vector<LogProbe> probes;
     const Status &status = leader.status;
@@ -56,7 +57,7 @@ std::vector<LogProbe> probesOf(const ClusterView &view, const ServerView &leader
         if (!status.peers.contains(peer.id) || !peer.up
             || !carriesMessages(view.links, leader.id, peer.id)
             || peer.status.currentTerm > status.currentTerm || next < leader.log.firstIndex()
-            || next > firstGuessOf(leader) || status.matchIndex.at(peer.id.value) != Index{})
+            || next > initialNextIndexOf(leader) || status.matchIndex.at(peer.id.value) != Index{})
             continue;
         AppendEntries request;
         request.prevLogIndex = next.previous();
@@ -64,8 +65,8 @@ std::vector<LogProbe> probesOf(const ClusterView &view, const ServerView &leader
         const bool matches = verdictOnAppend(request, peer.log) == Verdict::Plain;
         const bool conflicts = peer.log.has(next) && leader.log.has(next)
                                && peer.log.termAt(next) != leader.log.termAt(next);
-        if (next < firstGuessOf(leader)
-            || ((!matches || conflicts) && areTalking(view, leader.id, peer.id)))
+        if (next < initialNextIndexOf(leader)
+            || ((!matches || conflicts) && hasMessageBetween(view, leader.id, peer.id)))
             probes.push_back({peer.id, request.prevLogIndex, matches});
     }
     return probes;
@@ -79,7 +80,7 @@ std::vector<Argument::Cell> entriesDecidingVotes(const ClusterView &view)
             continue;
         for (const ServerView &voter : view.servers)
             if (voter.up && endOf(voter.log) != endOf(candidate.log)
-                && comparesLogs(view, candidate, voter)) {
+                && isVoteDecidedByLogs(view, candidate, voter)) {
                 compared.insert(candidate.id);
                 compared.insert(voter.id);
             }

@@ -12,7 +12,7 @@ namespace flotilla {
 /// A leader looks for the last entry that a follower's log shares with its own (§5.3).
 struct LogProbe {
     NodeId follower;
-    Index compared; ///< prevLogIndex: the index before nextIndex
+    Index prevLogIndex; ///< prevLogIndex: the index before nextIndex
     bool matches = false;
 
     bool operator==(const LogProbe &) const = default;
@@ -20,7 +20,7 @@ struct LogProbe {
 
 /// Returns the repairs that a leader has under way. A follower that only lacks the newest entries
 /// needs none.
-[[nodiscard]] std::vector<LogProbe> probesOf(const ClusterView &view, const ServerView &leader);
+[[nodiscard]] std::vector<LogProbe> logProbesOf(const ClusterView &view, const ServerView &leader);
 
 /// Returns the last entries of candidates and voters where they differ and decide a vote (§5.4.1).
 [[nodiscard]] std::vector<Argument::Cell> entriesDecidingVotes(const ClusterView &view);

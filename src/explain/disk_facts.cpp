@@ -10,7 +10,7 @@ namespace flotilla {
 namespace {
 
 /// Returns the first index of a log that a later log lacks, or else the index behind its end.
-Index firstLostOf(const Log &before, const Log &after)
+Index firstLostIndexOf(const Log &before, const Log &after)
 {
     Index kept = std::min(after.lastIndex(), before.lastIndex());
     while (before.has(kept) && !after.mayHold(kept, before.hashAt(kept)))
@@ -21,11 +21,12 @@ Index firstLostOf(const Log &before, const Log &after)
 /// Returns the entries that the last change of each running server's log has removed, if it is new.
 std::vector<LostEntries> overwrittenEntriesOf(const ClusterView &view, const Timeline &timeline)
 {
-    constexpr std::int64_t kNewsMicros = 100'000;
-    constexpr std::uint64_t kMostMoments = 256;
+    constexpr std::int64_t kRecentMicros = 100'000;
+    constexpr std::uint64_t kMostMomentsSearched = 256;
     const std::uint64_t end = timeline.lastUpTo(view.now) + 1;
-    const std::uint64_t begin = std::max(timeline.lastUpTo(Instant{view.now.micros - kNewsMicros}),
-                                         end - std::min(end, kMostMoments));
+    const std::uint64_t begin =
+        std::max(timeline.lastUpTo(Instant{view.now.micros - kRecentMicros}),
+                 end - std::min(end, kMostMomentsSearched));
     // This runs for every frame. A log that ended in its server's present term can only have grown.
     std::vector<ServerView> before = timeline.at(begin).servers;
     std::erase_if(before, [&](const ServerView &was) {
@@ -42,7 +43,7 @@ std::vector<LostEntries> overwrittenEntriesOf(const ClusterView &view, const Tim
             const ServerView &next = *then.server(was.id);
             if (!done.contains(was.id) && next.log == view.server(was.id)->log) {
                 done.insert(was.id);
-                const Index first = firstLostOf(was.log, next.log);
+                const Index first = firstLostIndexOf(was.log, next.log);
                 if (next.up && was.log.has(first))
                     all.push_back({was.id, first, was.log});
             }
@@ -87,11 +88,11 @@ std::vector<LostEntries> lostEntriesOf(const ClusterView &view, const Timeline &
                              timeline.lastUpTo(server.downSince) + 1,
                              [&](const Moment &, const ClusterView &then) {
                                  if (const ServerView *was = then.server(server.id); was && was->up)
-                                     lost.before = was->log;
+                                     lost.logBeforeLoss = was->log;
                                  return true;
                              });
-        lost.first = firstLostOf(lost.before, server.log);
-        if (lost.first <= lost.before.lastIndex())
+        lost.firstLostIndex = firstLostIndexOf(lost.logBeforeLoss, server.log);
+        if (lost.firstLostIndex <= lost.logBeforeLoss.lastIndex())
             all.push_back(std::move(lost));
     }
     return all;

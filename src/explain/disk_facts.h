@@ -25,8 +25,8 @@ enum class EntryPlace {
 /// up: the entries that a leader has just overwritten.
 struct LostEntries {
     NodeId server;
-    Index first;
-    Log before; ///< they reach to its end
+    Index firstLostIndex;
+    Log logBeforeLoss; ///< they reach to its end
 
     bool operator==(const LostEntries &) const = default;
 };

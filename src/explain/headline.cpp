@@ -24,37 +24,38 @@ public:
     HeadlineWriter(const ClusterView &view, const std::vector<RaftOptions> &options,
                    const Timeline *timeline, Instant scriptActsAt)
         : m_view(view), m_options(options), m_timeline(timeline), m_scriptActsAt(scriptActsAt),
-          m_working(workingLeaderAmong(view.servers, view.links, options)),
-          m_leader(m_working ? m_working : view.leader()), m_running(runningAmong(view.servers)),
-          m_leaders(where([](const ServerView &s) { return s.leads(); }))
+          m_workingLeader(workingLeaderAmong(view.servers, view.links, options)),
+          m_leader(m_workingLeader ? m_workingLeader : view.leader()),
+          m_runningServers(runningAmong(view.servers)),
+          m_leaders(serversWhere([](const ServerView &s) { return s.leads(); }))
     {
     }
 
     [[nodiscard]] Headline write() const
     {
-        if (const auto rivals = leadersOfOneTerm())
+        if (const auto rivals = twoLeadersHeadline())
             return *rivals;
         if (!m_view.servers.front().traits.showsLog)
-            return {m_leader ? leadsWords()
+            return {m_leader ? leaderTitle()
                              : phrase("Headline", "None of the watched members leads."),
                     phrase("Headline", "Members that reply to status requests: %1 of %2.")
-                        .arg(numeral((m_running & m_view.voters).size()),
+                        .arg(numeral((m_runningServers & m_view.voters).size()),
                              numeral(m_view.voters.size()))};
         if (const NodeSet candidates = newestCandidates(); !candidates.empty())
-            return election(candidates);
-        return m_leader ? leadership() : vacancy();
+            return electionHeadline(candidates);
+        return m_leader ? leaderHeadline() : noLeaderHeadline();
     }
 
 private:
     template <typename Predicate>
-    [[nodiscard]] NodeSet where(const Predicate &holds) const
+    [[nodiscard]] NodeSet serversWhere(const Predicate &holds) const
     {
         const auto &servers = m_view.servers;
         return NodeSet::first(servers.size()).where([&](NodeId id) {
             return holds(servers[id.value]);
         });
     }
-    [[nodiscard]] const ServerView &firstOf(NodeSet some) const
+    [[nodiscard]] const ServerView &firstServerOf(NodeSet some) const
     {
         return *std::find_if(m_view.servers.begin(), m_view.servers.end(),
                              [some](const ServerView &s) { return some.contains(s.id); });
@@ -69,44 +70,44 @@ private:
     {
         return optionsIn(m_options, server.id);
     }
-    [[nodiscard]] std::vector<Tally> count(const ServerView &by, NodeSet some) const
+    [[nodiscard]] std::vector<Tally> talliesFor(const ServerView &by, NodeSet some) const
     {
         return talliesOf(membersFor(m_view, by), some, optionsOf(by).broken);
     }
-    [[nodiscard]] bool isEnough(const ServerView &by, NodeSet some) const
+    [[nodiscard]] bool isQuorumFor(const ServerView &by, NodeSet some) const
     {
-        return weakestOf(count(by, some)).missing() == 0;
+        return weakestOf(talliesFor(by, some)).missing() == 0;
     }
-    [[nodiscard]] NodeSet reachedBy(const ServerView &server) const
+    [[nodiscard]] NodeSet reachableFrom(const ServerView &server) const
     {
         return contactsOf(server.id, m_view.servers, m_view.links);
     }
     /// Returns the running voters that have a majority within reach.
-    [[nodiscard]] NodeSet hopeful() const
+    [[nodiscard]] NodeSet votersReachingQuorum() const
     {
-        return m_running & where([this](const ServerView &server) {
+        return m_runningServers & serversWhere([this](const ServerView &server) {
                    return membersFor(m_view, server).allVoters().contains(server.id)
-                          && isEnough(server, reachedBy(server));
+                          && isQuorumFor(server, reachableFrom(server));
                });
     }
     /// Returns "2 of 5 servers", or "2 of 3 voters" if not all servers are counted.
-    [[nodiscard]] std::string serversWords(const std::vector<Tally> &tallies) const
+    [[nodiscard]] std::string serverCountWords(const std::vector<Tally> &tallies) const
     {
         const bool areAll =
             tallies.front().set == Tally::Set::All && tallies.front().of == m_view.servers.size();
         return (areAll ? phrase("Headline", "%1 servers") : phrase("Headline", "%1 voters"))
             .arg(talliesWords(tallies));
     }
-    [[nodiscard]] std::string leadsWords() const
+    [[nodiscard]] std::string leaderTitle() const
     {
         return phrase("Headline", "%1 leads term %2.")
             .arg(m_leader->name, numeral(m_leader->status.currentTerm));
     }
 
-    [[nodiscard]] std::optional<Headline> leadersOfOneTerm() const
+    [[nodiscard]] std::optional<Headline> twoLeadersHeadline() const
     {
         for (const ServerView &one : m_view.servers) {
-            const NodeSet same = m_leaders & where([&one](const ServerView &other) {
+            const NodeSet same = m_leaders & serversWhere([&one](const ServerView &other) {
                                      return other.status.currentTerm == one.status.currentTerm;
                                  });
             if (same.size() > 1)
@@ -125,12 +126,13 @@ private:
     [[nodiscard]] NodeSet newestCandidates() const
     {
         NodeSet candidates;
-        const bool isStuck = m_leader == nullptr && hopeful().empty();
+        const bool isStuck = m_leader == nullptr && votersReachingQuorum().empty();
         Term newest = m_leader ? m_leader->status.currentTerm.next() : Term{};
         for (const ServerView &server : m_view.servers) {
             const Term term = server.status.currentTerm;
-            if (!m_running.contains(server.id) || server.status.role != Role::Candidate
-                || term < newest || !isEnough(server, isStuck ? m_running : reachedBy(server)))
+            if (!m_runningServers.contains(server.id) || server.status.role != Role::Candidate
+                || term < newest
+                || !isQuorumFor(server, isStuck ? m_runningServers : reachableFrom(server)))
                 continue;
             if (term > newest)
                 candidates = {};
@@ -140,15 +142,15 @@ private:
         return candidates;
     }
 
-    [[nodiscard]] Headline election(NodeSet candidates) const
+    [[nodiscard]] Headline electionHeadline(NodeSet candidates) const
     {
         constexpr std::size_t kMostNamed = 3;
-        const ServerView &first = firstOf(candidates);
+        const ServerView &first = firstServerOf(candidates);
         const std::string term = numeral(first.status.currentTerm);
         if (candidates.size() == 1)
             return {phrase("Headline", "%1 is a candidate for term %2.").arg(first.name, term),
-                    prospectOf(first)};
-        const NodeSet all = where([&](const ServerView &server) {
+                    singleCandidateDetail(first)};
+        const NodeSet all = serversWhere([&](const ServerView &server) {
             return server.up && server.status.role == Role::Candidate
                    && server.status.currentTerm == first.status.currentTerm;
         });
@@ -157,31 +159,33 @@ private:
                           .arg(numeral(all.size()), term)
                     : phrase("Headline", "%1 are candidates for term %2.")
                           .arg(namesOf(candidates), term),
-                outlookOf(candidates)};
+                rivalCandidatesDetail(candidates)};
     }
 
     /// In joint consensus, the line has room for only one pair of counts.
-    [[nodiscard]] std::string prospectOf(const ServerView &candidate) const
+    [[nodiscard]] std::string singleCandidateDetail(const ServerView &candidate) const
     {
-        std::string obstacle = isRefused(candidate) ? std::string() : obstacleOf(candidate);
+        std::string obstacle =
+            isRefusedByTooMany(candidate) ? std::string() : electionObstacleWords(candidate);
         if (!obstacle.empty() && membersFor(m_view, candidate).isJoint())
             return obstacle;
-        return followedBy(votesWords(candidate), obstacle);
+        return followedBy(voteCountWords(candidate), obstacle);
     }
 
-    [[nodiscard]] std::string outlookOf(NodeSet candidates) const
+    [[nodiscard]] std::string rivalCandidatesDetail(NodeSet candidates) const
     {
-        const NodeSet linked =
-            candidates & where([this](const ServerView &s) { return isEnough(s, reachedBy(s)); });
+        const NodeSet linked = candidates & serversWhere([this](const ServerView &s) {
+                                   return isQuorumFor(s, reachableFrom(s));
+                               });
         if (linked.empty())
             return phrase("News", "None of them can get answers from a majority.");
         const auto canWin = [this](NodeId id) {
             const ServerView &candidate = *m_view.server(id);
-            return isEnough(candidate, where([&](const ServerView &voter) {
-                                return candidate.status.votesGranted.contains(voter.id)
-                                       || voter.status.votedFor == id
-                                       || (voter.up && !refuses(voter, candidate));
-                            }));
+            return isQuorumFor(candidate, serversWhere([&](const ServerView &voter) {
+                                   return candidate.status.votesGranted.contains(voter.id)
+                                          || voter.status.votedFor == id
+                                          || (voter.up && !refusesVote(voter, candidate));
+                               }));
         };
         return linked.where(canWin).empty()
                    ? phrase("Headline",
@@ -190,7 +194,7 @@ private:
     }
 
     /// True if the server has reached the candidate's term, and the candidate cannot get its vote.
-    [[nodiscard]] bool refuses(const ServerView &voter, const ServerView &candidate) const
+    [[nodiscard]] bool refusesVote(const ServerView &voter, const ServerView &candidate) const
     {
         const Term term = candidate.status.currentTerm;
         const auto isItsVote = [&](const MessageView &flying) {
@@ -206,29 +210,30 @@ private:
                                      : !wouldVoteFor(voter, candidate);
     }
 
-    [[nodiscard]] bool isRefused(const ServerView &candidate) const
+    [[nodiscard]] bool isRefusedByTooMany(const ServerView &candidate) const
     {
-        return !isEnough(
-            candidate, where([&](const ServerView &voter) { return !refuses(voter, candidate); }));
+        return !isQuorumFor(candidate, serversWhere([&](const ServerView &voter) {
+                                return !refusesVote(voter, candidate);
+                            }));
     }
 
-    [[nodiscard]] std::string reachWords(const ServerView &server) const
+    [[nodiscard]] std::string reachabilityWords(const ServerView &server) const
     {
-        const NodeSet reached = reachedBy(server);
+        const NodeSet reached = reachableFrom(server);
         if (reached.size() == 1)
             return phrase("Headline", "It can exchange messages with no other server.");
         return (membersFor(m_view, server).allVoters().contains(server.id)
                     ? phrase("Headline", "It can exchange messages with only %1, counting itself.")
                     : phrase("Headline", "It can exchange messages with only %1."))
-            .arg(serversWords(count(server, reached)));
+            .arg(serverCountWords(talliesFor(server, reached)));
     }
 
-    [[nodiscard]] std::string votesWords(const ServerView &candidate) const
+    [[nodiscard]] std::string voteCountWords(const ServerView &candidate) const
     {
-        const std::vector<Tally> votes = count(candidate, candidate.status.votesGranted);
+        const std::vector<Tally> votes = talliesFor(candidate, candidate.status.votesGranted);
         if (candidate.status.votesGranted.empty()) // another program has not reported them
             return phrase("Headline", "It needs the votes of a majority.");
-        if (isRefused(candidate))
+        if (isRefusedByTooMany(candidate))
             return phrase("Headline", "It has %1 votes. Too many servers refuse theirs, so it gets "
                                       "no majority in this term.")
                 .arg(talliesWords(votes));
@@ -239,32 +244,33 @@ private:
             .arg(talliesWords(votes), numeral(votes.front().needs));
     }
 
-    [[nodiscard]] std::string obstacleOf(const ServerView &candidate) const
+    [[nodiscard]] std::string electionObstacleWords(const ServerView &candidate) const
     {
         if (!candidate.voter && membersFor(m_view, candidate).allVoters().contains(candidate.id))
             return phrase("Headline", "It is not a voter, but its own log says that it is.");
-        if (!isEnough(candidate, reachedBy(candidate)))
-            return reachWords(candidate);
+        if (!isQuorumFor(candidate, reachableFrom(candidate)))
+            return reachabilityWords(candidate);
         return {};
     }
 
     /// Says why the servers that can take part are too few for this server.
-    [[nodiscard]] std::string shortageOf(const ServerView &server) const
+    [[nodiscard]] std::string missingQuorumWords(const ServerView &server) const
     {
-        const bool areTooFew = !isEnough(server, m_running);
-        const std::vector<Tally> some = count(server, areTooFew ? m_running : reachedBy(server));
+        const bool areTooFew = !isQuorumFor(server, m_runningServers);
+        const std::vector<Tally> some =
+            talliesFor(server, areTooFew ? m_runningServers : reachableFrom(server));
         return followedBy(
-            !areTooFew ? reachWords(server)
+            !areTooFew ? reachabilityWords(server)
                        : (some.size() == 1 && some.front().has == 1
                               ? phrase("Headline", "Only %1 is running.")
                               : phrase("Headline", "Only %1 are running."))
-                             .arg(serversWords(some)),
+                             .arg(serverCountWords(some)),
             some.size() > 1
                 ? phrase("Headline", "A decision needs both majorities.")
                 : phrase("Headline", "A decision needs %1.").arg(numeral(some.front().needs)));
     }
 
-    [[nodiscard]] Headline leadership() const
+    [[nodiscard]] Headline leaderHeadline() const
     {
         const ServerView &leader = *m_leader;
         const std::string term = numeral(leader.status.currentTerm);
@@ -277,45 +283,47 @@ private:
                         .arg(leader.name, term),
                     phrase("Headline", "It sends no heartbeats and handles no messages until its "
                                        "save has ended.")};
-        if (!isEnough(leader, reachedBy(leader)))
+        if (!isQuorumFor(leader, reachableFrom(leader)))
             return {
                 phrase("Headline", "%1 leads term %2 without a majority.").arg(leader.name, term),
-                shortageOf(leader)};
-        if (m_working == nullptr
-            && isEnough(leader, loyalContactsOf(leader, m_view.servers, m_view.links)))
+                missingQuorumWords(leader)};
+        if (m_workingLeader == nullptr
+            && isQuorumFor(leader, loyalContactsOf(leader, m_view.servers, m_view.links)))
             return {
                 phrase("Headline", "%1 leads term %2, but waits for other disks.")
                     .arg(leader.name, term),
                 phrase("Headline", "Too many voters handle no messages until their saves end.")};
-        if (m_working == nullptr)
+        if (m_workingLeader == nullptr)
             return {
                 phrase("Headline", "%1 still acts as leader of term %2.").arg(leader.name, term),
                 phrase("Headline", "Too many voters have a higher term, and reject its messages.")};
-        const Progress made = progress();
-        if (const auto wait = made.isSettled ? clientWaitOf(m_view, m_options) : std::nullopt)
-            return waitFor(wait->title, wait->detail);
-        auto [fact, outlook, isSettled] = made;
-        const NodeSet stale = m_leaders & where([&](const ServerView &other) {
+        const LeaderProgress made = leaderProgress();
+        if (const auto wait =
+                made.isAllCommitted ? firstClientWaitOf(m_view, m_options) : std::nullopt)
+            return timerWaitHeadline(wait->title, wait->detail);
+        auto [fact, outlook, isAllCommitted] = made;
+        const NodeSet stale = m_leaders & serversWhere([&](const ServerView &other) {
                                   return other.status.currentTerm < leader.status.currentTerm;
                               });
         if (!stale.empty())
             outlook = phrase("Headline", "%1 still acts as leader of the older term %2.")
-                          .arg(firstOf(stale).name, numeral(firstOf(stale).status.currentTerm));
-        return {leadsWords(), followedBy(fact, outlook)};
+                          .arg(firstServerOf(stale).name,
+                               numeral(firstServerOf(stale).status.currentTerm));
+        return {leaderTitle(), followedBy(fact, outlook)};
     }
 
-    [[nodiscard]] static Headline waitFor(std::string title, std::string detail)
+    [[nodiscard]] static Headline timerWaitHeadline(std::string title, std::string detail)
     {
-        return {.title = std::move(title), .detail = std::move(detail), .isWait = true};
+        return {.title = std::move(title), .detail = std::move(detail), .isWaitingForTimer = true};
     }
 
-    struct Progress {
+    struct LeaderProgress {
         std::string fact;
-        std::string outlook;    ///< may be empty
-        bool isSettled = false; ///< all entries of the leader are committed
+        std::string outlook;         ///< may be empty
+        bool isAllCommitted = false; ///< all entries of the leader are committed
     };
 
-    [[nodiscard]] Progress progress() const
+    [[nodiscard]] LeaderProgress leaderProgress() const
     {
         const ServerView &leader = *m_leader;
         const Log &log = leader.log;
@@ -334,41 +342,41 @@ private:
                        ? log.firstIndexOfTermAt(log.lastIndex())
                        : log.lastIndex();
         if (log.has(open))
-            return replication(open);
+            return progressOfEntry(open);
         if (log.lastIndex() == Index{}) // the first lesson has no logs yet
-            return {afterAllCommitted(), {}, true};
+            return {allCommittedWords(), {}, true};
         if (lastCommitted(m_view) < log.lastIndex()) // a rule is off
             return {phrase("Headline", "Its snapshot goes beyond its commitIndex."), {}};
-        return {phrase("Headline", "All its entries are committed."), afterAllCommitted(), true};
+        return {phrase("Headline", "All its entries are committed."), allCommittedWords(), true};
     }
 
-    [[nodiscard]] Progress replication(Index at) const
+    [[nodiscard]] LeaderProgress progressOfEntry(Index at) const
     {
         const ServerView &leader = *m_leader;
         const Entry &entry = leader.log.at(at);
         const std::vector<Tally> copies =
-            count(leader, where([&](const ServerView &server) {
-                      return server.log.mayHold(at, leader.log.hashAt(at));
-                  }));
+            talliesFor(leader, serversWhere([&](const ServerView &server) {
+                           return server.log.mayHold(at, leader.log.hashAt(at));
+                       }));
         // A scenario's filler, such as x10 in entry 10, says nothing, and its cell may not show it.
         const bool isFiller = entry.command && !entry.fromClient() && !entry.value().empty()
                               && entry.value().substr(1) == std::to_string(at.value);
         const std::string fact =
-            isFiller
-                ? phrase("Headline", "Entry %1 is on %2.").arg(numeral(at), serversWords(copies))
-                : phrase("Headline", "Entry %1, %2, is on %3.")
-                      .arg(numeral(at), entryNoun(entry), serversWords(copies));
+            isFiller ? phrase("Headline", "Entry %1 is on %2.")
+                           .arg(numeral(at), serverCountWords(copies))
+                     : phrase("Headline", "Entry %1, %2, is on %3.")
+                           .arg(numeral(at), entryNoun(entry), serverCountWords(copies));
         const std::size_t missing = weakestOf(copies).missing();
         if (entry.term != leader.status.currentTerm
             && !optionsOf(leader).broken.contains(Rule::CurrentTermCommit))
             return {fact,
                     phrase("Headline", "It is from term %1, so it waits for an entry of term %2.")
                         .arg(numeral(entry.term), numeral(leader.status.currentTerm))};
-        const NodeSet saved = where([&](const ServerView &server) {
+        const NodeSet saved = serversWhere([&](const ServerView &server) {
             return server.log.mayHold(at, leader.log.hashAt(at))
                    && placeOf(server, at) <= EntryPlace::Cache;
         });
-        if (missing == 0 && !isEnough(leader, saved))
+        if (missing == 0 && !isQuorumFor(leader, saved))
             return {fact, phrase("Headline", "A copy counts only when it is saved.")};
         if (missing == 0)
             return {fact, phrase("Headline", "%1 can commit it once a majority has confirmed it.")
@@ -380,21 +388,21 @@ private:
                           .arg(numeral(missing), leader.name)};
     }
 
-    [[nodiscard]] std::string afterAllCommitted() const
+    [[nodiscard]] std::string allCommittedWords() const
     {
         const ServerView &leader = *m_leader;
         if (leader.status.commitIndex < leader.log.lastIndex())
             return phrase("Headline", "%1 does not know that yet: its commitIndex is %2.")
                 .arg(leader.name, numeral(leader.status.commitIndex));
         const Index last = leader.log.lastIndex();
-        const NodeSet cached = where([last](const ServerView &server) {
+        const NodeSet cached = serversWhere([last](const ServerView &server) {
             return placeOf(server, last) == EntryPlace::Cache;
         });
         const auto isOnDisks = [&](Index at) {
-            return isEnough(leader, where([at](const ServerView &server) {
-                                return server.log.lastIndex() >= at
-                                       && placeOf(server, at) == EntryPlace::Disk;
-                            }));
+            return isQuorumFor(leader, serversWhere([at](const ServerView &server) {
+                                   return server.log.lastIndex() >= at
+                                          && placeOf(server, at) == EntryPlace::Disk;
+                               }));
         };
         if (!cached.empty() && !isOnDisks(last)) {
             Index first = last;
@@ -410,15 +418,15 @@ private:
         if (leader.changesMembers)
             return phrase("Headline", "A change of members is under way.");
         const NodeSet members = membersFor(m_view, leader).members();
-        const NodeSet away = members - reachedBy(leader);
+        const NodeSet away = members - reachableFrom(leader);
         if (away.size() == 1)
             return phrase("Headline", "It gets no replies from %1, but the others are enough.")
-                .arg(firstOf(away).name);
+                .arg(firstServerOf(away).name);
         if (!away.empty())
             return phrase("Headline",
                           "It gets no replies from %1 servers, but the others are enough.")
                 .arg(numeral(away.size()));
-        const NodeSet behind = members & where([&](const ServerView &other) {
+        const NodeSet behind = members & serversWhere([&](const ServerView &other) {
                                    return other.log.lastIndex() < leader.log.lastIndex();
                                });
         const auto awaitsHeartbeat = [&](const ServerView &follower) {
@@ -428,17 +436,18 @@ private:
                                  || flying.message->from == follower.id;
                       });
         };
-        if (behind.size() == 1 && awaitsHeartbeat(firstOf(behind)))
+        if (behind.size() == 1 && awaitsHeartbeat(firstServerOf(behind)))
             return phrase("Headline",
                           "%1 does not have them all yet, and waits for the next heartbeat.")
-                .arg(firstOf(behind).name);
+                .arg(firstServerOf(behind).name);
         if (behind.size() == 1)
-            return phrase("Headline", "%1 does not have them all yet.").arg(firstOf(behind).name);
+            return phrase("Headline", "%1 does not have them all yet.")
+                .arg(firstServerOf(behind).name);
         if (!behind.empty())
             return phrase("Headline", "%1 servers do not have them all yet.")
                 .arg(numeral(behind.size()));
         // The timers and links of other programs are not known.
-        const NodeSet following = where([&](const ServerView &other) {
+        const NodeSet following = serversWhere([&](const ServerView &other) {
             return other.status.currentTerm <= leader.status.currentTerm && canAct(other, m_options)
                    && m_view.links.traits(leader.id, other.id).loss == 0 && !m_view.links.isManual()
                    && (!other.voter || !other.timer.due.isNever())
@@ -450,9 +459,9 @@ private:
     }
 
     /// False if the script or the history may keep these timers from starting the next election.
-    [[nodiscard]] bool expireNext(NodeSet servers) const
+    [[nodiscard]] bool timersStartNextElection(NodeSet servers) const
     {
-        const Instant due = firstOf(servers).timer.due;
+        const Instant due = firstServerOf(servers).timer.due;
         if (m_scriptActsAt <= due)
             return false;
         if (m_timeline == nullptr || m_timeline->isEmpty())
@@ -470,20 +479,23 @@ private:
     }
 
     /// There is neither a leader nor a candidate that could win.
-    [[nodiscard]] Headline vacancy() const
+    [[nodiscard]] Headline noLeaderHeadline() const
     {
         const std::string title = phrase("Headline", "There is no leader.");
-        if (m_running.empty())
+        if (m_runningServers.empty())
             return {title, phrase("Headline", "No server is running.")};
         const NodeSet voting =
-            m_running & where([this](const ServerView &server) {
+            m_runningServers & serversWhere([this](const ServerView &server) {
                 return membersFor(m_view, server).allVoters().contains(server.id);
             });
-        const NodeSet electable =
-            voting & where([this](const ServerView &s) { return isEnough(s, m_running); });
+        const NodeSet electable = voting & serversWhere([this](const ServerView &s) {
+                                      return isQuorumFor(s, m_runningServers);
+                                  });
         if (electable.empty())
-            return {title, voting.empty() ? std::string() : shortageOf(firstOf(voting))};
-        const NodeSet side = hopeful().empty() ? m_running : hopeful();
+            return {title,
+                    voting.empty() ? std::string() : missingQuorumWords(firstServerOf(voting))};
+        const NodeSet side =
+            votersReachingQuorum().empty() ? m_runningServers : votersReachingQuorum();
         const ServerView *first = nullptr;
         for (const ServerView &server : m_view.servers) {
             if (!side.contains(server.id))
@@ -491,7 +503,7 @@ private:
             if (electable.contains(server.id) && server.status.role == Role::PreCandidate)
                 return {phrase("Headline", "%1 asks whether it could be elected.").arg(server.name),
                         phrase("Headline", "So far, %1 would vote for it. Its term stays %2.")
-                            .arg(serversWords(count(server, server.status.votesGranted)),
+                            .arg(serverCountWords(talliesFor(server, server.status.votesGranted)),
                                  numeral(server.status.currentTerm))};
             if (!server.timer.due.isNever()
                 && (first == nullptr || server.timer.due < first->timer.due))
@@ -501,19 +513,20 @@ private:
             phrase("Headline", "The first server whose election timer expires asks for votes.");
         if (first == nullptr) // the timers of other programs are not known
             return {title, rule};
-        const NodeSet together =
-            side & where([first](const ServerView &s) { return s.timer.due == first->timer.due; });
-        const NodeSet earlier = m_running & where([first](const ServerView &s) {
+        const NodeSet together = side & serversWhere([first](const ServerView &s) {
+                                     return s.timer.due == first->timer.due;
+                                 });
+        const NodeSet earlier = m_runningServers & serversWhere([first](const ServerView &s) {
                                     return s.timer.due <= first->timer.due;
                                 });
-        if ((together.size() > 1 || earlier == together) && !expireNext(together))
-            return waitFor(title, rule);
+        if ((together.size() > 1 || earlier == together) && !timersStartNextElection(together))
+            return timerWaitHeadline(title, rule);
         if (together.size() > 1)
-            return waitFor(
+            return timerWaitHeadline(
                 title,
                 phrase("Headline", "The election timers of %1 servers expire at the same time.")
                     .arg(numeral(together.size())));
-        return waitFor(
+        return timerWaitHeadline(
             title, (earlier == together
                         ? phrase("Headline",
                                  "The election timer of %1 expires first. Then %1 asks for votes.")
@@ -526,25 +539,25 @@ private:
     const std::vector<RaftOptions> &m_options;
     const Timeline *m_timeline; ///< may be null
     Instant m_scriptActsAt;
-    const ServerView *m_working; ///< may be null
-    const ServerView *m_leader;  ///< that one, or else the one of the newest term; may be null
-    NodeSet m_running;           ///< up and not paused
-    NodeSet m_leaders;           ///< that are up
+    const ServerView *m_workingLeader; ///< may be null
+    const ServerView *m_leader; ///< that one, or else the one of the newest term; may be null
+    NodeSet m_runningServers;   ///< up and not paused
+    NodeSet m_leaders;          ///< that are up
 };
 
 /// Says what a failure has taken: right after it, and as long as no server leads. Returns "" otherwise.
-std::string lossWords(const ClusterView &view, std::vector<LostEntries> losses)
+std::string entryLossWords(const ClusterView &view, std::vector<LostEntries> losses)
 {
     std::erase_if(losses, [&](const LostEntries &lost) { return view.server(lost.server)->up; });
     constexpr std::size_t kMostNamed = 3;
     constexpr Duration kRecent = Duration::millis(150);
     std::vector<std::string> names;
-    bool isNews = view.leader() == nullptr;
+    bool isWorthShowing = view.leader() == nullptr;
     for (const LostEntries &lost : losses) {
         names.push_back(view.server(lost.server)->name);
-        isNews = isNews || view.now - view.server(lost.server)->downSince < kRecent;
+        isWorthShowing = isWorthShowing || view.now - view.server(lost.server)->downSince < kRecent;
     }
-    if (losses.empty() || !isNews)
+    if (losses.empty() || !isWorthShowing)
         return {};
     if (losses.size() > 1)
         return (names.size() > kMostNamed ? phrase("Headline", "%2 servers have lost entries.")
@@ -552,7 +565,8 @@ std::string lossWords(const ClusterView &view, std::vector<LostEntries> losses)
             .arg(listWords(names), numeral(names.size()));
     const LostEntries &lost = losses.front();
     const ServerView &server = *view.server(lost.server);
-    const std::string entries = diskEntriesWords(lost.first, lost.before.lastIndex());
+    const std::string entries =
+        diskEntriesWords(lost.firstLostIndex, lost.logBeforeLoss.lastIndex());
     return server.isDamaged()
                ? phrase("Headline", "%1 has lost %2: %3.")
                      .arg(server.name, entries, fileDamageWords(server.disk->damage))
@@ -568,29 +582,30 @@ Headline headlineOf(const ClusterView &view, const std::vector<RaftOptions> &opt
 {
     if (view.voters.empty() || view.servers.empty())
         return {};
-    constexpr Duration kTold = Duration::millis(20);
+    constexpr Duration kViolationShownFor = Duration::millis(20);
     auto fresh = violations.end();
     for (auto one = violations.begin(); one != violations.end(); ++one)
-        if (one->at <= view.now && view.now - one->at <= kTold
+        if (one->at <= view.now && view.now - one->at <= kViolationShownFor
             && (fresh == violations.end() || one->at > fresh->at))
             fresh = one;
     auto losses = timeline != nullptr ? lostEntriesOf(view, *timeline) : std::vector<LostEntries>();
     if (fresh == violations.end()) {
         Headline headline = HeadlineWriter(view, options, timeline, scriptActsAt).write();
-        if (std::string loss = lossWords(view, losses); !loss.empty() && !headline.isBroken)
+        if (std::string loss = entryLossWords(view, losses); !loss.empty() && !headline.isBroken)
             headline.detail = std::move(loss);
         headline.losses = std::move(losses);
         headline.argument = argumentOfState(view, timeline, options);
         return headline;
     }
-    constexpr std::size_t kLongest = 140; // bytes
+    constexpr std::size_t kMostDetailBytes = 140; // bytes
     const std::string fact = asSentence(violationWords(*fresh));
     Argument argument = timeline != nullptr ? argumentOfViolation(*timeline, *fresh) : Argument{};
     std::string detail = fact;
     for (const std::string &more :
          {timeline != nullptr ? storyOf(*timeline, *fresh).summary : std::string(),
           argument.sentence}) // it wins, since it speaks of what is drawn
-        if (std::string both = followedBy(fact, more); !more.empty() && both.size() <= kLongest)
+        if (std::string both = followedBy(fact, more);
+            !more.empty() && both.size() <= kMostDetailBytes)
             detail = std::move(both);
     return {asSentence(violatedWords(*fresh)), std::move(detail), true, std::move(losses),
             std::move(argument)};

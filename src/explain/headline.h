@@ -22,9 +22,9 @@ struct Headline {
     /// Shown in the logs, since the state alone does not tell them.
     std::vector<LostEntries> losses = {};
     Argument argument = {};
-    bool isWait = false; ///< the detail names the timer that everything waits for
+    bool isWaitingForTimer = false; ///< the detail names the timer that everything waits for
     /// The text that is the caption of a bookmark, and so gets a flag.
-    enum class Flag { None, Title, Pace };
+    enum class Flag { None, Title, PaceNote };
     Flag flag = Flag::None;
 
     bool operator==(const Headline &) const = default;

@@ -13,10 +13,10 @@ namespace {
 
 constexpr std::size_t kFewestOtherRuns = 100;
 /// Luck is as rare as one run in so many, and changes the time by at least this part of the median.
-constexpr int kOneIn = 10;
+constexpr int kLuckThresholdDivisor = 10;
 
-void forEachFactOf(const Timeline &timeline, const Wait &wait,
-                   const std::function<void(const StoryFact &)> &visit)
+void forEachFactDuring(const Timeline &timeline, const Wait &wait,
+                       const std::function<void(const StoryFact &)> &visit)
 {
     timeline.story().forEachFrom(wait.cause, [&](const StoryFact &one) {
         const bool isWithin =
@@ -27,7 +27,7 @@ void forEachFactOf(const Timeline &timeline, const Wait &wait,
     });
 }
 
-std::string reasonInDefeat(const std::string &who, const fact::NotElected &defeat)
+std::string lostElectionReason(const std::string &who, const fact::NotElected &defeat)
 {
     using enum fact::NotElected::Reason;
     const std::string term = numeral(defeat.term);
@@ -59,14 +59,14 @@ std::string reasonInDefeat(const std::string &who, const fact::NotElected &defea
     return {};
 }
 
-std::string reasonInElections(const Timeline &timeline, const Wait &wait)
+std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
 {
     std::set<Term> terms;
     std::set<Term> splitTerms;
     std::optional<Instant> begun;
     std::string firstDefeat;
     std::string winner;
-    forEachFactOf(timeline, wait, [&](const StoryFact &one) {
+    forEachFactDuring(timeline, wait, [&](const StoryFact &one) {
         if (const auto *stood = one.as<fact::Stood>(); stood != nullptr && !stood->isPreVote) {
             terms.insert(stood->term);
             begun = begun.value_or(one.at);
@@ -74,7 +74,7 @@ std::string reasonInElections(const Timeline &timeline, const Wait &wait)
             if (defeat->reason == fact::NotElected::Reason::Split && !defeat->isBehind)
                 splitTerms.insert(defeat->term);
             if (firstDefeat.empty())
-                firstDefeat = reasonInDefeat(timeline.names().of(one.who), *defeat);
+                firstDefeat = lostElectionReason(timeline.names().of(one.who), *defeat);
         } else if (const auto *won = one.as<fact::Elected>();
                    won != nullptr && terms.contains(won->term)) {
             winner = timeline.names().of(one.who);
@@ -93,12 +93,12 @@ std::string reasonInElections(const Timeline &timeline, const Wait &wait)
 }
 
 /// A client's timeout costs more than a redirect.
-std::string reasonInRetries(const Timeline &timeline, const Wait &wait)
+std::string clientWaitReason(const Timeline &timeline, const Wait &wait)
 {
     const Names &names = timeline.names();
     std::string silence;
     std::string redirect;
-    forEachFactOf(timeline, wait, [&](const StoryFact &one) {
+    forEachFactDuring(timeline, wait, [&](const StoryFact &one) {
         const auto *sent = one.as<fact::Sent>();
         const auto *redirected = one.as<fact::Redirected>();
         if (silence.empty() && sent != nullptr && one.who == wait.client
@@ -117,36 +117,38 @@ std::string reasonInRetries(const Timeline &timeline, const Wait &wait)
 
 } // namespace
 
-std::string luckReason(const Timeline &timeline, const Wait &wait)
+std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wait)
 {
-    return wait.client.isClient() ? reasonInRetries(timeline, wait)
-                                  : reasonInElections(timeline, wait);
+    return wait.client.isClient() ? clientWaitReason(timeline, wait)
+                                  : leaderWaitReason(timeline, wait);
 }
 
-std::string luckWords(const Wait &wait, const Distribution &others, Duration patience)
+std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns, Duration timeLimit)
 {
     // A run that was given up may have ended before a longer wait of the user's.
-    if (others.runs() < kFewestOtherRuns || (wait.length > patience && others.notReached() > 0))
+    if (otherRuns.runs() < kFewestOtherRuns
+        || (wait.length > timeLimit && otherRuns.notReached() > 0))
         return {};
-    const std::size_t faster = others.between({}, wait.length).size();
-    const std::size_t asFast = others.between({}, wait.length + Duration{1}).size();
-    const std::size_t asSlow = others.runs() - faster;
-    const Duration median = others.within(500).value_or(patience);
-    const Duration margin{median.micros / kOneIn};
-    const std::string all = numeral(others.runs());
-    if (wait.end && asFast - faster == others.runs())
+    const std::size_t faster = otherRuns.between({}, wait.length).size();
+    const std::size_t asFast = otherRuns.between({}, wait.length + Duration{1}).size();
+    const std::size_t asSlow = otherRuns.runs() - faster;
+    const Duration median = otherRuns.within(500).value_or(timeLimit);
+    const Duration margin{median.micros / kLuckThresholdDivisor};
+    const std::string all = numeral(otherRuns.runs());
+    if (wait.end && asFast - faster == otherRuns.runs())
         return phrase("Luck", "No luck is involved: all %1 other runs took exactly as long.")
             .arg(all);
-    if (asSlow * kOneIn <= others.runs() && wait.length > median + margin)
+    if (asSlow * kLuckThresholdDivisor <= otherRuns.runs() && wait.length > median + margin)
         return phrase("Luck", "Unlucky: %1 of %2 other runs were faster.")
             .arg(numeral(faster), all);
     if (!wait.end)
         return phrase("Luck", "Usual so far: after %3, %1 of %2 other runs were still waiting too.")
-            .arg(numeral(others.runs() - asFast), all, durationWords(wait.length));
-    if (asFast * kOneIn <= others.runs() && wait.length < median - margin)
+            .arg(numeral(otherRuns.runs() - asFast), all, durationWords(wait.length));
+    if (asFast * kLuckThresholdDivisor <= otherRuns.runs() && wait.length < median - margin)
         return phrase("Luck", "Lucky: %1 of %2 other runs were slower.")
-            .arg(numeral(others.runs() - asFast), all);
-    if (asSlow * kOneIn <= others.runs() || asFast * kOneIn <= others.runs())
+            .arg(numeral(otherRuns.runs() - asFast), all);
+    if (asSlow * kLuckThresholdDivisor <= otherRuns.runs()
+        || asFast * kLuckThresholdDivisor <= otherRuns.runs())
         return phrase("Luck", "Usual: it is close to the median of %1 other runs.").arg(all);
     return phrase("Luck", "Usual: %1 of %2 other runs were faster.").arg(numeral(faster), all);
 }

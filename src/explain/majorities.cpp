@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-std::optional<Majority> majorityIn(const StoryFact &decision)
+std::optional<Majority> majorityOfDecision(const StoryFact &decision)
 {
     const auto of = [&](const auto &body) -> std::optional<Majority> {
         const Configuration members = body.quorum.members();
@@ -18,17 +18,17 @@ std::optional<Majority> majorityIn(const StoryFact &decision)
     return decision.as<fact::Committed>() ? of(*decision.as<fact::Committed>()) : std::nullopt;
 }
 
-std::optional<Majority> electorsOf(const Timeline &timeline, std::uint64_t moment, NodeId leader,
-                                   Term term)
+std::optional<Majority> electionMajorityOf(const Timeline &timeline, std::uint64_t moment,
+                                           NodeId leader, Term term)
 {
-    constexpr int kMostElections = 32; // that are looked through
+    constexpr int kMostElectionsSearched = 32; // that are looked through
     std::optional<Majority> votes;
     auto won = timeline.previous(moment + 1, Mark::Leader);
-    for (int i = 0; won && !votes && i < kMostElections; ++i) {
+    for (int i = 0; won && !votes && i < kMostElectionsSearched; ++i) {
         timeline.story().forEachBackFrom(*won, [&](const StoryFact &one) {
             if (one.who == leader && one.as<fact::Elected>()
                 && one.as<fact::Elected>()->term == term)
-                votes = majorityIn(one);
+                votes = majorityOfDecision(one);
             return !votes && one.moment == *won;
         });
         won = timeline.previous(*won, Mark::Leader);
@@ -36,9 +36,9 @@ std::optional<Majority> electorsOf(const Timeline &timeline, std::uint64_t momen
     return votes;
 }
 
-NodeSet trueVotersOf(const Timeline &timeline, const Majority &votes)
+NodeSet verifiedVotersOf(const Timeline &timeline, const Majority &votes)
 {
-    constexpr int kMostFacts = 4096; // that are looked through
+    constexpr int kMostFactsSearched = 4096; // that are looked through
     NodeSet unseen = votes.servers - only(votes.leader);
     int facts = 0;
     timeline.story().forEachBackFrom(votes.moment, [&](const StoryFact &one) {
@@ -46,7 +46,7 @@ NodeSet trueVotersOf(const Timeline &timeline, const Majority &votes)
             vote && vote->answer == fact::Voted::Answer::Granted && !vote->isPreVote
             && vote->candidate == votes.leader && vote->term == votes.term)
             unseen.erase(one.who);
-        return !unseen.empty() && ++facts < kMostFacts;
+        return !unseen.empty() && ++facts < kMostFactsSearched;
     });
     return votes.servers - unseen;
 }
@@ -56,24 +56,24 @@ NodeSet doubleVotersOf(const Timeline &timeline, std::uint64_t moment, Term term
     NodeSet once;
     NodeSet twice;
     for (const NodeId leader : timeline.names().serverIds()) {
-        const auto votes = electorsOf(timeline, moment, leader, term);
-        const NodeSet voters = votes ? trueVotersOf(timeline, *votes) : NodeSet();
+        const auto votes = electionMajorityOf(timeline, moment, leader, term);
+        const NodeSet voters = votes ? verifiedVotersOf(timeline, *votes) : NodeSet();
         twice = twice | (once & voters);
         once = once | voters;
     }
     return twice;
 }
 
-NodeSet confirmersOf(const ServerView &leader, Index at)
+NodeSet confirmedHoldersOf(const ServerView &leader, Index at)
 {
     const auto hasIt = [&](NodeId peer) { return leader.status.matchIndex.at(peer.value) >= at; };
     return only(leader.id) | leader.status.peers.where(hasIt);
 }
 
-std::optional<Majority> storersOf(const Timeline &timeline, std::uint64_t moment, Index at)
+std::optional<Majority> commitMajorityOf(const Timeline &timeline, std::uint64_t moment, Index at)
 {
     const auto commit = timeline.story().commitOf(at);
-    return commit && commit->moment <= moment ? majorityIn(*commit) : std::nullopt;
+    return commit && commit->moment <= moment ? majorityOfDecision(*commit) : std::nullopt;
 }
 
 } // namespace flotilla

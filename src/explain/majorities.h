@@ -19,20 +19,20 @@ struct Majority {
 };
 
 /// Returns nothing unless the fact is an election or a commit whose majority is known.
-[[nodiscard]] std::optional<Majority> majorityIn(const StoryFact &decision);
+[[nodiscard]] std::optional<Majority> majorityOfDecision(const StoryFact &decision);
 /// Returns the votes with which a server has won a term, up to a moment. It is empty if the history
 /// lacks them, as for a leader that a scenario has preset.
-[[nodiscard]] std::optional<Majority> electorsOf(const Timeline &timeline, std::uint64_t moment,
-                                                 NodeId leader, Term term);
+[[nodiscard]] std::optional<Majority>
+electionMajorityOf(const Timeline &timeline, std::uint64_t moment, NodeId leader, Term term);
 /// Returns those of an election's majority that the story shows to have given their vote. A leader
 /// may have counted others, such as for a reply of an older term.
-[[nodiscard]] NodeSet trueVotersOf(const Timeline &timeline, const Majority &votes);
+[[nodiscard]] NodeSet verifiedVotersOf(const Timeline &timeline, const Majority &votes);
 /// Returns the servers that have voted for more than one of a term's leaders, and were counted.
 [[nodiscard]] NodeSet doubleVotersOf(const Timeline &timeline, std::uint64_t moment, Term term);
 /// Returns the copies with which a leader has first committed an index, up to a moment.
-[[nodiscard]] std::optional<Majority> storersOf(const Timeline &timeline, std::uint64_t moment,
-                                                Index at);
+[[nodiscard]] std::optional<Majority> commitMajorityOf(const Timeline &timeline,
+                                                       std::uint64_t moment, Index at);
 /// Returns a leader and those that have confirmed to it that they have an index.
-[[nodiscard]] NodeSet confirmersOf(const ServerView &leader, Index at);
+[[nodiscard]] NodeSet confirmedHoldersOf(const ServerView &leader, Index at);
 
 } // namespace flotilla

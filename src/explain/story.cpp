@@ -3,9 +3,9 @@
 #include "explain/majorities.h"
 #include "explain/message_words.h"
 #include "explain/rule_words.h"
-#include "explain/story_deeds.h"
-#include "explain/story_focus.h"
 #include "explain/telling/news.h"
+#include "explain/ungrouped_steps.h"
+#include "explain/violation_focus.h"
 #include "explain/violation_words.h"
 #include "model/check/broken_rules.h"
 #include "model/text/phrases.h"
@@ -17,23 +17,24 @@ namespace flotilla {
 
 namespace {
 
-WhyStep stepAt(const Timeline &timeline, std::uint64_t number, NodeId who, std::string text)
+WhyStep whyStepAt(const Timeline &timeline, std::uint64_t number, NodeId who, std::string text)
 {
     const Moment moment = timeline.moment(number);
     return {number, moment.seq, moment.at, who, {}, std::move(text), {}};
 }
 
-WhyStep stepOfDeed(const Timeline &timeline, const StoryStep &deed)
+WhyStep whyStepOf(const Timeline &timeline, const StoryStep &storyStep)
 {
-    return stepAt(timeline, deed.first().moment, deed.first().who, wordsOfDeed(deed, timeline));
+    return whyStepAt(timeline, storyStep.first().moment, storyStep.first().who,
+                     ungroupedStepWords(storyStep, timeline));
 }
 
-class StoryWriter {
+class ViolationStoryWriter {
 public:
-    StoryWriter(const Timeline &timeline, const Violation &violation, std::uint64_t last)
-        : m_timeline(timeline), m_violation(violation), m_last(last),
-          m_focus(focusOf(violation, timeline.names(), timeline.at(last))),
-          m_deeds(deedsUpTo(timeline, last))
+    ViolationStoryWriter(const Timeline &timeline, const Violation &violation, std::uint64_t last)
+        : m_timeline(timeline), m_violation(violation), m_violationMoment(last),
+          m_focus(violationFocusOf(violation, timeline.names(), timeline.at(last))),
+          m_storySteps(ungroupedStepsUpTo(timeline, last))
     {
         if (violation.kind == ViolationKind::TwoLeaders)
             m_culprits = doubleVotersOf(timeline, last, m_focus.term);
@@ -43,18 +44,18 @@ public:
 
     [[nodiscard]] ViolationStory write() const
     {
-        Deeds told = deedsThatMatter();
-        addLastBreaches(told);
-        const StoryStep *fault = lastWith<fact::Breach>(told);
-        fault = fault ? fault : lastWith<fact::Forgot>(told);
+        StepSelection selected = relevantSteps();
+        addLastBreaches(selected);
+        const StoryStep *fault = lastStepWith<fact::Breach>(selected);
+        fault = fault ? fault : lastStepWith<fact::Forgot>(selected);
         std::vector<WhyStep> steps;
-        for (const StoryStep *deed : told)
-            steps.push_back(stepOfDeed(m_timeline, *deed));
-        tellCalls(steps);
+        for (const StoryStep *storyStep : selected)
+            steps.push_back(whyStepOf(m_timeline, *storyStep));
+        addClientCalls(steps);
         std::ranges::stable_sort(steps, {}, &WhyStep::moment);
         const News caption = fault ? newsOf(*fault, m_timeline) : News();
-        const WhyStep kept = fault ? stepOfDeed(m_timeline, *fault) : WhyStep();
-        ViolationStory story{followedBy(caption.title, caption.detail), disabledRules()};
+        const WhyStep kept = fault ? whyStepOf(m_timeline, *fault) : WhyStep();
+        ViolationStory story{followedBy(caption.title, caption.detail), disabledRuleSteps()};
         // The oldest steps make room, but not the one at fault.
         std::size_t count = story.steps.size() + steps.size() + 1;
         for (WhyStep &step : steps) {
@@ -69,52 +70,54 @@ public:
             step.leadsTo = story.steps.size();
             step.depth = 1;
         }
-        story.steps.push_back(
-            stepAt(m_timeline, m_last, m_focus.server,
-                   asSentence(phrase("Words", "%1: %2")
-                                  .arg(violatedWords(m_violation), violationWords(m_violation)))));
+        story.steps.push_back(whyStepAt(
+            m_timeline, m_violationMoment, m_focus.server,
+            asSentence(phrase("Words", "%1: %2")
+                           .arg(violatedWords(m_violation), violationWords(m_violation)))));
         return story;
     }
 
 private:
-    using Deeds = std::vector<const StoryStep *>; ///< into m_deeds, in order
+    using StepSelection = std::vector<const StoryStep *>; ///< into m_storySteps, in order
 
     template <typename Body>
-    [[nodiscard]] static const StoryStep *lastWith(const Deeds &deeds)
+    [[nodiscard]] static const StoryStep *lastStepWith(const StepSelection &selection)
     {
-        const auto found = std::find_if(deeds.rbegin(), deeds.rend(), [](const StoryStep *deed) {
-            return deed->find<Body>() != nullptr;
-        });
-        return found == deeds.rend() ? nullptr : *found;
+        const auto found =
+            std::find_if(selection.rbegin(), selection.rend(), [](const StoryStep *storyStep) {
+                return storyStep->find<Body>() != nullptr;
+            });
+        return found == selection.rend() ? nullptr : *found;
     }
 
-    [[nodiscard]] Deeds deedsThatMatter() const
+    [[nodiscard]] StepSelection relevantSteps() const
     {
-        Deeds told;
+        StepSelection selected;
         NodeSet losers; // whose restart is still to be told
         const StoryStep *election = nullptr;
-        for (const StoryStep &deed : m_deeds) {
-            const NodeId who = deed.first().who;
-            const auto *health = deed.find<fact::Health>();
+        for (const StoryStep &storyStep : m_storySteps) {
+            const NodeId who = storyStep.first().who;
+            const auto *health = storyStep.find<fact::Health>();
             const bool returns = health && health->isReturn() && losers.contains(who);
-            if (deed.find<fact::Elected>())
-                election = &deed;
-            if (!returns && !isOfElection(deed) && !isOfEntry(deed, told) && !isLastDeed(deed))
+            if (storyStep.find<fact::Elected>())
+                election = &storyStep;
+            if (!returns && !concernsFocusElection(storyStep)
+                && !concernsFocusEntry(storyStep, selected) && !isCulpritsFinalLogChange(storyStep))
                 continue;
-            told.push_back(&deed);
+            selected.push_back(&storyStep);
             if (health != nullptr)
                 losers = health->isReturn() ? losers - only(who) : losers | only(who);
         }
         if (election != nullptr && !m_violation.calls.empty())
-            include(told, election);
-        return told;
+            insertInOrder(selected, election);
+        return selected;
     }
 
-    static void include(Deeds &told, const StoryStep *deed)
+    static void insertInOrder(StepSelection &selected, const StoryStep *storyStep)
     {
-        if (const auto place = std::ranges::lower_bound(told, deed);
-            place == told.end() || *place != deed)
-            told.insert(place, deed);
+        if (const auto place = std::ranges::lower_bound(selected, storyStep);
+            place == selected.end() || *place != storyStep)
+            selected.insert(place, storyStep);
     }
 
     [[nodiscard]] bool isCulprit(NodeId who) const
@@ -122,72 +125,74 @@ private:
         return who.isServer() && m_culprits.contains(who);
     }
 
-    [[nodiscard]] bool isOfElection(const StoryStep &deed) const
+    [[nodiscard]] bool concernsFocusElection(const StoryStep &storyStep) const
     {
         const Term term = m_focus.term;
         const bool isOfVotes = m_focus.indexes.empty();
-        const bool isOfCulprit = isCulprit(deed.first().who);
+        const bool isOfCulprit = isCulprit(storyStep.first().who);
         if (term == Term{})
             return false;
-        if (const auto *elected = deed.find<fact::Elected>())
+        if (const auto *elected = storyStep.find<fact::Elected>())
             return elected->term == term;
-        if (const auto *stood = deed.find<fact::Stood>())
+        if (const auto *stood = storyStep.find<fact::Stood>())
             return stood->term == term && !stood->isPreVote && isOfVotes && isOfCulprit;
-        if (const auto *forgot = deed.find<fact::Forgot>())
+        if (const auto *forgot = storyStep.find<fact::Forgot>())
             return forgot->term <= term && term <= forgot->lostTerm && (isOfCulprit || !isOfVotes);
-        const auto *vote = deed.find<fact::Voted>();
+        const auto *vote = storyStep.find<fact::Voted>();
         if (!vote || vote->term != term || vote->isPreVote
             || vote->answer != fact::Voted::Answer::Granted)
             return false;
-        return isOfVotes ? isOfCulprit : isCulprit(vote->candidate) && isVoteForOlderLog(deed);
+        return isOfVotes ? isOfCulprit : isCulprit(vote->candidate) && isVoteForOlderLog(storyStep);
     }
 
-    [[nodiscard]] bool isOfEntry(const StoryStep &deed, const Deeds &told) const
+    [[nodiscard]] bool concernsFocusEntry(const StoryStep &storyStep,
+                                          const StepSelection &selected) const
     {
         if (std::ranges::none_of(m_focus.indexes,
-                                 [&](Index at) { return concernsEntry(deed, at); }))
+                                 [&](Index at) { return concernsEntry(storyStep, at); }))
             return false;
-        if (isCulprit(deed.first().who))
+        if (isCulprit(storyStep.first().who))
             return true;
-        if (deed.find<fact::Deleted>())
-            return lastWith<fact::Committed>(told) != nullptr
+        if (storyStep.find<fact::Deleted>())
+            return lastStepWith<fact::Committed>(selected) != nullptr
                    || m_violation.kind == ViolationKind::LeaderLacksEntries;
-        return !deed.find<fact::Stored>() && !deed.find<fact::CaughtUp>();
+        return !storyStep.find<fact::Stored>() && !storyStep.find<fact::CaughtUp>();
     }
 
     /// True for what the server at fault does to its log, in the event that shows the violation.
-    [[nodiscard]] bool isLastDeed(const StoryStep &deed) const
+    [[nodiscard]] bool isCulpritsFinalLogChange(const StoryStep &storyStep) const
     {
-        return deed.first().moment == m_last && isCulprit(deed.first().who)
+        return storyStep.first().moment == m_violationMoment && isCulprit(storyStep.first().who)
                && !m_focus.indexes.empty()
-               && (deed.find<fact::Recommitted>() || deed.find<fact::Learned>()
-                   || deed.find<fact::Compacted>() || deed.find<fact::Installed>()
-                   || deed.find<fact::Stored>() || deed.find<fact::CaughtUp>());
+               && (storyStep.find<fact::Recommitted>() || storyStep.find<fact::Learned>()
+                   || storyStep.find<fact::Compacted>() || storyStep.find<fact::Installed>()
+                   || storyStep.find<fact::Stored>() || storyStep.find<fact::CaughtUp>());
     }
 
     /// Adds the last deed that each rule forbids, unless such a deed is told already.
-    void addLastBreaches(Deeds &told) const
+    void addLastBreaches(StepSelection &selected) const
     {
         RuleSet shown;
         if (m_focus.server.isServer() || !m_focus.indexes.empty() || !m_violation.calls.empty())
             for (const Rule ofProgress : {Rule::RandomTimeouts, Rule::HeartbeatReset, Rule::Noop})
                 shown.insert(ofProgress);
-        for (const StoryStep *deed : told)
-            if (const auto *breach = deed->find<fact::Breach>())
+        for (const StoryStep *storyStep : selected)
+            if (const auto *breach = storyStep->find<fact::Breach>())
                 shown.insert(breach->rule);
-        for (auto deed = m_deeds.rbegin(); deed != m_deeds.rend(); ++deed)
-            if (const auto *breach = deed->find<fact::Breach>();
+        for (auto storyStep = m_storySteps.rbegin(); storyStep != m_storySteps.rend(); ++storyStep)
+            if (const auto *breach = storyStep->find<fact::Breach>();
                 breach && !shown.contains(breach->rule)) {
                 shown.insert(breach->rule);
-                include(told, &*deed);
+                insertInOrder(selected, &*storyStep);
             }
     }
 
-    void tellCalls(std::vector<WhyStep> &steps) const
+    void addClientCalls(std::vector<WhyStep> &steps) const
     {
         const auto add = [&](Instant at, NodeId client, std::string text) {
-            steps.push_back(stepAt(m_timeline, std::min(m_timeline.lastUpTo(at), m_last), client,
-                                   std::move(text)));
+            steps.push_back(whyStepAt(m_timeline,
+                                      std::min(m_timeline.lastUpTo(at), m_violationMoment), client,
+                                      std::move(text)));
         };
         for (const CalledSpan &call : m_violation.calls) {
             const std::string command = commandPhrase(call.command);
@@ -201,7 +206,7 @@ private:
     }
 
     /// Returns a step for each of the first few rules that are off, at the time since which it is.
-    [[nodiscard]] std::vector<WhyStep> disabledRules() const
+    [[nodiscard]] std::vector<WhyStep> disabledRuleSteps() const
     {
         constexpr std::size_t kMostRules = 3;
         std::vector<WhyStep> steps;
@@ -210,9 +215,9 @@ private:
             const auto isOff = [&](std::uint64_t number) {
                 return brokenIn(m_timeline.options(number)).contains(rule);
             };
-            if (!isOff(m_last))
+            if (!isOff(m_violationMoment))
                 continue;
-            std::uint64_t since = m_last;
+            std::uint64_t since = m_violationMoment;
             for (std::uint64_t low = m_timeline.first(); low < since;) {
                 const std::uint64_t middle = low + (since - low) / 2;
                 if (isOff(middle))
@@ -221,8 +226,8 @@ private:
                     low = middle + 1;
             }
             const RuleWords words = wordsOf(rule);
-            steps.push_back(stepAt(m_timeline, since, {},
-                                   phrase("Story", "The rule “%1” is off.").arg(words.name)));
+            steps.push_back(whyStepAt(m_timeline, since, {},
+                                      phrase("Story", "The rule “%1” is off.").arg(words.name)));
             steps.back().section = words.section;
         }
         return steps;
@@ -230,9 +235,9 @@ private:
 
     const Timeline &m_timeline;
     const Violation &m_violation;
-    std::uint64_t m_last; ///< the violation's moment
-    StoryFocus m_focus;
-    std::vector<StoryStep> m_deeds;
+    std::uint64_t m_violationMoment; ///< the violation's moment
+    ViolationFocus m_focus;
+    std::vector<StoryStep> m_storySteps;
     NodeSet m_culprits; ///< of two leaders, the servers that have voted for both
 };
 
@@ -252,25 +257,25 @@ std::vector<WhyStep> lossStoryOf(const Timeline &timeline, std::uint64_t moment,
     if (view.isMajority(holders) && (!view.leader() || holders.contains(view.leader()->id)))
         return {};
     // Another entry may be deleted at the same index.
-    const auto losesIt = [&](const StoryStep &deed) {
-        if (!concernsEntry(deed, at) || deed.first().moment == timeline.first()
-            || !(deed.find<fact::Forgot>() || deed.find<fact::Deleted>()))
+    const auto losesIt = [&](const StoryStep &storyStep) {
+        if (!concernsEntry(storyStep, at) || storyStep.first().moment == timeline.first()
+            || !(storyStep.find<fact::Forgot>() || storyStep.find<fact::Deleted>()))
             return false;
-        const ClusterView before = timeline.at(deed.first().moment - 1);
-        const ServerView *loser = before.server(deed.first().who);
+        const ClusterView before = timeline.at(storyStep.first().moment - 1);
+        const ServerView *loser = before.server(storyStep.first().who);
         return loser != nullptr && (hasIt(loser->log) || loser->log.isForgotten(at));
     };
     std::vector<WhyStep> steps;
     bool isLost = false;
     bool hasNextLeader = false;
-    for (const StoryStep &deed : deedsUpTo(timeline, moment)) {
-        const bool isLoss = !steps.empty() && losesIt(deed);
-        const bool isTold =
-            isLoss || (deed.find<fact::Committed>() && concernsEntry(deed, at))
-            || (deed.find<fact::Elected>() && isLost && !std::exchange(hasNextLeader, true));
+    for (const StoryStep &storyStep : ungroupedStepsUpTo(timeline, moment)) {
+        const bool isLoss = !steps.empty() && losesIt(storyStep);
+        const bool isIncluded =
+            isLoss || (storyStep.find<fact::Committed>() && concernsEntry(storyStep, at))
+            || (storyStep.find<fact::Elected>() && isLost && !std::exchange(hasNextLeader, true));
         isLost = isLost || isLoss;
-        if (isTold && steps.size() < ViolationStory::kMostSteps)
-            steps.push_back(stepOfDeed(timeline, deed));
+        if (isIncluded && steps.size() < ViolationStory::kMostSteps)
+            steps.push_back(whyStepOf(timeline, storyStep));
     }
     return isLost ? steps : std::vector<WhyStep>();
 }
@@ -279,7 +284,8 @@ ViolationStory storyOf(const Timeline &timeline, const Violation &violation)
 {
     if (timeline.isEmpty() || violation.at < timeline.moment(timeline.first()).at)
         return {};
-    return StoryWriter(timeline, violation, momentOfEvent(timeline, violation.at, violation.seq))
+    return ViolationStoryWriter(timeline, violation,
+                                momentOfEvent(timeline, violation.at, violation.seq))
         .write();
 }
 

@@ -21,8 +21,8 @@ constexpr std::size_t kMostViolationArguments = 5;
 
 /// The sentences of a kind of violation; %1 … %5 are its arguments.
 struct ViolationSentences {
-    const char *traced = nullptr;     ///< has the arguments in their order
-    std::optional<Phrase> shown = {}; ///< empty if the window shows the traced sentence
+    const char *inTrace = nullptr;       ///< has the arguments in their order
+    std::optional<Phrase> inWindow = {}; ///< empty if the window shows the traced sentence
 };
 
 ViolationSentences sentencesOf(ViolationKind kind)
@@ -155,7 +155,7 @@ std::string withArguments(const Phrase &sentence, std::vector<std::string> argum
     return sentence.arg(arguments[0], arguments[1], arguments[2], arguments[3], arguments[4]);
 }
 
-std::string contradictingCalls(const Violation &violation)
+std::string tracedCallsText(const Violation &violation)
 {
     const std::vector<std::string> &arguments = violation.arguments;
     std::string text;
@@ -205,7 +205,8 @@ std::string contradictionWords(const std::vector<CalledSpan> &calls)
 }
 
 /// Returns what stands in the text where the pattern has its places.
-std::optional<std::vector<std::string>> placesIn(std::string_view text, std::string_view pattern)
+std::optional<std::vector<std::string>> matchPlaceholders(std::string_view text,
+                                                          std::string_view pattern)
 {
     std::vector<std::string> places;
     while (!pattern.empty()) {
@@ -230,9 +231,9 @@ std::optional<std::vector<std::string>> placesIn(std::string_view text, std::str
 
 std::string violationSentence(const Violation &violation)
 {
-    const char *sentence = sentencesOf(violation.kind).traced;
+    const char *sentence = sentencesOf(violation.kind).inTrace;
     if (violation.kind == ViolationKind::NoOrderOfCalls)
-        return sentence + contradictingCalls(violation);
+        return sentence + tracedCallsText(violation);
     return withArguments(Phrase(sentence), violation.arguments);
 }
 
@@ -240,7 +241,7 @@ std::string violationWords(const Violation &violation)
 {
     if (violation.kind == ViolationKind::NoOrderOfCalls && !violation.calls.empty())
         return contradictionWords(violation.calls);
-    const std::optional<Phrase> shown = sentencesOf(violation.kind).shown;
+    const std::optional<Phrase> shown = sentencesOf(violation.kind).inWindow;
     return shown ? withArguments(*shown, violation.arguments) : violationSentence(violation);
 }
 
@@ -269,12 +270,12 @@ std::string propertyTitle(const std::string &property)
 
 std::string propertySubject(const std::string &property)
 {
-    constexpr std::ptrdiff_t kOfFigure3 = 5;
+    constexpr std::ptrdiff_t kFigure3PropertyCount = 5;
     const std::string title = propertyTitle(property);
-    const bool isNoun =
-        property == "Linearizability"
-        || std::count(kSafetyProperties.begin(), kSafetyProperties.begin() + kOfFigure3, property)
-               > 0;
+    const bool isNoun = property == "Linearizability"
+                        || std::count(kSafetyProperties.begin(),
+                                      kSafetyProperties.begin() + kFigure3PropertyCount, property)
+                               > 0;
     return isNoun || title.empty() ? title : "“" + title + "”";
 }
 
@@ -344,7 +345,8 @@ Violation violationInTrace(const std::string &property, const std::string &sente
     for (int number = 0; number < static_cast<int>(ViolationKind::Other); ++number) {
         const auto kind = static_cast<ViolationKind>(number);
         const ViolationSentences sentences = sentencesOf(kind);
-        if (auto arguments = sentences.shown ? placesIn(sentence, sentences.traced) : std::nullopt)
+        if (auto arguments =
+                sentences.inWindow ? matchPlaceholders(sentence, sentences.inTrace) : std::nullopt)
             return {property, kind, *std::move(arguments)};
     }
     return {property, ViolationKind::Other, {sentence}};

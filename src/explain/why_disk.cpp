@@ -9,7 +9,7 @@ namespace flotilla {
 
 namespace {
 
-const HeldMessages *heldFor(const ServerView &server, NodeId to, std::string_view type)
+const HeldMessages *findHeldMessages(const ServerView &server, NodeId to, std::string_view type)
 {
     if (!server.disk)
         return nullptr;
@@ -62,7 +62,7 @@ bool WhyTeller::waitedForSave(At left, const Passage &passage, std::size_t leads
     const std::string_view type =
         std::visit([](const auto &body) { return std::string_view(body.kName); }, message.body);
     const ServerView &was = before(left, message.from);
-    const HeldMessages *held = heldFor(was, message.to, type);
+    const HeldMessages *held = findHeldMessages(was, message.to, type);
     if (held == nullptr || left == m_past.first()
         || m_past.moment(left).marks.contains(Mark::Message))
         return false;
@@ -83,7 +83,8 @@ void WhyTeller::causeOfHeld(At at, NodeId server, const HeldMessages &held, std:
     if (full())
         return;
     const At since = m_past.since(at, [&](const ClusterView &view) {
-        const HeldMessages *then = heldFor(serverIn(view, server), held.to, typeName(held.type));
+        const HeldMessages *then =
+            findHeldMessages(serverIn(view, server), held.to, typeName(held.type));
         return then != nullptr && then->since == held.since;
     });
     if (held.type == HeldMessages::Type::RequestVote)
@@ -113,7 +114,7 @@ void WhyTeller::silenceOfDisks(At at, const ServerView &waiting, std::size_t lea
                 && (server.disk->save->end - server.disk->save->begin) * 2 > timer.due - timer.set;
             const bool delaysVote =
                 then == at && waiting.status.role == Role::Candidate
-                && (heldFor(server, waiting.id, RequestVoteReply::kName)
+                && (findHeldMessages(server, waiting.id, RequestVoteReply::kName)
                     || (server.id == waiting.id && server.disk && !server.disk->waiting.empty()));
             if ((stalls || delaysVote) && !full())
                 saving(then, server.id, leadsTo);

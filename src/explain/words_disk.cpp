@@ -44,7 +44,7 @@ std::string fileDamageWords(const FileDamage &damage)
 
 namespace {
 
-std::uint32_t heldCount(const DiskRef &disk)
+std::uint32_t heldMessageCount(const DiskRef &disk)
 {
     std::uint32_t count = 0;
     if (disk)
@@ -94,7 +94,7 @@ Words::Line Words::say(const what::Flush &)
 /// Only one more waiting message is told; the other changes are told with their causes.
 Words::Line Words::say(const what::DiskChange &change)
 {
-    if (heldCount(change.disk) <= heldCount(m_known[m_node.value].disk))
+    if (heldMessageCount(change.disk) <= heldMessageCount(m_known[m_node.value].disk))
         return std::nullopt;
     return Said{FeedKind::Heartbeat,
                 phrase("Words", "holds a message back until its state is saved")};

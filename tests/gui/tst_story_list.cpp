@@ -188,7 +188,7 @@ private Q_SLOTS:
         QCOMPARE(groups().front().label, "had entry 2 in term 1");
         QCOMPARE(headline(), before);
         step();
-        QVERIFY(m_user->canvas().headline().argument.isOfState);
+        QVERIFY(m_user->canvas().headline().argument.isShownByDefault);
 
         window().selection().point(m_user->view().leader()->id);
         window().selection().ask();
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QCOMPARE(groups().front().label, "3 of 5 votes in term 1");
         window().commands()[CommandId::PlayPause]->trigger();
         QTRY_VERIFY(window().shown().playing);
-        QVERIFY(m_user->canvas().headline().argument.isOfState);
+        QVERIFY(m_user->canvas().headline().argument.isShownByDefault);
     }
 
     void theClockRoundsLikeTheTimeline()

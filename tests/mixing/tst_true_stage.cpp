@@ -546,11 +546,11 @@ private Q_SLOTS:
                     if (!run.isSafe || leader == nullptr || moment.marks.contains(Mark::Act)
                         || !moment.marks.contains(Mark::Leader))
                         return true;
-                    const auto elected =
-                        electorsOf(timeline, moment.number, leader->id, leader->status.currentTerm);
+                    const auto elected = electionMajorityOf(timeline, moment.number, leader->id,
+                                                            leader->status.currentTerm);
                     const Index last = view.history.committed.lastIndex();
                     const auto stored = view.history.committed.has(last)
-                                            ? storersOf(timeline, moment.number, last)
+                                            ? commitMajorityOf(timeline, moment.number, last)
                                             : std::nullopt;
                     seen += elected && stored ? 1 : 0;
                     if (elected

@@ -306,7 +306,8 @@ private Q_SLOTS:
         content.headline = headlineOf(view, {}, {}, &timeline);
         QCOMPARE(content.headline.losses.size(), std::size_t{1});
         const LostEntries &lost = content.headline.losses.front();
-        QVERIFY(lost.server == first && lost.before.at(lost.first).value() == "put z 9");
+        QVERIFY(lost.server == first
+                && lost.logBeforeLoss.at(lost.firstLostIndex).value() == "put z 9");
         QVERIFY(content.headline.detail.find("disk") == std::string::npos);
         content.headline.title = "A headline.";
         content.headline.detail.clear();

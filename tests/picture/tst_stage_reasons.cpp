@@ -187,7 +187,7 @@ private Q_SLOTS:
         for (std::uint64_t moment = 0; moment < calm.end(); ++moment) {
             const ClusterView view = calm.at(moment);
             QVERIFY(entriesDecidingVotes(view).empty());
-            QVERIFY(view.leader() == nullptr || probesOf(view, *view.leader()).empty());
+            QVERIFY(view.leader() == nullptr || logProbesOf(view, *view.leader()).empty());
         }
         run.act(act::Crash{behind});
         run.commit("put x 1");
@@ -202,8 +202,8 @@ private Q_SLOTS:
         std::vector<LogProbe> moves;
         for (int millis = 0; millis < 200; ++millis, run.run(1)) {
             const ClusterView view = run.view();
-            const auto probes =
-                view.leader() != nullptr ? probesOf(view, *view.leader()) : std::vector<LogProbe>();
+            const auto probes = view.leader() != nullptr ? logProbesOf(view, *view.leader())
+                                                         : std::vector<LogProbe>();
             if (probes.empty() || (!moves.empty() && moves.back() == probes.front()))
                 continue;
             moves.push_back(probes.front());
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QVERIFY(
             (moves == std::vector<LogProbe>{{behind, Index{2}, false}, {behind, Index{1}, true}}));
         const ClusterView end = run.view();
-        QVERIFY(probesOf(end, *end.leader()).empty());
+        QVERIFY(logProbesOf(end, *end.leader()).empty());
     }
 
     void anEntryInFlightHasItsName()

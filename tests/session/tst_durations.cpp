@@ -335,7 +335,7 @@ private Q_SLOTS:
                 played("cluster 3\nclient C1\ntimeout S1\nat 310ms\n" + lines)->timeline();
             const auto wait = client.isClient() ? waitForAnswer(all, all.end() - 1, client)
                                                 : waitForLeader(all, all.end() - 1);
-            return QString::fromStdString(luckReason(all, wait.value_or(Wait{})));
+            return QString::fromStdString(waitLengthExplanationWords(all, wait.value_or(Wait{})));
         };
         QCOMPARE(reason("crash S1\nrun 20ms\ntimeout S2\nrun until leader"),
                  u"In your run, the first election began after 20 ms, and S2 won it.");

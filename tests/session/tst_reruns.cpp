@@ -67,7 +67,7 @@ private Q_SLOTS:
             if (hasEnded)
                 wait.end = 1;
             return QString::fromStdString(
-                luckWords(wait, Distribution(others), Duration::seconds(20)));
+                luckVerdictWords(wait, Distribution(others), Duration::seconds(20)));
         };
         QCOMPARE(verdict(100, 110), u"Lucky: 190 of 200 other runs were slower.");
         QCOMPARE(verdict(100, 151), u"Usual: 50 of 200 other runs were faster.");
@@ -78,8 +78,9 @@ private Q_SLOTS:
         Wait fixed; // as when the user restarts a majority for the same leader
         fixed.length = Duration::millis(728);
         fixed.end = 1;
-        QVERIFY(luckWords(fixed, Distribution(Samples(200, fixed.length)), Duration::seconds(20))
-                    .starts_with("No luck is involved"));
+        QVERIFY(
+            luckVerdictWords(fixed, Distribution(Samples(200, fixed.length)), Duration::seconds(20))
+                .starts_with("No luck is involved"));
     }
 
     void aStopEndsARunAtItsNextEvent()

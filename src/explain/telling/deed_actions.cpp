@@ -30,9 +30,9 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
     if (const std::string delay = line.option("delay");
         !delay.empty() && name == "blocking" && value == "on")
         return phrase("News", "Saves now take %1, and block the server.")
-            .arg(settingValue({}, delay));
+            .arg(settingValueWords({}, delay));
     if (line.verb == "disk" && name == "delay")
-        return phrase("News", "Saves now take %1.").arg(settingValue(name, value));
+        return phrase("News", "Saves now take %1.").arg(settingValueWords(name, value));
     if (line.verb == "disk" || settingNoun(name) == name)
         return phrase("News", "A setting changes: %1.")
             .arg(actionWords(line.verb + ' ' + name + '=' + value));
@@ -40,7 +40,7 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
         return (value == "on" ? phrase("News", "Now on: %1.") : phrase("News", "Now off: %1."))
             .arg(settingNoun(name));
     return capitalised(
-        phrase("News", "%1 is now %2.").arg(settingNoun(name), settingValue(name, value)));
+        phrase("News", "%1 is now %2.").arg(settingNoun(name), settingValueWords(name, value)));
 }
 
 /// The last option is told, and whom it concerns, or that there are more.
@@ -65,7 +65,7 @@ News clockNews(const ActionLine &line)
                     : phrase("News", "Election timers are set apart.")};
     if (line.verb == "settle")
         return {phrase("News", "The cluster is brought to rest.")};
-    const std::string by = settingValue({}, line.word(0));
+    const std::string by = settingValueWords({}, line.word(0));
     if (line.words.size() < 2)
         return {phrase("News", "All clocks jump by %1.").arg(by)};
     return {phrase("News", "Time jumps by %2 on %1.")
@@ -81,7 +81,7 @@ News scriptedNews(const ActionLine &line)
         return {phrase("News", "The network duplicates a message.")};
     if (line.verb == "delay")
         return {phrase("News", "The network delays messages by %1.")
-                    .arg(settingValue({}, line.option("by")))};
+                    .arg(settingValueWords({}, line.option("by")))};
     if (line.verb == "inject")
         return {phrase("News", "A made-up %2 reaches %1.").arg(line.word(0), line.word(1))};
     if (line.verb == "persist")

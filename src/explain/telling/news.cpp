@@ -172,7 +172,7 @@ Headline withNews(Headline headline, const News &news)
         headline.argument = {};
     headline.title = news.title;
     headline.detail = news.detail;
-    headline.isWait = false;
+    headline.isWaitingForTimer = false;
     return headline;
 }
 

@@ -93,7 +93,7 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
     if (!snapshot.violations.empty() && whyUnreachable)
         m_headline.detail = situation::unreachableBlame() + ' ' + *whyUnreachable;
     const bool isScripted = isDemonstration(snapshot);
-    if (isScripted && m_headline.isWait) // its pages decide which timer expires
+    if (isScripted && m_headline.isWaitingForTimer) // its pages decide which timer expires
         m_headline.detail.clear();
     const ServerView *leader = m_view ? m_view->leader() : nullptr;
     if (leader != nullptr && snapshot.following && snapshot.can.repeats && snapshot.acts == 0
@@ -123,7 +123,7 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
             m_headline.flag = Headline::Flag::Title;
         } else if (!snapshot.isChoosing) {
             pace = bookmark;
-            m_headline.flag = Headline::Flag::Pace;
+            m_headline.flag = Headline::Flag::PaceNote;
         }
     }
     m_canvas->setPace(pace);

@@ -47,7 +47,7 @@ void LuckView::ask(const Wait &wait)
     forget();
     m_wait = wait;
     const Timeline &timeline = m_session->shown().timeline;
-    m_reason = QString::fromStdString(luckReason(timeline, wait));
+    m_reason = QString::fromStdString(waitLengthExplanationWords(timeline, wait));
     const auto survivor = survivingLeaderOf(timeline, wait);
     m_survivor = survivor ? QString::fromStdString(timeline.names().of(*survivor)) : QString();
     show();
@@ -195,7 +195,7 @@ Histograms::Row LuckView::rowOf(const Trial &trial) const
     const QString verdict =
         reruns.areComparable()
             ? QString::fromStdString(
-                luckWords(reruns.wait, row.distribution, reruns.patience(trial.settings)))
+                luckVerdictWords(reruns.wait, row.distribution, reruns.patience(trial.settings)))
             : tr("Your run is not compared, since its settings or timers were changed.");
     if (m_showsVerdict && !verdict.isEmpty())
         row.title.prepend((verdict + u' ' + m_reason).trimmed() + QStringLiteral("\n\n"));

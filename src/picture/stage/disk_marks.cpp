@@ -49,7 +49,7 @@ QRectF boxBehind(const Drawing &drawing, const LogTable &table, const LogColumns
 bool isReplaced(const LostEntries &lost, const ServerView &server, const LogColumn &column)
 {
     const Index at = column.first;
-    return server.up && at == column.last && at >= lost.first && lost.before.has(at)
+    return server.up && at == column.last && at >= lost.firstLostIndex && lost.logBeforeLoss.has(at)
            && server.log.has(at);
 }
 
@@ -60,21 +60,22 @@ std::optional<RowWord> overwrittenBehindRow(const Drawing &drawing, const LogTab
                                             const ServerView &server)
 {
     constexpr std::uint32_t kMostNamed = 3;
-    const Index last = lost.before.lastIndex();
+    const Index last = lost.logBeforeLoss.lastIndex();
     if (!server.up || isTallCell(table.cellHeight, table.type) || table.termColumns > 0
-        || last > server.log.lastIndex() || !lost.before.has(lost.first)
-        || last.value - lost.first.value >= kMostNamed || !columns.shows(lost.first))
+        || last > server.log.lastIndex() || !lost.logBeforeLoss.has(lost.firstLostIndex)
+        || last.value - lost.firstLostIndex.value >= kMostNamed
+        || !columns.shows(lost.firstLostIndex))
         return std::nullopt;
     RowWord word{Text::tr("overwritten: "), {table.type * 0.92}, {}, table.type * 0.75};
     if (last < server.log.lastIndex()) { // the arrow would point at a later entry
-        if (last != lost.first)
+        if (last != lost.firstLostIndex)
             return std::nullopt;
         word.text = Text::tr("entry %1 was ").arg(last.value);
         word.arrow = 0;
     }
-    for (Index at = lost.first; at <= last; at = at.next())
-        word.struck += QString(at == lost.first ? 0 : 1, u' ')
-                       + entryText(drawing.view, lost.before.at(at), at, lost.before);
+    for (Index at = lost.firstLostIndex; at <= last; at = at.next())
+        word.struck += QString(at == lost.firstLostIndex ? 0 : 1, u' ')
+                       + entryText(drawing.view, lost.logBeforeLoss.at(at), at, lost.logBeforeLoss);
     if (word.struck.size() > kLongestLabel)
         return std::nullopt;
     const qreal width = word.arrow + drawing.lettering.width(word.text + word.struck, word.type);
@@ -87,7 +88,7 @@ std::optional<RowWord> overwrittenBehindRow(const Drawing &drawing, const LogTab
 RowWord wordOfLoss(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                    const LostEntries &lost, const ServerView &server)
 {
-    const Index last = lost.before.lastIndex();
+    const Index last = lost.logBeforeLoss.lastIndex();
     const bool isAboveEntries = last <= server.log.lastIndex();
     const qreal height = isAboveEntries ? std::floor(table.cellHeight / 2) - 1 : table.cellHeight;
     RowWord word{server.up ? Text::tr("overwritten") : Text::tr("lost"),
@@ -256,7 +257,7 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
                      const EntryLabels &labels, const LostEntries &lost)
 {
     const ServerView *server = drawing.view.server(lost.server);
-    const Index last = lost.before.lastIndex();
+    const Index last = lost.logBeforeLoss.lastIndex();
     if (server == nullptr)
         return;
     if (const auto word = overwrittenBehindRow(drawing, table, columns, lost, *server))
@@ -266,15 +267,16 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
         QRectF box = columns.cell(lost.server, column);
         if (isReplaced(lost, *server, column))
             box.setCoords(box.left(), table.row(lost.server).top(), box.right(), box.top() - 1);
-        else if (at < lost.first || at > last || at <= server->log.lastIndex())
+        else if (at < lost.firstLostIndex || at > last || at <= server->log.lastIndex())
             continue;
         LogCell cell;
         cell.isLowered = true; // a stroke cannot cross out two lines
-        if (column.kind == LogColumn::Kind::Wide && lost.before.has(at) && box.height() >= 9) {
+        if (column.kind == LogColumn::Kind::Wide && lost.logBeforeLoss.has(at)
+            && box.height() >= 9) {
             if (table.termColumns > 0)
-                cell.text = QString::number(lost.before.termAt(at).value);
+                cell.text = QString::number(lost.logBeforeLoss.termAt(at).value);
             else
-                labels.fill(cell, at, lost.before.at(at));
+                labels.fill(cell, at, lost.logBeforeLoss.at(at));
         }
         drawVoidCell(drawing, box, cell.text, std::min(table.type, box.height() * 0.85));
     }

@@ -81,8 +81,8 @@ void EntryLabels::collect(const ClusterView &view, Index at, std::span<const Los
         if (server.log.has(at))
             add(server.log.at(at), server.log);
     for (const LostEntries &lost : losses)
-        if (lost.before.has(at))
-            add(lost.before.at(at), lost.before);
+        if (lost.logBeforeLoss.has(at))
+            add(lost.logBeforeLoss.at(at), lost.logBeforeLoss);
     if (const auto row = at <= lastIndexOfRow(view, {}) ? committedEntry(view, at) : std::nullopt)
         add(*row, view.history.committed);
 }

@@ -51,11 +51,11 @@ public:
 
     void drawProbe(const ServerView &leader, const LogProbe &probe) const
     {
-        frame(leader.id, probe.compared);
-        frame(probe.follower, probe.compared);
-        if (m_columns.shows(probe.compared))
-            drawEqualityMark(m_drawing, cornerOf(probe.follower, probe.compared),
-                             badgeOn(probe.follower, probe.compared), probe.matches);
+        frame(leader.id, probe.prevLogIndex);
+        frame(probe.follower, probe.prevLogIndex);
+        if (m_columns.shows(probe.prevLogIndex))
+            drawEqualityMark(m_drawing, cornerOf(probe.follower, probe.prevLogIndex),
+                             badgeOn(probe.follower, probe.prevLogIndex), probe.matches);
         drawNextIndex(leader, probe.follower);
     }
 
@@ -133,7 +133,7 @@ std::vector<LegendItem> drawLogReasons(const Drawing &drawing, const LogTable &t
     std::vector<LogProbe> probes;
     if (leader != nullptr && showsIndexesOf(*leader)) {
         if (mayFrame)
-            probes = probesOf(view, *leader);
+            probes = logProbesOf(view, *leader);
         for (const LogProbe &probe : probes)
             painter.drawProbe(*leader, probe);
         for (const ServerView &server : view.servers) {

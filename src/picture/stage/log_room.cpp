@@ -119,10 +119,12 @@ private:
         Index overwritten;
         for (const LostEntries &lost : m_focus.losses) {
             const ServerView *server = m_view.server(lost.server);
-            Index at = std::min(lost.before.lastIndex(), newest);
-            while (at >= lost.first && lost.before.has(at) && !lost.before.at(at).command)
+            Index at = std::min(lost.logBeforeLoss.lastIndex(), newest);
+            while (at >= lost.firstLostIndex && lost.logBeforeLoss.has(at)
+                   && !lost.logBeforeLoss.at(at).command)
                 at = at.previous();
-            if (server != nullptr && server->up && at >= lost.first && m_table.termColumns == 0)
+            if (server != nullptr && server->up && at >= lost.firstLostIndex
+                && m_table.termColumns == 0)
                 overwritten = std::max(overwritten, at);
         }
         std::vector<Index> subjects{m_focus.selected, overwritten};
@@ -187,7 +189,7 @@ private:
         if (seen == Term{}) // snapshots have replaced it, but leader_logs.db shows it
             consider(m_view.history.committed);
         for (const LostEntries &lost : m_focus.losses)
-            consider(lost.before);
+            consider(lost.logBeforeLoss);
         // In a tall cell, the term shares its line with the leader's tick.
         const bool isTall = isTallCell(m_table.cellHeight, m_table.type);
         const qreal beside = termWidthOf(highest) + 0.55;

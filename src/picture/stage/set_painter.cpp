@@ -298,17 +298,17 @@ void drawShapeOf(const Drawing &drawing, const Argument::Group &group, const QPa
 {
     const Theme &theme = drawing.theme;
     const bool isPlain = group.term == Term{};
-    if (!isPlain && !group.isSupposed && drawing.options.argument.groups.size() == 1) {
+    if (!isPlain && !group.isHypothetical && drawing.options.argument.groups.size() == 1) {
         // The servers have the tint of this term, and would vanish in a shape of that tint.
         drawing.painter.strokePath(shape, QPen(theme.ink, drawing.line(1.8)));
         return;
     }
     QPen edge(mixed(theme.termEdge(group.term), theme.paper, 0.6), drawing.line(1.2));
-    if (group.isSupposed)
+    if (group.isHypothetical)
         edge.setDashPattern({4, 3});
     // The sides of a partition have their walls.
     const bool hasEdge =
-        theme.spellsOut || drawing.options.argument.groups.size() > 1 || group.isSupposed;
+        theme.spellsOut || drawing.options.argument.groups.size() > 1 || group.isHypothetical;
     drawing.painter.setPen(hasEdge ? edge : QPen(Qt::NoPen));
     drawing.painter.setBrush(isPlain ? translucent(theme.quiet, 0.12F)
                                      : translucent(theme.termColour(group.term), 0.22F));
@@ -325,7 +325,7 @@ bool showsContradictingSets(const Drawing &drawing)
 /// The sides also replace the groups of joint consensus, which may last for long.
 ShownSides shownSides(const ClusterView &view, const Argument &argument)
 {
-    if (!argument.groups.empty() && !(argument.isOfState && argument.groups.size() > 1))
+    if (!argument.groups.empty() && !(argument.isShownByDefault && argument.groups.size() > 1))
         return {};
     std::vector<NodeSet> sides = partitionOf(view);
     const bool hasEdges = !sides.empty() && !argument.groups.empty();

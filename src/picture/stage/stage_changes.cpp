@@ -32,7 +32,7 @@ bool haveSameHistory(const ViewHistory &one, const ViewHistory &other)
 bool compareSameEntries(const ClusterView &one, const ClusterView &other)
 {
     const auto probesAlike = [&](const ServerView &server) {
-        return !server.leads() || probesOf(one, server) == probesOf(other, server);
+        return !server.leads() || logProbesOf(one, server) == logProbesOf(other, server);
     };
     return std::ranges::all_of(one.servers, probesAlike)
            && entriesDecidingVotes(one) == entriesDecidingVotes(other);

@@ -51,7 +51,7 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
     const bool isPixels = m_medium == Medium::Pixels;
     PaintOptions marks = content.marks;
     marks.argument = content.headline.argument;
-    if (!marks.argument.isOfState && !marks.argument.groups.empty())
+    if (!marks.argument.isShownByDefault && !marks.argument.groups.empty())
         marks.lit.clear(); // the shapes say who matters
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
@@ -133,7 +133,7 @@ void StagePainter::paintHeadline(QPainter &painter, const Theme &theme, const St
         Lettering lettering(painter, theme);
         const Lettering::Type type{layout.readingSize, true};
         const QString words = QString::fromStdString(headline.detail);
-        const bool hasFlag = headline.flag == Headline::Flag::Pace;
+        const bool hasFlag = headline.flag == Headline::Flag::PaceNote;
         const qreal needed = lettering.width(content.pace, type) + (hasFlag ? type.pixels : 0);
         const qreal indent =
             words.isEmpty() ? 0 : lettering.width(words, {type.pixels}) + type.pixels;

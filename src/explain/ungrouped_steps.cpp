@@ -1,4 +1,4 @@
-#include "explain/story_deeds.h"
+#include "explain/ungrouped_steps.h"
 
 #include "explain/majorities.h"
 #include "explain/message_words.h"
@@ -13,27 +13,28 @@ namespace flotilla {
 namespace {
 
 /// Returns what the title of a caption leaves to the picture; "" if there is nothing.
-std::string particularsOf(const StoryFact &deed, const Names &names)
+std::string detailsOmittedByTitle(const StoryFact &storyFact, const Names &names)
 {
-    if (const auto majority = majorityIn(deed))
+    if (const auto majority = majorityOfDecision(storyFact))
         return phrase("Story", "%1 has counted %2: %3.")
-            .arg(names.of(deed.who), listWords(majority->servers, names),
+            .arg(names.of(storyFact.who), listWords(majority->servers, names),
                  talliesWords(talliesOf(majority->members, majority->servers)));
-    if (const auto *appended = deed.as<fact::Appended>())
+    if (const auto *appended = storyFact.as<fact::Appended>())
         return phrase("Story", "That is entry %1, of term %2.")
             .arg(numeral(appended->entry.index), numeral(appended->entry.term));
-    if (const auto *stood = deed.as<fact::Stood>(); stood && !stood->isPreVote)
+    if (const auto *stood = storyFact.as<fact::Stood>(); stood && !stood->isPreVote)
         return phrase("Story", "It votes for itself.");
     return {};
 }
 
 } // namespace
 
-std::vector<StoryStep> deedsUpTo(const Timeline &timeline, std::uint64_t last)
+std::vector<StoryStep> ungroupedStepsUpTo(const Timeline &timeline, std::uint64_t last)
 {
-    constexpr std::uint64_t kMostMoments = 20'000;
-    std::vector<StoryStep> deeds;
-    const std::uint64_t first = std::max(timeline.first(), last - std::min(last, kMostMoments));
+    constexpr std::uint64_t kMostMomentsSearched = 20'000;
+    std::vector<StoryStep> steps;
+    const std::uint64_t first =
+        std::max(timeline.first(), last - std::min(last, kMostMomentsSearched));
     timeline.story().forEachFrom(first, [&](const StoryFact &one) {
         const bool isBreach = one.as<fact::Breach>() != nullptr;
         if (one.moment > last)
@@ -41,21 +42,21 @@ std::vector<StoryStep> deedsUpTo(const Timeline &timeline, std::uint64_t last)
         if (one.as<fact::Violated>() || (one.isCompanion() && !isBreach && !one.as<fact::Forgot>()))
             return true;
         const bool belongs = one.isCompanion() && one.part != StoryFact::Part::Opens
-                             && !deeds.empty() && deeds.back().first().moment == one.moment
-                             && deeds.back().first().who == one.who;
+                             && !steps.empty() && steps.back().first().moment == one.moment
+                             && steps.back().first().who == one.who;
         if (!belongs)
-            deeds.emplace_back();
-        deeds.back().facts.push_back(one);
-        deeds.back().facts.back().part = belongs ? StoryFact::Part::Joins : StoryFact::Part::Opens;
+            steps.emplace_back();
+        steps.back().facts.push_back(one);
+        steps.back().facts.back().part = belongs ? StoryFact::Part::Joins : StoryFact::Part::Opens;
         return true;
     });
-    return deeds;
+    return steps;
 }
 
-bool concernsEntry(const StoryStep &deed, Index at)
+bool concernsEntry(const StoryStep &step, Index at)
 {
     const auto includes = [at](Index from, Index to) { return from <= at && at <= to; };
-    if (const auto *forgot = deed.find<fact::Forgot>())
+    if (const auto *forgot = step.find<fact::Forgot>())
         return includes(forgot->lastIndex.next(), forgot->lostTo);
     return std::visit(
         Overload{[&](const fact::Appended &it) { return it.entry.index == at; },
@@ -64,24 +65,25 @@ bool concernsEntry(const StoryStep &deed, Index at)
                  [&](const fact::Committed &it) { return includes(it.from, it.index); },
                  [&](const fact::Deleted &it) { return includes(it.from, it.to); },
                  [](const auto &) { return false; }},
-        deed.first().body);
+        step.first().body);
 }
 
-bool isVoteForOlderLog(const StoryStep &deed)
+bool isVoteForOlderLog(const StoryStep &step)
 {
-    const auto *vote = deed.find<fact::Voted>();
+    const auto *vote = step.find<fact::Voted>();
     return vote != nullptr && vote->answer == fact::Voted::Answer::Granted
            && endOf(vote->lastLogTerm, vote->lastLogIndex)
                   > endOf(vote->candidateLogTerm, vote->candidateLogIndex);
 }
 
-std::string wordsOfDeed(const StoryStep &deed, const Timeline &timeline)
+std::string ungroupedStepWords(const StoryStep &step, const Timeline &timeline)
 {
-    const News caption = newsOf(deed, timeline);
-    std::string words = followedBy(caption.title, particularsOf(deed.first(), timeline.names()));
-    if (deed.find<fact::Breach>() || deed.find<fact::Forgot>())
+    const News caption = newsOf(step, timeline);
+    std::string words =
+        followedBy(caption.title, detailsOmittedByTitle(step.first(), timeline.names()));
+    if (step.find<fact::Breach>() || step.find<fact::Forgot>())
         return followedBy(words, caption.detail);
-    if (isVoteForOlderLog(deed))
+    if (isVoteForOlderLog(step))
         return followedBy(words, phrase("Story", "Its own log is newer."));
     return words;
 }

@@ -1,4 +1,4 @@
-#include "explain/story_focus.h"
+#include "explain/violation_focus.h"
 
 #include <algorithm>
 
@@ -6,7 +6,7 @@ namespace flotilla {
 
 namespace {
 
-StoryFocus focusInArguments(const Violation &violation, const Names &names)
+ViolationFocus focusFromArguments(const Violation &violation, const Names &names)
 {
     const auto text = [&violation](std::size_t place) {
         return place < violation.arguments.size() ? violation.arguments[place] : std::string();
@@ -68,7 +68,7 @@ StoryFocus focusInArguments(const Violation &violation, const Names &names)
 }
 
 /// Returns the first index up to `last` at which a log differs from another one; else `last`.
-Index firstDifference(const Log &log, const Log &other, Index last)
+Index firstMismatchUpTo(const Log &log, const Log &other, Index last)
 {
     for (Index at = std::max(log.firstIndex(), other.firstIndex()); at < last; at = at.next())
         if (log.has(at) && other.has(at) && log.hashAt(at) != other.hashAt(at))
@@ -78,9 +78,10 @@ Index firstDifference(const Log &log, const Log &other, Index last)
 
 } // namespace
 
-StoryFocus focusOf(const Violation &violation, const Names &names, const ClusterView &view)
+ViolationFocus violationFocusOf(const Violation &violation, const Names &names,
+                                const ClusterView &view)
 {
-    StoryFocus focus = focusInArguments(violation, names);
+    ViolationFocus focus = focusFromArguments(violation, names);
     // "The entries up to 7 differ" is told by the first one that does.
     const ServerView *server = view.server(focus.server);
     const bool isOfPrefix = violation.kind == ViolationKind::OtherEntriesCommitted
@@ -88,7 +89,8 @@ StoryFocus focusOf(const Violation &violation, const Names &names, const Cluster
                             || violation.kind == ViolationKind::LogDiffersFromEarlier;
     if (server != nullptr && isOfPrefix)
         for (const ServerView &other : view.servers)
-            focus.indexes.front() = firstDifference(server->log, other.log, focus.indexes.front());
+            focus.indexes.front() =
+                firstMismatchUpTo(server->log, other.log, focus.indexes.front());
     return focus;
 }
 

@@ -8,14 +8,14 @@
 namespace flotilla {
 
 /// What a violation is about, read from its arguments.
-struct StoryFocus {
+struct ViolationFocus {
     NodeId server = {};
     Term term = {}; ///< of the election that matters; 0 if none does
     std::vector<Index> indexes = {};
 };
 
 /// view: right after the violation.
-[[nodiscard]] StoryFocus focusOf(const Violation &violation, const Names &names,
-                                 const ClusterView &view);
+[[nodiscard]] ViolationFocus violationFocusOf(const Violation &violation, const Names &names,
+                                              const ClusterView &view);
 
 } // namespace flotilla
