@@ -37,7 +37,8 @@ void printStory(const Timeline &timeline, bool isJson, Telling captionContext,
                 say(stdout, line);
     };
     insertUpTo(0);
-    if (const std::string start = isJson ? std::string() : startLine(timeline); !start.empty())
+    if (const std::string start = isJson ? std::string() : startConditionsLine(timeline);
+        !start.empty())
         say(stdout, start);
     timeline.story().forEachStep([&](const StoryStep &step) {
         insertUpTo(step.number);

@@ -31,23 +31,24 @@ void Forecast::playOn()
     m_timeline = m_engine.timeline();
 }
 
-StepEnd Forecast::endAfter(StoryPlace from, Gait gait, IdleRounds rounds, bool showsStep)
+StepEnd Forecast::endAfter(StoryPlace from, Gait gait, IdleHeartbeatPacing rounds, bool showsStep)
 {
     auto end = nextStepEnd(m_timeline, from, gait, rounds, showsStep);
     const Lesson *lesson = m_driver.lesson();
-    while ((!(end && end->isCertain) || (lesson != nullptr && lesson->isInFastForward()))
-           && !m_isOver && m_timeline.end() <= from.moment + kMostIdleMoments) {
+    while ((!(end && end->isFinal) || (lesson != nullptr && lesson->isInFastForward())) && !m_isOver
+           && m_timeline.end() <= from.moment + kMostIdleMomentsSearched) {
         playOn();
         end = nextStepEnd(m_timeline, from, gait, rounds, showsStep);
     }
     const Instant frontier = m_timeline.frontier();
-    if (m_isAtPage && !(end && (end->isCertain || end->text == StepEnd::Text::TellsStep)))
-        return pageEnd(m_timeline, {m_timeline.end() - 1, frontier});
+    if (m_isAtPage && !(end && (end->isFinal || end->text == StepEnd::Text::TellsStep)))
+        return stepEndAtLessonPage(m_timeline, {m_timeline.end() - 1, frontier});
     if (end)
         return *end;
     const Instant soon = from.at + kEmptyStep;
-    return quietEnd(m_timeline, from,
-                    rounds == IdleRounds::Together && frontier > soon ? frontier : soon);
+    return endWithoutStep(m_timeline, from,
+                          rounds == IdleHeartbeatPacing::PassAsOne && frontier > soon ? frontier
+                                                                                      : soon);
 }
 
 std::span<const FastForward> Forecast::fastForwards()

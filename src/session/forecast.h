@@ -18,7 +18,8 @@ public:
     Forecast(const BackendCheckpoint &from, Driver driver);
 
     /// Returns the next end after a place of the run, as nextStepEnd().
-    [[nodiscard]] StepEnd endAfter(StoryPlace from, Gait gait, IdleRounds rounds, bool showsStep);
+    [[nodiscard]] StepEnd endAfter(StoryPlace from, Gait gait, IdleHeartbeatPacing rounds,
+                                   bool showsStep);
     /// Returns those of the lesson, as far as it has looked.
     [[nodiscard]] std::span<const FastForward> fastForwards();
     /// Returns the first bookmark of the script after a point at which Step stops, as far as it has looked.

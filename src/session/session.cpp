@@ -187,7 +187,7 @@ void Session::beginRun(SessionRun &run)
     const Timeline past = backend.timeline();
     const bool isNew = m_pacer.follows() && past.end() == 1 && !(plan && plan->script)
                        && !leaderAmong(backend.state().servers) && run.can().repeats;
-    run.setNotice(isNew ? introduction() : News());
+    run.setNotice(isNew ? introductoryNews() : News());
     if (!plan || !plan->script)
         return;
     run.driver = Driver(Runner(*std::move(plan->script), backend, plan->firstPage, m_listener));

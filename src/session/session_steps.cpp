@@ -35,7 +35,7 @@ News newsOfWaiting(SessionRun &run, const act::Submit &submit, bool isTelling)
     if (client == nullptr || client->status.waiting == 0 || (isTelling && !client->status.unknown)
         || !workingLeaderAmong(view.servers, view.links, past.options(past.end() - 1)))
         return {};
-    return newsOfQueued(submit.text, client->name);
+    return newsOfQueuedCommand(submit.text, client->name);
 }
 
 } // namespace
@@ -97,27 +97,29 @@ void Session::planStep(SessionRun &run)
     }
     const Gait gait = m_isStepping ? Gait::Step : Gait::Play;
     const bool isDriven = run.driver.script() != nullptr || run.driver.autopilot().on;
-    const IdleRounds rounds =
-        isDriven && (!m_isStepping || run.hasPages()) ? IdleRounds::Together : IdleRounds::Each;
+    const IdleHeartbeatPacing rounds = isDriven && (!m_isStepping || run.hasPages())
+                                           ? IdleHeartbeatPacing::PassAsOne
+                                           : IdleHeartbeatPacing::StopAtEach;
     const StoryPlace from = run.told(past);
     // No step is faster than real time, which is the next speed of the slider.
     const double fastest = 1 / m_pacer.pace();
     if (!run.forecast)
         return run.clock.aim(past, from.at,
                              nextStepEnd(past, from, gait, rounds)
-                                 .value_or(quietEnd(past, from, from.at + kBlindStep)),
+                                 .value_or(endWithoutStep(past, from, from.at + kBlindStep)),
                              gait, fastest);
     StepEnd end =
-        run.forecast->endAfter(from, gait, rounds, run.clock.showsStep() || !run.hasPages());
+        run.forecast->endAfter(from, gait, rounds, run.clock.showsStepCaption() || !run.hasPages());
     const Timeline &ahead = run.forecast->timeline();
     if (const auto stop = m_isStepping ? run.forecast->stopAfter(from.point()) : std::nullopt) {
         end = endByStop(ahead, from, end, *stop);
         if (!isClearlyBefore(end.place.point(), *stop))
             run.scriptStop = stop;
     }
-    run.clock.aim(ahead, from.at,
-                  run.clock.withFastForwards(ahead, from, end, gait, run.forecast->fastForwards()),
-                  gait, fastest);
+    run.clock.aim(
+        ahead, from.at,
+        run.clock.endAdjustedForFastForwards(ahead, from, end, gait, run.forecast->fastForwards()),
+        gait, fastest);
 }
 
 /// seconds: of the wall clock.
@@ -181,7 +183,7 @@ void Session::tellAction(SessionRun &run, const Action &action, std::size_t step
     if (const auto *submit = std::get_if<act::Submit>(&action))
         own = newsOfWaiting(run, *submit, isTelling(run));
     else if (!std::holds_alternative<act::Drop>(action) // with a crash, it is a part of that
-             && !isInStep(past, past.end() - 1))
+             && !hasCaptionedFactAt(past, past.end() - 1))
         own = newsOfAction(actionText(action, past.names()));
     const bool isUntold = !own.title.empty();
     if (!isTelling(run) && (steps > stepsBefore || run.clock.news(past).isStep || isUntold))

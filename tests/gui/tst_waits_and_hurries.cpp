@@ -87,7 +87,7 @@ private Q_SLOTS:
         SessionLink &link = m_user->window().session();
         Q_EMIT link.speedRequested(0.06);
         QVERIFY(m_user->pressButton(QStringLiteral("Play")));
-        QVERIFY(LiteralUser::awaits([&] { return shown.news.isEarly; }));
+        QVERIFY(LiteralUser::awaits([&] { return shown.news.precedesViolation; }));
         Q_EMIT link.speedRequested(speed); // while the caption of its cause is shown
         QVERIFY(stops());
         for (int i = 0; i < 2; ++i)

@@ -67,7 +67,7 @@ QString firstUnevenStep(const Timeline &timeline)
     constexpr int kMostSteps = 40;
     StoryPlace place = placeAfter(timeline, 0, {});
     for (int steps = 0; steps < kMostSteps; ++steps) {
-        const auto end = nextStepEnd(timeline, place, Gait::Step, IdleRounds::Together);
+        const auto end = nextStepEnd(timeline, place, Gait::Step, IdleHeartbeatPacing::PassAsOne);
         if (!end || end->text != StepEnd::Text::TellsStep)
             break;
         if (previousStepEnd(timeline, end->place) != place)

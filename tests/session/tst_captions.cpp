@@ -96,7 +96,7 @@ Texts textsOf(const std::map<QString, GoldenStory> &stories, const Edit &edit = 
     std::set<QString> shapes;
     for (const auto &[name, story] : stories) {
         std::string &text = texts[name + QStringLiteral(".txt")];
-        if (const std::string start = startLine(story.timeline); !start.empty())
+        if (const std::string start = startConditionsLine(story.timeline); !start.empty())
             text = start + '\n';
         for (StoryStep step : story.steps) {
             if (edit)
@@ -116,9 +116,9 @@ Texts textsOf(const std::map<QString, GoldenStory> &stories, const Edit &edit = 
     why += linesOf(checksOfHeartbeats(*idle.at(idle.end() - 1).leader(), 0));
     const Timeline &waiting = stories.at(QStringLiteral("older-term-waits")).timeline;
     why += linesOf(
-        checksOfOlderEntry(*waiting.at(Instant{} + Duration::millis(190)).leader(), 0, false));
+        checksOfOlderTermEntry(*waiting.at(Instant{} + Duration::millis(190)).leader(), 0, false));
     const Timeline &unaware = stories.at(QStringLiteral("older-term-committed")).timeline;
-    why += linesOf(checksOfOlderEntry(*unaware.at(unaware.end() - 1).leader(), 0, true));
+    why += linesOf(checksOfOlderTermEntry(*unaware.at(unaware.end() - 1).leader(), 0, true));
     return texts;
 }
 

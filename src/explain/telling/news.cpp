@@ -2,7 +2,7 @@
 
 #include "explain/action_words.h"
 #include "explain/message_words.h"
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 #include "explain/telling/step_ends.h"
 
 #include <algorithm>
@@ -12,7 +12,7 @@ namespace flotilla {
 
 namespace {
 
-void noteEndedSaves(StoryStep &step, const Timeline &timeline, std::uint64_t moment)
+void clearFinishedSaves(StoryStep &step, const Timeline &timeline, std::uint64_t moment)
 {
     for (StoryFact &one : step.facts) {
         const auto isUnsaved = [&](Index at) {
@@ -27,43 +27,43 @@ void noteEndedSaves(StoryStep &step, const Timeline &timeline, std::uint64_t mom
 
 } // namespace
 
-News newsOf(const StoryStep &step, const Timeline &timeline, Telling how)
+News newsOf(const StoryStep &step, const Timeline &timeline, Telling captionOptions)
 {
-    News news = DeedTeller(step, timeline, how).tell();
+    News news = CaptionWriter(step, timeline, captionOptions).write();
     news.steps = step.number + 1;
     news.isStep = true;
     if (step.first().as<fact::Violated>() || step.last().moment < timeline.first()
         || step.last().moment >= timeline.end())
         return news;
-    news.isEarly = timeline.moment(step.last().moment).marks.contains(Mark::Violation)
-                   && news.steps < timeline.story().stepsUpTo(step.last().moment);
+    news.precedesViolation = timeline.moment(step.last().moment).marks.contains(Mark::Violation)
+                             && news.steps < timeline.story().stepsUpTo(step.last().moment);
     return news;
 }
 
-News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now, Telling how)
+News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now, Telling captionOptions)
 {
     const StoryPlace place = placeAfter(timeline, moment, now);
     const auto step = stepShownAt(timeline, place);
-    return step ? newsOf(*step, timeline, how) : News{.steps = place.steps};
+    return step ? newsOf(*step, timeline, captionOptions) : News{.steps = place.steps};
 }
 
-News newsSoFar(News news, const Timeline &timeline, std::uint64_t moment, Telling how)
+News newsSoFar(News news, const Timeline &timeline, std::uint64_t moment, Telling captionOptions)
 {
     if (!news.isStep || timeline.isEmpty())
         return news;
     const RunStory &story = timeline.story();
     if (const std::size_t begun = story.stepsUpTo(moment); begun < news.steps)
         return {.steps = begun};
-    StoryStep step = stepUpTo(timeline, story.step(news.steps - 1), moment);
-    noteEndedSaves(step, timeline, moment);
-    return newsOf(step, timeline, how);
+    StoryStep step = stepAsKnownAt(timeline, story.step(news.steps - 1), moment);
+    clearFinishedSaves(step, timeline, moment);
+    return newsOf(step, timeline, captionOptions);
 }
 
 News newsOfRoutine(const Timeline &timeline, std::uint64_t number)
 {
     if (timeline.isEmpty() || number <= timeline.first())
         return {};
-    if (isInStep(timeline, number))
+    if (hasCaptionedFactAt(timeline, number))
         return {};
     const Moment moment = timeline.moment(number);
     const Names &names = timeline.names();
@@ -85,17 +85,17 @@ News newsOfRoutine(const Timeline &timeline, std::uint64_t number)
                 .arg(names.of(moment.who), std::string(typeName(*sent.message)))};
 }
 
-News introduction()
+News introductoryNews()
 {
     return {phrase("Notice", "With Raft, servers agree on one log, even if some fail."),
             phrase("Notice", "First they elect a leader. Each ring is an election timer.")};
 }
 
-News newsOfFastForward(const std::string &what)
+News newsOfFastForward(const std::string &description)
 {
     return {.title = phrase("Notice", "Fast forward"),
-            .detail =
-                what.empty() ? std::string(phrase("Notice", "Events lists the steps.")) : what,
+            .detail = description.empty() ? std::string(phrase("Notice", "Events lists the steps."))
+                                          : description,
             .isFastForward = true};
 }
 
@@ -104,7 +104,7 @@ News newsOfAction(const std::string &action)
     return {phrase("News", "You %1.").arg(briefActionWords(action))};
 }
 
-News newsOfQueued(const std::string &command, const std::string &client)
+News newsOfQueuedCommand(const std::string &command, const std::string &client)
 {
     return {phrase("Notice", "%1 waits at %2.").arg(commandPhrase(command), client),
             phrase("Notice", "To send two at once, add a client (right-click), and select it.")};
@@ -126,12 +126,12 @@ News newsOfUndo(const std::string &action, std::size_t furtherCommands)
 
 /// The rate of subtitles is 17 characters a second. A Chinese character takes about as long as two.
 double readingSeconds(const std::string &title, const std::string &detail,
-                      const std::vector<std::string> &known)
+                      const std::vector<std::string> &knownTexts)
 {
-    constexpr std::size_t kRecognised = 21; // characters, with the opening quote
+    constexpr std::size_t kRecognisedCharacters = 21; // characters, with the opening quote
     std::string text = title + detail;
-    for (const std::string &message : known) {
-        const std::string beginning = beginningOf(message, kRecognised);
+    for (const std::string &message : knownTexts) {
+        const std::string beginning = beginningOf(message, kRecognisedCharacters);
         for (auto at = text.find(message);
              beginning.size() < message.size() && at != std::string::npos;
              at = text.find(message, at + beginning.size()))
@@ -139,9 +139,9 @@ double readingSeconds(const std::string &title, const std::string &detail,
     }
     constexpr double kLatinPerSecond = 17;
     constexpr double kChinesePerSecond = 9;
-    constexpr double kNoticing = 0.3;
-    constexpr double kShortest = 1.5;
-    double seconds = kNoticing;
+    constexpr double kReactionSeconds = 0.3;
+    constexpr double kShortestSeconds = 1.5;
+    double seconds = kReactionSeconds;
     for (const char letter : text) {
         const auto byte = static_cast<unsigned char>(letter);
         if (byte >= 0xe3) // in UTF-8, the first byte of a character from U+3000 on
@@ -149,10 +149,10 @@ double readingSeconds(const std::string &title, const std::string &detail,
         else if (byte < 0x80 || byte >= 0xc0)
             seconds += 1 / kLatinPerSecond;
     }
-    return std::max(seconds, kShortest);
+    return std::max(seconds, kShortestSeconds);
 }
 
-std::vector<std::string> messagesOf(const StoryStep &step)
+std::vector<std::string> commandTextsOf(const StoryStep &step)
 {
     std::vector<std::string> messages;
     const auto take = [&]<typename Field>(const char *, [[maybe_unused]] const Field &field) {
@@ -166,7 +166,7 @@ std::vector<std::string> messagesOf(const StoryStep &step)
 
 Headline withNews(Headline headline, const News &news)
 {
-    if ((headline.isBroken && !news.isEarly) || news.title.empty())
+    if ((headline.isBroken && !news.precedesViolation) || news.title.empty())
         return headline;
     if (std::exchange(headline.isBroken, false))
         headline.argument = {};

@@ -3,7 +3,7 @@
 #include "explain/message_words.h"
 #include "explain/rule_words.h"
 #include "explain/tally.h"
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 
 #include <algorithm>
 #include <optional>
@@ -13,14 +13,14 @@ namespace flotilla {
 
 namespace {
 
-Phrase appendWords(bool isSaving)
+Phrase appendAndConfirmWords(bool isSaving)
 {
     return isSaving ? phrase("News", "So it appends %1, and confirms when its save has ended.")
                     : phrase("News", "So it appends %1, and confirms.");
 }
 
 /// Returns "3 of 5" for the smallest majority, or one such count for each set of voters.
-std::string neededWords(const fact::Quorum &quorum)
+std::string majoritySizeWords(const fact::Quorum &quorum)
 {
     std::vector<Tally> tallies = quorum.tallies({});
     for (Tally &tally : tallies)
@@ -32,10 +32,10 @@ std::string neededWords(const fact::Quorum &quorum)
 class CheckLister {
 public:
     CheckLister(const StoryFact &fact, const Timeline &timeline, StepChecks &checks)
-        : m_names(timeline.names()), m_who(m_names.of(fact.who)), m_checks(checks)
+        : m_names(timeline.names()), m_actorName(m_names.of(fact.who)), m_checks(checks)
     {
         if (fact.who.isServer() && fact.who.value < timeline.options(fact.moment).size())
-            m_off = timeline.options(fact.moment)[fact.who.value].broken;
+            m_disabledRules = timeline.options(fact.moment)[fact.who.value].broken;
     }
 
     void operator()(const auto &) {} // its sentence is the whole reason
@@ -45,13 +45,14 @@ public:
         if (it.isPreVote || it.cause == fact::Stood::Cause::Transfer
             || it.cause == fact::Stood::Cause::PreVote)
             return;
-        ask(phrase("News", "Why did %1 start an election?").arg(m_who));
-        check(true, phrase("News", "Its election timer expired."), {}, "§5.2");
-        follows(phrase("News", "So it raises its term, votes for itself, and asks for votes."),
-                "currentTerm " + numeral(it.term), "§5.2");
-        note(phrase("News", "A majority is counted of all voters, running or not: %1.")
-                 .arg(neededWords(it.quorum)),
-             Rule::Majority);
+        setQuestion(phrase("News", "Why did %1 start an election?").arg(m_actorName));
+        addCondition(true, phrase("News", "Its election timer expired."), {}, "§5.2");
+        addConsequence(
+            phrase("News", "So it raises its term, votes for itself, and asks for votes."),
+            "currentTerm " + numeral(it.term), "§5.2");
+        addNote(phrase("News", "A majority is counted of all voters, running or not: %1.")
+                    .arg(majoritySizeWords(it.quorum)),
+                Rule::Majority);
     }
 
     void operator()(const fact::Voted &it)
@@ -60,111 +61,121 @@ public:
         if (!it.isByTheRules || it.answer == Answer::HearsLeader || it.answer == Answer::Removed)
             return;
         const bool isGranted = it.answer == Answer::Granted;
-        ask((isGranted ? phrase("News", "Why did %1 say yes to %2?")
-                       : phrase("News", "Why did %1 say no to %2?"))
-                .arg(m_who, m_names.of(it.candidate)));
-        checkTerm(it.term, it.currentTerm);
+        setQuestion((isGranted ? phrase("News", "Why did %1 say yes to %2?")
+                               : phrase("News", "Why did %1 say no to %2?"))
+                        .arg(m_actorName, m_names.of(it.candidate)));
+        addTermCondition(it.term, it.currentTerm);
         if (it.answer != Answer::StaleTerm)
-            check(it.answer != Answer::AlreadyVoted,
-                  it.answer != Answer::AlreadyVoted
-                      ? phrase("News", "It has voted for no other server in that term.")
-                      : phrase("News", "It has given its one vote of that term already."),
-                  "votedFor " + (it.votedFor.isServer() ? m_names.of(it.votedFor) : "–"), "§5.2");
+            addCondition(it.answer != Answer::AlreadyVoted,
+                         it.answer != Answer::AlreadyVoted
+                             ? phrase("News", "It has voted for no other server in that term.")
+                             : phrase("News", "It has given its one vote of that term already."),
+                         "votedFor " + (it.votedFor.isServer() ? m_names.of(it.votedFor) : "–"),
+                         "§5.2");
         if (isGranted || it.answer == Answer::LogBehind)
-            check(isGranted,
-                  followedBy(isGranted
-                                 ? phrase("News", "The candidate's log is at least as up to date.")
-                                 : phrase("News", "The candidate's log is less up to date."),
-                             phrase("News", "The last term counts first, then the length.")),
-                  phrase("News", "lastLogTerm %1 against %2, lastLogIndex %3 against %4")
-                      .arg(numeral(it.candidateLogTerm), numeral(it.lastLogTerm),
-                           numeral(it.candidateLogIndex), numeral(it.lastLogIndex)),
-                  "§5.4.1");
+            addCondition(
+                isGranted,
+                followedBy(isGranted
+                               ? phrase("News", "The candidate's log is at least as up to date.")
+                               : phrase("News", "The candidate's log is less up to date."),
+                           phrase("News", "The last term counts first, then the length.")),
+                phrase("News", "lastLogTerm %1 against %2, lastLogIndex %3 against %4")
+                    .arg(numeral(it.candidateLogTerm), numeral(it.lastLogTerm),
+                         numeral(it.candidateLogIndex), numeral(it.lastLogIndex)),
+                "§5.4.1");
         if (it.isPreVote)
-            return follows(
+            return addConsequence(
                 isGranted ? phrase("News", "That promises nothing: no term and no vote changes.")
                           : phrase("News", "So it refuses."));
         if (!isGranted)
-            follows(phrase("News", "So it refuses."), "RequestVote", "§5.2");
+            addConsequence(phrase("News", "So it refuses."), "RequestVote", "§5.2");
         else
-            follows(it.isSavedFirst ? phrase("News", "So it saves its vote, and then replies.")
-                                    : phrase("News", "So it grants its vote."),
-                    "RequestVote", "§5.2");
+            addConsequence(it.isSavedFirst
+                               ? phrase("News", "So it saves its vote, and then replies.")
+                               : phrase("News", "So it grants its vote."),
+                           "RequestVote", "§5.2");
         if (it.answer == Answer::AlreadyVoted && it.isSavedFirst)
-            note(phrase("News", "A vote is saved before it is sent, so it outlasts a restart."));
-        note(phrase("News", "A granted vote restarts the election timer. A refused one does not."));
+            addNote(phrase("News", "A vote is saved before it is sent, so it outlasts a restart."));
+        addNote(
+            phrase("News", "A granted vote restarts the election timer. A refused one does not."));
     }
 
     void operator()(const fact::Elected &it)
     {
         if (!isMajorityOf(it.quorum.members(), it.counted))
             return;
-        ask(phrase("News", "Why was %1 elected?").arg(m_who));
-        check(true,
-              phrase("News",
-                     "The votes of a majority have arrived. It does not wait for the others."),
-              countOf(it.quorum, it.counted), "§5.2");
-        follows(
+        setQuestion(phrase("News", "Why was %1 elected?").arg(m_actorName));
+        addCondition(
+            true,
+            phrase("News",
+                   "The votes of a majority have arrived. It does not wait for the others."),
+            countValues(it.quorum, it.counted), "§5.2");
+        addConsequence(
             phrase(
                 "News",
                 "It leads term %1. For each follower, it guesses nextIndex, and knows nothing yet.")
                 .arg(numeral(it.term)),
             "matchIndex 0", "§5.3");
         if (it.appendsNoop)
-            follows(phrase("News", "It appends a no-op. Only the commit of an entry of its own "
-                                   "term shows which older entries are committed."),
-                    {}, "§8");
+            addConsequence(phrase("News",
+                                  "It appends a no-op. Only the commit of an entry of its own "
+                                  "term shows which older entries are committed."),
+                           {}, "§8");
         if (!it.olderLeaders.empty() && it.isSafe)
-            note(followedBy(phrase("News", "Still acting as leader of an older term: %1.")
-                                .arg(listWords(it.olderLeaders, m_names)),
-                            phrase("News",
-                                   "That is no split brain. Voters in the new term refuse an older "
-                                   "leader, so it cannot commit what it appends from now on.")));
+            addNote(followedBy(
+                phrase("News", "Still acting as leader of an older term: %1.")
+                    .arg(listWords(it.olderLeaders, m_names)),
+                phrase("News", "That is no split brain. Voters in the new term refuse an older "
+                               "leader, so it cannot commit what it appends from now on.")));
     }
 
     void operator()(const fact::Yielded &it)
     {
         if (it.cause != fact::Yielded::Cause::HigherTerm)
             return;
-        ask(phrase("News", "Why did %1 become a follower?").arg(m_who));
-        check(true, phrase("News", "It has seen a higher term."), termsOf(it.newTerm, it.term),
-              "§5.1");
-        follows(phrase("News", "So it takes that term, and gives up its role."), {}, "§5.1");
+        setQuestion(phrase("News", "Why did %1 become a follower?").arg(m_actorName));
+        addCondition(true, phrase("News", "It has seen a higher term."),
+                     termValues(it.newTerm, it.term), "§5.1");
+        addConsequence(phrase("News", "So it takes that term, and gives up its role."), {}, "§5.1");
         if (it.isByOutsider)
-            note(phrase("News", "%1 is no member, so it gets no heartbeats. Pre-vote with "
-                                "check-quorum protects a leader from its elections.")
-                     .arg(m_names.of(it.sender)));
+            addNote(phrase("News", "%1 is no member, so it gets no heartbeats. Pre-vote with "
+                                   "check-quorum protects a leader from its elections.")
+                        .arg(m_names.of(it.sender)));
     }
 
     void operator()(const fact::Appended &it)
     {
-        ask(phrase("News", "Why did %1 append %2?").arg(m_who, nounOf(it.entry, m_names)));
-        check(true, phrase("News", "It acts as leader."), "currentTerm " + numeral(it.entry.term),
-              "§5.3");
-        follows(phrase("News", "So the entry gets the next index, and this term."),
-                diskEntriesWords(it.entry.index, it.entry.index), "§5.3");
-        note(phrase("News", "It needs copies on %1 voters.").arg(neededWords(it.quorum)));
+        setQuestion(
+            phrase("News", "Why did %1 append %2?").arg(m_actorName, nounOf(it.entry, m_names)));
+        addCondition(true, phrase("News", "It acts as leader."),
+                     "currentTerm " + numeral(it.entry.term), "§5.3");
+        addConsequence(phrase("News", "So the entry gets the next index, and this term."),
+                       diskEntriesWords(it.entry.index, it.entry.index), "§5.3");
+        addNote(phrase("News", "It needs copies on %1 voters.").arg(majoritySizeWords(it.quorum)));
     }
 
     void operator()(const fact::Stored &it)
     {
-        ask(phrase("News", "Why did %1 store %2?").arg(m_who, nounOf(it.entry, m_names)));
-        checkTerm(it.term, it.currentTerm);
-        if (!m_off.contains(Rule::PrevLogTerm))
-            check(true, phrase("News", "Its log fits the entry before."),
-                  previousOf(it.prevLogIndex, it.prevLogTerm), "§5.3");
-        follows(appendWords(it.isSaving).arg(diskEntriesWords(it.from, it.entry.index)), ruleOf(4),
-                "§5.3");
+        setQuestion(
+            phrase("News", "Why did %1 store %2?").arg(m_actorName, nounOf(it.entry, m_names)));
+        addTermCondition(it.term, it.currentTerm);
+        if (!m_disabledRules.contains(Rule::PrevLogTerm))
+            addCondition(true, phrase("News", "Its log fits the entry before."),
+                         prevLogValues(it.prevLogIndex, it.prevLogTerm), "§5.3");
+        addConsequence(
+            appendAndConfirmWords(it.isSaving).arg(diskEntriesWords(it.from, it.entry.index)),
+            appendEntriesRule(4), "§5.3");
     }
 
     void operator()(const fact::CaughtUp &it)
     {
         const std::string entries = diskEntriesWords(it.from, it.to);
-        ask(phrase("News", "Why did %1 store %2?").arg(m_who, entries));
-        if (!m_off.contains(Rule::PrevLogTerm))
-            check(true, phrase("News", "Its log fits the entry before."),
-                  "index " + numeral(it.from.previous()), "§5.3");
-        follows(appendWords(it.isSaving).arg(entries), ruleOf(4), "§5.3");
+        setQuestion(phrase("News", "Why did %1 store %2?").arg(m_actorName, entries));
+        if (!m_disabledRules.contains(Rule::PrevLogTerm))
+            addCondition(true, phrase("News", "Its log fits the entry before."),
+                         "index " + numeral(it.from.previous()), "§5.3");
+        addConsequence(appendAndConfirmWords(it.isSaving).arg(entries), appendEntriesRule(4),
+                       "§5.3");
     }
 
     void operator()(const fact::Committed &it)
@@ -172,169 +183,179 @@ public:
         if (!isMajorityOf(it.quorum.members(), it.counted) || it.countedTerm != it.term)
             return;
         const std::string index = numeral(it.index);
-        ask(phrase("News", "Why is %1 committed?").arg(nounOf(it.entry, m_names)));
-        check(
-            true,
-            phrase("News", "%1 knows that a majority has entry %2 (matchIndex).").arg(m_who, index),
-            countOf(it.quorum, it.counted), "§5.3");
-        check(
+        setQuestion(phrase("News", "Why is %1 committed?").arg(nounOf(it.entry, m_names)));
+        addCondition(true,
+                     phrase("News", "%1 knows that a majority has entry %2 (matchIndex).")
+                         .arg(m_actorName, index),
+                     countValues(it.quorum, it.counted), "§5.3");
+        addCondition(
             true,
             followedBy(
                 phrase("News", "Entry %1 is of the leader's own term.").arg(index),
                 phrase("News", "Raft never commits an older term's entry by counting its copies.")),
-            termsOf(it.countedTerm, it.term), "§5.4.2");
-        follows(phrase("News", "It commits that entry, and all before it."), "commitIndex " + index,
-                "§5.3");
-        note(phrase("News", "Followers learn of a commit only by a later AppendEntries."));
+            termValues(it.countedTerm, it.term), "§5.4.2");
+        addConsequence(phrase("News", "It commits that entry, and all before it."),
+                       "commitIndex " + index, "§5.3");
+        addNote(phrase("News", "Followers learn of a commit only by a later AppendEntries."));
         if (it.isSafe)
-            note(phrase("News",
-                        "Every later leader will have these entries, whichever servers crash."));
+            addNote(phrase("News",
+                           "Every later leader will have these entries, whichever servers crash."));
     }
 
     void operator()(const fact::Learned &it)
     {
-        ask(phrase("News", "Why can %1 apply %2?").arg(m_who, nounOf(it.entry, m_names)));
-        check(true, phrase("News", "The leader's commitIndex is higher than its own."),
-              "leaderCommit " + numeral(it.leaderCommit), "§5.3");
-        follows(phrase("News", "So it raises its commitIndex to %1.").arg(numeral(it.commitIndex)),
-                ruleOf(5), "§5.3");
+        setQuestion(
+            phrase("News", "Why can %1 apply %2?").arg(m_actorName, nounOf(it.entry, m_names)));
+        addCondition(true, phrase("News", "The leader's commitIndex is higher than its own."),
+                     "leaderCommit " + numeral(it.leaderCommit), "§5.3");
+        addConsequence(
+            phrase("News", "So it raises its commitIndex to %1.").arg(numeral(it.commitIndex)),
+            appendEntriesRule(5), "§5.3");
     }
 
     void operator()(const fact::Rejected &it)
     {
-        ask(phrase("News", "Why did %1 say no to %2?").arg(m_who, m_names.of(it.leader)));
-        checkTerm(it.term, it.currentTerm);
-        follows(phrase("News", "So it refuses."), ruleOf(1), "§5.1");
+        setQuestion(
+            phrase("News", "Why did %1 say no to %2?").arg(m_actorName, m_names.of(it.leader)));
+        addTermCondition(it.term, it.currentTerm);
+        addConsequence(phrase("News", "So it refuses."), appendEntriesRule(1), "§5.1");
     }
 
     void operator()(const fact::Refused &it)
     {
-        ask(phrase("News", "Why did %1 say no to %2?").arg(m_who, m_names.of(it.leader)));
-        checkTerm(it.term, it.currentTerm);
-        check(false,
-              it.ownTerm == Term{}
-                  ? phrase("News", "Its log ends at index %1.").arg(numeral(it.lastIndex))
-                  : phrase("News", "Its entry %1 has term %2.")
-                        .arg(numeral(it.prevLogIndex), numeral(it.ownTerm)),
-              previousOf(it.prevLogIndex, it.prevLogTerm), "§5.3");
-        follows(phrase("News", "So it refuses."), ruleOf(2), "§5.3");
+        setQuestion(
+            phrase("News", "Why did %1 say no to %2?").arg(m_actorName, m_names.of(it.leader)));
+        addTermCondition(it.term, it.currentTerm);
+        addCondition(false,
+                     it.ownTerm == Term{}
+                         ? phrase("News", "Its log ends at index %1.").arg(numeral(it.lastIndex))
+                         : phrase("News", "Its entry %1 has term %2.")
+                               .arg(numeral(it.prevLogIndex), numeral(it.ownTerm)),
+                     prevLogValues(it.prevLogIndex, it.prevLogTerm), "§5.3");
+        addConsequence(phrase("News", "So it refuses."), appendEntriesRule(2), "§5.3");
         if (it.isHeartbeat)
-            note(phrase("News", "A heartbeat checks the log too."));
+            addNote(phrase("News", "A heartbeat checks the log too."));
     }
 
     void operator()(const fact::WentBack &it)
     {
-        ask(phrase("News", "Why did %1 go back?").arg(m_who));
-        check(false, phrase("News", "%1 has refused a message.").arg(m_names.of(it.follower)),
-              "nextIndex " + numeral(it.from), "§5.3");
-        if (const std::string hint = hintWords(it, m_names.of(it.follower)); !hint.empty())
-            check(true,
-                  followedBy(hint, phrase("News", "With that, a leader skips entries that "
-                                                  "Figure 2 would try one by one.")),
-                  {}, "§5.3");
-        follows(phrase("News", "So it guesses again. Only matchIndex was confirmed, and stays."),
-                "nextIndex " + numeral(it.to) + ", matchIndex " + numeral(it.matchIndex), "§5.3");
+        setQuestion(phrase("News", "Why did %1 go back?").arg(m_actorName));
+        addCondition(false,
+                     phrase("News", "%1 has refused a message.").arg(m_names.of(it.follower)),
+                     "nextIndex " + numeral(it.from), "§5.3");
+        if (const std::string hint = conflictHintWords(it, m_names.of(it.follower)); !hint.empty())
+            addCondition(true,
+                         followedBy(hint, phrase("News", "With that, a leader skips entries that "
+                                                         "Figure 2 would try one by one.")),
+                         {}, "§5.3");
+        addConsequence(
+            phrase("News", "So it guesses again. Only matchIndex was confirmed, and stays."),
+            "nextIndex " + numeral(it.to) + ", matchIndex " + numeral(it.matchIndex), "§5.3");
     }
 
     void operator()(const fact::Deleted &it)
     {
         if (it.newTerm == Term{} || it.newTerm == it.entry.term)
             return;
-        ask(phrase("News", "Why did %1 delete %2?").arg(m_who, diskEntriesWords(it.from, it.to)));
-        check(false,
-              phrase("News", "Its entry %1 has term %2.")
-                  .arg(numeral(it.from), numeral(it.entry.term)),
-              phrase("News", "the leader's has term %1").arg(numeral(it.newTerm)), "§5.3");
-        follows(
+        setQuestion(phrase("News", "Why did %1 delete %2?")
+                        .arg(m_actorName, diskEntriesWords(it.from, it.to)));
+        addCondition(false,
+                     phrase("News", "Its entry %1 has term %2.")
+                         .arg(numeral(it.from), numeral(it.entry.term)),
+                     phrase("News", "the leader's has term %1").arg(numeral(it.newTerm)), "§5.3");
+        addConsequence(
             phrase("News", "So it deletes that entry and all after it, and takes the leader's."),
-            ruleOf(3), "§5.3");
+            appendEntriesRule(3), "§5.3");
     }
 
     void operator()(const fact::Kept &it)
     {
-        ask(phrase("News", "Why did %1 delete nothing?").arg(m_who));
-        check(true, phrase("News", "No entry of the message conflicts with its log."),
-              phrase("News", "the message ends at %1, the log at %2")
-                  .arg(numeral(it.index), numeral(it.lastIndex)),
-              "§5.3");
-        follows(phrase("News", "So it keeps the later entries, which the leader may have counted."),
-                ruleOf(3), "§5.3");
+        setQuestion(phrase("News", "Why did %1 delete nothing?").arg(m_actorName));
+        addCondition(true, phrase("News", "No entry of the message conflicts with its log."),
+                     phrase("News", "the message ends at %1, the log at %2")
+                         .arg(numeral(it.index), numeral(it.lastIndex)),
+                     "§5.3");
+        addConsequence(
+            phrase("News", "So it keeps the later entries, which the leader may have counted."),
+            appendEntriesRule(3), "§5.3");
     }
 
     void operator()(const fact::Redirected &it)
     {
         if (it.isHandingOver)
             return;
-        ask(phrase("News", "Why did %1 not take the command?").arg(m_who));
-        check(false, phrase("News", "It is not the leader."), {}, "§8");
-        follows(it.leader.isServer() ? phrase("News", "So it names the leader that it knows: %1.")
-                                           .arg(m_names.of(it.leader))
-                                     : phrase("News", "It knows no leader that it could name."),
-                {}, "§8");
+        setQuestion(phrase("News", "Why did %1 not take the command?").arg(m_actorName));
+        addCondition(false, phrase("News", "It is not the leader."), {}, "§8");
+        addConsequence(it.leader.isServer()
+                           ? phrase("News", "So it names the leader that it knows: %1.")
+                                 .arg(m_names.of(it.leader))
+                           : phrase("News", "It knows no leader that it could name."),
+                       {}, "§8");
     }
 
     void operator()(const fact::Health &it)
     {
-        if (it.change != fact::Health::Change::Crash || !m_off.empty())
+        if (it.change != fact::Health::Change::Crash || !m_disabledRules.empty())
             return;
-        ask(phrase("News", "What does the crash of %1 change?").arg(m_who));
-        follows(phrase("News", "It keeps only what it has saved: term, vote, log and snapshot."),
-                {}, "§5.1");
-        note(phrase("News", "Nobody tells the others. They notice only that messages stop."));
+        setQuestion(phrase("News", "What does the crash of %1 change?").arg(m_actorName));
+        addConsequence(
+            phrase("News", "It keeps only what it has saved: term, vote, log and snapshot."), {},
+            "§5.1");
+        addNote(phrase("News", "Nobody tells the others. They notice only that messages stop."));
     }
 
 private:
     using Kind = StepChecks::Line::Kind;
 
-    void ask(std::string question) { m_checks.title = std::move(question); }
-    void check(bool holds, std::string text, std::string values, const char *section)
+    void setQuestion(std::string question) { m_checks.title = std::move(question); }
+    void addCondition(bool holds, std::string text, std::string values, const char *section)
     {
-        m_checks.lines.push_back(
-            {holds ? Kind::Holds : Kind::Fails, std::move(text), std::move(values), section});
+        m_checks.lines.push_back({holds ? Kind::Satisfied : Kind::NotSatisfied, std::move(text),
+                                  std::move(values), section});
     }
-    void follows(std::string text, std::string values = {}, const char *section = "")
+    void addConsequence(std::string text, std::string values = {}, const char *section = "")
     {
-        m_checks.lines.push_back({Kind::Follows, std::move(text), std::move(values), section});
+        m_checks.lines.push_back({Kind::Consequence, std::move(text), std::move(values), section});
     }
     /// rule: the note is left out while it is off.
-    void note(std::string text, std::optional<Rule> rule = {})
+    void addNote(std::string text, std::optional<Rule> rule = {})
     {
-        if (!rule || !m_off.contains(*rule))
+        if (!rule || !m_disabledRules.contains(*rule))
             m_checks.lines.push_back({Kind::Note, std::move(text)});
     }
-    void checkTerm(Term term, Term current)
+    void addTermCondition(Term term, Term current)
     {
-        check(term >= current,
-              term >= current ? phrase("News", "The message's term is not older.")
-                              : phrase("News", "The message's term is older."),
-              termsOf(term, current), "§5.1");
+        addCondition(term >= current,
+                     term >= current ? phrase("News", "The message's term is not older.")
+                                     : phrase("News", "The message's term is older."),
+                     termValues(term, current), "§5.1");
     }
-    [[nodiscard]] std::string countOf(const fact::Quorum &quorum, NodeSet counted) const
+    [[nodiscard]] std::string countValues(const fact::Quorum &quorum, NodeSet counted) const
     {
         return m_names.of(counted & quorum.members().allVoters(), ", ") + ": "
                + countWords(quorum, counted);
     }
-    static std::string termsOf(Term term, Term current)
+    static std::string termValues(Term term, Term current)
     {
         return "term " + numeral(term) + ", currentTerm " + numeral(current);
     }
-    static std::string previousOf(Index index, Term term)
+    static std::string prevLogValues(Index index, Term term)
     {
         return "prevLogIndex " + numeral(index) + ", prevLogTerm " + numeral(term);
     }
-    static std::string ruleOf(int number)
+    static std::string appendEntriesRule(int number)
     {
         return phrase("News", "AppendEntries, rule %1").arg(numeral(number));
     }
 
     const Names &m_names;
-    const std::string &m_who;
+    const std::string &m_actorName;
     StepChecks &m_checks;
-    RuleSet m_off;
+    RuleSet m_disabledRules;
 };
 
 /// A vote that the logs have decided is the best example. Next is a granted one, as in the title.
-int interestOf(const StoryFact &one)
+int exampleScore(const StoryFact &one)
 {
     using Answer = fact::Voted::Answer;
     const auto *vote = one.as<fact::Voted>();
@@ -346,18 +367,19 @@ int interestOf(const StoryFact &one)
 }
 
 /// Returns the first of the best examples of a step's deed, so that it stays while others join.
-const StoryFact &exampleOf(const StoryStep &step)
+const StoryFact &exampleFactOf(const StoryStep &step)
 {
     const StoryFact &lead = step.lead();
     const StoryFact *first = nullptr;
     for (const StoryFact &one : step.facts) {
         if (one.deed() != lead.deed() || lead.as<fact::Committed>())
             continue;
-        if (first == nullptr || interestOf(one) > interestOf(*first))
+        if (first == nullptr || exampleScore(one) > exampleScore(*first))
             first = &one;
     }
     // If all votes are refused, the title is about the last one.
-    return first == nullptr || (lead.as<fact::Voted>() && interestOf(*first) == 0) ? lead : *first;
+    return first == nullptr || (lead.as<fact::Voted>() && exampleScore(*first) == 0) ? lead
+                                                                                     : *first;
 }
 
 bool hasSameOutcome(const StoryFact &one, const StoryFact &other)
@@ -378,7 +400,7 @@ bool hasSameOutcome(const StoryFact &one, const StoryFact &other)
 StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
 {
     using Kind = StepChecks::Line::Kind;
-    const StoryFact &example = exampleOf(step);
+    const StoryFact &example = exampleFactOf(step);
     StepChecks checks{{}, {}, example.moment, example.who};
     const auto *breach = step.find<fact::Breach>();
     // The conditions are those of our servers, for a real message.
@@ -386,14 +408,14 @@ StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
         && breach == nullptr) {
         std::visit(CheckLister(example, timeline, checks), example.body);
         // A former leader handles the message as a follower.
-        const auto sequel = std::ranges::find_if(step.facts, [](const StoryFact &one) {
+        const auto nextMainFact = std::ranges::find_if(step.facts, [](const StoryFact &one) {
             return one.isTold() && !one.isCompanion() && !one.as<fact::Yielded>();
         });
-        if (example.as<fact::Yielded>() && sequel != step.facts.end())
-            std::visit(CheckLister(*sequel, timeline, checks), sequel->body);
+        if (example.as<fact::Yielded>() && nextMainFact != step.facts.end())
+            std::visit(CheckLister(*nextMainFact, timeline, checks), nextMainFact->body);
     }
-    if (const auto *stake = step.find<fact::AtStake>();
-        stake && stake->isCommitted && !checks.lines.empty())
+    if (const auto *lastCommand = step.find<fact::AtStake>();
+        lastCommand && lastCommand->isCommitted && !checks.lines.empty())
         checks.lines.push_back({Kind::Note, phrase("News", "A crash cannot undo a commit.")});
     if (checks.lines.empty()) {
         const News news = newsOf(step, timeline, {.isLedgerBehind = true});
@@ -404,7 +426,7 @@ StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
                              : news.detail});
         if (breach != nullptr) {
             const RuleWords rule = wordsOf(breach->rule);
-            checks.lines.push_back({Kind::Fails, rule.says, rule.name, rule.section});
+            checks.lines.push_back({Kind::NotSatisfied, rule.says, rule.name, rule.section});
         }
         return checks;
     }
@@ -419,7 +441,7 @@ StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
     return checks;
 }
 
-StepChecks checksOfOlderEntry(const ServerView &leader, std::uint64_t moment, bool isCommitted)
+StepChecks checksOfOlderTermEntry(const ServerView &leader, std::uint64_t moment, bool isCommitted)
 {
     using Kind = StepChecks::Line::Kind;
     const Status &status = leader.status;
@@ -428,13 +450,13 @@ StepChecks checksOfOlderEntry(const ServerView &leader, std::uint64_t moment, bo
         (isCommitted ? phrase("News", "Why does %1 not know that entry %2 is committed?")
                      : phrase("News", "Why does %1 not commit entry %2?"))
             .arg(leader.name, index),
-        {{Kind::Fails,
+        {{Kind::NotSatisfied,
           followedBy(
               phrase("News", "Entry %1 is of an older term.").arg(index),
               phrase("News", "Raft never commits an older term's entry by counting its copies.")),
           "term " + numeral(status.lastLogTerm) + ", currentTerm " + numeral(status.currentTerm),
           "§5.4.2"},
-         {Kind::Follows,
+         {Kind::Consequence,
           phrase("News", "So it waits for an entry of its own term, whose commit includes it."),
           "commitIndex " + numeral(status.commitIndex), "§5.4.2"}},
         moment};
@@ -444,9 +466,9 @@ StepChecks checksOfHeartbeats(const ServerView &leader, std::uint64_t moment)
 {
     using Kind = StepChecks::Line::Kind;
     return {phrase("News", "Why does %1 send heartbeats?").arg(leader.name),
-            {{Kind::Holds, phrase("News", "It acts as leader."),
+            {{Kind::Satisfied, phrase("News", "It acts as leader."),
               "currentTerm " + numeral(leader.status.currentTerm), "§5.2"},
-             {Kind::Follows,
+             {Kind::Consequence,
               phrase("News", "So it sends AppendEntries even when idle, to prevent elections."),
               {},
               "§5.2"},

@@ -13,7 +13,7 @@ struct StoryStep;
 /// The conditions that a server has checked in a step, in the user's language.
 struct StepChecks {
     struct Line {
-        enum class Kind { Holds, Fails, Follows, Note };
+        enum class Kind { Satisfied, NotSatisfied, Consequence, Note };
 
         Kind kind = Kind::Note;
         std::string text;
@@ -29,8 +29,8 @@ struct StepChecks {
 
 [[nodiscard]] StepChecks checksOf(const StoryStep &step, const Timeline &timeline);
 /// Explains why an idle leader, whose log ends in an older term, has not committed all of it.
-[[nodiscard]] StepChecks checksOfOlderEntry(const ServerView &leader, std::uint64_t moment,
-                                            bool isCommitted);
+[[nodiscard]] StepChecks checksOfOlderTermEntry(const ServerView &leader, std::uint64_t moment,
+                                                bool isCommitted);
 /// Explains what the heartbeats of an idle leader are for.
 [[nodiscard]] StepChecks checksOfHeartbeats(const ServerView &leader, std::uint64_t moment);
 

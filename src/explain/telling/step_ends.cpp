@@ -10,7 +10,7 @@ namespace flotilla {
 namespace {
 
 /// In Play, a caption stays until the next one unless that is so much later.
-constexpr Duration kQuiet = Duration::seconds(1);
+constexpr Duration kLongestCaptionGap = Duration::seconds(1);
 
 /// True if a leader has just sent heartbeats, and nobody waits for a commit or an election.
 bool beginsIdleRound(const Timeline &timeline, const Moment &moment)
@@ -51,7 +51,7 @@ std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, 
 }
 
 /// Rounds that change nothing keep their caption for as long as they last.
-bool lasts(const std::optional<StoryStep> &step)
+bool isSummaryStep(const std::optional<StoryStep> &step)
 {
     return step && step->first().as<fact::Stalled>();
 }
@@ -68,25 +68,25 @@ std::optional<StoryStep> lastStepOf(const Timeline &timeline, StoryPlace place)
 }
 
 /// In Play, the way ends after the deeds of the step's first instant, so no result is told early.
-StepEnd endFor(const Timeline &timeline, const StoryStep &step, StoryPlace from, Gait gait)
+StepEnd endForStep(const Timeline &timeline, const StoryStep &step, StoryPlace from, Gait gait)
 {
     const StoryFact *last = &step.first();
     for (const StoryFact &one : step.facts)
         last = gait == Gait::Step || one.at == step.first().at ? &one : last;
     const std::uint64_t moment = std::max(from.moment, last->moment);
     const Instant at = std::max(from.at, timeline.moment(moment).at);
-    const Instant newsAt =
+    const Instant headlineChangesAt =
         std::min(at, timeline.moment(std::max(from.moment, step.first().moment)).at);
     return {{moment, at, step.number + 1},
             StepEnd::Text::TellsStep,
-            newsAt,
+            headlineChangesAt,
             step.number + 1 < timeline.story().stepCount()
                 || timeline.frontier() - step.last().at >= kStepLinger};
 }
 
 } // namespace
 
-bool isInStep(const Timeline &timeline, std::uint64_t moment)
+bool hasCaptionedFactAt(const Timeline &timeline, std::uint64_t moment)
 {
     bool isTold = false;
     timeline.story().forEachFrom(moment, [&](const StoryFact &one) {
@@ -109,7 +109,7 @@ StoryPlace endOfStep(const Timeline &timeline, std::size_t number)
     return {moment, timeline.moment(moment).at, number + 1};
 }
 
-StoryStep stepUpTo(const Timeline &timeline, StoryStep step, std::uint64_t moment)
+StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step, std::uint64_t moment)
 {
     while (step.facts.size() > 1 && step.last().moment > moment)
         step.facts.pop_back();
@@ -121,7 +121,7 @@ StoryStep stepUpTo(const Timeline &timeline, StoryStep step, std::uint64_t momen
 std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
 {
     auto step = lastStepOf(timeline, place);
-    if (!step || lasts(step))
+    if (!step || isSummaryStep(step))
         return step;
     // An action may move the time, so its moment is later than its facts.
     const bool isRightAfter =
@@ -129,51 +129,53 @@ std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
     if (place.at - step->last().at >= kStepLinger && !isRightAfter)
         return std::nullopt;
     if (step->first().as<fact::Committed>())
-        return stepUpTo(timeline, *std::move(step), place.moment);
+        return stepAsKnownAt(timeline, *std::move(step), place.moment);
     return step;
 }
 
 std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from, Gait gait,
-                                   IdleRounds rounds, bool showsStep)
+                                   IdleHeartbeatPacing rounds, bool showsStep)
 {
     const auto shown = lastStepOf(timeline, from);
     if (gait == Gait::Step && showsStep && shown && shown->last().moment > from.moment) {
-        StepEnd rest = endFor(timeline, *shown, from, gait);
+        StepEnd rest = endForStep(timeline, *shown, from, gait);
         rest.text = StepEnd::Text::Stays;
         return rest;
     }
     const auto next = stepNumbered(timeline, from.steps);
     const Instant since = shown ? shown->last().at : Instant{};
-    const bool isSoon = gait == Gait::Play ? next && next->first().at - since < kQuiet
-                                           : rounds == IdleRounds::Together;
-    if (next && (isSoon || lasts(shown)))
-        return endFor(timeline, *next, from, gait);
-    const bool showsState = lasts(shown) || from.at - since >= kStepLinger;
-    const bool wantsLast = rounds == IdleRounds::Together && showsState;
-    const std::uint64_t idleEnd =
-        std::min(next ? next->first().moment : timeline.end(), from.moment + kMostIdleMoments);
+    const bool isSoon = gait == Gait::Play ? next && next->first().at - since < kLongestCaptionGap
+                                           : rounds == IdleHeartbeatPacing::PassAsOne;
+    if (next && (isSoon || isSummaryStep(shown)))
+        return endForStep(timeline, *next, from, gait);
+    const bool showsState = isSummaryStep(shown) || from.at - since >= kStepLinger;
+    const bool wantsLast = rounds == IdleHeartbeatPacing::PassAsOne && showsState;
+    const std::uint64_t idleEnd = std::min(next ? next->first().moment : timeline.end(),
+                                           from.moment + kMostIdleMomentsSearched);
     if (const auto round = next && wantsLast ? std::nullopt
                                              : idleRoundIn(timeline, from.moment + 1, idleEnd,
                                                            since + kStepLinger, wantsLast)) {
-        const bool isQuiet = gait == Gait::Step || timeline.frontier() - since >= kQuiet;
+        const bool isQuiet =
+            gait == Gait::Step || timeline.frontier() - since >= kLongestCaptionGap;
         const bool mayEndLater =
-            wantsLast || (rounds == IdleRounds::Together && gait == Gait::Step);
+            wantsLast || (rounds == IdleHeartbeatPacing::PassAsOne && gait == Gait::Step);
         return StepEnd{{round->number, round->at, from.steps},
-                       lasts(shown) ? StepEnd::Text::Stays : StepEnd::Text::TellsState,
+                       isSummaryStep(shown) ? StepEnd::Text::Stays : StepEnd::Text::TellsState,
                        round->at,
                        next || (isQuiet && !mayEndLater)};
     }
-    return next ? std::optional(endFor(timeline, *next, from, gait)) : std::nullopt;
+    return next ? std::optional(endForStep(timeline, *next, from, gait)) : std::nullopt;
 }
 
-StepEnd quietEnd(const Timeline &timeline, StoryPlace from, Instant at)
+StepEnd endWithoutStep(const Timeline &timeline, StoryPlace from, Instant at)
 {
     return {{std::max(from.moment, timeline.lastUpTo(at)), at, from.steps},
-            lasts(lastStepOf(timeline, from)) ? StepEnd::Text::Stays : StepEnd::Text::TellsState,
+            isSummaryStep(lastStepOf(timeline, from)) ? StepEnd::Text::Stays
+                                                      : StepEnd::Text::TellsState,
             at};
 }
 
-StepEnd pageEnd(const Timeline &timeline, const BranchPoint &page)
+StepEnd stepEndAtLessonPage(const Timeline &timeline, const BranchPoint &page)
 {
     return {placeAfter(timeline, page.moment, page.at), StepEnd::Text::TellsPage, page.at};
 }
@@ -207,7 +209,7 @@ StepEnd endByStop(const Timeline &timeline, StoryPlace from, const StepEnd &end,
         return end;
     if (auto cut = endBefore(timeline, from, end, stop))
         return *std::move(cut);
-    StepEnd quiet = quietEnd(timeline, from, stop.at);
+    StepEnd quiet = endWithoutStep(timeline, from, stop.at);
     quiet.place.moment = stop.moment;
     if (stepShownAt(timeline, quiet.place))
         quiet.text = StepEnd::Text::Stays;

@@ -50,39 +50,40 @@ struct StepEnd {
 
     StoryPlace place;
     Text text = Text::Stays;
-    Instant newsAt = {};   ///< when it changes
-    bool isCertain = true; ///< a longer timeline would have the same end
+    Instant headlineChangesAt = {}; ///< when it changes
+    bool isFinal = true;            ///< a longer timeline would have the same end
     std::optional<FastForward> fastForward = {};
 };
 
 /// Play moves from the first deed of a step to that of the next; Step moves from end to end.
 enum class Gait { Play, Step };
 /// Whether idle rounds of heartbeats are ends, or pass as one.
-enum class IdleRounds { Each, Together };
+enum class IdleHeartbeatPacing { StopAtEach, PassAsOne };
 
 /// The search for an end looks at so many moments for rounds of heartbeats.
-inline constexpr std::uint64_t kMostIdleMoments = 2000;
+inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 
 /// True if a step tells something of a moment.
-[[nodiscard]] bool isInStep(const Timeline &timeline, std::uint64_t moment);
+[[nodiscard]] bool hasCaptionedFactAt(const Timeline &timeline, std::uint64_t moment);
 /// Returns the place right after a moment, with all of its steps told.
 [[nodiscard]] StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at);
 /// Returns the place at which a step is complete. number: below RunStory::stepCount().
 [[nodiscard]] StoryPlace endOfStep(const Timeline &timeline, std::size_t number);
 /// Returns a step with only the deeds and rounds up to a moment. Its first fact always stays.
-[[nodiscard]] StoryStep stepUpTo(const Timeline &timeline, StoryStep step, std::uint64_t moment);
+[[nodiscard]] StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step,
+                                      std::uint64_t moment);
 /// Returns the last step that has been told at a place, unless the state has taken over since.
 [[nodiscard]] std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place);
 
 /// Returns the first end after a place; nothing if the timeline has none. showsStep: the headline has the
 /// caption of the last step, so Step plays the rest of that one first.
 [[nodiscard]] std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from,
-                                                 Gait gait, IdleRounds rounds,
+                                                 Gait gait, IdleHeartbeatPacing rounds,
                                                  bool showsStep = true);
 /// Returns an end at a time before which no step begins.
-[[nodiscard]] StepEnd quietEnd(const Timeline &timeline, StoryPlace from, Instant at);
+[[nodiscard]] StepEnd endWithoutStep(const Timeline &timeline, StoryPlace from, Instant at);
 /// Returns the end at a page of a lesson, whose text is about the state.
-[[nodiscard]] StepEnd pageEnd(const Timeline &timeline, const BranchPoint &page);
+[[nodiscard]] StepEnd stepEndAtLessonPage(const Timeline &timeline, const BranchPoint &page);
 /// Returns the number of steps that are told before a page. The page itself tells a violation of its moment.
 [[nodiscard]] std::size_t stepsBeforePage(const Timeline &timeline, const BranchPoint &page);
 /// Returns an end if it comes before a limit; a step that begins before the limit is cut off there.

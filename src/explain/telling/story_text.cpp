@@ -16,14 +16,14 @@ namespace flotilla {
 namespace {
 
 /// The asides at the end of a step do not move its time.
-Instant lastTold(const StoryStep &step)
+Instant lastCaptionedTime(const StoryStep &step)
 {
     return std::ranges::find_if(step.facts.rbegin(), step.facts.rend(), &StoryFact::isTold)->at;
 }
 
 } // namespace
 
-std::string startLine(const Timeline &timeline)
+std::string startConditionsLine(const Timeline &timeline)
 {
     if (timeline.isEmpty() || timeline.first() > 0 || timeline.traits() != ServerTraits{})
         return {};
@@ -77,7 +77,7 @@ std::string startLine(const Timeline &timeline)
 std::string stepLine(const StoryStep &step, const News &news)
 {
     constexpr std::size_t kWidth = 10;
-    const std::string time = inMillis(lastTold(step), 3);
+    const std::string time = inMillis(lastCaptionedTime(step), 3);
     return std::string(kWidth - std::min(kWidth, time.size()), ' ') + time + " ms  "
            + followedBy(news.title, news.detail);
 }
@@ -87,7 +87,7 @@ std::string stepJson(const StoryStep &step, const News &news, const Names &names
     std::string line;
     JsonWriter json(line);
     json.object([&] {
-        json.field("t", lastTold(step).micros)
+        json.field("t", lastCaptionedTime(step).micros)
             .field("title", news.title)
             .field("detail", news.detail);
         json.key("facts").array([&] {

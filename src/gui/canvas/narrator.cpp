@@ -106,7 +106,8 @@ void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &
         && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)
                > 0;
     News news = snapshot.news;
-    news.isEarly = news.isEarly || isPastViolationPage(snapshot); // it need not stay then
+    news.precedesViolation =
+        news.precedesViolation || isPastViolationPage(snapshot); // it need not stay then
     if (!restsAtPage)
         m_headline = withNews(std::move(m_headline), news);
     // The state would stand only for a moment before the first caption.

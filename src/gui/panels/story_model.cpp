@@ -208,7 +208,7 @@ StoryStep StoryModel::shownStep(std::size_t number) const
 {
     StoryStep step = m_timeline.story().step(number);
     if (m_stillAt && number + 1 == m_seen)
-        return stepUpTo(m_timeline, std::move(step), *m_stillAt);
+        return stepAsKnownAt(m_timeline, std::move(step), *m_stillAt);
     return step;
 }
 

@@ -21,10 +21,10 @@ WhyLine lineOfCheck(const StepChecks::Line &check)
     QStringList below{QString::fromStdString(check.values), paperSectionWords(check.section)};
     below.removeAll(QString());
     WhyLine line;
-    line.kind = check.kind == Kind::Holds     ? WhyLine::Kind::Holds
-                : check.kind == Kind::Fails   ? WhyLine::Kind::Fails
-                : check.kind == Kind::Follows ? WhyLine::Kind::Follows
-                                              : WhyLine::Kind::Fact;
+    line.kind = check.kind == Kind::Satisfied      ? WhyLine::Kind::Holds
+                : check.kind == Kind::NotSatisfied ? WhyLine::Kind::Fails
+                : check.kind == Kind::Consequence  ? WhyLine::Kind::Follows
+                                                   : WhyLine::Kind::Fact;
     line.text = QString::fromStdString(check.text);
     line.section = below.join(QStringLiteral("  ·  "));
     return line;
@@ -38,8 +38,8 @@ std::optional<StepChecks> checksOfIdleLeader(const Snapshot &snapshot, const Ser
         return checksOfHeartbeats(leader, snapshot.moment());
     if (status.lastLogTerm < status.currentTerm && leader.id.value < snapshot.options.size()
         && !snapshot.options[leader.id.value].isOff(Rule::CurrentTermCommit))
-        return checksOfOlderEntry(leader, snapshot.moment(),
-                                  isCommitted(*snapshot.view, leader, status.lastLogIndex));
+        return checksOfOlderTermEntry(leader, snapshot.moment(),
+                                      isCommitted(*snapshot.view, leader, status.lastLogIndex));
     return std::nullopt;
 }
 
@@ -62,8 +62,8 @@ WhyAnswer answerOfStep(const Snapshot &snapshot)
     auto checks = ofIdleLeader;
     if (!checks && steps > 0) {
         const StoryStep step = timeline.story().step(steps - 1);
-        checks = checksOf(snapshot.isStill() ? stepUpTo(timeline, step, snapshot.moment()) : step,
-                          timeline);
+        checks = checksOf(
+            snapshot.isStill() ? stepAsKnownAt(timeline, step, snapshot.moment()) : step, timeline);
     }
     if (!checks)
         return {};

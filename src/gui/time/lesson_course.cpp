@@ -53,7 +53,7 @@ bool LessonCourse::isInFastForward(const BranchPoint &point) const
     });
 }
 
-LessonScene LessonCourse::sceneTo(std::optional<std::size_t> page) const
+LessonPacing LessonCourse::sceneTo(std::optional<std::size_t> page) const
 {
     return {fastForwards(), page ? std::optional(pages()[*page].point()) : std::nullopt};
 }

@@ -32,7 +32,7 @@ public:
     [[nodiscard]] bool isLiveAt(std::size_t page) const;
     [[nodiscard]] bool isInFastForward(const BranchPoint &point) const;
     /// Returns the way to a page; without one, to the end of the history.
-    [[nodiscard]] LessonScene sceneTo(std::optional<std::size_t> page) const;
+    [[nodiscard]] LessonPacing sceneTo(std::optional<std::size_t> page) const;
 
     /// Returns the stop before a place. tellsPassage: the headline there is that of a fast-forward.
     /// headsFor: as of Snapshot.

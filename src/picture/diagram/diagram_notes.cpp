@@ -2,7 +2,7 @@
 
 #include "core/key_value.h"
 #include "explain/tally.h"
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 #include "model/durations.h"
 #include "model/text/plain_text.h"
 #include "picture/stage/stage_words.h"

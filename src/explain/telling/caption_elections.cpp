@@ -1,5 +1,5 @@
 #include "explain/message_words.h"
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 #include "model/durations.h"
 
 #include <algorithm>
@@ -7,11 +7,11 @@
 namespace flotilla {
 
 /// Says why the last election of a candidate of this step has failed; "" if that is not known.
-std::string DeedTeller::defeatWords() const
+std::string CaptionWriter::electionDefeatWords() const
 {
     using Reason = fact::NotElected::Reason;
     const auto *defeat = m_step.find<fact::NotElected>();
-    if (defeat == nullptr || !isOne())
+    if (defeat == nullptr || !hasOneActor())
         return {};
     const auto words = [&](const Phrase &sentence) {
         return sentence.arg(numeral(defeat->term), names(defeat->others));
@@ -46,60 +46,63 @@ std::string DeedTeller::defeatWords() const
 }
 
 /// No candidate of the step can exchange messages with a majority.
-std::string DeedTeller::reachWords(const fact::Stood &last) const
+std::string CaptionWriter::unreachableWords(const fact::Stood &last) const
 {
     const auto isReceived = [](const StoryFact *each) {
-        const auto &stood = std::get<fact::Stood>(each->body);
-        return stood.quorum.isMetBy(stood.receivers);
+        const auto &candidacy = std::get<fact::Stood>(each->body);
+        return candidacy.quorum.isMetBy(candidacy.receivers);
     };
-    if (std::ranges::any_of(m_facts, isReceived))
+    if (std::ranges::any_of(m_titleFacts, isReceived))
         return phrase("News", "Requests get through, but too few answers can return.");
-    return byNumber(phrase("News", "It reaches only %1 voters."),
-                    phrase("News", "None of them reaches a majority."))
+    return singularOrPlural(phrase("News", "It reaches only %1 voters."),
+                            phrase("News", "None of them reaches a majority."))
         .arg(countWords(last.quorum, last.receivers));
 }
 
-std::string DeedTeller::reasonOf(const fact::Stood &stood) const
+std::string CaptionWriter::reasonOf(const fact::Stood &candidacy) const
 {
     using Cause = fact::Stood::Cause;
-    if (!stood.quorum.isMetBy(stood.contacts))
-        return reachWords(stood);
-    if (stood.cause == Cause::Transfer)
-        return phrase("News", "%1 has told it to take over.").arg(name(stood.leader));
-    if (stood.cause == Cause::PreVote)
+    if (!candidacy.quorum.isMetBy(candidacy.contacts))
+        return unreachableWords(candidacy);
+    if (candidacy.cause == Cause::Transfer)
+        return phrase("News", "%1 has told it to take over.").arg(name(candidacy.leader));
+    if (candidacy.cause == Cause::PreVote)
         return phrase("News", "The pre-vote has found a majority.");
-    if (stood.followsSplit)
+    if (candidacy.followsSplit)
         return phrase("News", "The votes of term %1 were split.")
-            .arg(numeral(stood.term.value - 1));
-    if (std::string defeat = defeatWords(); !defeat.empty())
+            .arg(numeral(candidacy.term.value - 1));
+    if (std::string defeat = electionDefeatWords(); !defeat.empty())
         return defeat;
-    const Duration silence = std::get<fact::Stood>(m_facts.front()->body).silence;
-    if (silence > Duration{} && stood.leader.isServer())
+    const Duration silence = std::get<fact::Stood>(m_titleFacts.front()->body).silence;
+    if (silence > Duration{} && candidacy.leader.isServer())
         return phrase("News", "No heartbeat came for %1, although %2 runs.")
-            .arg(durationWords(silence), name(stood.leader));
+            .arg(durationWords(silence), name(candidacy.leader));
     if (silence > Duration{})
         return phrase("News", "No heartbeat came for %1.").arg(durationWords(silence));
-    if (stood.cause == Cause::Unknown || isForced(stood) || (isOne() && !teaches()))
+    if (candidacy.cause == Cause::Unknown || mentionsForcedTimeout(candidacy)
+        || (hasOneActor() && !statesGeneralRule()))
         return {};
-    return byNumber(phrase("News", "Its timer has expired."),
-                    phrase("News", "Their timers have expired."));
+    return singularOrPlural(phrase("News", "Its timer has expired."),
+                            phrase("News", "Their timers have expired."));
 }
 
-News DeedTeller::say(const fact::Stood &stood) const
+News CaptionWriter::captionFor(const fact::Stood &candidacy) const
 {
-    const Phrase title = stood.isPreVote
-                             ? byNumber(phrase("News", "%1 asks whether it could win term %2."),
-                                        phrase("News", "%1 ask whether they could win term %2."))
-                             : byNumber(phrase("News", "%1 starts an election for term %2."),
-                                        phrase("News", "%1 start elections for term %2."));
-    const std::string forced = isForced(stood)
-                                   ? byNumber(phrase("News", "Its timeout is forced."),
-                                              phrase("News", "Their timeouts are forced."))
+    const Phrase title =
+        candidacy.isPreVote
+            ? singularOrPlural(phrase("News", "%1 asks whether it could win term %2."),
+                               phrase("News", "%1 ask whether they could win term %2."))
+            : singularOrPlural(phrase("News", "%1 starts an election for term %2."),
+                               phrase("News", "%1 start elections for term %2."));
+    const std::string forced = mentionsForcedTimeout(candidacy)
+                                   ? singularOrPlural(phrase("News", "Its timeout is forced."),
+                                                      phrase("News", "Their timeouts are forced."))
                                    : std::string();
-    return {title.arg(doers(), numeral(stood.term)), followedBy(forced, reasonOf(stood))};
+    return {title.arg(actorNames(), numeral(candidacy.term)),
+            followedBy(forced, reasonOf(candidacy))};
 }
 
-std::string DeedTeller::refusalWords(const StoryFact &refusal) const
+std::string CaptionWriter::voteRefusalWords(const StoryFact &refusal) const
 {
     using Answer = fact::Voted::Answer;
     const auto &vote = std::get<fact::Voted>(refusal.body);
@@ -131,11 +134,11 @@ std::string DeedTeller::refusalWords(const StoryFact &refusal) const
 
 /// Returns the refusal of a candidate that explains the most, or nullptr. As in "Why?", that is
 /// the first one that the logs have decided.
-const StoryFact *DeedTeller::refusalOf(NodeId candidate) const
+const StoryFact *CaptionWriter::refusalOf(NodeId candidate) const
 {
     using Answer = fact::Voted::Answer;
     const StoryFact *found = nullptr;
-    for (const StoryFact *each : m_facts) {
+    for (const StoryFact *each : m_titleFacts) {
         const auto &vote = std::get<fact::Voted>(each->body);
         if (vote.candidate != candidate || vote.answer == Answer::Granted)
             continue;
@@ -146,10 +149,10 @@ const StoryFact *DeedTeller::refusalOf(NodeId candidate) const
     return found;
 }
 
-NodeSet DeedTeller::votersOf(NodeId candidate, bool haveGranted) const
+NodeSet CaptionWriter::votersOf(NodeId candidate, bool haveGranted) const
 {
     NodeSet voters;
-    for (const StoryFact *each : m_facts)
+    for (const StoryFact *each : m_titleFacts)
         if (const auto &vote = std::get<fact::Voted>(each->body);
             vote.candidate == candidate
             && (vote.answer == fact::Voted::Answer::Granted) == haveGranted)
@@ -157,7 +160,7 @@ NodeSet DeedTeller::votersOf(NodeId candidate, bool haveGranted) const
     return voters;
 }
 
-std::string DeedTeller::lostVoteWords() const
+std::string CaptionWriter::lostVoteWords() const
 {
     if (const auto *lost = m_step.find<fact::VoteLost>())
         return phrase("News", "But the vote of %1 is lost.").arg(name(lost->voter));
@@ -165,7 +168,7 @@ std::string DeedTeller::lostVoteWords() const
 }
 
 /// Only this candidate gets votes in the step.
-std::string DeedTeller::grantWords(NodeId candidate) const
+std::string CaptionWriter::grantedVoteWords(NodeId candidate) const
 {
     if (std::string lost = lostVoteWords(); !lost.empty())
         return lost;
@@ -173,13 +176,13 @@ std::string DeedTeller::grantWords(NodeId candidate) const
     if (refusal != nullptr && votersOf(candidate, true).contains(refusal->who))
         refusal = nullptr;
     if (refusal != nullptr && refusal->as<fact::Voted>()->answer == fact::Voted::Answer::LogBehind)
-        return refusalWords(*refusal);
+        return voteRefusalWords(*refusal);
     for (const StoryFact &other : m_step.facts)
         if (other.as<fact::Stood>() && other.isTold())
             return phrase("News", "%1 starts an election too.").arg(name(other.who));
     if (refusal != nullptr)
-        return refusalWords(*refusal);
-    for (const StoryFact *each : m_facts) {
+        return voteRefusalWords(*refusal);
+    for (const StoryFact *each : m_titleFacts) {
         const auto &vote = std::get<fact::Voted>(each->body);
         if (vote.candidate != candidate || !vote.isByTheRules
             || vote.lastLogTerm >= vote.candidateLogTerm)
@@ -189,25 +192,25 @@ std::string DeedTeller::grantWords(NodeId candidate) const
         if (vote.lastLogIndex == vote.candidateLogIndex)
             return phrase("News", "The log of %1 ends in a later term.").arg(name(candidate));
     }
-    return rule(std::get<fact::Voted>(m_facts.front()->body).isPreVote
-                    ? phrase("News", "That changes no term and no vote.")
-                    : phrase("News", "A server has one vote per term."));
+    return onlyIfStatingGeneralRule(std::get<fact::Voted>(m_titleFacts.front()->body).isPreVote
+                                        ? phrase("News", "That changes no term and no vote.")
+                                        : phrase("News", "A server has one vote per term."));
 }
 
-News DeedTeller::say(const fact::Voted &last) const
+News CaptionWriter::captionFor(const fact::Voted &last) const
 {
     const NodeSet chosen = NodeSet::first(m_names.servers.size()).where([this](NodeId candidate) {
         return !votersOf(candidate, true).empty();
     });
     NodeSet rivals = chosen;
-    for (const StoryFact *each : m_facts)
+    for (const StoryFact *each : m_titleFacts)
         if (const auto &vote = std::get<fact::Voted>(each->body);
             chosen.empty() && !vote.isPreVote && vote.answer == fact::Voted::Answer::AlreadyVoted)
             rivals.insert(vote.candidate);
     if (rivals.size() > 1 && last.isPreVote)
         return {phrase("News", "%1 would each get votes in term %2.")
                     .arg(names(rivals), numeral(last.term)),
-                rule(phrase("News", "That changes no term and no vote."))};
+                onlyIfStatingGeneralRule(phrase("News", "That changes no term and no vote."))};
     if (rivals.size() > 1)
         return {phrase("News", "%1 compete for the votes of term %2.")
                     .arg(names(rivals), numeral(last.term))};
@@ -216,12 +219,12 @@ News DeedTeller::say(const fact::Voted &last) const
                                             : phrase("News", "%2 gets no vote from %1.");
         const StoryFact *refusal = refusalOf(last.candidate);
         return {title.arg(names(votersOf(last.candidate, false)), name(last.candidate)),
-                refusal ? refusalWords(*refusal) : std::string()};
+                refusal ? voteRefusalWords(*refusal) : std::string()};
     }
     const NodeId candidate = firstServerOf(chosen);
     const NodeSet voters = votersOf(candidate, true);
-    const std::string subject = namesOr(voters, phrase("News", "The others"));
-    std::string reason = grantWords(candidate);
+    const std::string subject = namesOrAllOthers(voters, phrase("News", "The others"));
+    std::string reason = grantedVoteWords(candidate);
     if (last.isPreVote)
         return {phrase("News", "%1 would vote for %2.").arg(subject, name(candidate)),
                 std::move(reason)};
@@ -234,13 +237,13 @@ News DeedTeller::say(const fact::Voted &last) const
     return {title.arg(subject, whom), std::move(reason)};
 }
 
-std::string DeedTeller::reasonOf(const fact::Elected &elected) const
+std::string CaptionWriter::reasonOf(const fact::Elected &elected) const
 {
     if (elected.isUnanswered)
         return phrase("News", "But by now no majority can answer it.");
     if (elected.isStranded)
         return phrase("News", "But by now no majority follows it.");
-    if (elected.olderEntryWaits && teaches() && !m_how.isLesson)
+    if (elected.olderEntryWaits && statesGeneralRule() && !m_captionOptions.isLesson)
         return elected.isOlderCommitted
                    ? phrase(
                        "News",
@@ -264,22 +267,23 @@ std::string DeedTeller::reasonOf(const fact::Elected &elected) const
                                   .arg(countWords(elected.quorum, elected.counted)));
 }
 
-News DeedTeller::say(const fact::Elected &elected) const
+News CaptionWriter::captionFor(const fact::Elected &elected) const
 {
     const Phrase stay = elected.learners.size() == 1 ? phrase("News", "%1 stays a learner.")
                                                      : phrase("News", "%1 stay learners.");
-    return {phrase("News", "%1 is elected leader of term %2.").arg(doer(), numeral(elected.term)),
-            elected.learners.empty()
-                ? reasonOf(elected)
-                : followedBy(reasonOf(elected), stay.arg(names(elected.learners)))};
+    return {
+        phrase("News", "%1 is elected leader of term %2.").arg(actorName(), numeral(elected.term)),
+        elected.learners.empty()
+            ? reasonOf(elected)
+            : followedBy(reasonOf(elected), stay.arg(names(elected.learners)))};
 }
 
-std::string DeedTeller::reasonOf(const fact::Yielded &yielded) const
+std::string CaptionWriter::reasonOf(const fact::Yielded &yielded) const
 {
     using Cause = fact::Yielded::Cause;
     switch (yielded.cause) {
     case Cause::HigherTerm:
-        if (!yielded.sender.isServer() || !isOne())
+        if (!yielded.sender.isServer() || !hasOneActor())
             return phrase("News", "Term %1 has begun.").arg(numeral(yielded.newTerm));
         return phrase("News", "A message from %1 has the higher term %2.")
             .arg(name(yielded.sender), numeral(yielded.newTerm));
@@ -296,12 +300,12 @@ std::string DeedTeller::reasonOf(const fact::Yielded &yielded) const
     return {};
 }
 
-News DeedTeller::say(const fact::Yielded &yielded) const
+News CaptionWriter::captionFor(const fact::Yielded &yielded) const
 {
-    const Phrase title =
-        yielded.wasLeader ? phrase("News", "%1 steps down.")
-                          : byNumber(phrase("News", "%1 gives up."), phrase("News", "%1 give up."));
-    News news = withSequel({title.arg(doers()), reasonOf(yielded)});
+    const Phrase title = yielded.wasLeader ? phrase("News", "%1 steps down.")
+                                           : singularOrPlural(phrase("News", "%1 gives up."),
+                                                              phrase("News", "%1 give up."));
+    News news = withActionAfterStepDown({title.arg(actorNames()), reasonOf(yielded)});
     if (!yielded.isByOutsider)
         return news;
     const Phrase advice = phrase("News", "Crash the non-member %1 to end its elections.");
@@ -310,14 +314,16 @@ News DeedTeller::say(const fact::Yielded &yielded) const
 }
 
 /// Adds what the former leader has done with the message that deposed it.
-News DeedTeller::withSequel(News steppingDown) const
+News CaptionWriter::withActionAfterStepDown(News steppingDown) const
 {
-    const auto tell = [&](const Phrase &title, const std::string &object, std::string reason = {}) {
-        return News{title.arg(doer(), object),
+    const auto caption = [&](const Phrase &title, const std::string &object,
+                             std::string reason = {}) {
+        return News{title.arg(actorName(), object),
                     reason.empty() ? steppingDown.detail : std::move(reason)};
     };
-    const Phrase stores = savers().empty() ? phrase("News", "%1 steps down and stores %2.")
-                                           : phrase("News", "%1 steps down and is saving %2.");
+    const Phrase stores = serversStillSaving().empty()
+                              ? phrase("News", "%1 steps down and stores %2.")
+                              : phrase("News", "%1 steps down and is saving %2.");
     for (const StoryFact &one : m_step.facts) {
         if (!one.isTold())
             continue;
@@ -328,49 +334,50 @@ News DeedTeller::withSequel(News steppingDown) const
             const std::string reason = reasonOf(*deleted);
             const std::string detail = followedBy(
                 reason.empty() ? steppingDown.detail : reason,
-                isLevel ? phrase("News", "%1 has caught up.").arg(doer()) : std::string());
+                isLevel ? phrase("News", "%1 has caught up.").arg(actorName()) : std::string());
             if (deleted->safeCopy != Index{}) // that reason names neither the leader nor its term
                 return {phrase("News", "%1 steps down for %2 of term %3, and deletes %4.")
-                            .arg(doer(), name(deleted->leader),
+                            .arg(actorName(), name(deleted->leader),
                                  numeral(m_step.find<fact::Yielded>()->newTerm), nounOf(*deleted)),
                         detail};
-            return {
-                phrase("News", "%1 steps down for the higher term %2, and deletes %3.")
-                    .arg(doer(), numeral(m_step.find<fact::Yielded>()->newTerm), nounOf(*deleted)),
-                detail};
+            return {phrase("News", "%1 steps down for the higher term %2, and deletes %3.")
+                        .arg(actorName(), numeral(m_step.find<fact::Yielded>()->newTerm),
+                             nounOf(*deleted)),
+                    detail};
         }
         if (const auto *refused = one.as<fact::Refused>())
-            return tell(phrase("News", "%1 steps down, since %2 has a higher term."),
-                        name(refused->leader),
-                        followedBy(phrase("News", "It refuses the message."), reasonOf(*refused)));
+            return caption(
+                phrase("News", "%1 steps down, since %2 has a higher term."), name(refused->leader),
+                followedBy(phrase("News", "It refuses the message."), reasonOf(*refused)));
         if (const auto *stored = one.as<fact::Stored>())
-            return tell(stores, diskEntriesWords(stored->from, stored->entry.index));
+            return caption(stores, diskEntriesWords(stored->from, stored->entry.index));
         if (const auto *caughtUp = one.as<fact::CaughtUp>())
-            return tell(stores, diskEntriesWords(caughtUp->from, caughtUp->to));
+            return caption(stores, diskEntriesWords(caughtUp->from, caughtUp->to));
         const auto *vote = one.as<fact::Voted>();
         if (vote == nullptr)
             continue;
         if (vote->answer != fact::Voted::Answer::Granted)
-            return tell(phrase("News", "%1 steps down for a higher term, but gives %2 no vote."),
-                        name(vote->candidate), refusalWords(one));
-        return tell(phrase("News", "%1 steps down and votes for %2."), name(vote->candidate),
-                    followedBy(steppingDown.detail, lostVoteWords()));
+            return caption(phrase("News", "%1 steps down for a higher term, but gives %2 no vote."),
+                           name(vote->candidate), voteRefusalWords(one));
+        return caption(phrase("News", "%1 steps down and votes for %2."), name(vote->candidate),
+                       followedBy(steppingDown.detail, lostVoteWords()));
     }
     return steppingDown;
 }
 
-News DeedTeller::say(const fact::Handover &handover) const
+News CaptionWriter::captionFor(const fact::Handover &handover) const
 {
-    return {phrase("News", "%1 begins to hand over to %2.").arg(doer(), name(handover.to)),
-            rule(phrase("News", "%1 still has to win an election.").arg(name(handover.to)))};
+    return {phrase("News", "%1 begins to hand over to %2.").arg(actorName(), name(handover.to)),
+            onlyIfStatingGeneralRule(
+                phrase("News", "%1 still has to win an election.").arg(name(handover.to)))};
 }
 
-News DeedTeller::say(const fact::GaveUp &givenUp) const
+News CaptionWriter::captionFor(const fact::GaveUp &givenUp) const
 {
     if (givenUp.isTransfer)
-        return {phrase("News", "%1 has given up the transfer.").arg(doer()),
+        return {phrase("News", "%1 has given up the transfer.").arg(actorName()),
                 phrase("News", "%1 did not take over in time.").arg(name(givenUp.silent))};
-    return {phrase("News", "%1 gives up the change of members.").arg(doer()),
+    return {phrase("News", "%1 gives up the change of members.").arg(actorName()),
             phrase("News", "%1 did not answer in time.").arg(name(givenUp.silent))};
 }
 

@@ -1,5 +1,5 @@
 #include "explain/message_words.h"
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 
 #include <algorithm>
 
@@ -8,17 +8,18 @@ namespace flotilla {
 namespace {
 
 /// Returns the loss that matters most.
-std::string lostNoun(const fact::Forgot &forgot)
+std::string lostStateNoun(const fact::Forgot &lostState)
 {
-    if (forgot.lostTo != Index{}) // the saved log may have older entries in their place
-        return diskEntriesWords(std::min(forgot.lastIndex.next(), forgot.lostTo), forgot.lostTo);
-    return (forgot.lostTerm == forgot.term ? phrase("News", "its vote of term %1")
-                                           : phrase("News", "term %1"))
-        .arg(numeral(forgot.lostTerm));
+    if (lostState.lostTo != Index{}) // the saved log may have older entries in their place
+        return diskEntriesWords(std::min(lostState.lastIndex.next(), lostState.lostTo),
+                                lostState.lostTo);
+    return (lostState.lostTerm == lostState.term ? phrase("News", "its vote of term %1")
+                                                 : phrase("News", "term %1"))
+        .arg(numeral(lostState.lostTerm));
 }
 
 /// Returns the server that a new partition separates from all others, if that is all it does.
-NodeSet loneSideOf(const fact::Network &network)
+NodeSet isolatedServerOf(const fact::Network &network)
 {
     if (network.sides.size() != 2 || network.cut == 0)
         return {};
@@ -29,11 +30,11 @@ NodeSet loneSideOf(const fact::Network &network)
 } // namespace
 
 /// Says what the servers of this step have lost, if anything.
-std::string DeedTeller::lossWords() const
+std::string CaptionWriter::lostStateWords() const
 {
     using Cause = fact::Forgot::Cause;
-    const auto *forgot = m_step.find<fact::Forgot>();
-    if (forgot == nullptr)
+    const auto *lostState = m_step.find<fact::Forgot>();
+    if (lostState == nullptr)
         return {};
     NodeSet losers;
     for (const StoryFact &one : m_step.facts)
@@ -42,9 +43,9 @@ std::string DeedTeller::lossWords() const
     if (losers.size() > 1)
         return phrase("News", "%1 lose a part of their state.").arg(names(losers));
     const auto words = [&](const Phrase &sentence) {
-        return sentence.arg(names(losers), lostNoun(*forgot));
+        return sentence.arg(names(losers), lostStateNoun(*lostState));
     };
-    switch (forgot->cause) {
+    switch (lostState->cause) {
     case Cause::Unsaved:
         return words(phrase("News", "%1 loses %2, not yet saved."));
     case Cause::Cache:
@@ -57,7 +58,7 @@ std::string DeedTeller::lossWords() const
     return words(phrase("News", "%1 loses %2."));
 }
 
-std::string DeedTeller::shortageWords(const fact::Outlook &outlook) const
+std::string CaptionWriter::noMajorityWords(const fact::Outlook &outlook) const
 {
     using State = fact::Outlook::State;
     if (outlook.state == State::TooFew)
@@ -70,26 +71,26 @@ std::string DeedTeller::shortageWords(const fact::Outlook &outlook) const
                : phrase("News", "No server can get answers from a majority now.");
 }
 
-std::string DeedTeller::outlookWords() const
+std::string CaptionWriter::majorityOutlookWords() const
 {
     const auto *outlook = m_step.find<fact::Outlook>();
     if (outlook == nullptr || outlook->state == fact::Outlook::State::Uncertain)
         return {};
     if (outlook->lacksMajority())
-        return shortageWords(*outlook);
+        return noMajorityWords(*outlook);
     return phrase("News", "A majority can work again.");
 }
 
-std::string DeedTeller::titleOf(const fact::Health &health) const
+std::string CaptionWriter::titleOf(const fact::Health &health) const
 {
     using Change = fact::Health::Change;
-    std::string who = doers();
-    if (isOne() && health.wasLeader)
+    std::string who = actorNames();
+    if (hasOneActor() && health.wasLeader)
         who = phrase("News", "%1, the leader,").arg(who);
-    else if (isOne() && health.wasCandidate)
+    else if (hasOneActor() && health.wasCandidate)
         who = phrase("News", "%1, a candidate,").arg(who);
     const auto title = [&](const Phrase &one, const Phrase &several) {
-        return byNumber(one, several).arg(who);
+        return singularOrPlural(one, several).arg(who);
     };
     switch (health.change) {
     case Change::Crash:
@@ -101,9 +102,9 @@ std::string DeedTeller::titleOf(const fact::Health &health) const
     case Change::Pause:
         return title(phrase("News", "%1 is paused."), phrase("News", "%1 are paused."));
     case Change::Silence:
-        return phrase("News", "No reply comes from %1.").arg(doers());
+        return phrase("News", "No reply comes from %1.").arg(actorNames());
     case Change::Reply:
-        return phrase("News", "Replies come from %1 again.").arg(doers());
+        return phrase("News", "Replies come from %1 again.").arg(actorNames());
     case Change::Damage:
         return phrase("News", "Saved state is damaged on %1.").arg(who);
     case Change::StaysDown:
@@ -121,54 +122,57 @@ std::string DeedTeller::titleOf(const fact::Health &health) const
 }
 
 /// Says what a crash or a power failure means for the others.
-std::string DeedTeller::failureWords(const fact::Health &health) const
+std::string CaptionWriter::crashEffectWords(const fact::Health &health) const
 {
-    const auto *stake = m_step.find<fact::AtStake>();
-    if (stake != nullptr && !stake->isCommitted)
+    const auto *lastCommand = m_step.find<fact::AtStake>();
+    if (lastCommand != nullptr && !lastCommand->isCommitted)
         return phrase("News", "%1 is not committed. The next leader's log decides.")
-            .arg(nounOf(stake->entry, m_names));
-    const bool hasHitLeader = std::ranges::any_of(m_facts, [](const StoryFact *each) {
+            .arg(nounOf(lastCommand->entry, m_names));
+    const bool hasHitLeader = std::ranges::any_of(m_titleFacts, [](const StoryFact *each) {
         return std::get<fact::Health>(each->body).wasLeader;
     });
     NodeSet candidates;
-    for (const StoryFact *each : m_facts)
+    for (const StoryFact *each : m_titleFacts)
         if (std::get<fact::Health>(each->body).wasCandidate)
             candidates.insert(each->who);
     if (!hasHitLeader && !candidates.empty())
-        return byNumber(phrase("News", "That ends its election."),
-                        phrase("News", "That ends the election of %1."))
+        return singularOrPlural(phrase("News", "That ends its election."),
+                                phrase("News", "That ends the election of %1."))
             .arg(names(candidates));
     if (!hasHitLeader)
         return health.change == fact::Health::Change::Crash && !m_step.find<fact::Outlook>()
-                   ? rule(phrase("News", "A majority can go on."))
+                   ? onlyIfStatingGeneralRule(phrase("News", "A majority can go on."))
                    : std::string();
     return followedBy(phrase("News", "The heartbeats stop."),
-                      stake ? phrase("News", "%1 is safe.").arg(nounOf(stake->entry, m_names))
-                            : std::string());
+                      lastCommand
+                          ? phrase("News", "%1 is safe.").arg(nounOf(lastCommand->entry, m_names))
+                          : std::string());
 }
 
-std::string DeedTeller::reasonOf(const fact::Health &health) const
+std::string CaptionWriter::reasonOf(const fact::Health &health) const
 {
     using Change = fact::Health::Change;
-    if (std::string loss = lossWords(); !loss.empty())
+    if (std::string loss = lostStateWords(); !loss.empty())
         return loss;
     if (health.change == Change::StaysDown)
         return phrase("News", "With a damaged file, it could break a promise.");
-    if (std::string outlook = outlookWords();
+    if (std::string outlook = majorityOutlookWords();
         !outlook.empty() && health.change != Change::Damage && health.change != Change::Stop)
         return outlook;
     switch (health.change) {
     case Change::Crash:
     case Change::PowerFailure:
-        return failureWords(health);
+        return crashEffectWords(health);
     case Change::Stop:
-        return phrase("News", "The committed members do not include %1.").arg(doers());
+        return phrase("News", "The committed members do not include %1.").arg(actorNames());
     case Change::Pause:
-        return rule(phrase("News", "A paused server keeps its state, but handles nothing."));
+        return onlyIfStatingGeneralRule(
+            phrase("News", "A paused server keeps its state, but handles nothing."));
     case Change::Start:
-        return rule(phrase("News", "A new server waits until it is made a member."));
+        return onlyIfStatingGeneralRule(
+            phrase("News", "A new server waits until it is made a member."));
     case Change::Restart:
-        return rule(phrase("News", "Term, vote and log come from the disk."));
+        return onlyIfStatingGeneralRule(phrase("News", "Term, vote and log come from the disk."));
     case Change::Resume:
     case Change::Silence:
     case Change::Reply:
@@ -180,14 +184,14 @@ std::string DeedTeller::reasonOf(const fact::Health &health) const
     return {};
 }
 
-News DeedTeller::say(const fact::Health &health) const
+News CaptionWriter::captionFor(const fact::Health &health) const
 {
     return {titleOf(health), reasonOf(health)};
 }
 
-std::string DeedTeller::titleOf(const fact::Network &network) const
+std::string CaptionWriter::titleOf(const fact::Network &network) const
 {
-    if (const NodeSet alone = loneSideOf(network); !alone.empty())
+    if (const NodeSet alone = isolatedServerOf(network); !alone.empty())
         return phrase("News", "%1 is cut off.").arg(names(alone));
     if (!network.sides.empty()) {
         std::vector<std::string> sides;
@@ -210,99 +214,101 @@ std::string DeedTeller::titleOf(const fact::Network &network) const
                           : phrase("News", "%1 links are healed").arg(numeral(network.healed)));
 }
 
-std::string DeedTeller::reasonOf(const fact::Network &network) const
+std::string CaptionWriter::reasonOf(const fact::Network &network) const
 {
     const auto *outlook = m_step.find<fact::Outlook>();
     if (outlook != nullptr && outlook->lacksMajority())
-        return outlookWords();
+        return majorityOutlookWords();
     if (network.stranded.isServer())
         return phrase("News", "The leader %1 has no majority now.").arg(name(network.stranded));
-    if (!network.majority.empty() && !loneSideOf(network).empty())
+    if (!network.majority.empty() && !isolatedServerOf(network).empty())
         return phrase("News", "The others are still a majority.");
     if (!network.majority.empty())
         return phrase("News", "Only the side of %1 has a majority.")
             .arg(name(firstServerOf(network.majority)));
-    return outlookWords();
+    return majorityOutlookWords();
 }
 
-News DeedTeller::say(const fact::Network &network) const
+News CaptionWriter::captionFor(const fact::Network &network) const
 {
     return {titleOf(network), reasonOf(network)};
 }
 
-std::string DeedTeller::vacancyWords(const fact::Stalled &stall) const
+std::string CaptionWriter::noLeaderWords(const fact::Stalled &failedRetries) const
 {
-    if (!stall.unanswered.isServer())
+    if (!failedRetries.unanswered.isServer())
         return phrase("News", "No leader works yet.");
-    return (stall.preventsElection ? phrase(
-                "News", "No majority can answer %1, but its heartbeats prevent an election.")
-                                   : phrase("News", "%1 leads, but no majority can answer it."))
-        .arg(name(stall.unanswered));
+    return (failedRetries.preventsElection
+                ? phrase("News",
+                         "No majority can answer %1, but its heartbeats prevent an election.")
+                : phrase("News", "%1 leads, but no majority can answer it."))
+        .arg(name(failedRetries.unanswered));
 }
 
 /// Each title stays true if the try that has just begun succeeds.
-std::string DeedTeller::titleOf(const fact::Stalled &stall) const
+std::string CaptionWriter::titleOf(const fact::Stalled &failedRetries) const
 {
     using Cause = fact::Stalled::Cause;
-    const bool lacksMajority = stall.cause == Cause::TooFew || stall.cause == Cause::NoMajority
-                               || stall.cause == Cause::Outdated;
-    if (m_facts.back()->who.isClient()) {
-        const std::string command = commandNoun(stall.command.asCommand());
+    const bool lacksMajority = failedRetries.cause == Cause::TooFew
+                               || failedRetries.cause == Cause::NoMajority
+                               || failedRetries.cause == Cause::Outdated;
+    if (m_titleFacts.back()->who.isClient()) {
+        const std::string command = commandNoun(failedRetries.command.asCommand());
         return lacksMajority ? phrase("News", "%1 waits for a majority.").arg(command)
-                             : phrase("News", "%1 keeps sending %2.").arg(doer(), command);
+                             : phrase("News", "%1 keeps sending %2.").arg(actorName(), command);
     }
     if (lacksMajority)
         return phrase("News", "No candidate can win.");
-    if (stall.cause != Cause::Alone && stall.cause != Cause::Led)
+    if (failedRetries.cause != Cause::Alone && failedRetries.cause != Cause::Led)
         return phrase("News", "No candidate has won yet.");
     // The step counts the tries of all contacts, also of those that begin later.
-    if (stall.cause == Cause::Alone && stall.candidates != stall.contacts
-        && !stall.isContactElectable)
-        return phrase("News", "%1 alone cannot elect a leader.").arg(names(stall.contacts));
-    return (stall.candidates.size() == 1 ? phrase("News", "%1 keeps trying.")
-                                         : phrase("News", "%1 keep trying."))
-        .arg(names(stall.candidates));
+    if (failedRetries.cause == Cause::Alone && failedRetries.candidates != failedRetries.contacts
+        && !failedRetries.isContactElectable)
+        return phrase("News", "%1 alone cannot elect a leader.").arg(names(failedRetries.contacts));
+    return (failedRetries.candidates.size() == 1 ? phrase("News", "%1 keeps trying.")
+                                                 : phrase("News", "%1 keep trying."))
+        .arg(names(failedRetries.candidates));
 }
 
-std::string DeedTeller::reasonOf(const fact::Stalled &stall) const
+std::string CaptionWriter::reasonOf(const fact::Stalled &failedRetries) const
 {
     using Cause = fact::Stalled::Cause;
     using State = fact::Outlook::State;
-    const std::string term = numeral(stall.term);
-    switch (stall.cause) {
+    const std::string term = numeral(failedRetries.term);
+    switch (failedRetries.cause) {
     case Cause::Alone:
-        return (stall.unanswered.isServer()
+        return (failedRetries.unanswered.isServer()
                     ? phrase("News", "Requests get through, but too few answers can return.")
                     : phrase("News", "%1 voters are too few."))
-            .arg(countWords(stall.quorum, stall.contacts));
+            .arg(countWords(failedRetries.quorum, failedRetries.contacts));
     case Cause::Led:
-        return phrase("News", "But %1 still leads.").arg(name(stall.leader));
+        return phrase("News", "But %1 still leads.").arg(name(failedRetries.leader));
     case Cause::Split:
-        return (stall.hasEqualTimeouts
+        return (failedRetries.hasEqualTimeouts
                     ? phrase("News", "The timeouts are equal, so the votes of term %1 were split.")
                     : phrase("News", "The votes of term %1 were split."))
             .arg(term);
     case Cause::Late:
         return phrase("News", "In term %1, too few votes came in time.").arg(term);
     case Cause::Lost:
-        if (stall.lost.empty())
+        if (failedRetries.lost.empty())
             return phrase("News", "In term %1, requests or votes were lost.").arg(term);
-        return (stall.lost.size() == 1
+        return (failedRetries.lost.size() == 1
                     ? phrase("News", "In term %1, the vote of %3 for %2 was lost.")
                     : phrase("News", "In term %1, the votes of %3 for %2 were lost."))
-            .arg(term, names(stall.candidates), names(stall.lost));
+            .arg(term, names(failedRetries.candidates), names(failedRetries.lost));
     case Cause::Held:
         return phrase("News", "The messages are held.");
     case Cause::TooFew:
-        if (m_facts.back()->who.isClient())
+        if (m_titleFacts.back()->who.isClient())
             return phrase("News", "Too many servers are down. Restart them.");
-        return shortageWords({State::TooFew, stall.contacts, stall.quorum});
+        return noMajorityWords({State::TooFew, failedRetries.contacts, failedRetries.quorum});
     case Cause::NoMajority:
-        return shortageWords({State::Divided, stall.contacts, stall.quorum});
+        return noMajorityWords({State::Divided, failedRetries.contacts, failedRetries.quorum});
     case Cause::Outdated:
-        return shortageWords({State::Outdated, stall.contacts, stall.quorum});
+        return noMajorityWords({State::Outdated, failedRetries.contacts, failedRetries.quorum});
     case Cause::NoLeader:
-        return vacancyWords(stall);
+        return noLeaderWords(failedRetries);
     case Cause::NoWinner:
     case Cause::NoAnswer:
         break;
@@ -310,12 +316,12 @@ std::string DeedTeller::reasonOf(const fact::Stalled &stall) const
     return {};
 }
 
-News DeedTeller::say(const fact::Stalled &stall) const
+News CaptionWriter::captionFor(const fact::Stalled &failedRetries) const
 {
     const std::string count =
         m_step.rounds < 2 ? std::string()
                           : phrase("News", "%1 more tries followed.").arg(numeral(m_step.rounds));
-    return {titleOf(stall), followedBy(reasonOf(stall), count)};
+    return {titleOf(failedRetries), followedBy(reasonOf(failedRetries), count)};
 }
 
 } // namespace flotilla

@@ -1,7 +1,7 @@
 #include "explain/action_line.h"
 #include "explain/action_words.h"
 #include "explain/message_words.h"
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 
 namespace flotilla {
 
@@ -14,7 +14,7 @@ std::string capitalised(std::string words)
     return words;
 }
 
-std::string readingWords(const std::string &way)
+std::string readModeWords(const std::string &way)
 {
     if (way == "lease")
         return phrase("News", "Leaders now answer reads by lease.");
@@ -26,7 +26,7 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
 {
     const auto &[name, value] = option;
     if (name == "read")
-        return readingWords(value);
+        return readModeWords(value);
     if (const std::string delay = line.option("delay");
         !delay.empty() && name == "blocking" && value == "on")
         return phrase("News", "Saves now take %1, and block the server.")
@@ -47,17 +47,18 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
 News settingNews(const ActionLine &line)
 {
     News news{settingSentence(line, line.options.back())};
-    const std::size_t told = line.options.back() == ActionLine::Option("blocking", "on") ? 2 : 1;
+    const std::size_t describedOptions =
+        line.options.back() == ActionLine::Option("blocking", "on") ? 2 : 1;
     if (line.verb == "net" && line.words.size() > 1)
         news.detail = phrase("News", "That concerns %1.").arg(linkNoun(line));
     else if (line.verb != "net" && !line.words.empty())
         news.detail = phrase("News", "That concerns %1.").arg(listWords(line.words));
-    else if (line.options.size() > told)
+    else if (line.options.size() > describedOptions)
         news.detail = phrase("News", "Other settings change too.");
     return news;
 }
 
-News clockNews(const ActionLine &line)
+News timerActionNews(const ActionLine &line)
 {
     if (line.verb == "timers")
         return {line.word(0) == "align"
@@ -73,10 +74,10 @@ News clockNews(const ActionLine &line)
 }
 
 /// Tells an action without an author.
-News scriptedNews(const ActionLine &line)
+News scriptedActionNews(const ActionLine &line)
 {
     if (line.verb == "timers" || line.verb == "settle" || line.verb == "advance")
-        return clockNews(line);
+        return timerActionNews(line);
     if (line.verb == "dup")
         return {phrase("News", "The network duplicates a message.")};
     if (line.verb == "delay")
@@ -98,7 +99,7 @@ News scriptedNews(const ActionLine &line)
 }
 
 /// Says what is at stake where no other fact shows it.
-std::string effectOf(const fact::Acted &acted, const ActionLine &line)
+std::string actionEffectWords(const fact::Acted &acted, const ActionLine &line)
 {
     if (acted.kind == fact::Acted::Kind::Forgery)
         return phrase("News", "Raft does not protect against that.");
@@ -111,11 +112,11 @@ std::string effectOf(const fact::Acted &acted, const ActionLine &line)
 
 } // namespace
 
-News DeedTeller::dropNews(const fact::Acted &last) const
+News CaptionWriter::droppedMessagesCaption(const fact::Acted &last) const
 {
     using Cargo = fact::Acted::Cargo;
     fact::Acted all = last;
-    for (auto each = m_facts.rbegin() + 1; each != m_facts.rend(); ++each) {
+    for (auto each = m_titleFacts.rbegin() + 1; each != m_titleFacts.rend(); ++each) {
         const auto &earlier = std::get<fact::Acted>((*each)->body);
         all.messages += earlier.messages;
         all.isSenderDown = all.isSenderDown || earlier.isSenderDown;
@@ -132,7 +133,7 @@ News DeedTeller::dropNews(const fact::Acted &last) const
                                          : phrase("News", "%1 messages").arg(numeral(all.messages));
     if (all.sender.isServer())
         what = phrase("News", "%1 from %2").arg(what, name(all.sender));
-    const bool isYours = all.isByHand || m_how.isScriptYours;
+    const bool isYours = all.isByHand || m_captionOptions.isScriptYours;
     News news{(isYours ? phrase("News", "You drop %1.") : phrase("News", "The network drops %1."))
                   .arg(what)};
     if (all.isSenderDown && all.sender.isServer())
@@ -142,16 +143,16 @@ News DeedTeller::dropNews(const fact::Acted &last) const
     return news;
 }
 
-News DeedTeller::say(const fact::Acted &acted) const
+News CaptionWriter::captionFor(const fact::Acted &acted) const
 {
     if (acted.kind == fact::Acted::Kind::Drop)
-        return dropNews(acted);
+        return droppedMessagesCaption(acted);
     const std::string &text = acted.changes.empty() ? acted.text : acted.changes;
     const ActionLine line(text);
-    News news = acted.isByHand ? newsOfAction(text) : scriptedNews(line);
-    if (std::string effect = effectOf(acted, line); !effect.empty())
+    News news = acted.isByHand ? newsOfAction(text) : scriptedActionNews(line);
+    if (std::string effect = actionEffectWords(acted, line); !effect.empty())
         news.detail = std::move(effect);
-    else if (std::string outlook = outlookWords(); !outlook.empty())
+    else if (std::string outlook = majorityOutlookWords(); !outlook.empty())
         news.detail = std::move(outlook);
     return news;
 }

@@ -1,4 +1,4 @@
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 
 #include "explain/message_words.h"
 #include "explain/tally.h"
@@ -53,39 +53,40 @@ NodeId firstServerOf(NodeSet some)
     return Names::serverId(static_cast<std::size_t>(std::countr_zero(some.bits())));
 }
 
-DeedTeller::DeedTeller(const StoryStep &step, const Timeline &timeline, Telling how)
+CaptionWriter::CaptionWriter(const StoryStep &step, const Timeline &timeline,
+                             Telling captionOptions)
     : m_step(step), m_timeline(timeline), m_names(timeline.names()),
       m_serverCount(timeline.options(step.first().moment).size()),
-      m_isOurs(timeline.traits() == ServerTraits{}), m_how(how)
+      m_hasBuiltInServers(timeline.traits() == ServerTraits{}), m_captionOptions(captionOptions)
 {
     const StoryFact &lead = step.lead();
     for (const StoryFact &fact : step.facts) {
         if (fact.body.index() != lead.body.index() || !fact.isTold())
             continue;
-        m_facts.push_back(&fact);
+        m_titleFacts.push_back(&fact);
         if (fact.who.isServer())
-            m_doers.insert(fact.who);
+            m_actors.insert(fact.who);
     }
 }
 
-News DeedTeller::tell() const
+News CaptionWriter::write() const
 {
-    const StoryFact &last = *m_facts.back();
-    News news = std::visit([this](const auto &body) { return this->say(body); }, last.body);
-    const auto *outlived = m_step.find<fact::Outlived>();
+    const StoryFact &last = *m_titleFacts.back();
+    News news = std::visit([this](const auto &body) { return this->captionFor(body); }, last.body);
+    const auto *fromFormerLeader = m_step.find<fact::Outlived>();
     if (last.depth == StoryFact::Depth::Title && !last.as<fact::Acted>()
         && !last.as<fact::Violated>())
         news.detail.clear();
     else if (const auto *breach = m_step.find<fact::Breach>())
-        news.detail = breachWords(*breach);
-    else if (outlived != nullptr && m_step.find<fact::Deleted>() == nullptr)
-        news.detail =
-            phrase("News", "%1 sent the message while it still led.").arg(name(outlived->leader));
+        news.detail = ruleBreachWords(*breach);
+    else if (fromFormerLeader != nullptr && m_step.find<fact::Deleted>() == nullptr)
+        news.detail = phrase("News", "%1 sent the message while it still led.")
+                          .arg(name(fromFormerLeader->leader));
     news.title = followedBy(concessionWords(), news.title);
     return news;
 }
 
-std::string DeedTeller::concessionWords() const
+std::string CaptionWriter::concessionWords() const
 {
     const auto *last = m_step.find<fact::Conceded>();
     if (last == nullptr)
@@ -99,12 +100,12 @@ std::string DeedTeller::concessionWords() const
         .arg(names(losers), name(last->leader));
 }
 
-bool DeedTeller::hasNonVoters(const fact::Quorum &quorum) const
+bool CaptionWriter::hasNonVoters(const fact::Quorum &quorum) const
 {
     return m_serverCount > quorum.members().allVoters().size();
 }
 
-std::string DeedTeller::serverCountWords(const fact::Quorum &quorum, NodeSet some) const
+std::string CaptionWriter::serverCountWords(const fact::Quorum &quorum, NodeSet some) const
 {
     std::string count = countWords(quorum, some);
     if (hasNonVoters(quorum))
@@ -112,26 +113,26 @@ std::string DeedTeller::serverCountWords(const fact::Quorum &quorum, NodeSet som
     return count;
 }
 
-std::string DeedTeller::rule(std::string words) const
+std::string CaptionWriter::onlyIfStatingGeneralRule(std::string words) const
 {
-    return teaches() ? std::move(words) : std::string();
+    return statesGeneralRule() ? std::move(words) : std::string();
 }
 
-std::string DeedTeller::names(NodeSet some) const
+std::string CaptionWriter::names(NodeSet some) const
 {
-    return some.size() > kMostNamed ? phrase("News", "%1 servers").arg(numeral(some.size()))
-                                    : listWords(some, m_names);
+    return some.size() > kMostNamedServers ? phrase("News", "%1 servers").arg(numeral(some.size()))
+                                           : listWords(some, m_names);
 }
 
-std::string DeedTeller::namesOr(NodeSet some, const Phrase &allOthers) const
+std::string CaptionWriter::namesOrAllOthers(NodeSet some, const Phrase &allOthers) const
 {
     return some.size() > 2 && some.size() + 1 == m_serverCount ? std::string(allOthers)
                                                                : names(some);
 }
 
-std::string DeedTeller::followers() const
+std::string CaptionWriter::followerNames() const
 {
-    return namesOr(m_doers, phrase("News", "The followers"));
+    return namesOrAllOthers(m_actors, phrase("News", "The followers"));
 }
 
 } // namespace flotilla

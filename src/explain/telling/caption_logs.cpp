@@ -1,5 +1,5 @@
 #include "explain/message_words.h"
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 
 #include <algorithm>
 
@@ -7,17 +7,17 @@ namespace flotilla {
 
 namespace {
 
-std::string uncountedWords()
+std::string olderTermRuleWords()
 {
     return phrase("News", "Copies alone cannot commit an older term's entry.");
 }
 
 } // namespace
 
-std::string DeedTeller::reasonOf(const fact::Appended &appended) const
+std::string CaptionWriter::reasonOf(const fact::Appended &appended) const
 {
     using Type = fact::EntryName::Type;
-    if (!m_isOurs)
+    if (!m_hasBuiltInServers)
         return {};
     if (!appended.quorum.isMetBy(appended.receivers))
         return followedBy(phrase("News", "Only %1 can store that, which is no majority.")
@@ -31,18 +31,21 @@ std::string DeedTeller::reasonOf(const fact::Appended &appended) const
         return phrase("News", "Old and new voters each need a majority.");
     if (!appended.entry.learners.empty())
         return phrase("News", "A learner has no vote.");
-    return m_facts.size() == 1 ? rule(phrase("News", "It can still be lost.")) : std::string();
+    return m_titleFacts.size() == 1
+               ? onlyIfStatingGeneralRule(phrase("News", "It can still be lost."))
+               : std::string();
 }
 
-News DeedTeller::say(const fact::Appended &appended) const
+News CaptionWriter::captionFor(const fact::Appended &appended) const
 {
-    const Index first = std::get<fact::Appended>(m_facts.front()->body).entry.index;
-    const std::string what = m_facts.size() == 1 ? nounOf(appended.entry, m_names)
-                                                 : diskEntriesWords(first, appended.entry.index);
-    return {phrase("News", "%1 appends %2 to its log.").arg(doer(), what), reasonOf(appended)};
+    const Index first = std::get<fact::Appended>(m_titleFacts.front()->body).entry.index;
+    const std::string what = m_titleFacts.size() == 1
+                                 ? nounOf(appended.entry, m_names)
+                                 : diskEntriesWords(first, appended.entry.index);
+    return {phrase("News", "%1 appends %2 to its log.").arg(actorName(), what), reasonOf(appended)};
 }
 
-NodeSet DeedTeller::savers() const
+NodeSet CaptionWriter::serversStillSaving() const
 {
     NodeSet found;
     for (const StoryFact &one : m_step.facts) {
@@ -54,54 +57,56 @@ NodeSet DeedTeller::savers() const
     return found;
 }
 
-std::string DeedTeller::storeTitle(const std::string &what) const
+std::string CaptionWriter::storedEntriesTitle(const std::string &what) const
 {
-    const NodeSet slow = savers();
-    const NodeSet done = m_doers - slow;
+    const NodeSet slow = serversStillSaving();
+    const NodeSet done = m_actors - slow;
     if (done.empty())
-        return byNumber(phrase("News", "%1 is saving %2."), phrase("News", "%1 are saving %2."))
-            .arg(followers(), what);
+        return singularOrPlural(phrase("News", "%1 is saving %2."),
+                                phrase("News", "%1 are saving %2."))
+            .arg(followerNames(), what);
     const Phrase stores =
         done.size() == 1 ? phrase("News", "%1 stores %2.") : phrase("News", "%1 store %2.");
     if (slow.empty())
-        return stores.arg(followers(), what);
+        return stores.arg(followerNames(), what);
     const Phrase saves = slow.size() == 1 ? phrase("News", "%1 is still saving.")
                                           : phrase("News", "%1 are still saving.");
     return followedBy(stores.arg(names(done), what), saves.arg(names(slow)));
 }
 
-std::string DeedTeller::reasonOf(const fact::Stored &stored) const
+std::string CaptionWriter::reasonOf(const fact::Stored &stored) const
 {
     const auto isResent = [](const StoryFact *each) {
         return std::get<fact::Stored>(each->body).isResent;
     };
     if (stored.isUncounted)
-        return uncountedWords();
-    if (std::ranges::all_of(m_facts, isResent))
+        return olderTermRuleWords();
+    if (std::ranges::all_of(m_titleFacts, isResent))
         return phrase("News", "%1 has sent it again after a loss.").arg(name(stored.leader));
-    return rule(phrase("News", "%1 waits for confirmations.").arg(name(stored.leader)));
+    return onlyIfStatingGeneralRule(
+        phrase("News", "%1 waits for confirmations.").arg(name(stored.leader)));
 }
 
-News DeedTeller::say(const fact::Stored &stored) const
+News CaptionWriter::captionFor(const fact::Stored &stored) const
 {
-    const bool areAlike = std::ranges::all_of(m_facts, [&](const StoryFact *each) {
+    const bool areAlike = std::ranges::all_of(m_titleFacts, [&](const StoryFact *each) {
         const auto &other = std::get<fact::Stored>(each->body);
         return other.from == stored.from && other.entry.index == stored.entry.index;
     });
     if (!areAlike)
-        return {storeTitle(phrase("News", "new entries"))};
-    return {storeTitle(stored.from == stored.entry.index
-                           ? nounOf(stored.entry, m_names)
-                           : diskEntriesWords(stored.from, stored.entry.index)),
+        return {storedEntriesTitle(phrase("News", "new entries"))};
+    return {storedEntriesTitle(stored.from == stored.entry.index
+                                   ? nounOf(stored.entry, m_names)
+                                   : diskEntriesWords(stored.from, stored.entry.index)),
             reasonOf(stored)};
 }
 
 /// Of more voters than a caption can name, it names those that have changed.
-std::string DeedTeller::votersWords(const fact::Committed &commit) const
+std::string CaptionWriter::votersWords(const fact::Committed &commit) const
 {
     if (commit.members == commit.formerVoters)
         return phrase("News", "The voters stay the same.");
-    if (commit.members.size() <= kMostNamed || commit.formerVoters.empty())
+    if (commit.members.size() <= kMostNamedServers || commit.formerVoters.empty())
         return phrase("News", "The voters are %1.").arg(names(commit.members));
     if (const NodeSet added = commit.members - commit.formerVoters; !added.empty())
         return phrase("News", "The %1 voters now include %2.")
@@ -113,12 +118,13 @@ std::string DeedTeller::votersWords(const fact::Committed &commit) const
 
 /// Says what a committed configuration changes. If the title names another entry of the same
 /// commit, the configuration is named first.
-std::string DeedTeller::changeWords(const fact::Committed &commit) const
+std::string CaptionWriter::configChangeWords(const fact::Committed &commit) const
 {
     using Type = fact::EntryName::Type;
-    std::string result = m_step.find<fact::Yielded>() != nullptr
-                             ? phrase("News", "%1 is no voter now, and steps down.").arg(doer())
-                             : votersWords(commit);
+    std::string result =
+        m_step.find<fact::Yielded>() != nullptr
+            ? phrase("News", "%1 is no voter now, and steps down.").arg(actorName())
+            : votersWords(commit);
     if (commit.entry.type == Type::Members || commit.members.empty())
         return result;
     const fact::EntryName configuration{Type::Members, {}, {}, {}, commit.newLearners};
@@ -126,18 +132,18 @@ std::string DeedTeller::changeWords(const fact::Committed &commit) const
                       commit.members == commit.formerVoters ? std::string() : result);
 }
 
-std::string DeedTeller::reasonOf(const fact::Committed &commit) const
+std::string CaptionWriter::reasonOf(const fact::Committed &commit) const
 {
     if (commit.entry.type == fact::EntryName::Type::Housekeeping)
         return phrase("News", "It logs its version and its members' addresses.");
     if (m_step.find<fact::Yielded>() != nullptr || !commit.members.empty())
-        return changeWords(commit);
+        return configChangeWords(commit);
     if (commit.hasOlder && commit.countedTerm == commit.term)
         return phrase("News", "An entry of term %1 commits the older ones too.")
             .arg(numeral(commit.term));
     if (commit.countsNoop && commit.commands == 0)
-        return rule(phrase("News", "A leader begins with this empty entry."));
-    if (commit.counted.empty() || !(teaches() || commit.quorum.members().isJoint()))
+        return onlyIfStatingGeneralRule(phrase("News", "A leader begins with this empty entry."));
+    if (commit.counted.empty() || !(statesGeneralRule() || commit.quorum.members().isJoint()))
         return {};
     const std::string count = serverCountWords(commit.quorum, commit.counted);
     if (!commit.down.empty() && (commit.down & commit.counted).empty()
@@ -145,16 +151,17 @@ std::string DeedTeller::reasonOf(const fact::Committed &commit) const
         return phrase("News", "%1 are enough, even with %2 down.").arg(count, names(commit.down));
     if (m_step.find<fact::Appended>() != nullptr) // after the joint configuration
         return followedBy(phrase("News", "%1 confirmed it.").arg(count),
-                          phrase("News", "%1 appends the new one.").arg(doer()));
-    const bool isWritten = commit.isInLedger && !m_how.isLedgerBehind && teaches();
+                          phrase("News", "%1 appends the new one.").arg(actorName()));
+    const bool isWritten =
+        commit.isInLedger && !m_captionOptions.isLedgerBehind && statesGeneralRule();
     return followedBy(phrase("News", "%1 confirmed it.").arg(count),
                       isWritten ? phrase("News", "It is in leader_logs.db.") : std::string());
 }
 
-News DeedTeller::say(const fact::Committed &last) const
+News CaptionWriter::captionFor(const fact::Committed &last) const
 {
     fact::Committed commit = last;
-    for (auto each = m_facts.rbegin() + 1; each != m_facts.rend(); ++each) {
+    for (auto each = m_titleFacts.rbegin() + 1; each != m_titleFacts.rend(); ++each) {
         const auto &earlier = std::get<fact::Committed>((*each)->body);
         if (commit.commands == 0 && earlier.commands > 0)
             commit.entry = earlier.entry;
@@ -173,36 +180,38 @@ News DeedTeller::say(const fact::Committed &last) const
             reasonOf(commit)};
 }
 
-News DeedTeller::say(const fact::Recommitted &commit) const
+News CaptionWriter::captionFor(const fact::Recommitted &commit) const
 {
-    return {phrase("News", "%1 raises its commitIndex to %2.").arg(doer(), numeral(commit.index)),
-            phrase("News", "That index was committed before.")};
+    return {
+        phrase("News", "%1 raises its commitIndex to %2.").arg(actorName(), numeral(commit.index)),
+        phrase("News", "That index was committed before.")};
 }
 
-News DeedTeller::say(const fact::Learned &learned) const
+News CaptionWriter::captionFor(const fact::Learned &learned) const
 {
-    return {byNumber(phrase("News", "%1 learns that %2 is committed."),
-                     phrase("News", "%1 learn that %2 is committed."))
-                .arg(followers(), nounOf(learned.entry, m_names)),
-            rule(phrase("News", "A later message from %1 says so.").arg(name(learned.leader)))};
+    return {singularOrPlural(phrase("News", "%1 learns that %2 is committed."),
+                             phrase("News", "%1 learn that %2 is committed."))
+                .arg(followerNames(), nounOf(learned.entry, m_names)),
+            onlyIfStatingGeneralRule(
+                phrase("News", "A later message from %1 says so.").arg(name(learned.leader)))};
 }
 
-News DeedTeller::say(const fact::Kept &kept) const
+News CaptionWriter::captionFor(const fact::Kept &kept) const
 {
     return {phrase("News", "%1 keeps %2.")
-                .arg(doer(), diskEntriesWords(kept.index.next(), kept.lastIndex)),
+                .arg(actorName(), diskEntriesWords(kept.index.next(), kept.lastIndex)),
             phrase("News", "A late message deletes nothing without a conflict.")};
 }
 
-News DeedTeller::say(const fact::Rejected &rejected) const
+News CaptionWriter::captionFor(const fact::Rejected &rejected) const
 {
-    return {byNumber(phrase("News", "%1 rejects %2 as leader."),
-                     phrase("News", "%1 reject %2 as leader."))
-                .arg(doers(), name(rejected.leader)),
+    return {singularOrPlural(phrase("News", "%1 rejects %2 as leader."),
+                             phrase("News", "%1 reject %2 as leader."))
+                .arg(actorNames(), name(rejected.leader)),
             phrase("News", "Term %1 has begun.").arg(numeral(rejected.currentTerm))};
 }
 
-std::string DeedTeller::reasonOf(const fact::Refused &refused)
+std::string CaptionWriter::reasonOf(const fact::Refused &refused)
 {
     const Phrase why = refused.ownTerm == Term{}
                            ? phrase("News", "Entry %1 is missing there.")
@@ -211,48 +220,51 @@ std::string DeedTeller::reasonOf(const fact::Refused &refused)
                    numeral(refused.prevLogTerm));
 }
 
-News DeedTeller::say(const fact::Refused &refused) const
+News CaptionWriter::captionFor(const fact::Refused &refused) const
 {
-    const Phrase what = refused.isHeartbeat && m_isOurs ? phrase("News", "a heartbeat from %1")
-                                                        : phrase("News", "a message from %1");
-    return {byNumber(phrase("News", "%1 refuses %2."), phrase("News", "%1 refuse %2."))
-                .arg(followers(), what.arg(name(refused.leader))),
+    const Phrase what = refused.isHeartbeat && m_hasBuiltInServers
+                            ? phrase("News", "a heartbeat from %1")
+                            : phrase("News", "a message from %1");
+    return {singularOrPlural(phrase("News", "%1 refuses %2."), phrase("News", "%1 refuse %2."))
+                .arg(followerNames(), what.arg(name(refused.leader))),
             reasonOf(refused)};
 }
 
-std::string hintWords(const fact::WentBack &back, const std::string &follower)
+std::string conflictHintWords(const fact::WentBack &lowered, const std::string &follower)
 {
-    if (back.hintIndex == Index{})
+    if (lowered.hintIndex == Index{})
         return {};
-    if (back.to != back.hintIndex) {
-        if (back.hintTerm == Term{} || back.to == back.matchIndex.next())
+    if (lowered.to != lowered.hintIndex) {
+        if (lowered.hintTerm == Term{} || lowered.to == lowered.matchIndex.next())
             return {}; // matchIndex has stopped the leader
         return phrase("News",
                       "%1 has hinted at term %2, which ends at entry %3 in the leader's log.")
-            .arg(follower, numeral(back.hintTerm), numeral(back.to.previous()));
+            .arg(follower, numeral(lowered.hintTerm), numeral(lowered.to.previous()));
     }
-    if (back.hintTerm != Term{})
+    if (lowered.hintTerm != Term{})
         return phrase("News", "%1 has hinted that its term %2 begins at entry %3.")
-            .arg(follower, numeral(back.hintTerm), numeral(back.hintIndex));
-    if (back.hintIndex == Index{1})
+            .arg(follower, numeral(lowered.hintTerm), numeral(lowered.hintIndex));
+    if (lowered.hintIndex == Index{1})
         return phrase("News", "%1 has hinted that its log is empty.").arg(follower);
     return phrase("News", "%1 has hinted that its log ends at entry %2.")
-        .arg(follower, numeral(back.hintIndex.previous()));
+        .arg(follower, numeral(lowered.hintIndex.previous()));
 }
 
-News DeedTeller::say(const fact::WentBack &back) const
+News CaptionWriter::captionFor(const fact::WentBack &lowered) const
 {
     NodeSet all;
-    for (const StoryFact *each : m_facts)
+    for (const StoryFact *each : m_titleFacts)
         all.insert(std::get<fact::WentBack>(each->body).follower);
-    const std::string hint =
-        hintWords(back, all.size() > 1 ? std::string(phrase("News", "Each")) : name(back.follower));
+    const std::string hint = conflictHintWords(
+        lowered, all.size() > 1 ? std::string(phrase("News", "Each")) : name(lowered.follower));
     return {phrase("News", "%1 goes back to entry %2 for %3.")
-                .arg(doer(), numeral(back.to), names(all)),
-            hint.empty() ? rule(phrase("News", "Its nextIndex was only a guess.")) : hint};
+                .arg(actorName(), numeral(lowered.to), names(all)),
+            hint.empty()
+                ? onlyIfStatingGeneralRule(phrase("News", "Its nextIndex was only a guess."))
+                : hint};
 }
 
-std::string DeedTeller::reasonOf(const fact::Deleted &deleted) const
+std::string CaptionWriter::reasonOf(const fact::Deleted &deleted) const
 {
     if (deleted.safeCopy != Index{} && deleted.from == deleted.to)
         return phrase("News", "A second copy is committed as entry %1.")
@@ -266,51 +278,54 @@ std::string DeedTeller::reasonOf(const fact::Deleted &deleted) const
         .arg(name(deleted.leader), numeral(deleted.newTerm));
 }
 
-News DeedTeller::say(const fact::Deleted &deleted) const
+News CaptionWriter::captionFor(const fact::Deleted &deleted) const
 {
-    NodeSet level;
+    NodeSet caughtUpServers;
     for (const StoryFact &one : m_step.facts)
         if (one.isTold() && one.as<fact::CaughtUp>())
-            level.insert(one.who);
-    if (level == m_doers && isOne() && deleted.safeCopy != Index{} && deleted.leader.isServer())
+            caughtUpServers.insert(one.who);
+    if (caughtUpServers == m_actors && hasOneActor() && deleted.safeCopy != Index{}
+        && deleted.leader.isServer())
         return {
             phrase("News", "%1 deletes %2 and catches up with %3.") // the reason names no leader
-                .arg(doer(), nounOf(deleted), name(deleted.leader)),
+                .arg(actorName(), nounOf(deleted), name(deleted.leader)),
             reasonOf(deleted)};
     const Phrase title =
-        level == m_doers
-            ? byNumber(phrase("News", "%1 deletes %2 and catches up."),
-                       phrase("News", "%1 delete %2 and catch up."))
-            : byNumber(phrase("News", "%1 deletes %2."), phrase("News", "%1 delete %2."));
-    return {title.arg(followers(), nounOf(deleted)), reasonOf(deleted)};
+        caughtUpServers == m_actors
+            ? singularOrPlural(phrase("News", "%1 deletes %2 and catches up."),
+                               phrase("News", "%1 delete %2 and catch up."))
+            : singularOrPlural(phrase("News", "%1 deletes %2."), phrase("News", "%1 delete %2."));
+    return {title.arg(followerNames(), nounOf(deleted)), reasonOf(deleted)};
 }
 
-News DeedTeller::say(const fact::CaughtUp &caughtUp) const
+News CaptionWriter::captionFor(const fact::CaughtUp &caughtUp) const
 {
     const std::string entries = diskEntriesWords(caughtUp.from, caughtUp.to);
     if (!caughtUp.isLevel || caughtUp.isUncounted)
-        return {storeTitle(entries),
-                caughtUp.isUncounted && caughtUp.isLevel ? uncountedWords() : std::string()};
-    if (!savers().empty())
-        return {storeTitle(entries),
+        return {storedEntriesTitle(entries),
+                caughtUp.isUncounted && caughtUp.isLevel ? olderTermRuleWords() : std::string()};
+    if (!serversStillSaving().empty())
+        return {storedEntriesTitle(entries),
                 phrase("News", "%1 has sent the missing entries.").arg(name(caughtUp.leader))};
-    return {byNumber(phrase("News", "%1 has caught up."), phrase("News", "%1 have caught up."))
-                .arg(followers()),
-            phrase("News", "%1 has sent the missing %2.").arg(name(caughtUp.leader), entries)};
+    return {
+        singularOrPlural(phrase("News", "%1 has caught up."), phrase("News", "%1 have caught up."))
+            .arg(followerNames()),
+        phrase("News", "%1 has sent the missing %2.").arg(name(caughtUp.leader), entries)};
 }
 
-News DeedTeller::say(const fact::Installed &installed) const
+News CaptionWriter::captionFor(const fact::Installed &installed) const
 {
-    return {phrase("News", "%1 installs a snapshot from %2.").arg(doer(), name(installed.leader)),
-            phrase("News", "It stands for the entries up to %1.").arg(numeral(installed.index))};
+    return {
+        phrase("News", "%1 installs a snapshot from %2.").arg(actorName(), name(installed.leader)),
+        phrase("News", "It stands for the entries up to %1.").arg(numeral(installed.index))};
 }
 
-News DeedTeller::say(const fact::Compacted &compacted) const
+News CaptionWriter::captionFor(const fact::Compacted &compacted) const
 {
-    return {byNumber(phrase("News", "%1 takes a snapshot up to entry %2."),
-                     phrase("News", "%1 take snapshots up to entry %2."))
-                .arg(doers(), numeral(compacted.index)),
-            rule(phrase("News", "The log can drop those entries."))};
+    return {singularOrPlural(phrase("News", "%1 takes a snapshot up to entry %2."),
+                             phrase("News", "%1 take snapshots up to entry %2."))
+                .arg(actorNames(), numeral(compacted.index)),
+            onlyIfStatingGeneralRule(phrase("News", "The log can drop those entries."))};
 }
 
 } // namespace flotilla

@@ -1,5 +1,5 @@
 #include "explain/message_words.h"
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 #include "explain/violation_words.h"
 
 namespace flotilla {
@@ -7,7 +7,7 @@ namespace flotilla {
 namespace {
 
 /// Returns a clause on what the server does. Its places are the other server, the term and the index.
-Phrase forbiddenDeed(const fact::Breach &breach)
+Phrase breachClause(const fact::Breach &breach)
 {
     Phrase forgotten = phrase("News", "it has forgotten its vote for %1");
     switch (breach.rule) {
@@ -63,31 +63,31 @@ Phrase forbiddenDeed(const fact::Breach &breach)
 } // namespace
 
 /// Names the server that is meant, unless the title is about that server alone.
-std::string DeedTeller::breachWords(const fact::Breach &breach) const
+std::string CaptionWriter::ruleBreachWords(const fact::Breach &breach) const
 {
     NodeId last;
     for (const StoryFact &one : m_step.facts)
         if (one.as<fact::Breach>() && one.isTold())
             last = one.who;
     const std::string words =
-        forbiddenDeed(breach).arg(name(breach.other), numeral(breach.term), numeral(breach.index));
+        breachClause(breach).arg(name(breach.other), numeral(breach.term), numeral(breach.index));
     const bool isOfAll = breach.rule == Rule::UpToDate || breach.rule == Rule::RandomTimeouts
                          || breach.rule == Rule::HeartbeatReset
                          || (breach.rule == Rule::SaveFirst && !breach.other.isServer());
-    const StoryFact &deed = *m_facts.back();
-    const bool isNamed =
-        isOne() && !deed.as<fact::Committed>() && (m_facts.size() == 1 || !deed.as<fact::Voted>());
+    const StoryFact &titleFact = *m_titleFacts.back();
+    const bool isNamed = hasOneActor() && !titleFact.as<fact::Committed>()
+                         && (m_titleFacts.size() == 1 || !titleFact.as<fact::Voted>());
     return (isNamed || isOfAll ? phrase("News", "A rule is off: %1.")
                                : phrase("News", "A rule is off on %2: %1."))
         .arg(words, name(last));
 }
 
-News DeedTeller::say(const fact::Breach &breach) const
+News CaptionWriter::captionFor(const fact::Breach &breach) const
 {
-    return {phrase("News", "%1 accepts a message from %2.").arg(doer(), name(breach.other))};
+    return {phrase("News", "%1 accepts a message from %2.").arg(actorName(), name(breach.other))};
 }
 
-News DeedTeller::say(const fact::Violated &violated)
+News CaptionWriter::captionFor(const fact::Violated &violated)
 {
     const Violation violation{violated.property, static_cast<ViolationKind>(violated.code),
                               violated.arguments};

@@ -1,5 +1,5 @@
 #include "explain/message_words.h"
-#include "explain/telling/deed_teller.h"
+#include "explain/telling/caption_writer.h"
 #include "model/durations.h"
 
 namespace flotilla {
@@ -7,7 +7,7 @@ namespace flotilla {
 namespace {
 
 /// shown: as of shownCommand().
-std::string adviceOn(const std::string &shown)
+std::string spellingAdviceFor(const std::string &shown)
 {
     return shown.size() > 2 && shown.starts_with('"') && shown.ends_with('"')
                    && !hasEllipsis(shown) // advice would repeat the ellipsis
@@ -17,7 +17,7 @@ std::string adviceOn(const std::string &shown)
 
 } // namespace
 
-std::string DeedTeller::reasonOf(const fact::Sent &sent) const
+std::string CaptionWriter::reasonOf(const fact::Sent &sent) const
 {
     using Cause = fact::Sent::Cause;
     using Obstacle = fact::Sent::Obstacle;
@@ -35,56 +35,58 @@ std::string DeedTeller::reasonOf(const fact::Sent &sent) const
     case Obstacle::None:
         break;
     }
-    return rule(phrase("News", "A client may ask any server."));
+    return onlyIfStatingGeneralRule(phrase("News", "A client may ask any server."));
 }
 
-News DeedTeller::say(const fact::Sent &sent) const
+News CaptionWriter::captionFor(const fact::Sent &sent) const
 {
     const bool isFirst =
         sent.cause == fact::Sent::Cause::New || sent.cause == fact::Sent::Cause::Queued;
     const Phrase title = isFirst ? phrase("News", "%1 sends %2 to %3.")
                                  : phrase("News", "%1 sends %2 again, to %3.");
-    return {title.arg(doer(), commandNoun(sent.command.asCommand()), name(sent.to)),
+    return {title.arg(actorName(), commandNoun(sent.command.asCommand()), name(sent.to)),
             reasonOf(sent)};
 }
 
-News DeedTeller::say(const fact::Redirected &redirected) const
+News CaptionWriter::captionFor(const fact::Redirected &redirected) const
 {
     const std::string &client = name(redirected.client);
     const std::string &leader = name(redirected.leader);
     if (!redirected.leader.isServer())
-        return {phrase("News", "%1 turns %2 away.").arg(doer(), client),
+        return {phrase("News", "%1 turns %2 away.").arg(actorName(), client),
                 redirected.isHandingOver ? phrase("News", "It is handing its leadership over.")
                                          : phrase("News", "It knows no leader.")};
-    const std::string title = phrase("News", "%1 redirects %2 to %3.").arg(doer(), client, leader);
+    const std::string title =
+        phrase("News", "%1 redirects %2 to %3.").arg(actorName(), client, leader);
     if (redirected.isLost)
         return {title, phrase("News", "But that reply is lost.")};
     return {title, redirected.isOutdated ? phrase("News", "But %1 no longer leads.").arg(leader)
-                                         : rule(phrase("News", "Only the leader takes commands."))};
+                                         : onlyIfStatingGeneralRule(
+                                             phrase("News", "Only the leader takes commands."))};
 }
 
-News DeedTeller::say(const fact::Repeated &repeated) const
+News CaptionWriter::captionFor(const fact::Repeated &repeated) const
 {
     return {phrase("News", "%1 does not append %2 again.")
-                .arg(doer(), commandNoun(repeated.command.asCommand())),
+                .arg(actorName(), commandNoun(repeated.command.asCommand())),
             phrase("News", "It knows the serial number.")};
 }
 
-News DeedTeller::say(const fact::Read &read) const
+News CaptionWriter::captionFor(const fact::Read &read) const
 {
     using Way = fact::Read::Way;
     const std::string command = commandNoun(read.command.asCommand());
     if (read.way == Way::AtOnce)
-        return {phrase("News", "%1 answers %2 at once.").arg(doer(), command),
+        return {phrase("News", "%1 answers %2 at once.").arg(actorName(), command),
                 phrase("News", "Its lease says that it still leads.")};
-    return {phrase("News", "%1 lets %2 wait.").arg(doer(), command),
+    return {phrase("News", "%1 lets %2 wait.").arg(actorName(), command),
             read.way == Way::Round ? phrase("News", "A majority must first answer its heartbeats.")
                                    : phrase("News", "It must first commit an entry of its term.")};
 }
 
-std::string DeedTeller::queueWords(const fact::Answered &answered) const
+std::string CaptionWriter::queuedCommandsWords(const fact::Answered &answered) const
 {
-    const StoryFact &answer = *m_facts.back();
+    const StoryFact &answer = *m_titleFacts.back();
     const Instant sent = answered.took > Duration{} ? answer.at - answered.took : Instant::never();
     const Duration queued = m_timeline.timeInQueue(answer.who, answered.op, sent);
     if (queued == Duration{})
@@ -94,10 +96,10 @@ std::string DeedTeller::queueWords(const fact::Answered &answered) const
 }
 
 /// Advice comes last, since it ends with a line to type.
-News DeedTeller::say(const fact::Answered &answered) const
+News CaptionWriter::captionFor(const fact::Answered &answered) const
 {
-    News news = resultOf(answered);
-    const std::string queued = queueWords(answered);
+    News news = resultCaptionOf(answered);
+    const std::string queued = queuedCommandsWords(answered);
     if (!queued.empty())
         news.detail = answered.result == fact::Answered::Kind::Done
                           ? queued
@@ -107,17 +109,17 @@ News DeedTeller::say(const fact::Answered &answered) const
                                         .arg(commandNoun(sent->command.asCommand()), name(sent->to))
                                   : std::string();
     const std::string advice = answered.result == fact::Answered::Kind::Done
-                                   ? adviceOn(answered.command.text)
+                                   ? spellingAdviceFor(answered.command.text)
                                    : std::string();
     news.detail = advice.empty() ? followedBy(news.detail, next) : followedBy(next, advice);
     return news;
 }
 
-News DeedTeller::resultOf(const fact::Answered &answered) const
+News CaptionWriter::resultCaptionOf(const fact::Answered &answered) const
 {
     using Kind = fact::Answered::Kind;
     const std::string command = commandNoun(answered.command.asCommand());
-    const std::string title = phrase("News", "%1 gets the answer to %2.").arg(doer(), command);
+    const std::string title = phrase("News", "%1 gets the answer to %2.").arg(actorName(), command);
     switch (answered.result) {
     case Kind::Done:
         if (answered.took == Duration{})
@@ -134,7 +136,7 @@ News DeedTeller::resultOf(const fact::Answered &answered) const
     case Kind::Unconfirmed:
         break;
     }
-    return {phrase("News", "%1 gets no confirmation of %2.").arg(doer(), command),
+    return {phrase("News", "%1 gets no confirmation of %2.").arg(actorName(), command),
             phrase("News", "Its request has failed or timed out.")};
 }
 

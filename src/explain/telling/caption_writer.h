@@ -1,0 +1,164 @@
+#pragma once
+
+#include "explain/telling/news.h"
+#include "model/story/run_story.h"
+#include "model/text/phrases.h"
+
+#include <string>
+#include <vector>
+
+namespace flotilla {
+
+/// Returns a command, "the no-op", "the joint configuration" or "entry 7".
+[[nodiscard]] std::string nounOf(const fact::EntryName &entry);
+/// The same, but it names the learners that the entry adds.
+[[nodiscard]] std::string nounOf(const fact::EntryName &entry, const Names &names);
+/// Returns a command, or "entries 2 to 4".
+[[nodiscard]] std::string nounOf(const fact::Deleted &deleted);
+/// Returns "3 of 5" for these servers, or one such count for each set of voters.
+[[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
+
+/// Returns the sentence about a follower's hint; "" if the leader has used none.
+[[nodiscard]] std::string conflictHintWords(const fact::WentBack &lowered,
+                                            const std::string &follower);
+
+/// some: must not be empty.
+[[nodiscard]] NodeId firstServerOf(NodeSet some);
+
+/// Finds the caption of a step: its deed, and at most one reason. It needs no state of the
+/// run, so the step may be ahead of the timeline.
+class CaptionWriter {
+public:
+    CaptionWriter(const StoryStep &step, const Timeline &timeline, Telling captionOptions);
+
+    [[nodiscard]] News write() const;
+
+private:
+    static constexpr std::size_t kMostNamedServers = 4;
+
+    [[nodiscard]] const std::string &name(NodeId id) const { return m_names.of(id); }
+    /// Returns "S1, S2 and S3", or "7 servers".
+    [[nodiscard]] std::string names(NodeSet some) const;
+    /// As names(), or these words if they are all servers but one, and more than two.
+    [[nodiscard]] std::string namesOrAllOthers(NodeSet some, const Phrase &allOthers) const;
+    [[nodiscard]] std::string actorNames() const { return names(m_actors); }
+    [[nodiscard]] std::string followerNames() const;
+    [[nodiscard]] bool hasNonVoters(const fact::Quorum &quorum) const;
+    /// Returns countWords(), followed by "voters" if the run has a server that is no voter.
+    [[nodiscard]] std::string serverCountWords(const fact::Quorum &quorum, NodeSet some) const;
+    /// Returns the sentence about the candidates that give up in this step; "" if there are none.
+    [[nodiscard]] std::string concessionWords() const;
+    [[nodiscard]] const std::string &actorName() const { return name(m_titleFacts.back()->who); }
+    [[nodiscard]] bool hasOneActor() const { return m_actors.size() <= 1; }
+    [[nodiscard]] const Phrase &singularOrPlural(const Phrase &one, const Phrase &several) const
+    {
+        return hasOneActor() ? one : several;
+    }
+    /// True if this is the first step of its kind, in a run in which the general rules hold.
+    [[nodiscard]] bool statesGeneralRule() const
+    {
+        return m_titleFacts.front()->depth == StoryFact::Depth::Rule;
+    }
+    /// Returns a general rule if teaches(), and else "".
+    [[nodiscard]] std::string onlyIfStatingGeneralRule(std::string words) const;
+
+    /// A companion has no title.
+    [[nodiscard]] static News captionFor(const auto &) { return {}; }
+
+    // caption_elections.cpp
+    [[nodiscard]] News captionFor(const fact::Stood &candidacy) const;
+    [[nodiscard]] News captionFor(const fact::Voted &last) const;
+    [[nodiscard]] News captionFor(const fact::Elected &elected) const;
+    [[nodiscard]] News captionFor(const fact::Yielded &yielded) const;
+    [[nodiscard]] News captionFor(const fact::Handover &handover) const;
+    [[nodiscard]] News captionFor(const fact::GaveUp &givenUp) const;
+    [[nodiscard]] std::string reasonOf(const fact::Stood &candidacy) const;
+    [[nodiscard]] std::string reasonOf(const fact::Elected &elected) const;
+    [[nodiscard]] std::string reasonOf(const fact::Yielded &yielded) const;
+    [[nodiscard]] News withActionAfterStepDown(News steppingDown) const;
+    /// True if the caption says that an action has caused the election. A lesson only arranges it.
+    [[nodiscard]] bool mentionsForcedTimeout(const fact::Stood &candidacy) const
+    {
+        return candidacy.cause == fact::Stood::Cause::Action && m_hasBuiltInServers
+               && !m_captionOptions.isLesson;
+    }
+    [[nodiscard]] std::string unreachableWords(const fact::Stood &last) const;
+    [[nodiscard]] std::string lostVoteWords() const;
+    [[nodiscard]] std::string electionDefeatWords() const;
+    [[nodiscard]] std::string voteRefusalWords(const StoryFact &refusal) const;
+    [[nodiscard]] std::string grantedVoteWords(NodeId candidate) const;
+    [[nodiscard]] const StoryFact *refusalOf(NodeId candidate) const;
+    [[nodiscard]] NodeSet votersOf(NodeId candidate, bool haveGranted) const;
+
+    // caption_logs.cpp
+    [[nodiscard]] News captionFor(const fact::Appended &appended) const;
+    [[nodiscard]] News captionFor(const fact::Stored &stored) const;
+    [[nodiscard]] News captionFor(const fact::Committed &last) const;
+    [[nodiscard]] News captionFor(const fact::Recommitted &commit) const;
+    [[nodiscard]] News captionFor(const fact::Learned &learned) const;
+    [[nodiscard]] News captionFor(const fact::Kept &kept) const;
+    [[nodiscard]] News captionFor(const fact::Rejected &rejected) const;
+    [[nodiscard]] News captionFor(const fact::Refused &refused) const;
+    [[nodiscard]] News captionFor(const fact::WentBack &lowered) const;
+    [[nodiscard]] News captionFor(const fact::Deleted &deleted) const;
+    [[nodiscard]] News captionFor(const fact::CaughtUp &caughtUp) const;
+    [[nodiscard]] News captionFor(const fact::Installed &installed) const;
+    [[nodiscard]] News captionFor(const fact::Compacted &compacted) const;
+    [[nodiscard]] std::string reasonOf(const fact::Appended &appended) const;
+    [[nodiscard]] std::string reasonOf(const fact::Stored &stored) const;
+    [[nodiscard]] std::string reasonOf(const fact::Committed &commit) const;
+    [[nodiscard]] std::string reasonOf(const fact::Deleted &deleted) const;
+    [[nodiscard]] static std::string reasonOf(const fact::Refused &refused);
+    [[nodiscard]] std::string configChangeWords(const fact::Committed &commit) const;
+    [[nodiscard]] std::string votersWords(const fact::Committed &commit) const;
+    /// Returns the servers of the step whose new entries are not saved yet.
+    [[nodiscard]] NodeSet serversStillSaving() const;
+    [[nodiscard]] std::string storedEntriesTitle(const std::string &what) const;
+
+    // caption_clients.cpp
+    [[nodiscard]] News captionFor(const fact::Sent &sent) const;
+    [[nodiscard]] News captionFor(const fact::Redirected &redirected) const;
+    [[nodiscard]] News captionFor(const fact::Repeated &repeated) const;
+    [[nodiscard]] News captionFor(const fact::Read &read) const;
+    [[nodiscard]] News captionFor(const fact::Answered &answered) const;
+    [[nodiscard]] std::string queuedCommandsWords(const fact::Answered &answered) const;
+    [[nodiscard]] News resultCaptionOf(const fact::Answered &answered) const;
+    [[nodiscard]] std::string reasonOf(const fact::Sent &sent) const;
+
+    // caption_faults.cpp
+    [[nodiscard]] News captionFor(const fact::Health &health) const;
+    [[nodiscard]] News captionFor(const fact::Network &network) const;
+    [[nodiscard]] News captionFor(const fact::Stalled &failedRetries) const;
+    [[nodiscard]] std::string titleOf(const fact::Health &health) const;
+    [[nodiscard]] std::string titleOf(const fact::Network &network) const;
+    [[nodiscard]] std::string reasonOf(const fact::Health &health) const;
+    [[nodiscard]] std::string reasonOf(const fact::Network &network) const;
+    [[nodiscard]] std::string crashEffectWords(const fact::Health &health) const;
+    [[nodiscard]] std::string noLeaderWords(const fact::Stalled &failedRetries) const;
+    [[nodiscard]] std::string lostStateWords() const;
+    [[nodiscard]] std::string majorityOutlookWords() const;
+    /// Says why no majority can work. `outlook` must lack one.
+    [[nodiscard]] std::string noMajorityWords(const fact::Outlook &outlook) const;
+    [[nodiscard]] std::string titleOf(const fact::Stalled &failedRetries) const;
+    [[nodiscard]] std::string reasonOf(const fact::Stalled &failedRetries) const;
+
+    // caption_rules.cpp
+    [[nodiscard]] News captionFor(const fact::Breach &breach) const;
+    [[nodiscard]] static News captionFor(const fact::Violated &violated);
+    [[nodiscard]] std::string ruleBreachWords(const fact::Breach &breach) const;
+
+    // caption_actions.cpp
+    [[nodiscard]] News captionFor(const fact::Acted &acted) const;
+    [[nodiscard]] News droppedMessagesCaption(const fact::Acted &last) const;
+
+    const StoryStep &m_step;
+    const Timeline &m_timeline;
+    const Names &m_names;
+    std::size_t m_serverCount; ///< when the step began
+    bool m_hasBuiltInServers;  ///< the servers are the built-in ones, whose reasons are known
+    Telling m_captionOptions;
+    std::vector<const StoryFact *> m_titleFacts; ///< of the deed, in order
+    NodeSet m_actors;
+};
+
+} // namespace flotilla
