@@ -64,7 +64,7 @@ bool readWorkLines(QByteArray content, KeptWork::Items &items)
 QByteArray bytesOfWorkFile(const QString &name)
 {
     QFile file(name);
-    retryWhileHeld([&] { return file.open(QIODevice::ReadOnly) || !QFile::exists(name); });
+    retryWhileLocked([&] { return file.open(QIODevice::ReadOnly) || !QFile::exists(name); });
     return file.isOpen() ? file.readAll() : QByteArray();
 }
 

@@ -56,13 +56,13 @@ private Q_SLOTS:
     void triesUntilTheFileIsFree()
     {
         int attempts = 0;
-        QVERIFY(retryWhileHeld([&] { return ++attempts == 3; }, 1min));
+        QVERIFY(retryWhileLocked([&] { return ++attempts == 3; }, 1min));
         QCOMPARE(attempts, 3);
     }
 
     void givesUpOnAFileThatStaysHeld()
     {
-        QVERIFY(!retryWhileHeld([] { return false; }, 1ms));
+        QVERIFY(!retryWhileLocked([] { return false; }, 1ms));
     }
 
     void aWriteThatFailsKeepsTheOldFileAndIsNotRepeated()

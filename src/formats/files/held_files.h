@@ -29,19 +29,19 @@ namespace flotilla {
 /// How long a file may be held by a virus scanner, an indexer or OneDrive. They open each file that
 /// was just written, and Windows cannot replace, rename or delete a file while it is open.
 #ifdef Q_OS_WIN
-inline constexpr std::chrono::milliseconds kFileHeldFor{1500};
+inline constexpr std::chrono::milliseconds kFileLockTimeout{1500};
 #else
-inline constexpr std::chrono::milliseconds kFileHeldFor{0};
+inline constexpr std::chrono::milliseconds kFileLockTimeout{0};
 #endif
 
 /// Calls `attempt` until it returns true. Returns false if `patience` has passed since it first failed.
-inline bool retryWhileHeld(const std::function<bool()> &attempt,
-                           std::chrono::milliseconds patience = kFileHeldFor)
+inline bool retryWhileLocked(const std::function<bool()> &attempt,
+                             std::chrono::milliseconds timeout = kFileLockTimeout)
 {
     constexpr unsigned long kPauseMillis = 25;
     if (attempt())
         return true;
-    for (const QDeadlineTimer deadline(patience); !deadline.hasExpired();) {
+    for (const QDeadlineTimer deadline(timeout); !deadline.hasExpired();) {
         QThread::msleep(kPauseMillis);
         if (attempt())
             return true;
@@ -89,7 +89,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
                                            const std::function<bool(QSaveFile &)> &write)
 {
     Result<Done> saved = Done{};
-    retryWhileHeld([&] {
+    retryWhileLocked([&] {
         QSaveFile file(name);
         // Before Qt 6.8.2, commit() ignores a failed flush (QTBUG-132332).
         const bool isWritten = file.open(QIODevice::WriteOnly) && write(file) && file.flush();
@@ -113,7 +113,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
 
 /// Returns the number of the open file that a name such as "-", /dev/stdout or /dev/fd/3 means; else
 /// -1. The shell may have redirected it to a file, which must not be replaced.
-[[nodiscard]] inline int descriptorNamed(const QString &name)
+[[nodiscard]] inline int fileDescriptorForName(const QString &name)
 {
     if (name == u"-")
         return 1;
@@ -131,7 +131,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
 }
 
 /// Returns the path of the Windows device or pipe that a name such as NUL means; else "".
-[[nodiscard]] inline QString windowsDeviceNamed([[maybe_unused]] const QString &name)
+[[nodiscard]] inline QString windowsDevicePathFor([[maybe_unused]] const QString &name)
 {
 #ifdef Q_OS_WIN
     const QString devices = QStringLiteral("//./");
@@ -149,16 +149,16 @@ inline void syncPath([[maybe_unused]] const QString &path)
 [[nodiscard]] inline bool isStream(const QString &name)
 {
     const QFileInfo file(name);
-    return descriptorNamed(name) >= 0 || !windowsDeviceNamed(name).isEmpty()
+    return fileDescriptorForName(name) >= 0 || !windowsDevicePathFor(name).isEmpty()
            || (file.exists() && !file.isFile() && !file.isDir());
 }
 
 /// Opens a file for writing in place. One that is open already is continued.
 [[nodiscard]] inline bool openOutput(QFile &file)
 {
-    if (const QString device = windowsDeviceNamed(file.fileName()); !device.isEmpty())
+    if (const QString device = windowsDevicePathFor(file.fileName()); !device.isEmpty())
         file.setFileName(device);
-    const int descriptor = descriptorNamed(file.fileName());
+    const int descriptor = fileDescriptorForName(file.fileName());
     if (descriptor == 1)
         return file.open(stdout, QIODevice::WriteOnly);
     return descriptor < 0 ? file.open(QIODevice::WriteOnly)
@@ -191,14 +191,14 @@ inline void syncPath([[maybe_unused]] const QString &path)
 /// Copies a file with its permissions, as saveFile() does. QFile::copy() ignores a failed flush.
 [[nodiscard]] inline Result<Done> saveCopy(const QString &from, const QString &to)
 {
-    constexpr qint64 kPiece = qint64{1} << 20;
+    constexpr qint64 kCopyChunkBytes = qint64{1} << 20;
     QFile source(from);
-    if (!retryWhileHeld([&] { return source.open(QIODevice::ReadOnly); }))
+    if (!retryWhileLocked([&] { return source.open(QIODevice::ReadOnly); }))
         return fileError(source.errorString());
     return saveFile(to, [&](QSaveFile &copy) {
         bool ok = source.seek(0);
         while (ok && !source.atEnd())
-            ok = copy.write(source.read(kPiece)) > 0;
+            ok = copy.write(source.read(kCopyChunkBytes)) > 0;
         if (ok && copy.flush()) // some file systems have no permissions
             copy.setPermissions(source.permissions() | QFile::WriteOwner);
         return ok;
@@ -225,7 +225,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
     QSettings ini(draft, QSettings::IniFormat);
     edit(ini);
     const qsizetype keys = ini.allKeys().size();
-    const bool isSynced = retryWhileHeld([&] {
+    const bool isSynced = retryWhileLocked([&] {
         QSettings attempt(draft, QSettings::IniFormat); // the status of an object never recovers
         attempt.sync();
         return attempt.status() != QSettings::AccessError;
@@ -243,19 +243,19 @@ inline void syncPath([[maybe_unused]] const QString &path)
 /// Returns true if the file is gone, also if there was none.
 inline bool removeFile(const QString &name)
 {
-    return retryWhileHeld([&] { return QFile::remove(name) || !QFile::exists(name); });
+    return retryWhileLocked([&] { return QFile::remove(name) || !QFile::exists(name); });
 }
 
 /// Returns true if the folder is gone with all its content.
 inline bool removeFolder(const QString &path)
 {
-    return retryWhileHeld([&] { return QDir(path).removeRecursively(); });
+    return retryWhileLocked([&] { return QDir(path).removeRecursively(); });
 }
 
 /// Renames a file or a folder. Returns false if that fails.
 inline bool renamePath(const QString &from, const QString &to)
 {
-    return retryWhileHeld([&] { return QDir().rename(from, to); });
+    return retryWhileLocked([&] { return QDir().rename(from, to); });
 }
 
 } // namespace flotilla
