@@ -177,7 +177,7 @@ Result<QString> situationInFormat(const CliVerb &verb, const QString &form,
     if (form == u"markdown")
         return markdownOf(situation).chopped(1);
     if (form == u"link")
-        return linkTo(LinkedLogs{textOf(situation)}, {});
+        return linkTo(LinkedLogTable{textOf(situation)}, {});
     return verb.wrong(QStringLiteral("--as must be text, markdown or link, not \"%1\"").arg(form));
 }
 
@@ -203,10 +203,10 @@ Result<Reading> situationFromArguments(const CliVerb &verb, const SituationChoic
         const auto text = loadText(file);
         return text ? readSituation(*text) : text.error();
     }
-    const auto target = targetOf(file);
+    const auto target = parseLink(file);
     if (!target)
         return target.error();
-    const auto *logs = std::get_if<LinkedLogs>(&*target);
+    const auto *logs = std::get_if<LinkedLogTable>(&*target);
     return logs ? readSituation(logs->text)
                 : verb.wrong(QStringLiteral("the link has no table of logs"));
 }

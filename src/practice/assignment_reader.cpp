@@ -399,7 +399,7 @@ Result<Assignment> Assignment::read(const QString &fileName, const QByteArray &b
     if (!utf8 || decoder.hasError())
         return badAssignment(fileName,
                              AssignmentReader::tr("the file is not in Unicode; save it as UTF-8"));
-    return AssignmentReader(fileName, text.split(QLatin1Char(lineEndOf(*utf8)))).read();
+    return AssignmentReader(fileName, text.split(QLatin1Char(detectLineEndingChar(*utf8)))).read();
 }
 
 Result<Assignment> Assignment::load(const QString &fileName)

@@ -97,12 +97,14 @@ GradedFiles readMembers(const std::vector<ZipMember> &members, const QString &pr
     std::map<QString, std::vector<ZipMember>> byFile;
     QStringList names;
     for (const ZipMember &member : members)
-        byFile[names.emplace_back(member.inner.isEmpty() ? member.path : member.inner)].push_back(
-            member);
+        byFile[names.emplace_back(member.outermostNestedZipPath.isEmpty()
+                                      ? member.path
+                                      : member.outermostNestedZipPath)]
+            .push_back(member);
     names.removeDuplicates();
     return readEach(names, prefix, progress, [&](const QString &name) {
         std::vector<ZipMember> &own = byFile[name];
-        if (!own.front().inner.isEmpty()) {
+        if (!own.front().outermostNestedZipPath.isEmpty()) {
             for (ZipMember &member : own)
                 member = {member.path.mid(name.size() + 1), {}, member.read};
             return withoutOthers(prefix + name, readMembers(own, prefix + name + u'/', {}));

@@ -37,7 +37,7 @@ LinkTarget targetFor(std::uint64_t seed)
         return LinkedLesson{static_cast<int>(hashOf(seed, 5) % 20) + 1,
                             static_cast<int>(hashOf(seed, 6) % 9) + 1};
     case 1:
-        return LinkedScenario{QStringLiteral("figure-8-d & more"), instantOf(seed)};
+        return LinkedBuiltInScenario{QStringLiteral("figure-8-d & more"), instantOf(seed)};
     default:
         return LinkedRun{scenarioOf(seed), instantOf(seed)};
     }
@@ -45,7 +45,7 @@ LinkTarget targetFor(std::uint64_t seed)
 
 QString whyNot(const QString &link)
 {
-    const auto target = targetOf(link);
+    const auto target = parseLink(link);
     return target ? QString() : QString::fromStdString(target.error().message);
 }
 
@@ -69,7 +69,7 @@ private Q_SLOTS:
             QVERIFY2(link, link ? "" : link.error().message.c_str());
             QVERIFY(isLink(*link) && link->startsWith(kPage + u'#'));
             QVERIFY2(!link->contains(u' ') && !link->contains(u'"'), qPrintable(*link));
-            const auto back = targetOf(*link);
+            const auto back = parseLink(*link);
             QVERIFY2(back && *back == target, qPrintable(*link));
         }
     }
@@ -83,9 +83,10 @@ private Q_SLOTS:
 
     void canBeWrittenByHand()
     {
-        QVERIFY(*targetOf(QStringLiteral("#lesson=3")) == LinkTarget(LinkedLesson{3, 1}));
-        QVERIFY(*targetOf(QStringLiteral(" https://x.example/?a=b#scenario=figure-7&at=1.5\n"))
-                == LinkTarget(LinkedScenario{QStringLiteral("figure-7"), Instant{1'500'000}}));
+        QVERIFY(*parseLink(QStringLiteral("#lesson=3")) == LinkTarget(LinkedLesson{3, 1}));
+        QVERIFY(
+            *parseLink(QStringLiteral(" https://x.example/?a=b#scenario=figure-7&at=1.5\n"))
+            == LinkTarget(LinkedBuiltInScenario{QStringLiteral("figure-7"), Instant{1'500'000}}));
         QVERIFY(!isLink(QStringLiteral("runs/lesson=3.flotilla")));
     }
 

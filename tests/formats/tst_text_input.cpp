@@ -100,8 +100,8 @@ private Q_SLOTS:
     {
         QCOMPARE(linesOf(QByteArray(".\0./a\nb", 7), 1).front().text, QByteArray(".\0./a", 5));
         const auto appended = linesOf(QByteArray("one\na\0\r\0\n\0b\0\r\0\n\0two\n", 20), 1);
-        QVERIFY(appended.at(1).flaw == InputLine::Flaw::Mixed
-                && appended.at(2).flaw == InputLine::Flaw::Mixed);
+        QVERIFY(appended.at(1).flaw == InputLine::Flaw::MixedEncodings
+                && appended.at(2).flaw == InputLine::Flaw::MixedEncodings);
         QCOMPARE(appended.at(3).text, "two");
         const QString comment = QStringLiteral("#会议");
         QCOMPARE(textsOf(encoded(comment, QStringConverter::Utf16BE, false)), QStringList{comment});

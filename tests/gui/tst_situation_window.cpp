@@ -104,8 +104,8 @@ private Q_SLOTS:
         PracticeDesk desk;
         paste(desk, "a: 1 2\nb: 1");
         desk.window().commands()[CommandId::CopyLink]->trigger();
-        const auto target = targetOf(QGuiApplication::clipboard()->text());
-        QVERIFY(target && *target == LinkTarget(LinkedLogs{QStringLiteral("a: 1 2\nb: 1\n")}));
+        const auto target = parseLink(QGuiApplication::clipboard()->text());
+        QVERIFY(target && *target == LinkTarget(LinkedLogTable{QStringLiteral("a: 1 2\nb: 1\n")}));
         desk.window().commands()[CommandId::SaveRun]->trigger();
         const auto dialogs = desk.window().findChildren<QFileDialog *>();
         QCOMPARE(dialogs.size(), 1);
@@ -183,7 +183,7 @@ private Q_SLOTS:
         PracticeDesk desk;
         paste(desk, "mine: 1 2\nb: 1");
         QAction *own = desk.window().commands()[CommandId::OwnLogs];
-        const QString link = *linkTo(LinkedLogs{QStringLiteral("theirs: 1\nb: 1\n")}, {});
+        const QString link = *linkTo(LinkedLogTable{QStringLiteral("theirs: 1\nb: 1\n")}, {});
         QVERIFY(desk.window().opener().openLink(link));
         desk.click("addButton");
         QVERIFY(logsIn(desk).startsWith(u"theirs"));

@@ -194,7 +194,7 @@ private Q_SLOTS:
         QVERIFY(real.trace == pure.trace);
 
         const auto link = linkTo(LinkedRun{pure.recording, {}}, {});
-        const auto target = link ? targetOf(*link) : link.error();
+        const auto target = link ? parseLink(*link) : link.error();
         QVERIFY(target.ok());
         QVERIFY(test::play(std::get<LinkedRun>(*target).scenario.toUtf8()).trace == pure.trace);
 

@@ -148,7 +148,7 @@ private Q_SLOTS:
     void travelsInALink()
     {
         const Puzzle sent = level("minority-leader");
-        const auto target = targetOf(*linkTo(LinkedRun{sent.source, {}}, {}));
+        const auto target = parseLink(*linkTo(LinkedRun{sent.source, {}}, {}));
         const auto received = puzzleIn(std::get<LinkedRun>(*target).scenario);
         QVERIFY(received && received->id.isEmpty());
         QCOMPARE(received->text, sent.text);

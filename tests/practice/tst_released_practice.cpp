@@ -173,10 +173,10 @@ private Q_SLOTS:
         const auto textIn = [](const char *name) {
             return QString::fromUtf8(bytesOf(ownMaterial(name)));
         };
-        const auto linked = targetOf(textIn("logs/link.txt").trimmed());
+        const auto linked = parseLink(textIn("logs/link.txt").trimmed());
         QVERIFY(linked);
         for (const QString &text : {textIn("logs/logs.txt"), textIn("logs/logs.md"),
-                                    std::get<LinkedLogs>(*linked).text}) {
+                                    std::get<LinkedLogTable>(*linked).text}) {
             const auto read = situation::readSituation(text);
             QVERIFY(read && read->alteration.isEmpty());
             QCOMPARE(textOf(read->situation), textIn("logs/logs.txt"));
@@ -189,15 +189,16 @@ private Q_SLOTS:
         QCOMPARE(links.size(), 4);
         const QString run =
             QString::fromUtf8(bytesOf(releasedFile("scenarios/slow-save.flotilla")));
-        QVERIFY(*targetOf(links[0]) == LinkTarget(LinkedLesson{26, 2}));
-        QVERIFY(*targetOf(links[1])
-                == LinkTarget(LinkedScenario{QStringLiteral("partition"), Instant{500'000}}));
-        QVERIFY(*targetOf(links[2]) == LinkTarget(LinkedRun{run, Instant{110'000}}));
+        QVERIFY(*parseLink(links[0]) == LinkTarget(LinkedLesson{26, 2}));
+        QVERIFY(
+            *parseLink(links[1])
+            == LinkTarget(LinkedBuiltInScenario{QStringLiteral("partition"), Instant{500'000}}));
+        QVERIFY(*parseLink(links[2]) == LinkTarget(LinkedRun{run, Instant{110'000}}));
     }
 
     void aPuzzleAndItsLinkKeepTheirPar()
     {
-        const auto linked = targetOf(linksOfRelease().last());
+        const auto linked = parseLink(linksOfRelease().last());
         QVERIFY(linked);
         for (const QByteArray &text : {bytesOf(releasedFile("puzzle.flotilla")),
                                        std::get<LinkedRun>(*linked).scenario.toUtf8()}) {

@@ -13,12 +13,12 @@ namespace flotilla {
 
 namespace {
 
-struct Signature {
-    const char *begins;
+struct FileSignature {
+    const char *magicBytes;
     const char *name;
 };
 
-constexpr std::array<Signature, 16> kBinaries{{
+constexpr std::array<FileSignature, 16> kBinarySignatures{{
     {"SQLite format 3", QT_TRANSLATE_NOOP("FileKind", "an SQLite database")},
     {"\x89PNG", QT_TRANSLATE_NOOP("FileKind", "a picture (PNG)")},
     {"\xff\xd8\xff", QT_TRANSLATE_NOOP("FileKind", "a picture (JPEG)")},
@@ -41,71 +41,80 @@ constexpr std::array<Signature, 16> kBinaries{{
     {"MZ", QT_TRANSLATE_NOOP("FileKind", "a program")},
 }};
 
-QString nameOf(const char *text)
+QString translatedFileKind(const char *text)
 {
     return QCoreApplication::translate("FileKind", text);
 }
 
-bool contains(const QString &text, const char *expression)
+bool containsPattern(const QString &text, const char *expression)
 {
     return text.contains(
         QRegularExpression(QLatin1StringView(expression), QRegularExpression::MultilineOption));
 }
 
 /// Text whose lines are JSON objects, or that is one.
-KnownFile jsonKind(const QString &text)
+KnownFile classifyJsonFile(const QString &text)
 {
     // "ev" and "seq" are in every line of a trace, and the header has the schema.
-    if (contains(text, "\\A\\s*\\{[^\\n]*\"(schema\"\\s*:\\s*\"flotilla|ev\"|seq\")"))
+    if (containsPattern(text, "\\A\\s*\\{[^\\n]*\"(schema\"\\s*:\\s*\"flotilla|ev\"|seq\")"))
         return {FileType::Trace, {}};
-    if (contains(text,
-                 "\"caller\"\\s*:\\s*\"[^\"]*(raft|etcd)|\"logger\"\\s*:\\s*\"[^\"]*(raft|etcd)"
-                 "|\"local-member-id\""))
-        return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "an etcd server's log"))};
-    if (contains(text, "\\A\\s*\\{[^\\n]*\"(level|severity|msg|message|@timestamp)\"\\s*:"))
+    if (containsPattern(
+            text, "\"caller\"\\s*:\\s*\"[^\"]*(raft|etcd)|\"logger\"\\s*:\\s*\"[^\"]*(raft|etcd)"
+                  "|\"local-member-id\""))
         return {FileType::Foreign,
-                nameOf(QT_TRANSLATE_NOOP("FileKind", "another program's log (JSON)"))};
-    return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "JSON of another kind"))};
+                translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "an etcd server's log"))};
+    if (containsPattern(text, "\\A\\s*\\{[^\\n]*\"(level|severity|msg|message|@timestamp)\"\\s*:"))
+        return {FileType::Foreign,
+                translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "another program's log (JSON)"))};
+    return {FileType::Foreign,
+            translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "JSON of another kind"))};
 }
 
-KnownFile textKind(const QString &text)
+KnownFile classifyTextFile(const QString &text)
 {
-    if (contains(text, "\\A\\s*\\{\\s*(\"|\\}|$)") || contains(text, "\\A\\s*\\[\\s*[\\[{\"\\d]"))
-        return jsonKind(text);
-    if (contains(text, "\\A(\\s|#.*)*+(?i)assignment\\b"))
-        return {FileType::Assignment, nameOf(QT_TRANSLATE_NOOP("FileKind", "an assignment"))};
-    if (contains(text, "^[> ]*\\(flotilla-hand-in\\)"))
-        return {FileType::HandIn, nameOf(QT_TRANSLATE_NOOP("FileKind", "a student's hand-in"))};
-    if (contains(text, "\\A\\s*(<\\?xml|<!DOCTYPE|<html|<svg)"))
-        return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "a web page or XML"))};
-    if (contains(text, "\\A\\s*\\d{4}[-/]\\d\\d[-/]\\d\\d[ T]\\d\\d:\\d\\d"))
+    if (containsPattern(text, "\\A\\s*\\{\\s*(\"|\\}|$)")
+        || containsPattern(text, "\\A\\s*\\[\\s*[\\[{\"\\d]"))
+        return classifyJsonFile(text);
+    if (containsPattern(text, "\\A(\\s|#.*)*+(?i)assignment\\b"))
+        return {FileType::Assignment,
+                translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "an assignment"))};
+    if (containsPattern(text, "^[> ]*\\(flotilla-hand-in\\)"))
+        return {FileType::HandIn,
+                translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "a student's hand-in"))};
+    if (containsPattern(text, "\\A\\s*(<\\?xml|<!DOCTYPE|<html|<svg)"))
         return {FileType::Foreign,
-                contains(text, "\\b(raft|etcd)")
-                    ? nameOf(QT_TRANSLATE_NOOP("FileKind", "a Raft server's log"))
-                    : nameOf(QT_TRANSLATE_NOOP("FileKind", "another program's log"))};
-    if (contains(text, "\\A\\s*(#|(cluster|title|say|speed|bookmark)\\b)"))
+                translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "a web page or XML"))};
+    if (containsPattern(text, "\\A\\s*\\d{4}[-/]\\d\\d[-/]\\d\\d[ T]\\d\\d:\\d\\d"))
+        return {FileType::Foreign,
+                containsPattern(text, "\\b(raft|etcd)")
+                    ? translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "a Raft server's log"))
+                    : translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "another program's log"))};
+    if (containsPattern(text, "\\A\\s*(#|(cluster|title|say|speed|bookmark)\\b)"))
         return {FileType::Scenario, {}};
-    if (contains(text, "\\A\\s*\\[[^\\]\\n]+\\]\\s*$"))
-        return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "a settings file (INI)"))};
-    if (contains(text, "\\A[^\\n,;\\t]+([,;\\t])[^\\n]*\\n[^\\n,;\\t]+\\1"))
-        return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "a table (CSV)"))};
+    if (containsPattern(text, "\\A\\s*\\[[^\\]\\n]+\\]\\s*$"))
+        return {FileType::Foreign,
+                translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "a settings file (INI)"))};
+    if (containsPattern(text, "\\A[^\\n,;\\t]+([,;\\t])[^\\n]*\\n[^\\n,;\\t]+\\1"))
+        return {FileType::Foreign,
+                translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "a table (CSV)"))};
     return {FileType::Scenario, {}}; // its parser says what is wrong with it
 }
 
 } // namespace
 
-KnownFile kindOf(QByteArrayView begin)
+KnownFile kindOf(QByteArrayView firstBytes)
 {
-    for (const auto &[begins, name] : kBinaries)
-        if (begin.startsWith(begins))
-            return {FileType::Foreign, nameOf(name)};
+    for (const auto &[magicBytes, name] : kBinarySignatures)
+        if (firstBytes.startsWith(magicBytes))
+            return {FileType::Foreign, translatedFileKind(name)};
     TextInput input;
-    const QString text = QString::fromUtf8(input.decode(begin)).replace(u'\r', u'\n');
+    const QString text = QString::fromUtf8(input.decode(firstBytes)).replace(u'\r', u'\n');
     if (text.trimmed().isEmpty())
         return {};
     if (text.contains(QChar(u'\0')))
-        return {FileType::Foreign, nameOf(QT_TRANSLATE_NOOP("FileKind", "binary data"))};
-    return textKind(text);
+        return {FileType::Foreign,
+                translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "binary data"))};
+    return classifyTextFile(text);
 }
 
 KnownFile kindOfFile(const QString &fileName)

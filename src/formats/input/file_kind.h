@@ -17,7 +17,7 @@ struct KnownFile {
 inline constexpr qint64 kSniffedBytes = 4096;
 
 /// begin: the first kSniffedBytes of a file, in any encoding, or all of it.
-[[nodiscard]] KnownFile kindOf(QByteArrayView begin);
+[[nodiscard]] KnownFile kindOf(QByteArrayView firstBytes);
 
 /// Returns the same for a file on the disk; it is Empty if it cannot be read.
 [[nodiscard]] KnownFile kindOfFile(const QString &fileName);

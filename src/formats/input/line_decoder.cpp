@@ -9,21 +9,24 @@ namespace flotilla {
 
 namespace {
 
-constexpr QByteArrayView kMarkOfUtf8("\xef\xbb\xbf", 3);
+constexpr QByteArrayView kUtf8ByteOrderMark("\xef\xbb\xbf", 3);
 
 /// Returns nothing while further bytes can change the answer.
-std::optional<QStringConverter::Encoding> encodingOfStream(QByteArrayView begin, bool isAll)
+std::optional<QStringConverter::Encoding> encodingOfStream(QByteArrayView firstBytes,
+                                                           bool isWholeStream)
 {
-    const QStringConverter::Encoding guess = encodingOf(begin);
-    const bool isPlain = guess == QStringConverter::Utf8 && !begin.contains('\0');
-    if (begin.size() < 4) {
-        const bool isKnown = isPlain && begin.size() >= 2 && !kMarkOfUtf8.startsWith(begin);
-        return isAll || isKnown ? std::optional(guess) : std::nullopt;
+    const QStringConverter::Encoding guess = encodingOf(firstBytes);
+    const bool isPlain = guess == QStringConverter::Utf8 && !firstBytes.contains('\0');
+    if (firstBytes.size() < 4) {
+        const bool isKnown =
+            isPlain && firstBytes.size() >= 2 && !kUtf8ByteOrderMark.startsWith(firstBytes);
+        return isWholeStream || isKnown ? std::optional(guess) : std::nullopt;
     }
     // A message may contain a NUL, so UTF-16 without a mark has to show in two characters. Only a
     // comment may continue in any script.
-    const bool isSure = QStringConverter::encodingForData(begin) || begin.first(2).contains('#')
-                        || encodingOf(begin.sliced(2)) == guess;
+    const bool isSure = QStringConverter::encodingForData(firstBytes)
+                        || firstBytes.first(2).contains('#')
+                        || encodingOf(firstBytes.sliced(2)) == guess;
     return isSure ? guess : QStringConverter::Utf8;
 }
 
@@ -51,10 +54,10 @@ QString InputLine::flawWords() const
     case Flaw::TooLong:
         return QStringLiteral("the line is too long: a line has at most %1 bytes")
             .arg(kMaxInputLine);
-    case Flaw::Mixed:
+    case Flaw::MixedEncodings:
         return QStringLiteral(
             "the line is UTF-16, but the input began as UTF-8; save all of it as UTF-8");
-    case Flaw::Damaged:
+    case Flaw::BrokenCharacter:
         return QStringLiteral("the line has half a character; save the file again, as UTF-8");
     }
     return {};
@@ -62,80 +65,85 @@ QString InputLine::flawWords() const
 
 void LineDecoder::add(QByteArrayView bytes)
 {
-    m_bytes.remove(0, m_begin);
-    m_searched -= std::exchange(m_begin, 0);
-    m_bytes.append(bytes);
+    m_buffer.remove(0, m_lineStart);
+    m_searchPosition -= std::exchange(m_lineStart, 0);
+    m_buffer.append(bytes);
 }
 
 std::optional<InputLine> LineDecoder::next()
 {
-    if (!findEncoding())
+    if (!detectEncoding())
         return std::nullopt;
-    if (m_skipsLine) {
-        m_skipsLine = !find(m_lineEnd);
-        m_knowsLineEnd = true;
-        m_searched += m_skipsLine ? 0 : m_lineEnd.size();
-        m_begin = m_searched;
-        if (m_skipsLine)
+    if (m_isSkippingLongLine) {
+        m_isSkippingLongLine = !advanceSearchTo(m_encodedLineEnding);
+        m_isLineEndFinal = true;
+        m_searchPosition += m_isSkippingLongLine ? 0 : m_encodedLineEnding.size();
+        m_lineStart = m_searchPosition;
+        if (m_isSkippingLongLine)
             return std::nullopt;
     }
-    if (m_hasEnded && !std::exchange(m_knowsLineEnd, true) && !find(m_lineEnd)) {
-        m_lineEnd = encodedAs(m_encoding, u"\r");
-        m_searched = m_begin;
+    if (m_hasEnded && !std::exchange(m_isLineEndFinal, true)
+        && !advanceSearchTo(m_encodedLineEnding)) {
+        m_encodedLineEnding = encodedAs(m_encoding, u"\r");
+        m_searchPosition = m_lineStart;
     }
-    if (find(m_lineEnd)) {
-        m_knowsLineEnd = true;
-        return takeUpTo(m_searched);
+    if (advanceSearchTo(m_encodedLineEnding)) {
+        m_isLineEndFinal = true;
+        return takeLineUpTo(m_searchPosition);
     }
-    if (m_hasEnded && m_begin < m_bytes.size())
-        return takeUpTo(m_bytes.size());
+    if (m_hasEnded && m_lineStart < m_buffer.size())
+        return takeLineUpTo(m_buffer.size());
     // No code unit takes less than a byte of UTF-8. A mark and a CR do not count.
-    m_skipsLine =
-        (m_searched - m_begin) / m_lineEnd.size() > kMaxInputLine + kMarkOfUtf8.size() + 1;
-    return m_skipsLine ? std::optional(InputLine{{}, InputLine::Flaw::TooLong}) : std::nullopt;
+    m_isSkippingLongLine = (m_searchPosition - m_lineStart) / m_encodedLineEnding.size()
+                           > kMaxInputLine + kUtf8ByteOrderMark.size() + 1;
+    return m_isSkippingLongLine ? std::optional(InputLine{{}, InputLine::Flaw::TooLong})
+                                : std::nullopt;
 }
 
-bool LineDecoder::findEncoding()
+bool LineDecoder::detectEncoding()
 {
     if (const auto found =
-            m_lineEnd.isEmpty() ? encodingOfStream(m_bytes, m_hasEnded) : std::nullopt) {
+            m_encodedLineEnding.isEmpty() ? encodingOfStream(m_buffer, m_hasEnded) : std::nullopt) {
         m_encoding = *found;
-        m_lineEnd = encodedAs(m_encoding, u"\n");
+        m_encodedLineEnding = encodedAs(m_encoding, u"\n");
     }
-    return !m_lineEnd.isEmpty();
+    return !m_encodedLineEnding.isEmpty();
 }
 
-bool LineDecoder::find(QByteArrayView code)
+bool LineDecoder::advanceSearchTo(QByteArrayView encodedChar)
 {
     // In UTF-16, the same bytes can be the halves of two other characters.
-    qsizetype at = m_bytes.indexOf(code, m_searched);
-    while (at >= 0 && at % code.size() != 0)
-        at = m_bytes.indexOf(code, at + 1);
-    m_searched = at >= 0 ? at : std::max(m_begin, m_bytes.size() - m_bytes.size() % code.size());
+    qsizetype at = m_buffer.indexOf(encodedChar, m_searchPosition);
+    while (at >= 0 && at % encodedChar.size() != 0)
+        at = m_buffer.indexOf(encodedChar, at + 1);
+    m_searchPosition =
+        at >= 0 ? at
+                : std::max(m_lineStart, m_buffer.size() - m_buffer.size() % encodedChar.size());
     return at >= 0;
 }
 
-InputLine LineDecoder::takeUpTo(qsizetype end)
+InputLine LineDecoder::takeLineUpTo(qsizetype end)
 {
-    QByteArray text = m_bytes.sliced(m_begin, end - m_begin);
-    m_begin = m_searched = std::min(end + m_lineEnd.size(), m_bytes.size());
+    QByteArray text = m_buffer.sliced(m_lineStart, end - m_lineStart);
+    m_lineStart = m_searchPosition = std::min(end + m_encodedLineEnding.size(), m_buffer.size());
     // Each line may begin with a mark, since files may have been joined.
     if (m_encoding != QStringConverter::Utf8) {
         QStringDecoder decode(m_encoding);
         const QString wide = text.isEmpty() ? QString() : QString(decode(text));
-        if (text.size() % m_lineEnd.size() != 0 || decode.hasError() || !wide.isValidUtf16())
-            return {{}, InputLine::Flaw::Damaged};
+        if (text.size() % m_encodedLineEnding.size() != 0 || decode.hasError()
+            || !wide.isValidUtf16())
+            return {{}, InputLine::Flaw::BrokenCharacter};
         text = wide.toUtf8();
     } else {
         // The second byte of a line feed in UTF-16 begins the next line.
-        const bool continues = m_wasMixed && text.startsWith('\0');
+        const bool continues = m_lastLineHadMixedEncodings && text.startsWith('\0');
         if (continues)
             text.remove(0, 1);
-        m_wasMixed = looksLikeUtf16(text) || (continues && text.contains('\0'));
-        if (m_wasMixed)
-            return {{}, InputLine::Flaw::Mixed};
-        if (text.startsWith(kMarkOfUtf8))
-            text.remove(0, kMarkOfUtf8.size());
+        m_lastLineHadMixedEncodings = looksLikeUtf16(text) || (continues && text.contains('\0'));
+        if (m_lastLineHadMixedEncodings)
+            return {{}, InputLine::Flaw::MixedEncodings};
+        if (text.startsWith(kUtf8ByteOrderMark))
+            text.remove(0, kUtf8ByteOrderMark.size());
     }
     if (text.endsWith('\r'))
         text.chop(1);

@@ -17,8 +17,8 @@ struct InputLine {
     enum class Flaw : std::uint8_t {
         None,
         TooLong,
-        Damaged, ///< it has half a character of UTF-16 or UTF-32
-        Mixed,   ///< it is UTF-16, in a stream that began as UTF-8
+        BrokenCharacter, ///< it has half a character of UTF-16 or UTF-32
+        MixedEncodings,  ///< it is UTF-16, in a stream that began as UTF-8
     };
 
     /// Without its end; empty if there is a flaw. UTF-8 passes unchecked, and others become UTF-8.
@@ -44,19 +44,19 @@ public:
     [[nodiscard]] std::optional<InputLine> next();
 
 private:
-    [[nodiscard]] bool findEncoding();
+    [[nodiscard]] bool detectEncoding();
     /// Moves m_searched to the next character with this code, and returns false if there is none.
-    [[nodiscard]] bool find(QByteArrayView code);
-    [[nodiscard]] InputLine takeUpTo(qsizetype end);
+    [[nodiscard]] bool advanceSearchTo(QByteArrayView encodedChar);
+    [[nodiscard]] InputLine takeLineUpTo(qsizetype end);
 
-    QByteArray m_bytes;
-    qsizetype m_begin = 0;    ///< of the current line in m_bytes
-    qsizetype m_searched = 0; ///< that line has no end before this place
+    QByteArray m_buffer;
+    qsizetype m_lineStart = 0;      ///< of the current line in m_bytes
+    qsizetype m_searchPosition = 0; ///< that line has no end before this place
     QStringConverter::Encoding m_encoding = QStringConverter::Utf8;
-    QByteArray m_lineEnd; ///< in that encoding; empty until it is known
-    bool m_knowsLineEnd = false;
-    bool m_wasMixed = false;  ///< the line before
-    bool m_skipsLine = false; ///< it has been returned as too long
+    QByteArray m_encodedLineEnding; ///< in that encoding; empty until it is known
+    bool m_isLineEndFinal = false;
+    bool m_lastLineHadMixedEncodings = false; ///< the line before
+    bool m_isSkippingLongLine = false;        ///< it has been returned as too long
     bool m_hasEnded = false;
 };
 

@@ -13,10 +13,10 @@ inline void sortNaturally(QStringList &names)
         constexpr qsizetype kDigits = 20;
         qsizetype digits = 0;
         for (qsizetype at = name.size(); at >= 0; --at) {
-            const bool goesOn = at > 0 && name[at - 1].isDigit();
-            if (!goesOn && digits > 0 && digits < kDigits)
+            const bool isInNumber = at > 0 && name[at - 1].isDigit();
+            if (!isInNumber && digits > 0 && digits < kDigits)
                 name.insert(at, QString(kDigits - digits, u'0'));
-            digits = goesOn ? digits + 1 : 0;
+            digits = isInNumber ? digits + 1 : 0;
         }
         return name;
     };

@@ -14,17 +14,17 @@ namespace {
 
 /// The packages register its scheme with the desktop.
 const QString kDesktopAddress = QStringLiteral("flotilla://open/");
-const QString kLesson = QStringLiteral("lesson");
-const QString kPage = QStringLiteral("page");
-const QString kScenario = QStringLiteral("scenario");
-const QString kRun = QStringLiteral("run");
-const QString kLogs = QStringLiteral("logs");
-const QString kAt = QStringLiteral("at");
+const QString kLessonQueryKey = QStringLiteral("lesson");
+const QString kPageQueryKey = QStringLiteral("page");
+const QString kScenarioQueryKey = QStringLiteral("scenario");
+const QString kRunQueryKey = QStringLiteral("run");
+const QString kLogsQueryKey = QStringLiteral("logs");
+const QString kTimeQueryKey = QStringLiteral("at");
 
 /// A link that somebody has joined by hand may be longer than ours; what is behind it has an end nevertheless.
-constexpr qsizetype kMostRead = 8 * kMostLinkLength;
+constexpr qsizetype kMostParsedLinkLength = 8 * kMostLinkLength;
 constexpr qint64 kMicrosPerSecond = 1'000'000;
-constexpr auto kBase64 = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
+constexpr auto kLinkBase64Options = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
 
 /// In seconds, such as "1.28431".
 QString secondsText(Instant at)
@@ -32,12 +32,12 @@ QString secondsText(Instant at)
     return QString::fromStdString(withoutZeros(inSeconds(at, 6)));
 }
 
-Result<std::optional<Instant>> instantIn(const QUrlQuery &query)
+Result<std::optional<Instant>> timeInQuery(const QUrlQuery &query)
 {
-    if (!query.hasQueryItem(kAt))
+    if (!query.hasQueryItem(kTimeQueryKey))
         return std::optional<Instant>();
     static const QRegularExpression seconds(QStringLiteral("^([0-9]{1,9})(?:\\.([0-9]{1,6}))?$"));
-    const QString text = query.queryItemValue(kAt);
+    const QString text = query.queryItemValue(kTimeQueryKey);
     const auto match = seconds.match(text);
     if (!match.hasMatch())
         return inputError(
@@ -50,7 +50,7 @@ Result<std::optional<Instant>> instantIn(const QUrlQuery &query)
 }
 
 /// A number from 1 up; nothing if it is none.
-std::optional<int> countIn(const QUrlQuery &query, const QString &key)
+std::optional<int> positiveNumberInQuery(const QUrlQuery &query, const QString &key)
 {
     bool isNumber = false;
     const int number = query.queryItemValue(key).toInt(&isNumber);
@@ -60,18 +60,18 @@ std::optional<int> countIn(const QUrlQuery &query, const QString &key)
 QUrlQuery queryFor(const LinkedLesson &lesson)
 {
     QUrlQuery query;
-    query.addQueryItem(kLesson, QString::number(lesson.number));
+    query.addQueryItem(kLessonQueryKey, QString::number(lesson.number));
     if (lesson.page > 1)
-        query.addQueryItem(kPage, QString::number(lesson.page));
+        query.addQueryItem(kPageQueryKey, QString::number(lesson.page));
     return query;
 }
 
-QUrlQuery queryFor(const LinkedScenario &scenario)
+QUrlQuery queryFor(const LinkedBuiltInScenario &scenario)
 {
     QUrlQuery query;
-    query.addQueryItem(kScenario, scenario.name);
+    query.addQueryItem(kScenarioQueryKey, scenario.name);
     if (scenario.at)
-        query.addQueryItem(kAt, secondsText(*scenario.at));
+        query.addQueryItem(kTimeQueryKey, secondsText(*scenario.at));
     return query;
 }
 
@@ -79,30 +79,31 @@ QUrlQuery queryFor(const LinkedRun &run)
 {
     QUrlQuery query;
     const QByteArray bytes = qCompress(run.scenario.toUtf8(), 9);
-    query.addQueryItem(kRun, QString::fromLatin1(bytes.toBase64(kBase64)));
+    query.addQueryItem(kRunQueryKey, QString::fromLatin1(bytes.toBase64(kLinkBase64Options)));
     if (run.at)
-        query.addQueryItem(kAt, secondsText(*run.at));
+        query.addQueryItem(kTimeQueryKey, secondsText(*run.at));
     return query;
 }
 
-QUrlQuery queryFor(const LinkedLogs &logs)
+QUrlQuery queryFor(const LinkedLogTable &logs)
 {
     QUrlQuery query;
-    query.addQueryItem(kLogs,
-                       QString::fromLatin1(qCompress(logs.text.toUtf8(), 9).toBase64(kBase64)));
+    query.addQueryItem(
+        kLogsQueryKey,
+        QString::fromLatin1(qCompress(logs.text.toUtf8(), 9).toBase64(kLinkBase64Options)));
     return query;
 }
 
-Result<QString> scenarioIn(const QString &packed)
+Result<QString> unpackLinkText(const QString &packed)
 {
     const Error damaged =
         inputError(QStringLiteral("the link is damaged: its run cannot be read; copy "
                                   "the whole link again, to its last letter"));
     const auto bytes = QByteArray::fromBase64Encoding(
-        packed.toLatin1(), kBase64 | QByteArray::AbortOnBase64DecodingErrors);
+        packed.toLatin1(), kLinkBase64Options | QByteArray::AbortOnBase64DecodingErrors);
     // Shorter than the length and the checksum that each has, it is not worth Qt's warning.
-    constexpr qsizetype kLeast = 4 + 6;
-    if (!bytes || bytes.decoded.size() < kLeast)
+    constexpr qsizetype kLeastCompressedBytes = 4 + 6;
+    if (!bytes || bytes.decoded.size() < kLeastCompressedBytes)
         return damaged;
     const QByteArray text = qUncompress(bytes.decoded);
     if (text.isEmpty())
@@ -120,10 +121,10 @@ bool isLink(const QString &text)
     return link.match(text.trimmed()).hasMatch();
 }
 
-Result<QString> linkTo(const LinkTarget &target, const QString &page)
+Result<QString> linkTo(const LinkTarget &target, const QString &pageUrl)
 {
     const QUrlQuery query = std::visit([](const auto &what) { return queryFor(what); }, target);
-    const QString address = page.isEmpty() ? kDesktopAddress : page.section(u'#', 0, 0);
+    const QString address = pageUrl.isEmpty() ? kDesktopAddress : pageUrl.section(u'#', 0, 0);
     const QString link = address + u'#' + query.toString(QUrl::FullyEncoded);
     if (link.size() > kMostLinkLength)
         return Error{
@@ -135,37 +136,39 @@ Result<QString> linkTo(const LinkTarget &target, const QString &page)
     return link;
 }
 
-Result<LinkTarget> targetOf(const QString &link)
+Result<LinkTarget> parseLink(const QString &link)
 {
-    if (link.size() > kMostRead)
+    if (link.size() > kMostParsedLinkLength)
         return inputError(
             QStringLiteral("the link is too long: it has %1 characters, and at most %2 are read")
                 .arg(link.size())
-                .arg(kMostRead));
+                .arg(kMostParsedLinkLength));
     const QUrlQuery query(link.trimmed().section(u'#', 1));
-    const auto at = instantIn(query);
+    const auto at = timeInQuery(query);
     if (!at)
         return at.error();
-    if (query.hasQueryItem(kRun)) {
-        auto scenario = scenarioIn(query.queryItemValue(kRun));
+    if (query.hasQueryItem(kRunQueryKey)) {
+        auto scenario = unpackLinkText(query.queryItemValue(kRunQueryKey));
         if (!scenario)
             return scenario.error();
         return LinkTarget(LinkedRun{*std::move(scenario), *at});
     }
-    if (query.hasQueryItem(kLogs)) {
-        auto text = scenarioIn(query.queryItemValue(kLogs));
+    if (query.hasQueryItem(kLogsQueryKey)) {
+        auto text = unpackLinkText(query.queryItemValue(kLogsQueryKey));
         if (!text)
             return text.error();
-        return LinkTarget(LinkedLogs{*std::move(text)});
+        return LinkTarget(LinkedLogTable{*std::move(text)});
     }
-    if (query.hasQueryItem(kScenario))
-        return LinkTarget(LinkedScenario{query.queryItemValue(kScenario, QUrl::FullyDecoded), *at});
-    if (!query.hasQueryItem(kLesson))
+    if (query.hasQueryItem(kScenarioQueryKey))
+        return LinkTarget(LinkedBuiltInScenario{
+            query.queryItemValue(kScenarioQueryKey, QUrl::FullyDecoded), *at});
+    if (!query.hasQueryItem(kLessonQueryKey))
         return inputError(
             QStringLiteral("the link has no run: it should end with #run=…, #lesson=… or "
                            "#scenario=…"));
-    const auto number = countIn(query, kLesson);
-    const auto page = query.hasQueryItem(kPage) ? countIn(query, kPage) : 1;
+    const auto number = positiveNumberInQuery(query, kLessonQueryKey);
+    const auto page =
+        query.hasQueryItem(kPageQueryKey) ? positiveNumberInQuery(query, kPageQueryKey) : 1;
     if (!number || !page)
         return inputError(
             QStringLiteral("the link has no valid lesson; it should end with a number, such as "

@@ -17,10 +17,10 @@ struct LinkedLesson {
     bool operator==(const LinkedLesson &) const = default;
 };
 /// A scenario that comes with the program, played up to a time.
-struct LinkedScenario {
+struct LinkedBuiltInScenario {
     QString name;
     std::optional<Instant> at; ///< empty: it has not begun
-    bool operator==(const LinkedScenario &) const = default;
+    bool operator==(const LinkedBuiltInScenario &) const = default;
 };
 /// A saved run, as text in the scenario language, shown at a time.
 struct LinkedRun {
@@ -29,11 +29,11 @@ struct LinkedRun {
     bool operator==(const LinkedRun &) const = default;
 };
 /// A table of logs, as text.
-struct LinkedLogs {
+struct LinkedLogTable {
     QString text;
-    bool operator==(const LinkedLogs &) const = default;
+    bool operator==(const LinkedLogTable &) const = default;
 };
-using LinkTarget = std::variant<LinkedLesson, LinkedScenario, LinkedRun, LinkedLogs>;
+using LinkTarget = std::variant<LinkedLesson, LinkedBuiltInScenario, LinkedRun, LinkedLogTable>;
 
 /// Longer links are cut by some programs that pass them on.
 inline constexpr qsizetype kMostLinkLength = 8000;
@@ -42,8 +42,8 @@ inline constexpr qsizetype kMostLinkLength = 8000;
 [[nodiscard]] bool isLink(const QString &text);
 /// Returns a link that opens the target. page: address of the web page that has the program; if it is empty,
 /// the link is a flotilla:// link for the desktop program. Refused if the link would be longer than kMostLinkLength.
-[[nodiscard]] Result<QString> linkTo(const LinkTarget &target, const QString &page);
+[[nodiscard]] Result<QString> linkTo(const LinkTarget &target, const QString &pageUrl);
 /// Returns what a link opens, whatever page it names.
-[[nodiscard]] Result<LinkTarget> targetOf(const QString &link);
+[[nodiscard]] Result<LinkTarget> parseLink(const QString &link);
 
 } // namespace flotilla

@@ -6,22 +6,22 @@
 
 namespace flotilla {
 
-QStringConverter::Encoding encodingOf(QByteArrayView begin)
+QStringConverter::Encoding encodingOf(QByteArrayView firstBytes)
 {
-    if (const auto marked = QStringConverter::encodingForData(begin))
+    if (const auto marked = QStringConverter::encodingForData(firstBytes))
         return *marked;
     // Every text begins with an ASCII character, which has one byte that is not zero.
-    if (begin.size() >= 2 && begin[0] != 0 && begin[1] == 0)
+    if (firstBytes.size() >= 2 && firstBytes[0] != 0 && firstBytes[1] == 0)
         return QStringConverter::Utf16LE;
-    if (begin.size() >= 2 && begin[0] == 0 && begin[1] != 0)
+    if (firstBytes.size() >= 2 && firstBytes[0] == 0 && firstBytes[1] != 0)
         return QStringConverter::Utf16BE;
     return QStringConverter::Utf8;
 }
 
 QByteArray TextInput::decode(QByteArrayView bytes)
 {
-    if (!m_begun && !bytes.isEmpty()) {
-        m_begun = true;
+    if (!m_isEncodingKnown && !bytes.isEmpty()) {
+        m_isEncodingKnown = true;
         const auto encoding = encodingOf(bytes);
         if (encoding != QStringConverter::Utf8)
             m_decoder.emplace(encoding);
@@ -53,7 +53,7 @@ void mendSettingsFile(const QString &fileName)
         (void)saveFile(fileName, *text);
 }
 
-char lineEndOf(QByteArrayView utf8)
+char detectLineEndingChar(QByteArrayView utf8)
 {
     return utf8.contains('\n') || !utf8.contains('\r') ? '\n' : '\r';
 }

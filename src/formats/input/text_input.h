@@ -10,7 +10,7 @@
 namespace flotilla {
 
 /// Returns the encoding of a text that begins with these bytes.
-[[nodiscard]] QStringConverter::Encoding encodingOf(QByteArrayView begin);
+[[nodiscard]] QStringConverter::Encoding encodingOf(QByteArrayView firstBytes);
 
 /// Turns the text that people and programs hand in into UTF-8, piece by piece: scenarios, traces
 /// and settings.
@@ -27,7 +27,7 @@ public:
     [[nodiscard]] bool hasError() const { return m_decoder && m_decoder->hasError(); }
 
 private:
-    bool m_begun = false;
+    bool m_isEncodingKnown = false;
     std::optional<QStringDecoder> m_decoder;          ///< of another encoding than UTF-8
     QStringEncoder m_encoder{QStringConverter::Utf8}; ///< it keeps half of a surrogate pair
 };
@@ -37,7 +37,7 @@ private:
 
 /// Returns the character that ends the lines of a whole text: LF (also behind a CR), or the CR of old
 /// Macs where there is no LF at all.
-[[nodiscard]] char lineEndOf(QByteArrayView utf8);
+[[nodiscard]] char detectLineEndingChar(QByteArrayView utf8);
 
 /// Saves a file of settings as UTF-8 if an editor has left it in UTF-16, which QSettings can't read. A
 /// file that can't be read or written stays as it is.

@@ -16,9 +16,9 @@
 
 namespace flotilla {
 
-bool isZip(QByteArrayView begin)
+bool isZip(QByteArrayView firstBytes)
 {
-    return begin.startsWith("PK\x03\x04") || begin.startsWith("PK\x05\x06");
+    return firstBytes.startsWith("PK\x03\x04") || firstBytes.startsWith("PK\x05\x06");
 }
 
 #ifdef FLOTILLA_READS_ZIP
@@ -26,17 +26,17 @@ bool isZip(QByteArrayView begin)
 namespace {
 
 constexpr zip_uint64_t kMegabyte = 1'000'000;
-constexpr int kDeepestZip = 3; ///< the platform's zip, the student's, and a document in that
+constexpr int kMostZipDepth = 3; ///< the platform's zip, the student's, and a document in that
 
 /// What a zip may unpack to, together with the zips in it.
-struct ZipLimit {
+struct UnpackedSize {
     zip_uint64_t bytes = 0;
     zip_uint64_t files = 0;
 };
-constexpr ZipLimit kOuterZip{2000 * kMegabyte, 50'000};
-constexpr ZipLimit kInnerZip{100 * kMegabyte, 5'000};
+constexpr UnpackedSize kOuterZipLimit{2000 * kMegabyte, 50'000};
+constexpr UnpackedSize kInnerZipLimit{100 * kMegabyte, 5'000};
 
-Error tooLargeZip(const ZipLimit &limit)
+Error zipTooLargeError(const UnpackedSize &limit)
 {
     return inputError(QStringLiteral("it unpacks to more than %1 MB or %2 files; make a zip of the "
                                      "hand-ins alone")
@@ -67,12 +67,12 @@ struct OpenZip {
     }
 
     /// The sizes in a zip can be wrong, so the caller's limit is the only one that counts.
-    [[nodiscard]] Result<QByteArray> read(zip_uint64_t index, zip_uint64_t most) const
+    [[nodiscard]] Result<QByteArray> read(zip_uint64_t index, zip_uint64_t mostBytes) const
     {
         const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> member(
             zip_fopen_index(zip.get(), index, 0), zip_fclose);
-        QByteArray content(static_cast<qsizetype>(most), Qt::Uninitialized);
-        const zip_int64_t count = member ? zip_fread(member.get(), content.data(), most) : -1;
+        QByteArray content(static_cast<qsizetype>(mostBytes), Qt::Uninitialized);
+        const zip_int64_t count = member ? zip_fread(member.get(), content.data(), mostBytes) : -1;
         if (count < 0)
             return inputError(QStringLiteral("it cannot be unpacked (%1); ask for the file again")
                                   .arg(QString::fromUtf8(member ? zip_file_strerror(member.get())
@@ -85,14 +85,14 @@ struct OpenZip {
 /// The files of a zip, and what they unpack to.
 struct ZipListing {
     std::vector<ZipMember> members;
-    ZipLimit used;
+    UnpackedSize unpacked;
 
     /// Returns false if the limit is exceeded.
-    bool use(const ZipLimit &more, const ZipLimit &limit)
+    bool addWithinLimit(const UnpackedSize &more, const UnpackedSize &limit)
     {
-        used.bytes += std::min(more.bytes, limit.bytes + 1);
-        used.files += more.files;
-        return used.bytes <= limit.bytes && used.files <= limit.files;
+        unpacked.bytes += std::min(more.bytes, limit.bytes + 1);
+        unpacked.files += more.files;
+        return unpacked.bytes <= limit.bytes && unpacked.files <= limit.files;
     }
 };
 
@@ -100,11 +100,11 @@ Result<ZipListing> listZip(const std::shared_ptr<OpenZip> &open, int depth);
 
 Result<ZipListing> listInnerZip(const OpenZip &outer, const zip_stat_t &entry, int depth)
 {
-    if (depth > kDeepestZip)
+    if (depth > kMostZipDepth)
         return inputError(QStringLiteral("it is a zip within %1 others; ask for the hand-in alone")
-                              .arg(kDeepestZip));
-    if (entry.size > kInnerZip.bytes)
-        return tooLargeZip(kInnerZip);
+                              .arg(kMostZipDepth));
+    if (entry.size > kInnerZipLimit.bytes)
+        return zipTooLargeError(kInnerZipLimit);
     auto bytes = outer.read(entry.index, entry.size);
     if (!bytes)
         return bytes.error();
@@ -117,32 +117,33 @@ Result<ZipListing> listInnerZip(const OpenZip &outer, const zip_stat_t &entry, i
 Result<ZipListing> listZip(const std::shared_ptr<OpenZip> &open, int depth)
 {
     constexpr zip_uint64_t kSignatureBytes = 4;
-    const ZipLimit &limit = depth == 1 ? kOuterZip : kInnerZip;
+    const UnpackedSize &limit = depth == 1 ? kOuterZipLimit : kInnerZipLimit;
     ZipListing listing;
     std::vector<zip_stat_t> entries;
     for (zip_stat_t entry; zip_stat_index(open->zip.get(), entries.size(), 0, &entry) == 0;) {
-        if (!listing.use({entry.size, 1}, limit))
-            return tooLargeZip(limit);
+        if (!listing.addWithinLimit({entry.size, 1}, limit))
+            return zipTooLargeError(limit);
         entries.push_back(entry);
     }
     for (const zip_stat_t &entry : entries) {
         const QString path = QString::fromUtf8(entry.name).replace(u'\\', u'/');
         if (path.endsWith(u'/'))
             continue;
-        if (const auto begin = open->read(entry.index, kSignatureBytes); !begin || !isZip(*begin)) {
+        if (const auto firstBytes = open->read(entry.index, kSignatureBytes);
+            !firstBytes || !isZip(*firstBytes)) {
             // One byte more reaches the end, where the checksum is compared.
             listing.members.push_back(
-                {path, {}, [open, index = entry.index, size = entry.size + 1](qint64 most) {
-                     return open->read(index, std::min(size, static_cast<zip_uint64_t>(most)));
+                {path, {}, [open, index = entry.index, size = entry.size + 1](qint64 mostBytes) {
+                     return open->read(index, std::min(size, static_cast<zip_uint64_t>(mostBytes)));
                  }});
         } else if (const auto inner = listInnerZip(*open, entry, depth + 1); !inner) {
             listing.members.push_back(
                 {path, {}, [why = inner.error()](qint64) { return Result<QByteArray>(why); }});
-        } else if (listing.use(inner->used, limit)) {
+        } else if (listing.addWithinLimit(inner->unpacked, limit)) {
             for (const ZipMember &member : inner->members)
                 listing.members.push_back({path + u'/' + member.path, path, member.read});
         } else {
-            return tooLargeZip(limit);
+            return zipTooLargeError(limit);
         }
     }
     return listing;

@@ -68,7 +68,7 @@ Result<Script> readLines(const QString &fileName, const QByteArray &text,
     Script script;
     script.fileName = fileName;
     bool isInHead = true;
-    const char lineEnd = lineEndOf(text);
+    const char lineEnd = detectLineEndingChar(text);
     int number = 0;
     for (qsizetype start = 0; start < text.size();) {
         if (++number > limits.lines)

@@ -108,7 +108,7 @@ Result<LoadedRun> loadLinked(const LinkedLesson &lesson)
                         static_cast<std::size_t>(lesson.page));
 }
 
-Result<LoadedRun> loadLinked(const LinkedScenario &scenario)
+Result<LoadedRun> loadLinked(const LinkedBuiltInScenario &scenario)
 {
     const QDir folder(QStringLiteral(":/flotilla/scenarios"));
     const QString file = scenario.name + QStringLiteral(".flotilla");
@@ -133,7 +133,7 @@ Result<LoadedRun> loadLinked(const LinkedRun &run)
     return loadParsed(*script, title, 1, run.at);
 }
 
-Result<LoadedRun> loadLinked(const LinkedLogs &logs)
+Result<LoadedRun> loadLinked(const LinkedLogTable &logs)
 {
     LoadedRun run = loadSetup({});
     run.logs = logs.text;
@@ -167,7 +167,7 @@ Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage)
     if (!script) {
         const auto text = situation::loadText(file);
         const bool isTable = !file.endsWith(u".flotilla") && text && situation::isTable(*text);
-        return isTable ? loadLinked(LinkedLogs{*text}) : script.error();
+        return isTable ? loadLinked(LinkedLogTable{*text}) : script.error();
     }
     const QFileInfo info(file);
     return loadParsed(*script, file.startsWith(u':') ? info.completeBaseName() : info.fileName(),
@@ -176,7 +176,7 @@ Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage)
 
 Result<LoadedRun> loadLink(const QString &link)
 {
-    const auto target = targetOf(link);
+    const auto target = parseLink(link);
     if (!target)
         return target.error();
     return std::visit([](const auto &what) { return loadLinked(what); }, *target);

@@ -27,7 +27,7 @@ QStringList articleLines(const QString &fileName)
     if (!file.open(QIODevice::ReadOnly))
         return {};
     const QByteArray bytes = utf8Of(file.read(kMostArticleBytes)).value_or(QByteArray());
-    return QString::fromUtf8(bytes).split(QLatin1Char(lineEndOf(bytes)));
+    return QString::fromUtf8(bytes).split(QLatin1Char(detectLineEndingChar(bytes)));
 }
 
 /// Returns the text of a `title` or `say` line; "" if the line is faulty.

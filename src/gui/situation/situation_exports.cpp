@@ -74,7 +74,7 @@ void SituationExports::copy(const QString &text, const QString &done)
 
 void SituationExports::copyLink()
 {
-    const auto link = linkTo(LinkedLogs{textOf(m_logs)}, m_page);
+    const auto link = linkTo(LinkedLogTable{textOf(m_logs)}, m_page);
     if (link)
         copy(*link, tr("The link to these logs is copied."));
     else

@@ -173,9 +173,9 @@ void SituationPane::read()
     QString text = m_ui->logsEdit->toPlainText();
     const bool isConfirmed = text.trimmed() == m_confirmed;
     const bool isLinked = isLink(text);
-    if (const auto target = isLinked ? targetOf(text) : Error{};
-        target && std::holds_alternative<LinkedLogs>(*target))
-        text = std::get<LinkedLogs>(*target).text;
+    if (const auto target = isLinked ? parseLink(text) : Error{};
+        target && std::holds_alternative<LinkedLogTable>(*target))
+        text = std::get<LinkedLogTable>(*target).text;
     QList<situation::ReadWord> words;
     const auto reading = situation::readSituation(text, isLinked ? nullptr : &words);
     m_ui->logsEdit->setWords(words);
