@@ -30,14 +30,15 @@ ServeLine readSend(const TypedLine &typed, const Names &names)
 {
     TypedLine named = typed; // as in: send C1 "hello"
     const auto client = names.find(named.takeClient(names).toStdString());
-    return client && named.isQuoted() ? makeSendLine(client, named.command())
-                                      : makeSendLine({}, typed.command(), typed.isQuoted());
+    return client && named.isRestQuoted()
+               ? makeSendLine(client, named.clientCommand())
+               : makeSendLine({}, typed.clientCommand(), typed.isRestQuoted());
 }
 
 ServeLine readCall(const TypedLine &typed, Call::Kind kind)
 {
-    if (typed.isCall())
-        return makeSendLine({}, typed.command());
+    if (typed.isKeyValueCommand())
+        return makeSendLine({}, typed.clientCommand());
     if (const auto call = callMeantBy((typed.verb + u' ' + typed.rest).toStdString());
         call && (kind == Call::Kind::Put || kind == Call::Kind::Append)
         && typed.rest.contains(QString::fromStdString(call->value)) && !call->key.starts_with('"'))
@@ -61,19 +62,19 @@ std::optional<ServeLine> readServeOnlyCommand(const QString &line, const Names &
         return makeSendLine({}, std::move(call)); // x=1, status = ok
     if (typed.verb == u"status")
         return ServeLine{ServeLine::Show::Status};
-    if (typed.verb == u"commits" || (typed.isOneOf("logs log") && typed.rest.isEmpty()))
+    if (typed.verb == u"commits" || (typed.isVerbOneOf("logs log") && typed.rest.isEmpty()))
         return ServeLine{ServeLine::Show::Commits};
-    if (typed.isOneOf("logs log"))
+    if (typed.isVerbOneOf("logs log"))
         return makeErrorLine(QStringLiteral("\"%1\" alone shows leader_logs.db. For the log of one "
                                             "server, write: query SERVER")
                                  .arg(typed.verb));
-    if (typed.isOneOf("help ?"))
+    if (typed.isVerbOneOf("help ?"))
         return ServeLine{ServeLine::Show::Help};
-    if (typed.isOneOf("quit exit"))
+    if (typed.isVerbOneOf("quit exit"))
         return typed.rest.isEmpty()
                    ? ServeLine{ServeLine::Quit{}}
                    : makeErrorLine(QStringLiteral("to leave, write \"%1\" alone").arg(typed.verb));
-    if (typed.isOneOf("kill stop") && typed.rest.isEmpty())
+    if (typed.isVerbOneOf("kill stop") && typed.rest.isEmpty())
         return makeErrorLine(
             QStringLiteral("a server is missing. Write \"%1 leader\" or \"%1 %2\", or "
                            "\"quit\" to leave")
@@ -118,7 +119,7 @@ ServeLine unknownCommandError(const QString &line, const Names &names, const Dri
         + Parser::commandNames();
     const QString word = line.simplified().section(u' ', 0, 0);
     const QString near = nearestWord(word, known);
-    QString advice = adviceForUpkeep(TypedLine(line), names);
+    QString advice = adviceForAdminCommand(TypedLine(line), names);
     if (advice.isEmpty())
         advice = near.isEmpty() || near == word.toLower()
                      ? QStringLiteral("To send this line as a message, begin it with \"send\"")
@@ -137,7 +138,7 @@ ServeLine parseServeLine(const QString &line, const Names &names, const Drive &d
     const auto isGood = [&](const QString &text) { return drive.preview(text).ok(); };
     if (isGood(line))
         return readAsScenarioLines({line}, drive);
-    if (const QStringList meant = linesMeantBy(typed, names, isGood); !meant.isEmpty()) {
+    if (const QStringList meant = scenarioLinesMeantBy(typed, names, isGood); !meant.isEmpty()) {
         const bool namesNoServer =
             !isCommand && std::ranges::none_of(meant, isGood)
             && std::ranges::none_of(typed.rest, [](QChar c) { return c.isDigit(); });
@@ -155,8 +156,8 @@ ServeLine parseServeLine(const QString &line, const Names &names, const Drive &d
     if (!isCommand)
         return unknownCommandError(line, names, drive);
     // The options are tried alone first, since a number elsewhere may be a value.
-    const QString options = withServersInOptions(line, names);
-    for (const QString &named : {options, withServerNames(options, names)})
+    const QString options = normalizeServersInOptions(line, names);
+    for (const QString &named : {options, normalizeServerNames(options, names)})
         if (isGood(named))
             return readAsScenarioLines({named}, drive);
     return readAsScenarioLines({line}, drive);

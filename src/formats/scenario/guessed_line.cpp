@@ -22,12 +22,12 @@ QString firstWordOfLine(const QString &line)
 QString submitAdvice(TypedLine typed, const Names &names)
 {
     static const QRegularExpression external(QStringLiteral("^X\\d+$")); // they take no commands
-    QString client = typed.isCall() ? QString() : typed.takeClient(names);
+    QString client = typed.isKeyValueCommand() ? QString() : typed.takeClient(names);
     for (const std::string &name : names.clients)
         if (client.isEmpty() && !QString::fromStdString(name).contains(external))
             client = QString::fromStdString(name);
-    const QString text =
-        QString::fromStdString(flotilla::quoted(typed.rest.isEmpty() ? "hello" : typed.command()));
+    const QString text = QString::fromStdString(
+        flotilla::quoted(typed.rest.isEmpty() ? "hello" : typed.clientCommand()));
     return client.isEmpty()
                ? QStringLiteral("Add the line \"client C1\", then write: submit C1 %1").arg(text)
                : QStringLiteral("Write: submit %1 %2").arg(client, text);
@@ -44,10 +44,10 @@ std::optional<QString> textInQuotes(const QString &line)
 }
 
 /// Returns the servers of a line such as `kill -9 node 1, 2`.
-QStringList targetsOf(const TypedLine &typed, const Names &names)
+QStringList targetServersOf(const TypedLine &typed, const Names &names)
 {
     static const QRegularExpression between(QStringLiteral(R"([\s,]+)"));
-    const QString rest = withServerNames(u' ' + typed.rest.section(u'#', 0, 0), names);
+    const QString rest = normalizeServerNames(u' ' + typed.rest.section(u'#', 0, 0), names);
     QStringList targets;
     for (const QString &word : rest.split(between, Qt::SkipEmptyParts)) {
         const QString lower = word.toLower();
@@ -66,24 +66,24 @@ TypedLine::TypedLine(const QString &line)
 {
 }
 
-bool TypedLine::isCall() const
+bool TypedLine::isKeyValueCommand() const
 {
-    return callKindNamed(verb.toStdString()) && callIn(command());
+    return callKindNamed(verb.toStdString()) && callIn(clientCommand());
 }
 
-std::string TypedLine::command() const
+std::string TypedLine::clientCommand() const
 {
     if (callKindNamed(verb.toStdString()))
         return typedCall(verb.toStdString() + ' ' + rest.toStdString());
     return typedCommand(textInQuotes(rest).value_or(rest).toStdString());
 }
 
-bool TypedLine::isQuoted() const
+bool TypedLine::isRestQuoted() const
 {
     return textInQuotes(rest).has_value();
 }
 
-bool TypedLine::isOneOf(const char *verbs) const
+bool TypedLine::isVerbOneOf(const char *verbs) const
 {
     return QString::fromLatin1(verbs).split(u' ').contains(verb);
 }
@@ -115,7 +115,7 @@ QString serverMeantBy(const QString &word, const Names &names)
     return {};
 }
 
-QString withServersInOptions(const QString &line, const Names &names)
+QString normalizeServersInOptions(const QString &line, const Names &names)
 {
     static const QRegularExpression textOrOption(QStringLiteral(
         R"("(?:[^"\\]++|\\.)*+"|\s(?:at|from|to|connect|voters|learners|votedFor|leader)=([^\s"]+))"));
@@ -134,7 +134,7 @@ QString withServersInOptions(const QString &line, const Names &names)
     return named + line.mid(copied);
 }
 
-QString withServerNames(const QString &line, const Names &names)
+QString normalizeServerNames(const QString &line, const Names &names)
 {
     static const QRegularExpression word(
         QStringLiteral(R"(=\S*|(?<=[\s{,])(?:(?:node|server) \d+|[\w-]+)(?=[\s},]|$))"),
@@ -149,35 +149,36 @@ QString withServerNames(const QString &line, const Names &names)
     return named + line.mid(copied);
 }
 
-QStringList linesMeantBy(const TypedLine &typed, const Names &names, const IsGoodLine &isGood)
+QStringList scenarioLinesMeantBy(const TypedLine &typed, const Names &names,
+                                 const LineValidator &isValidLine)
 {
-    if (typed.isOneOf("kill stop crash")) {
-        QStringList lines = targetsOf(typed, names);
+    if (typed.isVerbOneOf("kill stop crash")) {
+        QStringList lines = targetServersOf(typed, names);
         if (lines == QStringList{QStringLiteral("all")})
             return {QStringLiteral("powerfail all")};
         for (QString &line : lines)
             line.prepend(u"crash ");
         return lines;
     }
-    if (typed.isOneOf("start revive recover restart")) {
-        const QString targets = targetsOf(typed, names).join(u' ');
+    if (typed.isVerbOneOf("start revive recover restart")) {
+        const QString targets = targetServersOf(typed, names).join(u' ');
         if (!targets.isEmpty() || typed.verb != u"restart")
             return {QStringLiteral("restart %1")
                         .arg(targets.isEmpty() ? u"all" : QStringView(targets))};
     }
-    if (typed.isOneOf("wait sleep")) {
+    if (typed.isVerbOneOf("wait sleep")) {
         const QString rest = typed.rest.startsWith(u"for ") ? typed.rest.mid(4) : typed.rest;
         const QString time = rest.isEmpty() ? QStringLiteral("1") : rest;
         for (const QString &line : {QStringLiteral("run ") + time
                                         + (time.toDouble() > 0 ? QStringLiteral("s") : QString()),
                                     QStringLiteral("run until ") + rest})
-            if (isGood(line))
+            if (isValidLine(line))
                 return {line};
     }
     return {};
 }
 
-QString adviceForUpkeep(const TypedLine &typed, const Names &names)
+QString adviceForAdminCommand(const TypedLine &typed, const Names &names)
 {
     static const QRegularExpression member(
         QStringLiteral(
@@ -186,7 +187,7 @@ QString adviceForUpkeep(const TypedLine &typed, const Names &names)
     QStringList voters;
     for (const std::string &name : names.servers)
         voters << QString::fromStdString(name);
-    const QString target = targetsOf(typed, names).value(0);
+    const QString target = targetServersOf(typed, names).value(0);
     const bool isKnown = voters.contains(target);
     if (voters.isEmpty() || (!typed.rest.contains(member) && !(isKnown && typed.rest == target)))
         return {};
@@ -196,11 +197,11 @@ QString adviceForUpkeep(const TypedLine &typed, const Names &names)
         return QStringLiteral("Write: learner promote ") + (isKnown ? target : voters.back());
     const QString change =
         QStringLiteral("all servers that shall vote, as in: reconfig leader voters=");
-    if (typed.isOneOf("remove rm leave") && voters.size() > 1) {
+    if (typed.isVerbOneOf("remove rm leave") && voters.size() > 1) {
         voters.removeAt(isKnown ? voters.indexOf(target) : voters.size() - 1);
         return QStringLiteral("Name ") + change + voters.join(u',');
     }
-    if (!typed.isOneOf("add join"))
+    if (!typed.isVerbOneOf("add join"))
         return {};
     if (isKnown)
         return QStringLiteral("Name ") + change + voters.join(u',');
@@ -212,7 +213,7 @@ QString adviceForUpkeep(const TypedLine &typed, const Names &names)
            + voters.join(u',');
 }
 
-QString adviceForGuess(const QString &line, const Names &names, const IsGoodLine &isGood)
+QString adviceForGuess(const QString &line, const Names &names, const LineValidator &isValidLine)
 {
     TypedLine typed(line);
     if (typed.verb == u"submit") {
@@ -223,27 +224,27 @@ QString adviceForGuess(const QString &line, const Names &names, const IsGoodLine
                + submitAdvice(typed, names);
     }
     const QString unknown = QStringLiteral("\"%1\" is not a command. ").arg(firstWordOfLine(line));
-    if (typed.verb == u"send" || typed.isCall())
+    if (typed.verb == u"send" || typed.isKeyValueCommand())
         return unknown + submitAdvice(typed, names);
-    if (typed.isOneOf("crash restart")) // the parser knows best what is wrong with these
+    if (typed.isVerbOneOf("crash restart")) // the parser knows best what is wrong with these
         return {};
-    if (const QString advice = adviceForUpkeep(typed, names); !advice.isEmpty())
+    if (const QString advice = adviceForAdminCommand(typed, names); !advice.isEmpty())
         return unknown + advice;
     const QString write = unknown + QStringLiteral("Write: ");
-    const QStringList meant = linesMeantBy(typed, names, isGood);
+    const QStringList meant = scenarioLinesMeantBy(typed, names, isValidLine);
     if (meant == QStringList{QStringLiteral("restart leader")}) // a server that is down is none
         return write + QStringLiteral("restart all");
-    if (!meant.isEmpty() && std::ranges::all_of(meant, isGood))
+    if (!meant.isEmpty() && std::ranges::all_of(meant, isValidLine))
         return write + meant.join(QStringLiteral(", and in the next line: "));
     if (!meant.isEmpty())
         return write + firstWordOfLine(meant.front()) + QStringLiteral(" SERVER")
                + QString::fromStdString(
                    names.servers.empty() ? "" : ", with one of " + joinedWords(names.servers));
-    if (typed.isOneOf("kill stop"))
+    if (typed.isVerbOneOf("kill stop"))
         return write + QStringLiteral("crash leader");
-    if (typed.isOneOf("wait sleep"))
+    if (typed.isVerbOneOf("wait sleep"))
         return write + QStringLiteral("run TIME, with a time such as 50ms or 2s");
-    return typed.isOneOf("quit exit") ? write + QStringLiteral("end") : QString();
+    return typed.isVerbOneOf("quit exit") ? write + QStringLiteral("end") : QString();
 }
 
 } // namespace flotilla

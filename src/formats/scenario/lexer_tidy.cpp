@@ -11,14 +11,14 @@ namespace flotilla {
 namespace {
 
 /// A mark that begins a text, the marks that end it, and those that end it if none of them does.
-struct Quotes {
-    char16_t opens;
-    std::u16string_view closes;
-    std::u16string_view orElse;
+struct QuoteStyle {
+    char16_t opener;
+    std::u16string_view closers;
+    std::u16string_view fallbackClosers;
 };
 constexpr std::u16string_view kDoubleQuotes = u"\"\u201c\u201d\u201e\u201f\uff02";
 constexpr std::u16string_view kSingleQuotes = u"'\u2018\u2019\u201a\u201b`\u00b4\uff07";
-constexpr std::array<Quotes, 20> kQuotes{{
+constexpr std::array<QuoteStyle, 20> kQuoteStyles{{
     {u'"', u"\"", kDoubleQuotes},
     {u'\u201c', u"\u201d", kDoubleQuotes},       // “ ”
     {u'\u201d', u"\u201d", kDoubleQuotes},       // ” ”
@@ -48,7 +48,7 @@ bool isInvisible(QChar c)
 }
 
 /// What the language has for a character of a word processor or an input method.
-QString plainOf(QChar c)
+QString plainEquivalentOf(QChar c)
 {
     if (c.isSpace())
         return QStringLiteral(" ");
@@ -74,49 +74,53 @@ QString plainOf(QChar c)
 }
 
 /// A line in the characters of the language, and where each of them was typed.
-class Tidied {
+class NormalizedLine {
 public:
-    explicit Tidied(const QString &line) : m_line(line)
+    explicit NormalizedLine(const QString &line) : m_line(line)
     {
-        while (m_at < m_line.size() && !isComment())
-            if (const Quotes *quotes = opening())
-                copyText(*quotes);
+        while (m_position < m_line.size() && !isAtComment())
+            if (const QuoteStyle *quotes = openingQuote())
+                copyQuotedText(*quotes);
             else
-                put(plainOf(next()));
-        m_columns.push_back(m_column);
+                appendOutput(plainEquivalentOf(takeChar()));
+        m_originalColumns.push_back(m_column);
     }
 
     [[nodiscard]] const QString &text() const { return m_text; }
-    [[nodiscard]] int typedAt(int column) const
+    [[nodiscard]] int originalColumn(int column) const
     {
         const auto place = static_cast<std::size_t>(std::max(column, 1) - 1);
-        return m_columns[std::min(place, m_columns.size() - 1)];
+        return m_originalColumns[std::min(place, m_originalColumns.size() - 1)];
     }
 
 private:
-    [[nodiscard]] QChar here() const { return m_line[m_at]; }
-    [[nodiscard]] bool isComment() const { return here() == u'#' || here() == u'\uff03'; }
-    QChar next()
+    [[nodiscard]] QChar currentChar() const { return m_line[m_position]; }
+    [[nodiscard]] bool isAtComment() const
     {
-        m_typedAt = m_column;
-        m_column += here().isHighSurrogate() ? 0 : 1;
-        return m_line[m_at++];
+        return currentChar() == u'#' || currentChar() == u'\uff03';
     }
-    void put(const QString &characters)
+    QChar takeChar()
+    {
+        m_lastTakenColumn = m_column;
+        m_column += currentChar().isHighSurrogate() ? 0 : 1;
+        return m_line[m_position++];
+    }
+    void appendOutput(const QString &characters)
     {
         for (const QChar c : characters) {
             m_text += c;
             if (!c.isLowSurrogate())
-                m_columns.push_back(m_typedAt);
+                m_originalColumns.push_back(m_lastTakenColumn);
         }
     }
 
     /// Within a word an apostrophe is one; a straight quote never belongs there.
-    [[nodiscard]] const Quotes *opening() const
+    [[nodiscard]] const QuoteStyle *openingQuote() const
     {
-        const auto found = std::ranges::find(kQuotes, here(), &Quotes::opens);
+        const auto found = std::ranges::find(kQuoteStyles, currentChar(), &QuoteStyle::opener);
         const bool beginsWord = m_text.isEmpty() || QStringView(u" ,={}").contains(m_text.back());
-        return found != kQuotes.end() && (beginsWord || here() == u'"') ? &*found : nullptr;
+        return found != kQuoteStyles.end() && (beginsWord || currentChar() == u'"') ? &*found
+                                                                                    : nullptr;
     }
 
     [[nodiscard]] bool endsWord(qsizetype at) const
@@ -125,14 +129,14 @@ private:
             ++at;
         if (at >= m_line.size())
             return true;
-        const QString after = plainOf(m_line[at]);
+        const QString after = plainEquivalentOf(m_line[at]);
         return QStringView(u" ,#{}").contains(after.front());
     }
 
     /// Where the text ends that begins here; -1: nowhere.
-    [[nodiscard]] qsizetype closing(std::u16string_view marks, bool anywhere) const
+    [[nodiscard]] qsizetype findClosingQuote(std::u16string_view marks, bool anywhere) const
     {
-        for (qsizetype at = m_at + 1; at < m_line.size(); ++at)
+        for (qsizetype at = m_position + 1; at < m_line.size(); ++at)
             if (m_line[at] == u'\\')
                 ++at;
             else if (marks.find(m_line[at].unicode()) != std::u16string_view::npos
@@ -142,40 +146,41 @@ private:
     }
 
     /// The text as it is, in straight quotes.
-    void copyText(const Quotes &quotes)
+    void copyQuotedText(const QuoteStyle &quotes)
     {
-        qsizetype end = closing(quotes.closes, quotes.opens == u'"');
+        qsizetype end = findClosingQuote(quotes.closers, quotes.opener == u'"');
         if (end < 0)
-            end = closing(quotes.orElse, false);
-        if (end < 0 && quotes.opens != u'"')
-            return put(plainOf(next()));
-        next();
-        put(QStringLiteral("\""));
-        while (m_at < m_line.size() && m_at != end) {
-            const QChar c = next();
-            if (c == u'\\' && m_at < m_line.size()) {
-                const QChar escaped = here();
-                const bool isMark = kDoubleQuotes.find(escaped.unicode()) != kDoubleQuotes.npos
-                                    || quotes.closes.find(escaped.unicode()) != quotes.closes.npos;
+            end = findClosingQuote(quotes.fallbackClosers, false);
+        if (end < 0 && quotes.opener != u'"')
+            return appendOutput(plainEquivalentOf(takeChar()));
+        takeChar();
+        appendOutput(QStringLiteral("\""));
+        while (m_position < m_line.size() && m_position != end) {
+            const QChar c = takeChar();
+            if (c == u'\\' && m_position < m_line.size()) {
+                const QChar escaped = currentChar();
+                const bool isMark =
+                    kDoubleQuotes.find(escaped.unicode()) != kDoubleQuotes.npos
+                    || quotes.closers.find(escaped.unicode()) != quotes.closers.npos;
                 if (!isMark || escaped == u'"')
-                    put(c);
-                put(next());
+                    appendOutput(c);
+                appendOutput(takeChar());
             } else {
-                put(c == u'"' ? QStringLiteral("\\\"") : QString(c));
+                appendOutput(c == u'"' ? QStringLiteral("\\\"") : QString(c));
             }
         }
-        if (m_at == end) {
-            next();
-            put(QStringLiteral("\""));
+        if (m_position == end) {
+            takeChar();
+            appendOutput(QStringLiteral("\""));
         }
     }
 
     const QString &m_line;
-    qsizetype m_at = 0;
-    int m_column = 1;  ///< of m_at
-    int m_typedAt = 1; ///< of what is put
+    qsizetype m_position = 0;
+    int m_column = 1;          ///< of m_at
+    int m_lastTakenColumn = 1; ///< of what is put
     QString m_text;
-    std::vector<int> m_columns;
+    std::vector<int> m_originalColumns;
 };
 
 bool matches(const QString &text, const QRegularExpression &expression)
@@ -189,7 +194,7 @@ bool endsInNumber(const QString &text)
     return matches(text, number);
 }
 
-bool isUnit(const QString &text)
+bool isTimeUnitWord(const QString &text)
 {
     static const QRegularExpression unit(
         QStringLiteral(
@@ -214,14 +219,14 @@ bool belongTogether(const Word &left, const Word &right)
     if (right.isText())
         return left.option && left.raw.endsWith(u'=');
     const bool isCount = left.is(u"messages"); // `messages <= 10` has its blanks
-    return (endsInNumber(left.raw) && isUnit(right.raw))
+    return (endsInNumber(left.raw) && isTimeUnitWord(right.raw))
            || (!isCount && (matches(right.raw, sign) || matches(right.raw, beginsWithSign)))
            || (!matches(left.raw, sign) && matches(left.raw, endsInSign))
            || (matches(left.raw, endsInDots) && right.raw.front().isLetterOrNumber());
 }
 
 /// The words that a piece of a line makes; column: where it was typed.
-std::vector<Word> wordsOf(const QString &piece, int column)
+std::vector<Word> splitPieceAt(const QString &piece, int column)
 {
     auto split = splitLine(piece);
     auto *words = std::get_if<std::vector<Word>>(&split);
@@ -236,7 +241,7 @@ std::vector<Word> wordsOf(const QString &piece, int column)
 }
 
 /// `S1,` and `S1,S2` are names in a row, `1,5s` is a number; `leaders=1` is `leaders 1`.
-std::vector<Word> apart(const Word &word)
+std::vector<Word> splitCompoundWord(const Word &word)
 {
     static const QRegularExpression count(
         QStringLiteral("^(?:(leaders|committed|applied|inflight)=|(committed|applied)>="
@@ -257,7 +262,7 @@ std::vector<Word> apart(const Word &word)
     return words;
 }
 
-std::vector<Word> joinedAgain(const std::vector<Word> &typed)
+std::vector<Word> regroupWords(const std::vector<Word> &typed)
 {
     std::vector<Word> words;
     for (const Word &word : typed) {
@@ -266,7 +271,7 @@ std::vector<Word> joinedAgain(const std::vector<Word> &typed)
             words.push_back(word);
             continue;
         }
-        const auto both = wordsOf(words.back().raw + word.raw, words.back().column);
+        const auto both = splitPieceAt(words.back().raw + word.raw, words.back().column);
         if (both.size() == 1)
             words.back() = both.front();
         else
@@ -279,7 +284,7 @@ std::vector<Word> joinedAgain(const std::vector<Word> &typed)
         if (hasOptions && word.key == u"inflight")
             result.push_back(word);
         else
-            for (const Word &one : apart(word))
+            for (const Word &one : splitCompoundWord(word))
                 result.push_back(one);
     return result;
 }
@@ -288,19 +293,19 @@ std::vector<Word> joinedAgain(const std::vector<Word> &typed)
 
 std::variant<std::vector<Word>, Complaint> splitAsMeant(const QString &line)
 {
-    const Tidied tidied(line);
+    const NormalizedLine tidied(line);
     auto split = splitLine(tidied.text());
     if (auto *complaint = std::get_if<Complaint>(&split)) {
-        complaint->column = tidied.typedAt(complaint->column);
+        complaint->column = tidied.originalColumn(complaint->column);
         return split;
     }
     auto &words = std::get<std::vector<Word>>(split);
     for (Word &word : words) {
-        word.column = tidied.typedAt(word.column);
+        word.column = tidied.originalColumn(word.column);
         for (Value &value : word.values)
-            value.column = tidied.typedAt(value.column);
+            value.column = tidied.originalColumn(value.column);
     }
-    return joinedAgain(words);
+    return regroupWords(words);
 }
 
 } // namespace flotilla

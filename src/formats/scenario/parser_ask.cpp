@@ -8,7 +8,7 @@ namespace flotilla {
 namespace {
 
 /// Each has a digit as its key, and all fit on a page.
-constexpr std::size_t kMostAskedOptions = 9;
+constexpr std::size_t kMostAnswerOptions = 9;
 
 } // namespace
 
@@ -59,10 +59,10 @@ bool Parser::readAskedOptions(line::Ask &ask)
         if (std::ranges::count(ask.options, option) > 0)
             return refuse(word.column,
                           QStringLiteral("%1 is given twice: remove one").arg(told(option)));
-        if (ask.options.size() == kMostAskedOptions)
+        if (ask.options.size() == kMostAnswerOptions)
             return refuse(word.column,
                           QStringLiteral("a question can have at most %1 answers: remove this one")
-                              .arg(kMostAskedOptions));
+                              .arg(kMostAnswerOptions));
         if (isRight)
             ask.right.push_back(ask.options.size());
         ask.options.push_back(option);

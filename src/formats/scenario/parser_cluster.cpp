@@ -10,7 +10,7 @@ namespace flotilla {
 namespace {
 
 /// `three`; of one, the name and the number mean as many servers.
-std::optional<qsizetype> numberInWords(const QString &text)
+std::optional<qsizetype> spelledOutNumber(const QString &text)
 {
     static const QStringList words =
         QStringLiteral("two three four five six seven eight nine ten eleven twelve thirteen "
@@ -154,7 +154,7 @@ void Parser::readAsMeant(std::vector<Value> &given, const std::vector<Option> &o
                                    QStringLiteral("nodes"), QStringLiteral("node")};
     const bool isAlone = given.size() == 1 || (given.size() == 2 && nouns.contains(given[1].text));
     const auto counted = isAlone ? countedServers(given[0]) : std::nullopt;
-    const auto number = isAlone ? numberInWords(given[0].text) : std::nullopt;
+    const auto number = isAlone ? spelledOutNumber(given[0].text) : std::nullopt;
     if (counted || number) {
         bool isCount = true;
         for (const Value &word : given)

@@ -33,7 +33,7 @@ std::span<Condition> conditionsOfLine(LineBody &body)
 
 /// Makes one body, in which the leader is looked up, of what a line says for each server that may lead.
 /// joined: one of these bodies.
-LineBody joinByLeader(LineBody joined, std::vector<Result<LineBody>> &bodies, LeaderRef who)
+LineBody mergeLeaderVariants(LineBody joined, std::vector<Result<LineBody>> &bodies, LeaderRef who)
 {
     if (auto *query = std::get_if<line::Query>(&joined))
         query->leader = who;
@@ -87,7 +87,7 @@ Parser::Reading Parser::readWords(const std::vector<Word> &words)
     }
     const auto good = std::ranges::find_if(bodies, &Result<Body>::ok);
     m_complaint = good == bodies.end() ? complaint : std::nullopt;
-    return m_complaint ? std::nullopt : Reading(joinByLeader(**good, bodies, who));
+    return m_complaint ? std::nullopt : Reading(mergeLeaderVariants(**good, bodies, who));
 }
 
 /// Returns the server that this reading of the line takes for the leader (readWords).

@@ -13,13 +13,13 @@ const QStringList kReservedNames{QStringLiteral("leader"), QStringLiteral("all")
 constexpr qsizetype kMaxNameLength = 32;
 
 /// Names that look the same are the same, whichever keys they were typed with.
-QString canonical(const QString &name)
+QString canonicalName(const QString &name)
 {
     return name.normalized(QString::NormalizationForm_KC);
 }
 
 /// Letters and digits of any script, - and _.
-bool isName(const QString &name)
+bool isValidEndpointName(const QString &name)
 {
     const auto characters = name.toUcs4();
     return !characters.isEmpty() && characters.size() <= kMaxNameLength
@@ -28,7 +28,7 @@ bool isName(const QString &name)
               });
 }
 
-bool isLeader(const Value &value)
+bool isLeaderKeyword(const Value &value)
 {
     return !value.quoted && (value.text == u"leader" || value.text.startsWith(u"leader@"));
 }
@@ -38,7 +38,7 @@ bool isLeader(const Value &value)
 std::optional<NodeId> Parser::named(const Value &value, const std::vector<NodeId> &candidates,
                                     const QString &kind)
 {
-    const QString wanted = canonical(value.text);
+    const QString wanted = canonicalName(value.text);
     QStringList known;
     for (const NodeId id : candidates) {
         const QString name = QString::fromStdString(m_names.of(id));
@@ -69,14 +69,14 @@ std::optional<NodeId> Parser::named(const Value &value, const std::vector<NodeId
 
 std::optional<NodeId> Parser::server(const Value &value)
 {
-    return isLeader(value) ? leader(value)
-                           : named(value, m_names.serverIds(), QStringLiteral("server"));
+    return isLeaderKeyword(value) ? leader(value)
+                                  : named(value, m_names.serverIds(), QStringLiteral("server"));
 }
 
 bool Parser::isEndpointName(const Value &value) const
 {
-    return isLeader(value)
-           || (!value.quoted && m_names.find(canonical(value.text).toStdString()).has_value());
+    return isLeaderKeyword(value)
+           || (!value.quoted && m_names.find(canonicalName(value.text).toStdString()).has_value());
 }
 
 /// A server is named once, or as itself and as the leader.
@@ -99,8 +99,8 @@ std::optional<NodeId> Parser::client(const Value &value)
 
 std::optional<NodeId> Parser::endpoint(const Value &value)
 {
-    return isLeader(value) ? leader(value)
-                           : named(value, m_names.all(), QStringLiteral("server or client"));
+    return isLeaderKeyword(value) ? leader(value)
+                                  : named(value, m_names.all(), QStringLiteral("server or client"));
 }
 
 std::optional<std::vector<NodeId>> Parser::serverList(const Word &option)
@@ -160,8 +160,8 @@ std::optional<NodeId> Parser::takeEndpoint()
 
 std::optional<std::string> Parser::freshName(const Value &value)
 {
-    const QString name = canonical(value.text);
-    if (value.quoted || !isName(name))
+    const QString name = canonicalName(value.text);
+    if (value.quoted || !isValidEndpointName(name))
         return complain(value.column,
                         QStringLiteral("%1 is not a name: use at most %2 letters, digits, - and _")
                             .arg(told(value.text), QString::number(kMaxNameLength)));

@@ -67,7 +67,7 @@ bool Parser::readSessions(const Word &word, Sessions &sessions)
 std::vector<Parser::Option> Parser::snapshotOptions(SnapshotWords &words)
 {
     // A key and a value can each be as long as a command, and twice that in quotes.
-    constexpr std::size_t kMostHeld = 5 * kMaxCommandBytes;
+    constexpr std::size_t kMostHoldsTextBytes = 5 * kMaxCommandBytes;
     const auto part = [&words](const char *name, auto read) {
         return Option{QString::fromLatin1(name), [&words, read](const Word &option) {
                           words.column = option.column;
@@ -77,7 +77,8 @@ std::vector<Parser::Option> Parser::snapshotOptions(SnapshotWords &words)
     return {
         {QStringLiteral("snapshot"), into(words.last, &Parser::termAndIndex)},
         part("logHash", into(words.logHash, &Parser::number, 0U, UINT64_MAX)),
-        part("holds", [&](const Word &word) { return readValues(word, words.holds, kMostHeld); }),
+        part("holds",
+             [&](const Word &word) { return readValues(word, words.holds, kMostHoldsTextBytes); }),
         part("answered", [&](const Word &word) { return readSessions(word, words.answered); }),
         part("answers", [&](const Word &word) { return readValues(word, words.answers); }),
         part("members", into(words.members, &Parser::members)),

@@ -12,10 +12,10 @@ namespace flotilla {
 namespace {
 
 /// Some 35 years.
-constexpr double kLongestMicros = 0x1p50;
+constexpr double kLongestDurationMicros = 0x1p50;
 
 /// `1.5` or `1,5`.
-std::optional<double> decimal(QString text)
+std::optional<double> parseDecimalNumber(QString text)
 {
     text.replace(u',', u'.');
     if (text.isEmpty() || text.front() == u'.' || text.back() == u'.' || text.count(u'.') > 1)
@@ -29,14 +29,14 @@ std::optional<double> decimal(QString text)
 }
 
 /// `1,500` is 1.5 to some and 1500 to others.
-bool isAmbiguous(const QString &digits)
+bool hasAmbiguousComma(const QString &digits)
 {
     static const QRegularExpression thousands(QStringLiteral("^[1-9]\\d{0,2}(,\\d{3})+$"));
     return thousands.match(digits).hasMatch();
 }
 
 /// Microseconds in a unit of time; nothing if there is no such unit.
-std::optional<double> microsIn(const QString &unit)
+std::optional<double> microsPerUnit(const QString &unit)
 {
     static const QHash<QString, double> units = [] {
         QHash<QString, double> all{{QString(), 1e3}};
@@ -147,21 +147,21 @@ std::optional<Duration> Parser::duration(const Value &value)
 {
     static const QRegularExpression parts(QStringLiteral("^([\\d.,]*)(\\D*)$"));
     const auto match = parts.match(value.text);
-    const auto scale = microsIn(match.captured(2));
+    const auto scale = microsPerUnit(match.captured(2));
     const QString digits = match.captured(1);
-    if (isAmbiguous(digits))
+    if (hasAmbiguousComma(digits))
         return complain(value.column,
                         QStringLiteral("%1 is ambiguous: write %2 or %3")
                             .arg(told(value.text), QString(digits).replace(u',', u'.'),
                                  QString(digits).remove(u',')));
-    const auto amount = value.quoted || !scale ? std::nullopt : decimal(digits);
+    const auto amount = value.quoted || !scale ? std::nullopt : parseDecimalNumber(digits);
     if (!amount)
         return complain(
             value.column,
             QStringLiteral("%1 is not a duration: write 50 (milliseconds), 50ms, 250us or 1.5s")
                 .arg(told(value.text)));
     const double micros = *amount * *scale;
-    if (micros > kLongestMicros)
+    if (micros > kLongestDurationMicros)
         return complain(value.column,
                         QStringLiteral("%1 is too long: a run can last at most 30 years")
                             .arg(told(value.text)));
@@ -213,8 +213,9 @@ std::optional<std::pair<Duration, Duration>> Parser::range(const Value &value)
 std::optional<double> Parser::share(const Value &value)
 {
     const bool isPercent = value.text.endsWith(u'%');
-    const auto amount =
-        value.quoted ? std::nullopt : decimal(isPercent ? value.text.chopped(1) : value.text);
+    const auto amount = value.quoted
+                            ? std::nullopt
+                            : parseDecimalNumber(isPercent ? value.text.chopped(1) : value.text);
     const auto result = amount && isPercent ? std::optional(*amount / 100) : amount;
     if (result && *result <= 1)
         return result;

@@ -11,12 +11,13 @@ ActionDigests::ActionDigests(const Recording &actions, const Names &names)
 
 RunBookmark::Anchor ActionDigests::anchorAt(const RunPlace &place)
 {
-    while (m_digests.size() <= place.actions) {
-        const RecordedAction &done = m_actions[m_digests.size() - 1];
-        m_digests.push_back(hashOf(m_digests.back(), done.at.micros, done.turnsFirst,
-                                   hashOf(actionText(done.action, m_names))));
+    while (m_digestByActionCount.size() <= place.actions) {
+        const RecordedAction &done = m_actions[m_digestByActionCount.size() - 1];
+        m_digestByActionCount.push_back(hashOf(m_digestByActionCount.back(), done.at.micros,
+                                               done.turnsFirst,
+                                               hashOf(actionText(done.action, m_names))));
     }
-    return {place.actions, place.turnsFirst, m_digests[place.actions]};
+    return {place.actions, place.turnsFirst, m_digestByActionCount[place.actions]};
 }
 
 bool ActionDigests::hasPassed(const RunBookmark &bookmark, const RunPlace &end)

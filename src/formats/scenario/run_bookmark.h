@@ -48,7 +48,7 @@ public:
 private:
     const Recording &m_actions;
     const Names &m_names;
-    std::vector<std::uint64_t> m_digests{0}; ///< by number of actions
+    std::vector<std::uint64_t> m_digestByActionCount{0}; ///< by number of actions
 };
 
 } // namespace flotilla

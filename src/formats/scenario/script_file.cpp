@@ -14,13 +14,13 @@ namespace flotilla {
 namespace {
 
 /// True for kBookmarkHere, with any spaces, and also before a further comment.
-bool saysHere(const QString &comment)
+bool hasHereMarker(const QString &comment)
 {
     return comment.section(u'#', 1, 1).trimmed() == u"here" || comment.endsWith(kBookmarkHere);
 }
 
 /// True if a line has a comment that Save run does not write.
-bool hasOwnComment(const QString &line, const std::optional<Statement> &statement)
+bool hasUserComment(const QString &line, const std::optional<Statement> &statement)
 {
     if (!statement)
         return !line.isEmpty() && line != QLatin1StringView(kRecordHeading.data());
@@ -29,7 +29,7 @@ bool hasOwnComment(const QString &line, const std::optional<Statement> &statemen
 }
 
 /// In every version, `shortest` writes a title, all options, and a numbered comment for each move.
-bool isOfShortest(const Script &script, const QByteArray &text)
+bool isOutputOfShortest(const Script &script, const QByteArray &text)
 {
     const std::vector<Statement> &lines = script.statements;
     return !script.hasRecordHeading && lines.size() > 1 && lines[0].is<line::Title>()
@@ -38,7 +38,7 @@ bool isOfShortest(const Script &script, const QByteArray &text)
 
 /// A bookmark with only a time follows the actions of that time, and a file relies on that where it
 /// names the time. After a `run until` it names none, so the order of its lines decides.
-void placeBookmarksBesideActions(std::vector<Statement> &lines)
+void anchorBookmarksNearActions(std::vector<Statement> &lines)
 {
     if (std::ranges::any_of(lines, &Statement::is<line::Say, line::Try>))
         return;
@@ -62,8 +62,8 @@ void placeBookmarksBesideActions(std::vector<Statement> &lines)
 }
 
 /// Reads the lines of a file, whose text is in UTF-8.
-Result<Script> readLines(const QString &fileName, const QByteArray &text,
-                         const ScenarioLimits &limits, Parser &parser)
+Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
+                                const ScenarioLimits &limits, Parser &parser)
 {
     Script script;
     script.fileName = fileName;
@@ -94,12 +94,12 @@ Result<Script> readLines(const QString &fileName, const QByteArray &text,
             script.hasRecordHeading = true;
         if (isInHead && line.trimmed().startsWith(kFoundByExplore))
             script.isOfExplore = true;
-        script.hasOwnComments = script.hasOwnComments || hasOwnComment(line.trimmed(), *statement);
+        script.hasOwnComments = script.hasOwnComments || hasUserComment(line.trimmed(), *statement);
         if (!*statement)
             continue;
         isInHead = isInHead && !(*statement)->is<line::SetUp>();
         if (auto *bookmark = std::get_if<line::Bookmark>(&(*statement)->what))
-            bookmark->isHere = saysHere(line.trimmed().mid((*statement)->text.size()));
+            bookmark->isHere = hasHereMarker(line.trimmed().mid((*statement)->text.size()));
         if (const auto *engine = std::get_if<line::UseEngine>(&(*statement)->what))
             script.engine = *engine;
         else
@@ -109,8 +109,8 @@ Result<Script> readLines(const QString &fileName, const QByteArray &text,
         return finished.error();
     script.setup = parser.setup();
     script.hasPresets = parser.hasPresets();
-    placeBookmarksBesideActions(script.statements);
-    script.marksMoves = isOfShortest(script, text);
+    anchorBookmarksNearActions(script.statements);
+    script.marksMoves = isOutputOfShortest(script, text);
     return script;
 }
 
@@ -130,12 +130,12 @@ Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
         return errorAt(fileName, 1, 1,
                        QStringLiteral("the file is damaged UTF-16: save it as UTF-8"));
     Parser parser(fileName);
-    auto script = readLines(fileName, *text, limits, parser);
+    auto script = parseScriptLines(fileName, *text, limits, parser);
     if (script || !parser.hasDoubtfulName())
         return script;
     // `cluster 3` means three servers, unless the file has a use for a server called 3.
     Parser literal(fileName, Naming::AsWritten);
-    auto asWritten = readLines(fileName, *text, limits, literal);
+    auto asWritten = parseScriptLines(fileName, *text, limits, literal);
     return asWritten && literal.usesDoubtfulName() ? std::move(asWritten) : std::move(script);
 }
 
